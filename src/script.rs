@@ -56,5 +56,5 @@ pub use parse::{NOTHING_NEAR, parse_line, parse_lines};
 pub use print::fields_of;
 pub use run::run;
 pub use session::{Said, Session};
-pub use synonyms::hint;
+pub use synonyms::{hint, synonyms};
 pub use usage::usage;

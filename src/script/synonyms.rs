@@ -55,6 +55,11 @@ const OF_PROMPT: [(&str, &str); 6] = [
     ("redo", "`redo` is for the page"),
 ];
 
+/// Returns the other words for statements and commands, such as `crash` for `kill`.
+pub fn synonyms() -> impl Iterator<Item = &'static str> {
+    SYNONYMS.iter().flat_map(|(_, others)| others.iter().copied())
+}
+
 /// Says what a word is for that only a prompt understands.
 pub(super) fn of_prompt(word: &Word) -> Option<&'static str> {
     OF_PROMPT.iter().find(|(name, _)| word.is(name)).map(|(_, why)| *why)

@@ -17,7 +17,7 @@ use crate::ui::state::find::asking::{self, Wish};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Errand;
 use crate::ui::state::run::noting;
-use crate::ui::state::screen::{Panel, Rail};
+use crate::ui::state::screen::Rail;
 use crate::why::Subject;
 
 pub use crate::ui::state::types::listing::{Browse, Farther, ListedRow, Listing, Place};
@@ -38,9 +38,7 @@ pub fn browse(model: &mut Model, browse: Browse) {
         Browse::Note(text) => noting::mark(model, text.trim()),
         Browse::Forget(event) => noting::forget(model, event),
         Browse::Write => {
-            model.screen.rail = Rail::Events;
-            model.screen.folded = false;
-            model.screen.panel = Panel::Rail;
+            model.screen.show_rail(Rail::Events);
             model.errands.push(Errand::FocusNote);
         }
     }

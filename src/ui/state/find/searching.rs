@@ -9,7 +9,7 @@ use crate::ui::state::find::worker::{News, Order};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Errand;
 use crate::ui::state::run::runs::{self, Change};
-use crate::ui::state::screen::{Panel, Rail};
+use crate::ui::state::screen::Rail;
 use crate::ui::state::time::travel;
 
 pub use crate::ui::state::types::searching::{EVENTS, RUNS, SERVERS, Searching, Standing, Step, grouped};
@@ -47,8 +47,7 @@ fn begin(model: &mut Model, rule: Rule) {
         seed: searching.searches,
     };
     model.errands.push(Errand::Search(order));
-    let screen = &mut model.screen;
-    (screen.rail, screen.panel, screen.folded) = (Rail::Rules, Panel::Rail, false);
+    model.screen.show_rail(Rail::Rules);
 }
 
 fn hear(model: &mut Model, news: Option<News>) {

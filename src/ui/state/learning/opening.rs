@@ -10,12 +10,11 @@ use crate::ui::state::msg::Errand;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::sharing::LESSONS;
 use crate::ui::state::run::{assigning, runs};
-use crate::ui::state::screen::{Panel, Rail};
+use crate::ui::state::screen::Rail;
 
 /// Shows the panel, and loads the list if it is not there.
 pub(crate) fn show_panel(model: &mut Model) {
-    let screen = &mut model.screen;
-    (screen.rail, screen.panel, screen.folded) = (Rail::Learn, Panel::Learn, false);
+    model.screen.show_rail(Rail::Learn);
     ask_for_list(model);
 }
 

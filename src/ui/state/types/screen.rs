@@ -126,6 +126,12 @@ impl Screen {
         }
     }
 
+    /// Opens the left rail at a tab.
+    pub(crate) fn show_rail(&mut self, tab: Rail) {
+        self.panel = if tab == Rail::Learn { Panel::Learn } else { Panel::Rail };
+        (self.rail, self.folded) = (tab, false);
+    }
+
     /// Whether it is dark now. A room is rarely dark: on a projector only who chose it has it so.
     pub fn is_dark(&self) -> bool {
         match self.look.theme {
