@@ -16,6 +16,7 @@ use crate::script::{self, Line};
 use crate::sim::event::News;
 use crate::sim::packet::Packet;
 use crate::sim::statement::Setup;
+use crate::ui::base::moment::Moment;
 use crate::ui::draw::geometry::{Point, Scale};
 use crate::ui::draw::glyph::message::{hue_of, shape};
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
@@ -36,9 +37,17 @@ const MESSAGES: &[(&str, &str)] = &[
     ("SET x 1", "a client's command"),
 ];
 
+/// What the legend explains.
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    /// The moment on the stage.
+    #[prop_or_default]
+    pub moment: Option<Moment>,
+}
+
 /// The legend of the ring, once the page is whole: it is a third of what is drawn, and a cluster moves earlier without.
 #[component]
-pub fn Legend() -> Html {
+pub fn Legend(_props: &Props) -> Html {
     let whole = use_state_eq(is_whole);
     let set = whole.setter();
     use_effect_with((), move |()| {

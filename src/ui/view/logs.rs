@@ -33,7 +33,14 @@ pub struct Props {
     /// What is selected.
     pub selection: Option<Selection>,
     /// Whether nobody said anything yet.
+    #[prop_or_default]
     pub fresh: bool,
+    /// Whether to use everyday words, and Raft's only where they help.
+    #[prop_or_default]
+    pub plain: bool,
+    /// Whether a lesson's question is open, so that no verdict may give the answer away.
+    #[prop_or_default]
+    pub quiz: bool,
     /// Where messages go.
     pub send: Callback<Msg>,
 }

@@ -64,6 +64,15 @@ pub struct Props {
     /// Messages that fly for less than this are dots.
     #[prop_or_default]
     pub blink: Micros,
+    /// Whether to use everyday words, and Raft's only where they help.
+    #[prop_or_default]
+    pub plain: bool,
+    /// Whether a lesson's question is open, so that no verdict may give the answer away.
+    #[prop_or_default]
+    pub quiz: bool,
+    /// What to show in a bubble beside a server.
+    #[prop_or_default]
+    pub suggestion: Option<(ServerId, Html)>,
     /// On a projector.
     #[prop_or_default]
     pub present: bool,
@@ -95,7 +104,8 @@ impl PartialEq for Props {
             self.now == other.now && self.selection == other.selection && self.still == other.still;
         let same_mode = (self.present, self.parting, self.next_set)
             == (other.present, other.parting, other.next_set)
-            && self.blink == other.blink;
+            && (self.blink, self.plain, self.quiz) == (other.blink, other.plain, other.quiz)
+            && self.suggestion == other.suggestion;
         let same_ends = self.select == other.select && self.say == other.say && self.part == other.part;
         same_frame && same_look && same_mode && same_ends
     }
