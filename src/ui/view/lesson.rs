@@ -5,6 +5,7 @@
 pub(crate) mod aside;
 pub(crate) mod ask;
 pub(crate) mod bar;
+pub mod comeback;
 pub(crate) mod drafts;
 pub(crate) mod links;
 pub(crate) mod list;

@@ -55,6 +55,11 @@ impl Progress {
         self.steps.get(&(lesson.to_string(), step.to_string())).copied()
     }
 
+    /// Returns the lesson and step of each question that was answered wrongly.
+    pub fn missed(&self) -> impl Iterator<Item = &(String, String)> {
+        self.steps.iter().filter(|(_, mark)| **mark == Mark::Wrong).map(|(step, _)| step)
+    }
+
     /// In how few actions a challenge was solved, and with which code.
     pub fn solution(&self, challenge: &str) -> Option<&(usize, String)> {
         self.solved.get(challenge)

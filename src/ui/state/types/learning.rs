@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::ui::state::learning::data::{self, Index, Lesson, Part, Sheet, Task, Words};
 use crate::ui::state::learning::link::Link;
-use crate::ui::state::learning::place::Place;
+use crate::ui::state::learning::place::{Answer, Place};
 use crate::ui::state::learning::progress::Progress;
 
 /// All that is known of lessons, and which is open.
@@ -59,6 +59,12 @@ impl Learning {
             (None, Some(Part::Do(task))) => Some(task),
             _ => None,
         }
+    }
+
+    /// Returns whether a question is open and unanswered. The page must not give its answer away meanwhile.
+    pub fn is_asking(&self) -> bool {
+        let has_question = matches!(self.step().map(|step| &step.part), Some(Part::Ask(_)));
+        has_question && self.is_staged() && self.at.answer == Answer::Open
     }
 
     /// Whether the run that is open is that of a step or a challenge.
