@@ -1,5 +1,5 @@
-//! The history: a lane for each server in the hue of its term, messages as slanted lines, the playhead,
-//! and behind it the future as far as it is known: when each timer is due, unless a message comes first.
+//! The history: one lane per server, coloured by term, with messages as slanted lines. Right of the playhead
+//! it shows the known future and the next election timeouts.
 
 pub mod cuts;
 pub(crate) mod drawn;
@@ -32,39 +32,35 @@ use crate::ui::view::history::drawn::{Ahead, Names, Past, Ruler};
 use crate::ui::view::history::hand::{Pressed, drag, grab, let_go, pinch, zoom};
 use crate::ui::view::history::linked::Linked;
 
-/// How far the ruler's words reach beyond the lanes.
+/// How far the ruler's labels may extend beyond the lanes, in pixels.
 const RULER: f64 = 40.0;
-/// How much room the hint about timers takes, in letters.
+/// Width of the hint about election timeouts, in characters.
 const HINT: f64 = 38.0;
 
-/// What the history shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment at the playhead.
+    /// The time at the playhead.
     pub now: Time,
-    /// The latest moment reached.
+    /// The latest time the run has reached.
     pub latest: Time,
-    /// What is seen of the picture.
+    /// The offsets of the playhead and the picture.
     pub seen: Seen,
-    /// To which side the playhead is out of sight, if it is.
+    /// The side on which the playhead is out of view, or `None` if it is visible.
     pub away: Option<Direction>,
-    /// How wide the history is.
     pub width: f64,
-    /// The left and the right end of the lanes.
+    /// The left and right edges of the lanes.
     pub ends: (f64, f64),
-    /// The picture.
     pub picture: Shared,
-    /// What is drawn over the lanes.
+    /// Highlights drawn over the lanes.
     pub linked: Linked,
-    /// What is told of the moment.
+    /// The current caption, for screen readers.
     pub told: Rc<Told>,
-    /// Whether the page stands in another.
+    /// Whether the page is embedded in another page.
     pub framed: bool,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// A picture as a property: the same until it is drawn anew.
+/// A picture as a component property, compared by pointer.
 #[derive(Clone, Debug)]
 pub struct Shared(pub Rc<Picture>);
 
@@ -74,7 +70,7 @@ impl PartialEq for Shared {
     }
 }
 
-/// The history as the model's window shows it.
+/// Renders the history from the model.
 pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let window = &model.window;
     html! {
@@ -84,7 +80,6 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The history.
 #[component]
 pub fn History(props: &Props) -> Html {
     let measured = props.send.reform(|(width, height)| Msg::Measured { width, height });
@@ -144,7 +139,7 @@ pub fn History(props: &Props) -> Html {
     }
 }
 
-/// What happened where one points, below it.
+/// Renders the caption of the hovered event below the lanes.
 fn pointed(props: &Props) -> Html {
     let ((left, right), picture) = (props.ends, &props.picture.0);
     let Some((x, words)) = &props.linked.words else { return html! { <text></text> } };
@@ -153,11 +148,11 @@ fn pointed(props: &Props) -> Html {
     html! { <text class="pointed-words" x={px(x)} y={picture.bottom.to_string()} text-anchor="middle">{ words }</text> }
 }
 
-/// Where the playhead is out of sight: to it.
+/// Renders the button that scrolls back to an off-screen playhead.
 fn way_back(props: &Props, side: Direction) -> Html {
     let place = props.now.0 as f64 / props.latest.0.max(1) as f64;
     let go = props.send.reform(move |_: MouseEvent| Msg::LookAt(place));
-    // The press is not one on the history.
+    // Keep the history underneath from treating the press as a seek.
     let here = Callback::from(|event: PointerEvent| event.stop_propagation());
     let now = clock::seconds(props.now);
     let (class, word) = match side {
@@ -167,7 +162,7 @@ fn way_back(props: &Props, side: Direction) -> Html {
     html! { <button {class} aria-label={format!("Show the playhead, at {now}")} onpointerdown={here} onclick={go}>{ word }</button> }
 }
 
-/// The same as dragging, for keyboards and screen readers.
+/// Renders a slider that moves the playhead, for keyboards and screen readers.
 fn slider(props: &Props) -> Html {
     let seek = props.send.reform(|event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
@@ -180,7 +175,7 @@ fn slider(props: &Props) -> Html {
     }
 }
 
-/// What happened, drawn from a picture alone, without a playhead.
+/// Renders a static history without a playhead.
 pub fn still(picture: &Shared) -> Html {
     html! { <><Past picture={picture.clone()} />{ drawn::standing(&picture.0, 0.0, f64::INFINITY) }<Ruler picture={picture.clone()} /></> }
 }

@@ -1,29 +1,29 @@
-//! The whole run as a strip: who led when, what turned, and where an invariant broke.
+//! The overview strip of the whole run: leaders, faults and invariant violations.
 
 use crate::raft::{Term, Time};
 use crate::recording::chronicle::lanes::Part;
 use crate::recording::chronicle::{Chronicle, Kind};
 
-/// Marks of one kind stand at least so far apart, in pixels.
+/// Minimum distance between two marks of the same kind, in pixels.
 const APART: f64 = 3.0;
 
-/// The strip, drawn.
+/// The geometry of the overview strip. Positions are x coordinates in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Overview {
-    /// Who led: from where to where, in which term.
+    /// The start, end and term of each period of leadership.
     pub reigns: Vec<(f64, f64, Term)>,
-    /// Crashes and cuts.
+    /// Positions of crashes, restarts and cut links.
     pub faults: Vec<f64>,
-    /// Where an invariant broke.
+    /// Positions of invariant violations.
     pub violations: Vec<f64>,
-    /// The left and the right end.
+    /// The left and right edges of the strip.
     pub ends: (f64, f64),
-    /// Pixels for each microsecond.
+    /// Pixels per microsecond.
     pub scale: f64,
 }
 
 impl Overview {
-    /// Draws a run between these places.
+    /// Lays out the run up to `latest` between the edges `ends`.
     pub fn draw(chronicle: &Chronicle, ends: (f64, f64), latest: Time) -> Overview {
         let scale = (ends.1 - ends.0).max(1.0) / latest.0.max(1) as f64;
         let x = |at: Time| ((ends.0 + at.0.min(latest.0) as f64 * scale) * 10.0).round() / 10.0;
@@ -47,7 +47,7 @@ impl Overview {
         overview
     }
 
-    /// Which part of the run lies at a place.
+    /// Converts an x coordinate to a fraction of the run, from 0 to 1.
     pub fn part(&self, x: f64) -> f64 {
         ((x - self.ends.0) / (self.ends.1 - self.ends.0).max(1.0)).clamp(0.0, 1.0)
     }

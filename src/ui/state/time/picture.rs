@@ -1,8 +1,8 @@
-//! The history as paths, drawn once for each event in pixels from the moment `origin`; from frame to
-//! frame it is only shifted.
+//! Lays out the history as SVG paths, in pixels from the time `origin`. The layout is computed once per
+//! event; between events it is only shifted.
 //!
-//! Near by, every message is a line. From afar they would be a grey mass, and that is what is drawn then: the more there
-//! were, the darker. Stretches, operations and marks too narrow to be told apart become one.
+//! Zoomed in, every message is a line. Zoomed out, lines would blur together, so grey bands show the message
+//! density instead. Spans, operations and marks that are too narrow to tell apart are merged.
 
 pub(crate) mod calls;
 pub(crate) mod messages;
@@ -25,55 +25,53 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::{ClientId, Party};
 use crate::ui::state::time::window::Margins;
 
-/// The most messages drawn as lines; where there are more, how many is drawn.
+/// Maximum number of messages drawn as lines. Above it, their density is drawn instead.
 pub const MOST_LINES: u64 = 1_500;
-/// From afar, how many messages there were is drawn in steps so broad, and in so many shades.
+/// Minimum width of a density band in pixels. Marks that are closer than this are merged.
 const STEP: f64 = 3.0;
 const SHADES: usize = 8;
-/// Stretches narrower than this become one, in pixels.
+/// Spans narrower than this many pixels are merged.
 const NARROW: f64 = 1.0;
-/// How high above its lane the middle of a crown is, and where brackets and broken invariants stand above all lanes.
+/// Distance from the top of a lane to the centre of a crown, in pixels.
 const CROWN: f64 = 5.0;
 const ABOVE: f64 = 16.0;
-/// Where this many microseconds are a pixel or more, few messages are in sight, and each is worth a look.
+/// Below this many microseconds per pixel, few enough messages are visible to emphasize each one.
 const NEAR: f64 = 150.0;
-/// Half of the square at a commit, and how far apart two of them stand.
+/// Half the side of the square that marks a commit, in pixels.
 const SQUARE: f64 = 3.0;
-/// What lies nearer to the playhead than this, in microseconds, is a timer's deadline.
+/// How far ahead of the playhead a timer typically fires, in microseconds.
 const AHEAD: f64 = 300_000.0;
 
-/// Where a picture is drawn.
+/// The area, time range and scale that a picture is drawn for.
 #[derive(Clone, Copy, Debug)]
 pub struct Canvas {
-    /// What is left around the lanes.
     pub margins: Margins,
-    /// The height of the box.
+    /// Height in pixels, including the margins.
     pub height: f64,
-    /// How high a lane's name is.
+    /// Height of a lane's label in pixels.
     pub name: f64,
-    /// The moment at x = 0, in microseconds.
+    /// The time at x = 0, in microseconds.
     pub origin: f64,
-    /// The left end of what is seen, from there.
+    /// The x coordinate at which the visible range starts.
     pub left: f64,
-    /// The last moment to be drawn.
+    /// The last time to draw, in microseconds.
     pub end: f64,
-    /// Pixels for each microsecond.
+    /// Pixels per microsecond.
     pub scale: f64,
-    /// The latest moment that is known.
+    /// The latest time the run has reached.
     pub latest: Time,
-    /// Whether messages are too many to be lines.
+    /// Whether to draw the message density instead of single messages.
     pub afar: bool,
-    /// For how many lanes there is room at least: so those of two pictures stand alike.
+    /// Minimum number of lanes to leave space for, so that two pictures line up.
     pub lanes: usize,
 }
 
-/// Whether a stretch is seen from so far away, in pixels for each microsecond, that no timer's flag stands apart from
-/// the playhead.
+/// Returns whether `scale` (pixels per microsecond) is so small that timer flags would overlap the playhead.
 pub fn is_distant(scale: f64) -> bool {
     scale * AHEAD < 4.0
 }
 
-/// A picture in the making.
+/// The inputs from which a picture is laid out.
 struct Drawing<'a> {
     canvas: Canvas,
     frame: &'a Frame,
@@ -81,12 +79,12 @@ struct Drawing<'a> {
 }
 
 impl Canvas {
-    /// Draws what happened up to this moment, with these messages.
+    /// Lays out the history at `frame`, reusing the message lines in `flights`.
     pub fn draw(self, frame: &Frame, lanes: &Chronicle, flights: Rc<Flights>) -> Picture {
         Drawing { canvas: self, frame, lanes }.picture(flights)
     }
 
-    /// Draws the messages of these events.
+    /// Lays out the message lines of `events`.
     pub fn flights(self, frame: &Frame, lanes: &Chronicle, events: &[Event]) -> Flights {
         Drawing { canvas: self, frame, lanes }.flights(events)
     }
@@ -105,7 +103,7 @@ impl Drawing<'_> {
         self.lanes.lanes.keys().position(|lane| *lane == id).map(|place| self.lane(place))
     }
 
-    /// The clients stand below the servers.
+    /// Returns the centre of a client's lane. Clients are below the servers.
     fn y_of_client(&self, id: ClientId) -> Option<f64> {
         let place = self.frame.cluster.clients.keys().position(|lane| *lane == id)?;
         Some(self.lane(self.lanes.lanes.len() + place))
@@ -115,14 +113,12 @@ impl Drawing<'_> {
         tenth(self.canvas.margins.top + self.step() * (place as f64 + 0.5))
     }
 
-    /// From one lane to the next.
     fn step(&self) -> f64 {
         let Margins { top, bottom, .. } = self.canvas.margins;
         let lanes = self.lanes.lanes.len() + self.frame.cluster.clients.len();
         (self.canvas.height - top - bottom).max(1.0) / lanes.max(self.canvas.lanes).max(1) as f64
     }
 
-    /// Half the height of a server's lane.
     fn half(&self) -> f64 {
         (self.step() * 0.3).min(5.0)
     }
@@ -182,20 +178,22 @@ impl Drawing<'_> {
         })
     }
 
-    /// Where a server's timer runs out, if timers run and it is near enough to be seen.
+    /// Returns the position of a server's election timeout, or `None` if timers are off or the view is zoomed
+    /// too far out.
     fn due(&self, machine: &Machine) -> Option<f64> {
         let runs = self.frame.cluster.settings.timers && !is_distant(self.canvas.scale);
         machine.election_due().filter(|_| runs).map(|(at, _)| self.x(at))
     }
 
-    /// Where these moments are; of those too near to be told apart one.
+    /// Converts times to x coordinates, dropping those that are off the left edge or overlap the previous
+    /// one.
     fn seen(&self, times: impl Iterator<Item = Time>) -> Vec<f64> {
         let mut seen: Vec<f64> = times.map(|at| self.x(at)).filter(|x| *x > -20.0).collect();
         seen.dedup_by(|x, last| *x - *last < STEP);
         seen
     }
 
-    /// How many messages were sent: for each shade a path that covers the lanes where it holds.
+    /// Returns the message density as one path per shade, lightest first.
     fn density(&self) -> Vec<String> {
         let (first, last) = (self.canvas.origin as u64 / TENTH, self.canvas.end as u64 / TENTH);
         let breadth = tenth((TENTH as f64 * self.canvas.scale).max(STEP));
@@ -218,7 +216,7 @@ impl Drawing<'_> {
         shades
     }
 
-    /// What can be pointed at on the lanes and above them.
+    /// Adds the commit squares, and the pointer targets of the marks on and above the lanes.
     fn marks(&self, picture: &mut Picture) {
         let mut mark = |at: Time, y: f64, event: EventId| {
             let place = (self.x(at), y);
@@ -247,7 +245,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// The turning points that may be in sight.
+    /// Returns the turning points within the canvas's time range.
     fn turned(&self) -> impl Iterator<Item = &Turn> {
         let (turns, canvas) = (&self.lanes.turns, &self.canvas);
         let before = turns.partition_point(|turn| (turn.at.0 as f64) < canvas.origin);
@@ -258,7 +256,7 @@ impl Drawing<'_> {
         self.turned().filter(move |turn| turn.kind == kind)
     }
 
-    /// Where a leader found something committed, as long as each commit stands alone.
+    /// Returns the position and event of each commit, skipping those that would overlap.
     fn commits(&self) -> Vec<(f64, f64, EventId)> {
         let commit = |turn: &Turn| match turn.kind {
             Kind::Commit(by, _) => Some((self.x(turn.at), self.y(by)?, turn.event)),
@@ -284,7 +282,7 @@ impl Drawing<'_> {
     }
 }
 
-/// The stretches that can be seen: of those too narrow, only the last at each place.
+/// Merges spans that are too narrow to see. A merged span takes the term and role of its last part.
 fn visible<'a>(stretches: impl Iterator<Item = (&'a Span, f64, f64)>) -> (Stretches, Vec<(Part, bool)>) {
     let mut seen: Stretches = Vec::new();
     let mut parts = Vec::new();

@@ -1,4 +1,4 @@
-//! What pressing, dragging and zooming do to the history.
+//! Applies pressing, dragging and zooming to the history.
 
 use crate::raft::Time;
 use crate::sim::event::EventId;
@@ -7,34 +7,34 @@ use crate::ui::state::find::selecting::select;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::travel::{approach, arrived};
 
-/// A press that moves no farther is none that drags, in pixels.
+/// How far the pointer must move before a press becomes a drag, in pixels.
 const SHAKE: f64 = 4.0;
 
-/// Shows so many times as much of the history.
+/// Multiplies the visible duration by `factor`.
 pub(crate) fn zoom(model: &mut Model, factor: f64, x: Option<f64>) {
     model.pointed = None;
     model.window.zoom(factor, x, model.now, model.latest);
 }
 
-/// Shows what lies so many pixels farther to the right.
+/// Scrolls the history to the right by `pixels`.
 pub(crate) fn pan(model: &mut Model, pixels: f64) {
     model.pointed = None;
     model.window.pan(pixels, model.now);
 }
 
-/// Shows what lies around this part of the whole run.
+/// Centres the history on a fraction of the run, from 0 to 1.
 pub(crate) fn look_at(model: &mut Model, part: f64) {
     model.pointed = None;
     model.window.center(part, model.now, model.latest);
 }
 
-/// Shows the whole run, or what is near.
+/// Toggles between the whole run and the default zoom.
 pub(crate) fn show_whole(model: &mut Model) {
     model.pointed = None;
     model.window.whole(model.now, model.latest);
 }
 
-/// Zooms with two fingers. What the first one did is taken back.
+/// Zooms with two fingers, undoing the seek that the first finger caused.
 pub(crate) fn pinch(model: &mut Model, apart: f64, x: f64) {
     if let Some(before) = model.window.give_back() {
         approach(model, before);
@@ -42,7 +42,7 @@ pub(crate) fn pinch(model: &mut Model, apart: f64, x: f64) {
     model.window.pinch(apart, x, model.now, model.latest);
 }
 
-/// Takes back what a press did that turned out to be a swipe.
+/// Cancels a press that turned out to be a swipe, and undoes its seek.
 pub(crate) fn leave(model: &mut Model) {
     if let Some(before) = model.window.give_back().filter(|before| *before != model.now) {
         approach(model, before);
@@ -51,7 +51,7 @@ pub(crate) fn leave(model: &mut Model) {
     model.window.pressed = None;
 }
 
-/// Ends a drag, or goes to the event that was pressed.
+/// Ends a drag, or seeks to the event that was pressed.
 pub(crate) fn let_go(model: &mut Model) {
     model.window.hold(None);
     if let Some(event) = model.window.pressed.take() {
@@ -59,20 +59,20 @@ pub(crate) fn let_go(model: &mut Model) {
     }
 }
 
-/// Drags the playhead to a place, unless the hand only trembles.
+/// Drags the playhead to `x`, once the pointer has passed the drag threshold.
 pub(crate) fn drag(model: &mut Model, x: f64) {
     if model.window.held().is_none_or(|from| (from - x).abs() <= SHAKE) {
         return;
     }
     (model.playback.playing, model.window.pressed) = (false, None);
     model.window.hold(Some(f64::INFINITY));
-    // The run follows with the next frame, however often the hand moves until then.
+    // Seek once in the next frame, however many pointer events arrive before it.
     let goal = goal(model, x);
     (model.now, model.goal, model.hand_moved) = (goal, Some(goal), true);
 }
 
-/// A press on something goes to what happened there and selects it, once it is let go: perhaps a second finger comes, or
-/// the hand moves. Elsewhere it takes the playhead in hand.
+/// Starts a press. On empty space it grabs the playhead. On an event it waits for the release before
+/// selecting it, because the press may still become a drag or a pinch.
 pub(crate) fn press(model: &mut Model, x: f64, y: f64) {
     model.window.take(model.now);
     model.window.pressed = model.window.hit(x, y, model.now);
@@ -98,7 +98,7 @@ fn go_and_select(model: &mut Model, event: EventId) {
     select(model, Some(Selection::Event(event)));
 }
 
-/// The moment at a place, if the run goes so far.
+/// Returns the time at `x`, limited to the end of the run.
 fn goal(model: &Model, x: f64) -> Time {
     model.window.moment(x).min(model.latest)
 }

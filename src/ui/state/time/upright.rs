@@ -1,4 +1,4 @@
-//! The rows of the history on a phone: one for each event that matters, the newest last.
+//! The rows of the vertical history on a phone: one per notable event, oldest first.
 
 use std::rc::Rc;
 
@@ -11,18 +11,17 @@ use crate::sim::event::{Event, EventId, News, Trigger};
 use crate::sim::statement::Party;
 use crate::words::{self, Weight};
 
-/// So many events are told at most: more than anybody scrolls through on a phone.
+/// Maximum number of rows, which is more than anyone scrolls through on a phone.
 const MOST: usize = 120;
 
-/// The rows as of a moment.
+/// The rows of the vertical history, cached per frame.
 #[derive(Clone, Debug, Default)]
 pub struct Upright {
     drawn: Option<Rc<Frame>>,
-    /// What is drawn.
     pub rows: Rows,
 }
 
-/// Rows as a property: the same until something happens.
+/// Rows as a component property, compared by pointer.
 #[derive(Clone, Debug, Default)]
 pub struct Rows(pub Rc<Vec<Row>>);
 
@@ -32,31 +31,28 @@ impl PartialEq for Rows {
     }
 }
 
-/// One event.
+/// The row of one event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// Its number.
     pub id: EventId,
-    /// When it happened.
     pub at: Time,
-    /// What happened.
+    /// The event's caption.
     pub text: String,
-    /// Whether it is a turning point.
+    /// Whether the event is a turning point.
     pub turning: bool,
-    /// Each server's term from then on; none: down.
+    /// Each server's term after the event, or `None` if it is down.
     pub terms: Vec<Option<Term>>,
-    /// The lane where it happened, and the lane from which its message came.
+    /// Index of the lane in which the event happened, if it happened on a server.
     pub place: Option<usize>,
-    /// The lane from which its message came.
+    /// Index of the sender's lane, if a message from a server arrived.
     pub sender: Option<usize>,
-    /// What is drawn there.
     pub mark: Mark,
 }
 
-/// What an event is drawn as.
+/// The symbol of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// Something happened.
+    /// An ordinary event.
     Dot,
     /// An election was won.
     Crown,
@@ -65,7 +61,7 @@ pub enum Mark {
 }
 
 impl Upright {
-    /// Takes over what happened, if something did.
+    /// Rebuilds the rows if the player's frame has changed.
     pub fn follow(&mut self, player: &Player) {
         let frame = player.frame();
         if !self.drawn.as_ref().is_some_and(|drawn| Rc::ptr_eq(drawn, &frame)) {
@@ -75,7 +71,7 @@ impl Upright {
     }
 }
 
-/// The latest events that say more than the daily round.
+/// Builds rows for the latest events, skipping routine ones such as heartbeats.
 fn rows(player: &Player) -> Vec<Row> {
     let told = player.events().iter().rev().filter(|event| words::weight(event) > Weight::Dull).take(MOST);
     let mut rows: Vec<Row> = told.map(|event| row(player.chronicle(), event)).collect();
@@ -118,7 +114,7 @@ fn row(known: &Chronicle, event: &Event) -> Row {
     }
 }
 
-/// A server's term after an event; none: it is down, or not there yet.
+/// Returns a server's term after `event`, or `None` if it is down or has not joined yet.
 fn term_after(lane: &Lane, event: EventId) -> Option<Term> {
     let begun = lane.spans.partition_point(|span| span.event <= event);
     lane.spans[..begun].last().and_then(|span| span.term)

@@ -1,12 +1,14 @@
-//! The brackets above the lanes: when links were cut, and which.
+//! The brackets above the lanes that show which links were cut, and when.
 
 use yew::prelude::*;
 
 use crate::ui::state::time::picture::parts::Picture;
 
-/// The stretches in which links were cut. What was said last stays in sight, however short its stretch is yet;
-/// of those before, what finds room; of those that lie ahead, nothing. First what stays where it is while the picture moves on, from the left end
-/// of the lanes, then what moves with it.
+/// Renders a bracket for each cut that began before `end`. The latest is always labelled, earlier ones only
+/// if the label fits.
+///
+/// Returns two layers: pinned labels, positioned from the left edge of the lanes, and the parts that scroll
+/// with the picture.
 pub fn brackets(Picture { cuts, letter, .. }: &Picture, shift: f64, end: f64) -> (Html, Html) {
     let breadth = |text: &str| text.len() as f64 * letter;
     let mut room = end - 8.0;

@@ -1,4 +1,4 @@
-//! The lanes and what stands in them, drawn from the picture alone: nothing here knows where the playhead is.
+//! Renders the lanes and their marks from a picture, independently of the playhead.
 
 use yew::prelude::*;
 
@@ -8,12 +8,12 @@ use crate::ui::base::term::hue;
 use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, Picture, Row};
 use crate::ui::view::history::Shared;
 
-/// Half of a lane in which a number can be read, as a factor of a letter's breadth.
+/// Half the height a lane needs for a term number, in character widths.
 const LEGIBLE: f64 = 0.6;
-/// Half of a lane that is too thin for outlines: there would be more ink than hue.
+/// Half the height a lane needs for an outline, in pixels. On thinner lanes it would hide the colour.
 const THIN: f64 = 2.0;
 
-/// A part of the history that is drawn from the picture alone.
+/// Properties of a layer that depends only on the picture.
 #[derive(Properties, PartialEq)]
 pub(crate) struct Part {
     pub picture: Shared,
@@ -24,7 +24,7 @@ pub(crate) fn Names(part: &Part) -> Html {
     let Picture { rows, clients, columns, .. } = &*part.picture.0;
     let servers = rows.iter().map(|row| (row.server.to_string(), row.y));
     let lanes = servers.chain(clients.iter().map(|row| (row.client.to_string(), row.y)));
-    // Where lanes are low, names stand in two columns by turns; where two do not do, some are left out.
+    // If lanes are thin, labels alternate between two columns. If that is not enough, some are skipped.
     let (every, staggered) = (columns.div_ceil(2).max(1), *columns > 1);
     let name = |(place, (name, y)): (usize, (String, f64))| {
         let x = match (staggered, place % 2) {
@@ -47,7 +47,7 @@ pub(crate) fn Ruler(part: &Part) -> Html {
 pub(crate) fn Past(part: &Part) -> Html {
     let picture = &part.picture.0;
     let flights = &picture.flights;
-    // The daily round goes on beneath the lanes, unless it is what one looks at.
+    // Routine messages go beneath the lanes unless the view is zoomed in.
     let thin = flights.thin.clone();
     let (beneath, above) = if picture.is_near { (String::new(), thin) } else { (thin, String::new()) };
     html! {
@@ -73,7 +73,7 @@ pub(crate) fn Ahead(part: &Part) -> Html {
     html! { <g>{ for picture.rows.iter().map(|row| known(row, picture.known)) }{ for picture.rows.iter().map(ahead) }</g> }
 }
 
-/// Of the messages seen from afar, those places where there were so many.
+/// Renders one shade of the message density.
 fn shade((place, path): (usize, &String)) -> Html {
     let opacity = (0.08 + 0.03 * place as f64).to_string();
     html! { <path key={place} class="density" fill-opacity={opacity} d={path.clone()} /> }
@@ -98,7 +98,7 @@ fn lane(row: &Row) -> Html {
     html! { <g key={row.server.to_string()} {class}>{ for row.spans.iter().enumerate().map(stretch) }</g> }
 }
 
-/// The terms that began in sight, each where it did: hue alone tells nobody which term it is.
+/// Labels the terms that start in view, because colour alone does not identify a term.
 fn terms(row: &Row, picture: &Picture) -> Html {
     let number = |(place, (from, to, term)): (usize, &(f64, f64, Option<Term>))| {
         let before = place.checked_sub(1).and_then(|before| row.spans[before].2);
@@ -108,7 +108,7 @@ fn terms(row: &Row, picture: &Picture) -> Html {
     html! { <g key={row.server.to_string()}>{ for row.spans.iter().enumerate().filter_map(number) }</g> }
 }
 
-/// The terms that began farther to the left, from the left end of the lanes, where they stay while the picture moves on.
+/// Labels the terms that started before the visible range. These labels are pinned to the left edge.
 pub(crate) fn standing(picture: &Picture, shift: f64, end: f64) -> Html {
     let number = |row: &Row| {
         let there = row.spans.iter().skip_while(|(_, to, _)| to + shift <= 0.0);
@@ -119,13 +119,13 @@ pub(crate) fn standing(picture: &Picture, shift: f64, end: f64) -> Html {
     html! { <g>{ for picture.rows.iter().filter_map(number) }</g> }
 }
 
-/// A term's number at the beginning of a stretch, if there is room.
+/// Renders a term number at the start of a span, or returns `None` if it does not fit.
 fn number(row: &Row, Picture { letter, .. }: &Picture, term: Term, (from, to): (f64, f64)) -> Option<Html> {
     let text = term.to_string();
     let has_room = to - from > (text.len() + 2) as f64 * letter && row.half >= LEGIBLE * letter;
     let (x, y) = ((from + letter).to_string(), (row.y + 4.2).to_string());
     let (top, height) = ((row.y - row.half + 1.0).to_string(), (2.0 * row.half - 2.0).to_string());
-    // Messages cross the lane just where a term begins, and leave this place free.
+    // Many messages cross a lane where a term starts, so the label gets a background.
     let (left, width) = (from + 0.5 * letter, (text.len() as f64 * 1.1 + 1.0) * letter);
     has_room.then(|| {
         html! {
@@ -136,7 +136,7 @@ fn number(row: &Row, Picture { letter, .. }: &Picture, term: Term, (from, to): (
     })
 }
 
-/// How a stretch is drawn: who leads is broad, who stands for election dashed, who stalls narrow.
+/// Returns a span's half height and CSS class: thick for a leader, dashed for a candidate, thin if paused.
 fn look(part: lanes::Part, paused: bool, half: f64) -> (f64, Option<&'static str>) {
     match (part, paused) {
         (_, true) => (half * 0.35, Some("stalled")),
@@ -146,7 +146,7 @@ fn look(part: lanes::Part, paused: bool, half: f64) -> (f64, Option<&'static str
     }
 }
 
-/// What is known of the future: a narrow lane, as far as the run ever went.
+/// Renders the already simulated future as a thin lane.
 fn known(row: &Row, until: f64) -> Html {
     let stretch = |(place, (from, to, term)): (usize, &(f64, f64, Option<Term>))| {
         let to = to.min(until);
@@ -158,7 +158,7 @@ fn known(row: &Row, until: f64) -> Html {
     html! { <g key={format!("{} known", row.server)}>{ for row.spans.iter().enumerate().filter_map(stretch) }</g> }
 }
 
-/// No key tells these apart: one server may be elected twice at one moment, or crash twice.
+/// Renders crowns and crashes. They have no Yew keys, because two of them can happen at the same time.
 fn marks(row: &Row) -> Html {
     let crown = |x: &f64| {
         let to = format!("translate({x} {})", row.y - row.half - 1.0);
@@ -176,7 +176,7 @@ fn marks(row: &Row) -> Html {
     }
 }
 
-/// A client's operations: bars from call to answer, open at the end until there is one.
+/// Renders a client's operations as bars from call to answer.
 fn calls(row: &ClientRow, Picture { left, letter, .. }: &Picture) -> Html {
     let (top, height) = (row.y - row.half, 2.0 * row.half);
     let bar = |call: &CallBar| {
@@ -195,7 +195,7 @@ fn calls(row: &ClientRow, Picture { left, letter, .. }: &Picture) -> Html {
     };
     let bars = |(end, path): &(CallEnd, String)| html! { <path key={end.class()} class={end.class()} d={path.clone()} /> };
     let retry = |x: &f64| {
-        // Notches at both edges of the bar: its words stand between them.
+        // Notch only the top and bottom edges, to keep the label readable.
         html! { <path class="retry" d={format!("M{x} {top}v4m0 {}v4", height - 8.0)} /> }
     };
     html! {

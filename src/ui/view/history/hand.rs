@@ -1,4 +1,4 @@
-//! The history in hand: pressed, dragged, pointed at, pinched, turned by a wheel.
+//! Turns pointer, touch and wheel events on the history into messages.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,23 +10,24 @@ use yew::prelude::*;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::history::Props;
 
-/// The history's own element: listeners hang at the root of the page, so the event itself does not know it.
+/// Finds the history element. Yew attaches listeners to the page's root, so `current_target` cannot be used.
 fn strip(event: &MouseEvent) -> Option<Element> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     target.closest(".history").ok().flatten()
 }
 
-/// How far from its left edge the pointer is.
+/// Returns the pointer's distance from the history's left edge.
 fn place(event: &MouseEvent) -> f64 {
     f64::from(event.client_x()) - strip(event).map_or(0.0, |strip| strip.get_bounding_client_rect().left())
 }
 
-/// How far from its upper edge.
+/// Returns the pointer's distance from the history's top edge.
 fn height(event: &MouseEvent) -> f64 {
     f64::from(event.client_y()) - strip(event).map_or(0.0, |strip| strip.get_bounding_client_rect().top())
 }
 
-/// Where the history was pressed, and where its left edge was then: to ask for it at each move would lay out the page.
+/// The position of a press, and the history's left edge at that time. Measuring the edge on every move would
+/// force a layout.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Pressed {
     left: f64,
@@ -39,7 +40,7 @@ pub(crate) fn grab(props: &Props, press: &Press) -> Callback<PointerEvent> {
     let press = press.clone();
     props.send.reform(move |event: PointerEvent| {
         if let Some(strip) = strip(&event) {
-            // Without the capture a drag ends where the strip does; nothing else is lost.
+            // A failed capture is harmless: the drag then ends at the element's edge.
             let _ = strip.set_pointer_capture(event.pointer_id());
         }
         let (x, y) = (place(&event), height(&event));
@@ -60,7 +61,7 @@ pub(crate) fn drag(props: &Props, press: &Press) -> Callback<PointerEvent> {
     })
 }
 
-/// A hand that leaves the history across it, or that the system takes away, was on its way elsewhere.
+/// Ends a press. It is cancelled if the pointer left the history vertically or the browser took it over.
 pub(crate) fn let_go(props: &Props, press: &Press) -> Callback<PointerEvent> {
     let press = press.clone();
     props.send.reform(move |event: PointerEvent| {
@@ -72,7 +73,7 @@ pub(crate) fn let_go(props: &Props, press: &Press) -> Callback<PointerEvent> {
     })
 }
 
-/// Two fingers.
+/// Handles a two-finger pinch.
 pub(crate) fn pinch(props: &Props) -> Callback<TouchEvent> {
     let send = props.send.clone();
     Callback::from(move |event: TouchEvent| {
@@ -87,7 +88,7 @@ pub(crate) fn pinch(props: &Props) -> Callback<TouchEvent> {
     })
 }
 
-/// In another page the wheel is that page's, unless Ctrl is down.
+/// Zooms or pans. In an embed, the wheel scrolls the host page unless Ctrl is held.
 pub(crate) fn zoom(props: &Props) -> Callback<WheelEvent> {
     let (framed, send) = (props.framed, props.send.clone());
     Callback::from(move |event: WheelEvent| {
@@ -103,7 +104,7 @@ fn rolled(event: &WheelEvent) -> Msg {
     if event.shift_key() || along.abs() > down.abs() {
         return Msg::Pan(if along == 0.0 { down } else { along });
     }
-    // Two fingers on a pad come as a wheel with Ctrl, in smaller steps.
+    // A touchpad pinch arrives as a wheel event with Ctrl and smaller deltas.
     let down = if event.ctrl_key() { 5.0 * down } else { down };
     Msg::Zoom { factor: (down * 0.002).clamp(-0.7, 0.7).exp(), x: Some(x) }
 }

@@ -1,5 +1,4 @@
-//! Over the history: the chain of causes of what is asked about, the event that is selected or pointed at, and
-//! what a person noted.
+//! Highlights over the history: the chain of causes from "Why?", selected and hovered events, and notes.
 
 use yew::prelude::*;
 
@@ -13,22 +12,22 @@ use crate::ui::state::model::Model;
 use crate::ui::state::time::window::Window;
 use crate::{why, words};
 
-/// What is drawn over the lanes, in pixels from where the picture begins, so that it moves with it.
+/// The highlights, in the picture's coordinates so that they scroll with it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Linked {
-    /// The chain of causes, the first one first.
+    /// The chain of causes, earliest first.
     pub chain: Vec<(f64, f64)>,
-    /// The events that are selected or pointed at.
+    /// The selected and hovered events.
     pub spots: Vec<(f64, f64)>,
-    /// The messages that they are about: from where to where.
+    /// The messages that triggered those events, as `[x1, y1, x2, y2]`.
     pub strokes: Vec<[f64; 4]>,
-    /// Notes, and what they say.
+    /// The position and text of each note.
     pub notes: Vec<(f64, String)>,
-    /// What happened in the event that is pointed at.
+    /// The position and caption of the hovered event.
     pub words: Option<(f64, String)>,
 }
 
-/// What is to be drawn now.
+/// Collects the current highlights from the model.
 pub fn linked(model: &Model) -> Linked {
     let window = &model.window;
     let margins = window.margins();
@@ -84,7 +83,7 @@ fn find(model: &Model, id: EventId) -> Option<&Event> {
     why::find(model.player.known(), id)
 }
 
-/// Where an event stands.
+/// Returns an event's coordinates, or `None` if it belongs to no lane.
 fn place(window: &Window, event: &Event) -> Option<(f64, f64)> {
     Some((x(window, event.at), y(window, lane(event)?)?))
 }
@@ -100,7 +99,7 @@ fn y(window: &Window, party: Party) -> Option<f64> {
     }
 }
 
-/// Draws it.
+/// Renders the highlights.
 pub fn view(linked: &Linked) -> Html {
     if linked.is_empty() {
         return html! { <g key="linked" class="linked"></g> };

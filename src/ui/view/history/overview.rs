@@ -1,5 +1,5 @@
-//! The whole run in a strip: who led when, in the hue of the term, what turned, and which stretch is seen above.
-//! A press or a drag in it moves that stretch.
+//! The overview strip: leaders and faults of the whole run, with a frame around the range that the history
+//! shows. Pressing or dragging moves that range.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::overview::Overview;
 
-/// The strip below the history.
+/// Renders the overview strip.
 pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let overview = model.window.overview.clone();
     let place = |at: f64| (overview.ends.0 + at * overview.scale).min(overview.ends.1);
@@ -48,7 +48,7 @@ fn go(overview: &Rc<Overview>, send: &Callback<Msg>, dragged: bool) -> Callback<
         let strip = strip.and_then(|target| target.closest(".overview").ok().flatten());
         let Some(strip) = strip else { return };
         if !dragged {
-            // Without the capture a drag ends where the strip does; nothing else is lost.
+            // A failed capture is harmless: the drag then ends at the element's edge.
             let _ = strip.set_pointer_capture(event.pointer_id());
         }
         let x = f64::from(event.client_x()) - strip.get_bounding_client_rect().left();

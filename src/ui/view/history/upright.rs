@@ -1,7 +1,7 @@
-//! The history from top to bottom, for a phone: a row for each event that matters, the newest below.
+//! The vertical history for phones: one row per notable event, oldest at the top.
 //!
-//! Rows stand in the order of events and not to scale in time, so that a sentence fits beside each. Left of it
-//! the servers' lanes go on from row to row, and a message comes down from its sender's lane to its receiver's.
+//! Rows are not to scale in time, so that each has space for a sentence. The servers' lanes run down the left
+//! side, and a message is a line from the sender's lane to the receiver's.
 
 use yew::prelude::*;
 
@@ -16,13 +16,13 @@ use crate::ui::state::screen::Panel;
 use crate::ui::state::time::upright::{Mark, Row, Rows};
 use crate::words;
 
-/// A lane's breadth, and how much of it is filled.
+/// Width of a lane in pixels, including the gap around its bar.
 const LANE: f64 = 18.0;
 const BAR: f64 = 9.0;
-/// More servers than this have narrower lanes.
+/// With more servers than this, the lanes get narrower.
 const FEW: usize = 5;
 
-/// The history as the phone's panel shows it; nothing while another one is open.
+/// Renders the vertical history, or nothing if another panel is open.
 pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     match model.screen.panel {
         Panel::History => {
@@ -33,20 +33,17 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What the panel is drawn from.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The events.
     pub rows: Rows,
-    /// Whose lanes they are.
+    /// The servers, in lane order.
     pub servers: Vec<ServerId>,
-    /// What comes next, where nobody leads.
+    /// A sentence about what happens next if there is no leader.
     pub due: Option<String>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The panel.
+/// The panel that holds the vertical history.
 #[component]
 pub fn Sheet(props: &Props) -> Html {
     let follow = use_follow(Axis::Down, props.rows.clone(), Callback::noop());
@@ -73,7 +70,7 @@ pub fn Sheet(props: &Props) -> Html {
     }
 }
 
-/// A button to the nearest turning point.
+/// Renders a button that seeks to the previous or next turning point.
 fn turn(direction: Direction, word: &'static str, send: &Callback<Msg>) -> Html {
     let go = send.reform(move |_: MouseEvent| Msg::Turn(direction));
     html! { <button class="btn" onclick={go}>{ word }</button> }
@@ -108,7 +105,7 @@ fn event(row: &Row, lane: f64, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// A mark in the middle of its row. The row's height is not known here, so a picture of its own is put there.
+/// Renders a mark in the middle of its row. The row's height is unknown, so a nested SVG is placed at 50%.
 fn mark(mark: Mark, x: String) -> Html {
     let drawn = match mark {
         Mark::Dot => html! { <circle class="solid" r="4" /> },

@@ -1,4 +1,4 @@
-//! The clients' operations as bars.
+//! Lays out the clients' operations as bars.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -10,11 +10,11 @@ use crate::store::Response;
 use crate::ui::state::time::picture::Drawing;
 use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, Hit};
 
-/// The most operations of a client drawn; of more, some stand for all.
+/// Maximum number of operations drawn per client. If there are more, they are sampled evenly.
 const CALLS: usize = 300;
-/// A bar narrower than this has no words, in pixels: then all that are as narrow are one path.
+/// Bars narrower than this many pixels have no label and are combined into shared paths.
 const LEGIBLE: f64 = 40.0;
-/// Operations narrower than this, one right behind the other, are one bar that says how many they are.
+/// Consecutive operations narrower than this many pixels are merged into one bar.
 const CROWDED: f64 = 8.0;
 
 impl Drawing<'_> {
@@ -62,7 +62,8 @@ impl Drawing<'_> {
     }
 }
 
-/// Those that are too narrow to be told apart become one, and it says how many they are: each of these stands for so many.
+/// Merges consecutive narrow bars and labels the result with their count. Each input bar represents `stride`
+/// operations.
 fn merged(calls: impl Iterator<Item = CallBar>, each: usize) -> Vec<CallBar> {
     let mut merged: Vec<(CallBar, usize)> = Vec::new();
     for call in calls {
@@ -83,7 +84,7 @@ fn merged(calls: impl Iterator<Item = CallBar>, each: usize) -> Vec<CallBar> {
     merged.into_iter().map(named).collect()
 }
 
-/// The narrow ones as paths, one for each way in which operations end.
+/// Combines the unlabelled bars into one path per outcome.
 fn bars(calls: &[CallBar], y: f64, half: f64) -> Vec<(CallEnd, String)> {
     let one = |path: &mut String, call: &CallBar| {
         let width = (call.to - call.from).max(1.0);
@@ -101,12 +102,12 @@ fn bars(calls: &[CallBar], y: f64, half: f64) -> Vec<(CallEnd, String)> {
 }
 
 impl CallBar {
-    /// Whether words fit into it.
+    /// Returns whether the bar is wide enough for a label.
     pub fn is_legible(&self) -> bool {
         self.to - self.from >= LEGIBLE
     }
 
-    /// Where it can be pointed at: at its end, and all along it.
+    /// Returns the pointer targets: the bar's end selects the answer, the rest selects the call.
     pub(crate) fn hits(&self, y: f64) -> impl Iterator<Item = Hit> {
         let (begun, ended) = self.events;
         let end = ended.map(|event| Hit { from: (self.to, y), to: (self.to, y), event });
@@ -114,7 +115,7 @@ impl CallBar {
     }
 }
 
-/// The first place at which it does not hold any more; before it, it does.
+/// Finds the first index in `0..count` for which `holds` is false, by binary search.
 fn place(count: usize, holds: impl Fn(usize) -> bool) -> usize {
     let (mut low, mut high) = (0, count);
     while low < high {

@@ -1,7 +1,7 @@
-//! Messages as slanted lines, from the sender's lane to the receiver's; lost ones end in a cross.
+//! Lays out messages as slanted lines from the sender's lane to the receiver's. Lost messages end in a cross.
 //!
-//! They are drawn as far as they are known. What lies behind the playhead is covered, so a line grows as its message flies,
-//! and nothing is drawn anew for who goes back and forth.
+//! Lines are drawn at full length, and the view hides everything after the playhead. A line therefore grows
+//! as its message travels, and seeking needs no redraw.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -13,22 +13,22 @@ use crate::sim::packet::{Body, MessageId, Packet};
 use crate::ui::state::time::picture::parts::{Flights, Hit};
 use crate::ui::state::time::picture::{Drawing, tenth};
 
-/// How far a message comes that is lost as it is sent, as a part of its way: it would not be seen else.
+/// Fraction of the line drawn for a message that is lost as it is sent, which would otherwise be invisible.
 const STUB: f64 = 0.4;
 
-/// A message's way.
+/// A message's trip from sender to receiver.
 struct Way<'a> {
     packet: &'a Packet,
-    /// The event that ended it, or in which it was sent.
+    /// The event in which the message arrived or was lost; until then, the one that sent it.
     event: EventId,
-    /// When it ends, as far as is known.
+    /// The actual or expected arrival time.
     end: Time,
     /// When it was lost, if it was.
     lost: Option<Time>,
 }
 
 impl Drawing<'_> {
-    /// All that were under way in these events, and those that still are.
+    /// Lays out the messages of `events` and those still in flight.
     pub(crate) fn flights(&self, events: &[Event]) -> Flights {
         let mut ways = BTreeMap::new();
         events.iter().for_each(|event| follow(&mut ways, event));
@@ -70,7 +70,8 @@ impl Way<'_> {
     }
 }
 
-/// What an event says of messages' ways. By hand they may end earlier than they would have, or later.
+/// Records the messages that `event` sent, delivered or lost. The user can deliver a message earlier or later
+/// than scheduled.
 fn follow<'a>(ways: &mut BTreeMap<MessageId, Way<'a>>, event: &'a Event) {
     if let Trigger::Arrival(packet) = &event.trigger {
         ways.insert(packet.id, Way { event: event.id, end: event.at, ..Way::of(packet) });
@@ -87,7 +88,8 @@ fn follow<'a>(ways: &mut BTreeMap<MessageId, Way<'a>>, event: &'a Event) {
     }
 }
 
-/// Heartbeats and answers are drawn thin, they are the daily round; and so is what clients ask, which their lanes show.
+/// Returns whether a message is routine: a heartbeat, a successful AppendEntries reply, or client traffic,
+/// which the client lanes already show.
 fn is_thin(packet: &Packet) -> bool {
     match &packet.body {
         Body::Server(Message::AppendEntries(append)) => append.entries.is_empty(),

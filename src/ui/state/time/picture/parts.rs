@@ -1,4 +1,4 @@
-//! What a picture is made of: lanes, stretches, operations, and what can be pointed at.
+//! The parts of a history picture: lanes, spans, operations and pointer targets.
 
 use std::rc::Rc;
 
@@ -7,81 +7,79 @@ use crate::recording::chronicle::lanes::Part;
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 
-/// One points at what is no farther away, in pixels: at a point, and at a line.
+/// Maximum distance at which the pointer hits a point, in pixels.
 const REACH: f64 = 7.0;
 const REACH_OF_LINES: f64 = 4.0;
 
-/// What is drawn once for each event.
+/// The geometry of the history, computed once per event. Positions and sizes are in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picture {
-    /// The moment at x = 0, in microseconds.
+    /// The time at x = 0, in microseconds.
     pub origin: f64,
-    /// The left end of what is seen.
+    /// The x coordinate at which the visible range starts.
     pub left: f64,
-    /// The lanes from above.
+    /// The servers' lanes, from top to bottom.
     pub rows: Vec<Row>,
-    /// The clients' lanes below them.
+    /// The clients' lanes, below the servers'.
     pub clients: Vec<ClientRow>,
-    /// Near by: messages.
+    /// Message lines; empty when zoomed out.
     pub flights: Rc<Flights>,
-    /// From afar: how many there were, in steps from few to most.
+    /// Message density as one path per shade, lightest first; empty when zoomed in.
     pub density: Vec<String>,
-    /// What can be pointed at, beside messages.
+    /// Pointer targets other than messages.
     pub hits: Vec<Hit>,
-    /// Where what is known of the future ends.
+    /// Position of the latest time the run has reached.
     pub known: f64,
-    /// Where a leader found something committed: a square in its lane.
+    /// A path with a square in the leader's lane for each commit.
     pub commits: String,
-    /// Where an invariant broke.
+    /// Positions of invariant violations.
     pub broken: Vec<f64>,
-    /// Cuts: from where to where, and what was said.
+    /// The start, end and label of each period with cut links.
     pub cuts: Vec<(f64, f64, String)>,
-    /// The ruler: where, and what it says.
+    /// The position and label of each ruler tick.
     pub ticks: Vec<(f64, String)>,
-    /// The line on which the ruler's words stand.
+    /// The baseline of the ruler's labels.
     pub bottom: f64,
-    /// Where the lanes end and the ruler begins.
+    /// The y coordinate at which the lanes end and the ruler begins.
     pub floor: f64,
-    /// Whether single messages are looked at.
+    /// Whether the view is zoomed in far enough to emphasize single messages.
     pub is_near: bool,
-    /// The breadth of a letter.
+    /// Approximate width of a character.
     pub letter: f64,
-    /// From one lane to the next.
+    /// Vertical distance between lanes.
     pub step: f64,
-    /// In how many columns all lanes' names would have room.
+    /// Number of columns the lane labels need in order not to overlap.
     pub columns: usize,
 }
 
-/// Messages as lines, the same at all moments of a run.
+/// Message lines as SVG paths. They do not depend on the playhead.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Flights {
-    /// Heartbeats and their answers.
+    /// Routine messages: heartbeats, acknowledgements and client traffic.
     pub thin: String,
-    /// All others.
+    /// All other messages.
     pub thick: String,
-    /// Where they were lost.
+    /// A cross for each lost message.
     pub lost: String,
-    /// Where they can be pointed at.
+    /// The messages' pointer targets.
     pub hits: Vec<Hit>,
 }
 
-/// Stretches of a lane: from, to, and the term, or none when down.
+/// The spans of a lane: start, end, and the term, or `None` while the server is down.
 pub type Stretches = Vec<(f64, f64, Option<Term>)>;
 
-/// Something that can be pointed at: a line, or a point if both ends are one, and its event.
+/// A pointer target: a line segment, or a point if both ends are equal.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Hit {
-    /// One end.
     pub from: (f64, f64),
-    /// The other.
     pub to: (f64, f64),
-    /// What happened there.
+    /// The event that a click selects.
     pub event: EventId,
 }
 
 impl Picture {
-    /// What is pointed at in this place, if something is near: what stands in the lanes before the messages that cross them.
-    /// What stands in another lane is not, however low lanes are.
+    /// Returns the event nearest to a point, if one is close enough. Marks take priority over messages. Marks
+    /// in other lanes are ignored, however thin the lanes are.
     pub fn hit(&self, x: f64, y: f64) -> Option<EventId> {
         let reaches = |hit: &&Hit| !hit.is_point() || (hit.from.1 - y).abs() <= self.step / 2.0;
         let nearest = |hits: &[Hit]| {
@@ -102,7 +100,7 @@ impl Hit {
         if self.is_point() { REACH } else { REACH_OF_LINES }
     }
 
-    /// How far a place is from it.
+    /// Returns the distance from a point to this segment.
     fn distance(&self, x: f64, y: f64) -> f64 {
         let (along, across) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
         let length = along * along + across * across;
@@ -112,77 +110,69 @@ impl Hit {
     }
 }
 
-/// One lane, drawn.
+/// The geometry of a server's lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// Whose.
     pub server: ServerId,
-    /// The middle of the lane.
+    /// The lane's centre line.
     pub y: f64,
-    /// Half its height.
+    /// Half the lane's height.
     pub half: f64,
-    /// Its stretches: from, to, and the term, or none when down.
     pub spans: Stretches,
-    /// What it is in each of them, and whether it stalls.
+    /// For each span, the server's role and whether it is paused.
     pub parts: Vec<(Part, bool)>,
-    /// Where elections were won.
+    /// Positions of elections won.
     pub crowns: Vec<f64>,
-    /// Where it crashed.
+    /// Positions of crashes.
     pub crashes: Vec<f64>,
-    /// When its timer is due.
+    /// Position of the next election timeout, if it is shown.
     pub due: Option<f64>,
 }
 
-/// A client's lane, drawn.
+/// The geometry of a client's lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientRow {
-    /// Whose.
     pub client: ClientId,
-    /// The middle of the lane.
+    /// The lane's centre line.
     pub y: f64,
-    /// Half its height.
+    /// Half the lane's height.
     pub half: f64,
-    /// Its operations.
     pub calls: Vec<CallBar>,
-    /// Those too narrow for words, as one path for each way in which they ended.
+    /// The bars that are too narrow for a label, as one path per outcome.
     pub bars: Vec<(CallEnd, String)>,
-    /// Where it asked once more.
+    /// Positions of retries.
     pub retries: Vec<f64>,
 }
 
-/// One operation, from call to answer.
+/// The bar of one operation, from call to answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CallBar {
-    /// Where it begins.
+    /// The left edge.
     pub from: f64,
-    /// Where it ends, or how far it has come.
+    /// The right edge. An open operation extends to the end of the canvas.
     pub to: f64,
-    /// What is wanted, and the answer.
+    /// The label: the command and, if there is one, its answer.
     pub text: String,
-    /// How it ended.
     pub end: CallEnd,
-    /// The events in which it began and ended.
+    /// The events in which the operation began and ended.
     pub events: (EventId, Option<EventId>),
 }
 
 /// How an operation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallEnd {
-    /// Not yet.
+    /// Still waiting for an answer.
     Open,
-    /// With an answer.
     Answered,
-    /// It was refused.
     Refused,
-    /// Nobody knows.
+    /// The client gave up without learning the outcome.
     Unknown,
 }
 
 impl CallEnd {
-    /// All of them.
     pub const ALL: [CallEnd; 4] = [CallEnd::Open, CallEnd::Answered, CallEnd::Refused, CallEnd::Unknown];
 
-    /// How a bar that ends so is drawn.
+    /// Returns the CSS classes of a bar with this outcome.
     pub fn class(self) -> &'static str {
         match self {
             CallEnd::Open => "call open",

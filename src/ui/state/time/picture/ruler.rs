@@ -1,19 +1,19 @@
-//! The ruler: a mark at every round number that leaves room for its words.
+//! The time ruler: ticks at round times, spaced so that their labels fit.
 
 use crate::raft::Time;
 use crate::ui::state::time::picture::Drawing;
 use crate::ui::state::time::picture::parts::Picture;
 
-/// Two marks stand at least so far apart, in pixels.
+/// Minimum distance between ticks, in pixels.
 const APART: f64 = 90.0;
 
-/// How broad a letter of its words is, in letters of the lanes' words.
+/// Character width of the ruler's labels, relative to that of the lanes' labels.
 const LETTER: f64 = 1.12;
 
 /// A minute in milliseconds.
 const MINUTE: u64 = 60_000;
 
-/// How far apart marks may be, in milliseconds.
+/// The tick intervals to choose from, in milliseconds.
 const STEPS: [u64; 22] = [
     1,
     2,
@@ -40,7 +40,7 @@ const STEPS: [u64; 22] = [
 ];
 
 impl Drawing<'_> {
-    /// Where the marks are, and what they say.
+    /// Returns the position and label of each tick.
     pub(crate) fn ticks(&self) -> Vec<(f64, String)> {
         let pixels = |ms: &u64| *ms as f64 * 1_000.0 * self.canvas.scale;
         let step = STEPS.into_iter().find(|ms| pixels(ms) >= APART).unwrap_or(6_000 * MINUTE);
@@ -50,8 +50,7 @@ impl Drawing<'_> {
     }
 }
 
-/// Between which places the ruler is shown, in a box of which it may use this part: words that reach beyond it are left out
-/// whole.
+/// Narrows the range `(left, right)` so that clipping the ruler to it cuts no label in half.
 pub fn ends(picture: &Picture, (left, right): (f64, f64), shift: f64) -> (f64, f64) {
     let words = picture.ticks.iter().map(|(x, text)| {
         let half = 0.5 * text.len() as f64 * LETTER * picture.letter;

@@ -1,4 +1,4 @@
-//! What is drawn for the stretch that is seen, and when that is drawn anew.
+//! Draws the visible range of the history and decides when a cached picture can be reused.
 
 use std::rc::Rc;
 
@@ -11,38 +11,38 @@ use crate::ui::state::time::picture::parts::Flights;
 use crate::ui::state::time::picture::{Canvas, MOST_LINES, is_distant};
 use crate::ui::state::time::window::{NAME, PLAYHEAD, SPANS, Window, most};
 
-/// Events that happen once more for the picture, at the most: more than there can be for so many lines.
+/// Maximum number of events replayed for one picture; more than `MOST_LINES` messages can cause.
 const MOST_RECALLED: usize = 6 * MOST_LINES as usize;
-/// A message that arrives in sight may have been sent so many microseconds before.
+/// How long before the visible range to look for messages that arrive in it, in microseconds.
 const JOURNEY: f64 = 100_000.0;
-/// The picture begins at a multiple of this share of what is seen.
+/// A picture's origin is a multiple of this fraction of the visible duration.
 const ORIGINS: f64 = 0.25;
-/// How high a lane's name is when a room looks on.
+/// Height of a lane's label in the presenter view, in pixels.
 const LARGE_NAME: f64 = 13.0;
 
-/// What a picture was drawn for.
+/// The cache key of a picture.
 #[derive(Clone, Debug)]
 pub(crate) struct Drawn {
     frame: Rc<Frame>,
     stretch: Stretch,
 }
 
-/// A stretch of a run as a box shows it: what is drawn of it stays the same.
+/// Everything besides the frame that a picture depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Stretch {
     size: (f64, f64, bool),
     span: f64,
     origin: f64,
-    /// Whether it is drawn without messages, and with all that was known.
+    /// Whether the message density is drawn instead of single messages.
     afar: bool,
     edition: u32,
 }
 
-/// Messages, and what they were drawn for: the stretch, the latest event that was known, and how many lanes there were.
+/// Message lines with their cache key: the viewport, the latest known event and the number of lanes.
 pub(crate) type Flown = ((Stretch, EventId, usize), Rc<Flights>);
 
 impl Window {
-    /// Goes with the time, and draws the picture anew if it is another one.
+    /// Scrolls to `now` and redraws the picture if it is out of date.
     pub fn follow(&mut self, player: &Player, frame: &Rc<Frame>, now: Time, latest: Time) {
         self.keep_to_the_run(latest);
         self.walk(now);
@@ -56,7 +56,7 @@ impl Window {
             name: if self.large { LARGE_NAME } else { NAME },
             origin: stretch.origin,
             left: (self.start - stretch.origin) * self.scale(),
-            // What comes into sight before the next event is drawn too.
+            // Also draw what may scroll into view before the next event.
             end: stretch.origin + (2.0 + ORIGINS) * self.span,
             scale: self.scale(),
             latest,
@@ -69,7 +69,7 @@ impl Window {
         self.drawn = Some(Drawn { frame: frame.clone(), stretch });
     }
 
-    /// The window as it will be at this later moment, with the picture that it has now.
+    /// Returns a copy scrolled to the later time `at`, without redrawing.
     pub fn ahead(&self, at: Time, latest: Time) -> Window {
         let mut window = self.clone();
         window.keep_to_the_run(latest.max(at));
@@ -77,7 +77,8 @@ impl Window {
         window
     }
 
-    /// What is seen. It begins at a round place, so that what has not changed is not written anew as time goes on.
+    /// Returns the current viewport. Its origin snaps to a grid, so scrolling rarely changes the coordinates
+    /// in the DOM.
     fn stretch(&self, player: &Player) -> Stretch {
         let step = self.span * ORIGINS;
         let origin = (self.start / step).floor() * step;
@@ -86,7 +87,7 @@ impl Window {
         Stretch { size, span: self.span, origin, afar, edition: player.edition() }
     }
 
-    /// The messages of a stretch: the same for all moments, until more is known.
+    /// Returns the viewport's message lines, from the cache if possible.
     fn flights(&mut self, canvas: Canvas, stretch: Stretch, player: &Player, frame: &Frame) -> Rc<Flights> {
         let chronicle = player.chronicle();
         let lanes = chronicle.lanes.len() + frame.cluster.clients.len();
@@ -102,7 +103,7 @@ impl Window {
         flights
     }
 
-    /// The whole run changes only where it goes on.
+    /// Redraws the overview if the run or the width has changed.
     fn draw_overview(&mut self, player: &Player, latest: Time) {
         let ends = (self.margins().left, self.width - self.margins().right);
         let of = (ends, latest, player.edition(), player.chronicle().last());
@@ -111,13 +112,13 @@ impl Window {
         }
     }
 
-    /// Behind the latest moment no more is seen than where the run goes on.
+    /// Limits zooming and scrolling so that the view does not move past the end of the run.
     pub(crate) fn keep_to_the_run(&mut self, latest: Time) {
         self.span = self.span.clamp(SPANS.0, most(latest));
         self.start = self.start.clamp(0.0, (latest.0 as f64 - PLAYHEAD * self.span).max(0.0));
     }
 
-    /// The playhead stays in sight, unless somebody looks elsewhere while the run stands.
+    /// Keeps the playhead in view, unless the user is dragging it or has panned away while paused.
     fn walk(&mut self, now: Time) {
         let at = now.0 as f64;
         let seen = (self.start..self.start + self.span).contains(&at);
@@ -130,8 +131,8 @@ impl Window {
         }
     }
 
-    /// Whether from so far away nobody sees a difference: all that was known is drawn, and shown up to the playhead;
-    /// what happened since would be less than a pixel.
+    /// Returns whether the view is zoomed out so far that the cached picture is less than a pixel behind
+    /// `frame`.
     fn is_as_good(&self, drawn: &Drawn, frame: &Frame) -> bool {
         let pixel = 1.0 / self.scale();
         drawn.stretch.afar
@@ -139,13 +140,12 @@ impl Window {
             && frame.cluster.now.0 as f64 <= drawn.frame.cluster.now.0 as f64 + pixel
     }
 
-    /// Whether what was drawn can still be shown.
     fn suffices(&self, drawn: &Drawn, frame: &Rc<Frame>, stretch: Stretch) -> bool {
         drawn.stretch == stretch && (Rc::ptr_eq(&drawn.frame, frame) || self.is_as_good(drawn, frame))
     }
 }
 
-/// Whether so many messages were sent between these moments that they cannot be lines.
+/// Returns whether too many messages were sent between two times to draw them as lines.
 fn is_afar(player: &Player, from: f64, to: f64) -> bool {
     let mut sent = 0;
     player.chronicle().busy.range(from as u64 / TENTH..=to as u64 / TENTH).any(|(_, busy)| {

@@ -1,4 +1,4 @@
-//! What is seen of a run, while it goes on and while somebody looks elsewhere.
+//! Tests of scrolling, zooming and caching in the history.
 
 use super::*;
 use crate::recording::Player;
@@ -111,7 +111,7 @@ fn every_message_in_sight_is_a_line_wherever_one_looks_from() {
         let (start, end) = window.seen();
         let events = player.recall(Time(start as u64), Time(end as u64).min(latest), 100_000);
         let sent = events.iter().flat_map(Event::sent).count();
-        // Lines begin at tenths of a pixel.
+        // Allow for coordinates being rounded to tenths of a pixel.
         let seen = start - 1_000.0..end + 1_000.0;
         let begins = |hit: &&Hit| seen.contains(&(window.moment(hit.from.0 + window.shift()).0 as f64));
         let lines = window.picture.flights.hits.iter().filter(begins).count();
