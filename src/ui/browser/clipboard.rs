@@ -1,5 +1,5 @@
-//! Copying a text, also where the page came over plain HTTP: there browsers offer no clipboard and copy only what is
-//! selected in a field.
+//! Copies text to the clipboard. Over plain HTTP the Clipboard API is missing, so the fallback copies from a
+//! temporary text field.
 
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
@@ -8,7 +8,7 @@ use web_sys::{HtmlDocument, HtmlTextAreaElement};
 
 use crate::ui::browser::document;
 
-/// Copies a text, and reports whether the browser let it.
+/// Copies `text` and reports whether the browser allowed it.
 pub fn copy(text: &str, report: impl FnOnce(bool) + 'static) {
     let navigator = web_sys::window().map(|window| window.navigator());
     let clipboard = navigator.filter(|navigator| {
@@ -18,7 +18,7 @@ pub fn copy(text: &str, report: impl FnOnce(bool) + 'static) {
     let written = navigator.clipboard().write_text(text);
     let text = text.to_owned();
     spawn_local(async move {
-        // In a frame that may not use the clipboard, a selected field still works.
+        // The fallback also works in an iframe that has no clipboard permission.
         report(JsFuture::from(written).await.is_ok() || copy_from_a_field(&text).is_some());
     });
 }

@@ -1,4 +1,4 @@
-//! Fetching a file of the page, and reading one that somebody chose.
+//! Fetches the site's files and reads files that the user picked.
 
 use js_sys::Uint8Array;
 use wasm_bindgen::{JsCast, JsValue};
@@ -7,10 +7,11 @@ use web_sys::{File, Response};
 
 use crate::script::decode::decode;
 
-/// Fetches what is at this address.
+/// Fetches a URL.
 ///
 /// # Errors
-/// If the host does not answer, or says that nothing is there.
+///
+/// If the request fails or the response has an error status.
 pub async fn fetch(address: &str) -> Result<Response, String> {
     let window = web_sys::window().ok_or("there is no page")?;
     let answer = JsFuture::from(window.fetch_with_str(address)).await.map_err(no_answer)?;
@@ -18,10 +19,11 @@ pub async fn fetch(address: &str) -> Result<Response, String> {
     if response.ok() { Ok(response) } else { Err(format!("the server answers {}", response.status())) }
 }
 
-/// Fetches the text at this address.
+/// Fetches a URL as text.
 ///
 /// # Errors
-/// As `fetch`, or if the connection breaks off.
+///
+/// As for [`fetch`], or if the connection is lost.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
     let text = fetch(address).await?.text().map_err(no_answer)?;
     JsFuture::from(text).await.map_err(no_answer)?.as_string().ok_or_else(|| "it is no text".into())
@@ -31,13 +33,14 @@ fn no_answer(_: JsValue) -> String {
     "the network does not answer".into()
 }
 
-/// Reads a file of text that somebody chose. What is no text has `U+FFFD` in place of what can't be read.
+/// Reads a file as text, replacing invalid bytes with `U+FFFD`.
 ///
 /// # Errors
-/// If the browser cannot read it, for example because it was moved meanwhile.
+///
+/// If the browser cannot read the file, for example because it has been moved.
 pub async fn read(file: &File) -> Result<String, String> {
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| "the browser cannot read it")?;
     let bytes = Uint8Array::new(&buffer).to_vec();
-    // Whoever opens it says what is wrong with it, and tells by these marks that it is no text.
+    // The caller recognizes a binary file by the replacement characters and reports it.
     Ok(decode(bytes.clone()).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
 }

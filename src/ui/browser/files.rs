@@ -1,4 +1,4 @@
-//! Files that the page hands over: texts, and pictures with the letters that they need.
+//! Downloads: text files, and pictures with their fonts embedded.
 
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -11,33 +11,33 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::{self, Format, Title, View, palette};
 
-/// The typefaces of the page, and where they are.
+/// The family and path of each of the page's fonts.
 const FACES: [(&str, &str); 2] =
     [("Inter", "fonts/inter.woff2"), ("JetBrains Mono", "fonts/jetbrains-mono.woff2")];
-/// So many pixels of a PNG for each one of the screen.
+/// PNG pixels per CSS pixel.
 const FINER: f64 = 2.0;
 
-/// Hands a text over.
+/// Downloads `text` as a file called `name`.
 pub fn hand_over(name: &str, text: &str) {
     if let Some(url) = url_of(text) {
         follow(name, &url);
-        // It only fails for what is no such address.
+        // This fails only for an invalid URL.
         let _ = Url::revoke_object_url(&url);
     }
 }
 
-/// An address under which a text can be saved.
+/// Creates an object URL from which `text` can be downloaded.
 pub(crate) fn url_of(text: &str) -> Option<String> {
     let blob = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok()?;
     Url::create_object_url_with_blob(&blob).ok()
 }
 
-/// What a file is called: without what separates folders.
+/// Replaces path separators in `name` with hyphens.
 pub(crate) fn file_name(name: &str) -> String {
     name.replace(['/', '\\', ':'], "-")
 }
 
-/// Follows a link to a file of this name.
+/// Downloads `url` as a file called `name` by clicking a temporary link.
 fn follow(name: &str, url: &str) {
     let link = document().create_element("a").ok().and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok());
     if let Some(link) = link {
@@ -47,7 +47,7 @@ fn follow(name: &str, url: &str) {
     }
 }
 
-/// Hands a view over as a picture, or tells why not.
+/// Downloads a view as a picture, or sends [`Msg::Unsaved`] with the reason.
 pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Msg>) {
     let palette = palette::of(model.screen.is_dark());
     let drawing = picture::drawing(model, view, palette).or_else(|| page::drawing(&document(), view));
@@ -70,14 +70,14 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
     });
 }
 
-/// The page's own address, if a run stands in it.
+/// Returns the page's URL if it has a fragment, which is where a shared run is stored.
 fn link() -> Option<String> {
     let location = web_sys::window()?.location();
     location.hash().ok().filter(|hash| hash.len() > 1)?;
     location.href().ok()
 }
 
-/// The typefaces, as a picture carries them; what cannot be fetched is left to the system.
+/// Returns CSS that embeds the fonts. A font that cannot be fetched falls back to a system font.
 async fn faces() -> String {
     let mut faces = String::new();
     for (family, path) in FACES {
@@ -90,7 +90,7 @@ async fn faces() -> String {
     faces
 }
 
-/// A file of the page in base64.
+/// Fetches a file and encodes it as base64.
 async fn fetched(path: &str) -> Option<String> {
     let window = web_sys::window()?;
     let response = fetching::fetch(path).await.ok()?;
@@ -99,7 +99,7 @@ async fn fetched(path: &str) -> Option<String> {
     window.btoa(&bytes).ok()
 }
 
-/// A picture drawn in pixels, as an address that holds it.
+/// Rasterizes an SVG and returns it as a data URL.
 async fn png(svg: &str) -> Result<String, JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg)));

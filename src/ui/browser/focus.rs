@@ -1,5 +1,7 @@
-//! The focus stays where one works. What has it may go with what is done, a message that is dropped or a dialog that
-//! closes: then what is near takes its place, of the same name if possible, and nobody begins anew at the page's top.
+//! Restores the keyboard focus when the focused element disappears, for example when a dialog closes.
+//!
+//! The focus moves to a nearby element, with the same label if possible, so that keyboard users do not have
+//! to start again at the top of the page.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -11,45 +13,45 @@ use web_sys::{Element, Event, HtmlElement};
 use crate::ui::base::ids::{COMMAND, NOTE};
 use crate::ui::browser::document;
 
-/// What can have the focus.
+/// CSS selector for focusable elements.
 const FOCUSABLE: &str = "button:not(:disabled), a[href], input:not(:disabled), select:not(:disabled), \
                          textarea:not(:disabled), summary, [tabindex='0']";
-/// Where the focus goes if nothing is left near where it was.
+/// Id of the element that gets the focus if no nearby one is left.
 const LAST_RESORT: &str = "play";
 
-/// What had the focus last, and where that stood.
+/// The last focused element and its position in the DOM.
 #[derive(Clone)]
 struct Held {
     element: HtmlElement,
     name: String,
-    /// From the inside.
+    /// Innermost first.
     around: Vec<Element>,
 }
 
 #[derive(Default)]
 struct Known {
     held: Option<Held>,
-    /// What had it before a dialog was opened, or a line gone to.
+    /// The element that was focused before a dialog, the command line or the note field.
     outside: Option<Held>,
-    /// It was taken away, be it by whoever has it or with its element.
+    /// Whether `focusout` has fired, because the user left the element or it was removed.
     is_left: bool,
 }
 
-/// Follows the focus.
+/// Tracks the focus so that it can be restored.
 pub struct Keeper {
     known: Rc<RefCell<Known>>,
     _listeners: [EventListener; 3],
 }
 
 impl Keeper {
-    /// Begins to follow it.
+    /// Starts listening for focus changes.
     pub fn new() -> Keeper {
         let known = Rc::<RefCell<Known>>::default();
         let window = web_sys::window().expect("the page has a window");
         let hear = |name: &'static str, deed: fn(&mut Known, &Event)| {
             let known = known.clone();
             EventListener::new(&window, name, move |event| {
-                // Who gives the focus away while it is mended is heard by nobody.
+                // Ignore the focus events that we cause while restoring the focus.
                 if let Ok(mut known) = known.try_borrow_mut() {
                     deed(&mut known, event);
                 }
@@ -58,25 +60,25 @@ impl Keeper {
         let listeners = [
             hear("focusin", |known, event| known.enter(event)),
             hear("focusout", |known, _| known.is_left = true),
-            // Who presses beside it wants to be elsewhere.
+            // A click moves the focus on purpose, so do not restore it.
             hear("pointerdown", |known, _| known.held = None),
         ];
         Keeper { known, _listeners: listeners }
     }
 
-    /// From the command line, or that for notes, back to where one was before.
+    /// Returns the focus from the command line or the note field to where it was before.
     pub fn leave_line(&self) {
         let line = document().active_element().filter(is_line);
         let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) else { return };
         let before = self.known.borrow_mut().outside.take();
-        // Neither fails on an element of the page.
+        // Neither call fails for an element in the document.
         let _ = match before.and_then(Held::itself_or_successor) {
             Some(before) => before.focus(),
             None => line.blur(),
         };
     }
 
-    /// If what had the focus is gone, something else gets it.
+    /// Focuses a nearby element if the focused one was removed, disabled or hidden.
     pub fn mend(&self) {
         let page = document();
         if page.active_element().is_some_and(|active| active.tag_name() != "BODY") {
@@ -92,7 +94,7 @@ impl Keeper {
             drop(known);
             let next = held.successor().or_else(|| outside.and_then(Held::itself_or_successor));
             let last = || page.get_element_by_id(LAST_RESORT)?.dyn_into::<HtmlElement>().ok();
-            // It fails for what cannot have it, and this can.
+            // This cannot fail, because the element is focusable.
             let _ = next.or_else(last).map(|next| next.focus());
         } else if is_left {
             known.held = None;
@@ -127,7 +129,7 @@ impl Held {
         Held { name: name(&element), element, around }
     }
 
-    /// Whether one comes back from there: a dialog, a line.
+    /// Returns whether the focus should go back afterwards, as from a dialog or the command line.
     fn is_aside(&self) -> bool {
         is_line(&self.element) || self.around.iter().any(|one| one.tag_name() == "DIALOG")
     }
@@ -136,7 +138,8 @@ impl Held {
         if is_seen(&self.element) { Some(self.element) } else { self.successor() }
     }
 
-    /// In the innermost of what stood around it and is there yet: what is called the same, or what comes first.
+    /// Finds a replacement in the nearest remaining ancestor: an element with the same label, or else the
+    /// first focusable one.
     fn successor(&self) -> Option<HtmlElement> {
         let there = self.around.iter().filter(|one| one.is_connected());
         there
@@ -149,7 +152,6 @@ impl Held {
     }
 }
 
-/// Whether a key leads to it from anywhere.
 fn is_line(element: &Element) -> bool {
     [COMMAND, NOTE].contains(&element.id().as_str())
 }
@@ -160,7 +162,6 @@ fn focusable(within: &Element) -> Vec<HtmlElement> {
     all.filter(is_seen).collect()
 }
 
-/// Whether it is on the page and takes room there.
 fn is_seen(element: &HtmlElement) -> bool {
     element.is_connected() && element.get_bounding_client_rect().width() > 0.0
 }

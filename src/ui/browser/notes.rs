@@ -1,5 +1,5 @@
-//! A line between the window that the room sees and the one with the notes: both on the same machine, in the same
-//! browser, and on nobody's network.
+//! Connects the presentation to the speaker notes window. It uses a `BroadcastChannel`, so nothing leaves the
+//! browser.
 
 use std::rc::Rc;
 
@@ -14,23 +14,23 @@ use crate::ui::state::learning::presenting::{Desk, Wish};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 
-/// What stands behind the `#` of the notes' window, before the name of the line.
+/// The start of the notes window's URL fragment. The channel's name comes after it.
 pub const MARK: &str = "#notes=";
-/// Said when the page is left.
+/// The message sent when the presentation's page closes.
 pub const GONE: &str = "gone";
-/// Under which name a page that is loaded again finds its line.
+/// Session storage key of the channel's name, used to reconnect after a reload.
 const KEPT: &str = "notes";
-/// What a window is opened with, to be one of its own and no tab.
+/// Makes the browser open a separate window instead of a tab.
 const SHAPE: &str = "popup,width=760,height=860";
 
-/// One end of a line.
+/// One end of the channel.
 pub struct Line {
     channel: BroadcastChannel,
     _hears: EventListener,
 }
 
 impl Line {
-    /// The line of this name; `heard` gets what is said at the other end. None where the browser knows no such lines.
+    /// Opens the channel `name`, or returns `None` if the browser has no `BroadcastChannel`.
     pub fn open(name: &str, heard: Callback<String>) -> Option<Line> {
         let channel = BroadcastChannel::new(&format!("raftarium notes {name}")).ok()?;
         let hears = EventListener::new(&channel, "message", move |event| {
@@ -40,9 +40,9 @@ impl Line {
         Some(Line { channel, _hears: hears })
     }
 
-    /// Says something to the other end.
+    /// Sends a message to the other end.
     pub fn say(&self, text: &str) {
-        // It fails for what cannot be cloned, and a text can.
+        // This cannot fail, because strings can always be cloned.
         let _ = self.channel.post_message(&text.into());
     }
 }
@@ -53,17 +53,18 @@ impl Drop for Line {
     }
 }
 
-/// The presentation's end: it tells the notes whenever there is something else to tell.
+/// The presentation's end of the channel, which keeps the notes window up to date.
 pub struct Prompter {
     line: Line,
     told: Option<(Rc<Learning>, bool)>,
 }
 
 impl Prompter {
-    /// Opens the notes in a window of their own.
+    /// Opens the notes window.
     ///
     /// # Errors
-    /// If the browser does not let it.
+    ///
+    /// If the browser blocks it.
     pub fn start(send: &Callback<Msg>) -> Result<Prompter, String> {
         let window = web_sys::window().ok_or("There is no page.")?;
         let name = format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
@@ -79,10 +80,10 @@ impl Prompter {
         Ok(prompter)
     }
 
-    /// Takes up the line of before the page was loaded again, if there was one.
+    /// Reconnects after a reload, if this tab had opened a notes window.
     pub fn again(send: &Callback<Msg>) -> Option<Prompter> {
         let name = storage::get_here(KEPT)?;
-        // Release 0.1.0 kept it in quotation marks.
+        // Release 0.1.0 stored the name in quotation marks.
         Prompter::on(name.trim_matches('"'), send)
     }
 
@@ -94,7 +95,7 @@ impl Prompter {
         Some(Prompter { line: Line::open(name, heard)?, told: None })
     }
 
-    /// Tells what the room sees now, if it is something else or is asked for.
+    /// Sends the presentation's state if it has changed or `is_asked` is set.
     pub fn tell(&mut self, model: &Model, is_asked: bool) {
         let same = |(learning, playing): &(Rc<Learning>, bool)| {
             Rc::ptr_eq(learning, &model.learning) && *playing == model.playback.playing
@@ -105,7 +106,7 @@ impl Prompter {
         }
     }
 
-    /// Says that the page is left.
+    /// Notifies the notes window that the page is closing.
     pub fn leave(&self) {
         self.line.say(GONE);
     }

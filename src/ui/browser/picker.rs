@@ -1,5 +1,5 @@
-//! Files where the reader wants them: the File System Access interface, in the browsers that have it. It has no
-//! stable bindings yet, so its few functions are called by name.
+//! Native Open and Save dialogs through the File System Access API. It has no stable bindings yet, so its
+//! functions are called by name.
 
 use js_sys::{Array, Function, Object, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -9,7 +9,8 @@ use web_sys::File;
 const SAVE: &str = "showSaveFilePicker";
 const OPEN: &str = "showOpenFilePicker";
 
-/// Whether this browser asks where a file is to be saved, and which is to be opened. In a frame it may refuse to.
+/// Returns whether the dialogs are available. They are not used in an iframe, where the browser may block
+/// them.
 pub fn is_there() -> bool {
     let Some(window) = web_sys::window() else { return false };
     let is_framed = window.top().ok().flatten().is_none_or(|top| top != window);
@@ -20,10 +21,11 @@ fn function(of: &JsValue, name: &str) -> Option<Function> {
     Reflect::get(of, &name.into()).ok()?.dyn_into().ok()
 }
 
-/// Asks where a file is to be saved, and saves it; false if the reader thinks better of it.
+/// Asks where to save `text` and writes it. Returns false if the user cancels.
 ///
 /// # Errors
-/// If it could not be saved: what the browser says.
+///
+/// The browser's message, if saving fails.
 pub async fn save(name: &str, text: String) -> Result<bool, String> {
     let done = async {
         let window: JsValue = web_sys::window().into();
@@ -37,10 +39,11 @@ pub async fn save(name: &str, text: String) -> Result<bool, String> {
     unless_closed(done.await).map(|saved| saved.is_some())
 }
 
-/// Asks which file is to be opened; none if the reader thinks better of it.
+/// Asks for a file to open. Returns `None` if the user cancels.
 ///
 /// # Errors
-/// If it cannot be opened: what the browser says.
+///
+/// The browser's message, if opening fails.
 pub async fn open() -> Result<Option<File>, String> {
     let done = async {
         let window: JsValue = web_sys::window().into();
@@ -50,7 +53,7 @@ pub async fn open() -> Result<Option<File>, String> {
     Ok(unless_closed(done.await)?.and_then(|file| file.dyn_into().ok()))
 }
 
-/// Nothing, if the dialog was closed; what the browser says, if something else went wrong.
+/// Maps a cancelled dialog to `Ok(None)` and any other error to its message.
 fn unless_closed(done: Result<JsValue, JsValue>) -> Result<Option<JsValue>, String> {
     done.map(Some).or_else(|why| {
         let said = |name: &str| Reflect::get(&why, &name.into()).ok().and_then(|said| said.as_string());

@@ -1,4 +1,4 @@
-//! Earlier releases that a deployment keeps beside this page, in folders `v/NAME/`.
+//! Finds earlier releases that are deployed next to this page, under `v/NAME/`.
 
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, Url};
@@ -8,7 +8,7 @@ use crate::ui::browser::document;
 use crate::ui::browser::fetching::fetch_text;
 use crate::ui::state::msg::Msg;
 
-/// Looks for a release, and tells where the run behind this fragment can be opened in it; nothing if it isn't kept.
+/// Sends the URL that opens `fragment` in the release `name`, if that release is deployed.
 pub fn find(name: &'static str, fragment: String, send: Callback<Msg>) {
     spawn_local(async move {
         for folder in folders(name) {
@@ -19,7 +19,7 @@ pub fn find(name: &'static str, fragment: String, send: Callback<Msg>) {
     });
 }
 
-/// Returns where the release may be: below this page, or beside it if this one is in such a folder itself.
+/// Returns the release's possible URLs: below this page, and next to it if this page is itself under `v/`.
 fn folders(name: &str) -> Vec<String> {
     let page = document().base_uri().ok().flatten().unwrap_or_default();
     let below = Url::new_with_base(&format!("v/{name}/"), &page);
@@ -28,7 +28,8 @@ fn folders(name: &str) -> Vec<String> {
     beside.into_iter().chain([below]).flatten().map(|url| url.href()).collect()
 }
 
-/// Whether another release of the page is at this address. Many hosts answer with this very page where nothing is.
+/// Returns whether a different release is served at `folder`. Many hosts serve the current page for unknown
+/// paths.
 async fn is_release(folder: &str) -> bool {
     let Ok(text) = fetch_text(folder).await else { return false };
     let own = document().query_selector("script[data-wasm]").ok().flatten();

@@ -1,8 +1,8 @@
-//! What the page keeps in the browser. Its names contain the page's path, so that releases side by side on one origin keep
-//! their own.
+//! Local and session storage. Keys contain the page's path, so several releases on one origin do not
+//! overwrite each other's data.
 //!
-//! Release 0.1.0 had names without a path. What lies under them is read where the page has nothing of that name, and stays
-//! as it is, because that release may still use it.
+//! Release 0.1.0 used keys without a path. They are read as a fallback but never changed, because that
+//! release may still use them.
 
 use std::collections::BTreeMap;
 
@@ -11,10 +11,10 @@ use web_sys::Storage;
 
 use crate::ui::browser::may_remember;
 
-/// What the names of release 0.1.0 begin with.
+/// Key prefix of release 0.1.0.
 const OLD: &str = "raftarium.";
 
-/// Returns the name under which this page keeps something.
+/// Returns this page's storage key for `name`.
 fn own(name: &str) -> String {
     let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();
     let folder = path.rfind('/').map_or("/", |end| &path[..=end]);
@@ -26,29 +26,29 @@ fn read(storage: &Storage, name: &str) -> Option<String> {
     item(own(name)).or_else(|| item(format!("{OLD}{name}")))
 }
 
-/// Reads what is kept under this name; `None` if nothing is.
+/// Reads an item from local storage.
 pub fn get(name: &str) -> Option<String> {
     may_remember().then(|| read(&LocalStorage::raw(), name)).flatten()
 }
 
-/// Reads what this tab keeps under this name; `None` if it keeps nothing.
+/// Reads an item from this tab's session storage.
 pub fn get_here(name: &str) -> Option<String> {
     may_remember().then(|| read(&SessionStorage::raw(), name)).flatten()
 }
 
-/// Keeps a text under this name; false if there is no room.
+/// Writes an item to local storage. Returns false if storage is full or unavailable.
 pub fn set(name: &str, text: &str) -> bool {
     may_remember() && LocalStorage::raw().set_item(&own(name), text).is_ok()
 }
 
-/// Keeps a text in this tab alone. If there is no room, it does without.
+/// Writes an item to this tab's session storage, ignoring failures.
 pub fn set_here(name: &str, text: &str) {
     if may_remember() {
         let _ = SessionStorage::raw().set_item(&own(name), text);
     }
 }
 
-/// Removes what this page keeps under this name. What release 0.1.0 keeps there stays; an empty text hides it.
+/// Removes an item. If release 0.1.0 has one of the same name, an empty value is stored to hide it.
 pub fn remove(name: &str) {
     LocalStorage::delete(own(name));
     if get(name).is_some() {
@@ -56,7 +56,7 @@ pub fn remove(name: &str) {
     }
 }
 
-/// Returns all texts whose names begin so, by the rest of their names.
+/// Returns the non-empty items whose names start with `beginning`, keyed by the rest of the name.
 pub fn all(beginning: &str) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     if !may_remember() {

@@ -1,4 +1,4 @@
-//! The page's side: it starts a worker, gives it its order, hears its news.
+//! Starts a web worker, sends it a request and forwards its reports.
 
 use gloo_events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
@@ -7,21 +7,21 @@ use yew::Callback;
 
 use crate::ui::state::find::worker::{DRAFTS, FAILED, News, Order};
 
-/// A worker that searches, until it is let go.
+/// A handle to a running worker. Dropping it terminates the worker.
 pub struct Seeker {
     worker: Worker,
     _listeners: [EventListener; 2],
 }
 
 impl Seeker {
-    /// Starts one that searches. `told` gets its news, or none if it has failed.
+    /// Starts a search. `told` receives each report, or `None` if the worker fails.
     pub fn start(order: Order, told: &Callback<Option<News>>) -> Option<Seeker> {
         let read = told.reform(|said: Option<String>| said.as_deref().and_then(News::read));
         Seeker::ask(order.to_string(), &read)
     }
 
-    /// Starts one that plays lessons which are being written, `[{path: text}, {path: text}]`, the second lent by
-    /// the course.
+    /// Starts checking draft lessons. `texts` is the JSON `[{path: text}, {path: text}]`: the draft's files,
+    /// then the course files it falls back on.
     pub fn judge(texts: &str, told: &Callback<Option<String>>) -> Option<Seeker> {
         Seeker::ask(format!("{DRAFTS}{texts}"), told)
     }
@@ -34,7 +34,7 @@ impl Seeker {
                 let event: &MessageEvent = event.unchecked_ref();
                 let said = event.data().as_string();
                 match said.as_deref().and_then(News::read) {
-                    // What is posted before it listens would be lost.
+                    // A request posted before the worker is ready would be lost.
                     Some(News::Ready) if worker.post_message(&order.as_str().into()).is_ok() => {}
                     Some(News::Ready) => told.emit(None),
                     _ => told.emit(said.filter(|said| said != FAILED)),
@@ -55,7 +55,8 @@ impl Drop for Seeker {
     }
 }
 
-/// A worker with the page's own files, whose names the build has written into the boot script's element.
+/// Creates a worker from the page's own JavaScript and WebAssembly. The build writes their file names into
+/// the boot script's attributes.
 fn worker() -> Result<Worker, JsValue> {
     let page = web_sys::window().and_then(|window| window.document()).ok_or("no page")?;
     let boot = page.query_selector("script[data-wasm]")?.ok_or("no boot script")?;

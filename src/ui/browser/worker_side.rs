@@ -1,4 +1,4 @@
-//! The worker's side: it takes an order and carries it out.
+//! The code that runs inside the web worker.
 
 use js_sys::Date;
 use wasm_bindgen::JsCast;
@@ -8,16 +8,16 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 use crate::lesson::json;
 use crate::ui::state::find::worker::{DRAFTS, News, Order};
 
-/// News of how far it is comes at most so often, in milliseconds.
+/// Minimum time between progress reports, in milliseconds.
 const BETWEEN_NEWS: f64 = 100.0;
 
-/// Waits for an order.
+/// Installs the request handler and reports that the worker is ready.
 pub fn serve() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let answers = scope.clone();
     let tell = {
         let scope = scope.clone();
-        // It fails for what cannot be cloned, and a text can.
+        // This cannot fail, because strings can always be cloned.
         move |news: News| drop(scope.post_message(&news.to_string().into()))
     };
     let ready = tell.clone();
@@ -30,7 +30,7 @@ pub fn serve() {
         }
     });
     scope.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-    // For as long as the worker lives.
+    // The handler must live as long as the worker.
     hear.forget();
     ready(News::Ready);
 }

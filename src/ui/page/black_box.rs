@@ -1,7 +1,7 @@
-//! A panic loses nothing: the run as it was before is kept where the panic hook finds it, and the page offers it.
+//! Keeps a backup of the run, so that the page can offer it for download after a panic.
 //!
-//! After a panic nothing of the app may be asked any more, so all that is needed then lies here already: what was
-//! recorded is copied when something is done, and from frame to frame only two moments are noted.
+//! The app's state is unusable after a panic, so the backup is made in advance. The recording is copied only
+//! when it changes; other frames update just the times and the speed.
 
 use std::cell::{Cell, RefCell};
 use std::panic::PanicHookInfo;
@@ -16,7 +16,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::run::branches::Branches;
 use crate::ui::state::run::kept;
 
-/// The last that is known of the run.
+/// The last known state of the run.
 #[derive(Clone, Debug, Default)]
 struct Last {
     name: String,
@@ -32,18 +32,18 @@ thread_local! {
     static BROKEN: Cell<bool> = const { Cell::new(false) };
 }
 
-/// From now on a panic is shown, and the run is offered. It is said to Yew, which would put its own hook in place.
+/// Installs the panic hook. It is set through Yew, which would otherwise replace it with its own.
 pub fn watch() {
     yew::set_custom_panic_hook(Box::new(|info| {
         console_error_panic_hook::hook(info);
-        // What is pressed afterwards may panic again; the first one is the one that matters.
+        // Later input may panic again. Show only the first panic.
         if !BROKEN.replace(true) {
             show(info);
         }
     }));
 }
 
-/// Remembers how the run stands.
+/// Updates the backup from the model.
 pub fn note(model: &Model) {
     LAST.with_borrow_mut(|last| {
         (last.end, last.now, last.speed) = (model.latest, model.moment(), model.playback.stop);
@@ -58,12 +58,13 @@ pub fn note(model: &Model) {
     });
 }
 
-/// Statements are only added at the end, or cut off there before one is added.
+/// Compares two recordings cheaply. Checking the last statement is enough, because a recording changes only
+/// at its end.
 fn is_same(one: &Recording, other: &Recording) -> bool {
     one.acts.len() == other.acts.len() && one.acts.last() == other.acts.last() && one.setup == other.setup
 }
 
-/// The run as it was last known: its name and its text.
+/// Returns the name and text of the backed-up run.
 pub fn last_run() -> (String, String) {
     LAST.with_borrow(|last| {
         let text = kept::text(&last.recording, &last.branches, last.end, last.now, last.speed);
@@ -71,7 +72,7 @@ pub fn last_run() -> (String, String) {
     })
 }
 
-/// Shows the part of the page that stands by for this. Whatever of it fails, the rest is still tried.
+/// Shows the error screen. Each step is attempted even if an earlier one fails.
 fn show(info: &PanicHookInfo) {
     let Some(page) = web_sys::window().and_then(|window| window.document()) else { return };
     let set = |id: &str, name: &str, value: &str| {
@@ -79,10 +80,10 @@ fn show(info: &PanicHookInfo) {
     };
     set("app", "hidden", "");
     if let Some(broken) = page.get_element_by_id("broken") {
-        // It cannot fail: there is such an attribute, or there is none.
+        // Removing an attribute cannot fail, even if it is absent.
         let _ = broken.remove_attribute("hidden");
     }
-    // The page's own script lets nothing through to the app any more that has this.
+    // With this attribute set, the boot script stops passing input to the app.
     page.document_element().map(|root| root.set_attribute("data-broken", ""));
     fill(&page, "broken-why", &info.to_string());
     let (name, text) = last_run();

@@ -1,10 +1,10 @@
-//! What this is: its version, what it was built from, and what it may be used for.
+//! The About dialog: version, date and licences.
 
 use yew::prelude::*;
 
 use crate::version;
 
-/// What it says.
+/// Renders the dialog's content.
 pub fn view() -> Html {
     let date = match version::DATE {
         "" => "unknown",

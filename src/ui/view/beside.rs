@@ -1,5 +1,5 @@
-//! Two runs, one above the other, in step: the first difference in a sentence, both at one moment, and what came of
-//! each in numbers.
+//! The dialog that compares two runs: their first difference, both histories at the same time, and a table of
+//! results.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::ui::state::run::comparing::{BOX, Beside, Wish};
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::view::history::{Shared, still};
 
-/// What is in the dialog.
+/// Renders the dialog's content.
 pub fn view(beside: Option<&Beside>, send: &Callback<Msg>) -> Html {
     let Some(beside) = beside else { return html! {} };
     let wish = |wish: Wish| send.reform(move |_: MouseEvent| Msg::Beside(wish.clone()));
@@ -44,7 +44,7 @@ pub fn view(beside: Option<&Beside>, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// One of them: the lanes at their own size, of which a narrow screen shows what is nearest to the moment.
+/// Renders one run's history at a fixed scale. A narrow screen crops it around the playhead.
 fn run(beside: &Beside, place: usize) -> Html {
     let picture = &beside.pictures[place];
     let name = &beside.names[place];

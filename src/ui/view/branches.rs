@@ -1,4 +1,4 @@
-//! The branches of the run as a small tree: open, rename, compare, delete; undo and redo.
+//! The Branches dialog: a tree of the run's branches to open, rename, compare or delete, with undo and redo.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::run::branches::{Branch, Branches, Fork};
 use crate::ui::state::run::comparing::Wish;
 
-/// What is in the dialog.
+/// Renders the dialog's content.
 pub fn view(branches: &Branches, send: &Callback<Msg>) -> Html {
     let fork = |fork: Fork| send.reform(move |_: MouseEvent| Msg::Fork(fork.clone()));
     let (can_undo, can_redo) = branches.can();
@@ -49,7 +49,7 @@ fn one(depth: usize, branch: &Branch, branches: &Branches, send: &Callback<Msg>)
     }
 }
 
-/// The same run with one setting or rule changed.
+/// Renders the field that compares the run with a copy that has one setting or rule changed.
 fn other_setup(send: &Callback<Msg>) -> Html {
     let compare = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();

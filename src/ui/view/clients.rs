@@ -1,4 +1,4 @@
-//! The clients: whom each takes for the leader, what it asks, what it was told, and what really became of it.
+//! The Clients panel: each client's requests, the answers it got, and what really happened to them.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -20,26 +20,23 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::Change;
 use crate::ui::view::reads::SideBySide;
 
-/// How many answered operations of a client are listed.
+/// Maximum number of finished operations listed per client.
 const ANSWERED: usize = 20;
 
-/// How many changes that a client was told of are listed.
+/// Maximum number of watch events listed per client.
 const HEARD: usize = 12;
 
-/// What the list shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment.
     pub moment: Moment,
-    /// What each operation went through.
+    /// The steps of each operation.
     pub trails: Shared,
-    /// Four ways to read, compared.
+    /// The comparison of the four read modes.
     pub comparison: Rc<Comparison>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The clients and their operations, the newest first.
+/// Lists the clients and their operations.
 #[component]
 pub fn Clients(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
@@ -78,7 +75,7 @@ fn believes(client: &Client) -> String {
     format!("takes {} for the leader{waiting}", client.believes)
 }
 
-/// What a client watches, and the latest of what it was told of it, in the order in which it was.
+/// Renders the keys that a client watches and its latest watch events, oldest first.
 fn heard(client: &Client) -> Html {
     let watched: Vec<String> = client.watches.iter().map(|watch| watch.watched.to_string()).collect();
     let before = client.heard.len().saturating_sub(HEARD);
@@ -100,7 +97,7 @@ fn heard(client: &Client) -> Html {
     }
 }
 
-/// One client's operations, the newest first.
+/// Renders a client's operations, newest first.
 fn operations(client: &Client, fates: &Fates, trails: &Trails) -> Html {
     let calls = client.open.iter().chain(client.closed.iter().rev().map(Arc::as_ref).take(ANSWERED));
     let operation = |call: &Call| {
@@ -120,7 +117,7 @@ fn operations(client: &Client, fates: &Fates, trails: &Trails) -> Html {
     html! { <ul class="calls">{ for calls.map(operation) }</ul> }
 }
 
-/// What really became of an operation, and whether that is not what its client was told.
+/// Describes what really happened to an operation. The flag is true if that contradicts the client's answer.
 fn became(client: &Client, call: &Call, fates: &Fates, trails: &Trails) -> Option<(String, bool)> {
     let operation = (client.id, call.sequence);
     if call.operation.command.reads_only() {
@@ -147,7 +144,8 @@ fn became(client: &Client, call: &Call, fates: &Fates, trails: &Trails) -> Optio
     }
 }
 
-/// One client for the inspector: what it believes, what its latest operation went through, all its operations.
+/// Renders a client in the inspector: its state, the steps of its latest operation, and its recent
+/// operations.
 pub fn inspected(client: &Client, moment: &Moment, trails: &Shared, send: &Callback<Msg>) -> Html {
     let (fates, trails) = (Fates::of(&moment.cluster), trails.0.borrow());
     let patience = client.deadline.map_or("–".into(), |deadline| clock::seconds(deadline.at));
@@ -195,7 +193,7 @@ pub fn inspected(client: &Client, moment: &Moment, trails: &Shared, send: &Callb
     }
 }
 
-/// Which of its requests the leader's store remembers.
+/// Describes whether the leader's store has a session for the client.
 fn session(client: &Client, moment: &Moment) -> String {
     let cluster = &moment.cluster;
     let leader = cluster.leader().and_then(|id| cluster.machines.get(&id));

@@ -1,4 +1,4 @@
-//! The list of events: search and filters above, the events around the moment below, and a line for notes.
+//! The Events panel: filters, the events around the playhead, and a field for adding notes.
 
 use std::rc::Rc;
 
@@ -19,14 +19,10 @@ use crate::ui::state::find::listing::{Browse, Farther, ListedRow, Listing, Place
 use crate::ui::state::msg::Msg;
 use crate::words::Weight;
 
-/// What the list shows.
 #[derive(Properties)]
 pub struct Props {
-    /// The list.
     pub listing: Rc<Listing>,
-    /// The moment.
     pub moment: Moment,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
@@ -37,7 +33,7 @@ impl PartialEq for Props {
     }
 }
 
-/// The list.
+/// The Events panel.
 #[component]
 pub fn Events(props: &Props) -> Html {
     let Listing { rows, count: (found, before), within, farther, .. } = &*props.listing;
@@ -62,8 +58,8 @@ pub fn Events(props: &Props) -> Html {
     }
 }
 
-/// A box in which the row of the moment is brought into sight whenever it is another that is not. While it is the same,
-/// rows may come and go at both ends, and those that stay do not move.
+/// Scrolls the current event's row into view when it changes. Otherwise it keeps the visible rows in place
+/// while rows are added or removed at either end.
 #[hook]
 fn use_in_sight(here: Option<EventId>, ends: [Option<EventId>; 2]) -> NodeRef {
     let node = use_node_ref();
@@ -79,7 +75,7 @@ fn use_in_sight(here: Option<EventId>, ends: [Option<EventId>; 2]) -> NodeRef {
             let moved = were.iter().find_map(|(event, was)| Some(top(event)? - was));
             return element.set_scroll_top(element.scroll_top() + moved.unwrap_or_default());
         }
-        // Before the first of them it is the first that is seen.
+        // The playhead is before the first row, so scroll to the top.
         let Some(row) = find("[aria-current]") else { return element.set_scroll_top(0) };
         let (top, height) = (row.offset_top() - element.scroll_top(), element.client_height());
         if top < 0 || top + row.offset_height() > height {
@@ -89,7 +85,7 @@ fn use_in_sight(here: Option<EventId>, ends: [Option<EventId>; 2]) -> NodeRef {
     node
 }
 
-/// How many fit, and in which part of a long run that is.
+/// Describes the number of matches and, for a long run, the time range searched so far.
 fn counted(found: usize, within: (Option<Time>, Option<Time>), farther: Farther) -> String {
     let found = match found {
         0 if farther != Farther::Enough => "None yet".into(),
@@ -135,7 +131,7 @@ fn forget(row: &ListedRow, send: &Callback<Msg>) -> Html {
     html! { <button class="forget" aria-label={format!("Take this note away: {}", row.text)} title="Take this note away" onclick={forget}>{ icons::close() }</button> }
 }
 
-/// A filter is changed by one of its controls.
+/// Returns a callback that writes a control's value into the filter.
 fn change(
     props: &Props,
     value: impl Fn(&Event) -> String + 'static,
@@ -194,7 +190,7 @@ fn filters(props: &Props) -> Html {
     }
 }
 
-/// A filter: the first choice leaves it open.
+/// Renders a filter's drop-down list. Its first option matches everything.
 fn select(
     name: &'static str,
     open: &'static str,
@@ -214,7 +210,7 @@ fn select(
     }
 }
 
-/// A note on this moment: kept with the run, shown here and in the history.
+/// Renders the form that adds a note at the current time. Notes are saved with the run.
 fn note(send: &Callback<Msg>) -> Html {
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();

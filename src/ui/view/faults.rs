@@ -1,5 +1,5 @@
-//! Faults: the matrix of links, a row for who sends and a column for who gets, where a press cuts or heals; one
-//! link's settings; groups for a partition; and each machine's process, clock and disk.
+//! The Faults panel: a matrix for cutting and healing links, one link's settings, a partition editor, and
+//! each machine's process, clock and disk.
 
 pub(crate) mod link;
 pub mod machine;
@@ -19,16 +19,13 @@ use crate::ui::view::faults::link::LinkEditor;
 use crate::ui::view::faults::parting::Parting;
 use crate::words;
 
-/// What the matrix shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment.
     pub moment: Moment,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The matrix of links.
+/// The Faults panel.
 #[component]
 pub fn Faults(props: &Props) -> Html {
     let cluster = &props.moment.cluster;

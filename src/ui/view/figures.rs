@@ -1,6 +1,6 @@
-//! The figures: what the run measured, as small charts over its time, as a table, and as a file.
+//! The Figures panel: the run's measurements as charts, a table or a CSV file.
 //!
-//! They are drawn anew only when something happens, and while nobody looks at them not at all.
+//! It re-renders only after an event, and only while it is open.
 
 use yew::prelude::*;
 
@@ -14,19 +14,15 @@ use crate::ui::state::screen::Dialog;
 use crate::ui::view::header::modified_tag;
 use crate::words::span;
 
-/// The table has no more rows than this.
 const ROWS: usize = 24;
 
-/// What the figures are drawn from.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment.
     pub moment: Moment,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// All figures.
+/// The Figures panel.
 #[component]
 pub fn Figures(props: &Props) -> Html {
     let table_is_open = use_state(|| false);
@@ -75,7 +71,7 @@ fn drawn(chart: &Chart) -> Html {
     }
 }
 
-/// The same in words and numbers: three columns, for a panel has no room for more.
+/// Renders the measurements as a table. The panel is only wide enough for three columns.
 fn table(figures: &Measured) -> Html {
     const HEAD: [&str; 3] = ["From", "Commands", "Elections and messages"];
     html! {

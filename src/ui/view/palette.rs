@@ -1,4 +1,4 @@
-//! The command palette: the field to type into, and what fits.
+//! The command palette: a search field and the matching actions.
 
 use std::rc::Rc;
 
@@ -10,21 +10,19 @@ use crate::ui::draw::follow::keep_in_sight;
 use crate::ui::state::find::palette::{Item, Move, Palette};
 use crate::ui::state::msg::Msg;
 
-/// What is in the dialog.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The palette.
     pub palette: Rc<Palette>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The line one types into, and what fits.
+/// The palette's search field and results.
 #[component]
 pub fn List(props: &Props) -> Html {
     let Props { palette, send } = props;
     let chosen = format!("palette-{}", palette.chosen);
-    // A screen reader goes to what is said to be active at once, and takes letters for commands of its own there.
+    // Mark no option as active until the user acts. A screen reader would jump to it and treat typed letters
+    // as its own commands.
     let is_used = palette.chosen > 0 || !palette.query.is_empty();
     let active = (is_used && !palette.shown.is_empty()).then(|| chosen.clone());
     use_effect_with((chosen.clone(), palette.query.clone()), |(chosen, _)| keep_in_sight(chosen));
@@ -35,7 +33,7 @@ pub fn List(props: &Props) -> Html {
     let onkeydown = {
         let send = send.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // The key that opened it closes it, too: it would lead to the browser's own search.
+            // Ctrl+K also closes the palette. Left unhandled, it would open the browser's search.
             let again = (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("k");
             let msg = if again { Some(Msg::CloseDialog) } else { step(&event).map(Msg::Palette) };
             if let Some(msg) = msg {
@@ -58,7 +56,7 @@ pub fn List(props: &Props) -> Html {
     }
 }
 
-/// What Enter would do, for those who do not see it while they type.
+/// Describes the best match for screen readers, or says that there is none.
 fn found(palette: &Palette) -> String {
     match &palette.shown[..] {
         [] => "Nothing is called that.".into(),

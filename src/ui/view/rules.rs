@@ -1,5 +1,5 @@
-//! The rules of the protocol, each with a switch: off, and one sees what it was for, or lets the search find a run
-//! that shows it.
+//! The Rules panel. The user can switch a rule of the protocol off, or search for a run that shows why it is
+//! needed.
 
 pub(crate) mod finder;
 
@@ -15,7 +15,7 @@ use crate::ui::state::find::worker::guarded;
 use crate::ui::state::msg::Msg;
 use crate::words;
 
-/// The groups, each with its first rule.
+/// The title and first rule of each group.
 const GROUPS: [(&str, Rule); 4] = [
     ("Terms and voting", Rule::AdoptHigherTerm),
     ("Replication and commitment", Rule::LeaderAppendOnly),
@@ -23,18 +23,16 @@ const GROUPS: [(&str, Rule); 4] = [
     ("Snapshots, reads, clients, transfer", Rule::CompactAppliedOnly),
 ];
 
-/// The rules whose loss is understood at once, and what stands behind each in the sentence that names them.
+/// Easy rules to start with, each with the separator that comes after it in the sentence.
 const BEGIN_WITH: [(Rule, &str); 3] =
     [(Rule::OneVoteATerm, ", "), (Rule::VoteForFreshLog, " or "), (Rule::CommitOwnTerm, ".")];
 
-/// What the list shows.
 #[derive(Properties)]
 pub struct Props {
-    /// Which rules are in force.
+    /// The rules that are switched on.
     pub rules: InForce,
-    /// The search, and what the list is narrowed to.
+    /// The state of the search, and the list's filter text.
     pub searching: Rc<Searching>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
@@ -44,7 +42,7 @@ impl PartialEq for Props {
     }
 }
 
-/// All rules.
+/// The Rules panel.
 #[component]
 pub fn Rules(props: &Props) -> Html {
     let shown: Vec<&RuleInfo> = RULES.iter().filter(|info| fits(info, &props.searching.filter)).collect();
@@ -60,7 +58,7 @@ pub fn Rules(props: &Props) -> Html {
     }
 }
 
-/// Whether a rule belongs to what is looked for: each word stands somewhere in what is known of it.
+/// Returns whether every word of `filter` occurs in the rule's id, description or sources.
 fn fits(info: &RuleInfo, filter: &str) -> bool {
     let known =
         [info.id, info.text, info.source, words::cited(info.rule), info.shipped, &without(info)].join(" ");
@@ -82,7 +80,7 @@ fn filter(props: &Props, shown: usize) -> Html {
     }
 }
 
-/// Which rules are off, and the way back.
+/// Lists the rules that are off, with a button to switch them on. If all are on, suggests some to try.
 fn off(props: &Props) -> Html {
     let broken: Vec<Rule> = props.rules.broken().collect();
     let Some(modified) = words::modified(props.rules) else {
@@ -99,7 +97,7 @@ fn off(props: &Props) -> Html {
     }
 }
 
-/// A rule's name that narrows the list to it.
+/// Renders a rule's id as a button that filters the list to it.
 fn named(props: &Props, rule: Rule) -> Html {
     let narrow = props.send.reform(move |_: MouseEvent| Msg::Search(Step::Filter(rule.id().into())));
     html! { <button class="try" onclick={narrow}>{ rule.id() }</button> }
@@ -139,7 +137,7 @@ fn switch(props: &Props, info: &RuleInfo, id: String) -> Html {
     html! { <input type="checkbox" role="switch" {id} checked={on} disabled={info.breaks.is_none()} onchange={turn} /> }
 }
 
-/// A button for rules that guard an invariant.
+/// Renders the search button if the rule protects an invariant.
 fn find(props: &Props, rule: Rule) -> Html {
     if guarded(rule).is_none() {
         return html! { <></> };
@@ -150,18 +148,18 @@ fn find(props: &Props, rule: Rule) -> Html {
     }
 }
 
-/// The rule's words as a sentence.
+/// Capitalizes `text` and adds a full stop.
 fn sentence(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map_or_else(String::new, |first| format!("{}{}.", first.to_uppercase(), letters.as_str()))
 }
 
-/// Where it stands, without abbreviations of ours.
+/// Returns the rule's source with the abbreviations expanded.
 fn source(info: &RuleInfo) -> String {
     info.source.replace("F2", "Figure 2").replace("D ", "dissertation §")
 }
 
-/// What goes wrong without it.
+/// Describes what the rule protects, or what goes wrong without it.
 fn without(info: &RuleInfo) -> String {
     match (info.breaks, guarded(info.rule)) {
         (_, Some(invariant)) => format!("protects {}", invariant.name()),
@@ -172,7 +170,7 @@ fn without(info: &RuleInfo) -> String {
     }
 }
 
-/// Who had this very bug.
+/// Names the real systems that shipped without the rule, if any did.
 fn shipped(info: &RuleInfo) -> String {
     if info.shipped.is_empty() { String::new() } else { format!("Shipped without it: {}", info.shipped) }
 }

@@ -1,4 +1,4 @@
-//! The dialog of runs: which are kept, which is open, and how they come and go as files.
+//! The Runs dialog: saved runs, import and export.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::{Change, Runs, Shelved};
 use crate::ui::state::screen::Dialog;
 
-/// What is in the dialog.
+/// Renders the dialog's content.
 pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
     let change = |change: Change| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));
     let show = |dialog: Dialog| send.reform(move |_: MouseEvent| Msg::Show(dialog));
@@ -20,7 +20,7 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
     });
     let is_kept = runs.kept.iter().any(|kept| kept.name == runs.name);
     html! {
-        // The focus begins here: in the field for the name it would raise a phone's keyboard.
+        // Focus the container first, because focusing the name field would open a phone's keyboard.
         <div class="runs" tabindex="-1" autofocus=true>
             <label for="run-name">{ "Open now" }</label>
             <input id="run-name" type="text" value={runs.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
@@ -47,7 +47,7 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// A file is opened: the browser asks for it, in the newer way where there is one.
+/// Renders the button that opens a file, with the File System Access API if the browser has it.
 fn import_button(send: &Callback<Msg>) -> Html {
     let ask = send.clone();
     let asked = Callback::from(move |event: MouseEvent| {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::{Format, VIEWS, View};
 
-/// What is in the dialog.
+/// Renders the dialog's content.
 pub fn view(send: &Callback<Msg>) -> Html {
     html! {
         <div class="pictures">

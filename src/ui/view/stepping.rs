@@ -1,4 +1,4 @@
-//! The script that is stepped through: the line that comes next, and what can be done with it.
+//! The bar for stepping through a script: its next line and the buttons that run it.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use crate::ui::state::find::searching::grouped;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::console::sentence;
 
-/// One line over the stage; nothing without a script.
+/// Renders the bar, or nothing if no script is open.
 pub fn view(stepping: Option<&Stepping>, send: &Callback<Msg>) -> Html {
     let Some(stepping) = stepping else { return html! {} };
     let lines = |lines: Lines| send.reform(move |_: MouseEvent| Msg::Lines(lines));
@@ -34,7 +34,7 @@ pub fn view(stepping: Option<&Stepping>, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Which of the file's runs this is; another can be chosen.
+/// Renders the drop-down list that picks one of the file's runs.
 fn choice(names: &[String], place: usize, send: &Callback<Msg>) -> Html {
     let choose = send.reform(|event: Event| {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();

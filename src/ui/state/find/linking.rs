@@ -1,7 +1,7 @@
-//! What belongs together: what is selected or pointed at in one view lights up in all of them.
+//! Highlights a selected or hovered item in every view.
 //!
-//! Views carry the names of things in `data-` attributes; which of them are lit is a list of selectors, and the
-//! page puts it into one rule of its stylesheet. So nothing is drawn anew because a pointer moves.
+//! Views identify items by `data-` attributes. This module returns CSS selectors for the related items, and
+//! the page puts them into one style rule, so hovering does not re-render the views.
 
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
@@ -14,13 +14,13 @@ use crate::ui::state::find::listing::filter::servers;
 use crate::ui::state::model::Model;
 use crate::why;
 
-/// The most things that are lit at once.
+/// Maximum number of selectors in the highlight rule.
 const MOST: usize = 60;
 
-/// Among so many events one looks for what an entry went through.
+/// Maximum number of recent events searched for those that concern a log entry.
 const MOST_LOOKED_AT: usize = 5_000;
 
-/// What is to be lit in all views.
+/// Returns the CSS selectors of everything to highlight.
 pub fn lit(model: &Model) -> Vec<String> {
     let mut lit: Vec<String> = Vec::new();
     let selected = model.selection.filter(|thing| !lies_ahead(model, *thing));
@@ -33,7 +33,7 @@ pub fn lit(model: &Model) -> Vec<String> {
     lit
 }
 
-/// An event that is selected stays so for who goes back, but nothing is about it before it happens.
+/// Returns whether the selection is an event after the playhead. It stays selected but is not highlighted.
 fn lies_ahead(model: &Model, thing: Selection) -> bool {
     let latest = model.frame.event.as_ref().map_or(EventId(0), |event| event.id);
     matches!(thing, Selection::Event(id) if id > latest)
@@ -59,8 +59,8 @@ fn of(model: &Model, thing: Selection) -> Vec<String> {
     }
 }
 
-/// The latest events that stored, committed or applied this entry somewhere. While time moves nobody reads them, and to look
-/// for them in each frame would take long.
+/// Returns the latest events that stored, committed or applied an entry. Returns nothing during playback,
+/// because searching in every frame would be slow.
 pub fn about(model: &Model, wanted: Index) -> Vec<&Event> {
     let is_about = |news: &News| match news {
         News::Server(_, note) => index(note) == Some(wanted),
@@ -72,7 +72,7 @@ pub fn about(model: &Model, wanted: Index) -> Vec<&Event> {
     if model.moves() { vec![] } else { about.take(MOST / 4).collect() }
 }
 
-/// In the ring, as the head of a row, as a lane.
+/// Returns selectors for a server or client in the ring, in row headers and in the history.
 fn party(party: Party) -> Vec<String> {
     match party {
         Party::Server(id) => vec![format!("[data-server=\"{id}\"]"), format!("[data-of=\"{id}\"]")],
@@ -129,7 +129,7 @@ fn of_log(server: ServerId, index: Index) -> String {
     format!("[data-entry=\"{server}:{index}\"]")
 }
 
-/// The entry that a note is about.
+/// Returns the index of the log entry that a note is about.
 fn index(note: &Note) -> Option<Index> {
     match note {
         Note::Appended { index, .. }
@@ -143,7 +143,7 @@ fn index(note: &Note) -> Option<Index> {
     }
 }
 
-/// Where an event stands in the history: on whose lane.
+/// Returns the server or client in whose history lane an event is drawn.
 pub fn lane(happened: &Event) -> Option<Party> {
     match &happened.trigger {
         Trigger::Arrival(packet) => Some(packet.to),
@@ -156,7 +156,7 @@ pub fn lane(happened: &Event) -> Option<Party> {
     }
 }
 
-/// What a `data-` attribute of the page names.
+/// Parses a `data-` attribute into the item it identifies.
 pub fn named(model: &Model, attribute: &str, value: &str) -> Option<Selection> {
     match attribute {
         "data-event" => Some(Selection::Event(EventId(value.parse().ok()?))),
@@ -180,7 +180,7 @@ pub fn named(model: &Model, attribute: &str, value: &str) -> Option<Selection> {
     }
 }
 
-/// The name of a thing on the page: its attribute and that attribute's value.
+/// Formats an item as `attribute=value`, or returns `None` for a link.
 pub fn name(thing: Selection) -> Option<String> {
     Some(match thing {
         Selection::Server(id) => format!("data-server={id}"),
@@ -193,7 +193,7 @@ pub fn name(thing: Selection) -> Option<String> {
 }
 
 impl Selection {
-    /// Whether it is there at the moment shown.
+    /// Returns whether the selected item exists at the current time.
     pub fn is_there(self, model: &Model) -> bool {
         let cluster = &model.frame.cluster;
         match self {
@@ -206,6 +206,6 @@ impl Selection {
     }
 }
 
-/// The attributes that name things.
+/// The attributes that identify selectable items.
 pub const ATTRIBUTES: [&str; 7] =
     ["data-event", "data-message", "data-entry", "data-said", "data-of", "data-server", "data-client"];

@@ -1,7 +1,6 @@
-//! The list of events: which of them are wanted, and the stretch of them that is shown. And what a person notes
-//! beside them.
+//! The event list: filtering, paging and the user's notes.
 //!
-//! Which events fit is found out once for each; only a few dozen around the moment are drawn.
+//! Each event is matched against the filter once, and only a few dozen rows around the playhead are rendered.
 
 pub(crate) mod filter;
 pub(crate) mod found;
@@ -22,7 +21,7 @@ use crate::why::Subject;
 
 pub use crate::ui::state::types::listing::{Browse, Farther, ListedRow, Listing, Place};
 
-/// Does it.
+/// Applies a user action to the event list.
 pub fn browse(model: &mut Model, browse: Browse) {
     match browse {
         Browse::Filter(filter) => {
@@ -44,7 +43,7 @@ pub fn browse(model: &mut Model, browse: Browse) {
     }
 }
 
-/// Brings the list up to the moment; only while it is open, and only if something happened or is yet to be looked through.
+/// Updates the event list for the current time, if its panel is open.
 pub fn follow(model: &mut Model) {
     if model.screen.rail != Rail::Events {
         return;
@@ -55,7 +54,7 @@ pub fn follow(model: &mut Model) {
     }
 }
 
-/// Whether it looks for more from frame to frame.
+/// Returns whether the list is still scanning the run and needs more animation frames.
 pub fn looks(model: &Model) -> bool {
     model.screen.rail == Rail::Events && model.listing.farther == Farther::Looks
 }

@@ -1,6 +1,6 @@
-//! The search for a run that breaks a rule, as the page sees it: what is chosen, how far it is, what came of it.
+//! Controls the search for a run that fails without a rule: its settings, progress and result.
 //!
-//! What is found is opened as a run of its own, stopped before the event that breaks the invariant.
+//! The result opens as a new run, paused just before the invariant breaks.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::ui::state::time::travel;
 
 pub use crate::ui::state::types::searching::{EVENTS, RUNS, SERVERS, Searching, Standing, Step, grouped};
 
-/// Does what happens to the search.
+/// Applies a user action or a worker's report to the search.
 pub fn search(model: &mut Model, step: Step) {
     let searching = Rc::make_mut(&mut model.searching);
     match step {
@@ -72,7 +72,7 @@ fn hear(model: &mut Model, news: Option<News>) {
     }
 }
 
-/// Opens what was found.
+/// Opens the best run found and stops the worker.
 fn take(model: &mut Model) {
     let Some((rule, standing)) = model.searching.latest.clone() else { return };
     let (runs, best) = match standing {

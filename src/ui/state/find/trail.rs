@@ -1,7 +1,7 @@
-//! What each operation went through: whom its client asked when, and what it was told. And of a read that a server
-//! answered from its own state, by how many changes that state was behind.
+//! A log of each client operation: which servers were asked, what they replied, and how stale the answering
+//! server's state was.
 //!
-//! Grows with the events; going back cuts it off.
+//! The log grows with the events and is truncated when the user seeks back.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -15,23 +15,23 @@ use crate::sim::statement::Party;
 use crate::store::{self, Response};
 use crate::ui::state::find::fate::Operation;
 
-/// All operations of a run.
+/// The steps of a run's client operations.
 #[derive(Clone, Debug, Default)]
 pub struct Trails {
     steps: BTreeMap<Operation, Vec<Step>>,
-    /// How far each server had applied the log, and when.
+    /// For each server, the entries it applied and the events in which it did.
     applied: BTreeMap<ServerId, Vec<(EventId, Index)>>,
-    /// The entries that changed a store, and when one first did.
+    /// The entries that changed the store, with the event in which each was first applied.
     changes: BTreeMap<Index, EventId>,
-    /// Whether events are missing before the first of these: one went far back in a long run.
+    /// Whether earlier events are missing, which happens after a long seek.
     partial: bool,
     seen: EventId,
 }
 
-/// Of so many operations it is known what they went through.
 const MOST: usize = 5_000;
 
-/// The trails as a property. They change only with the moment, so that whoever shows both is drawn anew.
+/// The log as a component property, compared by pointer. It changes only with the frame, so a component that
+/// also takes the frame re-renders when needed.
 #[derive(Clone, Debug, Default)]
 pub struct Shared(pub Rc<RefCell<Trails>>);
 
@@ -41,30 +41,27 @@ impl PartialEq for Shared {
     }
 }
 
-/// Something that an operation went through.
+/// One step of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// When.
     pub at: Time,
-    /// In which event.
     pub event: EventId,
-    /// What.
     pub what: What,
 }
 
-/// What an operation goes through.
+/// The kinds of steps in an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
-    /// A server is asked, for the `attempt`-th time.
+    /// The client sent its request to a server.
     Asked { server: ServerId, attempt: u32 },
-    /// A server said something that is not the end of it.
+    /// A server replied without completing the operation, for example with a redirect.
     Told { by: ServerId, answer: Answer },
-    /// A server sent its answer, and so many changes that others had applied were not in its state.
+    /// A server sent the final answer. Its state lacked `behind` changes that other servers had applied.
     Served { by: ServerId, behind: usize },
 }
 
 impl Trails {
-    /// Takes over what happened since, or forgets what has not happened any more.
+    /// Records new events, or drops the steps that were undone by seeking back.
     pub fn follow(&mut self, events: &[Event]) {
         let latest = events.last().map_or(EventId(0), |event| event.id);
         if latest < self.seen {
@@ -77,12 +74,12 @@ impl Trails {
         events[known..].iter().for_each(|event| self.take(event));
     }
 
-    /// What an operation went through so far.
+    /// Returns an operation's steps so far.
     pub fn of(&self, operation: Operation) -> &[Step] {
         self.steps.get(&operation).map_or(&[], Vec::as_slice)
     }
 
-    /// By how many changes its answer was behind; none: nobody answered yet.
+    /// Returns the number of changes that an operation's answer missed, or `None` if it has no answer yet.
     pub fn behind(&self, operation: Operation) -> Option<usize> {
         self.of(operation).iter().rev().find_map(|step| match step.what {
             What::Served { behind, .. } => Some(behind),
@@ -147,7 +144,7 @@ impl Trails {
     }
 }
 
-/// Whether an entry changed what the store holds.
+/// Returns whether applying an entry changed the store's contents.
 fn changes(payload: &Payload, response: Option<&Response>) -> bool {
     let Payload::Command(bytes) = payload else { return false };
     let nothing = matches!(

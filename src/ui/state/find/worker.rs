@@ -1,4 +1,4 @@
-//! What page and worker say to each other.
+//! The messages between the page and its web worker.
 
 use std::fmt;
 
@@ -8,51 +8,50 @@ use crate::check::invariants::Invariant;
 use crate::raft::rules::Rule;
 use crate::search::{Search, Task};
 
-/// What stands before lessons that are to be played.
+/// Prefix of a request to check draft lessons.
 pub const DRAFTS: &str = "lessons\n";
-/// What a worker says that cannot be loaded.
+/// The message that a worker sends if it fails to load.
 pub const FAILED: &str = "failed";
 
-/// What the page wants: a run that breaks what a rule protects.
+/// A request to search for a run that fails without a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Order {
     /// The rule that is switched off.
     #[serde(with = "by_id")]
     pub rule: Rule,
-    /// How many servers a run begins with; none: several sizes are tried.
+    /// The initial number of servers, or `None` to try several sizes.
     pub servers: Option<u16>,
-    /// The most events of a run.
+    /// Maximum number of events per run.
     pub actions: usize,
-    /// The most runs.
+    /// Maximum number of runs to try.
     pub budget: u64,
-    /// The seed of all chance.
     pub seed: u64,
 }
 
-/// What the worker tells.
+/// A report from the worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum News {
-    /// It listens.
+    /// The worker is ready for a request.
     Ready,
-    /// So many runs were tried.
+    /// The number of runs tried so far.
     Tried(u64),
     /// The best run so far.
     Found(Best),
-    /// The search is over, after so many runs.
+    /// The search has ended after this many runs.
     Over(u64),
 }
 
 /// The best run that a search has found so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Best {
-    /// How many events it has.
+    /// Number of events in the run.
     pub events: usize,
-    /// It, as a recording.
+    /// The run in the recording format.
     pub text: String,
 }
 
 impl Order {
-    /// The same for the search itself.
+    /// Converts the request to a search task.
     pub fn task(&self) -> Task {
         Task {
             rule: Some(self.rule),
@@ -65,7 +64,7 @@ impl Order {
         }
     }
 
-    /// Carries it out. `due` is asked after each piece of work whether news is wanted yet.
+    /// Runs the search to its end. After each job, reports progress if `due` returns true.
     pub fn carry_out(&self, mut due: impl FnMut() -> bool, mut tell: impl FnMut(News)) {
         let mut search = Search::new(self.task());
         let mut best = None;
@@ -95,7 +94,7 @@ impl Order {
     }
 }
 
-/// The invariant that breaks without a rule; none where it is progress that breaks.
+/// Returns the invariant that a rule protects, or `None` if the rule only ensures progress.
 pub fn guarded(rule: Rule) -> Option<Invariant> {
     rule.info().breaks.and_then(Invariant::named)
 }
@@ -107,7 +106,7 @@ impl fmt::Display for Order {
 }
 
 impl Order {
-    /// Reads an order as it was sent.
+    /// Parses a request, or returns `None` if it is malformed.
     pub fn read(text: &str) -> Option<Order> {
         serde_json::from_str(text).ok()
     }
@@ -120,13 +119,13 @@ impl fmt::Display for News {
 }
 
 impl News {
-    /// Reads news as they were sent.
+    /// Parses a report, or returns `None` if it is malformed.
     pub fn read(text: &str) -> Option<News> {
         serde_json::from_str(text).ok()
     }
 }
 
-/// A rule is sent by its id.
+/// Serializes a rule as its id.
 mod by_id {
     use serde::{Deserialize, Deserializer, Serializer, de};
 

@@ -1,4 +1,4 @@
-//! One link: cut, slow, lossy, and whatever settings one writes.
+//! The editor for one link: cut it, apply a preset, or type its settings.
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -10,23 +10,20 @@ use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::moment::Moment;
 use crate::ui::state::msg::Msg;
 
-/// What one makes of a link with one press.
+/// The label, setting and tooltip of each preset button.
 const MADE: [(&str, &str, &str); 3] = [
     ("Slow", "latency=100..200ms", "Messages take 100 to 200 ms"),
     ("Lossy", "loss=50%", "Half of the messages are lost"),
     ("Doubling", "duplicate=50%", "Half of the messages arrive twice"),
 ];
 
-/// What the editor shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment.
     pub moment: Moment,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// Which link, as places in the list of all parties.
+/// The link being edited. Its ends are indexes into the list of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Which {
     from: usize,
@@ -34,7 +31,6 @@ struct Which {
     both: bool,
 }
 
-/// An editor for one link.
 #[component]
 pub fn LinkEditor(props: &Props) -> Html {
     let which = use_state(|| Which { from: 0, to: 1, both: true });
@@ -79,7 +75,7 @@ fn parties(cluster: &Cluster) -> Vec<Party> {
     servers.chain(cluster.clients.keys().map(|id| Party::from(*id))).collect()
 }
 
-/// What the link does, the way from its first end.
+/// Describes the link's state and settings in the direction from `ends.from` to `ends.to`.
 fn state(cluster: &Cluster, ends: Ends) -> String {
     let settings = cluster.network.link_settings(ends.from, ends.to).unwrap_or(&cluster.settings.link);
     let set: Vec<String> = of_link(settings).iter().map(Setting::to_string).collect();
@@ -128,7 +124,7 @@ fn deeds(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Settings of a link, as the language reads them.
+/// Parses link settings such as `loss=50%`. Returns nothing if they are invalid.
 fn settings(set: &str) -> Vec<Setting> {
     match script::parse_line(&format!("link S1 - S2 {set}")) {
         Ok(Some(Line::Act(Statement::Link(_, settings)))) => settings,

@@ -1,4 +1,4 @@
-//! A machine: its process, its clock and its disk.
+//! The controls for one machine's process, clock and disk.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -9,9 +9,8 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::Msg;
 
-/// How fast a clock may be made to run.
 const CLOCKS: [&str; 5] = ["25%", "50%", "100%", "150%", "200%"];
-/// How long a disk may be made to take, or what may be wrong with it, and what that is called.
+/// The arguments of the `disk` statement that are offered, with their labels.
 const DISKS: [(&str, &str); 7] = [
     ("usual", "as set"),
     ("20..50ms", "slow"),
@@ -21,10 +20,10 @@ const DISKS: [(&str, &str); 7] = [
     ("fails", "fails"),
     ("forgets", "forgets"),
 ];
-/// By how much a clock may be made to jump.
+/// The clock jumps that are offered, with their labels.
 const JUMPS: [(&str, &str); 2] = [("+5s", "Clock +5 s"), ("-5s", "Clock −5 s")];
 
-/// All machines: what can be done to each.
+/// Renders one machine's row in the Faults panel.
 pub fn row(id: ServerId, role: &'static str, machine: &Machine, send: &Callback<Msg>) -> Html {
     let runs = machine.host.is_some();
     let say = |word: &'static str, can: bool, statement: Statement| {
@@ -44,7 +43,7 @@ pub fn row(id: ServerId, role: &'static str, machine: &Machine, send: &Callback<
     }
 }
 
-/// How fast its clock runs, and how long its disk takes.
+/// Renders the controls for a machine's clock and disk.
 pub fn clock_and_disk(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
     let clock = printed(Statement::Clock(id, machine.clock.rate));
     let disk = match machine.disk.fault {
@@ -69,7 +68,7 @@ pub fn clock_and_disk(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> 
     }
 }
 
-/// What a statement says behind its server.
+/// Returns the text after the server's name, such as `50%` for `clock S1 50%`.
 fn printed(statement: Statement) -> String {
     statement.to_string().split_whitespace().nth(2).unwrap_or_default().into()
 }

@@ -1,4 +1,4 @@
-//! The partition editor: a press puts a server into the next group, and another parts the groups.
+//! The partition editor. Pressing a server moves it to the next group; a button then applies the partition.
 
 use yew::prelude::*;
 
@@ -6,16 +6,12 @@ use crate::raft::ServerId;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::ring::groups::Groups;
 
-/// What the editor shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The servers.
     pub ids: Vec<ServerId>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The partition editor.
 #[component]
 pub fn Parting(props: &Props) -> Html {
     let groups = {

@@ -1,5 +1,5 @@
-//! A message as its fields and as its bytes. Who points at a field, or has the focus on it, sees its bytes marked,
-//! and the other way round.
+//! Shows a message as fields and as bytes. Hovering or focusing a field highlights its bytes, and the other
+//! way round.
 
 use std::sync::Arc;
 
@@ -10,17 +10,15 @@ use crate::ui::view::inspector::octets::fixed::fixed_parts;
 use crate::ui::view::inspector::octets::{Part, parts};
 use crate::ui::view::inspector::packet::fields;
 
-/// What is shown.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The message.
     pub packet: Arc<Packet>,
 }
 
-/// The field that is pointed at.
+/// The name of the highlighted field.
 type Marked = UseStateHandle<Option<String>>;
 
-/// The fields of a message, and its bytes below.
+/// Renders a message's fields, with its bytes below them.
 #[component]
 pub fn Annotated(props: &Props) -> Html {
     let marked: Marked = use_state(|| None);
@@ -74,7 +72,7 @@ fn is_marked(field: &str, marked: &Marked) -> bool {
     marked.as_deref() == Some(field)
 }
 
-/// Marks this field, or none.
+/// Returns a callback that highlights `field`, or clears the highlight for `None`.
 fn mark<'a>(field: impl Into<Option<&'a str>>, marked: &Marked) -> Callback<()> {
     let (field, marked) = (field.into().map(str::to_owned), marked.clone());
     Callback::from(move |()| marked.set(field.clone()))

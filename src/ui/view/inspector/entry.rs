@@ -1,4 +1,4 @@
-//! An entry: what it carries, who holds it where, how many it takes, and why it is committed or not.
+//! Inspects a log entry: its payload, which servers have it, and whether that is enough to commit it.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::ui::state::picture::cells::{Cell, log};
 use crate::why::entry::{Copy, Standing, standing};
 use crate::words;
 
-/// Everything about the entry at this place, if there is one.
+/// Renders an entry, or returns `None` if the server's log does not have it.
 pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
     let entry = log(cluster.machines.get(&server)?).get(index)?;
     let standing = standing(cluster, server, index)?;
@@ -28,7 +28,7 @@ pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
     })
 }
 
-/// `stored on S3 S1; 3 of 5 needed; own term`
+/// Returns a summary such as `Stored on S1 S3; 3 of 5 needed; from the leader's term`.
 fn stands(standing: &Standing) -> String {
     let stored: Vec<String> = standing.stored.iter().map(ServerId::to_string).collect();
     let stored = if stored.is_empty() { "no voter's disk".into() } else { stored.join(" ") };
@@ -56,7 +56,7 @@ fn fields(cluster: &Cluster, server: ServerId, index: Index, entry: &Entry) -> V
     fields.into_iter().map(|(name, value)| (name.to_string(), value)).collect()
 }
 
-/// Where a server has the entry, and whether it knows it to be committed.
+/// Describes where a server stores the entry and whether it knows that it is committed.
 fn held(cluster: &Cluster, server: ServerId, index: Index, copy: Copy) -> String {
     let has = match copy {
         Copy::Missing => return "not there".into(),

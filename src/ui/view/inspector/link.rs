@@ -1,4 +1,4 @@
-//! A link: its two directions, how each is set, what went over it, and the statements that change it.
+//! Inspects a link: the settings and traffic of both directions, and statements that change it.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::state::msg::Msg;
 use crate::words;
 
-/// Everything about a link.
+/// Renders a link's details and action buttons.
 pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
     let (a, b) = (ends.from, ends.to);
     let network = &cluster.network;
@@ -77,7 +77,7 @@ fn share(Share(millionths): Share) -> String {
     }
 }
 
-/// Lines that make it slow, lossy, doubling, or like all others again.
+/// Returns statements that add latency, loss or duplicates to the link, and one that resets it.
 fn sayings(cluster: &Cluster, a: Party, b: Party) -> Vec<String> {
     let common = &cluster.settings.link;
     let like_all = vec![

@@ -1,5 +1,5 @@
-//! A message as the bytes that it travels as, each stretch with its name and its value: read off the bytes by
-//! the layouts of `host::wire`, `sim::wire` and `store::wire`.
+//! Splits an encoded message into named byte ranges, according to the layouts in `host::wire`, `sim::wire`
+//! and `store::wire`.
 
 pub(crate) mod fixed;
 
@@ -9,20 +9,18 @@ use crate::sim::packet::{Body, Packet};
 use crate::sim::wire::encode;
 use crate::store::{Command, Report, Response};
 
-/// A stretch of bytes that means one thing.
+/// A range of bytes that encodes one value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
-    /// The field of the message that it is, or belongs to.
+    /// The message field that these bytes belong to.
     pub field: String,
-    /// What it is.
     pub name: String,
-    /// What it says.
+    /// The decoded value.
     pub value: String,
-    /// The bytes.
     pub bytes: Vec<u8>,
 }
 
-/// The bytes of a message with their meaning.
+/// Encodes a message and annotates its bytes.
 pub fn parts(packet: &Packet) -> Vec<Part> {
     let bytes = encode(&packet.body);
     let mut walk = Walk { bytes: &bytes, parts: Vec::new(), field: None };
@@ -38,11 +36,11 @@ pub fn parts(packet: &Packet) -> Vec<Part> {
     walk.rest()
 }
 
-/// The bytes that are left, and what was found so far.
+/// A cursor over the remaining bytes, with the parts read so far.
 struct Walk<'a> {
     bytes: &'a [u8],
     parts: Vec<Part>,
-    /// The field that all belongs to now, whatever it is called.
+    /// The field that new parts belong to, or `None` to derive it from each part's name.
     field: Option<&'static str>,
 }
 
@@ -55,7 +53,7 @@ impl Walk<'_> {
         self.bytes = rest;
     }
 
-    /// Seven bits a byte, the lowest first; the last byte has its eighth bit clear.
+    /// Reads a LEB128 number: seven bits per byte, lowest first, with the top bit clear in the last byte.
     fn number(&mut self, name: &str) -> u64 {
         let length =
             self.bytes.iter().position(|byte| *byte < 0x80).map_or(self.bytes.len(), |last| last + 1);
@@ -73,7 +71,7 @@ impl Walk<'_> {
         self.take(name, 1, |bytes| (bytes == [1]).to_string());
     }
 
-    /// All that belongs to one field.
+    /// Attributes all parts that the closure reads to `field`.
     fn within(&mut self, field: &'static str, walk: impl FnOnce(&mut Self)) {
         let outer = self.field.replace(field);
         walk(self);
@@ -143,7 +141,7 @@ impl Walk<'_> {
         names.iter().for_each(|name| drop(self.number(name).to_string()));
     }
 
-    /// Whether what may be absent is there.
+    /// Reads the flag before an optional value and returns whether the value is present.
     fn present(&mut self, name: &str) -> bool {
         let there = self.bytes.first() == Some(&1);
         self.byte(&format!("{name}?"), if there { "there" } else { "absent" });
@@ -179,7 +177,7 @@ impl Walk<'_> {
         }
     }
 
-    /// Bytes behind their number.
+    /// Reads a length and then that many bytes.
     fn framed(&mut self, name: &str) {
         let length = self.number(&format!("{name}, length"));
         self.take(name, length as usize, text);
@@ -297,7 +295,7 @@ impl Walk<'_> {
         }
     }
 
-    /// All that was found; what nobody named stands at the end.
+    /// Returns the parts. Unread bytes become a final part named "rest".
     fn rest(mut self) -> Vec<Part> {
         if !self.bytes.is_empty() {
             self.take("rest", self.bytes.len(), text);
@@ -306,7 +304,7 @@ impl Walk<'_> {
     }
 }
 
-/// Bytes as text: what is none is a dot.
+/// Shows bytes as ASCII, with a dot for each unprintable one.
 fn text(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| if (0x20..0x7f).contains(byte) { char::from(*byte) } else { '·' }).collect()
 }

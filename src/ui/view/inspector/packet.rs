@@ -1,4 +1,4 @@
-//! A message on its way: its fields after Figures 2 and 13, and what one can do to it.
+//! Inspects a message in flight: its timing, its fields as named in Figures 2 and 13, and its actions.
 
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ use crate::ui::state::run::zone::Zone;
 use crate::ui::view::inspector::annotated::Annotated;
 use crate::words;
 
-/// Everything about one message.
+/// Renders a message's details and action buttons.
 pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
     let packet = &*flight.packet;
     html! {
@@ -31,7 +31,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Its fields with their values.
+/// Returns the name and value of each field of a message.
 pub fn fields(packet: &Packet) -> Vec<(&'static str, String)> {
     let names = all_kinds().find(|(kind, _)| *kind == packet.kind()).map_or(&[][..], |(_, names)| names);
     let mut fields: Vec<_> =

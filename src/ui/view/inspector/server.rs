@@ -1,5 +1,4 @@
-//! A server: what is on its disk and what is only in its memory, what it knows of its followers, what
-//! its store holds, and what one can do to it.
+//! Inspects a server: its persistent and volatile state, pending writes, links, store and actions.
 
 use yew::prelude::*;
 
@@ -18,10 +17,9 @@ use crate::ui::view::why;
 use crate::why::Subject;
 use crate::words;
 
-/// How many keys are listed.
 const KEYS: usize = 50;
 
-/// Everything about one server.
+/// Renders a server's details and action buttons.
 pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
     let running = machine.host.as_ref();
     html! {
@@ -43,7 +41,7 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
     }
 }
 
-/// Figure 2's persistent state. What the memory has and the disk has not yet stands beside it.
+/// Renders Figure 2's persistent state. Where memory and disk differ, both values are shown.
 fn persistent(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
     let disk = &machine.disk.durable;
     let memory = machine.host.as_ref().map(|host| &host.server);
@@ -73,7 +71,7 @@ fn persistent(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What is on its way to the disk, with the time that is left; and what the server may not say before it is there.
+/// Renders the unfinished disk writes and the effects that are waiting for them.
 fn writes(cluster: &Cluster, machine: &Machine) -> Html {
     let pending = machine.disk.pending.iter().map(|write| {
         let left = if write.done > cluster.now { write.done - cluster.now } else { Micros(0) };
@@ -93,7 +91,7 @@ fn writes(cluster: &Cluster, machine: &Machine) -> Html {
     html! { <>{ list("Writes under way", pending.collect()) }{ list("Held back until they are done", held) }</> }
 }
 
-/// `term 3, vote S1, 2 entries`
+/// Returns a summary such as `term 3, vote S1, 2 entries from 5`.
 fn printed(write: &Write) -> String {
     let term = write.term.map(|term| format!("term {term}"));
     let vote = write.vote.map(|vote| format!("vote {}", vote_of(vote)));
@@ -107,7 +105,7 @@ fn printed(write: &Write) -> String {
     if parts.is_empty() { "nothing".into() } else { parts.join(", ") }
 }
 
-/// Something that waits for the disk, and whom it is for.
+/// Returns the name and target of an effect that is waiting for the disk.
 fn held_back(effect: &Effect) -> Option<(String, String)> {
     Some(match effect {
         Effect::Send { to, message, .. } => (message.kind().to_string(), format!("to {to}")),
@@ -119,7 +117,7 @@ fn held_back(effect: &Effect) -> Option<(String, String)> {
     })
 }
 
-/// A value whose reasons can be asked for.
+/// Renders a field, with a "Why?" button if the server is up.
 fn asked(
     (name, subject, value): (&'static str, Subject, String),
     running: bool,
@@ -129,7 +127,7 @@ fn asked(
     html! { <><dt key={name}>{ name }</dt><dd>{ value }{ for why }</dd></> }
 }
 
-/// A value, or `memory / disk` where the two differ.
+/// Formats one value, or `memory / disk` if the two differ.
 fn both<T: PartialEq>(memory: Option<T>, disk: T, print: impl Fn(&T) -> String) -> String {
     match memory {
         Some(memory) if memory != disk => format!("{} / {}", print(&memory), print(&disk)),
@@ -232,7 +230,7 @@ fn holding((key, record): (&[u8], &Record)) -> Html {
     }
 }
 
-/// Its revision, and the log time at which it expires.
+/// Formats a record's revision and, if it has one, its expiry in log time.
 fn kept(record: &Record) -> String {
     let until = record.deadline.map(|deadline| format!(" · until {}", words::moment(Time(deadline))));
     format!("rev {}{}", record.revision, until.unwrap_or_default())
@@ -263,7 +261,7 @@ fn full(value: &Value) -> String {
     }
 }
 
-/// Its links, each to be selected without having to hit a line.
+/// Renders a button for each of the server's links, which is easier to hit than the line in the ring.
 fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
     let link = |other: &ServerId| {
         let (a, b) = (id.into(), (*other).into());
@@ -285,13 +283,14 @@ fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Only a server that is down can lose its disk.
+/// Renders the button that wipes a crashed server's disk.
 fn wipe(id: ServerId, send: &Callback<Msg>) -> Html {
     let press = send.reform(move |_: MouseEvent| Msg::Say(Statement::Wipe(id)));
     html! { <button class="btn" title="All that it had stored is lost" onclick={press}>{ "Wipe disk" }</button> }
 }
 
-/// Always the same nine in the same places; what cannot be done now is greyed out.
+/// Renders the action buttons. Unavailable ones are disabled rather than hidden, so that the others do not
+/// move.
 fn actions(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
     let server = machine.host.as_ref().map(|host| &host.server);
     let running = server.is_some();

@@ -1,4 +1,4 @@
-//! Below the rules: how wide the search looks, how far it is, and what came of it.
+//! The search section of the Rules panel: its limits, progress and result.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::ui::state::find::searching::{EVENTS, RUNS, SERVERS, Searching, Standing, Step, grouped};
 use crate::ui::state::msg::Msg;
 
-/// The choices and the state of the search.
+/// Renders the search's limits and status.
 pub fn view(searching: &Searching, send: &Callback<Msg>) -> Html {
     let on = searching.is_on();
     let rule = searching.latest.as_ref().map(|(rule, _)| rule.id());
@@ -28,7 +28,7 @@ pub fn view(searching: &Searching, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Most of a run's servers and events, and how many runs there may be.
+/// Renders the drop-down list for one limit. Zero is shown as "any".
 fn choice(name: &'static str, all: &[u64], chosen: u64, on: bool, choose: Callback<u64>) -> Html {
     let onchange = choose.reform(|event: Event| {
         let field: HtmlSelectElement = event.target_unchecked_into();

@@ -1,4 +1,4 @@
-//! Which events are wanted: by words, server, kind, term and rule.
+//! Filters events by text, server, kind, term and rule.
 
 use crate::raft::note::Note;
 use crate::raft::rules::Rule;
@@ -8,23 +8,22 @@ use crate::sim::statement::Party;
 use crate::ui::state::find::listing::kind::Kind;
 use crate::{why, words};
 
-/// Which events are wanted. What is left open lets all through.
+/// The conditions that an event must meet. An empty or `None` field matches every event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
-    /// Words that stand in one of its sentences.
+    /// Text that must occur in the event's description, ignoring case.
     pub text: String,
-    /// A server that has a part in it.
+    /// A server involved in the event.
     pub server: Option<ServerId>,
-    /// What kind of event it is.
     pub kind: Option<Kind>,
-    /// A term that it speaks of.
+    /// A term that the event mentions.
     pub term: Option<Term>,
-    /// A rule that had a part in it.
+    /// A rule that was applied in the event.
     pub rule: Option<Rule>,
 }
 
 impl Filter {
-    /// Whether an event is wanted.
+    /// Returns whether an event meets all conditions.
     pub fn lets_through(&self, event: &Event) -> bool {
         self.kind.is_none_or(|kind| kind.covers(event))
             && self.server.is_none_or(|server| servers(event).any(|id| id == server))
@@ -43,7 +42,7 @@ impl Filter {
     }
 }
 
-/// The servers that have a part in an event; some more than once.
+/// Returns the servers involved in an event, possibly with duplicates.
 pub fn servers(event: &Event) -> impl Iterator<Item = ServerId> {
     let trigger: Vec<Party> = match &event.trigger {
         Trigger::Arrival(packet) => vec![packet.from, packet.to],
@@ -58,7 +57,7 @@ pub fn servers(event: &Event) -> impl Iterator<Item = ServerId> {
     })
 }
 
-/// Who has a part in a piece of news.
+/// Returns the servers and clients involved in one detail of an event.
 fn parties(news: &News) -> Vec<Party> {
     match news {
         News::Server(id, _) => vec![(*id).into()],
@@ -79,7 +78,7 @@ fn parties(news: &News) -> Vec<Party> {
     }
 }
 
-/// Whether a note or a message of the event names this term as its own.
+/// Returns whether one of the event's messages, notes or applied entries has this term.
 fn speaks_of(event: &Event, term: Term) -> bool {
     let arrived = match &event.trigger {
         Trigger::Arrival(packet) => packet.body.term() == Some(term),

@@ -1,5 +1,5 @@
-//! Which events fit. What the player knows by heart is looked through at once; the rest of the run, where more rows are
-//! wanted, a stretch in each frame.
+//! Finds the events that match a filter. Events in the player's memory are scanned at once. If more rows are
+//! needed, the rest of the run is replayed and scanned in batches, one per frame.
 
 use std::borrow::Cow;
 
@@ -11,32 +11,30 @@ use crate::ui::state::find::listing::kind::note_of;
 use crate::ui::state::find::listing::{Farther, ListedRow, Listing, Place};
 use crate::words;
 
-/// How many events are drawn.
+/// Number of rows rendered.
 const SHOWN: usize = 80;
-/// How many of them come after the moment.
+/// Number of rendered rows that come after the playhead.
 const AHEAD: usize = 12;
-/// Of more rows than this the oldest are let go: more than the player knows by heart.
+/// Above this many rows, the oldest are dropped. It exceeds the number of events the player keeps in memory.
 const MOST: usize = 30_000;
-/// So many events are looked through in a frame.
 const AT_ONCE: usize = 1_000;
-/// The first event of any run.
 const FIRST: EventId = EventId(1);
 
-/// Which events fit, of those that were looked through.
+/// The matches found so far, and the paging position.
 #[derive(Clone, Debug, Default)]
 pub struct Found {
-    /// Those that fit, oldest first.
+    /// The matching events, oldest first.
     rows: Vec<ListedRow>,
     seen: Option<Seen>,
-    /// The moment for which rows were drawn; none: they are to be drawn anew.
+    /// The current event when the page was last built, or `None` if it must be rebuilt.
     at: Option<EventId>,
-    /// By how many rows the reader went away from it.
+    /// Number of rows that the user has paged away from the playhead.
     away: i64,
-    /// The first that is drawn.
+    /// The first event on the current page.
     first: EventId,
 }
 
-/// What was looked through, without a gap.
+/// The contiguous range of events that has been scanned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Seen {
     edition: u32,
@@ -45,13 +43,14 @@ struct Seen {
 }
 
 impl Found {
-    /// The reader goes away from the moment by so many pages, back or onward.
+    /// Moves by `by` half pages; negative is earlier.
     pub fn page(&mut self, by: i64) {
         self.away += by * SHOWN as i64 / 2;
         self.at = None;
     }
 
-    /// The list around the moment, if it is another than it was. Where rows are missing and it `may`, it looks for more.
+    /// Returns the page around the playhead, or `None` if it has not changed. If rows are missing and `may`
+    /// is set, scans another batch of the run.
     pub fn follow(&mut self, player: &Player, filter: &Filter, may: bool) -> Option<Listing> {
         let (now, before) = (player.events().last().map_or(EventId(0), |event| event.id), self.seen);
         self.take_up(player, filter);
@@ -82,13 +81,14 @@ impl Found {
         Some(Listing { filter: filter.clone(), rows, count, within, farther })
     }
 
-    /// Looks through what the player knows by heart: what is new of it, or all if it lies elsewhere.
+    /// Scans the new events in the player's memory. Starts over if they are not adjacent to the scanned
+    /// range.
     fn take_up(&mut self, player: &Player, filter: &Filter) {
         let edition = player.edition();
         if let Some(seen) = self.seen.filter(|seen| seen.edition + 1 == edition) {
             self.forget_after(player.unchanged(), Seen { edition, ..seen });
         }
-        // At the very beginning it may know nothing by heart.
+        // At the start of a run, the player may have no events in memory.
         let known = match player.known() {
             [] => Cow::Owned(player.stretch(FIRST)),
             known => Cow::Borrowed(known),
@@ -104,7 +104,7 @@ impl Found {
         self.add(&known, edition, filter);
     }
 
-    /// The past was changed: what came behind this event did not happen.
+    /// Drops the rows after `event`, because the run was changed from there.
     fn forget_after(&mut self, event: EventId, seen: Seen) {
         let keep = self.rows.partition_point(|row| row.event <= event);
         self.rows.truncate(keep);
@@ -112,7 +112,7 @@ impl Found {
         self.seen = Some(Seen { last, ..seen }).filter(|seen| seen.first.0 <= event);
     }
 
-    /// Looks through events that lie at one end of what was looked through, or at both.
+    /// Scans those of `events` that extend the scanned range at either end.
     fn add(&mut self, events: &[Event], edition: u32, filter: &Filter) {
         let Some((first, last)) = events.first().zip(events.last()) else { return };
         let (first, last) = ((first.id, first.at), (last.id, last.at));
@@ -132,7 +132,7 @@ impl Found {
         self.seen = Some(Seen { edition, first: old.first.min(first), last: old.last.max(last) });
     }
 
-    /// As the run goes on, what lies far back is let go, unless the reader is there.
+    /// Drops the oldest rows if there are too many, unless the user has paged away.
     fn let_go(&mut self, now: EventId) {
         let behind = self.rows.partition_point(|row| row.event <= now).saturating_sub(2 * SHOWN);
         if self.rows.len() > MOST && self.away == 0 && behind > 0 {
@@ -142,11 +142,11 @@ impl Found {
         }
     }
 
-    /// The next event to be looked at: back, where rows are missing before the moment, and else onward.
+    /// Returns the next event to scan, earlier ones first, or `None` if no more rows are needed.
     fn wants(&self, player: &Player, now: EventId) -> Option<EventId> {
         let Seen { first, last, .. } = self.seen?;
         let here = self.rows.partition_point(|row| row.event <= now);
-        // Half a page more than is drawn, so that there is one to turn to.
+        // Scan an extra half page on each side, so that paging has rows to show.
         let end = (here + AHEAD).max(SHOWN) as i64 + self.away;
         let (begin, end) = (end - (SHOWN + SHOWN / 2) as i64, end + SHOWN as i64 / 2);
         let back = EventId(first.0.0 - 1);
@@ -165,7 +165,7 @@ impl Found {
         self.at = Some(now);
         let end = (here + AHEAD).max(SHOWN) as i64 + self.away;
         let end = end.clamp(SHOWN.min(most) as i64, most as i64) as usize;
-        // Who chooses one of those that are shown finds them where they were.
+        // Keep the page if the playhead is still on it, so that clicking a row does not move the rows.
         let shown = self.rows.partition_point(|row| row.event < self.first);
         let stays = self.away == 0 && (shown + 1..shown + SHOWN).contains(&here) && shown + SHOWN <= most;
         let begin = if stays { shown } else { end.saturating_sub(SHOWN) };

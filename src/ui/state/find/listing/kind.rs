@@ -1,4 +1,4 @@
-//! Kinds of events, by which the list can be filtered.
+//! The event categories by which the list can be filtered.
 
 use crate::raft::message::Message;
 use crate::raft::note::Note;
@@ -7,31 +7,31 @@ use crate::sim::packet::Packet;
 use crate::sim::statement::Statement;
 use crate::words::{self, Weight};
 
-/// Kinds of events.
+/// A category of events. An event can be in several.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// What matters most.
+    /// The most important events, such as a won election or a crash.
     TurningPoints,
     /// Timers, votes, leaders.
     Elections,
     /// Entries, matching, commits.
     Replication,
-    /// What clients ask and are told.
+    /// Clients' requests and their answers.
     Clients,
     /// Crashes, stalls, cuts, lost messages.
     Faults,
     /// Writes and snapshots.
     Disks,
-    /// Members of the cluster and handing over.
+    /// Membership changes and leadership transfers.
     Membership,
-    /// What was done by hand.
+    /// Statements run by the user or a script.
     ByHand,
-    /// What was noted.
+    /// The user's notes.
     Notes,
 }
 
 impl Kind {
-    /// All kinds, with their names.
+    /// All kinds, with their labels.
     pub const ALL: [(Kind, &str); 9] = [
         (Kind::TurningPoints, "turning points"),
         (Kind::Elections, "elections"),
@@ -44,7 +44,7 @@ impl Kind {
         (Kind::Notes, "notes"),
     ];
 
-    /// Whether an event is of this kind.
+    /// Returns whether an event is of this kind.
     pub(crate) fn covers(self, event: &Event) -> bool {
         match self {
             Kind::TurningPoints => words::weight(event) == Weight::Turning,
@@ -70,7 +70,7 @@ fn is_fault(trigger: &Trigger) -> bool {
     )
 }
 
-/// The kind of a piece of news; none for one that says too little.
+/// Classifies one detail of an event. Returns `None` for a heartbeat.
 fn kind_of(news: &News) -> Option<Kind> {
     Some(match news {
         News::Server(_, note) => kind_of_note(note),
@@ -137,7 +137,7 @@ fn kind_of_note(note: &Note) -> Kind {
     }
 }
 
-/// What a person noted, if the event is such a note.
+/// Returns the text of a user's note, or `None` for any other event.
 pub fn note_of(event: &Event) -> Option<&str> {
     match &event.trigger {
         Trigger::Act(statement) => match &**statement {

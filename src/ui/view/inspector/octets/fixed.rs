@@ -1,4 +1,4 @@
-//! The fixed layout of a well-known small cache: what of a message can be said in it, and what its bytes mean.
+//! Annotates a message in the alternative fixed-width encoding, [`Compat`].
 
 use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
@@ -6,8 +6,8 @@ use crate::sim::packet::{Body, Packet};
 use crate::store::compat::Compat;
 use crate::ui::view::inspector::octets::{Part, Walk, text};
 
-/// What a message says in the fixed layout of a well-known small cache: a client's SET or GET, and, of entries that
-/// take in a server, its JOIN.
+/// Annotates a client's SET or GET, or the JOIN of an entry that adds a server. Returns `None` for other
+/// messages.
 pub fn fixed_parts(packet: &Packet) -> Option<Vec<Part>> {
     let (said, field) = match &packet.body {
         Body::Request(request) => (Compat::of(&request.operation.command)?, "command"),
@@ -20,7 +20,7 @@ pub fn fixed_parts(packet: &Packet) -> Option<Vec<Part>> {
     Some(walk.rest())
 }
 
-/// A server comes in as a learner. Its address in this network is its name.
+/// Converts an entry that adds a learner to a JOIN. The server's name doubles as its address.
 fn join(entry: &Entry) -> Option<Compat> {
     let Payload::Configuration(configuration) = &entry.payload else { return None };
     let name = configuration.learners.last()?.to_string().into_bytes();
@@ -28,7 +28,7 @@ fn join(entry: &Entry) -> Option<Compat> {
 }
 
 impl Walk<'_> {
-    /// The fixed layout: lengths and numbers are four bytes, the lowest first.
+    /// Reads one command. Lengths and numbers are 32-bit little-endian.
     fn compat(&mut self) {
         let code = self.bytes.first().copied();
         self.byte(
