@@ -1,23 +1,23 @@
-//! How times are written where they must not jump: with as many digits as before.
+//! Formats times with a fixed number of decimals, so that a running clock does not jitter.
 
 use crate::raft::Time;
 
-/// `1.862 s`: three digits, whatever they are.
+/// Formats a time with three decimals: `1.862 s`.
 pub fn seconds(time: Time) -> String {
     format!("{}.{:03} s", time.0 / 1_000_000, time.0 / 1_000 % 1_000)
 }
 
-/// The digits of [`seconds`] without the point.
+/// Returns the digits of [`seconds`] without the decimal point.
 pub fn digits(time: Time) -> String {
     format!("{:04}", time.0 / 1_000)
 }
 
-/// `12.4 s`, where the rest does not matter.
+/// Formats a time with one decimal: `12.4 s`.
 pub fn tenths(time: Time) -> String {
     format!("{}.{} s", time.0 / 1_000_000, time.0 / 100_000 % 10)
 }
 
-/// `1862ms`, as a statement's moment is written when microseconds do not matter.
+/// Formats a time in script syntax, rounded down to milliseconds: `1862ms`.
 pub fn milliseconds(time: Time) -> String {
     format!("{}ms", time.0 / 1_000)
 }

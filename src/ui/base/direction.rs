@@ -1,10 +1,8 @@
 //! Forward or back.
 
-/// Onward or back.
+/// A direction in time or in a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
-    /// To what comes.
     Onward,
-    /// To what was.
     Back,
 }

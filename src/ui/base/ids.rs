@@ -1,10 +1,10 @@
 //! The ids of elements that the page focuses or reads.
 
-/// The line one types into, for who wants to put the focus on it.
+/// The command line.
 pub const COMMAND: &str = "command";
 
-/// The line for notes.
+/// The field for adding a note.
 pub const NOTE: &str = "note";
 
-/// Which of the tabs is open, by the name that its button has on the page.
+/// The button of the open tab.
 pub const OPEN: &str = "open-tab";

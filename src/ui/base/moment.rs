@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use crate::recording::Frame;
 
-/// A frame as a property: two are equal if they are one and the same, so that nothing is drawn anew
-/// until something happens.
+/// A frame that is compared by pointer, so that components re-render only after an event.
 #[derive(Clone, Debug)]
 pub struct Moment(pub Rc<Frame>);
 

@@ -1,4 +1,4 @@
-//! The command line: what is typed, what is offered, and what was answered.
+//! The console: editing, completing and running commands, and their transcript.
 
 pub mod answer;
 pub mod editing;

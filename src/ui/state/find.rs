@@ -1,4 +1,4 @@
-//! Finding something: events, actions, causes, clients' operations, a run that breaks a rule.
+//! Searching for events, actions, causes, client operations, and runs that fail without a rule.
 
 pub mod asking;
 pub mod fate;

@@ -1,37 +1,35 @@
-//! The command palette: what is typed, and what fits it.
+//! The state of the command palette.
 
 use crate::ui::state::msg::Msg;
 
-/// The palette's state.
+/// The palette's query and results.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Palette {
-    /// What was typed.
     pub query: String,
-    /// What fits it, best first.
+    /// The matches, best first.
     pub shown: Vec<Item>,
-    /// Which of them is chosen.
+    /// Index of the selected match.
     pub chosen: usize,
-    /// Everything there is.
+    /// All items, before filtering.
     pub(crate) all: Vec<Item>,
 }
 
-/// One thing to choose.
+/// An action in the palette.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
-    /// What it is.
     pub name: String,
-    /// What else is to be said of it: a statement, a summary.
+    /// Secondary text, such as the equivalent statement.
     pub hint: String,
-    /// What kind of thing it is.
+    /// The category shown next to the item.
     pub group: &'static str,
-    /// The keys that do the same.
+    /// The item's keyboard shortcuts.
     pub keys: Vec<String>,
-    /// What choosing it does.
+    /// The message sent when the item is chosen.
     pub does: Msg,
 }
 
 impl Item {
-    /// Something without a key of its own.
+    /// Creates an item without a shortcut.
     pub fn new(group: &'static str, name: impl Into<String>, hint: impl Into<String>, does: Msg) -> Item {
         Item { name: name.into(), hint: hint.into(), group, keys: Vec::new(), does }
     }

@@ -1,18 +1,17 @@
-//! A notice above the stage: what just became of the run as a whole, and what can be done about it.
+//! A banner that reports a change to the whole run, such as a new branch.
 
 use crate::ui::state::msg::Msg;
 
-/// What is said, and what can be done about it.
+/// A message with an optional button.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Notice {
-    /// The sentence.
     pub text: String,
-    /// The button's word, and what it does.
+    /// The button's label and message.
     pub offer: Option<(&'static str, Msg)>,
 }
 
 impl Notice {
-    /// A sentence with a button.
+    /// Creates a notice with a button.
     pub fn new(text: String, word: &'static str, msg: Msg) -> Notice {
         Notice { text, offer: Some((word, msg)) }
     }

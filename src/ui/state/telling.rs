@@ -1,7 +1,7 @@
-//! Which sentence the caption shows: what just happened, in one sentence.
+//! Chooses the caption, which describes the latest notable event in one sentence.
 //!
-//! While time runs, the daily round of heartbeats does not push away a sentence that says more, until
-//! that had time to be read. Who steps sees each event, and who does something sees at once what it did.
+//! During playback a caption stays long enough to be read, so heartbeats do not replace an important one at
+//! once. When stepping, every event is shown, and the user's own actions are always shown immediately.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -12,51 +12,49 @@ use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::words::{self, Sentence, Weight};
 
-/// How long a sentence stays at least, in microseconds of the wall's time: against one that matters more,
-/// as much, or less.
+/// How long a caption stays before a more, equally or less important one replaces it, in real microseconds.
 const AGAINST_MORE: f64 = 300_000.0;
 const AGAINST_EQUAL: f64 = 1_200_000.0;
 const AGAINST_LESS: f64 = 3_500_000.0;
 
-/// The sentence that is told, and for how long it has been.
+/// The current caption and its age.
 #[derive(Clone, Debug, Default)]
 pub struct Telling {
-    /// What stands on the screen.
+    /// The caption on the screen.
     pub told: Rc<Told>,
     weight: Option<Weight>,
     event: Option<EventId>,
-    /// The latest event when it was last asked what to tell.
+    /// The latest event at the previous update.
     seen: Option<EventId>,
     age: f64,
 }
 
-/// The caption's words.
+/// A caption.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Told {
-    /// The moment; none before anything happened.
+    /// The time it refers to, or `None` before the first event.
     pub at: Option<Time>,
-    /// The sentence.
     pub text: String,
-    /// Where to read about it.
+    /// The relevant section of the paper or dissertation.
     pub section: Option<&'static str>,
     /// Whether an invariant broke.
     pub broken: bool,
-    /// The event that is told, if it is one.
+    /// The event it describes, if any.
     pub event: Option<EventId>,
 }
 
 impl Telling {
-    /// The event that is told, or of which the alarm is; none before anything happened.
+    /// Returns the last event that had a caption, or `None` before the first one.
     pub fn event(&self) -> Option<EventId> {
         self.event
     }
 
-    /// So much of the wall's time passed.
+    /// Adds `wall` real microseconds to the caption's age.
     pub fn age(&mut self, wall: f64) {
         self.age += wall;
     }
 
-    /// Tells what happened since, if it matters more than what is told.
+    /// Updates the caption for new events, unless the current one still needs time to be read.
     pub fn tell(&mut self, frame: &Frame, events: &[Event], playing: bool) {
         let Some(latest) = &frame.event else {
             *self = Telling {
@@ -88,14 +86,14 @@ impl Telling {
         }
     }
 
-    /// Tells of this event, if it is known: another page told of it at this moment.
+    /// Shows the caption of a specific event, such as the one stored in a shared link.
     pub fn tell_of(&mut self, event: EventId, events: &[Event], frame: &Frame) {
         if let Ok(place) = events.binary_search_by_key(&event, |event| event.id) {
             self.show(&events[place], events, frame);
         }
     }
 
-    /// Time stands now, and nobody waits any more for what matters as much as what is told.
+    /// On pausing, shows a waiting event at once if it is at least as important as the current caption.
     pub fn rest(&mut self, frame: &Frame, events: &[Event]) {
         let news = self.weightiest(events);
         if let Some(event) = news.filter(|event| self.weight <= Some(words::weight(event))) {
@@ -103,12 +101,12 @@ impl Telling {
         }
     }
 
-    /// Whether an invariant broke since what is told.
+    /// Returns whether a violation happened in the latest event or since the current caption.
     fn is_news(&self, violation: &Violation, latest: &Event) -> bool {
         violation.event == latest.id || self.event.is_some_and(|told| told < violation.event)
     }
 
-    /// How long what is told stays against something of this weight.
+    /// Returns how long the caption must stay before an event of weight `new` may replace it.
     fn stay(&self, new: Weight) -> f64 {
         match self.weight.map(|told| told.cmp(&new)) {
             None => 0.0,
@@ -118,17 +116,17 @@ impl Telling {
         }
     }
 
-    /// The weightiest of the events that nobody was told of; of equals the latest.
+    /// Returns the most important event since the caption's; of equally important ones, the latest.
     fn weightiest<'a>(&self, events: &'a [Event]) -> Option<&'a Event> {
         weightiest_after(events, self.event.unwrap_or_default())
     }
 
-    /// Something was asked for that cannot be done: the console may not be in sight.
+    /// Shows why an action was refused, because the console may be hidden.
     pub fn refuse(&mut self, now: Time, why: &str) {
         self.remark(now, format!("Refused: {}", why.replace('`', "")));
     }
 
-    /// A sentence about no event.
+    /// Shows a sentence that does not describe an event.
     pub fn remark(&mut self, now: Time, text: String) {
         let told = Told { at: Some(now), text, ..Told::default() };
         *self = Telling {
@@ -140,12 +138,12 @@ impl Telling {
         };
     }
 
-    /// Who typed how far to go reads next what came of it, however fresh the sentence is that stands here.
+    /// Lets the next event replace the caption immediately.
     pub fn give_way(&mut self) {
         self.age = f64::INFINITY;
     }
 
-    /// An invariant broke in this very event.
+    /// Shows a broken invariant.
     fn alarm(&mut self, violation: &Violation) {
         let text = format!("✕ {} broken: {}.", violation.invariant.name(), violation.text);
         let (weight, event) = (Some(Weight::Turning), Some(violation.event));
@@ -153,8 +151,8 @@ impl Telling {
         *self = Telling { told: Rc::new(told), weight, event, seen: self.seen, age: 0.0 };
     }
 
-    /// Where nothing can be committed, why not says more than the daily round; and who brought that about by hand is
-    /// told what comes of it.
+    /// Shows an event's caption. If the cluster cannot commit, the reason replaces a routine caption and is
+    /// appended to that of a user action.
     fn show(&mut self, event: &Event, events: &[Event], frame: &Frame) {
         let weight = words::weight(event);
         let before = &events[..events.partition_point(|other| other.id < event.id)];
@@ -165,7 +163,7 @@ impl Telling {
             Some(text) if weight == Weight::Dull => Sentence { text, section: None },
             Some(trouble) if by_hand => {
                 let Sentence { text, section } = words::caption_after(before, event);
-                // A person's note may end as it likes.
+                // A user's note may lack a full stop.
                 let end = if text.ends_with(char::is_alphanumeric) { "." } else { "" };
                 Sentence { text: format!("{text}{end} {trouble}"), section }
             }
@@ -178,13 +176,13 @@ impl Telling {
     }
 }
 
-/// Who jumps over several events is told of the one that matters most; of equals the latest.
+/// Returns the most important event after `before`; of equally important ones, the latest.
 fn weightiest_after(events: &[Event], before: EventId) -> Option<&Event> {
     let known = events.partition_point(|event| event.id <= before);
     events[known..].iter().max_by_key(|event| words::weight(event))
 }
 
-/// And who comes to a moment in which several things happened, of the one that matters most.
+/// Returns the most important of the events that happened at the same time as `latest`.
 fn weightiest_of_moment<'a>(events: &'a [Event], latest: &'a Event) -> &'a Event {
     let first = events.partition_point(|event| event.at < latest.at);
     events[first..].iter().max_by_key(|event| words::weight(event)).unwrap_or(latest)

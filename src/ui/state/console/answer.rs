@@ -1,5 +1,4 @@
-//! What became of a client's question, in the few words of the console's right column:
-//! `OK   index 3 · 3 of 5 · 38 ms`.
+//! The status of a client's request as the console shows it: `OK index 3 · 3 of 5 · 38 ms`.
 
 use crate::raft::log::{Entry, Payload};
 use crate::raft::server::Server;
@@ -12,26 +11,25 @@ use crate::sim::statement::ClientId;
 use crate::store::{self, Command, Response};
 use crate::words;
 
-/// How far back in a leader's log one looks for a command that is on its way.
+/// Number of entries at the end of a log that are searched for a pending command.
 const RECENT: usize = 200;
 
-/// What the console shows of one question.
+/// The displayed status of one request.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Said {
-    /// The answer, or `…`.
+    /// The answer, or `…` while it is pending.
     pub answer: String,
-    /// How it stands with it.
+    /// Details, such as the replication progress or the latency.
     pub more: String,
-    /// Where its entry stands and how many servers hold it, as last seen.
+    /// The entry's last known replication state.
     place: Option<Place>,
-    /// When the client had its answer, and where its entry stood then; kept also while the moment that is shown
-    /// lies before it.
+    /// The time of the answer and the replication state then. Kept even after seeking back before it.
     closed: Option<(Time, Option<Place>)>,
-    /// Whether that is what is shown, and nothing can be added to it any more.
+    /// Whether the displayed answer is final.
     settled: bool,
 }
 
-/// Where a command stands in the logs.
+/// A command's log index and the voters that have stored it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Place {
     index: Index,
@@ -40,7 +38,7 @@ pub struct Place {
     needed: usize,
 }
 
-/// The number of the latest operation of a client, begun or waiting.
+/// Returns the sequence number of a client's latest operation, including queued ones.
 pub fn latest_sequence(cluster: &Cluster, client: ClientId) -> Option<u64> {
     let client = cluster.clients.get(&client)?;
     let begun = client.latest()?.sequence;
@@ -48,7 +46,7 @@ pub fn latest_sequence(cluster: &Cluster, client: ClientId) -> Option<u64> {
 }
 
 impl Said {
-    /// What is to be shown at the moment of this cluster, if that is something else.
+    /// Returns the request's status in `cluster`, or `None` if it has not changed.
     pub fn news(&self, cluster: &Cluster, client: ClientId, sequence: u64) -> Option<Said> {
         let call = cluster.clients.get(&client).and_then(|client| client.call(sequence));
         let end = call.and_then(|call| Some((call.end.as_ref()?.at, call)));
@@ -65,19 +63,19 @@ impl Said {
             None => ("…".into(), "after the one before it".into()),
         };
         let closed = end.map(|(at, _)| (at, place.clone())).or_else(|| self.closed.clone());
-        // What its client does not know, the world may come to know later.
+        // An unknown outcome is not final, because the simulator may determine it later.
         let settled = end.is_some_and(|(_, call)| !call.is_unknown());
         let new = Said { answer, more, place, closed, settled };
         (new != *self).then_some(new)
     }
 
-    /// The past was changed at `now`: what was answered later is not answered.
+    /// Discards an answer given after `now`, because the run was changed at that time.
     pub fn reopen(&mut self, now: Time) {
         self.closed.take_if(|(at, _)| *at > now);
     }
 }
 
-/// The answer and how it came, or how it stands with it.
+/// Returns the answer and the details to show for a call.
 pub fn told(call: &Call, place: Option<&Place>) -> (String, String) {
     let Some(end) = &call.end else {
         return ("…".into(), pending(call, place));
@@ -97,7 +95,7 @@ pub fn told(call: &Call, place: Option<&Place>) -> (String, String) {
     }
 }
 
-/// What the world knows of it, if not the client.
+/// Describes what the simulator knows about a call whose client got no answer.
 fn fate(call: &Call) -> String {
     match call.fate {
         None => "The command may or may not happen.".into(),
@@ -106,7 +104,7 @@ fn fate(call: &Call) -> String {
     }
 }
 
-/// A bare number says of what: `1 added`.
+/// Formats a response, labelling counts where that helps: `1 added`.
 fn counted(command: &Command, response: &Response) -> String {
     match (command, response) {
         (Command::HSet { .. } | Command::SSet { .. }, Response::Count(count)) => format!("{count} added"),
@@ -140,8 +138,8 @@ fn pending(call: &Call, place: Option<&Place>) -> String {
 }
 
 impl Place {
-    /// Where the leader, or else the server that was asked, or any other if that is down, has the command of this
-    /// operation, and which voters have it on their disks.
+    /// Finds an operation's entry and the voters that have it on disk. Searches the leader's log; without a
+    /// leader, that of the server that was asked; if that is down, any log.
     fn of<'a>(cluster: &'a Cluster, call: &Call, client: ClientId) -> Option<Place> {
         let server = |id: ServerId| Some(&cluster.machines.get(&id)?.host.as_ref()?.server);
         let carries = |entry: &Entry| match &entry.payload {

@@ -1,4 +1,4 @@
-//! The command line as it is typed: what is offered, taken, searched for, pasted.
+//! Editing on the command line: completion, history search and pasting.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::words;
 
 pub use crate::ui::state::types::editing::Edit;
 
-/// Does what happens to the line.
+/// Applies an edit to the command line.
 pub fn edit(model: &mut Model, edit: Edit) {
     let talk = Rc::make_mut(&mut model.talk);
     match edit {
@@ -54,7 +54,7 @@ pub fn edit(model: &mut Model, edit: Edit) {
     }
 }
 
-/// Offers what could stand next.
+/// Recomputes the suggestions for the current input.
 fn offer(model: &mut Model) {
     let cluster = &model.frame.cluster;
     let line = &model.talk.input;
@@ -85,9 +85,9 @@ fn take(model: &mut Model, place: usize) {
     model.errands.push(Errand::FocusCommand);
 }
 
-/// Completes the last word as far as there is one way to go on; where there are several, the first is chosen.
+/// Completes the last word as far as it is unambiguous, or else selects the first suggestion.
 fn complete(model: &mut Model) {
-    // While one typed, the run may have gone on: other messages are in flight.
+    // The suggestions may be stale, because the run continues while the user types.
     if model.talk.offers.chosen.is_none() {
         offer(model);
     }
@@ -117,7 +117,7 @@ fn enter(model: &mut Model) {
     model.errands.push(Errand::KeepHistory);
 }
 
-/// Says line after line. Where one goes wrong it ends: that line and those behind it stand on the command line.
+/// Runs several lines. On an error, stops and puts the failed line and the rest back on the command line.
 fn say_all(model: &mut Model, text: &str) {
     let lines: Vec<&str> = text.trim_end().lines().collect();
     Rc::make_mut(&mut model.talk).type_in(String::new());

@@ -1,25 +1,24 @@
-//! How the line that is typed could go on: completions of its last word, or lines of the history that fit it.
+//! Suggestions for the command line: completions of the last word, or matching lines from the history.
 
 use crate::ui::base::direction::Direction;
 
-/// At most so many are shown.
 const SHOWN: usize = 60;
 
-/// What is offered.
+/// The current list of suggestions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Offers {
     /// The words, or whole lines of the history.
     pub words: Vec<String>,
-    /// Which of them is chosen.
+    /// Index of the selected suggestion.
     pub chosen: Option<usize>,
-    /// Where in the line the word begins that they would replace, in bytes.
+    /// Byte offset of the word that a completion replaces.
     start: usize,
-    /// Whether they are lines of the history.
+    /// Whether the suggestions come from a history search.
     pub of_history: bool,
 }
 
 impl Offers {
-    /// Words for the place that begins there; none if the only one stands there already.
+    /// Suggests `words` for the word at `start`, unless the only one is already typed in full.
     pub fn of_words(line: &str, start: usize, mut words: Vec<String>) -> Offers {
         let typed = line.get(start..).unwrap_or("");
         if words.len() == 1 && words[0].eq_ignore_ascii_case(typed) {
@@ -29,7 +28,7 @@ impl Offers {
         Offers { words, start, ..Offers::default() }
     }
 
-    /// Lines of the history in which what was typed stands, the newest first, each once.
+    /// Suggests the history lines that contain `typed`, newest first and without duplicates.
     pub fn of_history(typed: &str, history: &[String]) -> Offers {
         let typed = typed.trim().to_lowercase();
         let mut words: Vec<String> = Vec::new();
@@ -42,12 +41,12 @@ impl Offers {
         Offers { words, chosen, start: 0, of_history: true }
     }
 
-    /// Whether there are any to be seen.
+    /// Returns whether the list is shown. A history search is shown even without matches.
     pub fn are_open(&self) -> bool {
         self.of_history || !self.words.is_empty()
     }
 
-    /// Chooses the next or the previous; before the first is none.
+    /// Moves the selection. Moving back from the first suggestion clears it.
     pub fn choose(&mut self, direction: Direction) {
         let last = self.words.len().checked_sub(1);
         self.chosen = match (direction, self.chosen) {
@@ -58,7 +57,7 @@ impl Offers {
         };
     }
 
-    /// The line with this one in it.
+    /// Returns `line` with the given suggestion applied.
     pub fn taken(&self, line: &str, place: usize) -> Option<String> {
         let word = self.words.get(place)?;
         if self.of_history {
@@ -69,7 +68,7 @@ impl Offers {
         Some(format!("{before}{word}{space}"))
     }
 
-    /// The line with as much of the word as all of them share, if that is more than stands there.
+    /// Extends `line` by the suggestions' common prefix, or returns `None` if that adds nothing.
     pub fn shared(&self, line: &str) -> Option<String> {
         let before = line.get(..self.start).filter(|_| !self.of_history && !self.words.is_empty())?;
         let longer = format!("{before}{}", common_beginning(&self.words));

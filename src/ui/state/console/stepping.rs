@@ -1,7 +1,7 @@
-//! A script from a file, said statement by statement, with the one that comes next in sight.
+//! Runs a script file line by line.
 //!
-//! One of a hundred thousand lines is said a slice in each frame, so that the page answers meanwhile and shows how far
-//! it is. What such a slice came to is taken over at its end, and undone as one.
+//! A long script runs in batches, one per frame, so that the page stays responsive and can show progress. The
+//! view is refreshed after each batch, and batched lines are undone as one step.
 
 use std::rc::Rc;
 
@@ -15,19 +15,18 @@ use crate::ui::state::time::travel::arrived;
 
 pub use crate::ui::state::types::stepping::{Cases, Lines, Stepping};
 
-/// So many lines are said in one frame, at the most.
 const LINES: usize = 2_000;
 
-/// A script of more lines is said only when somebody wants that.
+/// A longer script runs only after the user confirms.
 const UNASKED: usize = 10_000;
 
-/// Nor does a frame begin another line once so many events have happened.
+/// A frame starts no further line after this many events.
 const EVENTS: u64 = 4_000;
 
-/// The last lines are taken over and can be undone one by one, as those of a short script can.
+/// Number of lines at the end of a script that can be undone individually.
 const ONE_BY_ONE: usize = 100;
 
-/// Does what is to be done with the script.
+/// Applies a user action to the open script.
 pub fn step(model: &mut Model, lines: Lines) {
     let Some(stepping) = model.stepping.clone() else { return };
     match lines {
@@ -50,7 +49,7 @@ pub fn step(model: &mut Model, lines: Lines) {
         }
         Lines::Case(place) => {
             let Some((cases, _)) = &stepping.cases else { return };
-            // The whole file was read before one of its runs began.
+            // This cannot fail, because the whole file was parsed when it was opened.
             let _ = branches::instead(model, |model| runs::act_out(model, &cases.text, place));
         }
         Lines::Next if model.goal.is_some() => {} // the run is on its way to where this line is to be said
@@ -59,7 +58,7 @@ pub fn step(model: &mut Model, lines: Lines) {
     }
 }
 
-/// Begins with a script: says all of it, unless that is so much that it is asked for.
+/// Opens a script and runs it. Asks first if it is very long.
 pub fn begin(model: &mut Model, stepping: Stepping) {
     let count = stepping.lines.len();
     model.stepping = Some(Rc::new(stepping));
@@ -70,21 +69,21 @@ pub fn begin(model: &mut Model, stepping: Stepping) {
     model.notice = Some(Notice::new(text, "Say them all", Msg::Lines(Lines::Rest)));
 }
 
-/// Says all lines that are left, the first of them now.
+/// Runs the remaining lines, starting with the next one at once.
 fn say_the_rest(model: &mut Model) {
     let Some(stepping) = &mut model.stepping else { return };
     Rc::make_mut(stepping).goes = true;
-    // What can be undone is what was before it.
+    // Run the first line outside the batch, so that it creates the undo step.
     say_next(model);
     go_on(model);
 }
 
-/// Whether lines are being said, frame by frame.
+/// Returns whether a script is running.
 pub fn goes(model: &Model) -> bool {
     model.stepping.as_ref().is_some_and(|stepping| stepping.goes)
 }
 
-/// Somebody does something else: no more is said.
+/// Stops the running script, if there is one.
 pub fn stop(model: &mut Model) {
     if goes(model) {
         model.stepping.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = false);
@@ -92,8 +91,7 @@ pub fn stop(model: &mut Model) {
     }
 }
 
-/// Says as many of the lines that are left as a frame has time for; after one that goes far, the next waits until the
-/// run has arrived.
+/// Runs one frame's batch of lines. Stops early after a line that starts a long seek.
 pub fn go_on(model: &mut Model) {
     let first = last(model);
     let mut lines = 0;
@@ -109,12 +107,12 @@ pub fn go_on(model: &mut Model) {
     arrived(model);
 }
 
-/// The number of the latest event.
+/// Returns the id of the latest event.
 fn last(model: &Model) -> u64 {
     model.player.events().last().map_or(0, |event| event.id.0)
 }
 
-/// Says the next line; false if there is none.
+/// Runs the next line. Returns false if there is none.
 fn say_next(model: &mut Model) -> bool {
     let Some(stepping) = model.stepping.as_mut().map(Rc::make_mut) else { return false };
     let Some((number, line)) = stepping.lines.clone().get(stepping.said).cloned() else { return false };
@@ -129,7 +127,7 @@ fn say_next(model: &mut Model) -> bool {
     true
 }
 
-/// Something is wrong with a line: that is told beside the script, too. The first such line stays there.
+/// Records the first failing line, so that the script bar can show it.
 fn fails(model: &mut Model, number: usize) {
     let why = model.talk.trouble().unwrap_or_default().to_string();
     if let Some(script) = model.stepping.as_mut().filter(|script| script.failed.is_none()) {

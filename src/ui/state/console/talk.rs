@@ -1,5 +1,4 @@
-//! What was said and what came of it: the lines of the console, the line being typed, and the lines
-//! typed before it.
+//! The console's state: its transcript, the current input and the input history.
 
 pub(crate) mod line;
 
@@ -13,41 +12,40 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::console::answer::{self, Said};
 use crate::ui::state::console::offers::Offers;
 
-/// How many lines are kept; older ones go.
+/// Maximum length of the transcript. Older lines are dropped.
 const LINES: usize = 300;
-/// How many typed lines are remembered.
 const HISTORY: usize = 200;
 
 /// The console's state.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Talk {
-    /// What stands in it, oldest first.
+    /// The transcript, oldest first.
     pub lines: Vec<Line>,
-    /// How many lines went already: the number of the first one there is.
+    /// Number of lines dropped from the start of the transcript.
     pub gone: usize,
     /// The line being typed.
     pub input: String,
-    /// How it could go on.
+    /// Suggestions for the input.
     pub offers: Offers,
-    /// Whether all of it was copied, and nothing said since.
+    /// Whether the transcript has been copied since its last line was added.
     pub copied: bool,
-    /// What was typed, oldest first.
+    /// Earlier inputs, oldest first.
     pub history: Vec<String>,
-    /// The latest event of the run at the moment that is shown.
+    /// The latest event at the playhead.
     event: EventId,
-    /// Which line of the history stands in the input; none: what is being typed.
+    /// Index of the history line shown in the input, or `None` for new text.
     recalled: Option<usize>,
-    /// What was being typed when the history was asked.
+    /// The input as it was before the user started browsing the history.
     draft: String,
 }
 
 impl Talk {
-    /// Nothing said yet in this session.
+    /// Creates an empty console with the given input history.
     pub fn new(history: Vec<String>) -> Talk {
         Talk { history, ..Talk::default() }
     }
 
-    /// Puts a line at the end.
+    /// Appends a line to the transcript.
     pub fn say(&mut self, at: Time, words: Words) {
         self.copied = false;
         self.lines.push(Line { at, event: self.event, later: false, undone: false, words });
@@ -56,21 +54,21 @@ impl Talk {
         self.lines.drain(..surplus);
     }
 
-    /// What was said last, at this moment, is done elsewhere: it never was said here.
+    /// Removes the statement just entered at `now`, because it belongs to another run.
     pub fn unsay(&mut self, now: Time) {
         let is_said = |line: &mut Line| matches!(line.words, Words::Typed { .. } | Words::Clicked(_));
         drop(self.lines.pop_if(|line| line.at == now && is_said(line)));
     }
 
-    /// What was said last is done: it is the event of this number.
+    /// Links the latest statement to the event that it caused.
     pub fn happened(&mut self, event: EventId) {
         self.event = event;
         let said = |line: &&mut Line| matches!(line.words, Words::Typed { .. } | Words::Clicked(_));
         self.lines.iter_mut().rev().find(said).into_iter().for_each(|line| line.event = event);
     }
 
-    /// The past was changed at `now`, where so much had happened: what was said for later never happened, and
-    /// what was not answered yet is not answered.
+    /// Marks the lines after `now` as undone and discards later answers, because the run was changed at that
+    /// time.
     pub fn undo_after(&mut self, now: Time) {
         let event = self.event;
         for line in &mut self.lines {
@@ -82,13 +80,13 @@ impl Talk {
         }
     }
 
-    /// The run begins once more: nothing that was said in it has happened.
+    /// Marks all statements as undone, because the run restarts.
     pub fn undo_all(&mut self) {
         self.event = EventId(0);
         self.undo_after(Time(0));
     }
 
-    /// Another run begins: what was said and answered in this one stays as it is, but for its moments, which are none of the new one's.
+    /// Detaches the transcript from its run when another run opens. The lines stay but lose their times.
     pub fn begin(&mut self) {
         self.event = EventId(0);
         for line in &mut self.lines {
@@ -101,24 +99,24 @@ impl Talk {
         }
     }
 
-    /// Somebody types.
+    /// Replaces the input.
     pub fn type_in(&mut self, text: String) {
         self.input = text;
         self.recalled = None;
     }
 
-    /// So many lines were said so far.
+    /// Returns the number of lines ever added, including dropped ones.
     pub fn said(&self) -> usize {
         self.gone + self.lines.len()
     }
 
-    /// Whether nothing went wrong in the lines after so many.
+    /// Returns whether there has been no error or refusal after the first `said` lines.
     pub fn is_fine_since(&self, said: usize) -> bool {
         let mut new = self.lines.iter().skip(said.saturating_sub(self.gone));
         !new.any(|line| matches!(line.words, Words::Refused(_) | Words::Error(_)))
     }
 
-    /// What went wrong last.
+    /// Returns the latest error or refusal.
     pub fn trouble(&self) -> Option<&str> {
         self.lines.iter().rev().find_map(|line| match &line.words {
             Words::Refused(why) | Words::Error(why) => Some(why.as_str()),
@@ -126,32 +124,32 @@ impl Talk {
         })
     }
 
-    /// Nothing stands there any more.
+    /// Clears the transcript.
     pub fn clear(&mut self) {
         self.gone += self.lines.len();
         self.lines.clear();
     }
 
-    /// Whether an arrow chooses among what is offered; otherwise it goes through the history.
+    /// Returns whether an arrow key moves through the suggestions rather than the history.
     pub fn chooses(&self, direction: Direction) -> bool {
         let listed = !self.offers.words.is_empty() && self.recalled.is_none();
         listed && (direction == Direction::Onward || self.offers.chosen.is_some())
     }
 
-    /// All that was said, as text to be copied.
+    /// Returns the transcript as plain text.
     pub fn text(&self) -> String {
         self.lines.iter().map(|line| format!("{line}\n")).collect()
     }
 
-    /// The line is to be said: it is taken out.
+    /// Returns the trimmed input and clears it.
     pub fn take_input(&mut self) -> String {
         self.offers = Offers::default();
         self.recalled = None;
         std::mem::take(&mut self.input).trim().to_string()
     }
 
-    /// A line that is said goes into the history, be it refused or not understood. Of a script each goes as its
-    /// turn comes: what was never run is nothing to bring back.
+    /// Adds a line to the input history, unless it is empty or repeats the last one. Lines that failed are
+    /// included, but a script's lines that never ran are not.
     pub fn remember(&mut self, line: &str) {
         if !line.trim().is_empty() && self.history.last().is_none_or(|last| last != line) {
             self.history.push(line.into());
@@ -160,7 +158,7 @@ impl Talk {
         self.history.drain(..surplus);
     }
 
-    /// Goes through the history; beyond its newest line stands again what was being typed.
+    /// Moves through the input history. Moving past the newest line restores the draft.
     pub fn recall(&mut self, direction: Direction) {
         let place = self.recalled.unwrap_or(self.history.len());
         let place = match direction {
@@ -176,7 +174,7 @@ impl Talk {
         self.input = self.history.get(place).unwrap_or(&self.draft).clone();
     }
 
-    /// A client was asked something: its answer will stand in a line of its own.
+    /// Adds a line that will show the answer to a client's latest request.
     pub fn ask(&mut self, at: Time, cluster: &Cluster, client: ClientId) {
         if let Some(sequence) = answer::latest_sequence(cluster, client) {
             self.say(at, Words::Answer { whose: Some((client, sequence)), said: Said::default() });

@@ -1,4 +1,4 @@
-//! The command palette: everything that can be done, found by a few letters.
+//! The command palette, which finds any action by a few letters.
 
 pub(crate) mod beginnings;
 pub(crate) mod files;
@@ -21,11 +21,10 @@ pub use crate::ui::state::types::palette::Move;
 
 pub use crate::ui::state::items::Palette;
 
-/// At most so many things are shown at once.
 const SHOWN: usize = 60;
 
 impl Palette {
-    /// Opened over this model.
+    /// Creates a palette with the actions available in `model`.
     pub fn of(model: &Model) -> Palette {
         let mut palette = Palette { all: items::all(model), ..Palette::default() };
         palette.type_in(String::new());
@@ -49,14 +48,14 @@ impl Palette {
     }
 }
 
-/// What comes first for these words, if it is called so.
+/// Returns the name of the best match for `typed`, ignoring hints.
 pub fn first(model: &Model, typed: &str) -> Option<String> {
     let all = items::all(model);
     let found = fuzzy::fitting(typed, &all, |item| (&item.name, ""));
     found.first().map(|item| item.name.clone())
 }
 
-/// There is more to choose now: the palette, if it is open, takes it up.
+/// Rebuilds the open palette's items, keeping its query.
 pub fn renew(model: &mut Model) {
     if model.screen.dialog == Some(Dialog::Palette) {
         let mut palette = Palette { all: items::all(model), ..Palette::default() };
@@ -65,15 +64,14 @@ pub fn renew(model: &mut Model) {
     }
 }
 
-/// What was chosen, to be done once the palette is closed.
+/// The chosen action, which runs after the palette closes.
 pub(crate) struct Taken {
-    /// What it does.
     pub msg: Msg,
-    /// Where the focus goes then, if not back to where it was.
+    /// Where to move the focus, or `None` to restore it.
     pub focus: Option<Errand>,
 }
 
-/// Changes the palette. Returns what was chosen in it, if something was.
+/// Applies input to the palette. Returns the chosen action, if there is one.
 pub(crate) fn take(model: &mut Model, change: Move) -> Option<Taken> {
     match change {
         Move::Query(query) => Rc::make_mut(&mut model.palette).type_in(query),
@@ -84,7 +82,7 @@ pub(crate) fn take(model: &mut Model, change: Move) -> Option<Taken> {
             if !matches!(item.does, Msg::Palette(_)) {
                 model.screen.dialog = None;
             }
-            // Who opens something at the left by the keyboard goes on there.
+            // Move the focus into a panel that was opened from the keyboard.
             let focus = match item.does {
                 Msg::Rail(Rail::Console) => Some(Errand::FocusCommand),
                 Msg::Rail(_) | Msg::Learn(Learn::Show) => Some(Errand::FocusRail),

@@ -1,4 +1,4 @@
-//! What is selected, and what is pointed at.
+//! Selection and hovering.
 
 use crate::ui::base::selection::Selection;
 use crate::ui::state::find::asking::{self, Wish};
@@ -9,19 +9,20 @@ use crate::ui::state::run::deeds;
 use crate::ui::state::screen::Panel;
 use crate::why::Subject;
 
-/// What has a name on the page.
+/// Sets the hovered item from a DOM attribute such as `data-server`. Returns whether to re-render.
 pub(crate) fn point_at(model: &mut Model, at: Option<(&'static str, String)>) -> bool {
     let thing = at.and_then(|(attribute, value)| linking::named(model, attribute, &value));
     point(model, thing)
 }
 
-/// What is drawn at this place of the history.
+/// Sets the hovered item to the event at a point in the history. Returns whether to re-render.
 pub(crate) fn hover(model: &mut Model, x: f64, y: f64) -> bool {
     let event = model.window.hit(x, y, model.now);
     point(model, event.map(Selection::Event))
 }
 
-/// Only what is drawn over the history is drawn anew for it.
+/// Sets the hovered item. Returns true only if the history's highlights change; other views are highlighted
+/// by CSS.
 fn point(model: &mut Model, thing: Option<Selection>) -> bool {
     let before = std::mem::replace(&mut model.pointed, thing);
     let in_history = |thing: Option<Selection>| {
@@ -30,7 +31,7 @@ fn point(model: &mut Model, thing: Option<Selection>) -> bool {
     before != model.pointed && (in_history(before) || in_history(model.pointed))
 }
 
-/// Who chooses a message wants to look at it: time stands, or it would be gone.
+/// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
 pub(crate) fn select(model: &mut Model, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
         model.playback.playing = false;
@@ -48,7 +49,7 @@ pub(crate) fn select(model: &mut Model, selection: Option<Selection>) {
     };
 }
 
-/// What is selected stays so where there is no other.
+/// Selects the next link or message, if there is one.
 pub(crate) fn select_next(model: &mut Model, kind: Kind) {
     match deeds::next(model, kind) {
         None if kind == Kind::Message => model.telling.refuse(model.now, "no message is in flight"),

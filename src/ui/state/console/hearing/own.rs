@@ -1,5 +1,5 @@
-//! What the command line of the page understands beside the language: what its buttons and keys do, in a word. No
-//! recording has it.
+//! Console commands that control the page, such as `go` and `undo`. They are not part of the script language
+//! and are not recorded.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use crate::ui::state::run::{acting, deeds};
 use crate::ui::state::screen::{self, Dialog};
 use crate::ui::state::time::travel;
 
-/// Hears a line that is none of the language, and whether nothing was wrong with it; none if it may be one.
+/// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
 pub(crate) fn hear(model: &mut Model, text: &str) -> Option<bool> {
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
     let plays = model.playback.playing;
@@ -49,7 +49,7 @@ pub(crate) fn hear(model: &mut Model, text: &str) -> Option<bool> {
     Some(true)
 }
 
-/// The statement that it comes to is printed behind it.
+/// Runs `isolate S1` and prints the equivalent `partition` statement.
 fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
     let Some(Selection::Server(id)) = named(model, name) else { return None };
     let statement = deeds::to_server(&model.frame.cluster, id, Deed::Isolate)?;
@@ -58,7 +58,7 @@ fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
     Some(true)
 }
 
-/// The answer stands beside the ring.
+/// Runs `why`, whose answer opens outside the console. Returns whether the subject was found.
 fn why(model: &mut Model, text: &str, name: &str) -> bool {
     say(model, Words::Asked(text.into()));
     if name.is_empty() {
@@ -74,14 +74,14 @@ fn why(model: &mut Model, text: &str, name: &str) -> bool {
     is_answered
 }
 
-/// `S1`, `c1`, `m17`
+/// Parses a name such as `S1`, `c1` or `m17`.
 fn named(model: &Model, word: &str) -> Option<Selection> {
     let name = word.trim_end_matches('?').to_ascii_lowercase().replace('s', "S");
     let attribute = if name.starts_with('m') { "data-message" } else { "data-server" };
     linking::named(model, attribute, &name)
 }
 
-/// What can be said behind `why`.
+/// The error shown when `why` has an unknown subject.
 const WHY: &str = "Nothing there is called that. `why` asks about what the caption says, `why S1` about a server, \
                    `why c1` about a client, `why m17` about a message in flight.";
 
@@ -102,11 +102,11 @@ fn go(model: &mut Model, text: &str, place: &str) -> bool {
     there.is_some()
 }
 
-/// What can be said behind `go`.
+/// The error shown when `go` has an invalid target.
 const GO: &str = "A place is expected: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go start`, `go end`, \
                   `go next`, `go previous election`.";
 
-/// How what the page understands beside the language goes on.
+/// Returns the usage hint of the page command that `line` starts with.
 pub fn usage(line: &str) -> Option<&'static str> {
     let mut words = line.split_whitespace();
     match words.next()?.to_ascii_lowercase().as_str() {
@@ -121,7 +121,7 @@ pub fn usage(line: &str) -> Option<&'static str> {
     }
 }
 
-/// Words that may stand behind these.
+/// Returns the words of page commands that can come after `before`.
 pub fn offers(before: &str, cluster: &Cluster) -> Vec<String> {
     let words = match before.split_whitespace().collect::<Vec<_>>()[..] {
         [] => vec!["clear", "go", "isolate", "play", "redo", "undo", "why"],
@@ -139,14 +139,14 @@ pub fn offers(before: &str, cluster: &Cluster) -> Vec<String> {
     words.into_iter().map(String::from).collect()
 }
 
-/// Whether it is something of the page that one wants help with.
+/// Returns whether a help topic is about the page rather than the script language.
 pub(crate) fn is_of_the_page(topic: &str) -> bool {
     ["page", "keys", "clear", "go", "isolate", "play", "redo", "undo", "why"]
         .iter()
         .any(|own| topic.eq_ignore_ascii_case(own))
 }
 
-/// What the page adds to the language.
+/// The text of `help page`.
 pub(crate) const PAGE: &str = "On this page
   clear  Empties the console; the run stays as it is.
   go PLACE  Goes there: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go next`, `go previous election`.

@@ -1,7 +1,7 @@
-//! One line of the console, and how it follows the moment that is shown.
+//! A line of the console's transcript, kept consistent with the playhead.
 //!
-//! Back in time nothing is taken for said that is said later, and no question for answered that is answered
-//! later: such a line is marked, and such an answer is what it was then.
+//! After seeking back, later statements are marked as not yet run, and answers show their status at that
+//! time.
 
 use std::fmt;
 use std::rc::Rc;
@@ -14,53 +14,56 @@ use crate::ui::base::clock;
 use crate::ui::state::console::answer::Said;
 use crate::ui::state::console::talk::Talk;
 
-/// One line, and the moment of the run to which it belongs.
+/// A transcript line and its position in the run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// That moment.
     pub at: Time,
-    /// The latest event of the run once it was said and done.
+    /// The latest event after the line was run.
     pub event: EventId,
-    /// Whether the playhead stands before it, so that it is not said yet.
+    /// Whether the line is after the playhead.
     pub later: bool,
-    /// Whether the past was changed before it, so that it never happened.
+    /// Whether the line was undone by a change earlier in the run.
     pub undone: bool,
-    /// What it says.
     pub words: Words,
 }
 
-/// What a line of the console says.
+/// The content of a transcript line.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Words {
-    /// Somebody typed this; if it was not understood, where the fault lies.
-    Typed { text: String, fault: Option<Fault> },
-    /// Somebody typed this, and it is the page that does it: the run knows nothing of it.
+    /// A typed statement, with the position of its error if it has one.
+    Typed {
+        text: String,
+        fault: Option<Fault>,
+    },
+    /// A typed page command, which does not affect the run.
     Asked(String),
-    /// A click said this.
+    /// A statement issued by a button or gesture.
     Clicked(String),
-    /// A client asks: what it was answered so far. Once its run is over, nobody knows whose it was.
-    Answer { whose: Option<(ClientId, u64)>, said: Said },
-    /// A statement could not be done, and why.
+    /// The status of a client's request. `whose` is `None` once its run has been closed.
+    Answer {
+        whose: Option<(ClientId, u64)>,
+        said: Said,
+    },
+    /// The reason why a statement was refused.
     Refused(String),
-    /// A line was not understood: what was expected.
+    /// An error message, for example about invalid syntax.
     Error(String),
-    /// Help, as it was asked for.
     Help(String),
-    /// What happened without being asked.
+    /// An informational message.
     Remark(String),
 }
 
-/// Where in a typed line the fault lies, in characters, the first one being 1.
+/// The position of an error in a typed line, in characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// Where it begins.
+    /// The first column is 1.
     pub column: usize,
-    /// How many characters it covers.
     pub length: usize,
 }
 
 impl Line {
-    /// Whether it belongs behind a moment after this event. What did nothing in the run belongs to none.
+    /// Returns whether the line comes after the given time or event. Lines with no effect on the run never
+    /// do.
     pub fn is_behind(&self, now: Time, event: EventId) -> bool {
         let did_nothing =
             matches!(self.words, Words::Asked(_) | Words::Error(_) | Words::Typed { fault: Some(_), .. });
@@ -86,8 +89,7 @@ impl fmt::Display for Line {
     }
 }
 
-/// Takes over which lines are said and what the clients were answered at a moment; touches nothing if there is no
-/// news.
+/// Updates the transcript for the playhead's position. Leaves the `Rc` untouched if nothing has changed.
 pub fn follow(talk: &mut Rc<Talk>, frame: &Frame, now: Time) {
     let event = frame.event.as_ref().map_or(EventId(0), |event| event.id);
     let news: Vec<(usize, bool, Option<Said>)> = talk

@@ -1,5 +1,4 @@
-//! What can be begun and opened, as a list: lessons and challenges, situations, clusters of a size, presets of
-//! settings, and the branches of this run.
+//! Palette items that open something: scenarios, lessons, new clusters, presets and branches.
 
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
@@ -17,7 +16,7 @@ use crate::ui::state::run::plan::{Plan, SERVERS};
 use crate::ui::state::run::presets::PRESETS;
 use crate::ui::state::run::runs::Change;
 
-/// All of it. The lessons are in it once their list was loaded.
+/// Returns the items. Lessons are included once their index has loaded.
 pub fn all(model: &Model) -> Vec<Item> {
     scenarios()
         .chain(situations())

@@ -1,4 +1,4 @@
-//! What the page hands over, as a list: the run for other programs, each view as a picture, and addresses.
+//! Palette items for exports, pictures and share links.
 
 use crate::export::Form;
 use crate::ui::state::find::palette::items::Item;
@@ -7,7 +7,7 @@ use crate::ui::state::picture::{Format, VIEWS};
 use crate::ui::state::run::runs::Change;
 use crate::ui::state::run::sharing::{Choice, Share};
 
-/// All of it that is not among the actions.
+/// Returns the items that are not already in the table of actions.
 pub fn all() -> Vec<Item> {
     let told = [
         (Form::JsonLines, "Export the events as JSON lines"),
@@ -24,7 +24,7 @@ pub fn all() -> Vec<Item> {
     told.into_iter().chain(pictures).chain(shares()).collect()
 }
 
-/// An address of the run that opens otherwise than the usual one does, which stands among the actions.
+/// Returns the variants of the share link. The default link is in the table of actions.
 fn shares() -> [Item; 4] {
     let ways = [
         (Choice::Here, "at its end"),

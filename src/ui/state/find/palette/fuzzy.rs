@@ -1,11 +1,11 @@
-//! How well a name fits what was typed: every word of it, or another word for the same, stands in the name, at the
-//! beginning of a word or within one. Only where nothing fits so, the initials of its words are enough.
+//! Ranks names against a query. Each query word, or its synonym, must occur in the name or the hint. If
+//! nothing matches, the initials of the names are tried.
 //!
-//! Of what fits as well, the first is meant: the list begins with what is wanted most.
+//! Ties keep their order, so callers should list the most likely items first.
 
 use std::cmp::Reverse;
 
-/// Other words for what things are called.
+/// Pairs of a word that users may type and the word that the items use.
 const SYNONYMS: &[(&str, &str)] = &[
     ("back", "previous"),
     ("chart", "figures"),
@@ -39,7 +39,7 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("zoom", "larger"),
 ];
 
-/// Those that fit, best first; `told` tells of each its name and what else is said of it.
+/// Returns the matching items, best first.
 pub fn fitting<'a, T>(typed: &str, all: &'a [T], told: impl Fn(&T) -> (&str, &str)) -> Vec<&'a T> {
     let ranked = |of_word: OfWord| {
         let score = |one: &'a T| Some((score(typed, told(one), of_word)?, one));
@@ -51,12 +51,12 @@ pub fn fitting<'a, T>(typed: &str, all: &'a [T], told: impl Fn(&T) -> (&str, &st
     if whole.is_empty() { ranked(initials) } else { whole }
 }
 
-/// How well a word that was typed fits a name and what else is said of it.
+/// Scores one query word against a name and a hint.
 type OfWord = fn(&str, &str, &str) -> Option<u32>;
 
 fn score(typed: &str, (name, hint): (&str, &str), of_word: OfWord) -> Option<u32> {
     let (typed, name, hint) = (typed.trim().to_lowercase(), name.to_lowercase(), hint.to_lowercase());
-    // Words in this order come before the same ones in another, and what is called just so before all.
+    // Award a bonus for words in the same order, and another for an exact match.
     let in_order = typed.contains(' ') && name.contains(&typed);
     let called = ["", "show the "].iter().any(|before| name.strip_prefix(before) == Some(typed.as_str()));
     let mut sum = u32::from(in_order) + u32::from(called);
@@ -80,7 +80,7 @@ fn whole(word: &str, name: &str, hint: &str) -> Option<u32> {
 }
 
 fn standing(word: &str, name: &str, hint: &str) -> Option<u32> {
-    // What stands behind these only explains.
+    // Text after this punctuation is only an explanation, so it scores lower.
     let head = name.find([':', ';', ',', '[']).unwrap_or(name.len());
     match name.match_indices(word).map(|(at, _)| at).find(|at| starts_a_word(name, *at)) {
         Some(at) if at < head => Some(IN_THE_HEAD),
@@ -94,7 +94,7 @@ fn starts_a_word(name: &str, at: usize) -> bool {
     name[..at].chars().next_back().is_none_or(|before| !before.is_alphanumeric())
 }
 
-/// `bpv` for `Break persist-vote`
+/// Matches initials, such as `bpv` for `Break persist-vote`.
 fn initials(word: &str, name: &str, _: &str) -> Option<u32> {
     let mut initials =
         name.char_indices().filter(|(at, _)| starts_a_word(name, *at)).map(|(_, letter)| letter);
@@ -105,7 +105,7 @@ fn initials(word: &str, name: &str, _: &str) -> Option<u32> {
 mod tests {
     use super::*;
 
-    /// The names that fit, best first.
+    /// Returns the matching names, best first.
     fn ranked<'a>(typed: &str, names: &[&'a str]) -> Vec<&'a str> {
         fitting(typed, names, |name| (*name, "")).into_iter().copied().collect()
     }

@@ -1,4 +1,4 @@
-//! Everything that can be done, as one list: the table of actions, and what there is in this run.
+//! Builds the palette's items from the table of actions and the current run.
 
 use crate::raft::ServerId;
 use crate::raft::rules::{RULES, Rule};
@@ -23,7 +23,7 @@ use crate::ui::state::time::playback::STOPS;
 
 pub use crate::ui::state::items::Item;
 
-/// All of it. Of what fits as well what one types, the first is meant.
+/// Returns all items. Their order breaks ties between equally good matches.
 pub fn all(model: &Model) -> Vec<Item> {
     let cluster = &model.frame.cluster;
     let is_selected = matches!(model.selection, Some(Selection::Server(_) | Selection::Entry(..)));
@@ -51,7 +51,7 @@ fn of_action(action: &Action) -> Item {
     Item { keys, ..Item::new(action.group.title(), action.name, "", action.msg.clone()) }
 }
 
-/// Places to go to, which are then typed.
+/// Returns the "Go to…" items, which start a query for the user to finish.
 fn ways() -> Vec<Item> {
     let way = |name: &str, hint: &str, typed: &str| {
         Item::new("Time", name, hint, Msg::Palette(Move::Query(typed.into())))
@@ -64,7 +64,7 @@ fn ways() -> Vec<Item> {
     ]
 }
 
-/// What is done to one server: each as the statement that it says.
+/// Returns the actions on one server, each with its statement as the hint.
 fn of_server(cluster: &Cluster, id: ServerId) -> Vec<Item> {
     let who = if cluster.leader() == Some(id) { format!("{id}, the leader") } else { id.to_string() };
     let select = Item::new("Server", format!("Select {who}"), "", Msg::Select(Some(Selection::Server(id))));
@@ -91,7 +91,7 @@ fn of_server(cluster: &Cluster, id: ServerId) -> Vec<Item> {
     [select].into_iter().chain(deeds.into_iter().filter_map(said)).chain(wipe).collect()
 }
 
-/// `who` is the server, with what it is.
+/// Returns the label of a server action. `who` is the server's name, such as `S1, the leader`.
 fn deed_name(statement: &Statement, id: ServerId, who: &str) -> String {
     match statement {
         Statement::Kill(_) => format!("Crash {who}"),
@@ -152,7 +152,7 @@ fn of_rule(cluster: &Cluster, rule: Rule) -> Vec<Item> {
     items
 }
 
-/// Each setting with its choices, or to be completed.
+/// Returns an item for each value of a setting, or one that starts a `set` statement if the value is free.
 fn settings() -> Vec<Item> {
     let mut items = Vec::new();
     for info in SETTINGS {
@@ -170,7 +170,7 @@ fn settings() -> Vec<Item> {
     items
 }
 
-/// Statements and commands, to be completed on the command line.
+/// Returns items that put the start of a statement or command on the command line.
 fn templates() -> Vec<Item> {
     let statements = STATEMENTS.iter().map(|info| (info.name, info.usage, info.summary));
     let commands = USAGES.iter().map(|usage| (usage.name, usage.usage, usage.summary));

@@ -1,4 +1,4 @@
-//! What is done to links, as a list: cut both ways or one, and healed, each where it can be.
+//! Palette items that select, cut and heal links.
 
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
@@ -7,7 +7,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::find::palette::items::Item;
 use crate::ui::state::msg::Msg;
 
-/// All links between servers.
+/// Returns the items for all links between servers.
 pub fn all(cluster: &Cluster) -> Vec<Item> {
     let ids: Vec<ServerId> = cluster.machines.keys().copied().collect();
     let pairs = ids.iter().flat_map(|from| ids.iter().map(move |to| (*from, *to)));

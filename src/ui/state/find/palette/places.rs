@@ -1,4 +1,4 @@
-//! Places in time that can be named: `1.862 s`, `event 12`, `term 3`, `index 4`.
+//! Parses and seeks to named positions in a run: `1.862 s`, `event 12`, `term 3`, `index 4`.
 
 use crate::raft::{Index, Term, Time};
 use crate::recording::Player;
@@ -10,14 +10,14 @@ use crate::ui::state::msg::Msg;
 
 pub use crate::ui::state::types::place::Place;
 
-/// What was typed as places to go to; a bare number can be any of them.
+/// Returns a "Go to" item for each reading of `typed`. A bare number has several.
 pub fn items(typed: &str) -> Vec<Item> {
     let item =
         |(place, name): (Place, String)| Item::new("Time", format!("Go to {name}"), "", Msg::GoTo(place));
     read(typed).into_iter().map(item).collect()
 }
 
-/// The next and the previous turning point of each kind.
+/// Returns items for the next and previous turning point of each kind.
 pub fn turns() -> Vec<Item> {
     let both = |sort: Sort| {
         [("Next", Direction::Onward), ("Previous", Direction::Back)].map(|(word, direction)| {
@@ -27,7 +27,7 @@ pub fn turns() -> Vec<Item> {
     Sort::ALL.into_iter().flat_map(both).collect()
 }
 
-/// Where `go` leads.
+/// The target of a `go` command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Way {
     To(Place),
@@ -37,7 +37,7 @@ pub(crate) enum Way {
     Latest,
 }
 
-/// Returns the message for what follows `go` on the command line: `1.862 s`, `event 12`, `next election`.
+/// Converts the argument of `go`, such as `event 12` or `next election`, to a message.
 pub fn said(typed: &str) -> Option<Msg> {
     Some(match way(typed)? {
         Way::To(place) => Msg::GoTo(place),
@@ -48,7 +48,7 @@ pub fn said(typed: &str) -> Option<Msg> {
     })
 }
 
-/// Reads what follows `go`.
+/// Parses the argument of `go`.
 pub(crate) fn way(typed: &str) -> Option<Way> {
     let words: Vec<&str> = typed.split_whitespace().collect();
     let sort = |name: &str| Sort::ALL.into_iter().find(|sort| sort.name().eq_ignore_ascii_case(name));
@@ -88,7 +88,7 @@ fn read(typed: &str) -> Vec<(Place, String)> {
     all.into_iter().filter(|(name, _)| fits(name)).filter_map(|(_, place)| place).collect()
 }
 
-/// `1.862 s`, `450 ms`; a bare number is seconds.
+/// Parses a time such as `1.862 s` or `450 ms`. A bare number means seconds.
 fn moment(text: &str) -> Option<Time> {
     let end = text.find(|c: char| !(c.is_ascii_digit() || c == '.')).unwrap_or(text.len());
     let (number, unit) = (text[..end].parse::<f64>().ok()?, text[end..].trim());
@@ -101,7 +101,7 @@ fn moment(text: &str) -> Option<Time> {
     Some(number * micros).filter(|time| *time < 1e15).map(|time| Time(time.round() as u64))
 }
 
-/// Goes there, no later than `latest`; tells why not, if there is no such place.
+/// Seeks to `place`, but not past `latest`. Returns an error message if the run has no such place.
 pub fn go(player: &mut Player, place: Place, latest: Time) -> Result<(), String> {
     let event = match place {
         Place::Moment(time) => {
@@ -125,7 +125,7 @@ fn turned(player: &Player, wanted: impl Fn(Kind) -> bool) -> Option<EventId> {
     player.chronicle().turns.iter().find(|turn| wanted(turn.kind)).map(|turn| turn.event)
 }
 
-/// The last event so far: up to there one knows the run.
+/// Returns the last event up to `latest`.
 fn last_event(player: &mut Player, latest: Time) -> EventId {
     let here = player.now();
     player.seek(latest);
