@@ -1,4 +1,4 @@
-//! The browser's own instruments, by the DevTools protocol: chromedriver hands a command on.
+//! Sends Chrome DevTools Protocol commands through chromedriver.
 
 use fantoccini::wd::WebDriverCompatibleCommand;
 use serde_json::{Value, json};
@@ -6,15 +6,15 @@ use serde_json::{Value, json};
 use crate::page::Page;
 
 impl Page {
-    /// Has the browser do a command of the DevTools protocol, and returns its result.
+    /// Runs a DevTools command and returns its result.
     pub async fn devtools(&self, command: &str, parameters: Value) -> Value {
         let asked = DevTools(json!({ "cmd": command, "params": parameters }));
         let answer = self.client().issue_cmd(asked).await;
         answer.unwrap_or_else(|error| panic!("{command}: {error}"))
     }
 
-    /// Opens an address as one who was never there, on a slow phone: on what Lighthouse means by slow 4G, 1.6 Mbit/s down,
-    /// 0.75 up, 150 ms to and fro, with the processor throttled four times. Each document runs `watch` before its own scripts.
+    /// Opens a URL with empty caches under Lighthouse's slow 4G profile: 1.6 Mbit/s down, 0.75 up, a 150 ms
+    /// round trip and a 4× slower CPU. Each document runs `watch` before its own scripts.
     pub async fn visit_slowly(&self, address: &str, watch: &str) {
         self.go("about:blank").await;
         let origin = url::Url::parse(address).expect("an address").origin().ascii_serialization();

@@ -1,14 +1,14 @@
-//! chromedriver or geckodriver, started on a port of its own choosing and ended with the journey.
+//! Starts chromedriver or geckodriver on a free port and stops it when dropped.
 
 use std::ffi::{OsStr, OsString};
 use std::io::{self, BufRead, BufReader, Read};
 use std::process::{Child, Command, Stdio};
 use std::thread;
 
-/// How often a driver or a browser that does not come up is asked for anew: ports and processes are shared with strangers.
+/// Number of attempts to start a driver or browser. Another process may take the port first.
 pub const TRIES: usize = 5;
 
-/// The browsers that journeys are walked in.
+/// The supported browsers.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Browser {
     Chromium,
@@ -16,7 +16,7 @@ pub enum Browser {
 }
 
 impl Browser {
-    /// Chromium, unless `GECKODRIVER` names what steers Firefox.
+    /// Returns Firefox if `GECKODRIVER` is set, and Chromium otherwise.
     pub fn asked_for() -> Browser {
         match std::env::var_os("GECKODRIVER") {
             Some(_) => Browser::Firefox,
@@ -38,7 +38,7 @@ pub struct Driver {
 }
 
 impl Driver {
-    /// chromedriver leaves when the port that it was given at random is taken on IPv6; then another is tried.
+    /// Starts the driver. Retries, because chromedriver exits if its random port is already in use on IPv6.
     pub fn start() -> Driver {
         let program = Browser::asked_for().driver();
         let mut said = String::new();
@@ -51,7 +51,7 @@ impl Driver {
         panic!("{} ended {TRIES} times without saying a port; last it said: {said}", program.display());
     }
 
-    /// Starts it, or returns what it said when it ended without saying a port.
+    /// Starts the driver once. If it exits without printing a port, the error is its output.
     fn once(program: &OsStr) -> Result<Driver, String> {
         let (hears, says) = io::pipe().expect("a pipe");
         let mut process = Command::new(program)
@@ -71,13 +71,14 @@ impl Driver {
             let _ = process.wait();
             return Err(said);
         };
-        // A driver whose output has no reader would stop at one of its next words, and the browser that inherits it too.
+        // Keep draining the pipe, or the driver and the browser would stop when they write to it.
         thread::spawn(move || io::copy(&mut hears, &mut io::sink()));
         Ok(Driver { process, address: format!("http://127.0.0.1:{port}") })
     }
 }
 
-/// They say "ChromeDriver was started successfully on port 41675." and "Listening on 127.0.0.1:41675".
+/// Parses the port from "ChromeDriver was started successfully on port 41675." or "Listening on
+/// 127.0.0.1:41675".
 fn port_in(line: &str) -> Option<u16> {
     let (_, port) =
         line.split_once("successfully on port ").or_else(|| line.split_once("Listening on 127.0.0.1:"))?;

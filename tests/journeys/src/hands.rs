@@ -1,4 +1,4 @@
-//! Hands on the keyboard and on glass: real events, as the browser gets them from the system.
+//! Sends real keyboard, mouse and touch input, rather than synthetic DOM events.
 
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use fantoccini::key::Key;
@@ -7,7 +7,7 @@ use serde_json::json;
 use crate::driver::Browser;
 use crate::page::Page;
 
-/// Keys that write nothing: the browser's names of them, their old numbers, and WebDriver's letters.
+/// The DOM name, legacy key code and WebDriver key of each non-printing key.
 const NAMED: [(&str, u32, Key); 10] = [
     ("Tab", 9, Key::Tab),
     ("Enter", 13, Key::Enter),
@@ -21,12 +21,12 @@ const NAMED: [(&str, u32, Key); 10] = [
     ("ArrowDown", 40, Key::Down),
 ];
 
-/// Waits until a frame was drawn.
+/// A script that waits for the next paint.
 const FRAME: &str =
     "const done = arguments[arguments.length - 1]; requestAnimationFrame(() => setTimeout(done, 0))";
 
 impl Page {
-    /// Strikes a key where the focus is, `x` or `ArrowLeft`, with `Shift+` or `Ctrl+` before it.
+    /// Presses a key such as `x` or `ArrowLeft`, optionally prefixed with `Shift+` or `Ctrl+`.
     pub async fn chord(&self, chord: &str) {
         let (held, key) = chord.rsplit_once('+').unwrap_or(("", chord));
         let key = if key == "Space" { " " } else { key };
@@ -34,11 +34,11 @@ impl Page {
             Browser::Chromium => self.strike(held, key).await,
             Browser::Firefox => self.press_keys(held, key).await,
         }
-        // Nobody is faster than a frame: what a dialog tells when it closes arrives after it is gone.
+        // Wait for a frame, because a dialog's `close` event fires after the dialog has gone.
         self.ask_and_wait::<()>(FRAME, vec![]).await;
     }
 
-    /// By Chromium's own instruments: its driver loses keys that come while the page is busy.
+    /// Presses a key through DevTools, because chromedriver loses keys while the page is busy.
     async fn strike(&self, held: &str, key: &str) {
         let modifiers = match held {
             "Ctrl" => 2,
@@ -66,7 +66,7 @@ impl Page {
         self.devtools("Input.dispatchKeyEvent", event).await;
     }
 
-    /// As WebDriver has it.
+    /// Presses a key through WebDriver.
     async fn press_keys(&self, held: &str, key: &str) {
         let named = NAMED.iter().find(|(name, ..)| *name == key).map(|(_, _, key)| char::from(*key));
         let key = named.or_else(|| key.chars().next()).expect("a key");
@@ -85,7 +85,7 @@ impl Page {
         self.client().perform_actions(all).await.expect("the keys can be pressed");
     }
 
-    /// Types a text where the focus is.
+    /// Types text into the focused element.
     pub async fn type_text(&self, text: &str) {
         match Browser::asked_for() {
             Browser::Chromium => drop(self.devtools("Input.insertText", json!({ "text": text })).await),
@@ -96,21 +96,21 @@ impl Page {
         }
     }
 
-    /// What has the focus, by its name.
+    /// Returns the label of the focused element.
     pub async fn focus(&self) -> String {
         let script = "const e = document.activeElement;
             return e === document.body ? 'the page' : e.ariaLabel ?? (e.innerText || e.id || e.tagName)";
         self.ask(script, vec![]).await
     }
 
-    /// A phone in somebody's hand: 390 by 844, touched and not clicked.
+    /// Emulates a 390 × 844 touch screen.
     pub async fn become_a_phone(&self) {
         let screen = json!({ "width": 390, "height": 844, "deviceScaleFactor": 2, "mobile": true });
         self.devtools("Emulation.setDeviceMetricsOverride", screen).await;
         self.devtools("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await;
     }
 
-    /// What a mouse does at a place: `mousePressed`, `mouseMoved`, `mouseReleased`, with its left button.
+    /// Sends `mousePressed`, `mouseMoved` or `mouseReleased` with the left button.
     pub async fn mouse(&self, what: &str, [x, y]: [f64; 2]) {
         let buttons = u8::from(what != "mouseReleased");
         let event =
@@ -119,14 +119,14 @@ impl Page {
         self.ask_and_wait::<()>(FRAME, vec![]).await;
     }
 
-    /// What a finger does at a place: `touchStart`, `touchMove`, `touchEnd`.
+    /// Sends `touchStart`, `touchMove` or `touchEnd`.
     pub async fn finger(&self, what: &str, [x, y]: [f64; 2]) {
         let points = if what == "touchEnd" { json!([]) } else { json!([{ "x": x, "y": y }]) };
         self.devtools("Input.dispatchTouchEvent", json!({ "type": what, "touchPoints": points })).await;
         self.ask_and_wait::<()>(FRAME, vec![]).await;
     }
 
-    /// The middle of what a script finds: an expression that gives an element.
+    /// Returns the centre of the element that a JavaScript expression evaluates to.
     pub async fn middle(&self, element: &str) -> [f64; 2] {
         let script = format!(
             "const e = {element}; if (!e) return null; const b = e.getBoundingClientRect();
@@ -135,7 +135,7 @@ impl Page {
         self.see(element, async |page| page.ask(&script, vec![]).await).await
     }
 
-    /// Taps what a script finds: an expression that gives an element.
+    /// Taps the element that a JavaScript expression evaluates to.
     pub async fn tap(&self, element: &str) {
         let script = format!(
             "const e = {element}; if (!e) return null; e.scrollIntoView({{ block: 'nearest' }});
@@ -148,7 +148,7 @@ impl Page {
         self.devtools("Input.dispatchTouchEvent", json!({ "type": "touchEnd", "touchPoints": [] })).await;
     }
 
-    /// Taps the button of that name that is seen.
+    /// Taps the visible button whose label starts with `name`.
     pub async fn tap_button(&self, name: &str) {
         let name = json!(name);
         self.tap(&format!(

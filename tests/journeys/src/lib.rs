@@ -1,12 +1,10 @@
-//! Journeys: what a person does with the page, done in headless Chromium over what Trunk built.
+//! Journeys: end-to-end tests that use the built page in a headless browser.
 //!
-//! A journey is an async function of a [`Page`]. It types, clicks and looks, as a person would,
-//! and never sleeps: it waits for what it expects to see, up to a deadline. [`site`] serves the
-//! built page, [`driver`] starts the program that steers Chromium, [`page`] is eyes, [`hands`] are hands, [`screen`]
-//! what it is looked at on, [`devtools`] the browser's own instruments, [`weight`] its bytes, [`shared`] a browser for many. `src/bin/bench-ui` measures with them.
+//! A journey is an async function of a [`Page`]. It types and clicks like a user. Instead of sleeping, it
+//! polls for what it expects until a deadline. The benchmarks in `src/bin` use the same helpers.
 //!
-//! `cargo xtask test` builds the page and runs these. By hand: `cargo xtask build`, then
-//! `cargo test -p journeys`, with Chromium and chromedriver installed.
+//! `cargo xtask test` builds the page and runs the journeys. To run only them, install Chromium and
+//! chromedriver, then run `cargo xtask build` and `cargo test -p journeys`.
 
 mod devtools;
 mod driver;
@@ -27,11 +25,11 @@ use std::future::Future;
 use std::panic::resume_unwind;
 use std::time::Duration;
 
-/// Longer than any journey takes; one that takes longer hangs.
+/// A journey that takes longer than this is considered hung.
 const LIMIT: Duration = Duration::from_secs(600);
 
-/// Opens the page in a window of its own and walks the journey. Whatever the page wrote to the
-/// browser's console as an error is a failure too, a breach of its policy among them.
+/// Runs a journey in a new window. Any error in the browser's console fails it, including a violation of the
+/// content security policy.
 pub fn journey<F, Walk>(name: &str, walk: F)
 where
     F: FnOnce(Page) -> Walk + Send + 'static,
@@ -40,7 +38,7 @@ where
     travel(name, &Way::default(), |page, _| walk(page));
 }
 
-/// The same without haste, for what is no test but a measurement.
+/// Like [`journey`], with a longer timeout for benchmarks.
 pub fn long_journey<F, Walk>(name: &str, walk: F)
 where
     F: FnOnce(Page) -> Walk + Send + 'static,
@@ -49,8 +47,7 @@ where
     travel(name, &Way { limit: 3 * LIMIT, ..Way::default() }, |page, _| walk(page));
 }
 
-/// The same in a browser without WebAssembly, as one is that may compile nothing at run time; its
-/// console may say what it likes.
+/// Like [`journey`], with WebAssembly disabled. Console errors are allowed.
 pub fn journey_without_wasm<F, Walk>(name: &str, walk: F)
 where
     F: FnOnce(Page) -> Walk + Send + 'static,
@@ -59,7 +56,7 @@ where
     travel(name, &Way { wasm: false, errors: Errors::Any, ..Way::default() }, |page, _| walk(page));
 }
 
-/// The same where the page is made to break; its console says so.
+/// Like [`journey`], but console errors are allowed, for tests that break the page on purpose.
 pub fn journey_that_breaks<F, Walk>(name: &str, walk: F)
 where
     F: FnOnce(Page) -> Walk + Send + 'static,
@@ -68,7 +65,8 @@ where
     travel(name, &Way { errors: Errors::Any, ..Way::default() }, |page, _| walk(page));
 }
 
-/// The same with a hand on what serves the page: it goes away, and comes back. The console says that it is away.
+/// Like [`journey`], with control of the web server so that it can be taken offline. Console errors are
+/// allowed.
 pub fn journey_at<F, Walk>(name: &str, walk: F)
 where
     F: FnOnce(Page, Site) -> Walk + Send + 'static,
@@ -77,7 +75,7 @@ where
     travel(name, &Way { errors: Errors::Any, ..Way::default() }, walk);
 }
 
-/// The same over a site that compresses, as a host does: what is measured is what a reader waits for.
+/// Like [`journey`], with gzip compression, so that load times match those of a real host.
 pub fn journey_packed<F, Walk>(name: &str, walk: F)
 where
     F: FnOnce(Page) -> Walk + Send + 'static,
@@ -92,7 +90,7 @@ enum Errors {
     Any,
 }
 
-/// What is special about a journey.
+/// How to run a journey.
 struct Way {
     wasm: bool,
     errors: Errors,

@@ -1,7 +1,7 @@
-//! The page as a person has it before them: what can be seen, typed and clicked.
+//! Reads and operates the page through WebDriver.
 //!
-//! What is seen is read off the marks that the page carries for tests (`data-server`,
-//! `data-entry`, …), all of a kind by one script, so that it is one moment's truth.
+//! State is read from `data-` attributes such as `data-server` and `data-entry`. Each query is one script, so
+//! its results all come from the same frame.
 
 use std::fmt::Debug;
 use std::future::Future;
@@ -17,9 +17,9 @@ use serde_json::{Value, json};
 use crate::driver::{Browser, Driver, TRIES};
 use crate::shared;
 
-/// How long something may take on a machine that is slow, and has other things to do.
+/// How long to wait for a condition. It is generous, to allow for slow or busy machines.
 const PATIENCE: Duration = Duration::from_secs(90);
-/// How often one looks meanwhile.
+/// Time between two checks of a condition.
 const GLANCE: Duration = Duration::from_millis(100);
 
 /// A server as drawn.
@@ -59,7 +59,7 @@ pub struct Page {
 
 // Opening and closing.
 impl Page {
-    /// A window with that address in it, and the driver that steers it, unless journeys share a browser.
+    /// Opens `address` in a new window. Also returns the driver, unless the browser is shared.
     pub(crate) async fn open(address: &str, wasm: bool) -> (Option<Driver>, Page) {
         let shared = if wasm { shared::window().await } else { None };
         let (driver, client) = match shared {
@@ -80,12 +80,12 @@ impl Page {
         self.client.goto(address).await.expect("the address opens");
     }
 
-    /// Where it is.
+    /// Returns the current URL.
     pub async fn address(&self) -> String {
         self.client.current_url().await.expect("a page has an address").to_string()
     }
 
-    /// Sizes what is within the window's frame.
+    /// Sets the size of the viewport.
     pub async fn size(&self, width: u32, height: u32) {
         let script = "return [outerWidth - innerWidth, outerHeight - innerHeight]";
         let [beside, above]: [u32; 2] = self.ask(script, vec![]).await;
@@ -97,7 +97,8 @@ impl Page {
         &self.client
     }
 
-    /// The errors that the browser's console shows; Firefox's driver does not tell them.
+    /// Returns the errors in the browser's console. Always empty in Firefox, whose driver does not report
+    /// them.
     pub(crate) async fn errors(&self) -> Vec<String> {
         if Browser::asked_for() == Browser::Firefox {
             return Vec::new();
@@ -108,7 +109,7 @@ impl Page {
         severe.map(|entry| entry["message"].to_string()).collect()
     }
 
-    /// Keeps what a failed journey saw last.
+    /// Saves a screenshot of a failed journey in the temporary directory.
     pub(crate) async fn leave_a_picture(&self, name: &str) {
         let file = std::env::temp_dir().join(format!("journey {name}.png"));
         if let Ok(picture) = self.client.screenshot().await
@@ -119,9 +120,9 @@ impl Page {
     }
 }
 
-// Seeing.
+// Queries.
 impl Page {
-    /// Waits until `look` sees something, and returns it.
+    /// Polls `look` until it returns a value. Panics on timeout.
     pub async fn see<T, Look>(&self, what: &str, look: impl Fn(Page) -> Look) -> T
     where
         Look: Future<Output = Option<T>>,
@@ -140,7 +141,7 @@ impl Page {
         self.client.title().await.expect("a page has a title")
     }
 
-    /// The page's visible text.
+    /// Returns the page's visible text.
     pub async fn text(&self) -> String {
         self.ask("return document.body.innerText", vec![]).await
     }
@@ -155,7 +156,7 @@ impl Page {
         self.ask(script, vec![]).await
     }
 
-    /// The leader of the highest term.
+    /// Returns the running leader with the highest term.
     pub async fn leader(&self) -> Option<Server> {
         let servers = self.servers().await;
         servers.into_iter().filter(Server::leads).max_by_key(|server| server.term)
@@ -168,17 +169,17 @@ impl Page {
         self.ask(script, vec![json!(server)]).await
     }
 
-    /// What the badge says of the invariants.
+    /// Returns the page's verdict on the invariants.
     pub async fn verdict(&self) -> String {
         self.ask("return document.querySelector('[data-verdict]')?.dataset.verdict ?? ''", vec![]).await
     }
 
-    /// All that the console has said.
+    /// Returns the console's transcript.
     pub async fn console(&self) -> String {
         self.ask("return document.querySelector('[role=log]')?.innerText ?? ''", vec![]).await
     }
 
-    /// What there is to see, in a line, for the message of a failure.
+    /// Summarizes the page in one line for a failure message.
     async fn summary(&self) -> String {
         let console = self.console().await;
         let end = console.chars().rev().take(300).collect::<Vec<_>>();
@@ -186,13 +187,13 @@ impl Page {
         format!("servers {:?}, the console's end {end:?}", self.servers().await)
     }
 
-    /// Runs a script in the page, and returns what it returns.
+    /// Runs a script in the page and returns its result.
     pub async fn ask<T: DeserializeOwned + Debug>(&self, script: &str, arguments: Vec<Value>) -> T {
         let answer = self.client.execute(script, arguments).await.expect("the page answers");
         serde_json::from_value(answer).expect("the marks are whole")
     }
 
-    /// Runs a script that calls its last argument with what it has to say.
+    /// Runs an asynchronous script, which passes its result to the callback in its last argument.
     pub async fn ask_and_wait<T: DeserializeOwned + Debug>(&self, script: &str, arguments: Vec<Value>) -> T {
         let answer = self.client.execute_async(script, arguments).await.expect("the page answers in time");
         serde_json::from_value(answer).expect("the answer is as expected")
@@ -201,17 +202,17 @@ impl Page {
 
 // Frames, windows, keys.
 impl Page {
-    /// Into the frame of that place, from 0.
+    /// Switches to the iframe with the given zero-based index.
     pub async fn enter_frame(&self, place: u16) {
         self.client.enter_frame(place).await.expect("there is such a frame");
     }
 
-    /// Out of all frames.
+    /// Switches to the parent frame.
     pub async fn leave_frame(&self) {
         self.client.enter_parent_frame().await.expect("it stands in a page");
     }
 
-    /// To the window of that place, in the order in which they were opened; waits until it is there.
+    /// Waits for the window with the given index, in opening order, and switches to it.
     pub async fn to_window(&self, place: usize) {
         let window = self
             .see("the window", |page| async move {
@@ -222,9 +223,9 @@ impl Page {
     }
 }
 
-// Doing.
+// Actions.
 impl Page {
-    /// Lets time pass as it does, for nobody is to wait for an answer that takes its time.
+    /// Waits for a leader and switches to real-time speed, so that answers arrive quickly.
     pub async fn at_real_time(&self) {
         self.see("a leader", async |page| page.leader().await).await;
         for _ in 0..3 {
@@ -267,13 +268,13 @@ impl Page {
         self.click(Locator::XPath(&button)).await;
     }
 
-    /// Follows the first link that leads there.
+    /// Clicks the first link to `target`.
     pub async fn follow(&self, target: &str) {
         self.click(Locator::Css(&format!("a[href='{target}']"))).await;
     }
 
-    /// Clicks the first of these that is seen, once one is, and nothing that flies by covers it: what is for another size
-    /// of the screen is there too, but hidden.
+    /// Clicks the first visible match, skipping those hidden at this screen size. Retries while something
+    /// covers it.
     async fn click(&self, what: Locator<'_>) {
         self.see(&format!("{what:?} to click"), async |page| {
             for element in page.client.find_all(what).await.ok()? {
@@ -287,7 +288,7 @@ impl Page {
     }
 }
 
-/// A browser and the driver that steers it; one that does not start is asked for anew.
+/// Starts a driver and a browser, with retries.
 pub(crate) async fn start(wasm: bool) -> (Driver, Client) {
     let mut refused = None;
     for _ in 0..TRIES {
@@ -301,7 +302,7 @@ pub(crate) async fn start(wasm: bool) -> (Driver, Client) {
     panic!("the driver opens no window: {refused:?}");
 }
 
-/// How a browser is started, with WebAssembly or without.
+/// Returns the browser's startup options.
 fn capabilities(wasm: bool) -> Capabilities {
     let mut settings = match Browser::asked_for() {
         Browser::Firefox => firefox(wasm),
@@ -315,7 +316,7 @@ fn firefox(wasm: bool) -> Capabilities {
     let wishes = json!({
         "dom.serviceWorkers.testing.enabled": true,
         "javascript.options.wasm": wasm,
-        // Without a graphics card a frame costs the processor most of all, and these journeys count none.
+        // Rendering without a GPU is expensive, and these journeys do not measure frames.
         "layout.frame_rate": 20,
     });
     let options = json!({ "args": ["-headless"], "prefs": wishes });
@@ -337,7 +338,7 @@ fn chromium(wasm: bool) -> Capabilities {
     settings
 }
 
-/// chromedriver's own command for what the console shows.
+/// The chromedriver command that reads the browser's console.
 #[derive(Debug)]
 struct ConsoleLog;
 

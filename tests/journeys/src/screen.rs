@@ -1,4 +1,4 @@
-//! Screens: the page in a size and a theme, with the same run at the same moment, and pictures of it.
+//! Emulates screen sizes and themes, and takes reproducible screenshots.
 
 use std::path::{Path, PathBuf};
 
@@ -7,15 +7,15 @@ use serde_json::{Value, json};
 
 use crate::page::Page;
 
-/// What the page is looked at on.
+/// An emulated screen.
 #[derive(Clone, Copy, Debug)]
 pub struct Screen {
     pub name: &'static str,
     /// In CSS pixels.
     pub size: (u32, u32),
-    /// Whether a finger touches it.
+    /// Whether it is a touch screen.
     pub phone: bool,
-    /// Whether a room looks on.
+    /// Whether to use the presenter view.
     pub present: bool,
 }
 
@@ -25,19 +25,19 @@ pub const SCREENS: [Screen; 3] = [
     Screen { name: "phone", size: (390, 844), phone: true, present: false },
 ];
 
-/// The themes, as a reader's system asks for them.
+/// The values of `prefers-color-scheme`.
 pub const THEMES: [&str; 2] = ["light", "dark"];
 
-/// The run that is looked at.
+/// Returns the path of the run shown in screenshots.
 pub fn recorded() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../screens/run.raft")
 }
 
-/// Opens the dialog of runs, wherever its button is; a phone has it elsewhere than a desk.
+/// A script that opens the Runs dialog in any layout.
 const OPEN_RUNS: &str = "document.querySelector('.run-name').click()";
 
 impl Page {
-    /// Has such a screen, and a system that asks for such a theme.
+    /// Emulates a screen and a system theme.
     pub async fn stand_on(&self, screen: &Screen, theme: &str) {
         let (width, height) = screen.size;
         let metrics =
@@ -47,17 +47,18 @@ impl Page {
         self.prefer_theme(theme).await;
     }
 
-    /// Has a system that asks for such a theme.
+    /// Emulates a system theme.
     pub async fn prefer_theme(&self, theme: &str) {
         let wish = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
         self.devtools("Emulation.setEmulatedMedia", wish).await;
     }
 
-    /// Opens the page anew on such a screen, for a reader who was never there.
+    /// Reloads the page on the given screen with empty local storage.
     pub async fn open_on(&self, screen: &Screen, theme: &str) {
         self.stand_on(screen, theme).await;
         let address = self.address().await;
-        // From a document of the same site: what the page kept as it was left is written down later than it is left.
+        // Clear storage from another document of the same origin, because the page saves its run as it
+        // unloads.
         let beside = url::Url::parse(&address).and_then(|address| address.join("boot.js"));
         self.go(beside.expect("an address").as_str()).await;
         let _: Value = self.ask("localStorage.clear()", vec![]).await;
@@ -70,7 +71,7 @@ impl Page {
         self.open_file(&recorded(), screen).await;
     }
 
-    /// Opens a run from a file; it stands where it was left.
+    /// Imports a run from a file, paused at its saved position.
     pub async fn open_file(&self, file: &Path, screen: &Screen) {
         let file = file.canonicalize().unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         let _: Value = self.ask(OPEN_RUNS, vec![]).await;
@@ -89,7 +90,7 @@ impl Page {
         self.rest().await;
     }
 
-    /// Waits until all is there and animations are over, and takes the focus from where it is.
+    /// Clears the focus and waits until loading and animations have finished.
     pub async fn rest(&self) {
         let still = "document.activeElement?.blur();
             return 'whole' in document.documentElement.dataset
@@ -102,7 +103,7 @@ impl Page {
         .await;
     }
 
-    /// What a key means where nothing has the focus; a real one is struck by [`Page::chord`].
+    /// Sends a synthetic shortcut as if nothing were focused. Use [`Page::chord`] for a real key press.
     pub async fn key(&self, key: &str) {
         let press = "const key = arguments[0];
             (document.querySelector('dialog[open]') ?? document.body).dispatchEvent(
@@ -111,7 +112,7 @@ impl Page {
         let _: Value = self.ask(press, vec![json!(key)]).await;
     }
 
-    /// Chooses what the palette finds by these words.
+    /// Runs the palette's best match for `words`.
     pub async fn choose(&self, words: &str) {
         self.chord("Ctrl+k").await;
         self.see("the palette", async |page| (page.focus().await == "Search all actions").then_some(()))
@@ -120,14 +121,14 @@ impl Page {
         self.chord("Enter").await;
     }
 
-    /// How a reader's system is set, beside its theme: `prefers-contrast` and its like.
+    /// Emulates a system theme and one other media feature, such as `prefers-contrast`.
     pub async fn prefer(&self, theme: &str, wish: &str, value: &str) {
         let wishes = json!({ "features": [
             { "name": "prefers-color-scheme", "value": theme }, { "name": wish, "value": value } ] });
         self.devtools("Emulation.setEmulatedMedia", wishes).await;
     }
 
-    /// What is on the screen, as a PNG.
+    /// Returns a screenshot as a PNG.
     pub async fn picture(&self) -> Vec<u8> {
         self.client().screenshot().await.expect("a picture can be taken")
     }

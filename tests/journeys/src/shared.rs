@@ -1,4 +1,4 @@
-//! One browser for many journeys, each in a window of its own: a browser takes longer to start than most of them last.
+//! Shares one browser between journeys, because starting a browser takes longer than most journeys do.
 
 use std::process::{Command, ExitStatus};
 
@@ -7,7 +7,7 @@ use hyper_util::client::legacy::connect::HttpConnector;
 
 use crate::page::start;
 
-/// Where the driver listens, and the session that it keeps.
+/// The environment variable that holds the shared driver's address and session id.
 const SHARED: &str = "RAFTARIUM_BROWSER";
 
 /// Runs a command whose journeys share a browser.
@@ -22,7 +22,7 @@ pub fn in_one_browser(command: &mut Command) -> ExitStatus {
     })
 }
 
-/// A fresh window of the browser that journeys share, if they do; what the one before left open is closed.
+/// Opens a new window in the shared browser and closes the others. Returns `None` if no browser is shared.
 pub(crate) async fn window() -> Option<Client> {
     let shared = std::env::var(SHARED).ok()?;
     let (address, session) = shared.split_once(' ').expect("an address and a session");

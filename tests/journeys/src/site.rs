@@ -1,7 +1,7 @@
-//! A web server for the built page, as small as can be: one folder, GET only, a thread a request.
+//! A minimal web server for the built page: one folder, GET only, one thread per request.
 //!
-//! It serves below a folder of a folder, as a static host may serve a project, so that an address which
-//! works only from the root is found here. Browsers may keep each file for ten minutes, as GitHub Pages always lets them. It can go away, and come back with another version of the page.
+//! It serves from a nested path to catch URLs that only work at the root, and allows caching for ten minutes
+//! as GitHub Pages does. Tests can take it offline and bring it back with a newer version.
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Write};
@@ -15,15 +15,15 @@ use crate::weight::gzipped;
 
 const BASE: &str = "/some/sub/path/";
 
-/// What the host says of every file: how long a browser may keep it, and that pages of other sites may read it.
+/// The caching and CORS headers sent with every file.
 const HEADERS: &str = "Cache-Control: max-age=600\r\nAccess-Control-Allow-Origin: *\r\n";
 
-/// What the page's own files are called in a version that comes later: they are the same.
+/// File name prefixes before and after a simulated upgrade. The contents stay the same.
 const LATER: [&str; 2] = ["app-", "app-later-"];
 
 #[derive(Clone)]
 pub struct Site {
-    /// Where the page is.
+    /// The page's URL.
     pub address: String,
     state: Arc<State>,
 }
@@ -32,12 +32,12 @@ struct State {
     folder: PathBuf,
     gone: AtomicBool,
     later: AtomicBool,
-    /// Whether it compresses, as a host does that gives the page away.
+    /// Whether to compress responses with gzip.
     packs: bool,
 }
 
 impl Site {
-    /// Serves, until the program ends, the folder that `RAFTARIUM_PAGE` names, else `dist/`.
+    /// Serves `RAFTARIUM_PAGE`, or `dist/` if that is unset, until the program exits.
     pub(crate) fn start(packs: bool) -> Site {
         let folder = folder();
         assert!(
@@ -59,19 +59,19 @@ impl Site {
         Site { address, state }
     }
 
-    /// Answers nothing any more, as where there is no network.
+    /// Stops answering requests, as if the network were down.
     pub fn go_away(&self) {
         self.state.gone.store(true, Ordering::SeqCst);
     }
 
-    /// Is there again, with a version of the page that came later.
+    /// Resumes answering, with a simulated newer version of the page.
     pub fn come_back_later(&self) {
         self.state.later.store(true, Ordering::SeqCst);
         self.state.gone.store(false, Ordering::SeqCst);
     }
 }
 
-/// The folder of the built page.
+/// Returns the folder of the built page.
 pub fn folder() -> PathBuf {
     match std::env::var_os("RAFTARIUM_PAGE") {
         Some(folder) => folder.into(),
@@ -97,7 +97,7 @@ fn answer(mut stream: TcpStream, state: &State) -> io::Result<()> {
     };
     match file.as_ref().and_then(|file| file.file_name()?.to_str()).filter(|_| later) {
         Some("index.html") => body = String::from_utf8_lossy(&body).replace(LATER[0], LATER[1]).into_bytes(),
-        // A lesson was corrected too, under its old name.
+        // Simulate a lesson file that changed without being renamed.
         Some("glossary.json" | "files.txt") => body.push(b'\n'),
         _ => {}
     }
@@ -117,7 +117,7 @@ fn answer(mut stream: TcpStream, state: &State) -> io::Result<()> {
     stream.write_all(&body)
 }
 
-/// The file behind a request's path, if that stays within the folder.
+/// Maps a request's path to a file, or returns `None` if it would leave the folder.
 fn file_at(folder: &Path, path: &str) -> Option<PathBuf> {
     if path == "/favicon.ico" {
         return Some(folder.join("favicon.svg")); // Browsers ask for it where a document names none.

@@ -1,4 +1,4 @@
-//! How many bytes the page is, as they stand and as hosts send them.
+//! Measures the page's files, raw and compressed.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -13,23 +13,23 @@ use crate::site::folder;
 /// One file of the page.
 #[derive(Clone, Debug)]
 pub struct File {
-    /// Its path below the page.
+    /// The path relative to the page's folder.
     pub name: String,
     bytes: Vec<u8>,
 }
 
 impl File {
-    /// Bytes as they stand.
+    /// Returns the uncompressed size in bytes.
     pub fn raw(&self) -> usize {
         self.bytes.len()
     }
 
-    /// Bytes in gzip at its best, which every static host sends.
+    /// Returns the size with maximum gzip compression.
     pub fn gzip(&self) -> usize {
         gzipped(&folder().join(&self.name), &self.bytes).len()
     }
 
-    /// Bytes in brotli at its best, which some hosts send; takes seconds.
+    /// Returns the size with maximum Brotli compression. This takes seconds.
     pub fn brotli(&self) -> usize {
         let mut packed = Vec::new();
         let best = brotli::enc::BrotliEncoderParams::default();
@@ -38,7 +38,7 @@ impl File {
     }
 }
 
-/// All files of the page but the lessons' texts, by their names.
+/// Returns the page's files except the lessons, sorted by name.
 pub fn files() -> Vec<File> {
     let entries = ["", "fonts"].map(|below| std::fs::read_dir(folder().join(below)).into_iter().flatten());
     let mut files: Vec<File> = entries
@@ -58,7 +58,7 @@ fn read(path: &Path) -> File {
     File { name, bytes }
 }
 
-/// The file in gzip; what was packed once is kept, for it takes a while.
+/// Compresses a file with gzip. The result is cached, because compressing is slow.
 pub(crate) fn gzipped(file: &Path, bytes: &[u8]) -> Vec<u8> {
     static PACKED: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
     if let Some(packed) = PACKED.lock().expect("nothing breaks meanwhile").get(file) {

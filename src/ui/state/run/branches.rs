@@ -1,7 +1,7 @@
-//! What this run could have been: who changes the past leaves the old future as a branch.
+//! Branches of a run. Changing the past keeps the original future as a branch.
 //!
-//! A branch is what was recorded, and where one stood in it; to open it the player takes over that recording, from
-//! the last moment that both have in common.
+//! A branch is a recording and a playhead position. To open one, the player replays it from the last point
+//! that it shares with the current recording.
 
 pub(crate) mod tree;
 pub(crate) mod undo;
@@ -21,7 +21,7 @@ use crate::ui::state::run::runs;
 pub use crate::ui::state::types::branches::{Branch, Branches, Fork};
 use crate::ui::state::types::branches::{State, branch, free};
 
-/// Does what is to be done with branches.
+/// Applies a user action to the branches.
 pub fn change(model: &mut Model, fork: Fork) {
     match fork {
         Fork::Undo => undo(model),
@@ -32,8 +32,8 @@ pub fn change(model: &mut Model, fork: Fork) {
     }
 }
 
-/// The past is changed by this statement: what was recorded stays as it is, and a new branch goes on from here.
-/// `before` is what it was, with the latest moment reached.
+/// Starts a new branch because `statement` changed the past. The old branch keeps the state in the latest
+/// undo step. Returns the old branch's name.
 pub fn fork(model: &mut Model, statement: &Statement) -> String {
     let Some(before) = model.branches.done.last().cloned() else { return String::new() };
     if model.branches.all.is_empty() {
@@ -56,7 +56,7 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
     old
 }
 
-/// The open branch is left: it is kept as it is now.
+/// Stores `state` in the branch that is being closed.
 fn keep(model: &mut Model, state: &State, open: u32) {
     let State { run, now, latest, origin, talk, .. } = state.clone();
     if let Some(branch) = model.branches.get_mut(open) {
@@ -92,7 +92,7 @@ fn rename(model: &mut Model, id: u32, name: &str) {
     runs::touched(model);
 }
 
-/// Deletes a branch that is not open; those that left it stay.
+/// Deletes a branch unless it is open. Its children are kept.
 fn delete(model: &mut Model, id: u32) {
     if id == model.branches.open || model.branches.get(id).is_none() {
         return;
@@ -107,7 +107,7 @@ fn remark(model: &mut Model, text: String) {
     Rc::make_mut(&mut model.talk).say(now, Words::Remark(text));
 }
 
-/// What is told when the past was changed.
+/// Returns the message shown after the past was changed.
 pub fn said(now: Time, old: &str) -> String {
     format!("You changed the past at {}; what came later stays as “{old}”.", clock::seconds(now))
 }

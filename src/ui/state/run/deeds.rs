@@ -1,4 +1,4 @@
-//! What buttons and keys do, as statements.
+//! Translates buttons and shortcuts into statements.
 
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
@@ -12,11 +12,11 @@ use crate::ui::state::run::next_set::NextSet;
 use crate::ui::state::run::zone::Zone;
 use crate::words;
 
-/// The statement that a button or key says, or why there is none.
+/// Returns the statement for a user action, or a message that explains why there is none.
 pub fn statement(model: &Model, deed: Deed) -> Result<Statement, &'static str> {
     let cluster = &model.frame.cluster;
     match deed {
-        // At an earlier moment it would cost what came later.
+        // In the past, a heal that changes nothing would still create a branch.
         Deed::Heal if !cluster.network.any_cut() => Err("No link is cut."),
         Deed::Heal => Ok(Statement::Heal(None)),
         Deed::AddServer => Ok(Statement::Add { server: next_server(cluster), learner: false, at: None }),
@@ -36,7 +36,7 @@ fn next_server(cluster: &Cluster) -> ServerId {
     ServerId(cluster.machines.keys().last().map_or(1, |id| id.0 + 1))
 }
 
-/// What a deed says of this server, if there is such a server.
+/// Returns the statement that applies an action to a server, or `None` if the server does not exist.
 pub fn to_server(cluster: &Cluster, id: ServerId, deed: Deed) -> Option<Statement> {
     cluster.machines.get(&id).map(|machine| to_a_server(cluster, id, machine, deed))
 }
@@ -66,7 +66,7 @@ fn to_a_server(cluster: &Cluster, id: ServerId, machine: &Machine, deed: Deed) -
 const WHOLE: Share = Share(1_000_000);
 const HALF: Share = Share(500_000);
 
-/// Whether a server's clock runs slower than it should.
+/// Returns whether a server's clock runs slow.
 pub fn is_slow(machine: &Machine) -> bool {
     machine.clock.rate < WHOLE
 }
@@ -76,7 +76,7 @@ fn isolate(cluster: &Cluster, alone: ServerId) -> Statement {
     Statement::Partition(vec![vec![alone], others.collect()])
 }
 
-/// To the selected link or message.
+/// Returns the statement that applies an action to the selected link or message.
 fn to_what_is_between(model: &Model, deed: Deed) -> Result<Statement, &'static str> {
     let cluster = &model.frame.cluster;
     let flight = match model.selection {
@@ -92,7 +92,7 @@ fn to_what_is_between(model: &Model, deed: Deed) -> Result<Statement, &'static s
     }
 }
 
-/// Cut one way, then both ways, then the other way, then healed: each step one statement.
+/// Returns the next statement in the cycle: cut one way, both ways, the other way, healed.
 fn next_cut(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Statement {
     let there = Ends { from, to, both: false };
     let back = Ends { from: to, to: from, both: false };
@@ -104,7 +104,7 @@ fn next_cut(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Statement {
     }
 }
 
-/// The link or message after the selected one; after the last the first.
+/// Returns the link or message after the selected one, wrapping around.
 pub fn next(model: &Model, kind: Kind) -> Option<Selection> {
     let cluster = &model.frame.cluster;
     let all: Vec<Selection> = match kind {
@@ -116,7 +116,7 @@ pub fn next(model: &Model, kind: Kind) -> Option<Selection> {
     all.get(next).or(all.first()).copied()
 }
 
-/// The links of one server: the selected one, or the one from which the selected link was reached, or the first.
+/// Returns the links of the selected server, of the selected link's first end, or else of the first server.
 fn links(model: &Model) -> Vec<Selection> {
     let machines = &model.frame.cluster.machines;
     let of_link = match model.selection {

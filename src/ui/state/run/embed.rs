@@ -1,25 +1,25 @@
-//! The page inside another page: its address, and the element that shows it there.
+//! URLs and HTML for embedding the page in another page.
 
 use crate::recording::link::{Link, MARK};
 
 /// The sizes that are offered, in CSS pixels: a narrow column, a wider one, a slide.
 pub const SIZES: [(u32, u32); 3] = [(480, 360), (640, 480), (960, 540)];
 
-/// What stands in an address of the page when it is to stand in another.
+/// The query parameter that selects the embedded layout.
 const EMBED: &str = "embed";
 
-/// Whether an address's query asks for it, as in `?embed`.
+/// Returns whether a URL's query contains `embed`.
 pub fn is_asked_for(query: &str) -> bool {
     let query = query.strip_prefix('?').unwrap_or(query);
     query.split('&').any(|pair| pair.split('=').next() == Some(EMBED))
 }
 
-/// The page's address without its query and what stands behind its `#`.
+/// Returns a URL without its query and fragment.
 pub fn page_of(address: &str) -> &str {
     address.split(['?', '#']).next().unwrap_or_default()
 }
 
-/// The element that shows a link in another page.
+/// Returns the `<iframe>` element that embeds a link.
 pub fn snippet(page: &str, fragment: &str, (width, height): (u32, u32)) -> String {
     let fragment = fragment.replace('&', "&amp;");
     format!(
@@ -28,7 +28,7 @@ pub fn snippet(page: &str, fragment: &str, (width, height): (u32, u32)) -> Strin
     )
 }
 
-/// The same link to a run for a page of its own; what is no such link stays as it is.
+/// Clears the embedded option in a run's link. Other fragments are returned unchanged.
 pub fn unframed(fragment: &str) -> String {
     match Link::decode_with_origin(fragment) {
         Ok((mut link, origin)) if fragment.starts_with(MARK) && link.options.embedded => {

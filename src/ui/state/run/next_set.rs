@@ -1,5 +1,5 @@
-//! What the *SET x* button says: who asks, and for which value. It knows what was asked for already, be it by the
-//! button, in the console or by a load, and in the past it knows the past.
+//! Chooses the client and value for the next write of `x`. The value is derived from the clients' requests at
+//! the playhead, so it accounts for the console, automatic clients and seeking.
 
 use crate::sim::client::Client;
 use crate::sim::statement::{ClientId, How, Operation, Statement};
@@ -7,25 +7,25 @@ use crate::store::Command;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
 
-/// So many of a client's latest operations are looked at.
+/// Number of a client's latest operations that are searched for values of `x`.
 const LATEST: usize = 32;
 
-/// Sets x to the next number.
+/// A request that sets `x` to the next number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NextSet {
-    /// Who asks: the selected client, or the first.
+    /// The selected client, or else the first one.
     pub client: ClientId,
-    /// One more than x was lately asked to be.
+    /// One more than the largest recently requested value.
     pub value: u64,
-    /// Whether it waits, for its client has an operation under way.
+    /// Whether the request will be queued after the client's current operation.
     pub waits: bool,
 }
 
 impl NextSet {
-    /// Where nobody has asked yet.
+    /// The first request of a run.
     pub const FIRST: NextSet = NextSet { client: ClientId(1), value: 1, waits: false };
 
-    /// What it would be now.
+    /// Returns the next request at the playhead.
     pub fn of(model: &Model) -> NextSet {
         let clients = &model.frame.cluster.clients;
         let client = match model.selection {
@@ -37,7 +37,6 @@ impl NextSet {
         NextSet { client, value: latest.saturating_add(1), waits }
     }
 
-    /// As a statement.
     pub fn statement(self) -> Statement {
         let value = self.value.to_string().into_bytes();
         let command = Command::Set { key: b"x".to_vec(), value, ttl: None };
@@ -45,7 +44,7 @@ impl NextSet {
         Statement::Ask { client: self.client, operation }
     }
 
-    /// What the button's tooltip says.
+    /// Returns the button's tooltip.
     pub fn title(self) -> String {
         let NextSet { client, value, waits } = self;
         let behind =
@@ -54,7 +53,7 @@ impl NextSet {
     }
 }
 
-/// The largest number that it lately wanted x to be.
+/// Returns the largest value that the client recently tried to write to `x`.
 fn latest(client: &Client) -> Option<u64> {
     let closed = client.closed.iter().rev().take(LATEST).map(|call| &call.operation);
     let waiting = client.waiting.iter().rev().take(LATEST);

@@ -1,4 +1,4 @@
-//! Notes and marks on moments: they are kept in the recording, and what comes after them stays as it is.
+//! The user's notes. They are stored in the recording but do not change what happens after them.
 
 use crate::recording::Moment;
 use crate::sim::event::EventId;
@@ -9,16 +9,17 @@ use crate::ui::state::run::acting::say;
 use crate::ui::state::run::{branches, runs};
 use crate::ui::state::time::travel::{arrived, know_again};
 
-/// A note on this moment, or a mark, which is a note without words.
+/// Pauses and adds a note at the playhead. An empty note is a bookmark.
 pub(crate) fn mark(model: &mut Model, text: &str) {
     model.playback.playing = false;
     say(model, Statement::Note(text.into()));
 }
 
-/// Sets a note on this moment.
+/// Inserts a note into the recording at the playhead.
 ///
 /// # Errors
-/// If it cannot be set now.
+///
+/// If the player refuses the note.
 pub(crate) fn set(model: &mut Model, text: &str) -> Result<(), Refused> {
     model.player.note(text)?;
     let here = model.player.moment();
@@ -26,7 +27,7 @@ pub(crate) fn set(model: &mut Model, text: &str) -> Result<(), Refused> {
     Ok(())
 }
 
-/// Takes a note away again.
+/// Deletes a note.
 pub(crate) fn forget(model: &mut Model, event: EventId) {
     model.playback.playing = false;
     branches::remember(model);
@@ -48,7 +49,7 @@ pub(crate) fn forget(model: &mut Model, event: EventId) {
     }
 }
 
-/// The events behind the note have other numbers now.
+/// Resets the state that refers to event ids, which shift when a note is added or deleted.
 fn noted(model: &mut Model, here: Moment) {
     if matches!(model.selection, Some(Selection::Event(_))) {
         model.selection = None;

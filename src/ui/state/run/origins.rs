@@ -1,5 +1,5 @@
-//! Runs that another version of Raftarium made: the page says if this one plays them differently, and leads to the release
-//! that made them, where the deployment keeps it.
+//! Warns if a run recorded by another version plays differently in this one, and links to that release if it
+//! is deployed.
 
 use std::rc::Rc;
 
@@ -12,10 +12,10 @@ use crate::ui::state::notice::Notice;
 /// The last release with each earlier version of the core. A deployment keeps it in the folder `v/NAME/`.
 pub const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 
-/// The word on the button that leads to a release.
+/// The label of the button that opens the run in its original release.
 const WORD: &str = "Open it there";
 
-/// Says once how this version plays a run that another one made, as soon as something is known to differ.
+/// Shows the warning once, as soon as a difference is detected.
 pub(crate) fn look(model: &mut Model) {
     if model.told_of_origin || !model.player.is_foreign() {
         return;
@@ -27,7 +27,7 @@ pub(crate) fn look(model: &mut Model) {
     find_release(model);
 }
 
-/// Asks whether the release that made the run is kept beside this page.
+/// Asks the browser layer whether the release that recorded the run is deployed.
 fn find_release(model: &mut Model) {
     let origin = model.player.origin();
     let Some((_, name)) = RELEASES.iter().find(|(core, _)| *core == origin.core) else { return };
@@ -36,7 +36,7 @@ fn find_release(model: &mut Model) {
     model.errands.push(Errand::FindRelease { name, fragment: link.encode_with(&origin) });
 }
 
-/// The run can be opened at this address, in the release that made it.
+/// Adds a button to the warning that opens the run at `address`.
 pub(crate) fn offer(model: &mut Model, address: String) {
     if let Some(notice) =
         model.notice.as_mut().filter(|notice| model.told_of_origin && notice.offer.is_none())

@@ -1,21 +1,19 @@
-//! A cluster to begin with, and the script that starts it.
+//! The parameters of a new run.
 
 use crate::ui::state::run::presets::PRESETS;
 
-/// A cluster to begin with.
+/// The choices for a new cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// How many servers.
     pub servers: u16,
-    /// How many clients ask by themselves.
+    /// Number of clients that send requests automatically.
     pub clients: u16,
-    /// The seed of all chance.
     pub seed: u64,
-    /// Which of the presets.
+    /// Index into [`PRESETS`].
     pub preset: usize,
 }
 
-/// Sizes to choose from.
+/// The cluster sizes that are offered.
 pub const SERVERS: [u16; 6] = [1, 3, 5, 7, 9, 25];
 
 impl Default for Plan {
@@ -25,7 +23,7 @@ impl Default for Plan {
 }
 
 impl Plan {
-    /// The script that begins it.
+    /// Returns the script that creates the cluster.
     pub fn script(&self) -> String {
         let Plan { servers, clients, seed, preset } = self;
         let set = PRESETS.get(*preset).map_or("", |preset| preset.set);

@@ -1,21 +1,20 @@
-//! Settings that belong together, as one statement.
+//! Presets: groups of settings that are applied with one statement.
 
 use crate::script::{self, Line};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 
-/// A network, its disks and clocks, and timers that go with them.
+/// Network, disk and clock settings, with timeouts that suit them.
 #[derive(Debug)]
 pub struct Preset {
-    /// What it is called.
     pub name: &'static str,
-    /// What it is like.
+    /// A one-line description.
     pub text: &'static str,
-    /// The statement that sets it.
+    /// The `set` statement that applies the preset.
     pub set: &'static str,
 }
 
-/// All presets. Each sets all that any of them sets, so that one takes the place of another.
+/// All presets. They set the same settings, so each fully replaces the previous one.
 pub const PRESETS: &[Preset] = &[
     Preset {
         name: "Teaching",
@@ -40,7 +39,7 @@ pub const PRESETS: &[Preset] = &[
 ];
 
 impl Preset {
-    /// What it sets.
+    /// Parses the preset's settings.
     pub fn settings(&self) -> Vec<Setting> {
         match script::parse_line(self.set) {
             Ok(Some(Line::Act(Statement::Set(settings)))) => settings,

@@ -1,32 +1,32 @@
-//! What can be done to a message by letting it go in a certain place.
+//! The drop zones that a message can be dragged to.
 
 use crate::raft::Micros;
 use crate::sim::packet::{Packet, Pattern};
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::Deed;
 
-/// One of the places.
+/// A drop zone and its action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Zone {
-    /// It arrives now.
+    /// Delivers the message now.
     Deliver,
-    /// It arrives later: its way takes as long again.
+    /// Doubles its travel time.
     Delay,
-    /// It stays in flight, or goes on if it does.
+    /// Holds it in flight, or releases it if it is held.
     Hold,
-    /// It travels twice.
+    /// Duplicates it.
     Copy,
-    /// It is lost.
+    /// Discards it.
     Drop,
 }
-/// A way that takes no time at all is made so long.
+/// Minimum delay, so that delaying also works on a link without latency.
 const LEAST: Micros = Micros(1_000);
 
 impl Zone {
-    /// All of them, as they stand.
+    /// All zones, in display order.
     pub const ALL: [Zone; 5] = [Zone::Deliver, Zone::Delay, Zone::Hold, Zone::Copy, Zone::Drop];
 
-    /// What letting go there says of a message.
+    /// Returns the statement that applies this zone's action to a message.
     pub fn statement(self, packet: &Packet, held: bool) -> Statement {
         let this = Pattern::Number(packet.id);
         match self {
@@ -39,7 +39,7 @@ impl Zone {
         }
     }
 
-    /// What does the same to the message that is selected.
+    /// Returns the equivalent action on the selected message.
     pub fn deed(self) -> Deed {
         match self {
             Zone::Deliver => Deed::Deliver,
@@ -50,7 +50,7 @@ impl Zone {
         }
     }
 
-    /// What stands on it.
+    /// Returns the zone's label.
     pub fn word(self, held: bool) -> &'static str {
         match self {
             Zone::Deliver => "Deliver",

@@ -1,31 +1,29 @@
-//! What is asked about, and the answer.
+//! "Why?" questions and their answers.
 
 use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
 use crate::why::{Subject, Why};
 
-/// What one can ask for.
+/// A user action in the "Why?" view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wish {
-    /// Why is what is selected so? Without a selection: why did happen what is told? Asked again of a thing, it is closed.
+    /// Explains the selection, or the caption if nothing is selected. Asking again closes the answer.
     Selected,
-    /// Why did happen what is told?
+    /// Explains the event in the caption.
     Told,
-    /// Why is this so?
+    /// Explains the given subject.
     Of(Subject),
-    /// The moment of this event.
+    /// Seeks to an event.
     Go(EventId),
-    /// What if this rule did not hold at that moment?
+    /// Shows what would have happened without this rule.
     WhatIfNot(Rule),
-    /// Enough.
     Close,
 }
 
-/// An answer, and all that its event brought.
+/// An answer to "Why?".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
-    /// The answer.
     pub why: Why,
-    /// Everything that came of its event, in sentences.
+    /// A sentence for each effect of the explained event.
     pub news: Vec<String>,
 }

@@ -1,4 +1,4 @@
-//! Two runs beside each other.
+//! The state of a comparison of two runs.
 
 use std::rc::Rc;
 
@@ -8,26 +8,23 @@ use crate::recording::Player;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::time::picture::parts::Picture;
 
-/// Two runs, one above the other.
+/// Two runs that are shown at the same time.
 #[derive(Clone, Debug)]
 pub struct Beside {
-    /// What they are called.
     pub names: [String; 2],
-    /// The runs.
     pub(crate) players: [Player; 2],
-    /// The latest moment of both.
+    /// The end of the longer run.
     pub end: Time,
-    /// Up to where both are counted: as far as both went.
+    /// The time up to which results are counted, which both runs have reached.
     pub until: Time,
-    /// The moment that is seen of both.
+    /// The shared playhead.
     pub at: Time,
-    /// What came of comparing them.
     pub comparison: Comparison,
-    /// Their pictures.
+    /// Each run's history.
     pub pictures: [Rc<Picture>; 2],
-    /// What just happened in each.
+    /// Each run's caption at the playhead.
     pub told: [String; 2],
-    /// Which rules are off in each at any time, if any.
+    /// For each run, a label naming the rules that it switches off, if any.
     pub modified: [Option<String>; 2],
 }
 
@@ -38,17 +35,17 @@ impl PartialEq for Beside {
     }
 }
 
-/// What can be done with it.
+/// A user action in the comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wish {
-    /// Compare the open run with this branch.
+    /// Compares the open run with this branch.
     Branch(u32),
-    /// Compare it with itself, begun with this: `set latency=40ms`, `break RULE`, `seed 7`.
+    /// Compares the run with a copy that starts with this statement: `set latency=40ms`, `break RULE`, `seed
+    /// 7`.
     With(String),
-    /// To the next or the previous event of either.
+    /// Steps to the next or previous event of either run.
     Step(Direction),
-    /// To a moment.
     Seek(Time),
-    /// To the first difference.
+    /// Seeks to the first difference.
     First,
 }

@@ -1,32 +1,32 @@
-//! What can happen to the command line.
+//! The messages of the command line.
 
 use crate::ui::base::direction::Direction;
 
-/// What can happen to the line.
+/// A user action on the command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
-    /// It is this now.
+    /// Replaces the input.
     Type(String),
-    /// It is said; or what is chosen is taken.
+    /// Runs the input, or accepts the selected suggestion.
     Enter,
-    /// An older or newer line is taken from the history, or an offer is chosen.
+    /// Moves through the suggestions or the input history.
     Walk(Direction),
-    /// It is completed.
+    /// Completes the last word.
     Complete,
-    /// This offer is taken.
+    /// Accepts the suggestion with this index.
     Take(usize),
-    /// No more offers.
+    /// Closes the suggestions.
     Close,
-    /// The history is searched for it.
+    /// Searches the history for the input.
     Search,
-    /// Several lines are said one after the other.
+    /// Runs several lines in order.
     Paste(String),
-    /// It begins so; the rest is to be typed.
+    /// Fills in the start of a command and focuses the command line.
     Draft(String),
-    /// This is said, and its answer is to be seen.
+    /// Runs a line and opens the console to show the result.
     Hear(String),
-    /// All that was said goes to the clipboard.
+    /// Copies the transcript to the clipboard.
     Copy,
-    /// Nothing was said.
+    /// Clears the transcript.
     Clear,
 }

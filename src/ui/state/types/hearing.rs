@@ -1,4 +1,4 @@
-//! What the latest line that was typed has done so far.
+//! The outcome of the latest statement, for `expect` to check.
 
 use crate::recording::Player;
 use crate::script::condition::{Deeds, Scene};
@@ -6,27 +6,27 @@ use crate::script::line::Condition;
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 
-/// The most events that `step` and `run until` let happen.
+/// Maximum number of events that one `step` or `run until` may run.
 pub(crate) const MOST_EVENTS: u64 = 100_000;
 
-/// What an expectation looks back on: the latest statement that is none itself.
+/// The latest statement that was not an expectation.
 #[derive(Clone, Debug, Default)]
 pub struct Heard {
-    /// The last event before it.
+    /// The last event before the statement.
     pub after: EventId,
     /// Why it was refused, if it was.
     pub refused: Option<String>,
-    /// Who asked the latest operation.
+    /// The client of the latest operation.
     pub asker: Option<ClientId>,
 }
 
 impl Heard {
-    /// A statement is said now.
+    /// Starts tracking a statement that is about to run.
     pub fn since(player: &Player) -> Heard {
         Heard { after: last(player), ..Heard::default() }
     }
 
-    /// Whether a condition holds now; an error says what was found instead.
+    /// Checks a condition. The error describes what was found instead.
     pub(crate) fn ask(&self, player: &Player, condition: &Condition) -> Result<(), String> {
         let watched = player.watched();
         let mut deeds = Deeds { refused: self.refused.clone(), ..Deeds::default() };

@@ -1,80 +1,72 @@
-//! The list of events.
+//! The state and messages of the event list.
 
 use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::ui::state::find::listing::filter::Filter;
 use crate::words::Weight;
 
-/// The list.
+/// One page of the event list.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Listing {
-    /// Which events are wanted.
     pub filter: Filter,
-    /// What is shown.
     pub rows: Vec<ListedRow>,
-    /// How many fit, and how many of them lie before the first that is shown.
+    /// The total number of matches, and the number before this page.
     pub count: (usize, usize),
-    /// From when on, and up to when was looked, where that is not the whole run.
+    /// The start and end of the scanned time range. `None` means the start or end of the run.
     pub within: (Option<Time>, Option<Time>),
-    /// Whether it looks for more.
     pub farther: Farther,
 }
 
-/// Whether more of a long run is looked through.
+/// Whether more of the run needs to be scanned.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Farther {
-    /// There are enough rows, or no more of it.
+    /// There are enough rows, or the whole run has been scanned.
     #[default]
     Enough,
-    /// With the next frame.
+    /// Scanning continues in the next frame.
     Looks,
-    /// Once time stands.
+    /// Scanning continues when playback pauses.
     Waits,
 }
 
-/// One event of the list.
+/// A row of the event list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedRow {
-    /// Which.
     pub event: EventId,
-    /// When.
     pub at: Time,
-    /// What happened.
+    /// The event's caption.
     pub text: String,
-    /// How much it matters.
+    /// The event's importance.
     pub weight: Weight,
-    /// Whether a person noted it.
+    /// Whether the event is a user's note.
     pub is_note: bool,
-    /// Whether it is the latest of those that fit, or lies ahead.
     pub place: Place,
 }
 
-/// Where an event lies, seen from the moment.
+/// A row's position relative to the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// Before it.
     Past,
-    /// It is the last one that fits.
+    /// The last match at or before the playhead.
     Here,
-    /// After it.
     Ahead,
 }
 
-/// What is done with the list.
+/// A user action in the event list.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Browse {
-    /// Other events are wanted.
+    /// Replaces the filter.
     Filter(Filter),
-    /// To earlier ones, or later.
+    /// Pages to earlier events.
     Earlier,
-    /// To later ones.
+    /// Pages to later events.
     Later,
-    /// To an event's moment, and it is selected everywhere.
+    /// Seeks to an event and selects it.
     Choose(EventId),
-    /// A note on this moment.
+    /// Adds a note at the playhead.
     Note(String),
-    /// A note is taken away again.
+    /// Deletes a note.
     Forget(EventId),
-    /// Open the list and write a note.
+    /// Opens the list and focuses the note field.
     Write,
 }

@@ -1,14 +1,14 @@
-//! What can happen to the command palette.
+//! The messages of the command palette.
 
 use crate::ui::base::direction::Direction;
 
-/// What can happen to it.
+/// A user action in the palette.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Move {
-    /// Something else is typed.
+    /// Replaces the query.
     Query(String),
-    /// The next or previous one is chosen.
+    /// Selects the next or previous result.
     Choose(Direction),
-    /// The chosen one is done; or this one.
+    /// Runs the result with this index, or the selected one for `None`.
     Take(Option<usize>),
 }

@@ -1,13 +1,11 @@
 //! Which view is saved as a picture, and in which format.
 
-/// What can be saved.
+/// A view that can be saved as a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
     /// Servers, links and messages.
     Ring,
-    /// The logs.
     Logs,
-    /// The history.
     History,
     /// One of the charts.
     Figure(&'static str),
@@ -15,17 +13,16 @@ pub enum View {
     Figures,
 }
 
-/// As what it is saved.
+/// A picture's file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// To be scaled and changed.
     Svg,
-    /// Twice as many pixels as on the screen.
+    /// Rendered at twice the size on the screen.
     Png,
 }
 
 impl View {
-    /// A word for it in the name of a file.
+    /// Returns the view's name for use in a file name.
     pub fn word(self) -> &'static str {
         match self {
             View::Ring => "ring",

@@ -1,20 +1,19 @@
-//! A place in time that can be named.
+//! Named positions in a run.
 
 use crate::raft::{Index, Term, Time};
 use crate::recording::chronicle::Sort;
 use crate::sim::event::EventId;
 use crate::ui::base::direction::Direction;
 
-/// A place in time.
+/// A position to seek to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// A moment.
     Moment(Time),
     /// Right after an event.
     Event(EventId),
-    /// Where a term's leader was elected; if nobody was, where the term began.
+    /// The election of this term's leader, or the start of the term if it had none.
     Term(Term),
-    /// Where an index was committed.
+    /// The commit of this index.
     Index(Index),
     /// The next or previous turning point of a kind.
     Turn(Direction, Sort),

@@ -1,67 +1,74 @@
-//! The search for a run that breaks a rule: what is chosen, and how far it is.
+//! The state and messages of the search for a run that fails without a rule.
 
 use crate::raft::rules::Rule;
 use crate::ui::state::find::worker::{Best, News};
 
-/// How many servers a run may begin with; 0: several sizes are tried.
+/// The cluster sizes that are offered. Zero tries several sizes.
 pub const SERVERS: [u64; 6] = [0, 2, 3, 4, 5, 7];
-/// How many events a run may have.
+/// The limits that are offered for the events per run.
 pub const EVENTS: [u64; 4] = [10, 20, 40, 80];
-/// How many runs may be tried.
+/// The limits that are offered for the number of runs.
 pub const RUNS: [u64; 4] = [2_000, 20_000, 100_000, 400_000];
 
-/// The search, and what is looked at in the list of rules.
+/// The state of the Rules panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Searching {
-    /// What the list of rules is narrowed to.
+    /// The text that filters the list of rules.
     pub filter: String,
-    /// How many servers a run begins with; 0: several sizes are tried.
+    /// The initial number of servers, or zero to try several sizes.
     pub servers: u64,
-    /// The most events of a run.
+    /// Maximum number of events per run.
     pub events: u64,
-    /// The most runs.
+    /// Maximum number of runs to try.
     pub runs: u64,
-    /// The rule that was searched for last, and how it stands.
+    /// The rule and status of the latest search.
     pub latest: Option<(Rule, Standing)>,
-    /// How many searches there were: each throws its own dice.
+    /// Number of searches so far. It is also the seed, so each search tries different runs.
     pub(crate) searches: u64,
 }
 
-/// How a search stands.
+/// The status of a search. Every count of runs is the number tried.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It is under way: so many runs were tried, and the best that was found.
-    Tries { runs: u64, best: Option<Best> },
-    /// Something was found, after so many runs, and is open.
-    Opened { runs: u64, events: usize },
-    /// Something was found, after so many runs, but what is open now would be lost.
-    Waits { runs: u64, best: Best },
-    /// Nothing was found in so many runs.
+    /// Still running, with the best result so far.
+    Tries {
+        runs: u64,
+        best: Option<Best>,
+    },
+    /// A run was found and opened.
+    Opened {
+        runs: u64,
+        events: usize,
+    },
+    /// A run was found but not opened, because the current run is unsaved.
+    Waits {
+        runs: u64,
+        best: Best,
+    },
+    /// Finished without a result.
     Nothing(u64),
-    /// It was cancelled.
     Cancelled(u64),
     /// The worker failed.
     Failed,
 }
 
-/// What can happen to the search.
+/// A user action or a report from the worker.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Step {
-    /// The list is narrowed.
+    /// Filters the list of rules.
     Filter(String),
-    /// So many servers, events, runs are chosen.
+    /// Sets the cluster size.
     Servers(u64),
-    /// The most events.
+    /// Sets the maximum number of events per run.
     Events(u64),
-    /// The most runs.
+    /// Sets the maximum number of runs.
     Runs(u64),
-    /// A run is looked for that breaks this rule.
+    /// Starts a search with this rule switched off.
     Begin(Rule),
-    /// It is looked for no longer.
     Cancel,
-    /// What was found so far is good enough.
+    /// Stops and opens the best run found so far.
     Take,
-    /// The worker tells something, or has failed.
+    /// A report from the worker, or `None` if it failed.
     Told(Option<News>),
 }
 
@@ -72,12 +79,12 @@ impl Default for Searching {
 }
 
 impl Searching {
-    /// Whether it is under way.
+    /// Returns whether a search is running.
     pub fn is_on(&self) -> bool {
         matches!(self.latest, Some((_, Standing::Tries { .. })))
     }
 
-    /// How it stands, in a sentence.
+    /// Describes the search's status.
     pub fn told(&self) -> String {
         let Some((rule, standing)) = &self.latest else { return "Nothing is searched for yet.".into() };
         match standing {
@@ -110,12 +117,12 @@ impl Searching {
     }
 }
 
-/// `7 events`
+/// Formats a count such as `7 events`.
 pub(crate) fn events(count: usize) -> String {
     if count == 1 { "1 event".into() } else { format!("{count} events") }
 }
 
-/// `20,000`
+/// Formats a number with thousands separators: `20,000`.
 pub fn grouped(number: u64) -> String {
     match number {
         0..1_000 => number.to_string(),

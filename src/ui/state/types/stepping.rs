@@ -4,56 +4,54 @@ use std::rc::Rc;
 
 use crate::sim::statement::Setup;
 
-/// A script under way.
+/// An open script and its progress.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stepping {
-    /// What its run begins with.
+    /// The cluster that the script starts with.
     pub setup: Setup,
-    /// The lines that are said, each with its number in the file.
+    /// The lines to run, each with its line number in the file.
     pub lines: Rc<[(usize, String)]>,
-    /// How many of them were said.
+    /// Number of lines run so far.
     pub said: usize,
-    /// Whether all that are left are being said.
+    /// Whether the remaining lines are running.
     pub goes: bool,
-    /// The first line with which something was wrong, and what.
+    /// The number and error message of the first line that failed.
     pub failed: Option<(usize, String)>,
-    /// All runs of its file, if that holds several, and the place of this one.
+    /// If the file has several runs, all of them and the index of this one.
     pub cases: Option<(Rc<Cases>, usize)>,
 }
 
 /// The runs of a file that holds several.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cases {
-    /// What they are called.
     pub names: Vec<String>,
-    /// The file.
+    /// The file's contents.
     pub text: String,
 }
 
-/// What can be done with it.
+/// A user action on the open script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lines {
-    /// Begin again, and say nothing yet.
+    /// Restarts before the first line.
     Again,
-    /// Say the next line.
+    /// Runs the next line.
     Next,
-    /// Say all that are left.
+    /// Runs all remaining lines.
     Rest,
-    /// Begin with another run of the file.
+    /// Opens the file's run with this index.
     Case(usize),
-    /// Say no more for now.
+    /// Stops running but keeps the script open.
     Stop,
-    /// It is not wanted any more.
     Close,
 }
 
 impl Stepping {
-    /// A script of which nothing was said yet.
+    /// Creates a script positioned before its first line.
     pub fn of(setup: Setup, lines: Vec<(usize, String)>) -> Stepping {
         Stepping { setup, said: 0, goes: false, failed: None, cases: None, lines: lines.into() }
     }
 
-    /// The line that comes next.
+    /// Returns the next line and its number.
     pub fn next(&self) -> Option<&(usize, String)> {
         self.lines.get(self.said)
     }

@@ -1,12 +1,12 @@
-//! What a first visit weighs, and how long it takes on a phone: `cargo xtask bench-load`.
+//! Measures the download size and load time of a first visit on a slow phone: `cargo xtask bench-load`.
 //!
-//! How slow that is, [`Page::visit_slowly`] says. Times are counted from when the address was entered.
+//! [`Page::visit_slowly`] defines the throttling. Times are counted from the start of navigation.
 
 use journeys::{Page, files, journey_packed};
 use serde::Deserialize;
 
-/// Notes when the cluster is seen to move, as its timers run down, when all else on the page stands, and when a leader is
-/// seen.
+/// A script that records when the timers start moving, when the rest of the page is rendered, and when the
+/// first leader appears.
 const WATCH: &str = "window.seen = {};
     const look = () => {
         const now = performance.now();
@@ -55,7 +55,7 @@ fn main() {
     });
 }
 
-/// Opens the page as one who was never there.
+/// Loads the page with empty caches and returns the timings.
 async fn visit(page: &Page, here: &str) -> Told {
     page.visit_slowly(here, WATCH).await;
     page.see("a leader", async |page| {

@@ -1,4 +1,4 @@
-//! `in-one-browser COMMAND…`: all journeys of the command are walked in one browser.
+//! `in-one-browser COMMAND…` runs a command whose journeys all share one browser.
 
 use std::process::{Command, ExitCode};
 

@@ -1,4 +1,4 @@
-//! Which branch left which, and when: the tree that they are.
+//! The parent and child relations between branches.
 
 use crate::raft::Time;
 use crate::recording::{Recording, Timed};
@@ -6,7 +6,7 @@ use crate::sim::statement::Statement;
 use crate::ui::state::run::branches::{Branch, Branches};
 
 impl Branches {
-    /// The branches as a tree, each with how deep it stands.
+    /// Returns the branches in depth-first order, each with its depth.
     pub fn tree(&self) -> Vec<(usize, &Branch)> {
         let mut tree = Vec::new();
         self.grow(None, 0, &mut tree);
@@ -20,8 +20,8 @@ impl Branches {
         }
     }
 
-    /// The branch that a new one leaves which was begun in this one, at this moment, with its latest statement: this
-    /// one, or if that moment lies before it began itself, the one that it left, and so on.
+    /// Returns the parent for a branch created at `at` while branch `id` is open. That is `id` itself, or an
+    /// ancestor if `at` is before `id` diverged.
     pub(crate) fn root_of(&self, mut id: u32, new: &Recording, at: Time) -> u32 {
         let shared = deeds(new).count().saturating_sub(1);
         while let Some(branch) = self.get(id)
@@ -35,19 +35,19 @@ impl Branches {
     }
 }
 
-/// What was done: a note changes nothing, and may have been set in one branch only.
+/// Returns a recording's statements without its notes, which do not affect the run.
 fn deeds(run: &Recording) -> impl Iterator<Item = &Timed> {
     run.acts.iter().filter(|act| !matches!(act.statement, Statement::Note(_)))
 }
 
-/// How many deeds two recordings begin with that are the same.
+/// Counts the actions that two recordings share from their start.
 fn in_common(one: &Recording, other: &Recording) -> usize {
     let is_same = |(one, other): &(&Timed, &Timed)| (one.at, &one.statement) == (other.at, &other.statement);
     deeds(one).zip(deeds(other)).take_while(is_same).count()
 }
 
-/// Takes a branch away. Of those that left it the one that did so last has most in common with it: that one takes its
-/// place, and the others have left that one.
+/// Removes a branch. The child that diverged last shares the most with it, so that child replaces it and
+/// becomes the parent of the others.
 pub(crate) fn take_away(all: &mut Vec<Branch>, id: u32) {
     let Some(place) = all.iter().position(|branch| branch.id == id) else { return };
     let gone = all.remove(place);
@@ -64,7 +64,7 @@ pub(crate) fn take_away(all: &mut Vec<Branch>, id: u32) {
             None => {}
         }
     }
-    // Who reads a file knows a branch before those that left it.
+    // The file format requires parents to come before their children.
     let heir = all.iter().position(|branch| branch.id == heir).unwrap_or(place);
     all.get_mut(place..=heir).into_iter().for_each(|moved| moved.rotate_right(1));
 }

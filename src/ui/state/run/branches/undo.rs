@@ -1,5 +1,5 @@
-//! Undo and redo, over statements, notes, branches, their names, and other runs that took the place of this one: what is
-//! undone is a state of the whole run, with all its branches and the moment.
+//! Undo and redo for statements, notes, branches and replaced runs. Each step is a snapshot of the whole run,
+//! including its branches and the playhead.
 
 use std::rc::Rc;
 
@@ -27,14 +27,14 @@ impl State {
     }
 }
 
-/// It could not be done: there is nothing to undo.
+/// Discards the latest undo step, because its action failed.
 pub fn nothing_done(model: &mut Model) {
     if !model.hurries {
         model.branches.done.pop();
     }
 }
 
-/// What was remembered last was followed by something that was done, at this moment.
+/// Records where the latest action left the playhead, so that redo can return there.
 pub fn done_here(model: &mut Model) {
     let here = model.moment();
     if let Some(before) = model.branches.done.last_mut().filter(|_| !model.hurries) {
@@ -42,7 +42,7 @@ pub fn done_here(model: &mut Model) {
     }
 }
 
-/// Something is about to be done that can be undone.
+/// Pushes an undo step. Call this before an action that can be undone.
 pub fn remember(model: &mut Model) {
     if model.hurries {
         return;
@@ -59,10 +59,12 @@ fn forget_the_oldest(model: &mut Model) {
     done.drain(..done.len().saturating_sub(MOST_UNDONE));
 }
 
-/// Puts another run in the place of this one, by `begin`; undone, this one is open again. Lessons come and go without.
+/// Replaces the run by calling `begin`, as a step that can be undone. No step is recorded in a lesson or a
+/// script batch.
 ///
 /// # Errors
-/// If there is none to put there: then this one stays.
+///
+/// If `begin` fails. The current run then stays open.
 pub fn instead<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Result<T, E>) -> Result<T, E> {
     if model.learning.is_staged() || model.hurries {
         return begin(model);
@@ -94,7 +96,8 @@ pub(crate) fn redo(model: &mut Model) {
     restore(model, state);
 }
 
-/// What lies beyond a state, which is gone back to: the moment is that of what was done, not where one went since.
+/// Returns the step that reverses restoring `state`. Its playhead is where the action happened, even if the
+/// user has moved it since.
 fn beyond(state: &State, now: State) -> State {
     match state.beyond {
         Some(there) => State { now: there, beyond: Some(state.now), ..now },
@@ -112,7 +115,7 @@ fn restore(model: &mut Model, state: State) {
     go_on_with(model, &state);
 }
 
-/// The player takes over another recording; the page shows where one stood in it.
+/// Loads the recording, console and playhead from `state`, and resets the views.
 pub(crate) fn go_on_with(model: &mut Model, state: &State) {
     model.playback.playing = false;
     model.notice = None;

@@ -1,5 +1,5 @@
-//! The branches of a run in its text: comments before the script, so that whoever runs the script runs the branch
-//! that is open, and nothing else.
+//! Stores the branches of a run as comments before its script, so that running the file runs only the open
+//! branch.
 //!
 //! ```text
 //! # Branch 0, left at 1500000 us of 2000000 us: Main
@@ -17,7 +17,7 @@ use crate::ui::state::types::branches::{Branch, Branches, free};
 const HEAD: &str = "# Branch ";
 const LINE: &str = "#| ";
 
-/// All branches; of the open one only its name and place, for its script is the text itself.
+/// Serializes the branches. The open one gets only a header, because the rest of the file is its script.
 pub fn write(branches: &Branches) -> String {
     branches.all.iter().map(|branch| one(branch, branch.id == branches.open)).collect()
 }
@@ -33,7 +33,7 @@ fn one(branch: &Branch, open: bool) -> String {
     format!("{HEAD}{id}{from}, left at {now} of {} us: {name}\n{lines}", latest.0)
 }
 
-/// The branches in a text, of which the script is `open`. What cannot be read of them is left out.
+/// Parses the branches in a file whose script is `open`. Malformed branches are skipped.
 pub fn read(text: &str, open: &Recording, now: Moment, latest: Time) -> Branches {
     let mut branches = Branches::default();
     let mut all: Vec<Branch> = Vec::new();
@@ -61,18 +61,18 @@ pub fn read(text: &str, open: &Recording, now: Moment, latest: Time) -> Branches
         branch.origin = Origin::of_script(&script).unwrap_or_default();
         all.push(branch);
     }
-    // Without an open one it is not known to which the script belongs.
+    // Without an open branch, the script cannot be placed in the tree.
     if all.iter().any(|branch| branch.id == branches.open && *branch.run == *open) {
         branches.all = Rc::new(all);
     }
     branches
 }
 
-/// What stands in the first line of a branch.
+/// The first line of a serialized branch.
 struct Head<'a> {
     id: u32,
     left: Option<(u32, Time)>,
-    /// Where one stood, and the latest moment; none: it is open.
+    /// The playhead and the end of the branch, or `None` for the open branch.
     moments: Option<(Moment, Time)>,
     name: &'a str,
 }

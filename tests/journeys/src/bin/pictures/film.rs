@@ -1,12 +1,12 @@
-//! Pictures put together to one that moves (APNG): each frame holds only what is new in it.
+//! Combines screenshots into an animated PNG in which each frame stores only the changed pixels.
 
 use png::{BitDepth, BlendOp, ColorType, Compression, DisposeOp, Encoder, Transformations};
 
-/// A frame is seen for so many hundredths of a second; the last one longer.
+/// How long a frame is shown, in hundredths of a second.
 const PACE: u16 = 12;
 const END: u16 = 200;
 
-/// Frames of one size, in red, green, blue and opacity.
+/// RGBA frames of equal size.
 #[derive(Default)]
 pub struct Film {
     size: (u32, u32),
@@ -14,7 +14,7 @@ pub struct Film {
 }
 
 impl Film {
-    /// Adds a picture, a PNG.
+    /// Adds a PNG as the next frame.
     pub fn add(&mut self, picture: &[u8]) {
         let mut decoder = png::Decoder::new(std::io::Cursor::new(picture));
         decoder.set_transformations(Transformations::ALPHA | Transformations::EXPAND);
@@ -26,7 +26,7 @@ impl Film {
         self.frames.push(pixels);
     }
 
-    /// The film as a file.
+    /// Encodes the frames as an APNG file.
     pub fn finish(self) -> Vec<u8> {
         let mut bytes = Vec::new();
         let mut encoder = Encoder::new(&mut bytes, self.size.0, self.size.1);
@@ -50,7 +50,7 @@ impl Film {
     }
 }
 
-/// The frame, transparent where it is as the one before.
+/// Returns the frame with its unchanged pixels made transparent.
 fn news(frame: &[u8], before: Option<&Vec<u8>>) -> Vec<u8> {
     let Some(before) = before else { return frame.to_vec() };
     let pixels = frame.chunks_exact(4).zip(before.chunks_exact(4));

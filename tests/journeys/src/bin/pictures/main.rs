@@ -1,5 +1,5 @@
-//! The pictures in the README: `cargo xtask pictures`. One that moves, of `docs/election.raft`, and one for each size of
-//! the screen. They show moments of recorded runs, so they come out alike whenever they are taken.
+//! Generates the README's pictures: `cargo xtask pictures`. There is an animation of `docs/election.raft` and
+//! a screenshot for each screen size. They show recorded runs, so they are reproducible.
 
 mod film;
 
@@ -11,18 +11,18 @@ use film::Film;
 use journeys::{Page, SCREENS, Screen, long_journey};
 use serde_json::{Value, json};
 
-/// Milliseconds of the run: from, to, and how far apart the frames are.
+/// The start, end and frame interval of each scene, in milliseconds of the run.
 const SCENES: [(u32, u32, u32); 5] =
     [(151, 214, 3), (239, 312, 3), (320, 480, 20), (481, 572, 4), (580, 650, 5)];
 
-/// What is filmed: large enough for all parts of the page, and then made smaller.
+/// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
 const STAGE: Screen = Screen { name: "stage", size: (1100, 760), phone: false, present: false };
 const SMALLER: f64 = 0.75;
 
-/// The run's script is of no use in a picture.
+/// Closes the script bar, which would only clutter the picture.
 const CLOSE: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
 
-/// Goes to a moment, as one does with the slider of the history, and waits until it is drawn.
+/// Seeks with the history's slider and waits for the next paint.
 const GO: &str = "const [moment, done] = arguments;
     const slider = document.querySelector('input[aria-label=Moment]');
     slider.value = moment;
@@ -57,7 +57,6 @@ fn main() {
     });
 }
 
-/// What is on the screen, smaller.
 async fn taken(page: &Page) -> Vec<u8> {
     let (width, height) = STAGE.size;
     let clip = json!({ "x": 0, "y": 0, "width": width, "height": height, "scale": SMALLER });
