@@ -1,20 +1,18 @@
-//! Situations to begin with: each is a script that leads up to a moment worth looking at, and its expectations
-//! hold.
+//! Example situations. Each is a script that sets up an interesting state and checks it with expectations.
 
 pub mod scenarios;
 
-/// A situation.
+/// An example situation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
-    /// What it is called.
     pub title: &'static str,
-    /// What is to be seen, in a sentence.
+    /// A one-sentence description.
     pub text: &'static str,
-    /// How it comes about.
+    /// The script that sets it up.
     pub script: &'static str,
 }
 
-/// All situations, in the order in which one learns of them.
+/// All examples, in teaching order.
 pub const EXAMPLES: &[Example] = &[
     Example {
         title: "Split vote",

@@ -1,4 +1,5 @@
-//! What the buttons under the ring do now: statements, chosen so that the story goes on from wherever it is.
+//! Chooses the statements for the buttons under the ring, so that each button makes sense in any state of the
+//! cluster.
 
 use super::scene::{Scene, servers};
 use super::writes::{latest_value, tail};
@@ -14,30 +15,31 @@ use crate::words::language::{Phrase, Slot, phrase};
 pub enum Action {
     /// Write x.
     Write,
-    /// Crash the leader: with two, the one of the highest term.
+    /// Crash the leader; if there are two, the one with the higher term.
     Crash,
     /// Cut the leader and one neighbour off from the others.
     Split,
     /// Start the servers that have crashed.
     Start,
-    /// Make all links whole.
+    /// Heal all links.
     Heal,
 }
 
-/// What an action means now.
+/// The button for an action in the current state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// The action.
     pub action: Action,
-    /// What stands on its button: `Write x = 2`.
+    /// The label, such as `Write x = 2`.
     pub title: String,
     /// What to look for: `Which side saves it?`
     pub hint: String,
-    /// What it does, in order. Empty if it can't be done at this moment, as when nobody leads who could crash.
+    /// The statements to run. Empty if the action is unavailable, for example when there is no leader to
+    /// crash.
     pub statements: Vec<Statement>,
 }
 
-/// The three buttons: after a crash the second one starts the server again, after a split the third one heals.
+/// Returns the three buttons. After a crash the second one restarts the server, and after a split the third
+/// one heals the network.
 pub fn offers(cluster: &Cluster) -> [Offer; 3] {
     let scene = Scene::of(cluster);
     let second = if scene.startable.is_empty() { Action::Crash } else { Action::Start };
@@ -45,7 +47,7 @@ pub fn offers(cluster: &Cluster) -> [Offer; 3] {
     [Action::Write, second, third].map(|action| offer_in(cluster, &scene, action))
 }
 
-/// What one action means now.
+/// Returns the button for one action.
 pub fn offer(cluster: &Cluster, action: Action) -> Offer {
     offer_in(cluster, &Scene::of(cluster), action)
 }
@@ -63,8 +65,8 @@ fn offer_in(cluster: &Cluster, scene: &Scene, action: Action) -> Offer {
 
 type Meaning = (Phrase, Phrase, Vec<Statement>);
 
-/// In a split network the old leader gets the first write, so that one sees that it can't save; the next ones go to the
-/// leader that can.
+/// Builds the write button. In a split network the first write goes to the old leader, to show that it cannot
+/// commit. Later writes go to the leader that can.
 fn write(cluster: &Cluster, scene: &Scene) -> Meaning {
     let value = latest_value(cluster) + 1;
     let title = phrase!("story.write", value = value);
@@ -82,7 +84,7 @@ fn write(cluster: &Cluster, scene: &Scene) -> Meaning {
     (title, hint, vec![Statement::Ask { client, operation }])
 }
 
-/// The first client that waits for no answer.
+/// Returns the first client that has no open request and no automatic load.
 fn idle_client(cluster: &Cluster) -> ClientId {
     let is_busy = |id: &ClientId| {
         let waits = cluster.clients.get(id).is_some_and(|client| client.open.is_some());
@@ -91,14 +93,14 @@ fn idle_client(cluster: &Cluster) -> ClientId {
     (1..).map(ClientId).find(|id| !is_busy(id)).unwrap_or(ClientId(1))
 }
 
-/// Whether a client finds this leader at once: it asks it first, or a follower that knows it.
+/// Returns whether the client would first ask `leader`, or a follower that redirects to it.
 fn finds(cluster: &Cluster, client: ClientId, leader: ServerId) -> bool {
     let asks = cluster.clients.get(&client).map_or(ServerId(1), |client| client.believes);
     let knows = |role: &Role| matches!(role, Role::Follower { leader: Some(known) } if *known == leader);
     asks == leader || servers(cluster).any(|server| server.id == asks && knows(&server.role))
 }
 
-/// Servers that crashed before start first if too few would be left to elect another leader.
+/// Builds the crash button. It revives the other servers first if too few would remain to elect a leader.
 fn crash(scene: &Scene) -> Meaning {
     let title = phrase!("story.crash");
     let Some(leader) = scene.leader else {
@@ -111,7 +113,8 @@ fn crash(scene: &Scene) -> Meaning {
     (title, phrase!("story.crash.hint"), statements)
 }
 
-/// The leader and one neighbour against the others, who have a majority. All servers run then.
+/// Builds the split button. It revives all servers and separates the leader and one neighbour from the
+/// majority.
 fn split(scene: &Scene) -> Meaning {
     let title = phrase!("story.split");
     let voters = &scene.voters;
@@ -139,7 +142,7 @@ fn start(scene: &Scene) -> Meaning {
     (title, hint, servers.iter().map(|id| Statement::Start(*id)).collect())
 }
 
-/// Lets all servers run that don't.
+/// Returns the statements that restart crashed servers and resume paused ones.
 fn revive(scene: &Scene) -> Vec<Statement> {
     let start = scene.startable.iter().map(|id| Statement::Start(*id));
     start.chain(scene.paused.iter().map(|id| Statement::Resume(*id))).collect()

@@ -1,10 +1,10 @@
-//! The page within another: the element that puts it there, and the way out of it.
+//! The link from an embed to the full page.
 
 use yew::prelude::*;
 
 use crate::ui::state::run::embed::{page_of, unframed};
 
-/// The way from the embedded page to the whole one, in a window of its own.
+/// Renders a link that opens the full page in a new tab.
 pub fn way_out() -> Html {
     let address = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     let fragment = address.find('#').map_or("", |at| &address[at..]);

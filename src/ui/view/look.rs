@@ -1,4 +1,4 @@
-//! What a reader chooses once and for all: light or dark, and whether single letters are keys.
+//! The user's preferences: the theme and single-letter shortcuts.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::ui::state::screen::{Dialog, Look, Theme};
 const THEMES: [(Theme, &str); 3] =
     [(Theme::System, "As the system"), (Theme::Light, "Light"), (Theme::Dark, "Dark")];
 
-/// The choices.
+/// Renders the preferences.
 pub fn view(look: Look, send: &Callback<Msg>) -> Html {
     let letters = send.reform(move |_: Event| Msg::Look(Look { letters: !look.letters, ..look }));
     let to = |msg: Msg| send.reform(move |_: MouseEvent| msg.clone());

@@ -1,5 +1,4 @@
-//! One line over the stage that says what just became of the run as a whole, with what can be done about it. It
-//! goes by itself with the next thing that is done, and moves nothing.
+//! The banner for notices. It overlays the stage and disappears with the next action.
 
 use yew::prelude::*;
 
@@ -9,7 +8,7 @@ use crate::ui::state::notice::Notice;
 use crate::ui::view::console::sentence;
 use crate::ui::view::stepping;
 
-/// The line; nothing without a notice.
+/// Renders the current notice and the script bar, if there are any.
 pub fn view(notice: Option<&Notice>, script: Option<&Stepping>, send: &Callback<Msg>) -> Html {
     let offer = |(word, msg): &(&'static str, Msg)| {
         if let Msg::Visit(address) = msg {

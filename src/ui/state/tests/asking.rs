@@ -1,4 +1,4 @@
-//! Why? and What if not?
+//! Tests of "Why?" and of replaying a run without a rule.
 
 use super::*;
 use crate::raft::rules::Rule;

@@ -1,10 +1,10 @@
-//! An assignment: what is locked is refused, with a sentence, and what is not goes on.
+//! Tests that an assignment refuses locked actions with a message and allows the others.
 
 use super::*;
 use crate::recording::link::Link;
 use crate::recording::link::locks::Locks;
 
-/// The page as it opens from a link that locks this.
+/// Opens a link with the given locks.
 fn assigned(locks: &str) -> Model {
     let (model, _) = with_a_leader();
     let options = crate::recording::link::Options { locks: Locks::read(locks), ..Default::default() };

@@ -1,4 +1,4 @@
-//! Futures that are left, opened, undone, compared.
+//! Tests of branches, undo, comparisons, scrubbing and links.
 
 use super::*;
 use crate::recording::Recording;
@@ -15,7 +15,7 @@ fn fork(model: &mut Model, fork: Fork) {
     update(model, Msg::Fork(fork));
 }
 
-/// A run whose past was changed: first the leader crashed, then instead, a little earlier, it was isolated.
+/// Builds a run with two branches: in one the leader crashes, in the other it is isolated a little earlier.
 fn forked() -> (Model, ServerId) {
     let (mut model, leader) = with_a_leader();
     let before = model.now;
@@ -134,7 +134,7 @@ fn who_does_something_again_stands_where_it_was_done() {
     }
 }
 
-/// From here on nobody sees one server any more: another one each time.
+/// Creates a branch by seeking to `at` and pausing a server.
 fn alone(model: &mut Model, at: Time, server: u16) {
     update(model, Msg::Seek(at));
     update(model, Msg::Try(format!("pause S{server}")));
@@ -153,11 +153,11 @@ fn a_branch_leaves_the_one_in_which_its_moment_lies_and_stays_when_that_is_delet
     let after = |millis: u64| Time(before.0 + 1_000 * millis);
     alone(&mut model, after(300), 1);
     alone(&mut model, after(600), 2);
-    // Before the first branch left: this leaves the trunk, though another is open.
+    // This is before the first branch diverged, so its parent is Main, although another branch is open.
     alone(&mut model, after(100), 3);
     assert_eq!(tree(&model), [(0, "Main"), (1, "pause S1"), (2, "pause S2"), (1, "pause S3")]);
     assert_eq!(model.branches.get(3).unwrap().left, Some((0, after(100))));
-    // At the very moment at which one left, before what was done there and behind it.
+    // This is at the same time as branch 1 diverged, but after its statement.
     fork(&mut model, Fork::Open(1));
     alone(&mut model, after(300), 4);
     assert_eq!(model.branches.get(4).unwrap().left, Some((1, after(300))));
@@ -249,7 +249,7 @@ fn a_press_on_something_in_the_history_goes_to_it() {
     update(&mut model, Msg::LetGo);
     assert_eq!(model.player.events().last().map(|event| event.id), Some(event));
     assert_eq!(model.selection, Some(Selection::Event(event)));
-    // Who drags from there, or brings a second finger, has not chosen it.
+    // A drag, a pinch or a cancelled press must not select the event.
     update(&mut model, Msg::Select(None));
     update(&mut model, Msg::Latest);
     for moved in [Msg::Drag(place.0 - 60.0), Msg::Pinch { apart: 80.0, x: 440.0 }, Msg::Leave] {
@@ -293,7 +293,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     let (mut model, leader) = forked();
     update(&mut model, Msg::Zoom { factor: 0.5, x: Some(200.0) });
     update(&mut model, Msg::Speed(4));
-    // Into the midst of a microsecond: two clients ask at once.
+    // Stop between two requests that have the same timestamp.
     hearing::hear(&mut model, "c1: SET x 1");
     hearing::hear(&mut model, "c2: SET y 2");
     update(&mut model, Msg::Step(Direction::Back));

@@ -1,4 +1,4 @@
-//! The command line as it is typed.
+//! Tests of editing on the command line.
 
 use super::*;
 use crate::ui::state::console::editing::{Edit, edit};

@@ -1,4 +1,4 @@
-//! The list of events, and notes beside them.
+//! Tests of the event list and notes.
 
 use super::*;
 use crate::raft::Term;
@@ -9,7 +9,7 @@ use crate::ui::state::find::listing::kind::Kind;
 use crate::ui::state::find::listing::{Browse, Farther, ListedRow, Place};
 use crate::ui::state::run::branches::Fork;
 
-/// A run in which this and that was done, with its list open.
+/// Builds a run with a write and a crash, and opens the event list.
 fn listed() -> Model {
     let (mut model, _) = with_a_leader();
     for line in ["SET x 1", "run 300ms", "kill S5", "run 100ms"] {
@@ -99,7 +99,7 @@ fn what_happened_long_ago_is_found_from_frame_to_frame() {
     let event = model.listing.rows[0].event;
     update(&mut model, Msg::List(Browse::Choose(event)));
     assert_eq!(here(&model).event, event);
-    // What was done later is found from here, and what did not happen is not.
+    // Events after the playhead are found, until a change to the past removes them.
     update(&mut model, Msg::Latest);
     rest(&mut model);
     update(&mut model, Msg::Try("start S5".into()));
@@ -163,7 +163,7 @@ fn what_lies_ahead_of_a_note_stays_known() {
     update(&mut model, Msg::Fork(Fork::Undo));
     update(&mut model, Msg::Latest);
     assert_eq!(crate::words::state(&model.frame.cluster), end);
-    // What was renumbered is what is found by going there.
+    // The renumbered timeline must equal that of a fresh replay.
     let mut again = crate::recording::Player::open(model.player.recording().clone()).unwrap();
     again.run_to(latest);
     assert_eq!(

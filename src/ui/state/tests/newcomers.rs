@@ -1,8 +1,8 @@
-//! What somebody types who does not know the language yet: it is done, or answered with how it is said.
+//! Tests that a newcomer's guesses at commands either work or get a helpful answer.
 
 use super::*;
 
-/// Says a line to a cluster with a leader, and tells what it was answered.
+/// Runs a line on a cluster with a leader and returns the console's output.
 fn answered(line: &str) -> (Model, String) {
     let (mut model, _) = with_a_leader();
     let before = model.talk.said();

@@ -1,11 +1,11 @@
-//! Runs that another version made: the page says how it plays them, and leads to the release that made them.
+//! Tests of opening runs that another version recorded.
 
 use super::*;
 use crate::recording::{CORE, Origin, Trail};
 use crate::ui::state::run::kept;
 use crate::ui::state::run::runs::Change;
 
-/// A kept run, as if another version had made it, with these digests.
+/// Rewrites a saved run as if another version had recorded it with the digests in `trail`.
 fn foreign(text: &str, trail: Trail) -> String {
     let (first, rest) = text.split_once('\n').unwrap();
     let rest: Vec<&str> = rest.lines().filter(|line| !line.starts_with("# Core ")).collect();

@@ -1,4 +1,4 @@
-//! The palette over a whole model.
+//! Tests of the command palette.
 
 use super::*;
 use crate::raft::Term;
@@ -13,7 +13,7 @@ fn open(model: &mut Model, typed: &str) -> Vec<String> {
     model.palette.shown.iter().map(|item| item.name.clone()).collect()
 }
 
-/// Types this and takes what comes first.
+/// Types a query and runs the first result.
 fn take(model: &mut Model, typed: &str) {
     open(model, typed);
     update(model, Msg::Palette(Move::Take(None)));
@@ -64,7 +64,7 @@ fn a_statement_is_begun_and_a_topic_is_helped_with() {
     assert!(said(&model).last().is_some_and(|text| text.contains("transfer S2")));
 }
 
-/// The terms in which servers are that run.
+/// Returns the terms of the servers that are up.
 fn terms(model: &Model) -> impl Iterator<Item = Term> {
     let hosts = model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     hosts.map(|host| host.server.current_term)
@@ -108,7 +108,7 @@ fn one_goes_to_a_moment_an_event_a_term_an_index() {
     take(&mut model, "term 99");
     let told = model.telling.told.text.as_str();
     assert_eq!((model.now, told), (here, "No server was in term 99 so far."));
-    // Nobody won term 2: it is where somebody stood for it.
+    // Term 2 had no leader, so this seeks to its start.
     take(&mut model, "term 2");
     assert!(elected > Term(2) && terms(&model).max() == Some(Term(2)) && model.now < here);
     let here = model.now;

@@ -1,4 +1,4 @@
-//! A search for a run that breaks a rule: what is told of it, and what it opens.
+//! Tests of the search's status messages and of the run that it opens.
 
 use super::*;
 use crate::raft::rules::Rule;
@@ -14,7 +14,7 @@ fn told(model: &mut Model, news: News) -> String {
     model.searching.told()
 }
 
-/// The order that the model gave its worker.
+/// Returns the request that the model sent to its worker.
 fn order(model: &mut Model) -> Order {
     let order = model.errands.iter().find_map(|errand| match errand {
         Errand::Search(order) => Some(*order),
@@ -24,7 +24,7 @@ fn order(model: &mut Model) -> Order {
     order.expect("a worker is sent for")
 }
 
-/// What the worker finds.
+/// Runs a search and returns its best result.
 fn best(order: Order) -> Best {
     let mut found = None;
     order.carry_out(

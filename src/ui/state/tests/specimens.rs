@@ -1,4 +1,4 @@
-//! What the page of release 0.1.0 stored and handed over opens in this one, whole.
+//! Tests that data stored or exported by release 0.1.0 still opens completely.
 
 use std::fs;
 use std::path::Path;
@@ -15,7 +15,7 @@ fn specimen(name: &str) -> String {
     fs::read_to_string(&path).unwrap_or_else(|why| panic!("{}: {why}", path.display()))
 }
 
-/// What the page kept in the browser under a name.
+/// Returns an item from the saved local storage of release 0.1.0.
 fn kept(name: &str) -> String {
     let storage: Value = serde_json::from_str(&specimen("browser.json")).unwrap();
     storage["localStorage"][format!("raftarium.{name}")].as_str().unwrap().to_owned()

@@ -1,4 +1,4 @@
-//! A script of many lines is said a slice in each frame, and what comes of it is what comes of it at once.
+//! Tests of running long scripts in batches.
 
 use super::*;
 use crate::recording::Recording;
@@ -6,7 +6,7 @@ use crate::script::Script;
 use crate::ui::state::console::stepping::{Lines, goes};
 use crate::ui::state::run::runs::Change;
 
-/// A client asks once a millisecond, far oftener than it is answered.
+/// Builds a script that sends a request every millisecond, much faster than they are answered.
 fn long(asks: usize) -> String {
     let ask = |value: usize| format!("SET k{value} {value}\nrun 1ms\n");
     format!("cluster 5\n{}", (0..asks).map(ask).collect::<String>())
@@ -22,7 +22,7 @@ fn how_far(model: &Model) -> (usize, bool) {
     (model.stepping.as_ref().unwrap().said, goes(model))
 }
 
-/// Frames until all is said.
+/// Runs frames until the script ends, and returns their number.
 fn to_its_end(model: &mut Model) -> usize {
     let frame = |model: &mut Model| goes(model) && update(model, Msg::Tick(16_000.0));
     (0..1_000).take_while(|_| frame(model)).count()
@@ -57,7 +57,7 @@ fn who_does_something_else_stops_it_there_and_it_can_go_on() {
     update(&mut model, Msg::Lines(Lines::Rest));
     to_its_end(&mut model);
     assert_eq!(how_far(&model), (6_000, false));
-    // The last lines are undone one by one, what was said in slices before them as one.
+    // The last lines are undone one by one, and all batches before them in one step.
     let mut undone = 0;
     while model.branches.can().0 && model.now > before {
         update(&mut model, Msg::Fork(crate::ui::state::run::branches::Fork::Undo));

@@ -1,4 +1,4 @@
-//! What the console shows is true of the moment that is shown.
+//! Tests that the console's transcript matches the playhead.
 
 use super::*;
 use crate::ui::state::console::editing::Edit;
@@ -8,7 +8,7 @@ fn hear_all(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| assert!(hearing::hear(model, line), "{line}"));
 }
 
-/// Each line, and whether it is said only later.
+/// Returns each line and whether it is after the playhead.
 fn later(model: &Model) -> Vec<(String, bool)> {
     model.talk.lines.iter().map(|line| (line.to_string(), line.later)).collect()
 }

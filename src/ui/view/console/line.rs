@@ -1,4 +1,4 @@
-//! The line one types into, what it could go on with, and how the statement on it is written.
+//! The command line, with its suggestions and usage hint.
 
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
@@ -13,10 +13,10 @@ use crate::ui::state::console::hearing::own;
 use crate::ui::state::console::talk::Talk;
 use crate::ui::state::msg::Msg;
 
-/// So many lines of a script are seen at once.
+/// Maximum height of the input, in lines.
 const MOST_ROWS: usize = 6;
 
-/// What could stand next; above the line, over what was said, so that nothing moves.
+/// Renders the suggestions. They overlay the transcript, so that the layout does not shift.
 pub fn offers(talk: &Talk, send: &Callback<Msg>) -> Html {
     if !talk.offers.are_open() {
         return html! { <ul key="offers" class="offers" id="offers" role="listbox" aria-label="Completions" hidden=true></ul> };
@@ -27,7 +27,7 @@ pub fn offers(talk: &Talk, send: &Callback<Msg>) -> Html {
         html! { <li key={place} id={format!("offer-{place}")} role="option" aria-selected={chosen} onclick={take}>{ word }</li> }
     };
     let none = talk.offers.words.is_empty().then(|| html! { <li key="none" role="option" aria-selected="false" aria-disabled="true">{ "Nothing like it was typed" }</li> });
-    // A click shall not take the focus from the line.
+    // Keep the focus in the input when a suggestion is clicked.
     let stay = Callback::from(|event: MouseEvent| event.prevent_default());
     html! {
         <ul key="offers" class="offers" id="offers" role="listbox" aria-label={if talk.offers.of_history { "History" } else { "Completions" }} onmousedown={stay}>
@@ -36,7 +36,7 @@ pub fn offers(talk: &Talk, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// How the statement that is being typed goes on.
+/// Renders the usage hint for the current input.
 pub fn usage(talk: &Talk) -> Html {
     if talk.offers.of_history {
         return html! { <>{ "Type to search the history; Enter takes a line, Esc leaves" }</> };
@@ -53,20 +53,16 @@ pub fn usage(talk: &Talk) -> Html {
     }
 }
 
-/// What the line shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// What stands on it.
     pub input: String,
-    /// Whether something is offered, and which offer is chosen.
+    /// Whether the suggestions are shown.
     pub offered: bool,
-    /// Which offer is chosen.
+    /// Index of the selected suggestion.
     pub chosen: Option<usize>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The line.
 #[component]
 pub fn CommandLine(props: &Props) -> Html {
     let send = &props.send;
@@ -85,7 +81,7 @@ pub fn CommandLine(props: &Props) -> Html {
         Callback::from(move |event: KeyboardEvent| {
             if let Some(edit) = editing(&event, offered) {
                 event.prevent_default();
-                // Who types on faster than the page is drawn shall not find the old line there.
+                // Clear the field now, because a fast typist may continue before the next render.
                 if edit == Edit::Enter && is_said {
                     event.target_unchecked_into::<HtmlTextAreaElement>().set_value("");
                 }
@@ -114,8 +110,8 @@ pub fn CommandLine(props: &Props) -> Html {
     }
 }
 
-/// What a key means on the command line. Tab completes where there is something to complete, and leaves otherwise;
-/// in a script of several lines the arrows go from line to line.
+/// Maps a key to an edit, or returns `None` to leave it to the browser: Tab on an empty line moves the focus,
+/// and arrows in a multi-line script move the cursor.
 fn editing(event: &KeyboardEvent, offered: bool) -> Option<Edit> {
     let field: HtmlTextAreaElement = event.target_unchecked_into();
     let text = field.value();
@@ -131,7 +127,7 @@ fn editing(event: &KeyboardEvent, offered: bool) -> Option<Edit> {
     })
 }
 
-/// What would stand on the line with what is pasted, if that is more than one line.
+/// Returns the input with the pasted text inserted, or `None` if that text is a single line.
 fn pasted(event: &Event) -> Option<String> {
     let event: &ClipboardEvent = event.dyn_ref()?;
     let text = event.clipboard_data()?.get_data("text").ok()?.replace("\r\n", "\n");

@@ -1,5 +1,5 @@
-//! The clock's digits: a reel for each, with all ten on it, of which one is seen. To turn a reel is a write that
-//! moves it; another text in each frame would be laid out anew.
+//! The clock. Each digit is a reel of 0 to 9 that is moved with a transform, because changing text in every
+//! frame would force a layout.
 
 use yew::prelude::*;
 
@@ -7,20 +7,18 @@ use crate::raft::Time;
 use crate::ui::base::clock;
 use crate::ui::draw::motion::{At, Journey, Marks, children, use_motion};
 
-/// How the last reel turns by itself: once in a hundredth of a second.
+/// Returns the animation of the last digit: one turn per 10 ms of the run.
 fn turning() -> Journey {
     let values = vec!["translateY(0em)".into(), "translateY(-13em)".into()];
     Journey { times: (Time(0), Time(10_000)), values, beyond: None, leaps: Some(10), again: true }
 }
 
-/// What the clock shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The time when it was drawn; between two events it goes on by itself.
+    /// The time at rendering. Between events the clock is animated.
     pub now: Time,
 }
 
-/// The clock.
 #[component]
 pub fn Clock(props: &Props) -> Html {
     let (whole, parts) = (use_node_ref(), use_node_ref());
