@@ -7,16 +7,18 @@
 //! [`hurry`], whose statement lets nobody wait for a dead server.
 
 mod action;
+mod insight;
 mod next;
 mod scene;
 mod telling;
 mod writes;
 
 pub use action::{Action, Offer, offer, offers};
+pub use insight::{Insight, Reason, insight, reason};
 pub use next::{Next, Step, Tried, next};
 pub use scene::Scene;
-pub use telling::{Telling, tell};
-pub use writes::hurry;
+pub use telling::{Telling, tell, tell_of_run};
+pub use writes::{first_write, hurry};
 
 #[cfg(test)]
 mod tests;

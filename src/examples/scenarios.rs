@@ -12,6 +12,8 @@ pub struct Scenario {
     pub text: &'static str,
     /// What to look for, in a sentence.
     pub watch: &'static str,
+    /// How many times slower than real time it plays, so that it takes about a minute at most.
+    pub slowed: u32,
     /// The run, with a note at each turning point.
     pub script: &'static str,
 }
@@ -23,6 +25,7 @@ pub const SCENARIOS: &[Scenario] = &[
         title: "A crashed leader",
         text: "The leader crashes, and nobody tells the others.",
         watch: "Watch who takes over, and whether x is still there.",
+        slowed: 30,
         script: include_str!("scenarios/crash.raft"),
     },
     Scenario {
@@ -30,13 +33,15 @@ pub const SCENARIOS: &[Scenario] = &[
         title: "Two leaders, one truth",
         text: "The network splits, and both sides have a leader.",
         watch: "Watch which of the two can save.",
+        slowed: 30,
         script: include_str!("scenarios/split-brain.raft"),
     },
     Scenario {
         id: "six-hour-outage",
         title: "The six-hour outage",
         text: "One link fails, and no leader keeps the job.",
-        watch: "Watch the colours change.",
+        watch: "Watch the crown move.",
+        slowed: 10,
         script: include_str!("scenarios/six-hour-outage.raft"),
     },
     Scenario {
@@ -44,6 +49,7 @@ pub const SCENARIOS: &[Scenario] = &[
         title: "An answer from the past",
         text: "A replaced leader has not noticed yet.",
         watch: "Watch what it tells a reader.",
+        slowed: 30,
         script: include_str!("scenarios/stale-read.raft"),
     },
     Scenario {
@@ -51,18 +57,25 @@ pub const SCENARIOS: &[Scenario] = &[
         title: "One slow disk",
         text: "The leader is healthy, but its disk hangs.",
         watch: "Watch who takes its place.",
+        slowed: 30,
         script: include_str!("scenarios/slow-disk.raft"),
     },
     Scenario {
         id: "figure-8",
-        title: "Figure 8",
+        title: "Stored, yet lost (Figure 8)",
         text: "Three of five servers have an entry, and it still gets lost.",
         watch: "Watch who was told that it was saved.",
+        slowed: 30,
         script: include_str!("scenarios/figure-8.raft"),
     },
 ];
 
 impl Scenario {
+    /// Returns the end of the address that opens it.
+    pub fn fragment(&self) -> String {
+        format!("#scenario={}", self.id)
+    }
+
     /// The scenario with this id.
     pub fn named(id: &str) -> Option<&'static Scenario> {
         SCENARIOS.iter().find(|scenario| scenario.id == id)

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::action::Action;
 use super::scene::Scene;
-use super::writes::{is_saved, tail};
+use super::writes::{is_saved, is_under_way, tail};
 use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
@@ -18,6 +18,8 @@ pub struct Tried {
     pub actions: BTreeSet<Action>,
     /// The scenarios, by their ids.
     pub scenarios: BTreeSet<String>,
+    /// The latest action in this run; `None` before the first.
+    pub latest: Option<Action>,
 }
 
 /// What to try next.
@@ -65,6 +67,7 @@ impl Tried {
             _ => return,
         };
         self.actions.insert(action);
+        self.latest = Some(action);
     }
 
     /// Whether all three actions of the first page were tried.
@@ -79,6 +82,12 @@ pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
     let scene = Scene::of(cluster);
     let step = step(cluster, &scene, tried);
     let text = match step {
+        Step::Act(Action::Write)
+            if scene.is_split()
+                && scene.old_leader.is_some_and(|old| tail(cluster, old).next().is_some()) =>
+        {
+            phrase!("next.write.other")
+        }
         Step::Act(Action::Write) if scene.is_split() => phrase!("next.write.split"),
         Step::Act(Action::Write) => phrase!("next.write"),
         Step::Act(Action::Crash) => phrase!("next.crash"),
@@ -87,6 +96,7 @@ pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
         Step::Act(Action::Heal) => phrase!("next.heal"),
         Step::Watch(scenario) => phrase!("next.scenario", title = scenario.title),
         Step::Learn => phrase!("next.learn"),
+        Step::Wait if scene.saver().is_some() => phrase!("next.wait.write"),
         Step::Wait => phrase!("next.wait"),
     };
     Next { step, text: text.to_string() }
@@ -95,9 +105,13 @@ pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
 fn step(cluster: &Cluster, scene: &Scene, tried: &Tried) -> Step {
     let has_tried = |old| tail(cluster, old).next().is_some();
     match (scene.saver(), &scene.able) {
+        (None, Some(_)) if scene.stuck_leader().is_some() => return Step::Act(Action::Heal),
         (None, Some(_)) => return Step::Wait,
         (None, None) if cluster.network.any_cut() => return Step::Act(Action::Heal),
         (None, None) => return Step::Act(Action::Start),
+        (Some(leader), _) if tried.latest == Some(Action::Write) && is_under_way(cluster, leader) => {
+            return Step::Wait;
+        }
         (Some(_), _) => {}
     }
     if scene.is_split() && scene.old_leader.is_some_and(|old| !has_tried(old) || !is_saved(cluster)) {

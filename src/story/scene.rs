@@ -27,6 +27,8 @@ pub struct Scene {
     pub sides: Vec<Vec<ServerId>>,
     /// The group that has a majority of running servers; `None` if no group has.
     pub able: Option<Vec<ServerId>>,
+    /// Number of voters that exchange messages with the leader, itself included; 0 without a leader.
+    reach: usize,
 }
 
 impl Scene {
@@ -54,7 +56,9 @@ impl Scene {
         let down = are("crashed");
         let starts = |id: &ServerId| !cluster.machines[id].disk.wiped;
         let startable = down.iter().copied().filter(starts).collect();
-        Scene { leader, old_leader, down, startable, paused: are("paused"), sides, able, voters }
+        let reach =
+            voters.iter().filter(|id| leader.is_some_and(|leader| cluster.can_talk(leader, **id))).count();
+        Scene { reach, leader, old_leader, down, startable, paused: are("paused"), sides, able, voters }
     }
 
     /// How many voters it takes to save something.
@@ -69,7 +73,13 @@ impl Scene {
 
     /// The leader that can save, if there is one.
     pub fn saver(&self) -> Option<ServerId> {
-        self.leader.filter(|leader| is_among(self.able.as_deref(), *leader))
+        self.leader.filter(|_| self.reach >= self.needed())
+    }
+
+    /// Returns the leader if it is on the side of the majority, but single cut links leave it too few helpers.
+    pub(super) fn stuck_leader(&self) -> Option<ServerId> {
+        let is_stuck = (1..self.needed()).contains(&self.reach);
+        self.leader.filter(|leader| is_stuck && is_among(self.able.as_deref(), *leader))
     }
 }
 

@@ -2,9 +2,13 @@
 
 use super::scene::{Scene, servers};
 use super::writes;
+use crate::check::Violation;
 use crate::raft::ServerId;
 use crate::raft::server::Role;
 use crate::sim::cluster::Cluster;
+use crate::sim::event::Event;
+use crate::sim::settings::Reads;
+use crate::why;
 use crate::words::language::{Phrase, Slot, phrase};
 
 /// A moment in plain words.
@@ -20,6 +24,8 @@ pub struct Telling {
     pub write: Option<String>,
     /// Whether anything that is written now can be saved.
     pub can_save: bool,
+    /// Whether nothing at all is wrong.
+    pub is_healthy: bool,
 }
 
 /// Describes this moment.
@@ -32,11 +38,36 @@ pub fn tell(cluster: &Cluster) -> Telling {
         meaning: meaning.to_string(),
         write: writes::outcome(cluster, &scene).map(|write| write.to_string()),
         can_save: scene.saver().is_some(),
+        is_healthy: verdict == phrase!("story.healthy"),
+    }
+}
+
+/// Describes this moment together with what only the run shows: a broken guarantee, or leaders that come and go.
+pub fn tell_of_run(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Telling {
+    let telling = tell(cluster);
+    let cause = || why::trouble(cluster, violations, events).map(|trouble| trouble.cause);
+    let (verdict, meaning) = match violations.first() {
+        Some(violation) => (
+            phrase!("story.broken", name = violation.invariant.name()),
+            cause().or_else(|| Some(violation.text.clone())),
+        ),
+        None => (phrase!("story.trouble"), telling.is_healthy.then(cause).flatten()),
+    };
+    match meaning {
+        Some(meaning) => Telling { verdict: verdict.to_string(), meaning, is_healthy: false, ..telling },
+        None => telling,
     }
 }
 
 fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
+    if let Some(leader) = scene.stuck_leader() {
+        return phrase!("story.leads.stuck", s = leader);
+    }
     match (scene.saver(), scene.able.is_some()) {
+        (Some(leader), _) if !cluster.machines[&leader].is_responsive() => {
+            phrase!("story.leads.blocked", s = leader)
+        }
+        (Some(leader), _) if scene.voters.len() == 1 => phrase!("story.leads.alone", s = leader),
         (Some(leader), _) if scene.is_split() => phrase!("story.split.one", s = leader),
         (None, true) if scene.is_split() => phrase!("story.split.elects"),
         (None, false) if scene.is_split() => phrase!("story.split.none"),
@@ -45,10 +76,11 @@ fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
             None => phrase!("story.leads", s = leader),
         },
         (None, true) => election(cluster, scene),
-        (None, false) => {
-            let run = scene.voters.len() - scene.down.len() - scene.paused.len();
-            phrase!("story.too_few", n = run, voters = scene.voters.len())
-        }
+        (None, false) => match scene.voters.len() - scene.down.len() - scene.paused.len() {
+            0 => phrase!("story.none_runs"),
+            run if run >= scene.needed() => phrase!("story.too_few.links"),
+            run => phrase!("story.too_few", n = run, voters = scene.voters.len()),
+        },
     }
 }
 
@@ -58,6 +90,7 @@ fn election(cluster: &Cluster, scene: &Scene) -> Phrase {
     let candidate = servers(cluster).find(|server| asks(&server.role)).map(|server| server.id);
     let asks = match candidate {
         Some(candidate) => phrase!("story.asks", s = candidate),
+        None if !cluster.settings.timers => phrase!("story.timers.off"),
         None => phrase!("story.timers"),
     };
     match &scene.down[..] {
@@ -69,7 +102,7 @@ fn election(cluster: &Cluster, scene: &Scene) -> Phrase {
 /// A verdict, and what it means.
 fn health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
     let needed = scene.needed();
-    let Some(able) = &scene.able else {
+    let Some(able) = scene.able.as_ref().filter(|_| scene.stuck_leader().is_none()) else {
         return (
             phrase!("story.stuck"),
             phrase!("story.stuck.means", needed = needed, voters = scene.voters.len()),
@@ -94,12 +127,18 @@ fn health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
     let means = match spare {
         _ if cluster.rules.are_modified() => phrase!("story.modified"),
         0 => phrase!("story.spare.none"),
+        1 if !away.is_empty() => phrase!("story.spare.more"),
         1 => phrase!("story.spare.one"),
         2 => phrase!("story.spare.two"),
         3 => phrase!("story.spare.three"),
         spare => phrase!("story.spare", n = spare),
     };
     match &away[..] {
+        [] if cluster.network.any_cut() => (phrase!("story.links"), phrase!("story.links.means", s = leader)),
+        [] if cluster.settings.reads == Reads::Local => {
+            (phrase!("story.unsafe"), phrase!("story.unsafe.reads"))
+        }
+        [] if !cluster.settings.sessions => (phrase!("story.unsafe"), phrase!("story.unsafe.sessions")),
         [] => (phrase!("story.healthy"), means),
         away => (phrase!("story.away", servers = list(away), n = away.len()), means),
     }

@@ -229,7 +229,7 @@ fn each_moment_has_its_sentence() {
     visit.wait_for(|cluster| cluster.leader().is_some());
     let telling = tell(visit.cluster());
     assert_eq!(telling.verdict, format!("{leader} is down."));
-    assert_eq!(telling.meaning, "Any server can fail, and nothing that is saved gets lost.");
+    assert_eq!(telling.meaning, "The others carry on, even if one more fails.");
     let titles = offers(visit.cluster()).map(|offer| offer.title);
     assert_eq!(titles, ["Write x = 1", &format!("Start {leader} again"), "Split the network"]);
 }

@@ -8,19 +8,31 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
 use crate::sim::fate::Fate;
 use crate::sim::packet::{Body, Packet};
-use crate::sim::statement::{ClientId, How, Statement};
+use crate::sim::statement::{ClientId, How, Operation, Statement};
 use crate::store::Command;
 use crate::store::wire::asked_by;
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// The highest number that was ever written to x; 0 if none was.
+/// Number of each client's latest calls that are looked at, so that a long run costs no more than a short one.
+const MAX_CALLS: usize = 64;
+
+/// Returns the write that shows a visitor who only watches what the cluster is for.
+pub fn first_write(leader: ServerId) -> Statement {
+    let command = Command::Set { key: b"a".to_vec(), value: b"5".to_vec(), ttl: None };
+    let operation = Operation { command, at: Some(leader), how: How::AsSet, revision: None };
+    Statement::Ask { client: ClientId(1), operation }
+}
+
+/// Returns the highest number that was recently written to x; 0 if none was.
 pub(super) fn latest_value(cluster: &Cluster) -> u64 {
     let number = |call: &Call| match &call.operation.command {
         Command::Set { key, value, .. } if **key == *b"x" => std::str::from_utf8(value).ok()?.parse().ok(),
         _ => None,
     };
-    let closed =
-        cluster.clients.values().flat_map(|client| client.closed.iter().filter_map(|call| number(call)));
+    let closed = cluster
+        .clients
+        .values()
+        .flat_map(|client| client.closed.iter().rev().take(MAX_CALLS).filter_map(|call| number(call)));
     let open = cluster.clients.values().filter_map(|client| number(client.open.as_ref()?));
     closed.chain(open).max().unwrap_or(0)
 }
@@ -35,12 +47,27 @@ pub(super) fn tail(cluster: &Cluster, id: ServerId) -> impl Iterator<Item = (Ind
     })
 }
 
-/// The client and the call that began last, if it writes a value.
+/// Returns the latest calls that write a value, newest first. Automatic clients are left out.
+fn recent(cluster: &Cluster) -> Vec<(&Client, &Call)> {
+    let mut writes: Vec<(&Client, &Call)> = Vec::new();
+    for client in cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id)) {
+        let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call)).take(2);
+        for call in calls.filter(|call| matches!(call.operation.command, Command::Set { .. })) {
+            let place = writes.partition_point(|(_, other)| other.invoked_in > call.invoked_in);
+            writes.insert(place, (client, call));
+        }
+    }
+    writes
+}
+
 fn latest(cluster: &Cluster) -> Option<(&Client, &Call)> {
-    let calls = cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id));
-    let calls = calls.filter_map(|client| Some((client, client.latest()?)));
-    let writes = calls.filter(|(_, call)| matches!(call.operation.command, Command::Set { .. }));
-    writes.max_by_key(|(_, call)| call.invoked_in)
+    recent(cluster).first().copied()
+}
+
+/// Returns whether the latest write is travelling to a server, or being copied by this leader.
+pub(super) fn is_under_way(cluster: &Cluster, leader: ServerId) -> bool {
+    let is_sent = |(client, call): (&Client, &Call)| call.applied.is_none() && travels(cluster, client.id);
+    latest(cluster).is_some_and(is_sent) || sends(cluster, leader).is_some()
 }
 
 /// Whether the latest write was saved.
@@ -63,7 +90,20 @@ fn describe(call: &Call) -> Option<String> {
 
 /// Says what became of the latest write; `None` if nothing was written yet.
 pub(super) fn outcome(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
-    let (client, call) = latest(cluster)?;
+    describe_outcome(cluster, scene, latest(cluster)?)
+}
+
+/// Says what became of the write before the latest; `None` if there is none, or if it was saved before the latest began.
+pub(super) fn earlier_outcome(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
+    let [(_, latest), (client, call), ..] = recent(cluster)[..] else { return None };
+    let is_over = call
+        .end
+        .as_ref()
+        .is_some_and(|end| matches!(end.outcome, Outcome::Answered(_)) && end.at <= latest.invoked_at);
+    describe_outcome(cluster, scene, (client, call)).filter(|_| !is_over)
+}
+
+fn describe_outcome(cluster: &Cluster, scene: &Scene, (client, call): (&Client, &Call)) -> Option<Phrase> {
     let written = describe(call)?;
     let what = || written.clone();
     let holders = holders(cluster, client.id, call);
@@ -81,6 +121,7 @@ pub(super) fn outcome(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
             _ if call.applied.is_some() => phrase!("story.saved", what = what()),
             _ if !holders.is_empty() => stored(),
             true => phrase!("story.asks_in_vain", what = what(), s = call.asked),
+            false if !travels(cluster, client.id) => phrase!("story.nowhere", what = what()),
             false => phrase!("story.on_its_way", what = what()),
         });
     };
@@ -120,14 +161,18 @@ pub fn hurry(cluster: &Cluster) -> Option<Statement> {
     Scene::of(cluster).saver()?;
     let waits_in_vain = |client: &&Client| {
         let Some(call) = &client.open else { return false };
-        let travels = || cluster.network.in_flight.values().any(|flight| concerns(&flight.packet, client.id));
         let leads = servers(cluster).any(|server| server.id == call.asked && server.is_leader());
         let free = call.operation.at.is_none() && call.operation.how == How::AsSet;
         let may_answer = leads && !silent(cluster, call.asked);
-        free && !may_answer && !travels() && holders(cluster, client.id, call).is_empty()
+        free && !may_answer && !travels(cluster, client.id) && holders(cluster, client.id, call).is_empty()
     };
     let clients = cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id));
     { clients }.find(waits_in_vain).map(|client| Statement::Timeout(client.id.into()))
+}
+
+/// Returns whether a request of this client, or an answer to it, is in flight.
+fn travels(cluster: &Cluster, client: ClientId) -> bool {
+    cluster.network.in_flight.values().any(|flight| concerns(&flight.packet, client))
 }
 
 /// Whether a message is a client's request, or an answer to it.

@@ -26,16 +26,19 @@ use yew::Callback;
 use crate::ui::base::ids::{COMMAND, NOTE, OPEN};
 use crate::ui::state::find::linking::ATTRIBUTES;
 use crate::ui::state::keys::{self, Focus, Press};
+use crate::ui::state::learning::chore::Chore;
 use crate::ui::state::learning::drafting::Draft;
 use crate::ui::state::model::{Model, Remembered};
 use crate::ui::state::msg::{Errand, Msg};
 use crate::ui::state::run::sharing::Share;
 use crate::ui::state::run::{embed, kept};
 use crate::ui::state::screen::{Look, Screen, Theme};
+use crate::ui::state::types::panes::Panes;
 
 const THEME: &str = "theme";
 const LETTERS: &str = "letters";
 const HISTORY: &str = "history";
+const PANES: &str = "panes";
 const DARK: &str = "(prefers-color-scheme: dark)";
 const LESS_MOTION: &str = "(prefers-reduced-motion: reduce)";
 
@@ -64,8 +67,23 @@ pub fn remembered() -> Remembered {
         progress: lessons::progress(),
         returns: here.is_some(),
         left_open: if embedded { None } else { here.or_else(shelf::left_open) },
+        panes: recall(PANES).filter(|_| !embedded).map(|panes| Panes::read(&panes)).unwrap_or_default(),
         embedded,
-        fragment: window().location().hash().unwrap_or_default(),
+        fragment: current_fragment(),
+    }
+}
+
+fn current_fragment() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
+/// Adds an entry to the browser's history, unless the address has this fragment already.
+fn push_address(fragment: &str) {
+    if current_fragment() != fragment {
+        // A sandboxed frame may refuse, and then does without.
+        let _ = window()
+            .history()
+            .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(fragment)));
     }
 }
 
@@ -96,7 +114,16 @@ pub fn run(errand: Errand, model: &Model, send: &Callback<Msg>) {
         Errand::KeepHistory => keep(HISTORY, &model.talk.history.join("\n")),
         Errand::HandOver { name, text } => files::hand_over(&name, &text),
         Errand::SavePicture(view, format) => files::save_picture(model, view, format, send),
-        Errand::KeepRun | Errand::RenameRun(_) | Errand::KeepText { .. } if model.screen.embedded => {}
+        Errand::KeepRun | Errand::RenameRun(_) | Errand::KeepText { .. } | Errand::OpenNoRun
+            if model.screen.embedded => {}
+        Errand::KeepPanes => keep(PANES, &model.screen.lasting_panes().write()),
+        Errand::OpenNoRun => shelf::open_none(),
+        Errand::PushAddress(fragment) => push_address(&fragment),
+        Errand::DropAddress(fragment) => {
+            if current_fragment().starts_with(&fragment) {
+                lessons::run(Chore::Address(String::new()), send);
+            }
+        }
         Errand::CloseDrafts => {
             // The event is made here, and nobody stops it.
             let closed = Event::new("close-folder").map(|event| window().dispatch_event(&event));
@@ -177,7 +204,11 @@ pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
         let (command, letters) = (event.ctrl_key() || event.meta_key(), are_letters_on());
         let press =
             Press { key: event.key(), shift: event.shift_key(), command, on: focus_of(event), letters };
-        if let Some(msg) = keys::meaning(&press) {
+        let msg = match keys::may_be_text(&press) {
+            true => Some(Msg::Key { press, at: event.time_stamp() }),
+            false => keys::meaning(&press),
+        };
+        if let Some(msg) = msg {
             event.prevent_default();
             send.emit(msg);
         }
@@ -194,7 +225,7 @@ pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
     }
     let linked = {
         let send = keeper.clone();
-        move |_: &Event| send.emit(Msg::Linked(window().location().hash().unwrap_or_default()))
+        move |_: &Event| send.emit(Msg::Linked(current_fragment()))
     };
     let folder = keeper.clone();
     listeners.push(hear("folder", move |event| {
@@ -350,7 +381,7 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
         Some(element) if element.has_type::<HtmlInputElement>() => input(element.unchecked_ref()),
         Some(element) => match element.tag_name().as_str() {
             "BUTTON" if element.get_attribute("role").is_some_and(|role| role == "tab") => Focus::Choice,
-            "BUTTON" | "A" => Focus::Button,
+            "BUTTON" | "A" | "SUMMARY" => Focus::Button,
             "SELECT" => Focus::Choice,
             "TEXTAREA" => Focus::Text,
             _ if element.class_list().contains("log-scroll") => Focus::Wide,

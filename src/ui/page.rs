@@ -12,6 +12,7 @@
 
 pub mod black_box;
 pub(crate) mod frames;
+mod regions;
 
 use std::rc::Rc;
 
@@ -20,7 +21,6 @@ use yew::prelude::*;
 
 use crate::recording::Bound;
 use crate::sim::statement::Statement;
-use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::notes::Prompter;
 use crate::ui::browser::worker::Seeker;
@@ -28,28 +28,16 @@ use crate::ui::browser::{self, focus};
 use crate::ui::draw::glyph::definitions;
 use crate::ui::draw::motion::{At, Motion};
 use crate::ui::page::frames::Frames;
+use crate::ui::page::regions::Story;
 use crate::ui::state::console::stepping;
 use crate::ui::state::find::{linking, searching};
-use crate::ui::state::learning::learn::Learn;
-use crate::ui::state::learning::{self, drafting, presenting};
+use crate::ui::state::learning::{drafting, presenting};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Deed, Errand, Msg};
 use crate::ui::state::picture::cells;
-use crate::ui::state::run::next_set::NextSet;
 use crate::ui::state::run::runs;
-use crate::ui::state::screen::Panel;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::update::update;
-use crate::ui::view::caption::Caption;
-use crate::ui::view::dialogs::Dialogs;
-use crate::ui::view::header::{Header, is_modified, rules_off};
-use crate::ui::view::history::{self, upright};
-use crate::ui::view::inspector::Inspector;
-use crate::ui::view::logs::Logs;
-use crate::ui::view::rail::Rail as LeftRail;
-use crate::ui::view::ring::Ring;
-use crate::ui::view::transport::{Actions, Travel, passing};
-use crate::ui::view::{embed, notice};
 
 /// The app.
 pub struct App {
@@ -94,6 +82,7 @@ struct Around {
     logs_at: f64,
     /// The history's picture: what moves it along is reckoned from this one.
     picture: Rc<Picture>,
+    story: Story,
     before: Html,
     time: Html,
     below: Html,
@@ -107,7 +96,7 @@ enum Part {
     Below,
     /// The transport and the history.
     Time,
-    /// Header, rail, inspector and dialogs.
+    /// Header, health line, buttons, rail, inspector and dialogs.
     Sides,
 }
 
@@ -204,24 +193,14 @@ impl Component for App {
     }
 
     fn view(&self, _ctx: &Context<App>) -> Html {
-        let screen = &self.model.screen;
-        let class = classes!(
-            "app",
-            screen.folded.then_some("no-rail no-side"),
-            screen.embedded.then_some("embedded"),
-            self.model.selection.is_some().then_some("chosen"),
-            self.model.asked.is_some().then_some("asks"),
-            is_modified(&self.model.frame.cluster).then_some("is-modified"),
-            self.model.learning.link.is_some().then_some("teaches"),
-        );
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>
-            <div {class} data-panel={screen.panel.name()}>
+            <div class={self.layout_classes()} data-panel={self.model.screen.panel.name()}>
                 { definitions() }
                 { self.around.before.clone() }
-                { self.around.time.clone() }
                 { self.stage() }
                 { self.around.after.clone() }
+                { self.around.time.clone() }
             </div>
             </ContextProvider<Motion>>
         }
@@ -337,6 +316,7 @@ impl App {
                 Part::Below => (self.around.logs_at, self.around.below) = (now, self.below_the_ring()),
                 Part::Time => (self.around.picture, self.around.time) = (picture.clone(), self.time()),
                 Part::Sides => {
+                    self.around.story = self.story();
                     (self.around.before, self.around.after) =
                         (self.before_the_stage(), self.after_the_stage())
                 }
@@ -344,96 +324,5 @@ impl App {
             self.around.editions[*part as usize] = edition;
         }
         !due.is_empty()
-    }
-
-    fn moment(&self) -> Moment {
-        Moment(self.model.frame.clone())
-    }
-
-    /// What the focus reaches before the transport and the stage.
-    fn before_the_stage(&self) -> Html {
-        let (model, send) = (&self.model, &self.send);
-        html! {
-            <>
-                <Header moment={self.moment()} assigned={!model.locks.is_empty()} run={model.runs.name.clone()} kept={model.runs.trouble.is_none()} send={send.clone()} />
-                <LeftRail tab={model.screen.rail} locks={model.locks} moment={self.moment()} learning={model.learning.clone()} drafts={model.drafts.clone()} showing={learning::show::is_under_way(model)} talk={model.talk.clone()} trails={model.trails.clone()} comparison={model.comparison.clone()} searching={model.searching.clone()} listing={model.listing.clone()} send={send.clone()} />
-            </>
-        }
-    }
-
-    /// What it reaches after them.
-    fn after_the_stage(&self) -> Html {
-        let (model, send) = (&self.model, &self.send);
-        html! {
-            <>
-                <Inspector moment={self.moment()} trails={model.trails.clone()} selection={model.selection} asked={model.asked.clone()} send={send.clone()} />
-                <Dialogs open={model.screen.dialog} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look} branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()} sharing={model.sharing.clone()} in_lesson={model.learning.link.is_some()} send={send.clone()} />
-                { notice::view(model.notice.as_ref(), model.stepping.as_deref(), send) }
-            </>
-        }
-    }
-
-    /// What just happened, the ring, and the logs.
-    fn stage(&self) -> Html {
-        let model = &self.model;
-        html! {
-            <main class="stage">
-                <Caption told={model.reading.told.clone()} playing={model.playback.playing} send={self.send.clone()} />
-                <div class="cluster">
-                    <Ring frame={model.frame.clone()} now={model.now} selection={model.selection} select={self.select.clone()}
-                        say={self.say.clone()} still={model.playback.still} blink={model.blink()} present={model.screen.present} lost={model.lost.clone()}
-                        parting={model.screen.parting} part={self.part.clone()} grasp={self.grasp.clone()}
-                        next_set={NextSet::of(model)} deed={self.deed.clone()} />
-                </div>
-                { self.around.below.clone() }
-            </main>
-        }
-    }
-
-    fn below_the_ring(&self) -> Html {
-        let model = &self.model;
-        html! {
-            <>
-                <Logs moment={self.moment()} selection={model.selection} fresh={model.talk.lines.is_empty()} send={self.send.clone()} />
-                { upright::view(model, &self.send) }
-                { self.phone_tabs() }
-                { rules_off(&model.frame.cluster) }
-            </>
-        }
-    }
-
-    fn phone_tabs(&self) -> Html {
-        let tab = |panel: Panel, word: &'static str| {
-            let open = self.send.reform(move |_: MouseEvent| match panel {
-                Panel::Learn => Msg::Learn(Learn::Show),
-                panel => Msg::Panel(panel),
-            });
-            let chosen = self.model.screen.panel == panel;
-            html! { <button class={classes!("btn", chosen.then_some("primary"))} aria-pressed={chosen.to_string()} onclick={open}>{ word }</button> }
-        };
-        html! {
-            <nav class="phone-tabs" aria-label="Panel">
-                { tab(Panel::Learn, "Learn") }
-                { tab(Panel::Logs, "Logs") }{ tab(Panel::History, "History") }{ tab(Panel::Server, "Server") }{ tab(Panel::Rail, "Console") }
-            </nav>
-        }
-    }
-
-    /// The transport and the history.
-    fn time(&self) -> Html {
-        let (model, send) = (&self.model, &self.send);
-        let (playing, stop) = (model.playback.playing, model.playback.stop);
-        html! {
-            <section class="time" aria-label="Time">
-                <div class="transport">
-                    <Travel {playing} send={send.clone()} />
-                    { passing(model.now, model.pace(), stop, send) }
-                    <Actions next_set={NextSet::of(model)} branch={AttrValue::from(model.branches.name().to_string())} send={send.clone()} />
-                    { for model.screen.embedded.then(embed::way_out) }
-                </div>
-                { history::view(model, send) }
-                { history::overview::view(model, send) }
-            </section>
-        }
     }
 }

@@ -3,6 +3,7 @@
 pub(crate) mod beginning;
 pub mod console;
 pub mod find;
+pub(crate) mod guide;
 pub(crate) mod items;
 pub mod keys;
 pub mod learning;
@@ -17,4 +18,5 @@ pub mod telling;
 mod tests;
 pub mod time;
 pub mod types;
+pub(crate) mod typing;
 pub mod update;

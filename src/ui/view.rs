@@ -1,18 +1,23 @@
 //! One component for each region of the screen.
 
 pub(crate) mod about;
+pub(crate) mod acts;
 pub mod beside;
 pub mod branches;
+pub(crate) mod button;
 pub mod caption;
 pub mod clients;
 pub mod console;
 pub mod dialogs;
 pub mod dials;
+pub(crate) mod dock;
 pub mod embed;
 pub mod events;
 pub mod faults;
 pub mod figures;
+pub(crate) mod guide;
 pub mod header;
+pub(crate) mod health;
 pub mod history;
 pub mod inspector;
 pub mod legend;
@@ -30,6 +35,7 @@ pub mod ring;
 pub mod rules;
 pub mod runs;
 pub mod save_picture;
+pub(crate) mod scenarios;
 pub mod share;
 pub mod stepping;
 pub mod transport;

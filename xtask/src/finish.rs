@@ -44,9 +44,9 @@ fn write(file: &Path, text: &str) -> Outcome {
 }
 
 /// Stylesheets of what nobody sees until a cluster moves.
-const LATER: [&str; 16] = [
-    "console", "dialogs", "dials", "embed", "events", "faults", "figures", "history", "lesson", "marks",
-    "new-run", "palette", "panels", "present", "rules", "why",
+const LATER: [&str; 20] = [
+    "frame", "phone", "story", "touch", "console", "dialogs", "dials", "embed", "events", "faults",
+    "figures", "history", "lesson", "marks", "new-run", "palette", "panels", "present", "rules", "why",
 ];
 
 /// Puts all stylesheets into one, in their order: one request, and they compress better together. The page begins with

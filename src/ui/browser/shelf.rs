@@ -39,6 +39,12 @@ pub fn left_here() -> Option<(String, String)> {
     Some((name.to_string(), text))
 }
 
+/// Forgets which run was open. The run itself stays.
+pub(crate) fn open_none() {
+    storage::set(OPEN, "");
+    storage::set_here(HERE, "");
+}
+
 fn fragment() -> String {
     web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }

@@ -9,6 +9,7 @@ use crate::ui::state::console::talk::Talk;
 use crate::ui::state::find::listing::found::Found;
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::find::trail;
+use crate::ui::state::guide;
 use crate::ui::state::learning;
 use crate::ui::state::model::{Model, Remembered};
 use crate::ui::state::run::{runs, sharing};
@@ -18,10 +19,11 @@ use crate::ui::state::time::reading::Reading;
 use crate::ui::state::time::upright::Upright;
 use crate::ui::state::time::window::Window;
 use crate::ui::state::types::branches::Branches;
+use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::hearing::Heard;
 use crate::ui::state::types::learning::Learning;
 use crate::ui::state::types::runs::Runs;
-use crate::ui::state::types::screen::Screen;
+use crate::ui::state::types::screen::{Panel, Screen};
 use crate::ui::state::types::sharing::Sharing;
 
 impl Model {
@@ -64,6 +66,8 @@ impl Model {
             screen: Screen::new(remembered.look, remembered.dark_system),
             runs: Runs::default(),
             errands: Vec::new(),
+            guide: Guide { idle: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
+            last_key: None,
             now: player.now(),
             latest: player.now(),
             reading: Reading::new(frame.clone()),
@@ -71,6 +75,8 @@ impl Model {
             player,
         };
         model.screen.embedded = remembered.embedded;
+        model.screen.open = remembered.panes;
+        model.screen.panel = remembered.panes.iter().next().map_or(Panel::Logs, Panel::of);
         model.telling.tell(&model.frame, &[], true);
         runs::resume(&mut model, remembered.runs, remembered.left_open);
         match remembered.returns {
@@ -96,6 +102,7 @@ impl Model {
         self.player = player;
         bound.into_iter().for_each(|bound| self.player.keep_within(bound));
         learning::left(self);
+        guide::reset(self);
         self.branches.begin();
         self.stepping = None;
         (self.beside, self.notice, self.goal, self.is_large) = (None, None, None, false);

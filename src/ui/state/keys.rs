@@ -16,6 +16,9 @@ use crate::ui::state::run::branches::Fork;
 use crate::ui::state::run::runs::Change;
 use crate::ui::state::run::sharing::Share;
 use crate::ui::state::screen::{Dialog, Rail};
+use crate::ui::state::types::panes::Pane;
+
+pub use crate::ui::state::types::press::{Focus, Press};
 
 /// Something that can be done, by key or from the palette.
 #[derive(Clone, Debug, PartialEq)]
@@ -103,8 +106,18 @@ pub const ACTIONS: &[Action] = &[
     action(Lessons, "Notes for the lecturer, in a window of their own", &[], Msg::OpenNotes),
     action(Lessons, "Next step", &["n"], Msg::Learn(Learn::Next)),
     action(Lessons, "Step before", &["b"], Msg::Learn(Learn::Back)),
-    action(Lessons, "Next step; without a lesson, next event", &["PageDown"], Msg::Page(Direction::Onward)),
-    action(Lessons, "Step before; without a lesson, previous event", &["PageUp"], Msg::Page(Direction::Back)),
+    action(
+        Lessons,
+        "Next step; without a lesson, next note or turning point",
+        &["PageDown"],
+        Msg::Page(Direction::Onward),
+    ),
+    action(
+        Lessons,
+        "Step before; without a lesson, previous note or turning point",
+        &["PageUp"],
+        Msg::Page(Direction::Back),
+    ),
     action(Servers, "Crash it, or start it again", &["x"], Msg::Do(Deed::CrashOrStart)),
     action(Servers, "Time out now; of a leader, send heartbeats now", &["t"], Msg::Do(Deed::TimeOut)),
     action(Servers, "Isolate it", &["i"], Msg::Do(Deed::Isolate)),
@@ -141,12 +154,19 @@ pub const ACTIONS: &[Action] = &[
     action(Console, "Clear the console", &[], Msg::Edit(Edit::Clear)),
     action(Screen, "Do anything: search all actions", &["Mod+k"], Msg::Show(Dialog::Palette)),
     action(Screen, "All keys", &["?"], Msg::Show(Dialog::Keys)),
-    action(Screen, "Present: large, for a room that looks on", &["p"], Msg::Present),
+    action(Screen, "Presenter view", &["p"], Msg::Present),
     action(Screen, "Dark or light", &["d"], Msg::ChangeTheme),
-    action(Screen, "Look and keys: theme, and single letters on or off", &[], Msg::Show(Dialog::Look)),
+    action(Screen, "Appearance and shortcuts", &[], Msg::Show(Dialog::Look)),
     action(Screen, "Fold both sides away, or back", &["\\"], Msg::Fold),
     action(Screen, "Close, or select nothing", &["Escape"], Msg::Escape),
     action(Screen, "Show the console", &[], Msg::Rail(Rail::Console)),
+    action(Screen, "Show or hide the history", &[], Msg::Toggle(Pane::History)),
+    action(Screen, "Show or hide the inspector", &[], Msg::Toggle(Pane::Inspector)),
+    action(Screen, "Show or hide the legend", &[], Msg::Toggle(Pane::Legend)),
+    action(Screen, "All scenarios", &[], Msg::Show(Dialog::Scenarios)),
+    action(Screen, "Start over", &[], Msg::StartOver),
+    action(Clusters, "Health: term, leader, majority and invariants", &[], Msg::Show(Dialog::Health)),
+    action(Clusters, "Why? The cause of repeated elections, or of a write that hangs", &[], Msg::Explain),
     action(Screen, "Show the events", &[], Msg::Rail(Rail::Events)),
     action(Screen, "Show the faults", &[], Msg::Rail(Rail::Faults)),
     action(Screen, "Show the settings", &[], Msg::Rail(Rail::Settings)),
@@ -165,40 +185,6 @@ pub const ACTIONS: &[Action] = &[
 
 /// The keys that select a server, and what they are called together.
 pub const SELECT: (&str, &str) = ("1 … 9", "Select a server");
-
-/// A key that was pressed, as far as we care.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Press {
-    /// The browser's name of it: `a`, `ArrowLeft`.
-    pub key: String,
-    /// Whether Shift was down.
-    pub shift: bool,
-    /// Whether Ctrl or ⌘ was down.
-    pub command: bool,
-    /// What had the focus.
-    pub on: Focus,
-    /// Whether single letters do something; they can be turned off.
-    pub letters: bool,
-}
-
-/// What had the focus, as far as it takes keys for itself.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Focus {
-    /// Nothing that takes keys.
-    Page,
-    /// A button or a link: takes Space and Enter.
-    Button,
-    /// A radio button, a check box, a tab: takes Space and the arrows.
-    Choice,
-    /// A slider: takes the arrows, Home and End.
-    Slider,
-    /// A table that scrolls sideways: takes the arrows.
-    Wide,
-    /// A line one types into: takes all but Escape.
-    Text,
-    /// Something in an open dialog: it is the dialog's.
-    Dialog,
-}
 
 /// What a key means here; none if it is not ours.
 pub fn meaning(press: &Press) -> Option<Msg> {
@@ -224,6 +210,14 @@ pub fn meaning(press: &Press) -> Option<Msg> {
     }
     let found = ACTIONS.iter().find(|action| action.keys.iter().any(|chord| is(chord, key, press)));
     found.map(|action| action.msg.clone())
+}
+
+/// Returns whether a key may be part of a word that is typed outside the command line.
+pub(crate) fn may_be_text(press: &Press) -> bool {
+    let is_free = press.letters && !press.command && !matches!(press.on, Focus::Text | Focus::Dialog);
+    is_free
+        && is_character(&press.key)
+        && (press.key.chars().all(char::is_alphanumeric) || meaning(press).is_some())
 }
 
 /// Whether this is the chord. A character may need Shift to be typed at all.

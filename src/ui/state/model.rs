@@ -23,9 +23,11 @@ use crate::ui::state::types::asking::Asked;
 use crate::ui::state::types::branches::Branches;
 use crate::ui::state::types::comparing::Beside;
 use crate::ui::state::types::drafting::Drafts;
+use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::hearing::Heard;
 use crate::ui::state::types::learning::Learning;
 use crate::ui::state::types::listing::Listing;
+use crate::ui::state::types::panes::Panes;
 use crate::ui::state::types::runs::{Runs, Shelved};
 use crate::ui::state::types::screen::{Look, Screen};
 use crate::ui::state::types::searching::Searching;
@@ -34,6 +36,7 @@ use crate::ui::state::types::stepping::Stepping;
 use crate::ui::state::types::stretch::Stretch;
 
 /// The state of the whole interface.
+#[derive(Clone)]
 pub struct Model {
     /// The run.
     pub player: Player,
@@ -113,6 +116,18 @@ pub struct Model {
     pub runs: Runs,
     /// What is to be done outside, in order.
     pub errands: Vec<Errand>,
+    pub(crate) guide: Guide,
+    /// The key that was just pressed outside the command line; `None` once anything else was done.
+    pub(crate) last_key: Option<LastKey>,
+}
+
+/// A key that may turn out to be part of a word.
+#[derive(Clone)]
+pub(crate) enum LastKey {
+    /// It acted as a shortcut at this time of the page, in milliseconds.
+    Shortcut { letter: String, at: f64, before: Box<Model> },
+    /// It went to the command line, which may not have the focus yet.
+    Typed { at: f64 },
 }
 
 /// What is remembered from session to session.
@@ -138,6 +153,8 @@ pub struct Remembered {
     pub left_open: Option<(String, String)>,
     /// Whether that was at this very address: the page was loaded anew.
     pub returns: bool,
+    /// The panes that were open.
+    pub panes: Panes,
 }
 
 impl Model {

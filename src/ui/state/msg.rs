@@ -2,6 +2,7 @@
 
 use crate::raft::Time;
 use crate::sim::statement::Statement;
+use crate::story::Action;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::find::worker::Order;
@@ -13,8 +14,10 @@ use crate::ui::state::types::drafting::Draft;
 use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::learning::Learn;
 use crate::ui::state::types::listing::Browse;
+use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::picture::{Format, View};
 use crate::ui::state::types::place::Place;
+use crate::ui::state::types::press::Press;
 use crate::ui::state::types::runs::Change;
 use crate::ui::state::types::screen::{Dialog, Look, Panel, Rail};
 use crate::ui::state::types::sharing::Share;
@@ -182,7 +185,7 @@ pub enum Msg {
     Assignment,
     /// Something is done with lessons.
     Learn(Learn),
-    /// A page further or back: a step of the lesson, or without one an event.
+    /// A page further or back: a step of the lesson, or without one a note or turning point.
     Page(Direction),
     /// The notice was read.
     Dismiss,
@@ -216,6 +219,24 @@ pub enum Msg {
     SavePicture(View, Format),
     /// A picture could not be saved, and why.
     Unsaved(String),
+    /// One of the three buttons under the ring was pressed.
+    Act(Action),
+    /// Leaves whatever is open and starts a fresh cluster.
+    StartOver,
+    /// Returns from a scenario to the run before.
+    LeaveScenario,
+    /// Goes to a scenario's next note, and plays on from there.
+    SkipToNote,
+    /// Shows the short answer to *Why?* for the whole cluster.
+    Explain,
+    /// Carries out what helps against a trouble, and lets time run.
+    Remedy(Vec<Statement>),
+    /// Opens a pane, or closes it.
+    Toggle(Pane),
+    /// Closes a pane.
+    Close(Pane),
+    /// A character was typed outside the command line, at this time of the page in milliseconds.
+    Key { press: Press, at: f64 },
 }
 
 /// What the page is to do that a model cannot.
@@ -277,4 +298,12 @@ pub enum Errand {
     SavePicture(View, Format),
     /// Something for a lesson.
     Learn(Chore),
+    /// Remember which panes are open.
+    KeepPanes,
+    /// Start the next visit with a fresh cluster, unless a run is saved until then.
+    OpenNoRun,
+    /// Go to this fragment, so that the browser's Back button returns to the current one.
+    PushAddress(String),
+    /// Remove this fragment from the address, if it is still there.
+    DropAddress(String),
 }

@@ -13,5 +13,6 @@ pub mod origins;
 pub mod plan;
 pub mod presets;
 pub mod runs;
+pub(crate) mod scenario;
 pub mod sharing;
 pub mod zone;

@@ -6,26 +6,92 @@ use crate::ui::state::find::palette::Palette;
 use crate::ui::state::learning;
 use crate::ui::state::learning::learn::Learn;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::{Errand, Msg};
-use crate::ui::state::notice::Notice;
+use crate::ui::state::msg::Errand;
+use crate::ui::state::types::panes::{Pane, Panes};
 
 pub use crate::ui::state::types::screen::{Dialog, Look, Panel, Rail, Screen, Theme};
+
+impl Model {
+    /// Returns the panes on the screen: those that were opened, and those that a selection or a lesson needs.
+    pub(crate) fn panes(&self) -> Panes {
+        let screen = &self.screen;
+        let mut panes = screen.open;
+        let inspects = self.asked.is_some() || (self.selection.is_some() && !screen.present);
+        panes.set(
+            Pane::Inspector,
+            (panes.has(Pane::Inspector) || inspects) && !screen.folded && !screen.embedded,
+        );
+        panes.set(Pane::Console, panes.has(Pane::Console) && !screen.folded);
+        if screen.embedded || self.has_lesson_history() {
+            panes.set(Pane::History, screen.lesson_history);
+        }
+        panes
+    }
+
+    fn has_lesson_history(&self) -> bool {
+        self.learning.link.is_some() && !self.screen.present
+    }
+
+    /// Returns whether the page is a workbench, with smaller type and Raft's own words: in a lesson, and from the second
+    /// open pane on.
+    pub(crate) fn is_workbench(&self) -> bool {
+        self.learning.link.is_some() || (self.screen.open.iter().count() > 1 && !self.screen.present)
+    }
+}
+
+/// Opens a pane, or closes it if it is open.
+pub(crate) fn toggle(model: &mut Model, pane: Pane) {
+    let opens = !model.panes().has(pane);
+    match pane {
+        Pane::History if model.has_lesson_history() => return model.screen.lesson_history = opens,
+        Pane::Console if opens || model.screen.rail == Rail::Learn => {
+            return model.screen.show_rail(Rail::Console);
+        }
+        Pane::Console if model.learning.link.is_some() => return model.screen.show_rail(Rail::Learn),
+        Pane::Inspector if opens => model.screen.folded = false,
+        Pane::Console | Pane::History | Pane::Inspector | Pane::Legend => {}
+    }
+    match opens {
+        true => model.screen.open.set(pane, true),
+        false => close(model, pane),
+    }
+}
+
+/// Closes a pane. Closing the inspector ends the selection, and closing the rail ends the lesson.
+pub(crate) fn close(model: &mut Model, pane: Pane) {
+    match pane {
+        Pane::Inspector => (model.selection, model.asked) = (None, None),
+        Pane::Console => {
+            learning::learn(model, Learn::Leave);
+            model.screen.rail = Rail::Console;
+        }
+        Pane::History | Pane::Legend => {}
+    }
+    model.screen.open.set(pane, false);
+}
+
+/// Shows the logs or the lesson on a phone once the pane that was in their place is gone.
+pub(crate) fn sync_panel(model: &mut Model) {
+    let panes = model.panes();
+    if model.screen.panel.pane().is_some_and(|pane| pane != Pane::History && !panes.has(pane)) {
+        let is_learning = model.screen.rail == Rail::Learn && panes.has(Pane::Console);
+        model.screen.panel = if is_learning { Panel::Learn } else { Panel::Logs };
+    }
+}
 
 /// Opens a tab of the left rail.
 pub(crate) fn open_rail(model: &mut Model, rail: Rail) {
     match rail {
         Rail::Learn => learning::learn(model, Learn::Show),
-        rail => {
-            let screen = &mut model.screen;
-            (screen.rail, screen.panel, screen.folded) = (rail, Panel::Rail, false);
-        }
+        rail => model.screen.show_rail(rail),
     }
 }
 
 /// Shows another panel on a phone.
 pub(crate) fn open_panel(model: &mut Model, panel: Panel) {
     let screen = &mut model.screen;
-    screen.panel = panel;
+    (screen.panel, screen.open, screen.folded) = (panel, Panes::default(), false);
+    panel.pane().into_iter().for_each(|pane| screen.open.set(pane, true));
     if panel == Panel::Rail && screen.rail == Rail::Learn {
         screen.rail = Rail::Console;
     }
@@ -49,7 +115,7 @@ pub(crate) fn closed(model: &mut Model, dialog: Dialog) {
 
 /// Begins or ends the presentation.
 pub(crate) fn present(model: &mut Model) {
-    model.screen.present = !model.screen.present;
+    model.screen.set_presenting(!model.screen.present);
     model.errands.push(Errand::Paint);
 }
 
@@ -83,18 +149,9 @@ pub(crate) fn go_to_command(model: &mut Model) {
     if model.screen.embedded {
         return;
     }
-    if model.screen.present && model.learning.link.is_none() {
-        let text = "The console is not there while you present.".to_string();
-        model.notice = Some(Notice::new(text, "End presenting", Msg::Present));
-        return;
-    }
     // A task has the line beside it.
     let is_here =
         model.screen.rail == Rail::Learn && model.learning.task().is_some() && model.learning.is_staged();
-    if !is_here {
-        model.screen.rail = Rail::Console;
-        model.screen.panel = Panel::Rail;
-    }
-    model.screen.folded = false;
+    model.screen.show_rail(if is_here { Rail::Learn } else { Rail::Console });
     model.errands.push(Errand::FocusCommand);
 }

@@ -4,6 +4,7 @@ pub(crate) mod asking;
 pub(crate) mod assigning;
 pub(crate) mod branches;
 pub(crate) mod editing;
+mod first_visit;
 pub(crate) mod learning;
 pub(crate) mod linking;
 pub(crate) mod listing;
@@ -11,10 +12,12 @@ pub(crate) mod newcomers;
 pub(crate) mod origins;
 pub(crate) mod palette;
 pub(crate) mod runs;
+mod scenarios;
 pub(crate) mod searching;
 pub(crate) mod specimens;
 pub(crate) mod stepping_through;
 pub(crate) mod transcript;
+mod typing;
 
 use std::rc::Rc;
 
@@ -43,6 +46,18 @@ fn play_until(model: &mut Model, holds: impl Fn(&Model) -> bool) -> f64 {
         wall += frame;
     }
     wall
+}
+
+/// Plays for this many seconds of the wall's time.
+fn watch(model: &mut Model, seconds: u32) {
+    for _ in 0..seconds * 20 {
+        update(model, Msg::Tick(50_000.0));
+    }
+}
+
+/// Returns the statements of the run.
+fn statements(model: &Model) -> Vec<String> {
+    model.player.recording().acts.iter().map(|act| act.statement.to_string()).collect()
 }
 
 fn leads(model: &Model) -> bool {

@@ -1,6 +1,7 @@
 //! Playing, travelling in time, and the history as a picture.
 
 pub mod lost;
+pub(crate) mod notes;
 pub mod overview;
 pub(crate) mod passing;
 pub mod picture;

@@ -18,18 +18,26 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Errand, Msg};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::acting::{perform, say};
+use crate::ui::state::run::scenario;
 use crate::ui::state::run::{assigning, branches, comparing, origins, runs, sharing};
 use crate::ui::state::screen::{self, Panel};
+use crate::ui::state::time::notes;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::playback::STOPS;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::travel::{self, approach, arrived};
+use crate::ui::state::types::panes::Pane;
+use crate::ui::state::{guide, typing};
 
 /// Changes the model as the message says. Whether anything is to be drawn anew: if only time passed, what
 /// moves is placed, and nothing is drawn.
 pub fn update(model: &mut Model, msg: Msg) -> bool {
     let (frame, told) = (model.frame.clone(), model.reading.told.clone());
+    let panes = model.screen.lasting_panes();
     let is_read = change(model, msg);
+    if model.screen.lasting_panes() != panes && !model.screen.embedded {
+        model.errands.push(Errand::KeepPanes);
+    }
     model.reading.edition += u32::from(is_read);
     is_read || !Rc::ptr_eq(&frame, &model.frame) || !Rc::ptr_eq(&told, &model.reading.told)
 }
@@ -65,6 +73,7 @@ struct Drawn {
     playing: bool,
     said: Option<(usize, bool)>,
     digits: usize,
+    suggests: bool,
     learning: Rc<Learning>,
     listing: Rc<Listing>,
 }
@@ -77,6 +86,7 @@ impl Drawn {
             playing: model.playback.playing,
             said: model.stepping.as_ref().map(|script| (script.said, script.goes)),
             digits: clock::digits(model.now).len(),
+            suggests: guide::suggestion(model).is_some(),
             learning: model.learning.clone(),
             listing: model.listing.clone(),
         }
@@ -86,6 +96,7 @@ impl Drawn {
 impl PartialEq for Drawn {
     fn eq(&self, other: &Drawn) -> bool {
         Rc::ptr_eq(&self.frame, &other.frame)
+            && self.suggests == other.suggests
             && Rc::ptr_eq(&self.picture, &other.picture)
             && Rc::ptr_eq(&self.learning, &other.learning)
             && Rc::ptr_eq(&self.listing, &other.listing)
@@ -101,6 +112,14 @@ fn obey(model: &mut Model, msg: Msg) {
         }
     }
     let wall = if let Msg::Tick(wall) = msg { Some(wall) } else { None };
+    if is_from_visitor(&msg) {
+        model.guide.idle = None;
+        model.last_key.take_if(|_| !matches!(msg, Msg::Key { .. }));
+    }
+    model.guide.shows_events |= travels(&msg);
+    if needs_history(&msg) && !model.screen.present && model.learning.link.is_none() {
+        model.screen.open.set(Pane::History, true);
+    }
     carry_out(model, msg);
     follow(model, wall);
 }
@@ -142,7 +161,10 @@ fn carry_out(model: &mut Model, msg: Msg) {
         Msg::Fork(fork) => branches::change(model, fork),
         Msg::Beside(wish) => comparing::wish(model, wish),
         Msg::Share(share) => sharing::share(model, share),
-        Msg::Linked(fragment) if fragment.is_empty() => learning::learn(model, Learn::Leave),
+        Msg::Linked(fragment) if fragment.is_empty() => {
+            learning::learn(model, Learn::Leave);
+            scenario::leave(model);
+        }
         Msg::Linked(fragment) => sharing::open(model, &fragment),
         Msg::Learn(learn) => learning::learn(model, learn),
         Msg::Page(direction) => page(model, direction),
@@ -187,21 +209,36 @@ fn carry_out(model: &mut Model, msg: Msg) {
         Msg::Look(look) => screen::look(model, look),
         Msg::DarkSystem(dark) => model.screen.dark_system = dark,
         Msg::Escape => screen::escape(model),
+        Msg::Act(action) => guide::act(model, action),
+        Msg::StartOver => guide::start_over(model),
+        Msg::LeaveScenario => scenario::leave(model),
+        Msg::SkipToNote => notes::skip(model),
+        Msg::Explain => guide::explain(model),
+        Msg::Remedy(statements) => guide::apply_remedy(model, statements),
+        Msg::Toggle(pane) => screen::toggle(model, pane),
+        Msg::Close(pane) => screen::close(model, pane),
+        Msg::Key { press, at } => typing::press(model, &press, at, obey_unless_locked),
+    }
+}
+
+fn obey_unless_locked(model: &mut Model, msg: Msg) {
+    if !assigning::forbids(model, &msg) {
+        obey(model, msg);
     }
 }
 
 /// Lets the palette do its part, and then what was chosen in it.
 fn take_from_palette(model: &mut Model, change: palette::Move) {
     let Some(Taken { msg, focus }) = palette::take(model, change) else { return };
-    if !assigning::forbids(model, &msg) {
-        obey(model, msg);
-    }
+    obey_unless_locked(model, msg);
     model.errands.extend(focus);
 }
 
 /// Has all that is read off the run follow it to where it is now.
 fn follow(model: &mut Model, wall: Option<f64>) {
     learning::follow::follow(model);
+    guide::sync(model);
+    screen::sync_panel(model);
     model.reading.follow(&model.frame, passed(model, wall), model.window.is_dragged());
     if !model.window.is_dragged() || Rc::ptr_eq(&model.reading.frame, &model.frame) {
         model.reading.told = model.telling.told.clone();
@@ -216,12 +253,38 @@ fn follow(model: &mut Model, wall: Option<f64>) {
     }
 }
 
-/// Whether somebody wants to be at another moment, or the run to be another.
+/// Returns whether a person caused the message, rather than the browser or the clock.
+fn is_from_visitor(msg: &Msg) -> bool {
+    let is_reply =
+        matches!(msg, Msg::Runs(runs::Change::Kept(_)) | Msg::Learn(Learn::Loaded { .. }) | Msg::Closed(_));
+    !is_reply && !matches!(msg, Msg::Tick(_) | Msg::Measured { .. } | Msg::DarkSystem(_) | Msg::Still(_))
+}
+
+/// Returns whether the message goes to another moment.
+fn travels(msg: &Msg) -> bool {
+    matches!(
+        msg,
+        Msg::Step(_)
+            | Msg::Turn(_)
+            | Msg::Start
+            | Msg::Latest
+            | Msg::Seek(_)
+            | Msg::GoTo(_)
+            | Msg::Grab { .. }
+            | Msg::BeforeViolation
+    )
+}
+
+/// Returns whether the message's effect is hard to understand without the history.
+fn needs_history(msg: &Msg) -> bool {
+    let goes_back = matches!(msg, Msg::Step(Direction::Back) | Msg::Turn(Direction::Back) | Msg::Start);
+    goes_back || matches!(msg, Msg::GoTo(_) | Msg::Zoom { .. } | Msg::Pan(_) | Msg::Whole)
+}
+
+/// Returns whether the message goes to another moment or another run.
 fn is_about_time(msg: &Msg) -> bool {
-    let travels =
-        matches!(msg, Msg::Step(_) | Msg::Turn(_) | Msg::Start | Msg::Latest | Msg::Seek(_) | Msg::GoTo(_));
-    let plays = matches!(msg, Msg::PlayOrPause | Msg::Page(_) | Msg::Grab { .. } | Msg::BeforeViolation);
-    travels || plays || matches!(msg, Msg::Fork(_) | Msg::List(_) | Msg::Learn(_) | Msg::Ask(_))
+    let plays = matches!(msg, Msg::PlayOrPause | Msg::Page(_));
+    travels(msg) || plays || matches!(msg, Msg::Fork(_) | Msg::List(_) | Msg::Learn(_) | Msg::Ask(_))
 }
 
 fn tick(model: &mut Model, wall: f64) {
@@ -237,6 +300,7 @@ fn tick(model: &mut Model, wall: f64) {
             model.playback.advance(&mut model.player, wall);
         }
         model.telling.age(wall);
+        guide::tick(model, wall);
         arrived(model);
     }
 }
@@ -246,7 +310,7 @@ fn page(model: &mut Model, direction: Direction) {
     match (model.learning.link.is_some(), direction) {
         (true, Direction::Onward) => learning::learn(model, Learn::Next),
         (true, Direction::Back) => learning::learn(model, Learn::Back),
-        (false, _) => travel::step(model, direction),
+        (false, _) => notes::turn_page(model, direction),
     }
 }
 

@@ -1,7 +1,4 @@
-//! The caption: what just happened, in one sentence.
-//!
-//! While time runs, the daily round of heartbeats does not push away a sentence that says more, until
-//! that had time to be read. Who steps sees each event, and who does something sees at once what it did.
+//! The sentence on top: what the cluster is doing, or what happened in the latest event.
 
 use std::rc::Rc;
 
@@ -11,45 +8,47 @@ use crate::ui::base::clock;
 use crate::ui::state::find::asking::Wish;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::telling::Told;
+use crate::ui::view::button::button;
 
-/// So many letters stand in two lines of a phone.
-const TWO_LINES: usize = 90;
+/// A sentence with more characters is set in smaller type, so that it fits into the same space.
+const MAX_LARGE_LENGTH: usize = 66;
 
 /// What the caption shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The words.
+    /// The sentence about the latest event.
     pub told: Rc<Told>,
-    /// Whether time moves: then it is not read out.
+    /// A sentence about the whole cluster to show instead; `None` shows `told`.
+    #[prop_or_default]
+    pub headline: Option<AttrValue>,
+    /// Whether something is wrong, so that *Why?* names its cause before it explains the event.
+    #[prop_or_default]
+    pub troubled: bool,
+    /// Whether time runs. Screen readers aren't told of every sentence then.
     pub playing: bool,
     /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The caption.
+/// Draws the sentence on top.
 #[component]
 pub fn Caption(props: &Props) -> Html {
-    let told = &props.told;
-    let live = if props.playing { "off" } else { "polite" };
-    let is_long = told.text.len() > TWO_LINES;
+    let Props { told, headline, send, .. } = props;
+    let text = headline.as_deref().unwrap_or(&told.text);
+    let event = headline.is_none().then_some(told);
+    let is_broken = event.is_some_and(|told| told.broken);
+    let id = event.and_then(|told| told.event);
+    let why = if id.is_none() || props.troubled { Msg::Explain } else { Msg::Ask(Wish::Told) };
+    let class =
+        classes!("caption", is_broken.then_some("broken"), (text.len() > MAX_LARGE_LENGTH).then_some("long"));
+    // The time of an event and the clock are drawn at different rates, and only agree while time stands.
+    let time = event.filter(|_| !props.playing).and_then(|told| told.at).map(clock::seconds);
     html! {
-        <section class={classes!("caption", told.broken.then_some("broken"), is_long.then_some("long"))} aria-label="What happened" data-event={told.event.map(|event| event.0.to_string())}>
-            <time>{ told.at.map(clock::seconds).unwrap_or_default() }</time>
-            <p aria-live={live}>{ sentence(told, &props.send) }</p>
-            <span class="section">{ told.section.unwrap_or_default() }</span>
-            { for told.broken.then(|| before(&props.send)) }
-        </section>
+        <div {class} data-event={id.map(|event| event.0.to_string())}>
+            <p class="told" aria-live={if props.playing { "off" } else { "polite" }}>{ text }</p>
+            <small><time>{ time.unwrap_or_default() }</time>{ " " }{ event.and_then(|told| told.section).unwrap_or_default() }</small>
+            if is_broken { { button("btn before", "Show the moment before", Msg::BeforeViolation, send) } }
+            { button("btn why-button", "Why?", why, send) }
+        </div>
     }
-}
-
-/// The sentence asks for its reasons when it is pressed; what is no event has none.
-fn sentence(told: &Told, send: &Callback<Msg>) -> Html {
-    let ask = send.reform(|_: MouseEvent| Msg::Ask(Wish::Told));
-    html! { <button class="told" disabled={told.at.is_none()} title="Why? (W)" onclick={ask}>{ &told.text }</button> }
-}
-
-/// Leads to the moment in which everything was well yet.
-fn before(send: &Callback<Msg>) -> Html {
-    let go = send.reform(|_: MouseEvent| Msg::BeforeViolation);
-    html! { <button key="before" class="btn" onclick={go}>{ "Show the moment before" }</button> }
 }

@@ -14,8 +14,8 @@ use crate::ui::state::console::editing::Edit;
 use crate::ui::state::console::talk::Talk;
 use crate::ui::state::console::talk::line::{Fault, Line, Words};
 use crate::ui::state::msg::Msg;
+use crate::ui::view::button::button;
 use crate::ui::view::console::line::CommandLine;
-use crate::ui::view::header::modified_tag;
 
 /// What the console shows.
 #[derive(Properties)]
@@ -41,7 +41,7 @@ pub fn Console(props: &Props) -> Html {
         <div class="console">
             { tools(talk, send) }
             <div class="output" role="group" aria-label="Console" tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
-                { welcome(send) }
+                if talk.lines.is_empty() { { welcome(send) } }
                 <div role="log">{ for talk.lines.iter().enumerate().map(|(place, line)| shown(talk.gone + place, line)) }</div>
             </div>
             { line::offers(talk, send) }
@@ -59,7 +59,6 @@ fn tools(talk: &Talk, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="tools" role="group" aria-label="Console">
-            { modified_tag() }
             { tool("Help", "All statements and commands", Edit::Hear("help".into()), false) }
             { tool("History", "Search what was typed (Ctrl R)", Edit::Search, talk.history.is_empty()) }
             { tool(if talk.copied { "Copied" } else { "Copy" }, "Copy all that was said", Edit::Copy, talk.lines.is_empty()) }
@@ -68,19 +67,12 @@ fn tools(talk: &Talk, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The three things to try first.
+/// Draws a few commands to try in the empty console.
 fn welcome(send: &Callback<Msg>) -> Html {
-    let set = send.reform(|_: MouseEvent| Msg::Try("SET x 1".into()));
-    html! {
-        <div class="welcome">
-            <b>{ "A cluster is running. Three things to try" }</b>
-            <ol>
-                <li>{ "Say " }<button class="try" onclick={set}>{ "SET x 1" }</button>{ " and watch it travel." }</li>
-                <li>{ "Press the leader twice, quickly: it crashes. Who takes over?" }</li>
-                <li>{ "Draw across links to cut them, write, then " }<b>{ "Heal" }</b>{ "." }</li>
-            </ol>
-        </div>
-    }
+    let examples =
+        [("SET x 1", " writes a value."), ("GET x", " reads it."), ("kill leader", " crashes the leader.")];
+    let example = |(line, effect): (&str, &str)| html! { <li>{ button("try", line, Msg::Try(line.into()), send) }{ effect }</li> };
+    html! { <div class="welcome"><b>{ "Commands to try" }</b><ul>{ for examples.into_iter().map(example) }</ul></div> }
 }
 
 fn shown(number: usize, line: &Line) -> Html {

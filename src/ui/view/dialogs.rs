@@ -6,6 +6,8 @@ use std::rc::Rc;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
+use crate::story::Reason;
+use crate::ui::base::moment::Moment;
 use crate::ui::state::find::palette::Palette;
 use crate::ui::state::keys::{ACTIONS, Group, SELECT, label};
 use crate::ui::state::msg::Msg;
@@ -17,7 +19,9 @@ use crate::ui::state::screen::{Dialog, Look};
 use crate::ui::view::console::sentence;
 use crate::ui::view::new_run::NewRun;
 use crate::ui::view::palette::List;
-use crate::ui::view::{about, beside, branches, look, runs, save_picture, share};
+use crate::ui::view::{
+    about, beside, branches, header, health, look, runs, save_picture, scenarios, share, why,
+};
 
 /// What is open.
 #[derive(Properties, PartialEq)]
@@ -38,8 +42,14 @@ pub struct Props {
     pub said: String,
     /// The address of the run.
     pub sharing: Sharing,
-    /// Whether a lesson or a challenge is open.
+    /// Whether a lesson, a challenge or a scenario is open.
     pub in_lesson: bool,
+    /// The moment whose health is shown; `None` in other dialogs.
+    #[prop_or_default]
+    pub moment: Option<Moment>,
+    /// The short answer to *Why?*; `None` in other dialogs.
+    #[prop_or_default]
+    pub reason: Option<Reason>,
     /// Where messages go.
     pub send: Callback<Msg>,
 }
@@ -55,8 +65,13 @@ pub fn Dialogs(props: &Props) -> Html {
         if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
             match open {
                 Some(_) if !dialog.open() => drop(dialog.show_modal()),
+                // One dialog led to another, and only opening moves the focus to its first field.
+                Some(_) => {
+                    dialog.close();
+                    drop(dialog.show_modal());
+                }
                 None if dialog.open() => dialog.close(),
-                _ => {}
+                None => {}
             }
         }
     });
@@ -68,7 +83,7 @@ pub fn Dialogs(props: &Props) -> Html {
         }
     });
     html! {
-        <dialog ref={node} onclose={closed} class={matches!(props.open, Some(Dialog::Palette)).then_some("top-dialog")} aria-labelledby="dialog-title">{ content(props) }</dialog>
+        <dialog ref={node} closedby="any" onclose={closed} class={matches!(props.open, Some(Dialog::Palette)).then_some("top-dialog")} aria-labelledby="dialog-title">{ content(props) }</dialog>
     }
 }
 
@@ -79,7 +94,13 @@ fn content(props: &Props) -> Html {
     let (title, body) = match open {
         Dialog::Keys => return keys(props),
         Dialog::Palette => return html! { <List palette={props.palette.clone()} send={send.clone()} /> },
-        Dialog::Look => ("Look and keys", look::view(props.look, send)),
+        Dialog::Look => ("Appearance and shortcuts", look::view(props.look, send)),
+        Dialog::Scenarios => ("Scenarios", scenarios::cards(|_| true, send)),
+        Dialog::Health => {
+            ("Health of the cluster", props.moment.iter().map(|frame| health::details(frame, send)).collect())
+        }
+        Dialog::Why => ("Why?", props.reason.iter().map(|reason| why::short(reason, send)).collect()),
+        Dialog::Menu => ("Menu", header::menu(send)),
         Dialog::Runs => ("Runs", runs::view(&props.runs, send)),
         Dialog::NewRun => ("New run", html! { <NewRun send={send.clone()} /> }),
         Dialog::Picture => ("Save picture", save_picture::view(send)),

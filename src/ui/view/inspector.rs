@@ -18,9 +18,8 @@ use crate::ui::draw::icons;
 use crate::ui::state::find::asking::Asked;
 use crate::ui::state::find::trail;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::types::panes::Pane;
 use crate::ui::view::clients::inspected;
-use crate::ui::view::header::modified_tag;
-use crate::ui::view::legend::Legend;
 use crate::ui::view::why;
 
 /// What the inspector shows.
@@ -42,7 +41,7 @@ pub struct Props {
 /// The inspector.
 #[component]
 pub fn Inspector(props: &Props) -> Html {
-    let close = props.send.reform(|_: MouseEvent| Msg::Select(None));
+    let close = props.send.reform(|_: MouseEvent| Msg::Close(Pane::Inspector));
     let node = use_node_ref();
     // Of something else one reads the beginning.
     let scrolled = node.clone();
@@ -51,7 +50,6 @@ pub fn Inspector(props: &Props) -> Html {
     });
     html! {
         <aside class="side" aria-label="Inspector">
-            { modified_tag() }
             <div ref={node} class="why-scroll" tabindex="0" role="region" aria-label="Selected, and why">
                 { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }
                 { selected(props) }
@@ -88,8 +86,7 @@ fn nothing() -> Html {
     html! {
         <div class="inspector">
             <h2>{ "Nothing selected" }</h2>
-            <p>{ "Press a server, a message, a link or an entry: here is what it holds and what you can do to it." }</p>
-            <Legend />
+            <p>{ "Press a server, a message, a link or an entry to see its details here." }</p>
         </div>
     }
 }

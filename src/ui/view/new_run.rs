@@ -3,7 +3,6 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::examples::{EXAMPLES, Example};
 use crate::sim::setup::MOST_SERVERS;
 use crate::ui::state::msg::Msg;
@@ -45,12 +44,10 @@ pub fn NewRun(props: &Props) -> Html {
         <div class="new-run">
             { choice("Servers", &numbers(&SERVERS), plan.servers.into(), put(|plan, n| plan.servers = n as u16)) }
             { number("Any number of servers", plan.servers.into(), MOST_SERVERS.into(), put(|plan, n| plan.servers = n as u16)) }
-            { choice("Clients that ask by themselves, ten times a second", &numbers(&CLIENTS), plan.clients.into(), put(|plan, n| plan.clients = n as u16)) }
+            { choice("Automatic clients (10 requests a second each)", &numbers(&CLIENTS), plan.clients.into(), put(|plan, n| plan.clients = n as u16)) }
             { choice("Network, disks and timers", &presets, plan.preset as u64, put(|plan, n| plan.preset = n as usize)) }
-            { number("Seed: another one, other chances", plan.seed, u32::MAX.into(), put(|plan, n| plan.seed = n)) }
+            { number("Random seed", plan.seed, u32::MAX.into(), put(|plan, n| plan.seed = n)) }
             <div class="row"><button class="btn primary" onclick={begin}>{ format!("Begin with {} servers", plan.servers) }</button></div>
-            <h3>{ "Or a scenario, which plays by itself" }</h3>
-            <ul class="examples">{ for SCENARIOS.iter().map(|scenario| play(scenario, &props.send)) }</ul>
             <h3>{ "Or a situation to go on from" }</h3>
             <ul class="examples">{ for EXAMPLES.iter().map(|example| situation(example, &props.send)) }</ul>
         </div>
@@ -78,15 +75,6 @@ fn number(label: &'static str, now: u64, most: u64, put: Callback<u64>) -> Html 
     });
     html! {
         <label class="number">{ label }<input type="number" min="1" max={most.to_string()} step="1" value={now.to_string()} onchange={typed} /></label>
-    }
-}
-
-fn play(scenario: &'static Scenario, send: &Callback<Msg>) -> Html {
-    let play = send.reform(move |_: MouseEvent| Msg::Runs(Change::Scenario(scenario.id)));
-    html! {
-        <li key={scenario.id}>
-            <button onclick={play}><b>{ scenario.title }</b><span>{ scenario.text }{ " " }{ scenario.watch }</span></button>
-        </li>
     }
 }
 

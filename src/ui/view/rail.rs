@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::base::ids::OPEN;
 use crate::ui::base::moment::Moment;
+use crate::ui::draw::icons;
 use crate::ui::state::console::talk::Talk;
 use crate::ui::state::find::listing::Listing;
 use crate::ui::state::find::reads::Comparison;
@@ -16,8 +17,10 @@ use crate::ui::state::find::searching::Searching;
 use crate::ui::state::find::trail;
 use crate::ui::state::learning::Learning;
 use crate::ui::state::learning::drafting::Drafts;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::msg::{Deed, Msg};
 use crate::ui::state::screen::Rail as Tab;
+use crate::ui::state::types::panes::Pane;
+use crate::ui::view::button::{button, icon_button, sends};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::Console;
 use crate::ui::view::dials::Dials;
@@ -27,15 +30,12 @@ use crate::ui::view::figures::Figures;
 use crate::ui::view::lesson::Panel;
 use crate::ui::view::rules::Rules;
 
-const TABS: [(Tab, &str); 8] = [
-    (Tab::Learn, "Learn"),
-    (Tab::Console, "Console"),
-    (Tab::Events, "Events"),
-    (Tab::Faults, "Faults"),
-    (Tab::Settings, "Settings"),
-    (Tab::Figures, "Figures"),
-    (Tab::Rules, "Rules"),
-    (Tab::Clients, "Clients"),
+/// The four groups, each with its tabs.
+const GROUPS: [(&str, &[Tab]); 4] = [
+    ("Learn", &[Tab::Learn]),
+    ("Console", &[Tab::Console, Tab::Events]),
+    ("Change", &[Tab::Faults, Tab::Settings, Tab::Rules]),
+    ("Measure", &[Tab::Figures, Tab::Clients]),
 ];
 
 /// What the rail shows.
@@ -92,7 +92,12 @@ pub fn Rail(props: &Props) -> Html {
         Tab::Console => html! { <Console key="console" talk={props.talk.clone()} {send} /> },
         Tab::Events => html! { <Events key="events" listing={props.listing.clone()} {moment} {send} /> },
         Tab::Faults => html! { <Faults key="faults" {moment} {send} /> },
-        Tab::Settings => html! { <Dials key="settings" {moment} {send} /> },
+        Tab::Settings => html! {
+            <>
+                <p class="add-server">{ button("btn", "Add server", Msg::Do(Deed::AddServer), &send) }</p>
+                <Dials {moment} {send} />
+            </>
+        },
         Tab::Figures => html! { <Figures key="figures" {moment} {send} /> },
         Tab::Rules => {
             html! { <Rules key="rules" rules={moment.cluster.rules} searching={props.searching.clone()} {send} /> }
@@ -102,9 +107,18 @@ pub fn Rail(props: &Props) -> Html {
         }
     };
     html! {
-        <section class="rail" aria-label="Console and faults">
-            <div class="tabs" role="tablist" onkeydown={Callback::from(walk)}>{ for TABS.iter().map(|(tab, name)| tab_button(props, *tab, name)) }</div>
-            <div class="tabpanel" id="rail-panel" role="tabpanel" aria-label={name_of(props.tab)}><h2 class="out-of-sight">{ name_of(props.tab) }</h2>{ locked(props, panel) }</div>
+        <section class={classes!("rail", (props.tab == Tab::Learn).then_some("learning"))} aria-label="Lessons and tools">
+            <div class="rail-head">
+                <div class="tabs" role="tablist" onkeydown={Callback::from(walk)}>
+                    { for GROUPS.iter().map(|(name, tabs)| group_button(props, name, tabs)) }
+                </div>
+                { icon_button("btn plain square", icons::close(), "Close the panel", Msg::Close(Pane::Console), &props.send) }
+            </div>
+            <div class="tabpanel" id="rail-panel" role="tabpanel" aria-label={name_of(props.tab)}>
+                <h2 class="out-of-sight">{ name_of(props.tab) }</h2>
+                { tab_buttons(props) }
+                { locked(props, panel) }
+            </div>
         </section>
     }
 }
@@ -115,7 +129,7 @@ fn locked(props: &Props, panel: Html) -> Html {
         Tab::Settings | Tab::Rules => Some(Lock::Settings),
         Tab::Faults => Some(Lock::Faults),
         Tab::Console => Some(Lock::Console),
-        _ => None,
+        Tab::Learn | Tab::Events | Tab::Figures | Tab::Clients => None,
     };
     match needs.filter(|lock| props.locks.has(*lock)) {
         None => panel,
@@ -128,9 +142,20 @@ fn locked(props: &Props, panel: Html) -> Html {
     }
 }
 
-fn tab_button(props: &Props, tab: Tab, name: &'static str) -> Html {
-    let open = props.send.reform(move |_: MouseEvent| Msg::Rail(tab));
-    let selected = props.tab == tab;
+/// Draws the tabs of the open group, if it has several.
+fn tab_buttons(props: &Props) -> Html {
+    let button = |tab: &Tab| {
+        html! {
+            <button aria-pressed={(*tab == props.tab).to_string()} onclick={sends(Msg::Rail(*tab), &props.send)}>{ name_of(*tab) }</button>
+        }
+    };
+    let group = GROUPS.iter().find(|(_, tabs)| tabs.len() > 1 && tabs.contains(&props.tab));
+    html! { if let Some((_, tabs)) = group { <div class="subtabs">{ for tabs.iter().map(button) }</div> } }
+}
+
+fn group_button(props: &Props, name: &'static str, tabs: &[Tab]) -> Html {
+    let open = sends(Msg::Rail(tabs[0]), &props.send);
+    let selected = tabs.contains(&props.tab);
     html! {
         <button key={name} id={selected.then_some(OPEN)} role="tab" aria-selected={selected.to_string()} aria-controls="rail-panel"
             tabindex={if selected { "0" } else { "-1" }} data-label={name} onclick={open}>{ name }</button>
@@ -138,7 +163,16 @@ fn tab_button(props: &Props, tab: Tab, name: &'static str) -> Html {
 }
 
 fn name_of(tab: Tab) -> &'static str {
-    TABS.iter().find(|(other, _)| *other == tab).map_or("", |(_, name)| name)
+    match tab {
+        Tab::Learn => "Learn",
+        Tab::Console => "Commands",
+        Tab::Events => "Events",
+        Tab::Faults => "Faults",
+        Tab::Settings => "Settings",
+        Tab::Rules => "Rules",
+        Tab::Figures => "Figures",
+        Tab::Clients => "Clients",
+    }
 }
 
 /// Arrows walk from tab to tab, as tabs do everywhere; the one that gets the focus is opened.

@@ -22,35 +22,35 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
     html! {
         <div class="share">
             <p>{ what(sharing) }{ " " }{ modified_tag() }</p>
-            if in_lesson { { leads_to(sharing, send) } }
-            if !sharing.of_lesson {
-                <fieldset>
-                    <legend>{ "It opens" }</legend>
-                    { for sharing.choices().into_iter().map(|choice| switch(choice, send)) }
-                </fieldset>
-            }
-            <label for="share-address">{ format!("Address, {} bytes", address.len()) }</label>
-            <textarea id="share-address" readonly=true rows="4" value={address} />
+            <textarea id="share-address" aria-label="Link" readonly=true rows="2" value={address} />
             if long {
-                <p>{ format!("That is longer than {} kB, and not everything carries such an address whole: send the file instead.", MOST / 1_000) }</p>
+                <p>{ format!("This link is longer than {} kB, and some programs would cut it off. Send the file instead.", MOST / 1_000) }</p>
             }
             <div class="row">
-                <button class={classes!("btn", (!long).then_some("primary"))} onclick={copy}>{ "Copy address" }</button>
-                <button class={classes!("btn", long.then_some("primary"))} onclick={file}>{ "Save as a file" }</button>
+                <button class={classes!("btn", if long { "primary" } else { "plain" })} onclick={file}>{ "Save as a file" }</button>
+                <button class={classes!("btn", (!long).then_some("primary"))} onclick={copy}>{ "Copy link" }</button>
             </div>
-            { digest(sharing) }
-            { snippet(sharing, page, send) }
-            { assignment(sharing, send) }
+            <details>
+                <summary>{ "How it opens" }</summary>
+                if in_lesson { { leads_to(sharing, send) } }
+                if !sharing.of_lesson {
+                    <fieldset>
+                        <legend>{ "It opens" }</legend>
+                        { for sharing.choices().into_iter().map(|choice| switch(choice, send)) }
+                    </fieldset>
+                }
+                { digest(sharing) }
+            </details>
+            <details><summary>{ "Embed it in a page or a slide" }</summary>{ snippet(sharing, page, send) }</details>
+            <details open={sharing.is_assignment}><summary>{ "Make it an assignment" }</summary>{ assignment(sharing, send) }</details>
         </div>
     }
 }
 
 fn what(sharing: &Sharing) -> &'static str {
     match sharing.of_lesson {
-        true => {
-            "The address leads to what is open of the lessons. What stands behind the # is sent to no server."
-        }
-        false => "The address holds the whole run: what stands behind the # is sent to no server.",
+        true => "This link opens what you have open now.",
+        false => "This link contains the whole run. The part after # never leaves the browser.",
     }
 }
 
@@ -73,7 +73,7 @@ fn leads_to(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     html! {
         <fieldset>
             <legend>{ "It leads to" }</legend>
-            { for [(true, "this step or challenge"), (false, "the run as it is now")].into_iter().map(choice) }
+            { for [(true, "this step, challenge or scenario"), (false, "the run as it is now")].into_iter().map(choice) }
         </fieldset>
     }
 }
@@ -87,7 +87,7 @@ fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     };
     html! {
         <fieldset class="assignment">
-            <legend>{ "As an assignment" }</legend>
+            <legend>{ "What is locked" }</legend>
             { for Lock::ALL.into_iter().map(lock) }
         </fieldset>
     }
@@ -108,7 +108,7 @@ fn snippet(sharing: &Sharing, page: &str, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <fieldset>
-                <legend>{ "In a page of yours, or a slide" }</legend>
+                <legend>{ "Size" }</legend>
                 { for embed::SIZES.iter().enumerate().map(size) }
             </fieldset>
             <textarea aria-label="Snippet to embed it" readonly=true rows="3" value={text} />

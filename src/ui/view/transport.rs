@@ -14,6 +14,7 @@ use crate::ui::state::msg::{Deed, Msg};
 use crate::ui::state::run::next_set::NextSet;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::playback::{Pace, STOPS};
+use crate::ui::view::button::{button, icon_button, sends};
 use crate::ui::view::transport::reels::Clock;
 
 /// What the buttons for time show.
@@ -25,24 +26,23 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// The buttons for time.
+/// Draws Play or Pause, and the buttons that step through time.
 #[component]
 pub fn Travel(props: &Props) -> Html {
-    let send = |msg: Msg| props.send.reform(move |_: MouseEvent| msg.clone());
+    let send = &props.send;
     let (icon, word) = if props.playing { (icons::pause(), "Pause") } else { (icons::play(), "Play") };
+    let class = classes!("btn", "play", if props.playing { "plain" } else { "primary" });
     html! {
         <>
-            { turn(Direction::Back, &props.send) }
-            <button class="btn" aria-label="Previous event" title={titled("Previous event", &Msg::Step(Direction::Back))} onclick={send(Msg::Step(Direction::Back))}>
-                { icons::previous() }<kbd aria-hidden="true">{ "←" }</kbd>
-            </button>
-            <button class="btn primary play" id="play" aria-label={word} title={titled(word, &Msg::PlayOrPause)} onclick={send(Msg::PlayOrPause)}>
+            <button {class} id="play" title={titled(word, &Msg::PlayOrPause)} onclick={sends(Msg::PlayOrPause, send)}>
                 { icon }<span>{ word }</span>
             </button>
-            <button class="btn" aria-label="Next event" title={titled("Next event", &Msg::Step(Direction::Onward))} onclick={send(Msg::Step(Direction::Onward))}>
-                { icons::next() }<kbd aria-hidden="true">{ "→" }</kbd>
-            </button>
-            { turn(Direction::Onward, &props.send) }
+            <span class="stepper">
+                { turn(Direction::Back, send) }
+                { icon_button("btn plain", icons::previous(), "Previous event", Msg::Step(Direction::Back), send) }
+                { icon_button("btn plain", icons::next(), "Next event", Msg::Step(Direction::Onward), send) }
+                { turn(Direction::Onward, send) }
+            </span>
         </>
     }
 }
@@ -53,8 +53,7 @@ pub fn turn(direction: Direction, send: &Callback<Msg>) -> Html {
         Direction::Back => (icons::previous_turn(), "Previous turning point"),
         Direction::Onward => (icons::next_turn(), "Next turning point"),
     };
-    let go = send.reform(move |_: MouseEvent| Msg::Turn(direction));
-    html! { <button class="btn optional turn" aria-label={word} title={titled(word, &Msg::Turn(direction))} onclick={go}>{ icon }</button> }
+    icon_button("btn plain turn", icon, word, Msg::Turn(direction), send)
 }
 
 fn speed(stop: usize, send: &Callback<Msg>) -> Html {
@@ -74,7 +73,7 @@ fn speed(stop: usize, send: &Callback<Msg>) -> Html {
 fn slowed(times: u32) -> String {
     match times {
         1 => "real time".into(),
-        times => format!("slowed {times}×"),
+        times => format!("1/{times} speed"),
     }
 }
 
@@ -84,24 +83,18 @@ pub fn passing(now: Time, pace: Pace, stop: usize, send: &Callback<Msg>) -> Html
         <>
             <Clock {now} />
             { speed(stop, send) }
-            <span class="pace">{ said(pace, stop) }</span>
+            <span class="pace">{ describe_pace(pace, stop) }</span>
         </>
     }
 }
 
-fn said(pace: Pace, stop: usize) -> Html {
-    let chosen = match STOPS[stop] {
-        1 => html! { <>{ "real time" }</> },
-        times => html! { <><span class="optional">{ "slowed " }</span>{ times }{ "×" }</> },
-    };
+fn describe_pace(pace: Pace, stop: usize) -> String {
     match pace {
-        Pace::Toward(goal) => html! { <><b>{ "» " }</b>{ "on its way to " }{ seconds(goal) }</> },
-        Pace::UntilLeader => {
-            html! { <><b>{ "» " }</b>{ format!("until a leader, then {}", STOPS[stop]) }{ "×" }</> }
-        }
-        Pace::Quiet => html! { <>{ chosen }<b>{ " »" }</b></> },
-        Pace::Still => html! { <>{ "event by event" }</> },
-        Pace::Chosen => html! { <>{ chosen }</> },
+        Pace::Toward(goal) => format!("» going to {}", seconds(goal)),
+        Pace::UntilLeader => "» fast forward".into(),
+        Pace::Quiet => format!("{} »", slowed(STOPS[stop])),
+        Pace::Still => "event by event".into(),
+        Pace::Chosen => slowed(STOPS[stop]),
     }
 }
 
@@ -116,23 +109,16 @@ pub struct ActionProps {
     pub send: Callback<Msg>,
 }
 
-/// The buttons for the whole cluster.
+/// Draws the buttons that come with the history: the branches, and a write that doesn't start time.
 #[component]
 pub fn Actions(props: &ActionProps) -> Html {
-    let send = |msg: Msg| props.send.reform(move |_: MouseEvent| msg.clone());
-    let set = props.next_set.statement().to_string();
-    let long = (set.len() > "SET x 10".len()).then_some("long");
+    let send = &props.send;
     html! {
         <>
-            <button class="btn plain branch optional" title="Branches: undo, redo, open, compare" onclick={send(Msg::Show(Dialog::Branches))}>
-                <span>{ format!("Branch {}", props.branch) }</span>
+            { button("btn plain branch", &format!("Branch: {}", props.branch), Msg::Show(Dialog::Branches), send) }
+            <button class="btn plain set" title={props.next_set.title()} onclick={sends(Msg::Do(Deed::SetX), send)}>
+                { props.next_set.statement().to_string() }
             </button>
-            <span class="gap optional"></span>
-            <button class="btn optional in-bar" onclick={send(Msg::Part(true))}>{ "Partition…" }</button>
-            <button class="btn optional in-bar" title={titled("Heal everything", &Msg::Do(Deed::Heal))} onclick={send(Msg::Do(Deed::Heal))}>{ "Heal" }</button>
-            <button class="btn optional" onclick={send(Msg::Do(Deed::AddServer))}>{ "Add server" }</button>
-            <button class={classes!("btn", "optional", "set", long)} title={props.next_set.title()} onclick={send(Msg::Do(Deed::SetX))}>{ set }</button>
-            <button class="btn square optional" aria-label="All keys" title={titled("All keys", &Msg::Show(Dialog::Keys))} onclick={send(Msg::Show(Dialog::Keys))}>{ "?" }</button>
         </>
     }
 }

@@ -8,11 +8,14 @@ use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
+use crate::story::Reason;
 use crate::ui::base::clock;
 use crate::ui::draw::icons;
 use crate::ui::state::find::asking::{Asked, Wish};
 use crate::ui::state::msg::Msg;
-use crate::why::{Explanation, Step, Subject, code};
+use crate::ui::view::button::button;
+use crate::ui::view::console;
+use crate::why::{Step, Subject, code};
 use crate::words;
 
 /// The answer, or the button that asks for it.
@@ -39,8 +42,8 @@ fn answer(Asked { why, news }: &Asked, cluster: &Cluster, send: &Callback<Msg>) 
                 <h2>{ "Why?" }</h2>
                 <button class="btn plain square" aria-label="Close the answer" title={close} onclick={wish(send, Wish::Close)}>{ icons::close() }</button>
             </header>
+            { for why.explanation.clone().map(|explanation| explained(&explanation.into(), send)) }
             <p class="asked" role="status">{ &why.sentence }</p>
-            { for why.explanation.as_ref().map(|explanation| explained(explanation, send)) }
             { list("What led to it", &why.steps, why.earlier, why.event, send) }
             <p>{ begun.unwrap_or_default() }</p>
             { list("What came together", &why.parts, 0, None, send) }
@@ -50,20 +53,29 @@ fn answer(Asked { why, news }: &Asked, cluster: &Cluster, send: &Callback<Msg>) 
     }
 }
 
-/// The cause of a trouble first, then what follows from it, then what helps.
-fn explained(explanation: &Explanation, send: &Callback<Msg>) -> Html {
-    let remedy = |statement: &Statement| {
-        let text = statement.to_string();
-        let statement = statement.clone();
-        let say = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
-        html! { <li key={text.clone()}><button class="try" onclick={say} title="Do it now">{ text }</button></li> }
+/// Draws the short answer for the whole cluster, with the way to the long one.
+pub(crate) fn short(reason: &Reason, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="short-answer">
+            { explained(reason, send) }
+            { button("link-button", "Show the latest event, step by step", Msg::Ask(Wish::Told), send) }
+        </div>
+    }
+}
+
+/// Draws the cause, what follows from it, what helps, and the button that does it.
+fn explained(Reason { cause, follows, helps, remedy }: &Reason, send: &Callback<Msg>) -> Html {
+    let label = match &remedy[..] {
+        [Statement::Heal(None)] => "Heal the network".to_string(),
+        [Statement::Start(server)] => format!("Start {server} again"),
+        _ => "Do it".into(),
     };
     html! {
         <div class="cause">
-            <p><b>{ &explanation.cause }</b></p>
-            <p>{ &explanation.follows }</p>
-            <p>{ &explanation.helps }</p>
-            if !explanation.remedy.is_empty() { <ul class="remedy">{ for explanation.remedy.iter().map(remedy) }</ul> }
+            <p><b>{ console::sentence(cause) }</b></p>
+            <p>{ console::sentence(follows) }</p>
+            if !helps.is_empty() { <p><b>{ "What helps: " }</b>{ console::sentence(helps) }</p> }
+            if !remedy.is_empty() { <p>{ button("btn primary", &label, Msg::Remedy(remedy.clone()), send) }</p> }
         </div>
     }
 }

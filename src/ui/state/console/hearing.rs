@@ -26,6 +26,8 @@ use crate::ui::state::types::hearing::MOST_EVENTS;
 
 /// Hears a line: does what it says, or tells what is wrong with it. Whether nothing was.
 pub fn hear(model: &mut Model, text: &str) -> bool {
+    // The key that opens the command line is easily typed into it.
+    let text = text.strip_prefix('/').filter(|rest| !rest.starts_with('/')).unwrap_or(text);
     if let Some(heard) = own::hear(model, text) {
         return heard;
     }

@@ -10,7 +10,7 @@ use crate::ui::state::console::talk::line::Words;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Errand;
 use crate::ui::state::run::{branches, runs};
-use crate::ui::state::screen::Panel;
+use crate::ui::state::screen::{Dialog, Panel};
 use crate::ui::state::time::travel::arrived;
 use crate::why::{self, Subject};
 use crate::words;
@@ -73,6 +73,7 @@ fn answer(model: &mut Model, subject: Subject) {
     }
     model.playback.playing = false;
     model.screen.folded = false;
+    model.screen.dialog.take_if(|dialog| *dialog == Dialog::Why);
     model.screen.panel = Panel::Server;
 }
 

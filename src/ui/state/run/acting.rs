@@ -6,6 +6,7 @@ use crate::sim::event::{EventId, Trigger};
 use crate::sim::statement::Statement;
 use crate::ui::state::console::hearing::Heard;
 use crate::ui::state::console::talk::line::Words;
+use crate::ui::state::guide;
 use crate::ui::state::learning;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Deed, Msg};
@@ -42,6 +43,9 @@ pub(crate) fn act(model: &mut Model, statement: Statement) {
         _ => model.player.act(statement),
     };
     let old = (forked && done.is_ok()).then(|| branches::fork(model, &name));
+    if done.is_ok() {
+        guide::note(model, &name);
+    }
     runs::touched(model);
     model.notice = None;
     let talk = Rc::make_mut(&mut model.talk);

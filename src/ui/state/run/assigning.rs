@@ -74,6 +74,7 @@ fn against(msg: &Msg) -> Option<Lock> {
             | Change::Open(_)
             | Change::Opened { .. },
         ) => Some(Lock::Settings),
+        Msg::StartOver => Some(Lock::Settings),
         Msg::Learn(Learn::Hint) => Some(Lock::Hints),
         Msg::Learn(Learn::Solution) => Some(Lock::Solutions),
         Msg::Edit(Edit::Enter | Edit::Paste(_) | Edit::Hear(_)) | Msg::Try(_) => Some(Lock::Console),

@@ -16,8 +16,8 @@ use crate::sim::statement::Setup;
 use crate::ui::state::console::talk::line::Words;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Errand;
-use crate::ui::state::run::branches;
-use crate::ui::state::run::runs::opening::{begin_with, opened, play_scenario};
+use crate::ui::state::run::runs::opening::{begin_with, opened};
+use crate::ui::state::run::{branches, scenario};
 
 pub use crate::ui::state::types::runs::{Change, Mark, Runs, Shelved, mark};
 
@@ -39,7 +39,7 @@ pub fn change(model: &mut Model, change: Change) {
         Change::Begin { name, script, play } => {
             begin_with(model, name, &script, play);
         }
-        Change::Scenario(id) => play_scenario(model, id),
+        Change::Scenario(id) => scenario::visit(model, id),
         Change::Name(name) => rename(model, name.trim()),
         Change::Open(name) => {
             if may_leave(model) {
@@ -94,6 +94,7 @@ fn begin(model: &mut Model) {
         model.runs.said = format!("{name} has begun; it is kept as soon as something is done to it.");
         model.runs.name = name;
         model.runs.seen.set(None);
+        Rc::make_mut(&mut model.talk).clear();
     }
 }
 

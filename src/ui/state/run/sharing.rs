@@ -14,7 +14,7 @@ use crate::ui::state::msg::Errand;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::embed::SIZES;
 use crate::ui::state::run::kept::Kept;
-use crate::ui::state::run::{assigning, branches, runs};
+use crate::ui::state::run::{assigning, branches, runs, scenario};
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::playback::STOPS;
 
@@ -56,9 +56,16 @@ fn show_dialog(model: &mut Model, locks: Locks) {
     model.playback.playing = false;
     model.window.settle();
     let options = Options { locks, ..Options::default() };
-    let of_lesson = model.learning.is_staged();
+    let of_lesson = model.learning.is_staged() || model.guide.watched().is_some();
     let size = model.sharing.size;
-    model.sharing = Sharing { here: true, of_lesson, size, options, ..Sharing::default() };
+    model.sharing = Sharing {
+        here: true,
+        is_assignment: !locks.is_empty(),
+        of_lesson,
+        size,
+        options,
+        ..Sharing::default()
+    };
     model.screen.dialog = Some(Dialog::Share);
     write(model);
 }
@@ -68,9 +75,10 @@ fn copy(model: &mut Model, frame: Option<(u32, u32)>) {
 }
 
 fn write(model: &mut Model) {
-    let link = model.learning.link.as_ref().filter(|_| model.sharing.of_lesson);
-    model.sharing.fragment = match link {
-        Some(link) => assigning::locked(&link.fragment(), model.sharing.options.locks),
+    let lesson = model.learning.link.as_ref().map(Goal::fragment);
+    let named = lesson.or_else(|| model.guide.watched().map(|scenario| scenario.fragment()));
+    model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
+        Some(fragment) => assigning::locked(&fragment, model.sharing.options.locks),
         None => of_run(model),
     };
     model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
@@ -133,6 +141,10 @@ pub fn open(model: &mut Model, fragment: &str) {
         learning::learn(model, Learn::Show);
         return assigning::lock(model, assigning::of_fragment(fragment));
     }
+    if let Some(id) = scenario::id_in(fragment) {
+        scenario::open(model, id);
+        return assigning::lock(model, assigning::of_fragment(fragment));
+    }
     if let Some(link) = Goal::read(fragment) {
         learning::open(model, link);
         return assigning::lock(model, assigning::of_fragment(fragment));
@@ -158,7 +170,7 @@ fn show(model: &mut Model, Link { recording, end, now, options, view }: Link, or
             model.runs.name = model.runs.free("Shared run");
             model.screen.dialog = None;
             see(model, &view);
-            model.playback.playing = options.playing;
+            (model.playback.playing, model.guide.shows_events) = (options.playing, !options.playing);
             open_so(model, options);
         }
         Err(why) => tell(model, format!("This link holds no run that can be played: {why}.")),
@@ -177,7 +189,7 @@ pub fn come_back(model: &mut Model, fragment: &str) {
 fn open_so(model: &mut Model, options: Options) {
     let screen = &mut model.screen;
     screen.embedded |= options.embedded;
-    screen.present = options.presenting;
+    screen.set_presenting(options.presenting);
     screen.folded |= options.without_console;
     model.errands.push(Errand::Paint);
     assigning::lock(model, options.locks);

@@ -176,15 +176,3 @@ fn what_another_page_kept_is_not_overwritten() {
         model.runs.said
     );
 }
-
-#[test]
-fn a_scenario_plays_from_its_beginning() {
-    let mut model = Model::new(Remembered::default());
-    update(&mut model, Msg::Runs(Change::Scenario("crash")));
-    assert!(model.now == Time(0) && model.playback.playing, "{:?}", model.now);
-    assert!(model.latest > Time(0), "what happens in it is known");
-    assert!(model.stepping.is_none() && model.talk.lines.is_empty(), "its script is not shown");
-    assert!(model.notice.as_ref().is_some_and(|notice| notice.text.contains("Watch who takes over")));
-    let moved = play_until(&mut model, |model| model.now > Time(0));
-    assert!(moved > 0.0);
-}

@@ -6,6 +6,8 @@
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
 use crate::sim::cluster::Cluster;
+use crate::sim::event::Trigger;
+use crate::sim::statement::Statement;
 
 /// How much slower than life virtual time can pass.
 pub const STOPS: [u32; 6] = [1000, 300, 100, 30, 10, 1];
@@ -26,6 +28,10 @@ const LONGEST_FRAME: f64 = 100_000.0;
 const BUSY: u32 = 2_000;
 /// Without flights, an event every so often.
 const STILL_BEAT: f64 = 800_000.0;
+/// How long a scenario waits at a note, in microseconds for each character.
+const READING_TIME: f64 = 55_000.0;
+/// How many times faster slow time passes while the visitor only waits for an election timer.
+const FAST_FORWARD: f64 = 4.0;
 
 /// Whether time moves, and how fast.
 #[derive(Clone, Debug)]
@@ -44,6 +50,12 @@ pub struct Playback {
     rest: f64,
     /// When still: how long the latest event has been seen.
     seen: f64,
+    /// Whether a scenario plays: time waits at each note, and doesn't stop at a broken invariant.
+    pub(crate) narrates: bool,
+    /// Microseconds that are left to read the current note.
+    pub(crate) reading: f64,
+    /// Whether the visitor only waits for an election timer.
+    pub(crate) fast_forwards: bool,
 }
 
 /// How fast time passes at this moment, and why.
@@ -53,7 +65,7 @@ pub enum Pace {
     Toward(Time),
     /// As fast as gives a new cluster a leader in two seconds.
     UntilLeader,
-    /// Over a stretch in which nothing is in flight.
+    /// Over a stretch in which nothing is in flight, or nothing happens until a timer runs out.
     Quiet,
     /// As chosen.
     Chosen,
@@ -66,7 +78,18 @@ impl Playback {
     pub fn new(player: &Player, still: bool) -> Playback {
         let until_leader = first_election(&player.watched().cluster)
             .map(|at| (at.0 as f64 / FIRST_ELECTION, Time(at.0.saturating_mul(ELECTIONS))));
-        Playback { playing: true, held: false, stop: FIRST_STOP, still, until_leader, rest: 0.0, seen: 0.0 }
+        Playback {
+            playing: true,
+            held: false,
+            stop: FIRST_STOP,
+            still,
+            until_leader,
+            rest: 0.0,
+            seen: 0.0,
+            narrates: false,
+            reading: 0.0,
+            fast_forwards: false,
+        }
     }
 
     /// Whether time moves.
@@ -76,7 +99,7 @@ impl Playback {
 
     /// How many microseconds of the run pass in each of the wall's, if a slow pace was chosen, until the next event.
     pub fn glides(&self, player: &Player) -> Option<f64> {
-        let is_even = matches!(self.pace(player), Pace::Chosen | Pace::Quiet);
+        let is_even = matches!(self.pace(player), Pace::Chosen | Pace::Quiet) && self.reading <= 0.0;
         (self.moves() && self.slowed() >= SLOW && is_even).then(|| self.rate(player))
     }
 
@@ -108,6 +131,10 @@ impl Playback {
 
     /// Lets `wall` microseconds of the wall's time pass. It stops by itself when an invariant breaks.
     pub fn advance(&mut self, player: &mut Player, wall: f64) {
+        if self.reading > 0.0 {
+            self.reading -= wall;
+            return;
+        }
         let wall = wall.clamp(0.0, LONGEST_FRAME);
         let violations = broken(player);
         if self.pace(player) == Pace::Still {
@@ -115,8 +142,18 @@ impl Playback {
         } else {
             self.flow(player, wall, violations);
         }
-        if broken(player) > violations {
+        if broken(player) > violations && !self.narrates {
             self.playing = false;
+        }
+    }
+
+    /// Leaves time to read if the latest event is a scenario's note.
+    pub(crate) fn wait_at_note(&mut self, player: &Player) {
+        if self.narrates
+            && let Some(Trigger::Act(statement)) = player.events().last().map(|event| &event.trigger)
+            && let Statement::Note(text) = &**statement
+        {
+            self.reading = READING_TIME * text.len() as f64;
         }
     }
 
@@ -125,6 +162,7 @@ impl Playback {
         if self.seen >= STILL_BEAT {
             self.seen = 0.0;
             player.step();
+            self.wait_at_note(player);
         }
     }
 
@@ -132,7 +170,7 @@ impl Playback {
     fn flow(&mut self, player: &mut Player, wall: f64, violations: usize) {
         let mut left = wall;
         let mut events = 0;
-        while left > 0.0 && events < BUSY && broken(player) == violations {
+        while left > 0.0 && events < BUSY && broken(player) == violations && self.reading <= 0.0 {
             let rate = self.rate(player);
             let reach = self.rest + left * rate;
             match player.next_at().map(|at| (at - player.now()).0 as f64) {
@@ -141,6 +179,7 @@ impl Playback {
                     self.rest = 0.0;
                     events += 1;
                     player.step();
+                    self.wait_at_note(player);
                     self.look_for_a_leader(player);
                 }
                 _ => {
@@ -171,6 +210,7 @@ impl Playback {
             _ if self.hurries(player) => Pace::UntilLeader,
             _ if self.still => Pace::Still,
             Some(stretch) if stretch / QUIET > self.chosen() => Pace::Quiet,
+            _ if self.fast_forwards && self.slowed() >= SLOW => Pace::Quiet,
             _ => Pace::Chosen,
         }
     }
@@ -179,7 +219,10 @@ impl Playback {
     fn rate(&self, player: &Player) -> f64 {
         match self.pace(player) {
             Pace::UntilLeader => self.until_leader.map_or(1.0, |(rate, _)| rate),
-            Pace::Quiet => quiet_stretch(player).unwrap_or(QUIET) / QUIET,
+            Pace::Quiet => {
+                let least = if self.fast_forwards { FAST_FORWARD * self.chosen() } else { 0.0 };
+                least.max(quiet_stretch(player).unwrap_or_default() / QUIET)
+            }
             Pace::Chosen | Pace::Still | Pace::Toward(_) => self.chosen(),
         }
     }

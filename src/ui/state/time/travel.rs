@@ -134,6 +134,14 @@ pub(crate) fn seek(model: &mut Model, time: Time) {
     arrived(model);
 }
 
+/// Goes to a moment, and describes the event that led to it.
+pub(crate) fn go_to_event(model: &mut Model, moment: Moment) {
+    depart(model);
+    head_for(model, moment);
+    arrived(model);
+    tell_of_it(model);
+}
+
 /// Goes to the moment before an invariant first broke.
 pub(crate) fn go_before_violation(model: &mut Model) {
     depart(model);

@@ -1,5 +1,7 @@
 //! What is open and how it looks.
 
+use crate::ui::state::types::panes::{Pane, Panes};
+
 /// What is open and how it looks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Screen {
@@ -21,6 +23,12 @@ pub struct Screen {
     pub dialog: Option<Dialog>,
     /// Whether servers are being put into groups, for a partition.
     pub parting: bool,
+    /// The panes that the visitor opened.
+    pub open: Panes,
+    /// While presenting, the panes that come back afterwards.
+    pub(crate) open_at_desk: Panes,
+    /// Whether lessons show the history. They do until it is closed, whatever is open outside them.
+    pub(crate) lesson_history: bool,
 }
 
 /// What a reader chooses for this and all later visits.
@@ -84,6 +92,8 @@ pub enum Panel {
     Rail,
     /// The lesson in it.
     Learn,
+    /// What the marks mean.
+    Legend,
 }
 
 /// What lies over everything.
@@ -109,6 +119,14 @@ pub enum Dialog {
     Beside,
     /// The address of the run.
     Share,
+    /// All scenarios.
+    Scenarios,
+    /// Term, leader, majority and the guarantees that are checked.
+    Health,
+    /// The short answer to *Why?*.
+    Why,
+    /// What a phone's header has no room for.
+    Menu,
 }
 
 impl Screen {
@@ -123,6 +141,9 @@ impl Screen {
             panel: Panel::Logs,
             dialog: None,
             parting: false,
+            open: Panes::default(),
+            open_at_desk: Panes::default(),
+            lesson_history: true,
         }
     }
 
@@ -130,6 +151,28 @@ impl Screen {
     pub(crate) fn show_rail(&mut self, tab: Rail) {
         self.panel = if tab == Rail::Learn { Panel::Learn } else { Panel::Rail };
         (self.rail, self.folded) = (tab, false);
+        self.open.set(Pane::Console, true);
+    }
+
+    /// Starts or ends the presenter view. It starts without panes, except for a lesson.
+    pub(crate) fn set_presenting(&mut self, present: bool) {
+        let is_learning = self.rail == Rail::Learn && self.open.has(Pane::Console);
+        match (self.present, present) {
+            (false, true) => self.open_at_desk = std::mem::take(&mut self.open),
+            (true, false) => self.open = self.open_at_desk,
+            (false, false) | (true, true) => return,
+        }
+        (self.present, self.panel) = (present, Panel::Logs);
+        if is_learning {
+            self.show_rail(Rail::Learn);
+        }
+    }
+
+    /// Returns the panes that are open at the next visit. A lesson isn't: its address opens it.
+    pub(crate) fn lasting_panes(&self) -> Panes {
+        let mut panes = if self.present { self.open_at_desk } else { self.open };
+        panes.set(Pane::Console, panes.has(Pane::Console) && self.rail != Rail::Learn);
+        panes
     }
 
     /// Whether it is dark now. A room is rarely dark: on a projector only who chose it has it so.
@@ -166,6 +209,28 @@ impl Panel {
             Panel::Server => "server",
             Panel::Rail => "rail",
             Panel::Learn => "learn",
+            Panel::Legend => "legend",
+        }
+    }
+
+    /// Returns the pane that shows the same on a large screen; `None` for the logs, which are always there.
+    pub(crate) fn pane(self) -> Option<Pane> {
+        match self {
+            Panel::Logs => None,
+            Panel::History => Some(Pane::History),
+            Panel::Server => Some(Pane::Inspector),
+            Panel::Rail | Panel::Learn => Some(Pane::Console),
+            Panel::Legend => Some(Pane::Legend),
+        }
+    }
+
+    /// Returns the panel that shows a pane on a phone.
+    pub(crate) fn of(pane: Pane) -> Panel {
+        match pane {
+            Pane::Console => Panel::Rail,
+            Pane::History => Panel::History,
+            Pane::Inspector => Panel::Server,
+            Pane::Legend => Panel::Legend,
         }
     }
 }

@@ -21,6 +21,8 @@ pub struct Sharing {
     pub digest: Option<(Digest, Moment)>,
     /// What came of copying it.
     pub said: String,
+    /// Whether the dialog was opened to make an assignment.
+    pub is_assignment: bool,
 }
 
 /// What can be done about it.

@@ -1,4 +1,4 @@
-//! One row under the picture with what can be done to what is chosen: for a projector and a phone, which
+//! One row under the picture with what can be done to what is chosen: for a projector and an embedded page, which
 //! have no inspector beside the stage, and anywhere while servers are being put into groups.
 
 use yew::prelude::*;
@@ -31,17 +31,15 @@ pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, deed: &Callbac
     if let Some(groups) = groups {
         return html! { <div key="parting" class="stage-bar parting">{ parting(groups, deed) }</div> };
     }
-    let chosen = chosen(scene, selection, deed);
-    let cut = scene.links.iter().any(|mark| mark.cut.0 || mark.cut.1);
     html! {
-        <div key="deeds" class="stage-bar">
-            <div class={classes!("chosen-deeds", selection.is_none().then_some("none"))}>{ chosen }</div>
-            <span class="quiet">{ "Draw across links to cut them." }</span>
-            { elsewhere(&props.next_set.statement().to_string(), msg::Deed::SetX, props) }
-            { elsewhere("Add server", msg::Deed::AddServer, props) }
-            { button("Partition", true, Deed::Part(true), deed) }
-            { button("Heal", cut, Deed::Say(Statement::Heal(None)), deed) }
-        </div>
+        if let Some(selected) = selection {
+            <div key="deeds" class="stage-bar">
+                { chosen(scene, selection, deed) }
+                if matches!(selected, Selection::Client(_)) {
+                    <button class="btn" onclick={props.deed.reform(|_| msg::Deed::SetX)}>{ props.next_set.statement().to_string() }</button>
+                }
+            </div>
+        }
     }
 }
 
@@ -59,12 +57,6 @@ pub fn chosen(scene: &Scene, selection: Option<Selection>, deed: &Callback<Deed>
 fn button(word: &str, can: bool, does: Deed, deed: &Callback<Deed>) -> Html {
     let press = deed.reform(move |_: MouseEvent| does.clone());
     html! { <button class="btn" disabled={!can} onclick={press}>{ word }</button> }
-}
-
-/// What stands beside the transport on larger screens.
-fn elsewhere(word: &str, does: msg::Deed, props: &Props) -> Html {
-    let press = props.deed.reform(move |_: MouseEvent| does);
-    html! { <button class="btn phone-only" onclick={press}>{ word }</button> }
 }
 
 fn parting(groups: &Groups, deed: &Callback<Deed>) -> Html {

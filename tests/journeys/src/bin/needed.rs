@@ -117,7 +117,7 @@ async fn visit(page: &Page, begins: bool, number: usize) -> Vec<u32> {
     // In another page it begins with what comes soon.
     let within = if !begins && number % 4 == 3 { "?embed" } else { "" };
     page.go(&(page.address().await + within)).await;
-    let after = 90_000.min(6_000 * frame); // six hundred frames are enough, for time is slow by then
+    let after = 60_000.min(6_000 * frame); // six hundred frames are enough, for time is slow by then
     let ran = page.ask_and_wait(VISIT, vec![json!(begins), json!(300), json!(after)]).await;
     page.devtools("Page.removeScriptToEvaluateOnNewDocument", added).await;
     ran

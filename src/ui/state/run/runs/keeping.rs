@@ -20,7 +20,10 @@ pub fn is_to_be_kept(model: &Model) -> bool {
 }
 
 fn is_touched(model: &Model) -> bool {
-    !model.player.recording().acts.is_empty() || model.player.recording().setup != Model::first_setup()
+    let recording = model.player.recording();
+    let is_changed =
+        recording.acts.len() > usize::from(model.guide.wrote) || recording.setup != Model::first_setup();
+    is_changed && model.guide.watched().is_none()
 }
 
 /// A run that is not kept would be lost.

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use crate::examples::scenarios::SCENARIOS;
 use crate::recording::link::MARK;
 use crate::recording::{Origin, Player, Recording, Unread};
 use crate::script::Script;
@@ -19,7 +18,7 @@ use crate::ui::state::run::kept::{self, Kept, Unkept};
 use crate::ui::state::run::runs::keeping::{may_leave, touched};
 use crate::ui::state::run::runs::{Change, Shelved, mark, say};
 use crate::ui::state::run::{branches, sharing};
-use crate::ui::state::time::travel::{self, arrived, take_up};
+use crate::ui::state::time::travel::{arrived, take_up};
 
 /// So many statements of a run are shown again when it is opened.
 const SHOWN: usize = 30;
@@ -44,24 +43,10 @@ pub fn resume(model: &mut Model, kept: Vec<Shelved>, left: Option<(String, Strin
     }
 }
 
-/// Opens a scenario at its beginning, and lets it play. A notice says what to look for.
-pub(crate) fn play_scenario(model: &mut Model, id: &str) {
-    let Some(scenario) = SCENARIOS.iter().find(|scenario| scenario.id == id) else { return };
-    if begin_with(model, Some(scenario.title.into()), scenario.script, false) {
-        // Whoever watches a story has no use for its script.
-        model.stepping = None;
-        Rc::make_mut(&mut model.talk).clear();
-        travel::go_to_start(model);
-        model.playback.playing = true;
-        let text = format!("{} {}", scenario.text, scenario.watch);
-        model.notice = Some(Notice { text, offer: None });
-    }
-}
-
-/// Begins a run that was planned, or a situation, with a script of its own. Returns whether it began.
-pub(crate) fn begin_with(model: &mut Model, name: Option<String>, script: &str, play: bool) -> bool {
+/// Begins a run that was planned, or a situation, with a script of its own.
+pub(crate) fn begin_with(model: &mut Model, name: Option<String>, script: &str, play: bool) {
     if !may_leave(model) {
-        return false;
+        return;
     }
     let name = name.map_or_else(|| model.runs.fresh(), |name| model.runs.free(&name));
     match branches::instead(model, |model| act_out(model, script, 0)) {
@@ -71,11 +56,9 @@ pub(crate) fn begin_with(model: &mut Model, name: Option<String>, script: &str, 
             model.playback.playing = play;
             model.screen.dialog = None;
             touched(model);
-            true
         }
         Err(why) => {
             model.runs.said = format!("It cannot begin: {why}.");
-            false
         }
     }
 }
@@ -142,6 +125,7 @@ pub(crate) fn open_recording(model: &mut Model, kept: Kept, origin: Origin) -> R
     let mut player = Player::open(kept.recording).map_err(|refused| refused.to_string())?;
     player.came_from(origin);
     model.begin_with(player);
+    Rc::make_mut(&mut model.talk).clear();
     model.playback.playing = false;
     model.playback.stop = kept.stop.unwrap_or(model.playback.stop);
     take_up(model, kept.now, kept.end);
@@ -189,6 +173,7 @@ pub(crate) fn act_out(model: &mut Model, text: &str, place: usize) -> Result<(),
     };
     let first = (0..lines.len()).find(|place| !begins(&mut beginning, *place)).unwrap_or(lines.len());
     model.begin(beginning.setup).map_err(|refused| refused.to_string())?;
+    Rc::make_mut(&mut model.talk).clear();
     model.playback.playing = false;
     let setup = model.player.recording().setup.clone();
     let said: Vec<(usize, String)> =

@@ -1,0 +1,92 @@
+//! The idea behind what is happening: what to notice after an action, and the short answer to *Why?*.
+
+use super::action::Action;
+use super::scene::Scene;
+use super::writes;
+use crate::check::Violation;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::Event;
+use crate::sim::statement::Statement;
+use crate::why::{self, Explanation, Subject};
+use crate::words::language::{Phrase, phrase};
+
+/// What there is to learn from this moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Insight {
+    /// The idea in a few words.
+    pub title: String,
+    /// The idea in two sentences.
+    pub text: String,
+    /// What became of the latest writes, oldest first; empty if nothing was written.
+    pub writes: Vec<String>,
+}
+
+/// Why things are as they are, cause first.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reason {
+    /// The cause.
+    pub cause: String,
+    /// What follows from it.
+    pub follows: String,
+    /// What helps; empty if nothing is wrong.
+    pub helps: String,
+    /// The statements that carry out what helps.
+    pub remedy: Vec<Statement>,
+}
+
+impl From<Explanation> for Reason {
+    fn from(Explanation { cause, follows, helps, remedy, .. }: Explanation) -> Reason {
+        Reason { cause, follows, helps, remedy }
+    }
+}
+
+/// Says what to notice after an action.
+pub fn insight(cluster: &Cluster, latest: Action) -> Insight {
+    let scene = Scene::of(cluster);
+    let (title, text) = idea(&scene, Some(latest));
+    let writes = [writes::earlier_outcome(cluster, &scene), writes::outcome(cluster, &scene)];
+    let writes = writes.iter().flatten().map(ToString::to_string).collect();
+    Insight { title: title.to_string(), text: text.to_string(), writes }
+}
+
+/// Answers *Why?* for the whole cluster: the gravest trouble if there is one, else the idea behind this moment.
+pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Reason {
+    let scene = Scene::of(cluster);
+    let waiting = cluster.clients.values().filter(|client| client.open.is_some());
+    let mut suspects = scene
+        .old_leader
+        .map(Subject::Role)
+        .into_iter()
+        .chain(waiting.map(|client| Subject::Client(client.id)));
+    let trouble = why::trouble(cluster, violations, events)
+        .or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
+    trouble.map(Reason::from).unwrap_or_else(|| {
+        let writing = scene.saver().and_then(|leader| writes::sends(cluster, leader));
+        let (cause, follows) = idea(&scene, writing.map(|_| Action::Write));
+        Reason { cause: format!("{cause}."), follows: follows.to_string(), ..Reason::default() }
+    })
+}
+
+/// Returns a title and its explanation.
+fn idea(scene: &Scene, latest: Option<Action>) -> (Phrase, Phrase) {
+    let half = phrase!("idea.half", needed = scene.needed(), voters = scene.voters.len());
+    if scene.able.is_none() || scene.stuck_leader().is_some() {
+        return (phrase!("idea.stuck"), phrase!("idea.stuck.text", half = half));
+    }
+    if scene.is_split() {
+        let has_two_leaders = scene.saver().is_some() && scene.old_leader.is_some();
+        let title = if has_two_leaders { phrase!("idea.split.two") } else { phrase!("idea.split") };
+        return (title, phrase!("idea.split.text", half = half));
+    }
+    let Some(leader) = scene.saver() else {
+        return (phrase!("idea.election"), phrase!("idea.election.text", half = half));
+    };
+    match latest {
+        Some(Action::Write) => (phrase!("idea.write"), phrase!("idea.write.text", s = leader, half = half)),
+        Some(Action::Start) => (phrase!("idea.start"), phrase!("idea.start.text", s = leader)),
+        Some(Action::Heal) => (phrase!("idea.heal"), phrase!("idea.heal.text", s = leader)),
+        Some(Action::Crash | Action::Split) | None => {
+            (phrase!("idea.leader", s = leader), phrase!("idea.leader.text", half = half))
+        }
+    }
+}

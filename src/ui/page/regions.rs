@@ -1,0 +1,193 @@
+//! Which component fills which region of the page. A pane that is closed isn't drawn at all.
+
+use yew::prelude::*;
+
+use crate::story;
+use crate::ui::base::moment::Moment;
+use crate::ui::page::App;
+use crate::ui::state::run::next_set::NextSet;
+use crate::ui::state::screen::{Dialog, Rail};
+use crate::ui::state::time::notes;
+use crate::ui::state::types::panes::Pane;
+use crate::ui::state::{guide, learning};
+use crate::ui::view::acts::{self, Acts};
+use crate::ui::view::caption::Caption;
+use crate::ui::view::dialogs::Dialogs;
+use crate::ui::view::dock::{self, Dock};
+use crate::ui::view::header::{Header, is_modified};
+use crate::ui::view::history::{self, upright};
+use crate::ui::view::inspector::Inspector;
+use crate::ui::view::legend::Legend;
+use crate::ui::view::logs::Logs;
+use crate::ui::view::rail::Rail as LeftRail;
+use crate::ui::view::ring::Ring;
+use crate::ui::view::transport::{Actions, Travel, passing};
+use crate::ui::view::{self, embed, health, notice};
+
+/// The parts of the stage that describe the whole cluster, as they were drawn last.
+#[derive(Default)]
+pub(super) struct Story {
+    headline: AttrValue,
+    is_troubled: bool,
+    health: Html,
+    acts: Html,
+    guide: Html,
+}
+
+impl App {
+    fn moment(&self) -> Moment {
+        Moment(self.model.frame.clone())
+    }
+
+    /// Returns the classes from which the stylesheets choose a layout.
+    pub(super) fn layout_classes(&self) -> Classes {
+        let model = &self.model;
+        let (screen, panes, in_lesson) = (&model.screen, model.panes(), model.learning.link.is_some());
+        let classes = [
+            ("app", true),
+            ("has-console", panes.has(Pane::Console)),
+            ("has-history", panes.has(Pane::History)),
+            ("has-inspector", panes.has(Pane::Inspector)),
+            ("has-legend", panes.has(Pane::Legend)),
+            ("bench", model.is_workbench()),
+            ("stacked", in_lesson || (screen.open.has(Pane::Inspector) && !screen.folded)),
+            ("embedded", screen.embedded),
+            ("asks", model.asked.is_some()),
+            ("is-modified", is_modified(&model.frame.cluster)),
+            ("teaches", in_lesson),
+            ("quiz", model.learning.is_asking()),
+            ("paused", !model.playback.playing),
+        ];
+        classes.into_iter().filter(|(_, applies)| *applies).map(|(class, _)| class).collect()
+    }
+
+    /// Draws the header and the left rail.
+    pub(super) fn before_the_stage(&self) -> Html {
+        let (model, send) = (&self.model, &self.send);
+        let has_other_runs = model.runs.kept.iter().any(|run| run.name != model.runs.name);
+        let plain = model.learning.link.is_some() || !(has_other_runs || model.is_workbench());
+        html! {
+            <>
+                <Header moment={self.moment()} assigned={!model.locks.is_empty()} run={model.runs.name.clone()} {plain}
+                    kept={model.runs.trouble.is_none()} send={send.clone()} />
+                if model.panes().has(Pane::Console) {
+                    <LeftRail tab={model.screen.rail} locks={model.locks} moment={self.moment()} learning={model.learning.clone()}
+                        drafts={model.drafts.clone()} showing={learning::show::is_under_way(model)} talk={model.talk.clone()}
+                        trails={model.trails.clone()} comparison={model.comparison.clone()} searching={model.searching.clone()}
+                        listing={model.listing.clone()} send={send.clone()} />
+                }
+            </>
+        }
+    }
+
+    /// Draws the inspector, the legend, dialogs and notices.
+    pub(super) fn after_the_stage(&self) -> Html {
+        let (model, send, panes) = (&self.model, &self.send, self.model.panes());
+        let open = model.screen.dialog;
+        html! {
+            <>
+                <div class="right">
+                    if panes.has(Pane::Inspector) {
+                        <Inspector moment={self.moment()} trails={model.trails.clone()} selection={model.selection}
+                            asked={model.asked.clone()} send={send.clone()} />
+                    }
+                    if panes.has(Pane::Legend) { <Legend moment={self.moment()} /> }
+                </div>
+                <Dialogs {open} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look}
+                    branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()}
+                    sharing={model.sharing.clone()} in_lesson={model.learning.link.is_some() || model.guide.watched().is_some()}
+                    moment={(open == Some(Dialog::Health)).then(|| self.moment())} reason={model.guide.reason.clone()} send={send.clone()} />
+                { notice::view(model.notice.as_ref(), model.stepping.as_deref(), send) }
+            </>
+        }
+    }
+
+    /// Draws the health line, the three buttons and the strip under them.
+    pub(super) fn story(&self) -> Story {
+        let (model, send, frame) = (&self.model, &self.send, &self.model.frame);
+        let telling = story::tell_of_run(&frame.cluster, &frame.violations, model.player.events());
+        let is_on_stage = !(model.is_workbench() || model.screen.present || model.screen.embedded);
+        let is_guided = is_on_stage && model.guide.watched().is_none() && model.stepping.is_none();
+        let next = is_guided.then(|| story::next(&frame.cluster, &model.guide.tried));
+        Story {
+            health: health::line((!model.learning.is_asking()).then_some(&telling), frame, send),
+            acts: html! { <Acts offers={story::offers(&frame.cluster)} next={next.as_ref().map(|next| next.step)} send={send.clone()} /> },
+            guide: view::guide::view(model, next.as_ref(), send),
+            is_troubled: !telling.is_healthy,
+            headline: if model.learning.is_asking() {
+                "What do you think?".into()
+            } else {
+                telling.headline.into()
+            },
+        }
+    }
+
+    /// Draws the sentence on top and the ring, between what was drawn before.
+    pub(super) fn stage(&self) -> Html {
+        let (model, send, story) = (&self.model, &self.send, &self.around.story);
+        let suggestion = guide::suggestion(model).map(|leader| (leader, acts::suggestion(leader, send)));
+        html! {
+            <main class="stage">
+                <section class="now" aria-label="What is happening">
+                    if self.begins.is_none() {
+                        <Caption told={model.reading.told.clone()} headline={guide::shows_headline(model).then(|| story.headline.clone())}
+                            troubled={story.is_troubled} playing={model.playback.playing} send={send.clone()} />
+                    }
+                    { story.health.clone() }
+                </section>
+                <div class="cluster">
+                    <Ring frame={model.frame.clone()} now={model.now} selection={model.selection} select={self.select.clone()}
+                        say={self.say.clone()} still={model.playback.still} blink={model.blink()} present={model.screen.present}
+                        lost={model.lost.clone()} parting={model.screen.parting} part={self.part.clone()} grasp={self.grasp.clone()}
+                        plain={!model.is_workbench()} quiz={model.learning.is_asking()} {suggestion}
+                        next_set={NextSet::of(model)} deed={self.deed.clone()} />
+                </div>
+                { story.acts.clone() }
+                { self.around.below.clone() }
+                { story.guide.clone() }
+            </main>
+        }
+    }
+
+    /// Draws the logs, and the history that takes their place on a phone.
+    pub(super) fn below_the_ring(&self) -> Html {
+        let model = &self.model;
+        html! {
+            <>
+                <Logs moment={self.moment()} selection={model.selection} plain={!model.is_workbench()}
+                    quiz={model.learning.is_asking()} send={self.send.clone()} />
+                { upright::view(model, &self.send) }
+            </>
+        }
+    }
+
+    /// Draws the bottom bar and the history.
+    pub(super) fn time(&self) -> Html {
+        let (model, send, screen) = (&self.model, &self.send, &self.model.screen);
+        let mut panes = model.panes();
+        panes.set(Pane::Console, panes.has(Pane::Console) && screen.rail != Rail::Learn);
+        let has_history = panes.has(Pane::History);
+        html! {
+            <section class="time" aria-label="Time">
+                <div class="transport">
+                    <Travel playing={model.playback.playing} send={send.clone()} />
+                    { passing(model.now, model.pace(), model.playback.stop, send) }
+                    if screen.embedded {
+                        { embed::way_out() }
+                    } else {
+                        if screen.present {
+                            { dock::presenter(&notes::slide(model), has_history, send) }
+                        } else if has_history && model.learning.link.is_none() {
+                            <Actions next_set={NextSet::of(model)} branch={model.branches.name().to_string()} send={send.clone()} />
+                        }
+                        <Dock {panes} panel={screen.panel} in_lesson={model.learning.link.is_some()} send={send.clone()} />
+                    }
+                </div>
+                if has_history {
+                    { history::view(model, send) }
+                    { history::overview::view(model, send) }
+                }
+            </section>
+        }
+    }
+}

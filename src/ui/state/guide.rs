@@ -1,0 +1,144 @@
+//! A visitor's first steps: the three buttons, the short answer to *Why?*, and what happens if nobody does anything.
+
+use std::rc::Rc;
+
+use crate::raft::ServerId;
+use crate::sim::statement::Statement;
+use crate::story::{self, Action, Scene, Tried};
+use crate::ui::state::learning::chore::Chore;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::{Errand, Msg};
+use crate::ui::state::notice::Notice;
+use crate::ui::state::run::acting::say;
+use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::types::guide::Guide;
+use crate::ui::state::types::panes::Pane;
+use crate::words;
+
+/// Idle microseconds after which a client writes.
+const WRITE_AFTER: f64 = 10_000_000.0;
+/// Idle microseconds after which a suggestion appears beside the leader.
+const SUGGEST_AFTER: f64 = 25_000_000.0;
+/// A longer frame means that the tab was hidden, which doesn't count as watching.
+const MAX_FRAME: f64 = 250_000.0;
+
+/// Carries out one of the three buttons, and lets time run.
+pub(crate) fn act(model: &mut Model, action: Action) {
+    for statement in story::offer(&model.frame.cluster, action).statements {
+        say(model, statement);
+    }
+    // A lesson decides itself how time runs, and counts every statement.
+    if model.learning.link.is_none() {
+        (model.playback.playing, model.guide.shortens_waits) = (true, true);
+        // The inspector may be covering the logs.
+        if !model.screen.open.has(Pane::Inspector) {
+            (model.selection, model.asked) = (None, None);
+        }
+    }
+}
+
+/// Takes note of a statement that the visitor caused.
+pub(crate) fn note(model: &mut Model, statement: &Statement) {
+    model.guide.tried.note(statement);
+    model.guide.shortens_waits = false;
+    model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
+}
+
+/// Forgets what belonged to the run before.
+pub(crate) fn reset(model: &mut Model) {
+    let Guide { tried, scenario, .. } = std::mem::take(&mut model.guide);
+    model.guide.tried = Tried { latest: None, ..tried };
+    if let Some(open) = scenario {
+        model.playback.stop = open.speed_before;
+        model.errands.push(Errand::DropAddress(open.scenario.fragment()));
+    }
+}
+
+/// Leaves any lesson or scenario and starts a fresh cluster. The run before stays among the saved runs.
+pub(crate) fn start_over(model: &mut Model) {
+    model.screen.dialog = None;
+    if !runs::may_leave(model) {
+        // The storage is full or forbidden, so the visitor has to choose.
+        let discard = Msg::Runs(Change::Forget(model.runs.name.clone()));
+        model.notice = Some(Notice::new(model.runs.said.clone(), "Discard it", discard));
+        return;
+    }
+    if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
+        screen::close(model, Pane::Console);
+    }
+    runs::change(model, Change::New);
+    model.guide.tried.actions.clear();
+    model.guide.idle = Some(0.0);
+    model.errands.extend([Errand::Learn(Chore::Address(String::new())), Errand::OpenNoRun]);
+}
+
+/// Shows the short answer to *Why?*. Time waits meanwhile, so that the answer stays true.
+pub(crate) fn explain(model: &mut Model) {
+    let frame = &model.frame;
+    model.guide.reason = Some(story::reason(&frame.cluster, &frame.violations, model.player.events()));
+    (model.screen.dialog, model.playback.held) = (Some(Dialog::Why), true);
+}
+
+/// Carries out what helps against a trouble, and lets time run.
+pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
+    (model.screen.dialog, model.asked) = (None, None);
+    statements.into_iter().for_each(|statement| say(model, statement));
+    model.playback.playing = true;
+}
+
+/// Returns the leader beside which a suggestion is shown; `None` unless the visitor has only watched for a while.
+pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
+    model.guide.idle.filter(|idle| *idle >= SUGGEST_AFTER).and_then(|_| model.frame.cluster.leader())
+}
+
+/// Does what is due after `wall` more microseconds of playing.
+pub(crate) fn tick(model: &mut Model, wall: f64) {
+    model.guide.idle = model.guide.idle.map(|idle| idle + wall.min(MAX_FRAME));
+    if model.guide.idle.is_some_and(|idle| idle >= WRITE_AFTER)
+        && !model.guide.wrote
+        && let Some(leader) = model.player.watched().cluster.leader()
+    {
+        model.guide.wrote = model.player.act(story::first_write(leader)).is_ok();
+    }
+    if model.guide.shortens_waits && !Rc::ptr_eq(&model.player.frame(), &model.frame) {
+        shorten_waits(model);
+    }
+}
+
+/// Fast-forwards to an election, and lets a client give up on a dead server.
+fn shorten_waits(model: &mut Model) {
+    let cluster = &model.player.watched().cluster;
+    let scene = Scene::of(cluster);
+    let is_electing = cluster.machines.values().any(|machine| words::role(machine) == "candidate");
+    model.playback.fast_forwards = scene.saver().is_none() && scene.able.is_some() && !is_electing;
+    // In the past, a statement would replace what came later.
+    let is_present = model.player.now() > model.latest;
+    if story::hurry(cluster).is_some_and(|timeout| is_present && model.player.act(timeout).is_ok()) {
+        runs::touched(model);
+    }
+}
+
+/// Updates what depends on the rest of the model, after each message.
+pub(crate) fn sync(model: &mut Model) {
+    let Model { guide, playback, screen, .. } = model;
+    if screen.dialog != Some(Dialog::Why) && guide.reason.take().is_some() {
+        playback.held = false;
+    }
+    guide.shows_events &= !playback.playing;
+    playback.fast_forwards &= guide.shortens_waits;
+    playback.narrates = guide.watched().is_some();
+    if !playback.narrates || !playback.playing {
+        playback.reading = 0.0;
+    }
+}
+
+/// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.
+pub(crate) fn shows_headline(model: &Model) -> bool {
+    let told = &model.reading.told;
+    let is_remark = told.at.is_some() && told.event.is_none();
+    let is_alarm = told.broken && model.guide.watched().is_none();
+    // The sentence about an event might answer a lesson's question.
+    (model.learning.is_asking() && !is_remark)
+        || !(model.is_workbench() || model.guide.shows_events || is_remark || is_alarm)
+}

@@ -1,0 +1,72 @@
+//! Scenarios in the page: each has an address and plays from its beginning. Leaving it brings back the run before.
+
+use std::rc::Rc;
+
+use crate::examples::scenarios::Scenario;
+use crate::recording::{Moment, Player, Recording};
+use crate::ui::state::learning::chore::Chore;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::{Errand, Msg};
+use crate::ui::state::notice::Notice;
+use crate::ui::state::run::assigning;
+use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::time::playback::STOPS;
+use crate::ui::state::time::travel::{arrived, take_up};
+use crate::ui::state::types::guide::OpenScenario;
+use crate::ui::state::types::panes::Pane;
+
+/// Returns the id in a fragment such as `#scenario=crash`, without what a mail or a tracker appended.
+pub(crate) fn id_in(fragment: &str) -> Option<&str> {
+    let rest = fragment.strip_prefix("#scenario=")?;
+    rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-').next()
+}
+
+/// Opens a scenario from a button, as a new entry in the browser's history.
+pub(crate) fn visit(model: &mut Model, id: &str) {
+    open(model, id);
+    model.errands.extend(model.guide.watched().map(|scenario| Errand::PushAddress(scenario.fragment())));
+}
+
+/// Opens a scenario at its beginning, playing.
+pub(crate) fn open(model: &mut Model, id: &str) {
+    let Some(scenario) = Scenario::named(id) else {
+        let text = format!("There is no scenario called `{id}`.");
+        model.notice = Some(Notice::new(text, "All scenarios", Msg::Show(Dialog::Scenarios)));
+        return;
+    };
+    if assigning::forbids(model, &Msg::Runs(Change::Scenario(scenario.id))) {
+        return;
+    }
+    if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
+        screen::close(model, Pane::Console);
+        // The lesson's address stays in the browser's history.
+        model.errands.retain(|errand| !matches!(errand, Errand::Learn(Chore::Address(_))));
+    }
+    let (run_before, speed_before) = match model.guide.scenario.take() {
+        Some(open) => (open.run_before, open.speed_before),
+        None => (runs::is_to_be_kept(model).then(|| runs::put_away(model)), model.playback.stop),
+    };
+    let (recording, end) = Recording::of_text(scenario.script).expect("a test opens every scenario");
+    model.begin_with(Player::open(recording).expect("a test opens every scenario"));
+    Rc::make_mut(&mut model.talk).clear();
+    take_up(model, Moment::default(), end);
+    model.playback.stop = STOPS.iter().position(|stop| *stop == scenario.slowed).unwrap_or(speed_before);
+    model.runs.name = model.runs.free(scenario.title);
+    model.screen.dialog = None;
+    model.guide.tried.scenarios.insert(id.into());
+    model.guide.scenario = Some(OpenScenario { scenario, is_changed: false, run_before, speed_before });
+    arrived(model);
+}
+
+/// Returns to the run that was open before the scenario, or to a fresh one.
+pub(crate) fn leave(model: &mut Model) {
+    match model.guide.scenario.as_mut().map(|open| open.run_before.take()) {
+        Some(Some((name, text))) => {
+            runs::bring_back(model, name, &text);
+            model.playback.playing = !model.is_workbench();
+        }
+        Some(None) => runs::change(model, Change::New),
+        None => {}
+    }
+}

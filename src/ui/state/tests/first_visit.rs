@@ -1,0 +1,157 @@
+//! The first screen: panes, the three buttons, and what happens if nobody does anything.
+
+use super::*;
+use crate::story::{self, Action, Step};
+use crate::ui::state::guide;
+use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::run::sharing::Share;
+use crate::ui::state::types::panes::{Pane, Panes};
+
+fn run_lines(model: &mut Model, lines: &[&str]) {
+    for line in lines {
+        assert!(hearing::hear(model, line), "{line}: {:?}", said(model));
+    }
+}
+
+fn health(model: &Model) -> String {
+    let telling = story::tell_of_run(&model.frame.cluster, &model.frame.violations, model.player.events());
+    format!("{} {}", telling.verdict, telling.meaning)
+}
+
+#[test]
+fn panes_open_when_needed_and_stay_open_for_the_next_visit() {
+    let (mut model, _) = with_a_leader();
+    assert_eq!(model.panes().write(), "inspector", "a server is selected");
+    update(&mut model, Msg::Escape);
+    assert_eq!((model.panes(), model.screen.panel), (Panes::default(), Panel::Logs));
+    update(&mut model, Msg::Step(Direction::Back));
+    assert!(!model.is_workbench() && model.errands.contains(&Errand::KeepPanes));
+    update(&mut model, Msg::Toggle(Pane::Legend));
+    let panes = Panes::read(&model.screen.lasting_panes().write());
+    let next_visit = Model::new(Remembered { panes, ..Remembered::default() });
+    assert_eq!((next_visit.panes().write().as_str(), next_visit.is_workbench()), ("history legend", true));
+}
+
+#[test]
+fn presenting_puts_the_panes_away_and_brings_them_back() {
+    let mut model = Model::new(Remembered { panes: Panes::read("console legend"), ..Remembered::default() });
+    update(&mut model, Msg::Present);
+    update(&mut model, Msg::Toggle(Pane::History));
+    assert_eq!(model.panes().write(), "history");
+    update(&mut model, Msg::Present);
+    assert_eq!(model.panes().write(), "console legend");
+}
+
+#[test]
+fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
+    let mut model = fresh();
+    watch(&mut model, 9);
+    assert!(statements(&model).is_empty());
+    watch(&mut model, 2);
+    assert_eq!((statements(&model), guide::suggestion(&model)), (vec!["SET a 5 @S1".into()], None));
+    watch(&mut model, 20);
+    assert_eq!((statements(&model).len(), guide::suggestion(&model)), (1, Some(ServerId(1))));
+    assert!(!runs::is_to_be_kept(&model), "the next visit starts fresh");
+    update(&mut model, Msg::Act(Action::Crash));
+    assert!(guide::suggestion(&model).is_none() && runs::is_to_be_kept(&model));
+}
+
+#[test]
+fn nothing_is_written_into_anybodys_run() {
+    let mut touched = fresh();
+    update(&mut touched, Msg::Share(Share::Show));
+    let linked =
+        Model::new(Remembered { fragment: touched.sharing.fragment.clone(), ..Remembered::default() });
+    let saved = Model::new(Remembered {
+        left_open: Some(("Mine".into(), kept::write(&touched))),
+        ..Remembered::default()
+    });
+    let lesson = Model::new(Remembered { fragment: "#challenge=elect-s3".into(), ..Remembered::default() });
+    for mut model in [touched, linked, saved, lesson] {
+        model.playback.playing = true;
+        watch(&mut model, 30);
+        assert_eq!((statements(&model), guide::suggestion(&model)), (vec![], None));
+    }
+}
+
+#[test]
+fn following_the_black_button_tells_the_story_within_a_minute_and_a_half() {
+    use Action::{Crash, Heal, Split, Start, Write};
+    let (mut model, mut pressed) = (fresh(), Vec::new());
+    for _ in 0..45 {
+        watch(&mut model, 2);
+        if let Step::Act(action) = story::next(&model.frame.cluster, &model.guide.tried).step {
+            if action == Heal {
+                let insight = story::insight(&model.frame.cluster, Write);
+                assert_eq!(insight.title, "Two leaders, but only one can save");
+                assert!(insight.writes[0].starts_with("x = 2 is not saved"), "{insight:?}");
+                assert_eq!(insight.writes[1], "x = 3 is saved.");
+            }
+            update(&mut model, Msg::Act(action));
+            pressed.push(action);
+        }
+    }
+    assert_eq!(pressed, [Write, Crash, Start, Split, Write, Write, Heal]);
+    assert!(matches!(story::next(&model.frame.cluster, &model.guide.tried).step, Step::Watch(_)));
+    assert!(health(&model).starts_with("Healthy."), "{}", health(&model));
+}
+
+#[test]
+fn a_write_does_not_wait_for_a_dead_server() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Act(Action::Crash));
+    update(&mut model, Msg::Act(Action::Write));
+    watch(&mut model, 20);
+    assert!(statements(&model).contains(&"timeout c1".into()), "{:?}", statements(&model));
+    assert_eq!(story::tell(&model.frame.cluster).write.as_deref(), Some("x = 1 is saved."));
+}
+
+#[test]
+fn a_cluster_in_trouble_is_not_called_healthy() {
+    let cases: [(&[&str], &str); 5] = [
+        (&["cut S2 -> S1", "cut S3 -> S1", "cut S4 -> S1"], "Nothing can be saved now."),
+        (&["cut S1 - S3"], "Not all links work."),
+        (&["set reads=local"], "Unsafe setting."),
+        (&["disk S1 3600s", "SET x 1", "run 1s"], "In trouble. S1"),
+        (&["break majority-elects", "timeout S2", "timeout S3", "run 50ms"], "A guarantee is broken"),
+    ];
+    for (lines, expected) in cases {
+        let (mut model, _) = with_a_leader();
+        run_lines(&mut model, &["run 100ms"]);
+        run_lines(&mut model, lines);
+        assert!(health(&model).starts_with(expected), "{lines:?}: {}", health(&model));
+    }
+}
+
+#[test]
+fn why_names_the_split_holds_time_and_offers_to_heal() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Act(Action::Split));
+    watch(&mut model, 20);
+    update(&mut model, Msg::Explain);
+    let reason = model.guide.reason.clone().unwrap();
+    assert!(
+        reason.cause.starts_with("S1 is cut off from S3, S4 and S5") && !model.playback.moves(),
+        "{reason:?}"
+    );
+    update(&mut model, Msg::Remedy(reason.remedy));
+    assert!(model.playback.moves() && !model.frame.cluster.network.any_cut());
+}
+
+#[test]
+fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Act(Action::Crash));
+    update(&mut model, Msg::StartOver);
+    assert!(statements(&model).is_empty() && said(&model).is_empty() && model.playback.playing);
+    assert_eq!((model.runs.name.as_str(), model.guide.tried.latest), ("Run 2", None));
+}
+
+#[test]
+fn a_situation_does_not_begin_with_the_lines_of_the_one_before() {
+    let mut model = fresh();
+    for script in ["cluster 3\nkill S1", "cluster 3\nkill S2"] {
+        update(&mut model, Msg::Runs(Change::Begin { name: None, script: script.into(), play: false }));
+    }
+    assert_eq!(said(&model), ["kill S2"]);
+}

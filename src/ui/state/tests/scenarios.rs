@@ -1,0 +1,73 @@
+//! Scenarios, their addresses, and the clicker.
+
+use super::*;
+use crate::examples::scenarios::SCENARIOS;
+use crate::story::Action;
+use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::run::sharing::Share;
+use crate::ui::state::time::notes::slide;
+
+fn at(fragment: &str) -> Model {
+    Model::new(Remembered { fragment: fragment.into(), ..Remembered::default() })
+}
+
+#[test]
+fn every_scenario_plays_from_its_link_and_leaves_time_to_read_each_note() {
+    for scenario in SCENARIOS {
+        let mut model = at(&scenario.fragment());
+        assert!(model.now == Time(0) && model.playback.playing, "{}", scenario.id);
+        let mut seconds = vec![0; slide(&model).count + 1];
+        for _ in 0..100 {
+            watch(&mut model, 1);
+            seconds[slide(&model).number] += 1;
+        }
+        assert!(seconds[1..].iter().all(|shown| *shown >= 2), "{}: {seconds:?}", scenario.id);
+        assert!(!runs::is_to_be_kept(&model));
+        update(&mut model, Msg::Share(Share::Show));
+        assert_eq!(model.sharing.fragment, scenario.fragment());
+    }
+}
+
+#[test]
+fn the_back_button_returns_to_the_run_before() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Act(Action::Crash));
+    update(&mut model, Msg::Runs(Change::Scenario("slow-disk")));
+    assert!(model.errands.contains(&Errand::PushAddress("#scenario=slow-disk".into())));
+    update(&mut model, Msg::Linked("#scenario=crash).".into()));
+    assert_eq!(model.guide.watched().map(|scenario| scenario.id), Some("crash"));
+    update(&mut model, Msg::Linked(String::new()));
+    assert_eq!((statements(&model), model.runs.name.as_str()), (vec!["kill S1".into()], "Run 1"));
+    assert_eq!((model.guide.watched(), model.playback.slowed()), (None, 100));
+}
+
+#[test]
+fn a_changed_scenario_is_the_visitors_own_run() {
+    let mut model = at("#scenario=crash");
+    watch(&mut model, 3);
+    update(&mut model, Msg::Act(Action::Split));
+    assert!(model.guide.watched().is_none() && model.errands.contains(&Errand::KeepRun));
+}
+
+#[test]
+fn an_unknown_scenario_is_named() {
+    assert_eq!(at("#scenario=crush").notice.unwrap().text, "There is no scenario called `crush`.");
+}
+
+#[test]
+fn the_clicker_goes_from_note_to_note() {
+    use Direction::{Back, Onward};
+    let mut model = at("#scenario=figure-8");
+    let numbers = [Onward, Onward, Onward, Onward, Back, Back].map(|direction| {
+        update(&mut model, Msg::Page(direction));
+        slide(&model).number
+    });
+    assert_eq!(numbers, [1, 2, 3, 4, 3, 2]);
+}
+
+#[test]
+fn without_notes_the_clicker_goes_to_turning_points() {
+    let mut model = fresh();
+    update(&mut model, Msg::Page(Direction::Onward));
+    assert!(leads(&model));
+}

@@ -1,0 +1,63 @@
+//! The notes of a run as slides: which one is current, and the clicker's way from one to the next.
+
+use crate::recording::{Moment, Timed};
+use crate::sim::statement::Statement;
+use crate::ui::base::direction::Direction;
+use crate::ui::state::model::Model;
+use crate::ui::state::time::travel;
+
+/// How far a run is among its notes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Slide {
+    /// Number of notes up to now.
+    pub number: usize,
+    /// Number of notes in the whole run.
+    pub count: usize,
+    /// The latest note; `None` before the first.
+    pub text: Option<String>,
+}
+
+/// Returns each note with the moment just after it.
+fn notes(model: &Model) -> impl DoubleEndedIterator<Item = (Moment, &String)> {
+    model.player.recording().acts.iter().filter_map(|Timed { at, nth, statement }| {
+        let Statement::Note(text) = statement else { return None };
+        Some((Moment { at: *at, after: Some(nth + 1) }, text))
+    })
+}
+
+/// Compares a note's moment with the one that is shown.
+fn compare(model: &Model, note: Moment) -> std::cmp::Ordering {
+    (note.at, note.after).cmp(&(model.player.now(), Some(model.player.watched().cluster.events_now())))
+}
+
+/// Returns how far the run is among its notes.
+pub(crate) fn slide(model: &Model) -> Slide {
+    let passed = || notes(model).filter(|(note, _)| compare(model, *note).is_le());
+    Slide {
+        number: passed().count(),
+        count: notes(model).count(),
+        text: passed().next_back().map(|(_, text)| text.clone()),
+    }
+}
+
+/// Goes to the next or previous note; if there is none, to the next or previous turning point.
+pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
+    let note = match direction {
+        Direction::Onward => notes(model).find(|(note, _)| compare(model, *note).is_gt()),
+        Direction::Back => notes(model).rfind(|(note, _)| compare(model, *note).is_lt()),
+    };
+    let note = note.map(|(note, _)| note);
+    // A scenario shows its notes under the ring.
+    model.guide.shows_events = note.is_none() || model.guide.watched().is_none();
+    match note {
+        Some(note) => travel::go_to_event(model, note),
+        None => travel::go_to_turn(model, direction),
+    }
+}
+
+/// Goes to the next note, and plays on once there was time to read it.
+pub(crate) fn skip(model: &mut Model) {
+    turn_page(model, Direction::Onward);
+    model.playback.playing = true;
+    model.playback.wait_at_note(&model.player);
+}

@@ -1,0 +1,60 @@
+//! The panes around the stage, and which of them are open.
+
+/// A part of the page that can be opened and closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pane {
+    /// The left rail: lessons, console, faults, settings and figures.
+    Console,
+    /// The run over time.
+    History,
+    /// The details of what is selected.
+    Inspector,
+    /// What the marks mean.
+    Legend,
+}
+
+impl Pane {
+    /// All panes, in the order of their buttons.
+    pub const ALL: [Pane; 4] = [Pane::Console, Pane::History, Pane::Inspector, Pane::Legend];
+
+    /// Returns its name in storage and in stylesheets.
+    pub fn id(self) -> &'static str {
+        match self {
+            Pane::Console => "console",
+            Pane::History => "history",
+            Pane::Inspector => "inspector",
+            Pane::Legend => "legend",
+        }
+    }
+}
+
+/// A set of panes; empty on a first visit.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Panes([bool; Pane::ALL.len()]);
+
+impl Panes {
+    /// Reads what [`Panes::write`] wrote. Unknown words are skipped.
+    pub fn read(text: &str) -> Panes {
+        Panes(Pane::ALL.map(|pane| text.split(' ').any(|word| word == pane.id())))
+    }
+
+    /// Writes their ids, separated by spaces.
+    pub fn write(self) -> String {
+        self.iter().map(Pane::id).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns whether this pane is in the set.
+    pub fn has(self, pane: Pane) -> bool {
+        self.0[pane as usize]
+    }
+
+    /// Adds or removes a pane.
+    pub fn set(&mut self, pane: Pane, is_open: bool) {
+        self.0[pane as usize] = is_open;
+    }
+
+    /// Returns the panes in the order of their buttons.
+    pub fn iter(self) -> impl Iterator<Item = Pane> {
+        Pane::ALL.into_iter().filter(move |pane| self.has(*pane))
+    }
+}

@@ -1,0 +1,73 @@
+//! Typing outside the command line: single keys are shortcuts, and words go to the console without doing harm.
+//!
+//! A shortcut acts at once. If the next letter shows that a word was meant, the model from before the shortcut comes back.
+
+use crate::script::{self, Known};
+use crate::ui::state::console::editing::{self, Edit};
+use crate::ui::state::console::hearing::own;
+use crate::ui::state::keys::{self, Press};
+use crate::ui::state::learning::chore::Chore;
+use crate::ui::state::model::{LastKey, Model};
+use crate::ui::state::msg::{Errand, Msg};
+use crate::ui::state::run::{assigning, runs};
+
+/// Longest pause between two letters of a word, in milliseconds.
+const MAX_PAUSE: f64 = 500.0;
+
+/// Handles a character that was typed at this time of the page. `obey` carries out a shortcut.
+pub(crate) fn press(model: &mut Model, press: &Press, now: f64, obey: fn(&mut Model, Msg)) {
+    let key = &press.key;
+    match (model.last_key.take(), keys::meaning(press)) {
+        (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
+        (Some(LastKey::Shortcut { letter, at, before }), _)
+            if now - at <= MAX_PAUSE && begins_word(model, &format!("{letter}{key}")) =>
+        {
+            restore(model, *before);
+            type_text(model, &format!("{letter}{key}"), now);
+        }
+        (_, Some(Msg::GoToCommand)) => type_text(model, "", now),
+        (_, Some(shortcut)) => {
+            let may_be_word = key.chars().all(char::is_alphabetic) && begins_word(model, key);
+            let before = may_be_word.then(|| Box::new(model.clone()));
+            obey(model, shortcut);
+            model.last_key = before.map(|before| LastKey::Shortcut { letter: key.clone(), at: now, before });
+        }
+        (_, None) => type_text(model, key, now),
+    }
+}
+
+/// Returns whether a line of the console can begin with these letters.
+fn begins_word(model: &Model, letters: &str) -> bool {
+    let (cluster, letters) = (&model.frame.cluster, letters.to_lowercase());
+    let begins = |word: &str| word.to_lowercase().starts_with(&letters);
+    let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
+    is_client
+        || script::synonyms().any(begins)
+        || own::offers("", cluster).iter().any(|word| begins(word))
+        || script::complete("", &Known::of(cluster)).words.iter().any(|word| begins(word))
+}
+
+/// Appends text to the command line, and opens it.
+fn type_text(model: &mut Model, text: &str, now: f64) {
+    editing::edit(model, Edit::Draft(format!("{}{text}", model.talk.input)));
+    model.errands.push(Errand::FillLine);
+    model.last_key = Some(LastKey::Typed { at: now });
+}
+
+/// Takes a shortcut back, together with what it changed in the browser.
+fn restore(model: &mut Model, before: Model) {
+    let after = std::mem::replace(model, before);
+    model.reading.edition = after.reading.edition;
+    model.runs.kept.clone_from(&after.runs.kept);
+    // Both models share the trails, so they hold what is taken back.
+    model.trails = Default::default();
+    model.trails.0.borrow_mut().follow(model.player.events());
+    model.errands.extend([Errand::Paint, Errand::KeepLook]);
+    if let Some(link) = &model.learning.link {
+        model.errands.push(Errand::Learn(Chore::Address(assigning::locked(&link.fragment(), model.locks))));
+    }
+    runs::touched(model);
+    if runs::is_to_be_kept(&after) && !runs::is_to_be_kept(model) {
+        model.errands.push(Errand::ForgetRun(after.runs.name));
+    }
+}

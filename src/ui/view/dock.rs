@@ -1,0 +1,76 @@
+//! The right end of the bottom bar: the buttons that open panes, and the presenter's.
+
+use yew::prelude::*;
+
+use crate::ui::base::direction::Direction;
+use crate::ui::draw::icons::{self, Outline};
+use crate::ui::state::learning::learn::Learn;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::screen::Panel;
+use crate::ui::state::time::notes::Slide;
+use crate::ui::state::types::panes::{Pane, Panes};
+use crate::ui::view::button::{button, icon_button, sends};
+
+/// What is open.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub panes: Panes,
+    /// What a phone shows under the ring.
+    pub panel: Panel,
+    pub in_lesson: bool,
+    pub send: Callback<Msg>,
+}
+
+/// Draws the buttons twice: a large screen shows any number of panes, a phone one at a time.
+#[component]
+pub(crate) fn Dock(props: &Props) -> Html {
+    let send = &props.send;
+    let toggle = |pane: Pane| tab(label(pane), props.panes.has(pane), Msg::Toggle(pane), send);
+    let home = if props.in_lesson { Msg::Learn(Learn::Show) } else { Msg::Panel(Panel::Logs) };
+    let choose = |label, panel: Panel| {
+        let is_open = props.panel == panel;
+        tab(
+            label,
+            is_open,
+            if is_open || panel == Panel::Learn { home.clone() } else { Msg::Panel(panel) },
+            send,
+        )
+    };
+    html! {
+        <>
+            <div class="dock wide-only" role="group" aria-label="Panels">{ for Pane::ALL.into_iter().map(toggle) }</div>
+            <div class="phone-tabs" role="group" aria-label="Panel">
+                if props.in_lesson { { choose((Outline::BOOK, "Lesson"), Panel::Learn) } }
+                { choose((Outline::LOGS, "Logs"), Panel::Logs) }
+                { for Pane::ALL.into_iter().map(|pane| choose(label(pane), Panel::of(pane))) }
+            </div>
+        </>
+    }
+}
+
+fn label(pane: Pane) -> (Outline, &'static str) {
+    match pane {
+        Pane::Console => (Outline::CONSOLE, "Console"),
+        Pane::History => (Outline::HISTORY, "History"),
+        Pane::Inspector => (Outline::INSPECTOR, "Inspector"),
+        Pane::Legend => (Outline::LEGEND, "Legend"),
+    }
+}
+
+fn tab((icon, name): (Outline, &'static str), is_open: bool, msg: Msg, send: &Callback<Msg>) -> Html {
+    html! { <button class="btn plain" aria-pressed={is_open.to_string()} onclick={sends(msg, send)}>{ icon.view() }{ name }</button> }
+}
+
+/// Draws the buttons that do what a clicker does, and the way out of the presenter view.
+pub(crate) fn presenter(slide: &Slide, has_history: bool, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="clicker" role="group" aria-label="Presenting">
+            if slide.count > 0 { <span>{ format!("{} of {}", slide.number + 1, slide.count + 1) }</span> }
+            { button("btn page", "Back", Msg::Page(Direction::Back), send) }
+            { button("btn page primary", "Next", Msg::Page(Direction::Onward), send) }
+            { tab(label(Pane::History), has_history, Msg::Toggle(Pane::History), send) }
+            { button("btn plain", "Start over", Msg::StartOver, send) }
+            { icon_button("btn plain", icons::close(), "End presenting", Msg::Present, send) }
+        </div>
+    }
+}

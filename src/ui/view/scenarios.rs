@@ -1,0 +1,70 @@
+//! Scenarios as cards with a small picture each.
+
+use yew::prelude::*;
+
+use crate::examples::scenarios::{SCENARIOS, Scenario};
+use crate::ui::state::msg::Msg;
+use crate::ui::state::run::runs::Change;
+use crate::ui::state::screen::Dialog;
+use crate::ui::view::button::{button, sends};
+
+/// The scenarios of the first screen: those that the three buttons don't show anyway.
+const FEATURED: [&str; 3] = ["six-hour-outage", "stale-read", "slow-disk"];
+
+/// A server in a picture: its centre, its hue, and whether it wears a crown.
+type Disc = (u8, u8, &'static str, bool);
+
+/// The lines and servers of each scenario's picture, in the order of [`SCENARIOS`].
+const PICTURES: [(&str, &[Disc]); SCENARIOS.len()] = [
+    ("M18 30l16 16M34 30L18 46M42 38h9", &[(66, 38, "hue-2", true)]),
+    ("M42 8h8v50h-8zM42 20h8M42 33h8M42 46h8", &[(21, 40, "hue-1", true), (71, 40, "hue-2", true)]),
+    (
+        "M46 19L22 50H38M46 19L70 50H54M42 45l8 10M50 45l-8 10",
+        &[(46, 19, "hue-1", false), (22, 50, "hue-2", true), (70, 50, "hue-3", true)],
+    ),
+    ("M37 14h42v28H50l-10 7v-7h-3zM53 24a5 4 0 1 1 5 4v3M58 36v.1", &[(19, 44, "hue-1", true)]),
+    (
+        "M35 38h15M50 22v24a14 5 0 0 0 28 0V22a14 5 0 0 0-28 0a14 5 0 0 0 28 0M64 34v6l4 3",
+        &[(26, 38, "hue-1", true)],
+    ),
+    ("M42 12h34v11H42zM42 28h34v11H42zM42 44h34v11H42zM82 7L37 60", &[(20, 38, "hue-2", true)]),
+];
+
+/// Where the cards' messages go.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub send: Callback<Msg>,
+}
+
+/// Draws the three cards of the first screen.
+#[component]
+pub(crate) fn Featured(props: &Props) -> Html {
+    html! {
+        <>
+            <div class="guide-head">
+                <h2>{ "Or watch what can go wrong" }</h2>
+                { button("link-button", "All scenarios", Msg::Show(Dialog::Scenarios), &props.send) }
+            </div>
+            { cards(|scenario| FEATURED.contains(&scenario.id), &props.send) }
+        </>
+    }
+}
+
+/// Draws a card for each wanted scenario.
+pub(crate) fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> Html {
+    let card = |(scenario, (lines, discs)): (&'static Scenario, (&'static str, &[Disc]))| {
+        html! {
+            <button class="scenario-card" onclick={sends(Msg::Runs(Change::Scenario(scenario.id)), send)}>
+                <svg viewBox="0 0 92 66" aria-hidden="true"><path d={lines} />{ for discs.iter().map(disc) }</svg>
+                <span><b>{ scenario.title }</b><small>{ scenario.text }{ " " }{ scenario.watch }</small></span>
+            </button>
+        }
+    };
+    let wanted = SCENARIOS.iter().zip(PICTURES).filter(|(scenario, _)| is_wanted(scenario));
+    html! { <div class="scenario-cards">{ for wanted.map(card) }</div> }
+}
+
+fn disc(&(x, y, hue, leads): &Disc) -> Html {
+    let crown = leads.then_some("M-7-12v-8l4 4 3-6 3 6 4-4v8z");
+    html! { <g class={hue} transform={format!("translate({x} {y})")}><circle r="9" /><path d={crown} /></g> }
+}
