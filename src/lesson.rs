@@ -10,8 +10,11 @@
 
 pub mod challenge;
 pub mod code;
+pub mod data;
+pub mod describe;
 pub mod pasted;
 pub mod stage;
+pub mod verdict;
 
 #[cfg(feature = "texts")]
 pub mod check;
@@ -34,13 +37,17 @@ mod tests;
 use std::fmt::{self, Display, Formatter};
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 pub use challenge::{Challenge, Grade};
 pub use stage::Stage;
 
-use crate::script::line::Condition;
+use crate::script::line::{Claim, Condition};
+use crate::script::{Line, parse_line};
 
-/// A piece of a text, and where it stands.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A piece of text with its position in a file. JSON keeps only the text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "String", into = "String")]
 pub struct Passage {
     /// The file.
     pub file: Arc<str>,
@@ -50,8 +57,9 @@ pub struct Passage {
     pub text: String,
 }
 
-/// A condition, and where it stands.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A condition with its source text. JSON keeps only the text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "Passage", into = "Passage")]
 pub struct Goal {
     /// As it is written.
     pub said: Passage,
@@ -84,6 +92,42 @@ impl Passage {
     /// A fault so many lines below its first.
     pub fn fault_at(&self, below: usize, message: impl Into<String>) -> Fault {
         Fault { file: self.file.clone(), line: self.line + below, message: message.into() }
+    }
+}
+
+impl From<String> for Passage {
+    fn from(text: String) -> Passage {
+        Passage { file: Arc::from("the lesson"), line: 1, text }
+    }
+}
+
+impl From<Passage> for String {
+    fn from(passage: Passage) -> String {
+        passage.text
+    }
+}
+
+impl From<Goal> for Passage {
+    fn from(goal: Goal) -> Passage {
+        goal.said
+    }
+}
+
+impl TryFrom<Passage> for Goal {
+    type Error = Fault;
+
+    fn try_from(said: Passage) -> Result<Goal, Fault> {
+        let line = format!("expect {}", said.text);
+        match parse_line(&line) {
+        Ok(Some(Line::Expect(condition))) => match condition.claim {
+            Claim::Sent(..) | Claim::Fired(..) | Claim::Refused => Err(said.fault(
+                "expected a condition that lasts; `sent`, `fired` and `refused` are about one statement only",
+            )),
+            _ => Ok(Goal { said, condition }),
+        },
+        Ok(_) => Err(said.fault("expected a condition, as in `leader S2` or `S1 commit=2`")),
+        Err(error) => Err(said.fault(format!("{}: {}", said.text, error.message))),
+    }
     }
 }
 

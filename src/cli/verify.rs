@@ -8,12 +8,11 @@ use clap::Args;
 use super::file;
 use super::lesson::read;
 use super::output::Output;
-use crate::lesson::code::{Code, Unconfirmed};
+use crate::lesson::code::Unconfirmed;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::pasted::codes;
-use crate::recording::CORE;
+use crate::lesson::verdict::judge;
 use crate::script::error::escaped;
-use crate::script::print_span;
 
 /// The most bytes of a file of codes.
 const MAX_BYTES: usize = 16 << 20;
@@ -51,8 +50,8 @@ pub fn verify(arguments: &Verify) -> ExitCode {
         }
     }
     for code in &codes {
-        match one(&course, code) {
-            Ok(line) => output.line(line),
+        match judge(course.editions(), code) {
+            Ok(confirmed) => output.line(confirmed.to_string()),
             Err(Unconfirmed::Failed(why)) => {
                 is_fine = false;
                 output.line(format!("refused: {why}"));
@@ -81,28 +80,6 @@ fn codes_in(argument: &str) -> Result<Vec<String>, String> {
     Ok(if codes.is_empty() { vec![text] } else { codes })
 }
 
-fn one(course: &Course, code: &str) -> Result<String, Unconfirmed> {
-    let code = Code::read(code).map_err(Unconfirmed::Failed)?;
-    let challenge = course.challenge_of(&code).map_err(Unconfirmed::Failed)?;
-    let name = &code.challenge;
-    let grade = code.confirm(challenge).map_err(|unconfirmed| match unconfirmed {
-        Unconfirmed::Failed(why) => Unconfirmed::Failed(format!("{name}: {why}")),
-        Unconfirmed::OtherVersion(why) => {
-            let core = code.origin.core;
-            Unconfirmed::OtherVersion(format!(
-                "{name}: made with another version of Raftarium (core {core}, this one has {CORE}), which played it \
-                 differently; in this one {why}"
-            ))
-        }
-    })?;
-    let actions = if grade.actions == 1 { "1 action".into() } else { format!("{} actions", grade.actions) };
-    Ok(format!(
-        "{name}: the goal is reached, in {actions} (par {}), after {}",
-        challenge.par,
-        print_span(grade.took)
-    ))
-}
-
 fn course(folder: Option<&Path>) -> Result<Course, String> {
     let files: Files = match folder {
         Some(folder) => read(folder)?,
@@ -123,11 +100,13 @@ macro_rules! built_in {
 built_in!(
     "break-the-restriction",
     "bug-of-2015",
+    "commit-alone",
     "depose-without-a-crash",
     "do-it-twice",
     "earlier/outlive-two.1",
     "earlier/stop-the-service.1",
     "elect-s3",
+    "everybody-wins",
     "grow-to-five",
     "hand-over",
     "keep-the-leader",
@@ -146,5 +125,6 @@ built_in!(
     "two-leaders",
     "unknown-and-impossible",
     "unknown-but-happened",
+    "vote-for-both",
     "vote-twice",
 );

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use super::code::Code;
 use super::markdown::{self, Section};
 use super::read::{self, Lesson, Sheet};
+use super::verdict::find_edition;
 use super::{Challenge, Fault, Passage};
-use crate::script::error::escaped;
 
 /// The folder of earlier editions, in that of the challenges: `earlier/NAME.1.md`.
 const EARLIER: &str = "earlier/";
@@ -97,15 +97,12 @@ impl Course {
     /// # Errors
     /// If there is no such challenge, or no such edition of it.
     pub fn challenge_of(&self, code: &Code) -> Result<&Challenge, String> {
-        let name = &code.challenge;
-        let editions = self.challenges.iter().chain(&self.earlier).map(|sheet| &sheet.challenge);
-        let mut editions = editions.filter(|challenge| challenge.id == *name).peekable();
-        if editions.peek().is_none() {
-            return Err(format!("there is no challenge {}", escaped(name)));
-        }
-        editions
-            .find(|challenge| code.is_for(challenge))
-            .ok_or_else(|| format!("{name}: the code was made for another version of this challenge"))
+        find_edition(self.editions(), code)
+    }
+
+    /// Returns the current and earlier editions of all challenges.
+    pub fn editions(&self) -> impl Iterator<Item = &Challenge> {
+        self.challenges.iter().chain(&self.earlier).map(|sheet| &sheet.challenge)
     }
 
     /// The list that a file holds.

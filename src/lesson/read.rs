@@ -6,11 +6,11 @@ mod head;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::data::Dial;
 use super::markdown::{Block, Page, Section, page};
 use super::{Challenge, Fault, Goal, Passage};
 use crate::raft::Micros;
-use crate::script::line::Claim;
-use crate::script::{Line, parse_line};
+use crate::script::parse_line;
 use crate::store::duration;
 
 pub use ask::{Ask, Choice};
@@ -85,6 +85,8 @@ pub struct Task {
     pub hints: Vec<Passage>,
     /// What just happened and what to notice, said once the goal is reached.
     pub then: Option<Passage>,
+    /// A slider for the setting that the task is about.
+    pub dial: Option<Dial>,
     /// A script that reaches the goal.
     pub solution: Passage,
 }
@@ -177,16 +179,21 @@ pub fn challenge(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (O
 /// # Errors
 /// If it is no condition, or one that does not last.
 pub fn goal(said: Passage) -> Result<Goal, Fault> {
-    let line = format!("expect {}", said.text);
-    match parse_line(&line) {
-        Ok(Some(Line::Expect(condition))) => match condition.claim {
-            Claim::Sent(..) | Claim::Fired(..) | Claim::Refused => Err(said.fault(
-                "expected a condition that lasts; `sent`, `fired` and `refused` tell of one statement only",
-            )),
-            _ => Ok(Goal { said, condition }),
-        },
-        Ok(_) => Err(said.fault("expected a condition, as in `leader S2` or `S1 commit=2`")),
-        Err(error) => Err(said.fault(format!("{}: {}", said.text, error.message))),
+    Goal::try_from(said)
+}
+
+/// Reads what follows `dial:`, a setting and its values.
+fn read_dial(passage: &Passage) -> Result<Dial, Fault> {
+    let mut words = passage.text.split_whitespace().map(String::from);
+    let dial = Dial { setting: words.next().unwrap_or_default(), values: words.collect() };
+    if dial.values.len() < 2 {
+        return Err(
+            passage.fault("expected a setting and at least two values, as in `dial: loss 0% 20% 50%`")
+        );
+    }
+    match dial.values.iter().find_map(|value| parse_line(&dial.line(value)).err()) {
+        Some(error) => Err(passage.fault(error.message)),
+        None => Ok(dial),
     }
 }
 
@@ -282,6 +289,7 @@ impl Reader<'_> {
     fn task(&mut self, block: &Block, solution: Option<&Block>) -> Option<Task> {
         let body = &block.body;
         let (mut goals, mut hints, mut then, mut text) = (Vec::new(), Vec::new(), None, Vec::new());
+        let mut dial = None;
         for (below, line) in body.text.lines().enumerate() {
             let passage = |text: &str| Passage {
                 file: body.file.clone(),
@@ -295,6 +303,9 @@ impl Reader<'_> {
                 }
                 Some(("hint", said)) => hints.push(passage(said)),
                 Some(("then", said)) => then = Some(passage(said)),
+                Some(("dial", said)) => {
+                    dial = read_dial(&passage(said)).map_err(|fault| self.faults.push(fault)).ok()
+                }
                 _ => text.push(line),
             }
         }
@@ -309,7 +320,7 @@ impl Reader<'_> {
             return None;
         };
         let text = Passage { text: text.join("\n").trim().into(), ..body.clone() };
-        Some(Task { text, goals, hints, then, solution })
+        Some(Task { text, goals, hints, then, dial, solution })
     }
 
     fn ask(&mut self, block: &Block, reveal: Option<&Block>) -> Option<Ask> {

@@ -7,6 +7,8 @@ pub enum Target<'a> {
     Lesson(&'a str, Option<&'a str>),
     /// A challenge.
     Challenge(&'a str),
+    /// One of the app's scenarios.
+    Scenario(&'a str),
     /// A word of the glossary.
     Word(&'a str),
     /// A misconception.
@@ -24,6 +26,7 @@ impl<'a> Target<'a> {
                 None => Target::Lesson(name, None),
             },
             Some(("challenge", name)) => Target::Challenge(name),
+            Some(("scenario", id)) => Target::Scenario(id),
             Some(("glossary", name)) => Target::Word(name),
             Some(("misconception", name)) => Target::Misconception(name),
             _ => Target::Elsewhere(to),

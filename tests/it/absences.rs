@@ -20,7 +20,10 @@ const ROOMS: &[(&str, &[&str])] = &[
     ("fuzz", &["fuzz", "world", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("compare", &["compare", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("export", &["export", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("lesson", &["lesson", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
+    (
+        "lesson",
+        &["lesson", "examples", "recording", "script", "words", "check", "sim", "host", "raft", "store"],
+    ),
     ("story", &["story", "examples", "words", "check", "sim", "host", "raft", "store"]),
     ("recording", &["recording", "script", "figures", "words", "check", "sim", "host", "raft", "store"]),
 ];

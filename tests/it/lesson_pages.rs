@@ -5,6 +5,8 @@ use std::fs;
 use std::path::Path;
 use std::sync::LazyLock;
 
+use raftarium::examples::scenarios::SCENARIOS;
+
 use crate::command_line::raftarium;
 
 /// All that `lesson build` writes, by name.
@@ -41,6 +43,7 @@ fn addresses(files: &BTreeMap<String, String>) -> BTreeSet<String> {
     }
     let challenges = index["challenges"].as_array().unwrap().iter();
     known.extend(challenges.map(|is| format!("../#challenge={}", is["id"].as_str().unwrap())));
+    known.extend(SCENARIOS.iter().map(|scenario| format!("../#scenario={}", scenario.id)));
     known
 }
 

@@ -70,7 +70,7 @@ fn a_moment_without_a_leader_does_not_silence_five_servers() {
     };
     assert!(grade("kill S1\nSET x 2").is_err());
     assert!(grade("kill S1\nkill S2\nSET x 2\nrun 3s").is_err());
-    assert!(grade("kill S1\nkill S4\nkill S5\nSET x 2\nrun 3s").is_ok(), "any three will do");
+    assert!(grade("kill S1\nkill S4\nkill S5\nSET x 2\nrun 3s").is_ok(), "the leader and any two will do");
 }
 
 #[test]
@@ -206,6 +206,10 @@ fn what_is_wrong_is_told_with_its_line() {
         11,
         "there is no script a/first.raft",
     );
+    check_altered("server", "[server](scenario:fire)", 9, "there is no scenario:fire");
+    check_altered("- [x] Yes", "by: hand\n- [x] Yes", 17, "expected `by: server`");
+    check_altered("Start S1.", "dial: loss 5%", 34, "at least two values");
+    check_altered("Start S1.", "dial: loss 5% much", 34, "much");
     check_altered("[x]", "[ ]", 16, "one of them right");
     check_altered("  when: leader\n", "", 17, "expected `  when: CONDITION`");
     check_altered("  when: leader\n", "  when: sent RequestVote\n", 18, "expected a condition that lasts");

@@ -73,6 +73,7 @@ pub fn address(to: &str) -> String {
         Target::Lesson(lesson, Some(step)) => format!("{lesson}.html#{step}"),
         Target::Lesson(lesson, None) => format!("{lesson}.html"),
         Target::Challenge(name) => format!("challenges.html#{name}"),
+        Target::Scenario(id) => format!("../#scenario={id}"),
         Target::Word(name) => format!("glossary.html#{name}"),
         Target::Misconception(name) => format!("misconceptions.html#{name}"),
         Target::Elsewhere(address) => address.to_owned(),

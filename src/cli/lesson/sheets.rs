@@ -4,6 +4,7 @@ use super::notes;
 use super::page::{NAME, address, closed, lines, page, script, style, text};
 use crate::lesson::Passage;
 use crate::lesson::course::{Course, Entry};
+use crate::lesson::describe::describe;
 use crate::lesson::markdown::{html, html_inline};
 use crate::lesson::read::{Ask, Lesson, Part, Sheet, Step, Task};
 
@@ -123,7 +124,7 @@ fn ask(ask: &Ask) -> String {
         answer += &format!("<p><span class=\"verdict\">{}</span> {verdict} {why}", inline(&choice.text));
         if let Some(said) = &choice.misconception {
             let to = address(&format!("misconception:{}", said.text));
-            answer += &format!(" <a href=\"{to}\">What many believe</a>");
+            answer += &format!(" <a href=\"{to}\">A common mix-up</a>");
         }
         answer += "</p>\n";
     }
@@ -132,9 +133,10 @@ fn ask(ask: &Ask) -> String {
 }
 
 fn task(task: &Task) -> String {
-    let goals: Vec<&str> = task.goals.iter().map(|goal| goal.said.text.as_str()).collect();
+    let goals: String =
+        task.goals.iter().map(|goal| format!("<li>{}</li>\n", text(&describe(&goal.condition)))).collect();
     let mut body = format!("<div class=\"task\">\n<p class=\"kind\">Your task</p>\n{}", prose(&task.text));
-    body += &format!("<p>The goal, as the engine checks it</p>\n{}{}", script(&goals.join("\n")), lines(3));
+    body += &(lines(3) + &closed("What counts as done", &format!("<ul>\n{goals}</ul>")));
     for (at, hint) in task.hints.iter().enumerate() {
         body += &closed(&format!("Hint {}", at + 1), &format!("<p>{}</p>", inline(hint)));
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Course, Entry};
+use crate::examples::scenarios::Scenario;
 use crate::lesson::markdown;
 use crate::lesson::read::{Lesson, Part, Sheet, Step, Task};
 use crate::lesson::sources::sources;
@@ -27,6 +28,7 @@ impl Course {
                 let Some(step) = step else { return Some(&lesson.title) };
                 lesson.steps.iter().find(|is| is.id == step).map(|step| &*step.title.text)
             }
+            Target::Scenario(id) => Scenario::named(id).map(|scenario| scenario.title),
             Target::Elsewhere(_) => None,
         }
     }
@@ -144,7 +146,7 @@ impl Links<'_> {
         }
         let message = match Target::read(to) {
             Target::Elsewhere(_) => format!(
-                "a link to {to}: expected https://…, lesson:NAME, challenge:NAME, glossary:WORD or misconception:NAME"
+                "a link to {to}: expected https://…, lesson:NAME, challenge:NAME, scenario:NAME, glossary:WORD or misconception:NAME"
             ),
             _ => format!("there is no {to}"),
         };

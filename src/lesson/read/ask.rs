@@ -2,12 +2,15 @@
 
 use super::super::{Fault, Goal, Passage};
 use super::goal;
+use crate::lesson::data::By;
 
 /// A prediction to make.
 #[derive(Clone, Debug)]
 pub struct Ask {
     /// What is asked.
     pub question: Passage,
+    /// How it is answered.
+    pub by: By,
     /// The options.
     pub choices: Vec<Choice>,
     /// The script with which the run answers.
@@ -32,6 +35,7 @@ pub struct Choice {
 /// Reads a question.
 pub fn read(body: &Passage, reveal: Passage, faults: &mut Vec<Fault>) -> Ask {
     let mut question = Vec::new();
+    let mut by = None;
     let mut choices: Vec<Choice> = Vec::new();
     for (below, line) in body.text.lines().enumerate() {
         let passage = |text: &str| Passage {
@@ -50,7 +54,12 @@ pub fn read(body: &Passage, reveal: Passage, faults: &mut Vec<Fault>) -> Ask {
             continue;
         }
         match choices.last_mut() {
-            None => question.push(line),
+            None => match line.strip_prefix("by:").map(str::trim) {
+                Some("server") => by = Some(By::Server),
+                Some("servers") => by = Some(By::Servers),
+                Some(_) => faults.push(body.fault_at(below, "expected `by: server` or `by: servers`")),
+                None => question.push(line),
+            },
             Some(_) if line.trim().is_empty() => {}
             Some(choice) => {
                 let said = line.strip_prefix(char::is_whitespace).and_then(|line| line.split_once(':'));
@@ -86,7 +95,21 @@ pub fn read(body: &Passage, reveal: Passage, faults: &mut Vec<Fault>) -> Ask {
             choice.text.fault("expected `  when: CONDITION` below: what holds if this is what happens"),
         );
     }
-    Ask { question, choices, reveal }
+    Ask { question, by: by.unwrap_or_else(|| infer_by(&choices)), choices, reveal }
+}
+
+/// Returns how a question without `by:` is answered, judging by the form of its options.
+fn infer_by(choices: &[Choice]) -> By {
+    let right = choices.iter().find(|choice| choice.is_right).map_or("", |choice| &choice.text.text);
+    let is_number = |text: &str| text.parse::<u64>().is_ok();
+    let can_be_typed = |choice: &Choice| choice.text.text.starts_with(|c: char| c.is_ascii_digit());
+    if right.strip_prefix('S').is_some_and(is_number) {
+        By::Server
+    } else if is_number(right) && choices.iter().all(can_be_typed) {
+        By::Number
+    } else {
+        By::Choice
+    }
 }
 
 /// `- [x] text`: whether it is right, and the text.

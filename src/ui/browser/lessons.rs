@@ -61,3 +61,10 @@ pub fn read_file(file: File, send: Callback<Msg>) {
         send.emit(Msg::Learn(Learn::Import(read(&file).await)));
     });
 }
+
+/// Returns the local date, in days since 1970.
+pub(crate) fn today() -> u32 {
+    let now = js_sys::Date::new_0();
+    let minutes = now.get_time() / 60_000.0 - now.get_timezone_offset();
+    (minutes / (24.0 * 60.0)) as u32
+}

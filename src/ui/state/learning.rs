@@ -8,6 +8,7 @@
 
 pub(crate) mod answering;
 pub(crate) mod chore;
+pub(crate) mod comeback;
 pub(crate) mod consequence;
 pub mod data;
 pub mod drafting;
@@ -20,6 +21,8 @@ pub(crate) mod opening;
 pub mod place;
 pub mod presenting;
 pub mod progress;
+pub(crate) mod renaming;
+pub(crate) mod results;
 pub mod show;
 pub mod stage;
 pub mod steps;

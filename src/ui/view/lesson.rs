@@ -6,9 +6,11 @@ pub(crate) mod aside;
 pub(crate) mod ask;
 pub(crate) mod bar;
 pub mod comeback;
+mod dial;
 pub(crate) mod drafts;
 pub(crate) mod links;
 pub(crate) mod list;
+mod results;
 pub(crate) mod task;
 
 use std::rc::Rc;
@@ -16,12 +18,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::recording::link::locks::Locks;
+use crate::script::{Line, parse_line};
 use crate::ui::draw::follow::keep_in_sight;
 use crate::ui::state::console::talk::Talk;
-use crate::ui::state::learning::data::{Index, Lesson, Part};
+use crate::ui::state::learning::data::Part;
 use crate::ui::state::learning::drafting::Drafts;
 use crate::ui::state::learning::learn::Learn;
-use crate::ui::state::learning::loading::Load;
 use crate::ui::state::learning::place::Answer;
 use crate::ui::state::learning::{Learning, steps};
 use crate::ui::state::msg::Msg;
@@ -70,15 +72,18 @@ pub fn Panel(props: &Props) -> Html {
     });
     let pressed = Callback::from(move |event: MouseEvent| links::follow(&event, &send));
     let inside = match (&learning.link, &learning.trouble) {
-        (None, _) => list::view(learning, &props.send),
-        (Some(_), Some(why)) => html! { <>{ way_out(props) }{ trouble(props, why) }</> },
+        (None, _) => match &learning.results {
+            Some(results) => results::view(learning, results, &props.send),
+            None => list::view(learning, &props.send),
+        },
+        (Some(_), Some(why)) => html! { <>{ bar::top(learning, &props.send) }{ trouble(props, why) }</> },
         (Some(_), None) if learning.lesson.is_none() && learning.sheet.is_none() => {
-            html! { <>{ way_out(props) }<p class="lesson-text loading">{ "Loading the lesson" }</p></> }
+            html! { <>{ bar::top(learning, &props.send) }<p class="lesson-text loading">{ "Loading the lesson" }</p></> }
         }
         (Some(_), None) => opened(props),
     };
     let drafts = props.drafts.as_ref().map(|is| drafts::view(is, &props.send));
-    html! { <div class="lesson" onclick={pressed}>{ for drafts }{ inside }</div> }
+    html! { <div class="lesson" onclick={pressed}><comeback::Calendar send={props.send.clone()} />{ for drafts }{ inside }</div> }
 }
 
 /// Whether the page is presented.
@@ -93,6 +98,13 @@ fn is_presented() -> bool {
 fn button(send: &Callback<Msg>, class: &'static str, word: impl Into<AttrValue>, learn: Learn) -> Html {
     let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
     html! { <button class={classes!("btn", class)} onclick={press}>{ word.into() }</button> }
+}
+
+/// Runs a statement on the learner's behalf.
+fn run_line(send: &Callback<Msg>, line: &str) {
+    if let Ok(Some(Line::Act(statement))) = parse_line(line) {
+        send.emit(Msg::Say(statement));
+    }
 }
 
 /// A text that was rendered when the page was built.
@@ -120,39 +132,13 @@ fn trouble(props: &Props, why: &str) -> Html {
     }
 }
 
-/// Back to the list, and to the notes.
-fn way_out(props: &Props) -> Html {
-    let notes = props.send.reform(|_: MouseEvent| Msg::OpenNotes);
-    html! {
-        <div class="lesson-top">
-            { button(&props.send, "plain", "‹ All lessons", Learn::Leave) }
-            if props.learning.lesson.is_some() {
-                <button class="btn plain notes-of" title="What to say and what to ask, in a window of your own that stays in step" onclick={notes}>
-                    { "Notes" }
-                </button>
-            }
-        </div>
-    }
-}
-
-/// `Leader election · lesson 2 of 16 · 7 minutes`, and for whom it is if others may skip it.
-fn place(lesson: &Lesson, index: &Load<Index>) -> String {
-    let builders = if lesson.for_builders { " · for people who build Raft" } else { "" };
-    let Load::Here(index) = index else {
-        return format!("{} · {} minutes{builders}", lesson.title, lesson.minutes);
-    };
-    let number = index.lessons.iter().position(|listed| listed.id == lesson.id);
-    let of = number.map(|at| format!("lesson {} of {} · ", at + 1, index.lessons.len()));
-    format!("{} · {}{} minutes{builders}", lesson.title, of.unwrap_or_default(), lesson.minutes)
-}
-
 fn opened(props: &Props) -> Html {
     let learning = &*props.learning;
     let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
     html! {
         <>
+            { bar::top(learning, &props.send) }
             <div class="lesson-body" {key} tabindex="0">
-                { way_out(props) }
                 { if learning.lesson.is_some() { step(props) } else { challenge(props) } }
             </div>
             { aside::view(learning, &props.send) }
@@ -164,15 +150,15 @@ fn opened(props: &Props) -> Html {
 fn step(props: &Props) -> Html {
     let learning = &*props.learning;
     let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return html! {} };
-    let first = learning.at.step == 0;
+    let first = learning.at.step == 0 && !learning.is_review;
     html! {
         <div class="lesson-text">
-            <p class="over">{ place(lesson, &learning.index) }</p>
-            <h2 tabindex="-1">{ &step.title }</h2>
             if first {
                 <p class="question">{ &lesson.question }</p>
                 { prose(&lesson.intro) }
+                if lesson.for_builders { <p class="over">{ "This lesson is for people who build Raft. Feel free to skip it." }</p> }
             }
+            <h2 tabindex="-1">{ &step.title }</h2>
             { prose(&step.html) }
             if learning.at.away {
                 { away(props) }
@@ -208,7 +194,6 @@ fn challenge(props: &Props) -> Html {
             if is_step {
                 <h3>{ &sheet.challenge.title }</h3>
             } else {
-                <p class="over">{ format!("Challenge · level {} of 5", sheet.challenge.level) }</p>
                 <h2 tabindex="-1">{ &sheet.challenge.title }</h2>
             }
             { prose(&sheet.html) }
@@ -243,7 +228,7 @@ fn shown(props: &Props) -> Html {
 fn away(props: &Props) -> Html {
     html! {
         <div class="card" role="status">
-            <p><b>{ "You have taken over" }</b></p>
+            <p><b>{ "You're experimenting" }</b></p>
             <p>{ "This run is yours now, and it's saved under its own name. The step waits where you left it." }</p>
             <p class="row">{ button(&props.send, "primary", "Come back to the step", Learn::ComeBack) }</p>
         </div>

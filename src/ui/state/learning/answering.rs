@@ -24,6 +24,10 @@ pub(crate) fn press_server(model: &mut Model, id: ServerId) -> bool {
     if is_same_press(model, id) {
         return true;
     }
+    if open_question(model, By::Servers).is_some() {
+        pick(model, id);
+        return true;
+    }
     let Some(ask) = open_question(model, By::Server) else { return false };
     let choice = ask.choice_of_server(id);
     edit(model).at.pressed = Some(id);
@@ -46,6 +50,11 @@ pub(crate) fn guard(model: &Model, statement: &Statement) -> Result<(), String> 
         Statement::Kill(id) | Statement::Start(id) if is_same_press(model, *id) => {
             Err(format!("{id} was your answer. Watch what happens first"))
         }
+        Statement::Kill(_) | Statement::Start(_)
+            if model.learning.is_asking() && model.learning.at.picked.is_some() =>
+        {
+            Err("You are picking servers. Press Answer first".into())
+        }
         _ => Ok(()),
     }
 }
@@ -59,4 +68,23 @@ pub(crate) fn type_number(model: &mut Model, text: &str) {
     if number.is_some() {
         predict(model, choice);
     }
+}
+
+/// Adds a server to the answer, or removes it if it is there.
+pub(crate) fn pick(model: &mut Model, id: ServerId) {
+    if open_question(model, By::Servers).is_some() {
+        let picked = edit(model).at.picked.get_or_insert_default();
+        if !picked.remove(&id) {
+            picked.insert(id);
+        }
+    }
+}
+
+/// Takes the picked servers as the answer, even if there are none.
+pub(crate) fn answer_picked(model: &mut Model) {
+    let Some(ask) = open_question(model, By::Servers) else { return };
+    let picked = model.learning.at.picked.clone().unwrap_or_default();
+    let choice = ask.choice_of_servers(&picked);
+    edit(model).at.picked = Some(picked);
+    predict(model, choice);
 }

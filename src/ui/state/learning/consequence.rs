@@ -119,23 +119,37 @@ pub(crate) fn show(model: &mut Model, statement: &Statement, before: EventId) {
             let done = model.player.events().iter().filter(|event| event.id > before);
             (Shows::Delivery, done.cloned().collect(), here)
         }
-        Answer::Client(_) | Answer::Cluster if wants_more(model) => return,
+        Answer::Client(_) | Answer::Cluster if wants_more(model, answer) => return,
         Answer::Client(_) | Answer::Cluster => {
             let (events, end) = foresee(&model.player, answer, goal);
             (Shows::Answer, events, end)
         }
     };
+    let rewind_to = (shows == Shows::Delivery).then_some(before);
+    play(model, shows, &events, end, rewind_to);
+}
+
+/// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
+pub(crate) fn wait(model: &mut Model) {
+    make_way(model);
+    let (events, end) = foresee(&model.player, Answer::Cluster, model.learning.task());
+    play(model, Shows::Answer, &events, end, None);
+}
+
+/// Starts to show events. If they have already happened, `rewind_to` is the event before them.
+fn play(model: &mut Model, shows: Shows, events: &[Event], end: Moment, rewind_to: Option<EventId>) {
+    let here = model.player.place();
     let stretch = model.stretch.take().unwrap_or_else(|| Stretch::empty(here));
     if events.is_empty() {
         model.stretch = Some(stretch.cut_at(here));
         return;
     }
-    if shows == Shows::Delivery {
-        model.player.seek_event(before);
+    if let Some(event) = rewind_to {
+        model.player.seek_event(event);
         arrived(model);
     }
     let slowed = model.playback.slowed();
-    model.stretch = Some(Stretch { end, shows, ..stretch }.paced(model.player.now(), &events, slowed));
+    model.stretch = Some(Stretch { end, shows, ..stretch }.paced(model.player.now(), events, slowed));
     model.playback.playing = true;
 }
 
@@ -166,12 +180,12 @@ fn foresee(player: &Player, answer: Answer, goal: Option<&Task>) -> (Vec<Event>,
 }
 
 /// Whether a challenge is to be left standing: its solution does more at this moment, or lets nothing happen by itself.
-fn wants_more(model: &Model) -> bool {
+fn wants_more(model: &Model, answer: Answer) -> bool {
     let Some(sheet) = model.learning.sheet.as_ref().filter(|_| model.learning.is_staged()) else {
         return false;
     };
     let is_by_hand = !model.player.watched().cluster.settings.timers;
-    is_by_hand || count_actions(model) < count_first_actions(sheet)
+    is_by_hand || answer == Answer::Cluster && count_actions(model) < count_first_actions(sheet)
 }
 
 /// Returns how many actions the solution takes before it lets time pass.

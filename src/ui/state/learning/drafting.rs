@@ -66,8 +66,6 @@ fn judged(model: &mut Model, told: Option<&str>) {
 
 /// The lesson of a folder that has one.
 fn only_lesson(index: &str) -> Option<String> {
-    let value: Value = serde_json::from_str(index).ok()?;
-    let lessons = value["lessons"].as_array()?;
-    let id = lessons.first().filter(|_| lessons.len() == 1)?["id"].as_str()?;
-    Some(id.into())
+    let mut lessons = learning::data::index(index).ok()?.lessons;
+    lessons.pop().filter(|_| lessons.is_empty()).map(|lesson| lesson.id)
 }

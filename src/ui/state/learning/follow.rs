@@ -33,6 +33,19 @@ pub fn follow(model: &mut Model) {
         answer(model);
         look_for_the_goal(model);
     }
+    let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };
+    if model.learning.at.unmet_goals != unmet {
+        edit(model).at.unmet_goals = unmet;
+    }
+}
+
+/// Returns the indexes of the goals that don't hold although the learner has acted.
+fn unmet_goals(model: &Model) -> Vec<usize> {
+    let at = &model.learning.at;
+    let Some(task) = model.learning.task().filter(|_| at.actions > 0 && at.reached.is_none()) else {
+        return Vec::new();
+    };
+    (0..task.goals.len()).filter(|goal| !model.player.holds(&task.goals[*goal].condition)).collect()
 }
 
 /// What was noted last in the stretch; what the step before noted at the same moment is not.
@@ -119,7 +132,12 @@ fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
 fn note(model: &mut Model, mark: Mark) {
     let learning = edit(model);
     if let Some(lesson) = learning.lesson.clone() {
-        learning.progress.note(&lesson.id, &lesson.steps[learning.at.step].id, mark);
+        let step = &lesson.steps[learning.at.step].id;
+        learning.progress.note(&lesson.id, step, mark);
+        // Only the first answer of a review counts.
+        if learning.is_review && learning.comeback.review.take().is_some() && mark == Mark::Right {
+            learning.progress.mark_reviewed(&lesson.id, step);
+        }
     }
     keep(model);
 }

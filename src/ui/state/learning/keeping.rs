@@ -17,8 +17,8 @@ pub(crate) fn import(model: &mut Model, text: Result<String, String>) {
     let learning = edit(model);
     let taken = text.and_then(|text| learning.progress.take(&text));
     learning.said = match taken {
-        Ok(()) => "Taken up: what you have done here and there stands in the list now.".into(),
-        Err(why) => format!("It cannot be read: {why}."),
+        Ok(()) => "Imported. The list now shows your progress from both places.".into(),
+        Err(why) => format!("This file can't be imported: {why}."),
     };
     keep(model);
 }

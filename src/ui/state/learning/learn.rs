@@ -1,6 +1,8 @@
 //! What can be done with lessons, and who does it.
 
-use crate::ui::state::learning::{edit, keeping, loading, opening, steps};
+use crate::ui::state::learning::{
+    answering, comeback, consequence, edit, keeping, loading, opening, results, steps,
+};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Errand;
 
@@ -20,11 +22,19 @@ pub fn learn(model: &mut Model, learn: Learn) {
         Learn::Hint => edit(model).at.hints += 1,
         Learn::Export => keeping::export(model),
         Learn::Import(text) => keeping::import(model, text),
-        Learn::CopyCode => {
-            if let Some(Ok((_, Some(code)))) = &model.learning.at.reached {
-                model.errands.push(Errand::Copy(code.clone()));
-            }
-        }
+        Learn::CopyCode => copy_code(model, Errand::Copy),
+        Learn::CopyResultLink => copy_code(model, |code| Errand::CopyAddress {
+            fragment: format!("{}={code}", results::ADDRESS),
+            frame: None,
+        }),
+        Learn::Pick(id) => answering::pick(model, id),
+        Learn::AnswerPicked => answering::answer_picked(model),
+        Learn::Wait => consequence::wait(model),
+        Learn::Today(day) => comeback::begin_day(model, day),
+        Learn::OpenReview => comeback::open_review(model),
+        Learn::OpenDaily => comeback::open_daily(model),
+        Learn::ShowResults(text) => results::show(model, text),
+        Learn::JudgeNext => results::judge_next(model),
         Learn::Next
         | Learn::Back
         | Learn::Step(_)
@@ -35,5 +45,23 @@ pub fn learn(model: &mut Model, learn: Learn) {
         | Learn::Again
         | Learn::TakeOver
         | Learn::ComeBack => steps::step(model, learn),
+    }
+}
+
+fn copy_code(model: &mut Model, errand: fn(String) -> Errand) {
+    if let Some(Ok((_, Some(code)))) = &model.learning.at.reached {
+        model.errands.push(errand(code.clone()));
+    }
+}
+
+impl Learn {
+    /// Returns the message for the addresses `#daily`, `#verify` and `#verify=CODE`.
+    pub(crate) fn from_fragment(fragment: &str) -> Option<Learn> {
+        let first = fragment.split('&').next()?;
+        match first.split_once('=').map_or((first, None), |(name, value)| (name, Some(value))) {
+            ("#daily", None) => Some(Learn::OpenDaily),
+            (results::ADDRESS, code) => Some(Learn::ShowResults(code.map(String::from))),
+            _ => None,
+        }
     }
 }

@@ -53,7 +53,7 @@ impl Link {
 }
 
 /// A name becomes part of an address: nothing in it may lead elsewhere.
-fn is_name(value: &str) -> bool {
+pub(crate) fn is_name(value: &str) -> bool {
     let may_stand = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
     !value.is_empty() && value.chars().all(may_stand)
 }

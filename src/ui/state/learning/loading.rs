@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
+use crate::lesson::data::ALL_CHALLENGES;
 use crate::ui::state::find::palette;
 use crate::ui::state::learning::chore::Chore;
-use crate::ui::state::learning::{data, edit, steps};
+use crate::ui::state::learning::{comeback, data, edit, results, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Errand;
 
@@ -25,6 +26,7 @@ pub(crate) fn anew(model: &mut Model) {
     (learning.glossary, learning.misconceptions, learning.trouble) = (Load::Not, Load::Not, None);
     learning.index = Load::Coming;
     (learning.lesson, learning.sheet) = (None, None);
+    (learning.editions, learning.results, learning.is_review) = (Load::Not, None, false);
     fetch(model, "index");
     link.into_iter().for_each(|link| fetch(model, &link.file));
 }
@@ -38,10 +40,15 @@ pub(crate) fn loaded(model: &mut Model, file: &str, text: Result<String, String>
         "index" => {
             edit(model).index = load(text, data::index);
             palette::renew(model);
+            comeback::open_daily_if_wanted(model);
         }
         "glossary" => edit(model).glossary = load(text, data::words),
         "misconceptions" => edit(model).misconceptions = load(text, data::words),
-        _ => steps::arrived(model, file, text),
+        ALL_CHALLENGES => edit(model).editions = load(text, data::read::parse),
+        _ => {
+            comeback::prepare_review(model, file, text.as_deref().ok());
+            steps::arrived(model, file, text);
+        }
     }
 }
 
@@ -56,6 +63,7 @@ pub(crate) fn retry(model: &mut Model) {
     }
     files.extend(steps::lacking(learning));
     files.iter().for_each(|file| fetch(model, file));
+    results::load_editions(model);
     let aside = model.learning.aside.clone();
     aside.into_iter().for_each(|(list, name)| explain(model, list, name));
 }

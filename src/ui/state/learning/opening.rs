@@ -35,22 +35,31 @@ pub(crate) fn forget(model: &mut Model) {
 /// Opens what a link leads to. The run that is open now is kept, to come back to.
 pub fn open(model: &mut Model, link: Link) {
     show_panel(model);
-    let here = model.learning.link.as_ref().is_some_and(|open| open.file == link.file);
+    let here =
+        !model.learning.is_review && model.learning.link.as_ref().is_some_and(|open| open.file == link.file);
     if let (true, Some(lesson)) = (here, &model.learning.lesson) {
         let step = lesson.steps.iter().position(|step| Some(&step.id) == link.step.as_ref()).unwrap_or(0);
         return steps::go(model, step);
     }
+    if make_room(model) {
+        edit(model).link = Some(link.clone());
+        fetch(model, &link.file);
+    }
+}
+
+/// Puts the learner's own run aside and clears the panel. Returns `false`, with a notice, if that run would be lost.
+pub(crate) fn make_room(model: &mut Model) -> bool {
     if !runs::may_leave(model) {
         model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
-        return;
+        return false;
     }
     put_aside(model);
     model.stretch = None;
-    let (file, learning) = (link.file.clone(), edit(model));
+    let learning = edit(model);
     (learning.lesson, learning.sheet, learning.trouble, learning.aside) = (None, None, None, None);
     (learning.listed, learning.at) = (false, Place::default());
-    learning.link = Some(link);
-    fetch(model, &file);
+    (learning.results, learning.is_review) = (None, false);
+    true
 }
 
 /// The run that is open when a lesson is opened comes back when that is left.
@@ -64,13 +73,14 @@ fn put_aside(model: &mut Model) {
 
 /// To the list, and to the run that was open before.
 pub(crate) fn leave(model: &mut Model) {
-    if model.learning.link.is_none() {
+    if model.learning.link.is_none() && model.learning.results.is_none() {
         return;
     }
     let before = {
         let learning = edit(model);
         (learning.link, learning.lesson, learning.sheet) = (None, None, None);
         (learning.trouble, learning.aside, learning.at) = (None, None, Place::default());
+        (learning.results, learning.is_review) = (None, false);
         learning.before.take()
     };
     model.stretch = None;

@@ -1,5 +1,7 @@
 //! Where one stands in a lesson or challenge, and what one has done there.
 
+use std::collections::BTreeSet;
+
 use crate::lesson::Grade;
 use crate::raft::ServerId;
 
@@ -18,6 +20,12 @@ pub struct Place {
     pub typed: Option<String>,
     /// The server that was pressed as the answer.
     pub(crate) pressed: Option<ServerId>,
+    /// The servers that can be picked.
+    pub(crate) servers: Vec<ServerId>,
+    /// The servers picked as the answer, or `None` if the learner hasn't begun to pick.
+    pub(crate) picked: Option<BTreeSet<ServerId>>,
+    /// The indexes of the goals that didn't hold when time last stopped after an action.
+    pub(crate) unmet_goals: Vec<usize>,
     /// How many hints are shown.
     pub hints: usize,
     /// Whether the solution is shown.
@@ -37,7 +45,7 @@ pub struct Place {
 impl Place {
     /// Returns whether a server or a number was given as the answer. If no choice was chosen, it is none of them.
     pub fn is_answered_freely(&self) -> bool {
-        self.typed.is_some() || self.pressed.is_some()
+        self.typed.is_some() || self.pressed.is_some() || self.picked.is_some()
     }
 }
 

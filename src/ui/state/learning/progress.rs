@@ -3,10 +3,13 @@
 //! ```text
 //! # Progress in the lessons of Raftarium
 //! step 02-leader-election nobody-leads-yet right
+//! reviewed 02-leader-election why-a-majority
 //! solved elect-s3 1 elect-s3.AQ…
 //! ```
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::ui::state::learning::link::is_name;
 
 /// What the text begins with.
 pub const MARK: &str = "# Progress in the lessons of Raftarium";
@@ -18,6 +21,8 @@ pub struct Progress {
     steps: BTreeMap<(String, String), Mark>,
     /// The challenges that were solved: in how few actions, and the code that proves it.
     solved: BTreeMap<String, (usize, String)>,
+    /// Missed questions that were answered correctly when they were asked again.
+    reviewed: BTreeSet<(String, String)>,
 }
 
 /// How far a step was brought.
@@ -55,9 +60,16 @@ impl Progress {
         self.steps.get(&(lesson.to_string(), step.to_string())).copied()
     }
 
-    /// Returns the lesson and step of each question that was answered wrongly.
+    /// Returns the lesson and step of each question that was answered wrongly and not yet put right.
     pub fn missed(&self) -> impl Iterator<Item = &(String, String)> {
-        self.steps.iter().filter(|(_, mark)| **mark == Mark::Wrong).map(|(step, _)| step)
+        let wrong = self.steps.iter().filter(|(_, mark)| **mark == Mark::Wrong).map(|(step, _)| step);
+        // The lesson's name may come from an imported file, and becomes part of an address.
+        wrong.filter(|step| !self.reviewed.contains(step) && is_name(&step.0))
+    }
+
+    /// Records that a missed question was answered correctly when it was asked again.
+    pub fn mark_reviewed(&mut self, lesson: &str, step: &str) {
+        self.reviewed.insert((lesson.into(), step.into()));
     }
 
     /// In how few actions a challenge was solved, and with which code.
@@ -83,7 +95,8 @@ impl Progress {
             self.steps.iter().map(|((lesson, step), mark)| format!("step {lesson} {step} {}\n", name(*mark)));
         let solved =
             self.solved.iter().map(|(id, (actions, code))| format!("solved {id} {actions} {code}\n"));
-        format!("{MARK}\n{}", steps.chain(solved).collect::<String>())
+        let reviewed = self.reviewed.iter().map(|(lesson, step)| format!("reviewed {lesson} {step}\n"));
+        format!("{MARK}\n{}", steps.chain(reviewed).chain(solved).collect::<String>())
     }
 
     /// Takes up what a text says. What cannot be read of it is left out.
@@ -100,6 +113,7 @@ impl Progress {
                     let mark = MARKS.iter().find(|(_, name)| *name == mark);
                     mark.into_iter().for_each(|(mark, _)| self.note(lesson, step, *mark));
                 }
+                ["reviewed", lesson, step] => self.mark_reviewed(lesson, step),
                 ["solved", id, actions, code] => {
                     actions.parse().into_iter().for_each(|actions| self.solve(id, actions, code.into()));
                 }

@@ -4,6 +4,7 @@ use crate::lesson::Stage;
 use crate::lesson::stage::begins_anew;
 use crate::raft::Time;
 use crate::recording::Recording;
+use crate::script::{Line, parse_line};
 use crate::sim::statement::Statement;
 use crate::ui::state::learning::data::read::passage;
 use crate::ui::state::learning::data::{Lesson, Part, Step};
@@ -29,6 +30,25 @@ pub struct Staged {
 /// The scripts that were played before a step, each step ended as its reveal or its solution has it.
 pub fn before(lesson: &Lesson, step: usize) -> Vec<&str> {
     lesson.steps[..step].iter().flat_map(|step| [step.show.as_str(), ending(step)]).collect()
+}
+
+/// Splits the first script of a run into its set-up, which is skipped, and the story that the step's text is about.
+///
+/// The set-up ends with the last `run until` or `settle` before any note. Showing it would contradict the text for
+/// several seconds: "S2 and S3 are down" beside a picture in which they still elect their first leader.
+pub(crate) fn split_setup(script: &str) -> (&str, &str) {
+    let (mut offset, mut end) = (0, 0);
+    for line in script.split_inclusive('\n') {
+        let follows_setup = end > 0 && end == offset;
+        offset += line.len();
+        match parse_line(line.trim_end()).ok().flatten() {
+            Some(Line::Act(Statement::Note(_))) => break,
+            Some(Line::RunUntil { .. } | Line::Act(Statement::Settle(_))) => end = offset,
+            Some(Line::Expect(_) | Line::Run(_)) if follows_setup => end = offset,
+            Some(_) | None => {}
+        }
+    }
+    script.split_at(end)
 }
 
 /// With what a step ends.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::lesson::stage::begins_anew;
 use crate::recording::Player;
 use crate::ui::state::learning::answering;
 use crate::ui::state::learning::chore::Chore;
@@ -10,7 +11,7 @@ use crate::ui::state::learning::keeping::keep;
 use crate::ui::state::learning::learn::Learn;
 use crate::ui::state::learning::link::Link;
 use crate::ui::state::learning::loading::{Load, fetch};
-use crate::ui::state::learning::opening::{open, show_panel, take_over};
+use crate::ui::state::learning::opening::{leave, open, show_panel, take_over};
 use crate::ui::state::learning::place::{Answer, Place, Solution};
 use crate::ui::state::learning::progress::Mark;
 use crate::ui::state::learning::show::{self, Stretch};
@@ -26,6 +27,7 @@ pub fn step(model: &mut Model, learn: Learn) {
     match learn {
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => show_panel(model),
         Learn::Next if model.screen.present && in_step(model) => {}
+        Learn::Next if model.learning.is_review => leave(model),
         Learn::Next => next(model),
         Learn::Back => match model.learning.at.step.checked_sub(1) {
             Some(before) => go(model, before),
@@ -36,7 +38,7 @@ pub fn step(model: &mut Model, learn: Learn) {
         Learn::Answer(choice) => {
             let at = &mut edit(model).at;
             if at.answer == Answer::Open {
-                (at.typed, at.pressed) = (None, None);
+                (at.typed, at.pressed, at.picked) = (None, None, None);
             }
             predict(model, choice);
         }
@@ -56,6 +58,15 @@ pub fn step(model: &mut Model, learn: Learn) {
         | Learn::Loaded { .. }
         | Learn::Retry
         | Learn::CopyCode
+        | Learn::Pick(_)
+        | Learn::AnswerPicked
+        | Learn::Wait
+        | Learn::Today(_)
+        | Learn::OpenReview
+        | Learn::OpenDaily
+        | Learn::ShowResults(_)
+        | Learn::JudgeNext
+        | Learn::CopyResultLink
         | Learn::Export
         | Learn::Import(_) => {}
     }
@@ -137,6 +148,10 @@ pub fn go(model: &mut Model, step: usize) {
     let Some(lesson) = model.learning.lesson.clone().filter(|lesson| step < lesson.steps.len()) else {
         return;
     };
+    if model.learning.is_review {
+        // The other steps need the servers' original names.
+        return open(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
+    }
     show_panel(model);
     let learning = edit(model);
     (learning.at, learning.sheet) = (Place { step, ..Place::default() }, None);
@@ -185,6 +200,11 @@ fn staged(learning: &Learning) -> Result<Staged, String> {
             before.push(show);
             further
         }
+        None if before.is_empty() || begins_anew(show) => {
+            let (setup, story) = stage::split_setup(show);
+            before.extend((!setup.is_empty()).then_some(setup));
+            story
+        }
         None => show,
     };
     stage::stage(&before, last)
@@ -204,7 +224,10 @@ fn enter(model: &mut Model, staged: &Staged) -> Result<(), String> {
     model.playback.playing = false;
     model.stretch = Some(stretch);
     let first = staged.recording.acts.len();
+    let mut at_end = model.player.clone();
+    show::reach(&mut at_end, staged.end);
     let learning = edit(model);
+    learning.at.servers = at_end.watched().cluster.machines.keys().copied().collect();
     (learning.at.away, learning.at.shown, learning.at.first, learning.at.reached) =
         (false, false, first, None);
     let name = learning.lesson.as_ref().map(|lesson| &lesson.title);

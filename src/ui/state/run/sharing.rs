@@ -145,6 +145,9 @@ pub fn open(model: &mut Model, fragment: &str) {
         scenario::open(model, id);
         return assigning::lock(model, assigning::of_fragment(fragment));
     }
+    if let Some(learn) = Learn::from_fragment(fragment) {
+        return learning::learn(model, learn);
+    }
     if let Some(link) = Goal::read(fragment) {
         learning::open(model, link);
         return assigning::lock(model, assigning::of_fragment(fragment));

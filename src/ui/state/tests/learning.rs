@@ -1,7 +1,9 @@
 //! Lessons in the page: the run answers, goals are reached, steps are staged anew, and who takes over comes back.
 
 pub(crate) mod answers;
+mod comeback;
 pub(crate) mod deeds;
+mod results;
 pub(crate) mod ways;
 
 use std::collections::BTreeMap;
@@ -160,4 +162,18 @@ fn a_note_is_a_cue_at_which_playing_stops() {
     let mut model = open(Link::lesson("05-replication", Some("the-check")));
     play_until(&mut model, |model| !model.playback.playing);
     assert!(model.learning.at.remark.as_deref().is_some_and(|remark| remark.contains("S3 has two")));
+}
+
+#[test]
+fn reading_and_writing_a_rendered_file_changes_nothing() {
+    use crate::ui::state::learning::data;
+    let index = data::index(&files()["index.json"]).unwrap();
+    for listed in &index.lessons {
+        let text = &files()[&format!("{}.json", listed.id)];
+        assert_eq!(serde_json::json!(data::lesson(text).unwrap()).to_string(), *text);
+    }
+    for listed in &index.challenges {
+        let text = &files()[&format!("challenge-{}.json", listed.id)];
+        assert_eq!(serde_json::json!(data::sheet(text).unwrap()).to_string(), *text);
+    }
 }

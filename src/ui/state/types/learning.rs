@@ -2,6 +2,10 @@
 
 use std::rc::Rc;
 
+use crate::lesson::code::Unconfirmed;
+use crate::lesson::pasted::Submission;
+use crate::lesson::verdict::Confirmed;
+use crate::raft::ServerId;
 use crate::ui::state::learning::data::{self, Index, Lesson, Part, Sheet, Task, Words};
 use crate::ui::state::learning::link::Link;
 use crate::ui::state::learning::place::{Answer, Place};
@@ -36,6 +40,44 @@ pub struct Learning {
     pub said: String,
     /// The run that was open before: its name and its text.
     pub(crate) before: Option<(String, String)>,
+    pub(crate) comeback: Comeback,
+    /// Whether the open lesson is only there to ask a missed question again.
+    pub(crate) is_review: bool,
+    /// Every edition of every challenge, to judge result codes by.
+    pub(crate) editions: Load<Vec<Sheet>>,
+    /// The table of result codes, or `None` if it is closed.
+    pub(crate) results: Option<Rc<Results>>,
+}
+
+/// What a returning learner is offered.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Comeback {
+    /// Whether there was progress when the page opened.
+    pub is_returning: bool,
+    /// The local date, in days since 1970. `None` until the browser has reported it.
+    pub today: Option<u32>,
+    /// Lesson and step of the missed questions to choose from. The lesson of the last one is being loaded.
+    pub candidates: Vec<(String, String)>,
+    pub review: Option<Review>,
+    /// Whether today's challenge opens as soon as the date and the index are known.
+    pub wants_daily: bool,
+}
+
+/// A question that was missed in an earlier visit.
+#[derive(Clone, Debug)]
+pub(crate) struct Review {
+    /// Its lesson, with the servers renamed if possible.
+    pub lesson: Rc<Lesson>,
+    pub step: usize,
+}
+
+/// Pasted result codes and their verdicts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Results {
+    pub text: String,
+    pub submissions: Vec<Submission>,
+    /// The verdicts so far, in the order of `submissions`.
+    pub verdicts: Vec<Rc<Result<Confirmed, Unconfirmed>>>,
 }
 
 impl Learning {
@@ -44,6 +86,8 @@ impl Learning {
         let mut learning = Learning::default();
         // What is kept is ours; if it is not, there is no progress.
         let _ = learning.progress.take(progress);
+        learning.comeback.is_returning = !learning.progress.is_empty();
+        learning.comeback.candidates = learning.progress.missed().cloned().collect();
         learning
     }
 
@@ -59,6 +103,12 @@ impl Learning {
             (None, Some(Part::Do(task))) => Some(task),
             _ => None,
         }
+    }
+
+    /// Returns today's rule to break, once the date and the index are known.
+    pub(crate) fn daily_challenge(&self) -> Option<&data::Listed> {
+        let Load::Here(index) = &self.index else { return None };
+        index.daily_challenge(self.comeback.today?)
     }
 
     /// Returns whether a question is open and unanswered. The page must not give its answer away meanwhile.
@@ -120,6 +170,24 @@ pub enum Learn {
     Export,
     /// Take up what a file says.
     Import(Result<String, String>),
+    /// Adds a server to the answer, or removes it.
+    Pick(ServerId),
+    /// Answers with the picked servers.
+    AnswerPicked,
+    /// Lets time pass in a task until the goal is reached or nothing more happens.
+    Wait,
+    /// Reports the local date, in days since 1970, and loads what is offered on that day.
+    Today(u32),
+    /// Opens the question that was missed in an earlier visit.
+    OpenReview,
+    /// Opens today's rule to break.
+    OpenDaily,
+    /// Opens the table of result codes, with this pasted text if any.
+    ShowResults(Option<String>),
+    /// Judges one more code of the table. One at a time keeps the page responsive.
+    JudgeNext,
+    /// Copies a link that checks the open challenge's code.
+    CopyResultLink,
 }
 
 /// Something that is loaded when it is needed.

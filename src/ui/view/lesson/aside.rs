@@ -26,7 +26,7 @@ pub fn view(learning: &Learning, send: &Callback<Msg>) -> Html {
         Load::Not | Load::Coming => ("", html! { <p class="loading">{ "Loading" }</p> }),
     };
     let close = send.reform(|_: MouseEvent| Msg::Learn(Learn::CloseAside));
-    let over = if *list == "glossary" { "In a word" } else { "Many people think so at first" };
+    let over = if *list == "glossary" { "Glossary" } else { "A common mix-up. This is not true:" };
     html! {
         <aside class="lesson-aside" role="status">
             <p class="over">{ over }</p>

@@ -14,17 +14,44 @@ pub fn view(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html 
     let choices = ask.choices.iter().enumerate().map(|(place, choice)| option(choice, place, at, send));
     let answers = match ask.by {
         By::Number => html! { <NumberField is_open={at.answer == Answer::Open} send={send.clone()} /> },
+        By::Servers => picker(at, send),
         By::Choice | By::Server => html! {
-            <div class="answers" role="group" aria-label="Your prediction">{ for choices }</div>
+            <div class={classes!("answers", (ask.by == By::Server).then_some("short"))} role="group" aria-label="Your prediction">{ for choices }</div>
         },
     };
+    let in_ring = at.answer == Answer::Open && matches!(ask.by, By::Server | By::Servers);
     html! {
-        <div class="card ask-card">
+        <div class={classes!("card", "ask-card", in_ring.then_some("in-ring"))}>
+            <p class="your-turn">{ "Your turn" }</p>
             <div class="asked">{ prose(&ask.html) }</div>
             if ask.by == By::Server { <p class="how">{ "Press the server in the picture, or answer here." }</p> }
             { answers }
             <div class="verdict-of" id={VERDICT} role="status">{ verdict(ask, at, showing, send) }</div>
         </div>
+    }
+}
+
+/// Draws a toggle for each server. Pressing a server in the ring does the same.
+fn picker(at: &Place, send: &Callback<Msg>) -> Html {
+    let is_closed = at.answer != Answer::Open;
+    let picked = at.picked.clone().unwrap_or_default();
+    let toggles = at.servers.iter().map(|&id| {
+        let pick = send.reform(move |_: MouseEvent| Msg::Learn(Learn::Pick(id)));
+        html! {
+            <button class="btn" data-pick={id.to_string()} aria-pressed={picked.contains(&id).to_string()} disabled={is_closed} onclick={pick}>
+                { id.to_string() }
+            </button>
+        }
+    });
+    let answer = send.reform(|_: MouseEvent| Msg::Learn(Learn::AnswerPicked));
+    html! {
+        <>
+            <p class="how">{ "Press each of them, in the picture or here." }</p>
+            <div class="answers short" role="group" aria-label="Your servers">{ for toggles }</div>
+            <p class="row">
+                <button class="btn" disabled={is_closed} onclick={answer}>{ if picked.is_empty() { "Answer: none of them" } else { "Answer" } }</button>
+            </p>
+        </>
     }
 }
 
@@ -91,7 +118,7 @@ fn verdict(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html {
     match &at.answer {
         Answer::Open => html! {
             <>
-                <p class="row">{ button(send, "plain", "Just show me", Learn::Answer(None)) }</p>
+                <p class="row">{ button(send, "quiet", "Just show me", Learn::Answer(None)) }</p>
                 if at.typed.is_some() { <p>{ "Type a whole number, such as 3." }</p> }
             </>
         },
@@ -101,14 +128,14 @@ fn verdict(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html {
             <>
                 { judged(ask, at, *chosen, happened, send) }
                 { for came(ask, happened).map(|choice| right(ask.by, choice)) }
-                <p class="row">{ button(send, "plain", "Watch it again", Learn::Again) }</p>
+                <p class="row">{ button(send, "quiet", "Try it again", Learn::Again) }</p>
             </>
         },
     }
 }
 
 /// What is said first to a wrong answer.
-const OTHERWISE: &str = "Not quite. Something else happened.";
+const OTHERWISE: &str = "Not this time. Here's what happened.";
 
 /// What came of the prediction; where it was wrong, why, and what many believe at first.
 fn judged(ask: &Ask, at: &Place, chosen: Option<usize>, happened: &[bool], send: &Callback<Msg>) -> Html {
@@ -119,7 +146,7 @@ fn judged(ask: &Ask, at: &Place, chosen: Option<usize>, happened: &[bool], send:
         return html! { <p><b>{ "Yes! That's what happened." }</b></p> };
     }
     let believed = choice.misconception.clone().map(|name| {
-        button(send, "", "Many people think so at first", Learn::Explain("misconceptions", name))
+        button(send, "quiet", "A common mix-up. Read more", Learn::Explain("misconceptions", name))
     });
     html! {
         <>
@@ -138,7 +165,7 @@ fn came<'a>(ask: &'a Ask, happened: &'a [bool]) -> impl Iterator<Item = &'a Choi
 /// Draws what happened, and why. Where a number was typed, nothing else says which one it is.
 fn right(by: By, choice: &Choice) -> Html {
     match by {
-        By::Number => {
+        By::Number | By::Servers => {
             let why = choice.why.as_deref().unwrap_or_default();
             prose(&format!("<p>✓ <b>{}</b><br>{why}</p>", choice.html))
         }

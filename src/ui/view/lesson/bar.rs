@@ -1,53 +1,99 @@
-//! The way through a lesson: back, the steps, onward. It stands in one place, whatever the step.
+//! Navigation in a lesson: its name and progress at the top, *Back* and *Next* at the bottom. Neither scrolls.
 
 use yew::prelude::*;
 
-use crate::ui::state::learning::data::Lesson;
-use crate::ui::state::learning::learn::Learn;
+use crate::ui::state::learning::data::{Lesson, Part};
 use crate::ui::state::learning::link::Link;
 use crate::ui::state::learning::progress::Mark;
-use crate::ui::state::learning::{Learning, steps};
+use crate::ui::state::learning::{Answer, Learn, Learning, Load, steps};
 use crate::ui::state::msg::Msg;
+use crate::ui::view::lesson::button;
 
-/// The bar.
-pub fn view(learning: &Learning, send: &Callback<Msg>) -> Html {
-    let Some(lesson) = &learning.lesson else { return html! {} };
-    let (step, all) = (learning.at.step, lesson.steps.len());
-    let back = send.reform(|_: MouseEvent| Msg::Learn(Learn::Back));
-    let next = send.reform(|_: MouseEvent| Msg::Learn(Learn::Next));
-    let is_last = step + 1 == all;
-    let further = steps::next_lesson(learning).is_some();
+/// Draws the name of what is open, the button that closes it, and a lesson's steps.
+pub fn top(learning: &Learning, send: &Callback<Msg>) -> Html {
+    let lesson = learning.lesson.as_ref().filter(|_| !learning.is_review);
     let list = send.reform(|_: MouseEvent| Msg::Learn(Learn::List));
+    let leave = send.reform(|_: MouseEvent| Msg::Learn(Learn::Leave));
+    let notes = send.reform(|_: MouseEvent| Msg::OpenNotes);
     html! {
-        <>
-            if learning.listed { { titles(learning, lesson) } }
-            <nav class="lesson-bar" aria-label="Steps">
-                <div class="way">
-                    <button class="btn plain count" aria-expanded={learning.listed.to_string()} title="All steps by their titles" onclick={list}>
-                        { format!("{} of {all}", step + 1) }
-                    </button>
-                    <ol class="dots">{ for (0..all).map(|place| dot(learning, lesson, place)) }</ol>
-                </div>
-                <button class="btn" disabled={step == 0} title="Step before (B)" onclick={back}>{ "Back" }</button>
-                { own(learning, send) }
-                <button class="btn primary" disabled={is_last && !further} title="Next step (N)" onclick={next}>
-                    { if is_last { "Next lesson" } else { "Next step" } }
+        <div class="lesson-top">
+            if lesson.is_some() {
+                <button class="btn plain lesson-name" aria-expanded={learning.listed.to_string()} title="List all steps" onclick={list}>
+                    { name(learning) }
                 </button>
-            </nav>
-        </>
+                <button class="btn plain notes-of" title="Speaker's notes, in a second window" onclick={notes}>{ "Notes" }</button>
+            } else {
+                <p class="lesson-name">{ name(learning) }</p>
+            }
+            <button class="btn plain square" aria-label="All lessons" title="Back to all lessons" onclick={leave}>{ "×" }</button>
+            if let Some(lesson) = lesson {
+                <ol class="dots">{ for (0..lesson.steps.len()).map(|place| dot(learning, lesson, place)) }</ol>
+                if learning.listed { { titles(learning, lesson) } }
+            }
+        </div>
     }
 }
 
-/// Out of the step, with its run; and back.
-fn own(learning: &Learning, send: &Callback<Msg>) -> Html {
+fn name(learning: &Learning) -> String {
+    match (&learning.lesson, &learning.sheet) {
+        (Some(lesson), _) if learning.is_review => format!("One more try: {}", lesson.title),
+        (Some(lesson), _) => {
+            let listed = if let Load::Here(index) = &learning.index { &index.lessons[..] } else { &[] };
+            let place = listed.iter().position(|listed| listed.id == lesson.id);
+            place.map_or_else(
+                || lesson.title.clone(),
+                |place| format!("Lesson {}: {}", place + 1, lesson.title),
+            )
+        }
+        (None, Some(sheet)) => {
+            let is_daily = learning.daily_challenge().is_some_and(|daily| daily.id == sheet.challenge.id);
+            let kind = if is_daily { "Today's rule to break" } else { "Challenge" };
+            format!("{kind} · level {} of 5", sheet.challenge.level)
+        }
+        (None, None) => "Learn".into(),
+    }
+}
+
+/// Draws the buttons at the bottom. The way forward stands out once the step is done.
+pub fn view(learning: &Learning, send: &Callback<Msg>) -> Html {
+    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return html! {} };
+    let at = &learning.at;
+    let is_done = match step.part {
+        Part::Read => true,
+        Part::Ask(_) => matches!(at.answer, Answer::Told(..)),
+        Part::Do(_) | Part::Challenge(_) => matches!(at.reached, Some(Ok(_))),
+    };
+    let (word, onward) = if learning.is_review {
+        ("Done", Learn::Leave)
+    } else if at.step + 1 < lesson.steps.len() {
+        (if is_done { "Next step" } else { "Skip this step" }, Learn::Next)
+    } else if steps::next_lesson(learning).is_some() {
+        ("Next lesson", Learn::Next)
+    } else {
+        ("Finish", Learn::Leave)
+    };
+    let back = send.reform(|_: MouseEvent| Msg::Learn(Learn::Back));
+    html! {
+        <nav class="lesson-bar" aria-label="Steps">
+            if learning.is_review {
+                { button(send, "plain", "Open the lesson", Learn::Step(at.step)) }
+            } else {
+                <button class="btn plain" disabled={at.step == 0} title="Previous step (B)" onclick={back}>{ "Back" }</button>
+                { take_over(learning, send) }
+            }
+            { button(send, if is_done { "onward primary" } else { "onward plain" }, word, onward) }
+        </nav>
+    }
+}
+
+/// Draws the button that makes the step's run the learner's own, or returns to the step.
+fn take_over(learning: &Learning, send: &Callback<Msg>) -> Html {
     let (word, title, learn) = match learning.at.away {
         true => ("Come back", "Back to the step, as it was", Learn::ComeBack),
-        false => {
-            ("Take over", "Take over from here: the run is yours, and you can come back", Learn::TakeOver)
-        }
+        false => ("Experiment", "Do what you like with this cluster. You can come back", Learn::TakeOver),
     };
     let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
-    html! { <button class="btn own" {title} onclick={press}>{ word }</button> }
+    html! { <button class="btn plain own" {title} onclick={press}>{ word }</button> }
 }
 
 fn link(lesson: &Lesson, place: usize) -> String {

@@ -1,17 +1,83 @@
-//! The card that greets a returning learner on the first screen.
+//! The card for a returning learner: a question that was missed, and today's rule to break.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::ui::browser::lessons::today;
+use crate::ui::state::learning::data::Part;
 use crate::ui::state::learning::link::Link;
-use crate::ui::state::learning::{Learn, Learning};
+use crate::ui::state::learning::{Learn, Learning, Load};
 use crate::ui::state::msg::Msg;
-use crate::ui::view::lesson::button;
+use crate::ui::view::lesson::prose;
 
-/// Draws the card, or returns `None` if there is nothing to come back to.
+/// Draws the card for the first screen. Returns `None`, and loads nothing, for anyone without earlier progress.
 pub fn view(learning: &Rc<Learning>, send: &Callback<Msg>) -> Option<Html> {
-    let (lesson, step) = learning.progress.missed().next()?;
-    let open = Learn::Open(Link::lesson(lesson, Some(step.as_str())));
-    Some(html! { <div class="comeback">{ button(send, "", "Try a question that you missed", open) }</div> })
+    let has_offers = learning.comeback.is_returning && !matches!(learning.index, Load::Failed(_));
+    has_offers.then(|| html! { <><Calendar send={send.clone()} />{ offers(learning, send) }</> })
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct CalendarProps {
+    pub send: Callback<Msg>,
+}
+
+/// Reports the date when it is mounted, and draws nothing.
+#[component]
+pub(super) fn Calendar(props: &CalendarProps) -> Html {
+    let send = props.send.clone();
+    use_effect_with((), move |()| send.emit(Msg::Learn(Learn::Today(today()))));
+    html! {}
+}
+
+/// Draws two offers. Both appear together, so that neither moves when the other has loaded.
+pub(super) fn offers(learning: &Learning, send: &Callback<Msg>) -> Html {
+    let is_loaded = learning.comeback.candidates.is_empty() && matches!(learning.index, Load::Here(_));
+    let offers = [review(learning).or_else(|| next_step(learning)), daily(learning)];
+    let draw = |Offer { label, text, learn }| {
+        let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
+        html! { <button onclick={press}><small>{ label }</small><b>{ text }</b></button> }
+    };
+    html! {
+        <div class="comeback" role="group" aria-label="For today">
+            if is_loaded { { for offers.into_iter().flatten().map(draw) } }
+        </div>
+    }
+}
+
+struct Offer {
+    label: &'static str,
+    text: Html,
+    learn: Learn,
+}
+
+fn review(learning: &Learning) -> Option<Offer> {
+    let review = learning.comeback.review.as_ref()?;
+    let Part::Ask(ask) = &review.lesson.steps[review.step].part else { return None };
+    // A button may hold neither paragraphs nor links.
+    let words: String = ask.html.split(['<', '>']).step_by(2).collect();
+    Some(Offer { label: "You missed this one. Try again?", text: prose(&words), learn: Learn::OpenReview })
+}
+
+/// Offers the first step of the course that was never opened.
+fn next_step(learning: &Learning) -> Option<Offer> {
+    let Load::Here(index) = &learning.index else { return None };
+    index.lessons.iter().find_map(|lesson| {
+        let step = lesson.steps.iter().find(|step| learning.progress.of(&lesson.id, step).is_none())?;
+        let label = if learning.progress.is_empty() { "Start here" } else { "Continue the course" };
+        Some(Offer {
+            label,
+            text: lesson.title.clone().into(),
+            learn: Learn::Open(Link::lesson(&lesson.id, Some(step))),
+        })
+    })
+}
+
+fn daily(learning: &Learning) -> Option<Offer> {
+    let daily = learning.daily_challenge()?;
+    let label = match learning.progress.solution(&daily.id) {
+        Some(_) => "Today's rule to break: solved ✓",
+        None => "Today's rule to break",
+    };
+    Some(Offer { label, text: daily.title.clone().into(), learn: Learn::OpenDaily })
 }

@@ -14,7 +14,7 @@ pub fn follow(event: &MouseEvent, send: &Callback<Msg>) {
     let link = element.and_then(|element| element.closest("a").ok().flatten());
     let Some(link) = link.and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok()) else { return };
     let to = link.get_attribute("href").unwrap_or_default();
-    if to.starts_with("https://") {
+    if to.starts_with("https://") || to.starts_with("#scenario=") {
         link.set_target("_blank");
         link.set_rel("noopener");
     }

@@ -11,7 +11,7 @@ use crate::ui::state::learning::link::Link;
 use crate::ui::state::learning::loading::Load;
 use crate::ui::state::learning::progress::Progress;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::lesson::{button, drafts};
+use crate::ui::view::lesson::{button, comeback, drafts};
 
 /// The list.
 pub fn view(learning: &Learning, send: &Callback<Msg>) -> Html {
@@ -35,12 +35,18 @@ fn all(index: &Index, learning: &Learning, send: &Callback<Msg>) -> Html {
         <div class="lesson-body lesson-list" key="list" tabindex="0">
             <h2>{ "Lessons" }</h2>
             <p>{ "Each lesson has a cluster of its own. Yours waits until you come back." }</p>
+            { comeback::offers(learning, send) }
             <ol>{ for index.lessons.iter().enumerate().map(|(place, listed)| lesson(place, listed, progress)) }</ol>
             <h2>{ "Challenges" }</h2>
-            <p>{ format!("{solved} of {} solved. You'll see at once when you've reached the goal.", index.challenges.len()) }</p>
+            <p>{ format!("{solved} of {} solved. Par is the number of actions that a good solution takes.", index.challenges.len()) }</p>
             <ol>{ for index.challenges.iter().map(|listed| challenge(listed, progress)) }</ol>
-            { drafts::way_in() }
             { kept(learning, send) }
+            <h2>{ "For lecturers" }</h2>
+            <p class="row">
+                { button(send, "", "Check result codes", Learn::ShowResults(None)) }
+                <a href="lessons/teaching.html">{ "Plans for 45 and 90 minutes" }</a>
+            </p>
+            { drafts::way_in() }
         </div>
     }
 }

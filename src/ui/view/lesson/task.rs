@@ -2,32 +2,64 @@
 
 use yew::prelude::*;
 
+use crate::lesson::describe::describe;
+use crate::lesson::verdict::describe_actions;
 use crate::lesson::{Challenge, Grade};
 use crate::recording::link::locks::Lock;
-use crate::script::print_span;
+use crate::script::{Line, parse_line, print_span};
+use crate::sim::statement::Statement;
 use crate::ui::state::learning::data::Task;
 use crate::ui::state::learning::learn::Learn;
 use crate::ui::state::learning::place::{Place, Solution};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::console::line::{self, CommandLine};
-use crate::ui::view::lesson::{Props, VERDICT, button, prose};
+use crate::ui::view::lesson::dial::Slider;
+use crate::ui::view::lesson::{Props, VERDICT, button, prose, run_line};
 
 /// The goal and all that helps to it.
 pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
     let (at, send) = (&props.learning.at, &props.send);
     let hints = task.hints.iter().take(at.hints).map(|hint| prose(&format!("<li>{hint}</li>")));
-    let goals = task.goals.iter().map(|goal| html! { <code>{ &goal.said.text }</code> });
     html! {
         <div class="card">
+            <p class="your-turn">{ if challenge.is_some() { "Your goal" } else { "Your turn" } }</p>
             <div class="asked">{ prose(&task.html) }</div>
-            <p class="goals" title="The goal, as the engine checks it after every event">{ for goals }</p>
             if let Some(challenge) = challenge { <p class="facts">{ facts(challenge, at.actions) }</p> }
+            if let Some(dial) = &task.dial { <Slider dial={dial.clone()} is_reset={at.actions == 0} send={send.clone()} /> }
+            <p class="row">{ time_buttons(task, challenge, send) }</p>
+            if !props.locks.has(Lock::Console) { { line(props) } }
             <p class="row">{ help(task, at, props) }</p>
             if at.hints > 0 { <ol class="hints">{ for hints }</ol> }
             if at.solution != Solution::Closed { <pre>{ task.solution.trim_end() }</pre> }
-            if !props.locks.has(Lock::Console) { { line(props) } }
             <div class="verdict-of" id={VERDICT} role="status">{ verdict(task, at, challenge, send) }</div>
         </div>
+    }
+}
+
+/// Draws the buttons that move a run on if it doesn't move by itself.
+fn time_buttons(task: &Task, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
+    let lines: Vec<Line> = task.solution.lines().filter_map(|line| parse_line(line).ok().flatten()).collect();
+    let acts = lines.iter().any(|line| matches!(line, Line::Act(_)));
+    let waits = lines.iter().any(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
+    let settles = lines.iter().any(|line| matches!(line, Line::Act(Statement::Settle(_))));
+    let sender = send.clone();
+    let settle = Callback::from(move |_: MouseEvent| run_line(&sender, "settle"));
+    html! {
+        <>
+            if settles { <button class="btn" onclick={settle}>{ "Deliver all messages" }</button> }
+            if waits && (!acts || challenge.is_some()) { { button(send, "", "Let time pass", Learn::Wait) } }
+        </>
+    }
+}
+
+/// Draws what is still missing after the learner has acted.
+fn unmet_goals(task: &Task, at: &Place) -> Html {
+    let goals = at.unmet_goals.iter().filter_map(|goal| task.goals.get(*goal));
+    html! {
+        if !at.unmet_goals.is_empty() {
+            <p>{ "Not there yet. You're done when:" }</p>
+            <ul class="goals">{ for goals.map(|goal| html! { <li>{ describe(&goal.condition) }</li> }) }</ul>
+        }
     }
 }
 
@@ -37,10 +69,10 @@ fn line(props: &Props) -> Html {
     let last = talk.lines.iter().skip(talk.lines.len().saturating_sub(SAID));
     html! {
         <div class="task-line">
-            <div class="said">{ for last.map(|line| html! { <p>{ line.to_string() }</p> }) }</div>
             { line::offers(talk, send) }
             <CommandLine input={talk.input.clone()} offered={talk.offers.are_open()} chosen={talk.offers.chosen} send={send.clone()} />
             <p class="usage" id="usage">{ line::usage(talk) }</p>
+            <div class="said">{ for last.map(|line| html! { <p>{ line.to_string() }</p> }) }</div>
         </div>
     }
 }
@@ -50,26 +82,26 @@ const SAID: usize = 2;
 
 /// What a challenge allows, and what was taken of it.
 fn facts(challenge: &Challenge, actions: usize) -> String {
-    let most = challenge.most.map(|most| format!(", at most {most}")).unwrap_or_default();
+    let most = challenge.most.map(|most| format!("; you may use {most}")).unwrap_or_default();
     let within = challenge.within.map(|span| format!(", within {}", print_span(span))).unwrap_or_default();
-    format!("Actions so far {actions} · par {}{most}{within}", challenge.par)
+    format!("Actions so far: {actions}. A good solution (par) takes {}{most}{within}.", challenge.par)
 }
 
 /// Draws the buttons that help. Each keeps its place: one that can't be used now is disabled, not gone.
 fn help(task: &Task, at: &Place, props: &Props) -> Html {
     let (send, locks) = (&props.send, props.locks);
     let is_played = at.solution == Solution::Played;
-    let solution = if at.solution == Solution::Closed { "Solution" } else { "Play it" };
+    let solution = if at.solution == Solution::Closed { "Solution" } else { "Play the solution" };
     let one = |word: &'static str, is_usable: bool, learn: Learn| {
         let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
-        html! { <button class="btn" disabled={!is_usable} onclick={press}>{ word }</button> }
+        html! { <button class="btn quiet" disabled={!is_usable} onclick={press}>{ word }</button> }
     };
     html! {
         <>
             if !task.hints.is_empty() && !locks.has(Lock::Hints) {
                 { one("Hint", at.hints < task.hints.len(), Learn::Hint) }
             }
-            { one("Begin again", at.actions > 0 || is_played, Learn::Again) }
+            { one("Start over", at.actions > 0 || is_played, Learn::Again) }
             if !locks.has(Lock::Solutions) { { one(solution, !is_played, Learn::Solution) } }
         </>
     }
@@ -79,7 +111,7 @@ fn help(task: &Task, at: &Place, props: &Props) -> Html {
 fn verdict(task: &Task, at: &Place, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
     let then = || task.then.as_ref().map(|then| prose(&format!("<p class=\"then\">{then}</p>")));
     match (&at.reached, challenge) {
-        (None, _) => html! {},
+        (None, _) => unmet_goals(task, at),
         (Some(_), _) if at.solution == Solution::Played => {
             html! { <><p><b>{ "That's one way to do it." }</b></p>{ for then() }</> }
         }
@@ -92,8 +124,11 @@ fn verdict(task: &Task, at: &Place, challenge: Option<&Challenge>, send: &Callba
                 <p><b>{ "✓ Solved" }</b>{ solved(grade, challenge.par) }</p>
                 { for then() }
                 if let Some(code) = code {
-                    <label class="code-of">{ "Result code" }<textarea readonly=true rows="3" value={code.clone()} /></label>
-                    <p class="row">{ button(send, "", "Copy the code", Learn::CopyCode) }</p>
+                    <label class="code-of">{ "Your result code. Anybody can use it to check your solution." }<textarea readonly=true rows="3" value={code.clone()} /></label>
+                    <p class="row">
+                        { button(send, "", "Copy the code", Learn::CopyCode) }
+                        { button(send, "", "Copy a link to share", Learn::CopyResultLink) }
+                    </p>
                 }
             </>
         },
@@ -101,7 +136,7 @@ fn verdict(task: &Task, at: &Place, challenge: Option<&Challenge>, send: &Callba
 }
 
 fn solved(grade: &Grade, par: usize) -> String {
-    let actions = if grade.actions == 1 { "1 action".into() } else { format!("{} actions", grade.actions) };
+    let actions = describe_actions(grade.actions);
     let beside = match grade.actions.cmp(&par) {
         std::cmp::Ordering::Less => format!(", better than par {par}"),
         std::cmp::Ordering::Equal => ", which is par".into(),

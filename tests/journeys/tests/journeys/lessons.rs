@@ -36,7 +36,7 @@ fn a_lesson_is_gone_through_by_keyboard() {
         page.key("4").await;
         page.key("t").await;
         page.see("the goal", async |page| page.text().await.contains("You did it").then_some(())).await;
-        page.press("‹ All lessons").await;
+        page.press("All lessons").await;
         page.see("progress", async |page| page.text().await.contains("4 of 8 steps").then_some(())).await;
     });
 }
@@ -57,6 +57,25 @@ fn a_challenge_is_solved_and_gives_a_code() {
             })
             .await;
         assert!(code.starts_with("elect-s3."), "{code}");
+        page.go(&format!("{address}#verify={code}")).await;
+        page.see("its verdict", async |page| page.text().await.contains("1 of 1 confirmed").then_some(()))
+            .await;
+    });
+}
+
+#[test]
+fn the_first_task_is_in_sight_and_is_answered_without_play() {
+    journey("the first task", async |page: Page| {
+        page.press("Learn").await;
+        page.see("the list", async |page| (page.count(".lesson-list").await == 1).then_some(())).await;
+        page.follow("#lesson=01-one-server").await;
+        heading(&page, "Sell a seat").await;
+        let script = "const field = document.querySelector('.task-line input'), box = field.getBoundingClientRect();
+            const seen = document.elementFromPoint(box.x + 5, box.bottom - 2) === field; field.focus(); return seen";
+        assert!(page.ask::<bool>(script, vec![]).await, "the command line is below the fold");
+        page.type_text("SET x 1").await;
+        page.chord("Enter").await;
+        page.see("the goal", async |page| page.text().await.contains("You did it").then_some(())).await;
     });
 }
 

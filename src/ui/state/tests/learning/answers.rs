@@ -165,7 +165,7 @@ fn a_run_that_was_taken_over_answers_too() {
 }
 
 #[test]
-fn no_task_in_which_something_is_done_needs_play() {
+fn no_task_needs_play() {
     let mut model = fresh();
     learn(&mut model, Learn::Show);
     let Load::Here(index) = model.learning.index.clone() else { panic!("the list did not come") };
@@ -180,10 +180,11 @@ fn no_task_in_which_something_is_done_needs_play() {
                 .lines()
                 .filter(|line| !line.starts_with("run") && !line.starts_with("expect"))
                 .collect();
-            if acts.is_empty() {
-                continue;
-            }
             learn(&mut model, Learn::Skip);
+            if acts.is_empty() {
+                learn(&mut model, Learn::Wait);
+                watch_answer(&mut model);
+            }
             for line in &acts {
                 hear(&mut model, line);
                 play_until(&mut model, |model| !model.playback.playing);
@@ -194,4 +195,51 @@ fn no_task_in_which_something_is_done_needs_play() {
         }
     }
     assert!(tasks > 15, "{tasks} tasks");
+}
+
+#[test]
+fn picked_servers_are_right_only_if_they_are_exactly_the_answer() {
+    for (presses, expected) in
+        [(&[5, 2, 4, 2][..], Mark::Right), (&[4], Mark::Wrong), (&[3, 4, 5], Mark::Wrong), (&[], Mark::Wrong)]
+    {
+        let mut model = lesson("question-1");
+        for id in presses {
+            update(&mut model, Msg::Select(Some(Selection::Server(ServerId(*id)))));
+        }
+        assert!(model.learning.is_asking());
+        learn(&mut model, Learn::AnswerPicked);
+        watch(&mut model);
+        assert_eq!(mark(&model, "question-1"), Some(expected), "{presses:?}");
+    }
+}
+
+#[test]
+fn a_dial_that_is_turned_too_little_leaves_its_goal_unmet() {
+    let mut model = open(Link::lesson("03-split-votes", Some("turn-the-dial")));
+    let dial = model.learning.task().unwrap().dial.clone().unwrap();
+    assert!(model.learning.at.unmet_goals.is_empty(), "nothing was tried yet");
+    hear(&mut model, &dial.line(&dial.values[1]));
+    watch_answer(&mut model);
+    assert_eq!(model.learning.at.unmet_goals, [0]);
+    hear(&mut model, &dial.line(dial.values.last().unwrap()));
+    watch_answer(&mut model);
+    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
+}
+
+#[test]
+fn the_picture_matches_the_text_without_a_wait_for_the_setup() {
+    let mut model = open(Link::lesson("01-one-server", Some("question-1")));
+    assert_eq!(model.frame.cluster.leader(), Some(ServerId(1)));
+    assert!(watch_answer(&mut model) < 1_000_000.0);
+    assert_eq!(model.frame.cluster.machines.values().filter(|machine| machine.is_running()).count(), 1);
+}
+
+#[test]
+fn a_request_in_a_challenge_is_answered_even_if_it_comes_too_early() {
+    let mut model = open(Link::challenge("stop-the-service"));
+    hear(&mut model, "kill S1");
+    hear(&mut model, "SET x 2");
+    watch_answer(&mut model);
+    assert!(model.frame.cluster.clients.values().all(|client| client.open.is_none()));
+    assert_eq!(model.learning.at.reached, None);
 }

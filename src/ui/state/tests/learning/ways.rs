@@ -122,5 +122,5 @@ fn a_file_of_progress_is_taken_up_wherever_it_is_opened() {
     update(&mut model, Msg::Runs(Change::Opened { name, text }));
     assert_eq!(mark(&model, "why-a-majority"), Some(Mark::Right));
     assert_eq!(model.runs.name, run, "the run that is open stays");
-    assert!(model.notice.is_some_and(|notice| notice.text.starts_with("Taken up")));
+    assert!(model.notice.is_some_and(|notice| notice.text.starts_with("Imported")));
 }

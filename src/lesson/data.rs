@@ -1,0 +1,169 @@
+//! Rendered lessons and challenges: `lesson build` writes these types as JSON, and the page reads them.
+//!
+//! | file | type |
+//! |---|---|
+//! | `index.json` | [`Contents`] |
+//! | `NAME.json` | [`Lesson`] |
+//! | `challenge-NAME.json` | [`Sheet`] |
+//! | `challenges.all.json` | a list of [`Sheet`]: every edition of every challenge |
+//! | `glossary.json`, `misconceptions.json` | a map from names to [`Definition`] |
+//!
+//! Scripts and conditions are strings in the script language. An `id` is the name that links use.
+
+mod fields;
+mod question;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Challenge, Goal};
+
+pub use question::{Ask, By, Choice};
+
+/// The file with every edition of every challenge, without its extension. The dot keeps it apart from any lesson.
+pub const ALL_CHALLENGES: &str = "challenges.all";
+
+/// The table of contents of a course.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Contents {
+    /// In teaching order.
+    pub lessons: Vec<LessonSummary>,
+    /// From easy to hard.
+    pub challenges: Vec<ChallengeSummary>,
+}
+
+/// A [`Lesson`] in the table of contents.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct LessonSummary {
+    pub id: String,
+    pub title: String,
+    pub minutes: u64,
+    pub question: String,
+    #[serde(default, rename = "builders")]
+    pub for_builders: bool,
+    pub steps: Vec<StepSummary>,
+}
+
+/// A [`Step`] in the table of contents.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct StepSummary {
+    pub id: String,
+    pub title: String,
+}
+
+/// A [`Challenge`] in the table of contents.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ChallengeSummary {
+    pub id: String,
+    pub title: String,
+    pub level: u8,
+    pub par: usize,
+    /// Whether it starts with one of Raft's rules switched off.
+    #[serde(default, rename = "breaks", skip_serializing_if = "is_default")]
+    pub breaks_rule: bool,
+}
+
+/// A rendered lesson.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Lesson {
+    pub id: String,
+    pub title: String,
+    pub minutes: u64,
+    /// Whether it is for people who build Raft.
+    #[serde(default, rename = "builders")]
+    pub for_builders: bool,
+    /// The question that the lesson answers.
+    pub question: String,
+    /// The text before the first step, as HTML.
+    pub intro: String,
+    /// Never empty.
+    pub steps: Vec<Step>,
+}
+
+/// A step of a lesson.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Step {
+    pub id: String,
+    pub title: String,
+    pub html: String,
+    /// The script that plays when the step opens; empty if there is none.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub show: String,
+    /// The notes in `show`, at which playback pauses. `None` if there is no script.
+    #[serde(skip_serializing_if = "is_default")]
+    pub cues: Option<Vec<String>>,
+    #[serde(flatten)]
+    pub part: Part,
+    /// The speaker's notes, as HTML.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub notes: String,
+    /// How long the step takes in a lecture, or 0 if the notes don't say.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub seconds: u64,
+}
+
+/// What the learner does in a step.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(from = "fields::PartKeys", into = "fields::PartKeys")]
+pub enum Part {
+    /// Only reads.
+    Read,
+    /// Predicts what happens.
+    Ask(Ask),
+    /// Reaches a goal.
+    Do(Task),
+    /// Solves the challenge with this id.
+    Challenge(String),
+}
+
+/// A goal to reach.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Task {
+    pub html: String,
+    /// Conditions that must all hold at the same moment.
+    pub goals: Vec<Goal>,
+    /// From vague to explicit, as HTML.
+    pub hints: Vec<String>,
+    /// What just happened and what to notice, as HTML. Shown once the goal is reached.
+    pub then: Option<String>,
+    #[serde(skip_serializing_if = "is_default")]
+    pub dial: Option<Dial>,
+    /// A script that reaches the goal.
+    pub solution: String,
+}
+
+/// A slider in a task, which changes one setting.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Dial {
+    pub setting: String,
+    /// The slider's positions. It starts at the first.
+    pub values: Vec<String>,
+}
+
+impl Dial {
+    /// Returns the line of script that sets the dial to a value.
+    pub fn line(&self, value: &str) -> String {
+        format!("set {}={value}", self.setting)
+    }
+}
+
+/// A challenge with its text.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(remote = "Self")] // `fields` wraps the derived code, to give the challenge its goals.
+pub struct Sheet {
+    #[serde(flatten, with = "fields::ChallengeKeys")]
+    pub challenge: Challenge,
+    pub html: String,
+    #[serde(rename = "do")]
+    pub task: Task,
+}
+
+/// An entry of the glossary, or a misconception.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Definition {
+    pub title: String,
+    pub html: String,
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}

@@ -1,0 +1,83 @@
+//! Values whose shape in JSON differs from their shape in Rust.
+
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+use super::{Ask, Part, Sheet, Task};
+use crate::lesson::{Challenge, Goal, Passage};
+use crate::raft::Micros;
+use crate::script::print_span;
+use crate::store::duration;
+
+/// A [`Part`] is at most one of these keys of its step.
+#[derive(Default, Serialize, Deserialize)]
+pub struct PartKeys {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ask: Option<Ask>,
+    #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
+    task: Option<Task>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    challenge: Option<String>,
+}
+
+impl From<PartKeys> for Part {
+    fn from(PartKeys { ask, task, challenge }: PartKeys) -> Part {
+        ask.map(Part::Ask).or(task.map(Part::Do)).or(challenge.map(Part::Challenge)).unwrap_or(Part::Read)
+    }
+}
+
+impl From<Part> for PartKeys {
+    fn from(part: Part) -> PartKeys {
+        let none = PartKeys::default();
+        match part {
+            Part::Read => none,
+            Part::Ask(ask) => PartKeys { ask: Some(ask), ..none },
+            Part::Do(task) => PartKeys { task: Some(task), ..none },
+            Part::Challenge(id) => PartKeys { challenge: Some(id), ..none },
+        }
+    }
+}
+
+/// The keys of a [`Challenge`] in its sheet. Its goals are stored once, in the sheet's task.
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Challenge")]
+pub struct ChallengeKeys {
+    id: String,
+    title: String,
+    level: u8,
+    par: usize,
+    most: Option<usize>,
+    #[serde(default, serialize_with = "write_span", deserialize_with = "read_span")]
+    within: Option<Micros>,
+    only: Option<Vec<String>>,
+    without: Vec<String>,
+    #[serde(rename = "show")]
+    start: Passage,
+    #[serde(skip)]
+    goals: Vec<Goal>,
+}
+
+impl Serialize for Sheet {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        Sheet::serialize(self, serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Sheet {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Sheet, D::Error> {
+        let mut sheet = Sheet::deserialize(deserializer)?;
+        sheet.challenge.goals.clone_from(&sheet.task.goals);
+        Ok(sheet)
+    }
+}
+
+fn write_span<S: Serializer>(span: &Option<Micros>, serializer: S) -> Result<S::Ok, S::Error> {
+    span.map(print_span).serialize(serializer)
+}
+
+fn read_span<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Micros>, D::Error> {
+    let Some(text) = Option::<String>::deserialize(deserializer)? else { return Ok(None) };
+    let span =
+        duration::parse(&text).ok_or_else(|| D::Error::custom(format!("`{text}` is not a duration")))?;
+    Ok(Some(Micros(span)))
+}

@@ -1,0 +1,50 @@
+//! The table of result codes: a lecturer pastes what a class handed in, and each code is replayed.
+
+use std::rc::Rc;
+
+use crate::lesson::data::ALL_CHALLENGES;
+use crate::lesson::pasted::{Submission, submissions};
+use crate::lesson::verdict::judge;
+use crate::ui::state::learning::chore::Chore;
+use crate::ui::state::learning::loading::{Load, fetch};
+use crate::ui::state::learning::{edit, opening};
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Errand;
+use crate::ui::state::types::learning::Results;
+
+pub(crate) const ADDRESS: &str = "#verify";
+
+/// Opens the table for a text, in place of any open lesson.
+pub(crate) fn show(model: &mut Model, text: Option<String>) {
+    if model.learning.results.is_none() {
+        opening::leave(model);
+        model.errands.push(Errand::Learn(Chore::Address(ADDRESS.into())));
+    }
+    opening::show_panel(model);
+    let text = text.unwrap_or_default();
+    let mut submissions = submissions(&text);
+    // As on the command line, a text without a code counts as one, so that it is refused with a reason.
+    if submissions.is_empty() && !text.trim().is_empty() {
+        submissions.push(Submission { label: String::new(), code: text.clone() });
+    }
+    edit(model).results = Some(Rc::new(Results { text, submissions, verdicts: Vec::new() }));
+    load_editions(model);
+}
+
+/// Requests the challenges if the table is open and lacks them.
+pub(crate) fn load_editions(model: &mut Model) {
+    if model.learning.results.is_some() && matches!(model.learning.editions, Load::Not | Load::Failed(_)) {
+        edit(model).editions = Load::Coming;
+        fetch(model, ALL_CHALLENGES);
+    }
+}
+
+/// Judges the first code that has no verdict yet.
+pub(crate) fn judge_next(model: &mut Model) {
+    let learning = edit(model);
+    let (Some(results), Load::Here(sheets)) = (&mut learning.results, &learning.editions) else { return };
+    if let Some(next) = results.submissions.get(results.verdicts.len()) {
+        let verdict = judge(sheets.iter().map(|sheet| &sheet.challenge), &next.code);
+        Rc::make_mut(results).verdicts.push(Rc::new(verdict));
+    }
+}

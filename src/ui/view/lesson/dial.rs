@@ -1,0 +1,50 @@
+//! A slider in a task, which changes one setting of the cluster.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::ui::state::learning::data::Dial;
+use crate::ui::state::msg::Msg;
+use crate::ui::view::lesson::run_line;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub dial: Dial,
+    /// Whether the task is at its start, to which the slider then returns.
+    pub is_reset: bool,
+    pub send: Callback<Msg>,
+}
+
+/// Shows the value during a drag, and applies it on release.
+#[component]
+pub(super) fn Slider(Props { dial, is_reset, send }: &Props) -> Html {
+    let position = use_state_eq(|| 0);
+    let setter = position.setter();
+    use_effect_with(*is_reset, move |is_reset| {
+        if *is_reset {
+            setter.set(0);
+        }
+    });
+    let setter = position.setter();
+    let drag = Callback::from(move |event: InputEvent| setter.set(position_of(&event)));
+    let release = {
+        let (dial, send) = (dial.clone(), send.clone());
+        Callback::from(move |event: Event| {
+            if let Some(value) = dial.values.get(position_of(&event)) {
+                run_line(&send, &dial.line(value));
+            }
+        })
+    };
+    let value = dial.values.get(*position).map(|value| value.replace("..", " to ")).unwrap_or_default();
+    html! {
+        <label class="task-dial">
+            <span>{ dial.setting.replace('-', " ") }</span><b aria-hidden="true">{ value.clone() }</b>
+            <input type="range" min="0" max={dial.values.len().saturating_sub(1).to_string()} value={position.to_string()}
+                aria-valuetext={value} oninput={drag} onchange={release} />
+        </label>
+    }
+}
+
+fn position_of(event: &Event) -> usize {
+    event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize
+}
