@@ -1,12 +1,10 @@
-//! Lessons and challenges: text and scripts in, and the run itself is the examiner.
+//! Lessons and challenges: texts with scripts, whose answers and goals are judged by running them.
 //!
-//! `docs/lessons.md` tells how they are written. A [`Stage`] is where their scripts are played, one after the
-//! other, as one run. A [`Challenge`] grades what somebody did, and a [result code](code) carries it to whoever
-//! wants to see it again.
+//! `docs/lessons.md` describes their format. A [`Stage`] plays their scripts one after another, as one run. A
+//! [`Challenge`] grades a learner's actions, and a [result code](code) lets anyone replay them.
 //!
-//! With the feature `texts` the texts themselves are read ([`markdown`], [`read`]), put together to a [`course`]
-//! and [checked](check): every solution is played, and the right answers must be what happens. The page loads
-//! what was rendered when it was built; only its worker reads texts, for whoever is writing some.
+//! The feature `texts` adds parsing ([`markdown`], [`read`]), assembling a [`course`] and [checking](check) it. The
+//! page loads [`data`] that was rendered at build time; only its worker parses texts, to preview drafts.
 
 pub mod challenge;
 pub mod code;
@@ -49,11 +47,9 @@ use crate::script::{Line, parse_line};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "String", into = "String")]
 pub struct Passage {
-    /// The file.
     pub file: Arc<str>,
-    /// The line with which it begins, from 1.
+    /// The first line, counted from 1.
     pub line: usize,
-    /// What it says.
     pub text: String,
 }
 
@@ -61,35 +57,33 @@ pub struct Passage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Passage", into = "Passage")]
 pub struct Goal {
-    /// As it is written.
+    /// The condition as the author wrote it.
     pub said: Passage,
-    /// What it says.
     pub condition: Condition,
 }
 
 /// Something that is wrong with a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Fault {
-    /// In which file.
     pub file: Arc<str>,
-    /// In which line, from 1.
+    /// Counted from 1.
     pub line: usize,
     /// What is wrong, and what was expected.
     pub message: String,
 }
 
 impl Passage {
-    /// A fault at its first line.
+    /// Returns a fault at the first line.
     pub fn fault(&self, message: impl Into<String>) -> Fault {
         self.fault_at(0, message)
     }
 
-    /// A fault in the line above its first: of a block, where it is opened.
+    /// Returns a fault at the line above, which is a block's opening fence.
     pub fn fault_above(&self, message: impl Into<String>) -> Fault {
         Fault { file: self.file.clone(), line: self.line.saturating_sub(1).max(1), message: message.into() }
     }
 
-    /// A fault so many lines below its first.
+    /// Returns a fault `below` lines after the first.
     pub fn fault_at(&self, below: usize, message: impl Into<String>) -> Fault {
         Fault { file: self.file.clone(), line: self.line + below, message: message.into() }
     }

@@ -14,10 +14,10 @@ use crate::lesson::pasted::codes;
 use crate::lesson::verdict::judge;
 use crate::script::error::escaped;
 
-/// The most bytes of a file of codes.
+/// The maximum size of a file of codes.
 const MAX_BYTES: usize = 16 << 20;
 
-/// What `raftarium verify` is told.
+/// The arguments of `raftarium verify`.
 #[derive(Debug, Args)]
 pub struct Verify {
     /// The result codes, or files with any number of them; `-` is the standard input.
@@ -90,7 +90,7 @@ fn course(folder: Option<&Path>) -> Result<Course, String> {
 
 macro_rules! built_in {
     ($($name:literal),* $(,)?) => {
-        /// The challenges of the course and their earlier editions, by the names of their files.
+        /// Returns the file name and text of each built-in challenge, including earlier editions.
         pub fn challenges() -> impl Iterator<Item = (&'static str, &'static str)> {
             [$(($name, include_str!(concat!("../../lessons/challenges/", $name, ".md")))),*].into_iter()
         }

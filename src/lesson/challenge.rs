@@ -1,4 +1,4 @@
-//! A challenge: where it begins, its goals, what may be used; and the grade of what somebody did.
+//! A challenge's start, goals and limits, and how an attempt is graded.
 
 use super::{Goal, Passage, Stage};
 use crate::raft::{Micros, Time};
@@ -6,50 +6,48 @@ use crate::recording::Timed;
 use crate::script::print_span;
 use crate::sim::statement::Statement;
 
-/// What may not be used unless `only` names it: it would change the question.
-const NEVER: [&str; 5] = ["set", "break", "mend", "send", "load"];
-/// The most time that may pass if a challenge does not say: a code must not keep its reader waiting.
-const PATIENCE: Micros = Micros::millis(600_000);
+/// Statements that would change the problem. They are forbidden unless `only` names them.
+const FORBIDDEN: [&str; 5] = ["set", "break", "mend", "send", "load"];
+/// The default time limit. It bounds the work of verifying a code.
+const MAX_TIME: Micros = Micros::millis(600_000);
 
-/// A challenge.
+/// A goal to reach from a fixed start, within limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Challenge {
-    /// Its name: that of its file.
+    /// The name of its file, without the extension.
     pub id: String,
-    /// What it is called.
     pub title: String,
     /// How hard it is, from 1 to 5.
     pub level: u8,
-    /// In how few actions it can be done well.
+    /// The number of actions in a good solution.
     pub par: usize,
-    /// The most actions that count.
+    /// The maximum number of actions, or `None` for no limit.
     pub most: Option<usize>,
-    /// The most time that may pass.
+    /// The time limit, or `None` for ten simulated minutes.
     pub within: Option<Micros>,
-    /// What may be used; none: all but what never may.
+    /// The allowed statements, by their first words. `None` allows all that don't change the problem.
     pub only: Option<Vec<String>>,
-    /// What may not be used.
+    /// The forbidden statements, by their first words.
     pub without: Vec<String>,
-    /// The script with which it begins.
+    /// The script that sets up the cluster.
     pub start: Passage,
-    /// What must hold at one moment.
+    /// Conditions that must all hold at the same moment.
     pub goals: Vec<Goal>,
 }
 
-/// What was done, when it reached the goal.
+/// The cost of a successful attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Grade {
-    /// In how many actions.
     pub actions: usize,
-    /// How much time passed.
+    /// Simulated time from the start to the goal.
     pub took: Micros,
 }
 
 impl Challenge {
-    /// Plays what somebody did and looks whether the goal holds at the end: after so many events of that moment.
+    /// Replays an attempt and checks that the goal holds at `end`: a time, and the number of events at that time.
     ///
     /// # Errors
-    /// Why it does not count: too much was used, or something that may not be; it cannot be done; or the goal does not hold.
+    /// If the attempt exceeds a limit, uses a forbidden statement, can't be replayed or misses the goal.
     pub fn grade(&self, acts: &[Timed], end: (Time, u32)) -> Result<Grade, String> {
         let (mut stage, grade) = self.play(acts, end)?;
         self.reached(&mut stage)?;
@@ -73,7 +71,7 @@ impl Challenge {
     /// Plays what somebody did, and returns the run as it is then, with the grade that it gets if the goal holds.
     ///
     /// # Errors
-    /// Why it does not count: too much was used, or something that may not be; or it cannot be done.
+    /// If the attempt exceeds a limit, uses a forbidden statement or can't be replayed.
     pub fn play(&self, acts: &[Timed], (end, nth): (Time, u32)) -> Result<(Stage, Grade), String> {
         let actions = self.count(acts)?;
         let mut stage = Stage::default();
@@ -82,7 +80,7 @@ impl Challenge {
         }
         let (begin, _) = stage.now();
         let took = Micros(end.0.saturating_sub(begin.0));
-        let most = self.within.unwrap_or(PATIENCE);
+        let most = self.within.unwrap_or(MAX_TIME);
         if took > most {
             return Err(format!("it took {}, and {} are allowed", print_span(took), print_span(most)));
         }
@@ -96,10 +94,10 @@ impl Challenge {
         Ok((stage, Grade { actions, took }))
     }
 
-    /// Whether the goal holds now.
+    /// Checks that the goal holds now.
     ///
     /// # Errors
-    /// The first of its conditions that does not, and what was found instead.
+    /// Names the first condition that fails, and what was found instead.
     pub fn reached(&self, stage: &mut Stage) -> Result<(), String> {
         for goal in &self.goals {
             let not = |found| format!("the goal is not reached: {found} (expected: {})", goal.said.text);
@@ -108,20 +106,20 @@ impl Challenge {
         Ok(())
     }
 
-    /// Whether a statement may be used.
+    /// Checks that a statement is allowed.
     ///
     /// # Errors
-    /// If it may not.
+    /// If the challenge forbids it.
     pub fn allows(&self, statement: &Statement) -> Result<(), String> {
         let said = match statement {
             Statement::Note(_) => return Ok(()),
             Statement::Ask { .. } => "command".to_owned(),
             other => other.to_string(),
         };
-        let among = |list: &[String]| list.iter().any(|word| begins(&said, word));
+        let among = |list: &[String]| list.iter().any(|word| starts_with_words(&said, word));
         let is_allowed = match &self.only {
             Some(only) => among(only),
-            None => !NEVER.iter().any(|word| begins(&said, word)),
+            None => !FORBIDDEN.iter().any(|word| starts_with_words(&said, word)),
         };
         if is_allowed && !among(&self.without) {
             Ok(())
@@ -131,7 +129,7 @@ impl Challenge {
     }
 }
 
-/// Whether a statement begins with these whole words.
-fn begins(said: &str, words: &str) -> bool {
+/// Returns whether a statement begins with these whole words.
+fn starts_with_words(said: &str, words: &str) -> bool {
     said.strip_prefix(words).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
 }

@@ -10,7 +10,7 @@ use super::read::{Ask, Lesson, Part, Sheet, Task};
 use super::{Fault, Goal, Passage, Stage};
 use crate::script::line::Claim;
 
-/// What is wrong with a course when it is played.
+/// Plays all lessons and challenges, and returns their faults.
 pub fn check(course: &Course) -> Vec<Fault> {
     let lessons = course.lessons.iter().flat_map(lesson);
     let challenges = course.challenges.iter().chain(&course.earlier);
@@ -33,7 +33,7 @@ pub fn lesson(lesson: &Lesson) -> Vec<Fault> {
     player.faults
 }
 
-/// Plays a challenge's solution, and grades it as anybody's.
+/// Plays a challenge's solution, and grades it like a learner's attempt.
 pub fn challenge(sheet: &Sheet) -> Vec<Fault> {
     let mut player = Player::default();
     player.play(&sheet.challenge.start);
@@ -54,28 +54,28 @@ pub fn challenge(sheet: &Sheet) -> Vec<Fault> {
     player.faults
 }
 
-/// A lesson under way. After a fault in a script nothing more is said of its run: the rest would only follow from it.
+/// Plays a lesson and collects faults. After a script fails, the rest of its run is skipped to avoid follow-up errors.
 #[derive(Default)]
 struct Player {
     stage: Stage,
-    is_lost: bool,
+    has_failed: bool,
     faults: Vec<Fault>,
 }
 
 impl Player {
     fn play(&mut self, piece: &Passage) {
         let is_new = piece.text.trim_start().starts_with("case ");
-        if self.is_lost && !is_new {
+        if self.has_failed && !is_new {
             return;
         }
         let faults = self.stage.play(piece);
-        self.is_lost = !faults.is_empty();
+        self.has_failed = !faults.is_empty();
         self.faults.extend(faults);
     }
 
     fn ask(&mut self, ask: &Ask) {
         self.play(&ask.reveal);
-        if self.is_lost {
+        if self.has_failed {
             return;
         }
         for choice in &ask.choices {
@@ -99,14 +99,14 @@ impl Player {
     }
 
     fn task(&mut self, task: &Task) {
-        if !self.is_lost && self.all_hold(&task.goals) {
+        if !self.has_failed && self.all_hold(&task.goals) {
             self.faults.push(task.goals[0].said.fault("the goal is reached before anything was done"));
         }
         if task.goals.iter().any(|goal| matches!(goal.condition.claim, Claim::Violated(_))) {
             self.stage.let_break();
         }
         self.play(&task.solution);
-        if self.is_lost {
+        if self.has_failed {
             return;
         }
         for goal in &task.goals {

@@ -1,9 +1,9 @@
 //! Result codes: what somebody did in a challenge, as a text that can be pasted anywhere and played again.
 //!
-//! A code is `NAME.BYTES`: the challenge's name, and in base64 a version, a checksum of the challenge, one of all the
-//! rest, the [origin](Origin) in a line of its own, and the recording: one statement a line, with the time since the one
-//! before and its place among the events of its moment. Version 1 has no origin. The checksums guard against slips, not
-//! against cunning: what proves a result is that it is played again.
+//! A code is `NAME.BYTES`: the challenge's name, then in base64 a version, a checksum of the challenge, a checksum of
+//! the code, the [origin](Origin) on its own line, and the recording. That has one statement a line, with the time
+//! since the previous one and its position among simultaneous events. Version 1 has no origin. The checksums catch
+//! copying errors, not forgery: only the replay proves a result.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -14,23 +14,23 @@ use crate::raft::Time;
 use crate::recording::{Origin, Timed};
 use crate::script::{Line, parse_line};
 
-/// The version of the form.
+/// The current format version.
 const VERSION: u8 = 2;
 /// The version that has no origin.
 const WITHOUT_ORIGIN: u8 = 1;
-/// The most characters of a code.
+/// The maximum length of a code, in bytes.
 pub const MOST: usize = 64 << 10;
 
-/// A code as it was read.
+/// A decoded result code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Code {
     /// The name of the challenge.
     pub challenge: String,
     /// The checksum of the challenge for which it was made.
     of: u32,
-    /// What was done.
+    /// The learner's actions.
     pub acts: Vec<Timed>,
-    /// The moment of the goal, and after how many of its events.
+    /// When the goal was reached: the time, and the number of events at that time.
     pub end: (Time, u32),
     /// Which version of the core played it, and digests along the run.
     pub origin: Origin,
@@ -39,20 +39,26 @@ pub struct Code {
 /// Why a result is not confirmed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unconfirmed {
-    /// It does not reach the goal, or breaks a rule of the challenge; and why.
+    /// The attempt misses the goal or breaks a limit. Holds the reason.
     Failed(String),
-    /// It was made with another version, which played it differently; and what comes of it in this one.
+    /// Another version made the code and played it differently. Holds the reason why it fails in this one.
     OtherVersion(String),
 }
 
 impl Code {
-    /// The code of what was done in a challenge up to a moment.
+    /// Creates the code of an attempt that ends at `end`.
     pub fn new(challenge: &Challenge, acts: &[Timed], end: (Time, u32)) -> Code {
         let origin = challenge.play(acts, end).map_or_else(|_| Origin::today(), |(stage, _)| stage.origin());
-        Code { challenge: challenge.id.clone(), of: print_of(challenge), acts: acts.to_vec(), end, origin }
+        Code {
+            challenge: challenge.id.clone(),
+            of: edition_checksum(challenge),
+            acts: acts.to_vec(),
+            end,
+            origin,
+        }
     }
 
-    /// As it is pasted.
+    /// Encodes the code as text.
     pub fn print(&self) -> String {
         let mut before = Time(0);
         let mut text = format!("{}\n", self.origin);
@@ -71,7 +77,7 @@ impl Code {
     /// Reads the first code in a text, as it came out of a mail or a chat.
     ///
     /// # Errors
-    /// Why there is none.
+    /// If the text holds no intact code.
     pub fn read(text: &str) -> Result<Code, String> {
         let text = text.trim();
         if text.len() > MOST {
@@ -105,14 +111,14 @@ impl Code {
                 .and_then(|(line, rest)| Some((Origin::read(line)?, rest)))
                 .ok_or(no_recording)?,
         };
-        let (acts, end) = recording(body).ok_or(no_recording)?;
+        let (acts, end) = parse_recording(body).ok_or(no_recording)?;
         Ok(Code { challenge: name.into(), of: number(1), acts, end, origin })
     }
 
     /// Plays it once more, and returns its grade if it reaches the goal.
     ///
     /// # Errors
-    /// Why it does not: it never did, or only the version that made it plays it so.
+    /// If the attempt fails, or plays differently in the version that made it.
     pub fn confirm(&self, challenge: &Challenge) -> Result<Grade, Unconfirmed> {
         challenge.count(&self.acts).map_err(Unconfirmed::Failed)?;
         challenge.grade(&self.acts, self.end).map_err(|why| {
@@ -127,14 +133,14 @@ impl Code {
         })
     }
 
-    /// Whether it was made for this challenge, as it is now.
+    /// Returns whether the code was made for this edition of the challenge.
     pub fn is_for(&self, challenge: &Challenge) -> bool {
-        self.challenge == challenge.id && self.of == print_of(challenge)
+        self.challenge == challenge.id && self.of == edition_checksum(challenge)
     }
 }
 
-/// What was done, and the moment of the end.
-fn recording(text: &str) -> Option<(Vec<Timed>, (Time, u32))> {
+/// Parses a code's actions and its end.
+fn parse_recording(text: &str) -> Option<(Vec<Timed>, (Time, u32))> {
     let (mut acts, mut now) = (Vec::new(), 0_u64);
     let mut lines = text.lines().peekable();
     while let Some(line) = lines.next() {
@@ -154,13 +160,13 @@ fn recording(text: &str) -> Option<(Vec<Timed>, (Time, u32))> {
     None
 }
 
-/// A checksum of all that a challenge asks.
-fn print_of(challenge: &Challenge) -> u32 {
+/// Returns the checksum of a challenge's start and goals, which identifies its edition.
+fn edition_checksum(challenge: &Challenge) -> u32 {
     let goals: Vec<&str> = challenge.goals.iter().map(|goal| goal.said.text.as_str()).collect();
     checksum(&[challenge.start.text.as_bytes(), goals.join("\n").as_bytes()])
 }
 
-/// FNV-1a over all parts and their ends.
+/// Returns the FNV-1a hash of the parts, each followed by a zero byte.
 pub fn checksum(parts: &[&[u8]]) -> u32 {
     let bytes = parts.iter().flat_map(|part| part.iter().copied().chain([0]));
     bytes.fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))

@@ -11,13 +11,13 @@ use super::read::{self, Lesson, Sheet};
 use super::verdict::find_edition;
 use super::{Challenge, Fault, Passage};
 
-/// The folder of earlier editions, in that of the challenges: `earlier/NAME.1.md`.
+/// The subfolder of `challenges/` for earlier editions: `earlier/NAME.1.md`.
 const EARLIER: &str = "earlier/";
 
-/// The texts of a folder, by their path in it, parted by `/`.
+/// The texts of a folder by relative path, with `/` as the separator.
 pub type Files = BTreeMap<String, String>;
 
-/// All that there is to learn.
+/// The parsed contents of a folder of lessons.
 #[derive(Clone, Debug, Default)]
 pub struct Course {
     /// The lessons, in the order in which they are taught.
@@ -26,28 +26,24 @@ pub struct Course {
     pub challenges: Vec<Sheet>,
     /// Earlier editions of challenges. A result code is judged by the edition for which it was made.
     pub earlier: Vec<Sheet>,
-    /// The words that are explained.
     pub glossary: Vec<Entry>,
-    /// What people believe, and how it is.
     pub misconceptions: Vec<Entry>,
-    /// Which of the two lists are lent by the course that comes with the program, for the folder has none.
+    /// The files among glossary and misconceptions that the folder lacks and borrows from the built-in course.
     lent: Vec<String>,
 }
 
-/// A word, or a misconception.
+/// An entry of the glossary, or a misconception.
 #[derive(Clone, Debug)]
 pub struct Entry {
     /// Its name in links.
     pub id: String,
-    /// Its title, where it stands.
     pub title: Passage,
-    /// What is said of it.
     pub prose: Passage,
 }
 
 impl Course {
-    /// Reads a folder, and tells what is wrong with its texts and the links between them. Nothing is played. A list of words
-    /// that it does not have is lent to it.
+    /// Reads a folder, and returns the faults of its texts and links without playing anything. A missing glossary
+    /// or list of misconceptions is taken from `lent`.
     pub fn read(files: &Files, lent: &Files) -> (Course, Vec<Fault>) {
         let (mut course, mut faults) = (Course::default(), Vec::new());
         for (path, text) in files {
@@ -105,7 +101,7 @@ impl Course {
         self.challenges.iter().chain(&self.earlier).map(|sheet| &sheet.challenge)
     }
 
-    /// The list that a file holds.
+    /// Returns the list that is stored in this file, if any.
     fn list(&mut self, path: &str) -> Option<&mut Vec<Entry>> {
         match path {
             "glossary.md" => Some(&mut self.glossary),

@@ -38,8 +38,8 @@ fn file(name: &str, value: impl Serialize) -> (String, String) {
     (format!("{name}.json"), json!(value).to_string())
 }
 
-/// What a page shows of texts that somebody is writing, `[{path: text}, {path: text}]`, the second lent by the course:
-/// `faults`, each its file, line and message, and `files` by their names. They are played for it.
+/// Checks and renders draft lessons. `texts` is `[{path: text}, {path: text}]`: the drafts, and the course's files that
+/// they fall back on. Returns JSON with `faults`, each as file, line and message, and `files` by name.
 pub fn preview(texts: &str) -> String {
     let Ok((texts, lent)) = serde_json::from_str::<(Files, Files)>(texts) else { return "null".into() };
     let (course, mut faults) = Course::read(&texts, &lent);
@@ -159,7 +159,7 @@ fn lines(script: &Passage) -> impl Iterator<Item = Line> {
     script.text.lines().filter_map(|line| parse_line(line).ok().flatten())
 }
 
-/// Where a link of the lessons leads in the app.
+/// Returns the address of a link's target in the app.
 fn address(to: &str) -> String {
     match Target::read(to) {
         Target::Lesson(lesson, Some(step)) => format!("#lesson={lesson}&step={step}"),

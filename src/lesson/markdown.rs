@@ -1,7 +1,6 @@
-//! A text of a lesson, cut up: its front matter, its sections, and in each the prose and the directives.
+//! Splits a Markdown file into front matter and sections, and each section into prose and directives.
 //!
-//! Markdown itself is read by a library. What is cut out of the prose leaves empty lines, so that what is left stands where it
-//! stood, and a fault can name its line.
+//! A directive leaves empty lines in the prose, so that faults keep their line numbers.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -11,24 +10,24 @@ use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, h
 use super::sources::mark_sources;
 use super::{Fault, Passage};
 
-/// The directives: words behind the fence of a block.
+/// The words that may follow a block's opening fence.
 pub const DIRECTIVES: [&str; 7] = ["show", "ask", "reveal", "do", "solution", "challenge", "notes"];
 
-/// A text, cut up.
+/// A Markdown file, split into its parts.
 #[derive(Clone, Debug)]
 pub struct Page {
-    /// The front matter: each key, and its value where it stands.
+    /// The keys and values of the front matter.
     pub head: Vec<(String, Passage)>,
-    /// What stands before the first heading.
+    /// The text before the first heading.
     pub intro: Section,
     /// The sections, each from one `##` to the next.
     pub sections: Vec<Section>,
 }
 
-/// A section.
+/// A heading and everything up to the next one.
 #[derive(Clone, Debug)]
 pub struct Section {
-    /// Its heading, without its name.
+    /// The heading, without any `{#name}`.
     pub title: Passage,
     /// Its name in links: the one that the heading gives as `{#name}`, or else made from its words.
     pub id: String,
@@ -38,21 +37,20 @@ pub struct Section {
     pub blocks: Vec<Block>,
 }
 
-/// A directive.
+/// A fenced block with a directive.
 #[derive(Clone, Debug)]
 pub struct Block {
-    /// Which.
+    /// One of [`DIRECTIVES`].
     pub word: String,
-    /// What stands behind the word.
+    /// The rest of the opening fence's line.
     pub argument: String,
-    /// What is in it.
     pub body: Passage,
 }
 
 /// A link in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// Where it stands, with its target as text.
+    /// The link's destination, at the link's line.
     pub target: Passage,
 }
 
@@ -60,10 +58,10 @@ fn options() -> Options {
     Options::ENABLE_TABLES
 }
 
-/// Cuts a text up.
+/// Splits a text into its parts.
 ///
 /// # Errors
-/// What is in it that may not be: headings but `##`, HTML, pictures, directives that there are not.
+/// Returns faults for HTML, images, unknown directives and headings other than `##`.
 pub fn page(file: &Arc<str>, text: &str) -> (Page, Vec<Fault>) {
     let text = &with_plain_marks(text);
     let all = Passage { file: file.clone(), line: 1, text: text.clone() };
@@ -106,8 +104,8 @@ pub fn page(file: &Arc<str>, text: &str) -> (Page, Vec<Fault>) {
     (Page { head, intro, sections }, faults)
 }
 
-/// The text with ordinary spaces among the marks that begin a line. Where Alt and the space bar make a no-break space,
-/// `##` is often followed by one.
+/// Replaces unusual spaces in the markup at the start of each line. On keyboards where `#` needs Alt, `##` is often
+/// followed by a no-break space.
 fn with_plain_marks(text: &str) -> String {
     let is_mark =
         |c: char| "#`~-*+>[]xX.".contains(c) || c.is_ascii_digit() || c.is_whitespace() || c == '\u{200b}';
@@ -122,13 +120,13 @@ fn with_plain_marks(text: &str) -> String {
     text.lines().map(plain).collect::<Vec<_>>().join("\n") + ends
 }
 
-/// Whether a line is `---`, also where an editor made a long dash of it.
+/// Returns whether a line is `---`, even if an editor turned that into a long dash.
 fn is_fence(line: &str) -> bool {
     let line = line.trim();
     line == "---" || !line.is_empty() && line.chars().all(|c| "-–—".contains(c)) && line.contains('—')
 }
 
-/// The front matter, and how many lines it, its fences and empty lines before it take.
+/// Returns the front matter, and the number of lines up to and including its closing fence.
 fn front_matter(all: &Passage, faults: &mut Vec<Fault>) -> (Vec<(String, Passage)>, usize) {
     let mut lines = all.text.lines().enumerate().skip_while(|(_, line)| line.trim().is_empty());
     if lines.next().is_none_or(|(_, first)| !is_fence(first)) {
@@ -156,14 +154,14 @@ fn front_matter(all: &Passage, faults: &mut Vec<Fault>) -> (Vec<(String, Passage
     (head, 0)
 }
 
-/// A value of the front matter, which may be in quotes as in YAML.
+/// Removes YAML-style quotes around a value.
 fn without_quotes(value: &str) -> &str {
     let within =
         |quote: char| value.strip_prefix(quote)?.strip_suffix(quote).filter(|text| !text.contains(quote));
     within('"').or_else(|| within('\'')).unwrap_or(value)
 }
 
-/// A place at which a text is cut, by its line.
+/// A heading or directive, with its line numbers.
 enum Mark {
     Heading(usize),
     Block(Block, Range<usize>),
@@ -176,7 +174,7 @@ struct Cutter<'a> {
 }
 
 impl Cutter<'_> {
-    /// A fenced block on these lines.
+    /// Records the fenced block on these lines, if it is a directive.
     fn fence(&mut self, info: &str, lines: Range<usize>, faults: &mut Vec<Fault>) {
         let (word, argument) = info.trim().split_once(char::is_whitespace).unwrap_or((info.trim(), ""));
         let small = word.to_lowercase();
@@ -203,7 +201,7 @@ impl Cutter<'_> {
         self.marks.push(Mark::Block(block, lines));
     }
 
-    /// The text from the line `from` on, cut at the marks.
+    /// Returns the introduction and the sections, starting at line `from`.
     fn cut(self, from: usize) -> (Section, Vec<Section>) {
         let headings: Vec<usize> = self.marks.iter().filter_map(Mark::heading).collect();
         let end = self.starts.len() + 1;
@@ -230,7 +228,7 @@ impl Cutter<'_> {
         }
     }
 
-    /// A line by its number, from 1.
+    /// Returns a line, counted from 1.
     fn line(&self, number: usize) -> &str {
         let Some(start) = self.starts.get(number.wrapping_sub(1)) else { return "" };
         self.all.text[*start..].lines().next().unwrap_or("")
@@ -255,7 +253,7 @@ impl Mark {
     }
 }
 
-/// The links of a text, in order.
+/// Returns the links of a text, in order.
 pub fn links(passage: &Passage) -> Vec<Link> {
     let events = Parser::new_ext(&passage.text, options()).into_offset_iter();
     let link = |(event, range): (Event, Range<usize>)| {
@@ -268,7 +266,7 @@ pub fn links(passage: &Passage) -> Vec<Link> {
     events.filter_map(link).collect()
 }
 
-/// A text as HTML, the target of each link replaced by what `to` makes of it.
+/// Renders a text as HTML. `to` maps each link's destination.
 pub fn html(text: &str, to: &dyn Fn(&str) -> String) -> String {
     let events = Parser::new_ext(text, options()).map(|event| match event {
         Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
@@ -282,20 +280,20 @@ pub fn html(text: &str, to: &dyn Fn(&str) -> String) -> String {
     mark_sources(&html)
 }
 
-/// Parts a heading and the name that it gives itself: `The cable {#the-other-side}`.
+/// Splits a heading into title and explicit name: `The cable {#the-other-side}`.
 fn split_name(heading: &str) -> (&str, Option<&str>) {
     let named = heading.strip_suffix('}').and_then(|rest| rest.rsplit_once("{#"));
     named.map_or((heading, None), |(title, id)| (title.trim_end(), Some(id)))
 }
 
-/// A text of one paragraph as HTML, without the paragraph.
+/// Renders a single paragraph as HTML, without the `<p>`.
 pub fn html_inline(text: &str, to: &dyn Fn(&str) -> String) -> String {
     let html = html(text, to);
     let inner = html.trim().strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>"));
     inner.filter(|inner| !inner.contains("<p>")).map_or_else(|| html.trim().to_owned(), str::to_owned)
 }
 
-/// The name of a heading in links: small letters, `-` for spaces, and nothing else that is neither letter nor digit.
+/// Returns a heading's name in links: lower case, `-` for spaces, no punctuation.
 pub fn slug(title: &str) -> String {
     let small = title.trim().to_lowercase();
     let kept = small.chars().filter(|c| c.is_alphanumeric() || matches!(c, ' ' | '-'));

@@ -1,4 +1,4 @@
-//! Result codes as people hand them on: in a mail, in angle brackets, or in a list of a whole class.
+//! Finds result codes in pasted text: a mail, a chat, a spreadsheet or a list of a whole class.
 
 use super::code::{Code, MOST};
 
@@ -68,12 +68,12 @@ fn split_line(line: &str) -> (String, Vec<&str>) {
     (words.join(" ").chars().take(MAX_LABEL_CHARS).collect(), codes)
 }
 
-/// Whether this looks like the name of a challenge, a dot, and the letters of a recording.
+/// Returns whether this looks like the name of a challenge, a dot, and the letters of a recording.
 fn is_code(word: &str) -> bool {
     let is_name = |name: &str| {
         !name.is_empty() && name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-')
     };
-    // Each version until now begins with this letter.
+    // In base64, every version byte so far begins with `A`.
     let is_recording =
         |rest: &str| rest.len() >= MIN_LETTERS && rest.starts_with('A') && rest.chars().all(is_letter);
     word.split_once('.').is_some_and(|(name, rest)| is_name(name) && is_recording(rest))

@@ -1,4 +1,4 @@
-//! A lesson or a challenge, read from its text.
+//! Parses a lesson or a challenge.
 
 mod ask;
 mod head;
@@ -19,16 +19,13 @@ use head::Head;
 /// The scripts beside the lessons, by their path.
 pub type Scripts = BTreeMap<String, String>;
 
-/// A lesson.
+/// A parsed lesson.
 #[derive(Clone, Debug)]
 pub struct Lesson {
-    /// Its name: that of its folder.
+    /// The name of its folder.
     pub id: String,
-    /// Its file.
     pub file: Arc<str>,
-    /// What it is called.
     pub title: String,
-    /// How long it takes.
     pub minutes: u8,
     /// The question that it answers.
     pub question: String,
@@ -36,52 +33,47 @@ pub struct Lesson {
     pub place: u16,
     /// Whether it is for people who build Raft, and others may skip it.
     pub for_builders: bool,
-    /// What stands before the first step.
+    /// The text before the first step.
     pub intro: Passage,
-    /// Its steps.
     pub steps: Vec<Step>,
 }
 
 /// A step of a lesson.
 #[derive(Clone, Debug)]
 pub struct Step {
-    /// Its title, where it stands.
     pub title: Passage,
     /// Its name in links.
     pub id: String,
-    /// Its text.
     pub prose: Passage,
     /// The script that is played when it begins.
     pub show: Option<Passage>,
-    /// What there is to do.
     pub part: Part,
-    /// What is said to whoever presents it.
+    /// The speaker's notes.
     pub notes: Vec<Passage>,
-    /// How long it takes before a class, if its notes say so.
+    /// How long the step takes in a lecture, if its notes say so.
     pub time: Option<Micros>,
 }
 
-/// What there is to do in a step.
+/// What the learner does in a step.
 #[derive(Clone, Debug)]
 pub enum Part {
-    /// Nothing.
+    /// Only reads.
     Read,
-    /// To predict something.
+    /// Predicts what happens.
     Ask(Ask),
-    /// To reach a goal.
+    /// Reaches a goal.
     Do(Task),
-    /// A challenge, by its name.
+    /// Solves the challenge with this name.
     Challenge(Passage),
 }
 
 /// A goal to reach.
 #[derive(Clone, Debug)]
 pub struct Task {
-    /// What is asked for.
     pub text: Passage,
-    /// What must hold at one moment.
+    /// Conditions that must all hold at the same moment.
     pub goals: Vec<Goal>,
-    /// Hints, from the vague to the plain.
+    /// From vague to explicit.
     pub hints: Vec<Passage>,
     /// What just happened and what to notice, said once the goal is reached.
     pub then: Option<Passage>,
@@ -96,11 +88,9 @@ pub struct Task {
 pub struct Sheet {
     /// What the engine grades.
     pub challenge: Challenge,
-    /// Its text.
     pub prose: Passage,
-    /// Its task.
     pub task: Task,
-    /// What is said to whoever presents it.
+    /// The speaker's notes.
     pub notes: Vec<Passage>,
 }
 
@@ -147,7 +137,7 @@ fn place_in_name(id: &str) -> u16 {
     id.split('-').next().and_then(|number| number.parse().ok()).unwrap_or(u16::MAX)
 }
 
-/// Reads a challenge; none if it lacks what makes it one.
+/// Reads a challenge. Returns `None` if it has no start or no task.
 pub fn challenge(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (Option<Sheet>, Vec<Fault>) {
     let (Page { head, intro, sections }, mut faults) = page(file, text);
     if let Some(section) = sections.first() {
@@ -174,10 +164,10 @@ pub fn challenge(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (O
     (Some(Sheet { challenge, prose: step.prose, task, notes: step.notes }), reader.faults)
 }
 
-/// A goal as it is written.
+/// Parses a goal.
 ///
 /// # Errors
-/// If it is no condition, or one that does not last.
+/// If the text is not a condition, or one about a single statement.
 pub fn goal(said: Passage) -> Result<Goal, Fault> {
     Goal::try_from(said)
 }
@@ -240,7 +230,7 @@ impl Reader<'_> {
         }
     }
 
-    /// How long the notes say that the step takes, all together.
+    /// Returns the sum of the durations that the notes give.
     fn time(&mut self, blocks: &[Block]) -> Option<Micros> {
         let mut all = None;
         for block in blocks.iter().filter(|block| block.word == "notes" && !block.argument.is_empty()) {
@@ -255,7 +245,7 @@ impl Reader<'_> {
         all
     }
 
-    /// The block of this word, of which there is one at most.
+    /// Returns the block with this directive, and reports any further one.
     fn only<'b>(&mut self, blocks: &'b [Block], word: &str) -> Option<&'b Block> {
         let mut all = blocks.iter().filter(|block| block.word == word);
         let first = all.next();
@@ -263,7 +253,7 @@ impl Reader<'_> {
         first
     }
 
-    /// The script that a block holds or names.
+    /// Returns the script in a block, or in the file that the block names.
     fn script(&mut self, block: &Block) -> Option<Passage> {
         let body = &block.body;
         if block.argument.is_empty() {

@@ -1,4 +1,4 @@
-//! Where a claim is written: the sections and figures that exist, and those that a text names.
+//! Checks and marks citations of the Raft paper and the dissertation.
 
 use super::{Fault, Passage};
 
@@ -8,7 +8,7 @@ const PAPER: &[&str] = &[
     "8", "9", "9.1", "9.2", "9.3", "10", "11",
 ];
 
-/// How many figures it has.
+/// The number of figures in the paper.
 const FIGURES: u32 = 16;
 
 /// The sections of Ongaro's dissertation that are numbered.
@@ -20,9 +20,9 @@ const DISSERTATION: &[&str] = &[
     "9.6", "9.7", "10", "10.1", "10.2", "10.2.1", "10.2.2", "10.3", "11", "12",
 ];
 
-/// How many sources a text names, and those that do not exist.
+/// Returns the number of citations in a text, and a fault for each whose source doesn't exist.
 pub fn sources(passage: &Passage) -> (usize, Vec<Fault>) {
-    // A name may be broken at the end of a line.
+    // A citation may wrap onto the next line.
     let text = passage.text.replace('\n', " ");
     let (mut count, mut faults) = (0, Vec::new());
     let mut check = |at: usize, name: String, exists: bool| {
@@ -32,15 +32,15 @@ pub fn sources(passage: &Passage) -> (usize, Vec<Fault>) {
             faults.push(passage.fault_at(below, format!("there is no {name}")));
         }
     };
-    for (at, section) in numbers_behind(&text, "§") {
+    for (at, section) in numbers_after(&text, "§") {
         check(at, format!("section {section} in the paper"), PAPER.contains(&section));
     }
-    for (at, figure) in numbers_behind(&text, "Figure ") {
+    for (at, figure) in numbers_after(&text, "Figure ") {
         let exists = figure.parse().is_ok_and(|number: u32| (1..=FIGURES).contains(&number));
         check(at, format!("Figure {figure} in the paper"), exists);
     }
     for before in ["(D ", ", D ", "; D "] {
-        for (at, section) in numbers_behind(&text, before) {
+        for (at, section) in numbers_after(&text, before) {
             check(at, format!("section {section} in the dissertation"), DISSERTATION.contains(&section));
         }
     }
@@ -95,8 +95,8 @@ fn describe_sources(bracket: &str) -> String {
     format!("Source: {}", parts(bracket).map(describe).collect::<Vec<_>>().join(", "))
 }
 
-/// What looks like a section's number behind each place where `mark` stands, and that place.
-fn numbers_behind<'a>(text: &'a str, mark: &'a str) -> impl Iterator<Item = (usize, &'a str)> {
+/// Returns the position of each `mark` that a section number follows, with that number.
+fn numbers_after<'a>(text: &'a str, mark: &'a str) -> impl Iterator<Item = (usize, &'a str)> {
     text.match_indices(mark).filter_map(move |(at, _)| {
         let rest = &text[at + mark.len()..];
         let end = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());

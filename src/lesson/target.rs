@@ -5,20 +5,18 @@
 pub enum Target<'a> {
     /// A lesson, or a step of it.
     Lesson(&'a str, Option<&'a str>),
-    /// A challenge.
     Challenge(&'a str),
     /// One of the app's scenarios.
     Scenario(&'a str),
     /// A word of the glossary.
     Word(&'a str),
-    /// A misconception.
     Misconception(&'a str),
-    /// Whatever else it says.
+    /// Any other address.
     Elsewhere(&'a str),
 }
 
 impl<'a> Target<'a> {
-    /// As it is written: `lesson:NAME#STEP`, `challenge:NAME`, `glossary:NAME`, `misconception:NAME`, or an address.
+    /// Parses `lesson:NAME#STEP`, `challenge:NAME`, `scenario:NAME`, `glossary:NAME` or `misconception:NAME`.
     pub fn read(to: &'a str) -> Target<'a> {
         match to.split_once(':') {
             Some(("lesson", name)) => match name.split_once('#') {

@@ -1,4 +1,4 @@
-//! Faults are told with their line and what was expected; codes come back as they were, and no other way.
+//! Grading, and result codes that are intact, altered or forged.
 
 use std::sync::Arc;
 
@@ -32,7 +32,7 @@ fn elect_s2() -> Challenge {
     }
 }
 
-/// What was done, one statement at the moment 0 each, after no event, then one, and so on.
+/// Plays the lines and returns them as recorded actions.
 fn acts(lines: &[&str]) -> Vec<Timed> {
     let mut stage = Stage::default();
     assert_eq!(stage.play(&passage("set timers=off fsync=0ms")), []);

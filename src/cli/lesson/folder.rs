@@ -1,4 +1,4 @@
-//! A folder of lessons as texts by their path.
+//! Reads a folder of lessons from disk.
 
 use std::fs;
 use std::path::Path;
@@ -7,18 +7,18 @@ use crate::cli::file;
 use crate::lesson::course::Files;
 use crate::script::error::escaped;
 
-/// The most bytes of one text.
-const MOST_BYTES: usize = 1 << 20;
-/// How deep folders may lie in one another.
-const DEPTH: usize = 4;
+/// The maximum size of one file.
+const MAX_FILE_BYTES: usize = 1 << 20;
+/// The maximum nesting of folders.
+const MAX_DEPTH: usize = 4;
 
-/// The texts and scripts of a folder and of those in it.
+/// Reads the Markdown files and scripts of a folder, recursively.
 ///
 /// # Errors
 /// If one of them cannot be read.
 pub fn read(folder: &Path) -> Result<Files, String> {
     let mut files = Files::new();
-    collect(folder, "", DEPTH, &mut files)?;
+    collect(folder, "", MAX_DEPTH, &mut files)?;
     Ok(files)
 }
 
@@ -32,7 +32,7 @@ fn collect(folder: &Path, before: &str, depth: usize, files: &mut Files) -> Resu
         if path.is_dir() && depth > 0 {
             collect(&path, &format!("{name}/"), depth - 1, files)?;
         } else if path.extension().is_some_and(|end| end == "md" || end == "raft") {
-            let text = file::text(&path, MOST_BYTES)
+            let text = file::text(&path, MAX_FILE_BYTES)
                 .map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))?;
             files.insert(name, text);
         }

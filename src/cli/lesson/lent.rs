@@ -1,15 +1,15 @@
-//! What the course lends to a folder of lessons that has no words of its own, so that whoever writes one lesson can
-//! link to what is explained already. The page loads the same two lists from where the lessons lie.
+//! The course's glossary and misconceptions, as a fallback for folders that have none. An author can then link to
+//! existing entries. The page loads the same two files from `lessons/`.
 
 use crate::lesson::course::Files;
 
-/// The lists, by their files.
+/// The name and text of each file.
 pub const LISTS: [(&str, &str); 2] = [
     ("glossary.md", include_str!("../../../lessons/glossary.md")),
     ("misconceptions.md", include_str!("../../../lessons/misconceptions.md")),
 ];
 
-/// Them, as a course borrows them.
+/// Returns both files.
 pub fn lists() -> Files {
     LISTS.into_iter().map(|(path, text)| (path.into(), text.into())).collect()
 }

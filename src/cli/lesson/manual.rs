@@ -1,18 +1,18 @@
-//! How to teach with the lessons and how to write one, as plain pages: for people who have the page and not its sources.
+//! Renders the manuals for lecturers and authors as plain pages, for people who don't have the sources.
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
 use super::page::page;
 use crate::lesson::markdown::slug;
 
-/// The documents: as what each is linked by the others, its page, its title, its text.
+/// Each document's file name, page name, title and text.
 const DOCUMENTS: [(&str, &str, &str, &str); 3] = [
     ("lessons.md", "writing.html", "How to write a lesson", include_str!("../../../docs/lessons.md")),
     ("teaching.md", "teaching.html", "Teaching with Raftarium", include_str!("../../../docs/teaching.md")),
     ("script.md", "script.html", "The script", include_str!("../../../docs/script.md")),
 ];
 
-/// Their pages, by name.
+/// Returns the name and HTML of each page.
 pub fn files() -> impl Iterator<Item = (String, String)> {
     DOCUMENTS.into_iter().map(|(_, file, title, text)| (file.to_owned(), page(file, title, &body(text))))
 }
@@ -44,7 +44,7 @@ fn body(text: &str) -> String {
     body
 }
 
-/// The words of a heading, which begins before these events.
+/// Returns the text of the heading that was opened just before these events.
 fn heading(events: &[Event]) -> String {
     let within = events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_))));
     let word = |event: &Event| match event {

@@ -1,4 +1,4 @@
-//! The notes of all lessons on one plain page: what whoever presents them may want at hand, or on paper.
+//! The speaker's notes of all lessons on one printable page.
 
 use super::page::{page, text};
 use super::sheets::prose;
@@ -6,32 +6,32 @@ use crate::lesson::course::Course;
 use crate::lesson::read::{Lesson, Step};
 use crate::script::print_span;
 
-/// The page.
+/// Renders the page.
 pub fn page_of(course: &Course) -> String {
     let mut body = "<h1>For lecturers</h1>\n<p class=\"question\">What to say and what to ask the room, step by step. In the \
         app, P presents and the notes open in a window of their own.</p>\n\
         <p><a href=\"teaching.html\">Plans for 45 and 90 minutes, with an assignment</a></p>\n\
         <p><a href=\"writing.html\">How to write a lesson</a></p>\n"
         .to_owned();
-    course.lessons.iter().for_each(|lesson| body += &of_lesson(lesson));
+    course.lessons.iter().for_each(|lesson| body += &render_lesson(lesson));
     page("notes.html", "For lecturers", &body)
 }
 
-fn of_lesson(lesson: &Lesson) -> String {
+fn render_lesson(lesson: &Lesson) -> String {
     let (id, title) = (&lesson.id, text(&lesson.title));
     let mut body = format!(
         "<section class=\"entry\" id=\"{id}\">\n<h2><a href=\"{id}.html\">{title}</a></h2>\n\
          <p class=\"about\">{}</p>\n",
-        lasts(lesson)
+        describe_duration(lesson)
     );
     for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.notes.is_empty()) {
-        body += &of_step(id, at + 1, step);
+        body += &render_step(id, at + 1, step);
     }
     body + "</section>\n"
 }
 
-/// How long it takes, alone and before a class.
-fn lasts(lesson: &Lesson) -> String {
+/// Describes how long a lesson takes, alone and in a lecture.
+fn describe_duration(lesson: &Lesson) -> String {
     let seconds: u64 = lesson.steps.iter().filter_map(|step| step.time).map(|time| time.0 / 1_000_000).sum();
     let before_a_class = match seconds {
         0 => String::new(),
@@ -40,7 +40,7 @@ fn lasts(lesson: &Lesson) -> String {
     format!("{} minutes alone{before_a_class}", lesson.minutes)
 }
 
-fn of_step(lesson: &str, number: usize, step: &Step) -> String {
+fn render_step(lesson: &str, number: usize, step: &Step) -> String {
     let (id, title) = (&step.id, text(&step.title.text));
     let notes: String = step.notes.iter().map(prose).collect();
     let time = step

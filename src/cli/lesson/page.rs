@@ -6,15 +6,15 @@ const FONTS: &str = include_str!("../../../styles/fonts.css");
 const TOKENS: &str = include_str!("../../../styles/tokens.css");
 const PLAIN: &str = include_str!("../../../styles/plain.css");
 
-/// What the pages look like: in the app's own colours and typefaces, which lie beside the app.
+/// Returns the stylesheet, with the app's colours and fonts.
 pub fn style() -> String {
     FONTS.replace("url(\"fonts/", "url(\"../fonts/") + TOKENS + PLAIN
 }
 
-/// Nothing but a stylesheet and the typefaces it names: the pages run no script.
+/// The content security policy. The pages run no scripts.
 const POLICY: &str = "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'";
 
-/// The pages that every page leads to: their files and what they are called.
+/// The navigation: each page's file and title.
 const PLACES: [(&str, &str); 5] = [
     ("index.html", "Lessons"),
     ("challenges.html", "Challenges"),
@@ -23,7 +23,7 @@ const PLACES: [(&str, &str); 5] = [
     ("notes.html", "For lecturers"),
 ];
 
-/// The whole page of this file.
+/// Wraps a body in a complete page.
 pub fn page(file: &str, title: &str, body: &str) -> String {
     let title = text(title);
     let place = |(to, word): &(&str, &str)| {
@@ -43,31 +43,31 @@ pub fn page(file: &str, title: &str, body: &str) -> String {
     )
 }
 
-/// Text as HTML.
+/// Escapes text for HTML.
 pub fn text(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-/// Something that is opened by hand.
+/// Renders a collapsed section.
 pub fn closed(summary: &str, body: &str) -> String {
     format!("<details>\n<summary>{}</summary>\n{body}\n</details>\n", text(summary))
 }
 
-/// A script.
+/// Renders a script as a code block.
 pub fn script(script: &str) -> String {
     format!("<pre><code>{}</code></pre>\n", text(script.trim_end()))
 }
 
-/// Where a name and a day are written on a printed sheet.
+/// The fields for name and date on a printed sheet.
 pub const NAME: &str =
     "<p class=\"name on-paper\" aria-hidden=\"true\"><span>Name</span><span>Date</span></p>\n";
 
-/// So many lines to write on, on paper.
+/// Renders blank lines to write on. They only appear in print.
 pub fn lines(many: usize) -> String {
     "<p class=\"line on-paper\" aria-hidden=\"true\"></p>\n".repeat(many)
 }
 
-/// Where a link of the lessons leads among the plain pages.
+/// Returns the address of a link's target in the plain pages.
 pub fn address(to: &str) -> String {
     match Target::read(to) {
         Target::Lesson(lesson, Some(step)) => format!("{lesson}.html#{step}"),

@@ -8,7 +8,7 @@ use crate::lesson::describe::describe;
 use crate::lesson::markdown::{html, html_inline};
 use crate::lesson::read::{Ask, Lesson, Part, Sheet, Step, Task};
 
-/// All files, by name.
+/// Returns the name and content of each file.
 pub fn files(course: &Course) -> Vec<(String, String)> {
     let mut files = vec![
         ("lessons.css".to_owned(), style()),
@@ -177,7 +177,7 @@ fn entries(file: &str, title: &str, entries: &[Entry]) -> String {
     page(file, title, &body)
 }
 
-/// A text as HTML, its links leading to the plain pages.
+/// Renders a text as HTML, with links to the plain pages.
 pub fn prose(passage: &Passage) -> String {
     html(&passage.text, &address)
 }

@@ -1,4 +1,4 @@
-//! What links the texts of a folder: whether each link leads somewhere, each source exists, and each word is used.
+//! Checks that every link has a target, every source exists and every glossary entry is used.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::lesson::target::Target;
 use crate::lesson::{Fault, Passage};
 
 impl Course {
-    /// What a link's target is called, if it leads to something of this course that is there.
+    /// Returns the title of a link's target, or `None` if it is external or doesn't exist.
     pub fn title_of(&self, target: &str) -> Option<&str> {
         let of = |entries: &'_ [Entry], name: &str| entries.iter().position(|entry| entry.id == name);
         match Target::read(target) {
@@ -33,7 +33,7 @@ impl Course {
         }
     }
 
-    /// Faults of links, sources, and words that nothing uses.
+    /// Returns faults for dead links, unknown sources and unused entries.
     pub(super) fn faults_of_links(&self) -> Vec<Fault> {
         let mut links = Links { course: self, used: BTreeSet::new(), faults: Vec::new() };
         self.lessons.iter().for_each(|lesson| links.lesson(lesson));
@@ -55,24 +55,24 @@ impl Course {
     }
 }
 
-/// All links, followed one after the other.
+/// Walks through a course and checks its links.
 struct Links<'a> {
     course: &'a Course,
-    /// Where links lead.
+    /// The targets seen so far.
     used: BTreeSet<String>,
     faults: Vec<Fault>,
 }
 
 impl Links<'_> {
     fn lesson(&mut self, lesson: &Lesson) {
-        self.follow(&lesson.intro);
+        self.check_passage(&lesson.intro);
         lesson.steps.iter().for_each(|step| self.step(step));
     }
 
     fn step(&mut self, step: &Step) {
-        let mut cited = self.follow(&step.prose);
-        for passage in of_part(&step.part).into_iter().chain(&step.notes) {
-            cited += self.follow(passage);
+        let mut cited = self.check_passage(&step.prose);
+        for passage in texts_of_part(&step.part).into_iter().chain(&step.notes) {
+            cited += self.check_passage(passage);
         }
         if let Part::Challenge(id) = &step.part {
             return self.resolve(id, &format!("challenge:{}", id.text));
@@ -89,9 +89,9 @@ impl Links<'_> {
     }
 
     fn sheet(&mut self, sheet: &Sheet) {
-        let mut cited = self.follow(&sheet.prose);
-        for passage in of_task(&sheet.task).into_iter().chain(&sheet.notes) {
-            cited += self.follow(passage);
+        let mut cited = self.check_passage(&sheet.prose);
+        for passage in texts_of_task(&sheet.task).into_iter().chain(&sheet.notes) {
+            cited += self.check_passage(passage);
         }
         if cited == 0 {
             self.faults.push(sheet.prose.fault("expected a source in the text of a challenge, as (§5.2)"));
@@ -100,7 +100,7 @@ impl Links<'_> {
 
     fn words(&mut self, entries: &[Entry]) {
         for entry in entries {
-            if self.follow(&entry.prose) == 0 {
+            if self.check_passage(&entry.prose) == 0 {
                 self.faults.push(entry.title.fault("expected a source, as (§5.2)"));
             }
         }
@@ -124,8 +124,8 @@ impl Links<'_> {
         }
     }
 
-    /// Follows the links of a passage, checks its sources, and tells how many it names.
-    fn follow(&mut self, passage: &Passage) -> usize {
+    /// Checks a passage's links and sources, and returns the number of sources.
+    fn check_passage(&mut self, passage: &Passage) -> usize {
         let (mut cited, wrong) = sources(passage);
         self.faults.extend(wrong);
         for link in markdown::links(passage) {
@@ -154,11 +154,11 @@ impl Links<'_> {
     }
 }
 
-/// The texts of what there is to do.
-fn of_part(part: &Part) -> Vec<&Passage> {
+/// Returns the texts of a question or task.
+fn texts_of_part(part: &Part) -> Vec<&Passage> {
     match part {
         Part::Read | Part::Challenge(_) => Vec::new(),
-        Part::Do(task) => of_task(task),
+        Part::Do(task) => texts_of_task(task),
         Part::Ask(ask) => {
             let choices = ask.choices.iter().flat_map(|choice| [Some(&choice.text), choice.why.as_ref()]);
             std::iter::once(&ask.question).chain(choices.flatten()).collect()
@@ -166,6 +166,6 @@ fn of_part(part: &Part) -> Vec<&Passage> {
     }
 }
 
-fn of_task(task: &Task) -> Vec<&Passage> {
+fn texts_of_task(task: &Task) -> Vec<&Passage> {
     std::iter::once(&task.text).chain(&task.hints).chain(&task.then).collect()
 }

@@ -7,28 +7,25 @@ use crate::lesson::data::By;
 /// A prediction to make.
 #[derive(Clone, Debug)]
 pub struct Ask {
-    /// What is asked.
     pub question: Passage,
     /// How it is answered.
     pub by: By,
-    /// The options.
     pub choices: Vec<Choice>,
-    /// The script with which the run answers.
+    /// The script that shows the answer.
     pub reveal: Passage,
 }
 
-/// An option.
+/// A possible answer.
 #[derive(Clone, Debug)]
 pub struct Choice {
-    /// What it says.
     pub text: Passage,
     /// Whether it is what happens.
     pub is_right: bool,
-    /// What holds after the reveal if it is what happened.
+    /// Conditions that hold after the reveal if this prediction was right.
     pub when: Vec<Goal>,
     /// The misconception that it comes from.
     pub misconception: Option<Passage>,
-    /// Why it is not so.
+    /// Why it is right or wrong.
     pub why: Option<Passage>,
 }
 
@@ -112,7 +109,7 @@ fn infer_by(choices: &[Choice]) -> By {
     }
 }
 
-/// `- [x] text`: whether it is right, and the text.
+/// Parses `- [x] text` into whether it is right, and the text.
 fn option(line: &str) -> Option<(bool, &str)> {
     let (mark, text) =
         line.trim_start().strip_prefix(['-', '*', '+'])?.trim_start().strip_prefix('[')?.split_once(']')?;

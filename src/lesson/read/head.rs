@@ -1,4 +1,4 @@
-//! The front matter of a text, asked key by key.
+//! Typed access to the front matter, with a fault for each missing or invalid value.
 
 use std::sync::Arc;
 
@@ -63,7 +63,7 @@ impl<'a> Head<'a> {
         span
     }
 
-    /// Whether `for` says that the text is for people who build Raft.
+    /// Returns whether `for` says that the text is for people who build Raft.
     pub fn is_for_builders(&mut self) -> bool {
         let audience = self.find("for");
         if let Some(other) = audience.as_ref().filter(|audience| audience.text != "builders") {
@@ -72,7 +72,7 @@ impl<'a> Head<'a> {
         audience.is_some()
     }
 
-    /// Words parted by commas.
+    /// Returns a comma-separated list.
     pub fn words(&self, key: &str) -> Option<Vec<String>> {
         Some(
             self.find(key)?
@@ -84,7 +84,7 @@ impl<'a> Head<'a> {
         )
     }
 
-    /// Keys but these are faults.
+    /// Reports every key that is not in `known`.
     pub fn end(self, known: &[&str]) {
         let unknown = self.keys.iter().filter(|(key, _)| !known.contains(&key.as_str()));
         for (key, value) in unknown {

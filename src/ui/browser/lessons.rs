@@ -1,4 +1,4 @@
-//! What lessons want of the browser: their files, the progress that is kept, the address.
+//! Browser access for lessons: fetching files, saving progress, the address and the date.
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
@@ -12,15 +12,15 @@ use crate::ui::state::learning::learn::Learn;
 use crate::ui::state::learning::progress::Progress;
 use crate::ui::state::msg::Msg;
 
-/// Where the progress is kept.
+/// The storage key of the progress.
 const PROGRESS: &str = "progress";
 
-/// The progress of earlier visits.
+/// Returns the saved progress, or an empty string.
 pub fn progress() -> String {
     storage::get(PROGRESS).unwrap_or_default()
 }
 
-/// Does it, and tells what came of it.
+/// Runs a side effect, and sends its result as a message.
 pub fn run(chore: Chore, send: &Callback<Msg>) {
     match chore {
         Chore::Fetch(file) => {
@@ -33,7 +33,7 @@ pub fn run(chore: Chore, send: &Callback<Msg>) {
         Chore::Keep(text) => keep(&text),
         Chore::Address(fragment) => {
             let window = web_sys::window();
-            // An address without a fragment is that of the page itself, in a frame or not.
+            // Without a fragment, use the page's own address. That also works in a frame.
             let query = || window.as_ref().and_then(|window| window.location().search().ok());
             let whole = format!("./{}", query().unwrap_or_default());
             let address = if fragment.is_empty() { &whole } else { &fragment };
@@ -49,13 +49,13 @@ fn keep(text: &str) {
     if all.take(text).is_err() {
         return;
     }
-    // Whatever else stands there is not ours, and goes.
+    // Merges what other tabs saved. Anything unreadable is overwritten.
     let _ = all.take(&progress());
-    // Where nothing fits any more, a mark is lost and no run.
+    // If storage is full, this mark is lost. No saved run is removed for it.
     storage::set(PROGRESS, &all.write());
 }
 
-/// Reads a file of progress, and tells what is in it.
+/// Reads a file of progress, and sends its text as a message.
 pub fn read_file(file: File, send: Callback<Msg>) {
     spawn_local(async move {
         send.emit(Msg::Learn(Learn::Import(read(&file).await)));

@@ -1,10 +1,10 @@
-//! Lessons and challenges in the page: what is open, where one stands in it, and what the run has to say to that.
+//! The state of lessons and challenges in the page.
 //!
-//! The texts were rendered when the page was built, and are loaded when they are opened ([`data`]). A step is [staged](stage):
-//! its run is a recording as any other, with a stretch that is [shown](show). From then on it is looked at after
-//! every message ([`follow`]): has the stretch come to its end, what did the question come to, is the goal reached? Who
-//! does something that no step asked for has taken over: that run is kept as one of their own, and they can come back.
-//! Whatever they do, time runs until its answer is there (`consequence`).
+//! Lessons are rendered at build time and loaded on demand ([`data`]). Opening a step [stages](stage) it: its run
+//! becomes an ordinary recording, of which one stretch is [shown](show). After every message, [`follow`] checks whether
+//! the stretch has ended, which answer came true and whether the goal is reached. After each of the learner's actions,
+//! time runs until its effect is visible (`consequence`). Acting in a step without a task makes the run the learner's
+//! own; the step waits for their return.
 
 pub(crate) mod answering;
 pub(crate) mod chore;
@@ -41,7 +41,7 @@ use crate::ui::state::model::Model;
 
 pub use crate::ui::state::types::learning::Learning;
 
-/// All of it, to be changed.
+/// Returns the lessons' state for modification.
 fn edit(model: &mut Model) -> &mut Learning {
     Rc::make_mut(&mut model.learning)
 }

@@ -1,6 +1,6 @@
-//! The lesson: its text, what there is to predict or to do, and the way through it; or the list of all.
+//! The Learn panel: the open lesson or challenge, the list of all, or the table of result codes.
 //!
-//! The texts are HTML that was made when the page was built, from Markdown in which no HTML may stand.
+//! The texts are HTML rendered from Markdown, in which raw HTML is a fault.
 
 pub(crate) mod aside;
 pub(crate) mod ask;
@@ -28,23 +28,19 @@ use crate::ui::state::learning::place::Answer;
 use crate::ui::state::learning::{Learning, steps};
 use crate::ui::state::msg::Msg;
 
-/// Where it stands what the run said.
+/// The DOM id of the feedback on an answer or task.
 const VERDICT: &str = "verdict";
 
-/// What the panel shows.
 #[derive(Properties)]
 pub struct Props {
-    /// All that is known of lessons.
     pub learning: Rc<Learning>,
-    /// Lessons in the making.
     pub drafts: Option<Rc<Drafts>>,
     /// Whether a stretch of the run is being shown.
     pub showing: bool,
-    /// What an assignment keeps out of the reader's hands.
+    /// What an assignment has locked.
     pub locks: Locks,
-    /// What was said.
+    /// The console's input and output.
     pub talk: Rc<Talk>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
@@ -57,12 +53,12 @@ impl PartialEq for Props {
     }
 }
 
-/// The panel.
+/// Draws the panel.
 #[component]
 pub fn Panel(props: &Props) -> Html {
     let learning = &*props.learning;
     let send = props.send.clone();
-    // What the run said is seen without scrolling to it; in a room, what is asked is, too: a clicker does not scroll.
+    // Scrolls the feedback into view. In a presentation the question too, because a clicker can't scroll.
     let is_told = matches!(learning.at.answer, Answer::Told(..)) || learning.at.reached.is_some();
     let is_asked = learning.at.shown && learning.step().is_some();
     use_effect_with((learning.at.step, is_told, is_asked), |(_, is_told, is_asked)| {
@@ -70,7 +66,7 @@ pub fn Panel(props: &Props) -> Html {
             keep_in_sight(VERDICT);
         }
     });
-    let pressed = Callback::from(move |event: MouseEvent| links::follow(&event, &send));
+    let pressed = Callback::from(move |event: MouseEvent| links::handle_click(&event, &send));
     let inside = match (&learning.link, &learning.trouble) {
         (None, _) => match &learning.results {
             Some(results) => results::view(learning, results, &props.send),
@@ -86,7 +82,7 @@ pub fn Panel(props: &Props) -> Html {
     html! { <div class="lesson" onclick={pressed}><comeback::Calendar send={props.send.clone()} />{ for drafts }{ inside }</div> }
 }
 
-/// Whether the page is presented.
+/// Returns whether the page is in presentation mode.
 fn is_presented() -> bool {
     let root = web_sys::window()
         .and_then(|window| window.document())
@@ -94,7 +90,7 @@ fn is_presented() -> bool {
     root.is_some_and(|root| root.get_attribute("data-mode").as_deref() == Some("present"))
 }
 
-/// A button that sends a message about lessons.
+/// Draws a button that sends a message about lessons.
 fn button(send: &Callback<Msg>, class: &'static str, word: impl Into<AttrValue>, learn: Learn) -> Html {
     let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
     html! { <button class={classes!("btn", class)} onclick={press}>{ word.into() }</button> }
@@ -107,12 +103,12 @@ fn run_line(send: &Callback<Msg>, line: &str) {
     }
 }
 
-/// A text that was rendered when the page was built.
+/// Inserts a lesson's rendered HTML.
 fn prose(text: &str) -> Html {
     Html::from_html_unchecked(AttrValue::from(text.to_string()))
 }
 
-/// What went wrong, and the way on.
+/// Draws an error, with a retry button if loading failed.
 fn trouble(props: &Props, why: &str) -> Html {
     if steps::lacking(&props.learning).is_none() {
         return html! {
@@ -165,12 +161,12 @@ fn step(props: &Props) -> Html {
             } else {
                 { to_do(props) }
             }
-            { shown(props) }
+            { playback_controls(props) }
         </div>
     }
 }
 
-/// What there is to do.
+/// Draws the step's question, task or challenge.
 fn to_do(props: &Props) -> Html {
     let learning = &*props.learning;
     match learning.step().map(|step| &step.part) {
@@ -181,7 +177,7 @@ fn to_do(props: &Props) -> Html {
     }
 }
 
-/// The challenge that is open, or stands in the step.
+/// Draws the open challenge, alone or within a step.
 fn challenge(props: &Props) -> Html {
     let learning = &*props.learning;
     let Some(sheet) = &learning.sheet else {
@@ -198,14 +194,14 @@ fn challenge(props: &Props) -> Html {
             }
             { prose(&sheet.html) }
             if learning.at.away && !is_step { { away(props) } } else { { task } }
-            if !is_step { { shown(props) } }
+            if !is_step { { playback_controls(props) } }
         </div>
     }
 }
 
 /// Draws the buttons for what is being shown, and the remark at which it waits. It all comes and goes by itself, so it is
 /// below everything that can be pressed, and the buttons keep their place.
-fn shown(props: &Props) -> Html {
+fn playback_controls(props: &Props) -> Html {
     let at = &props.learning.at;
     if at.away {
         return html! {};
@@ -224,7 +220,7 @@ fn shown(props: &Props) -> Html {
     }
 }
 
-/// The run is the reader's own.
+/// Draws the way back for a learner who has taken the run over.
 fn away(props: &Props) -> Html {
     html! {
         <div class="card" role="status">

@@ -1,5 +1,4 @@
-//! The lecturer's own window: what to say of the step that the room sees, what comes next, and the time. It stays in
-//! step with the presentation, and its keys move that.
+//! The lecturer's second window: the speaker's notes, the next step and a clock.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Interval;
@@ -11,28 +10,28 @@ use yew::prelude::*;
 use crate::ui::browser::notes::{GONE, Line, MARK};
 use crate::ui::state::learning::presenting::{Desk, Wish};
 
-/// The window.
+/// The window's root component.
 pub struct Notes {
     line: Option<Line>,
-    /// What is told; none: nothing yet.
+    /// The current notes, or `None` until the presentation has sent any.
     desk: Option<Desk>,
-    /// Whether the presentation was left.
+    /// Whether the presentation was closed.
     gone: bool,
-    /// When the window was opened, or its clock set back, and when the step began, in milliseconds.
+    /// When the clock was started and when the step began, in milliseconds.
     since: (f64, f64),
     _second: Interval,
     _keys: EventListener,
 }
 
-/// What happens in it.
+/// A message to the window.
 pub enum News {
-    /// The presentation says something.
+    /// The presentation sent this text.
     Heard(String),
-    /// A key or a button.
+    /// A key or button was pressed.
     Wish(Wish),
     /// A second has passed.
     Second,
-    /// The clock begins anew.
+    /// Restarts the clock.
     Reset,
 }
 
@@ -53,7 +52,7 @@ impl Component for Notes {
             EventListenerOptions::enable_prevent_default(),
             move |event| {
                 let event: &KeyboardEvent = event.unchecked_ref();
-                meaning(event).into_iter().for_each(|wish| pressed.emit(wish));
+                request_for_key(event).into_iter().for_each(|wish| pressed.emit(wish));
             },
         );
         let second = Interval::new(1_000, move || link.send_message(News::Second));
@@ -64,7 +63,7 @@ impl Component for Notes {
     fn update(&mut self, _: &Context<Notes>, news: News) -> bool {
         match news {
             News::Heard(text) if text == GONE => self.gone = true,
-            News::Heard(text) => self.hear(&text),
+            News::Heard(text) => self.receive(&text),
             News::Wish(wish) => self.line.iter().for_each(|line| line.say(wish.word())),
             News::Reset => self.since = (Date::now(), Date::now()),
             News::Second => {}
@@ -75,16 +74,19 @@ impl Component for Notes {
     fn view(&self, ctx: &Context<Notes>) -> Html {
         match &self.desk {
             Some(desk) if !desk.lesson.is_empty() => self.desk(desk, ctx),
-            Some(_) => {
-                alone("No lesson is open", "Open a lesson in the presentation, and its notes stand here.")
+            Some(_) => placeholder(
+                "No lesson is open",
+                "Open a lesson in the presentation, and its notes appear here.",
+            ),
+            None => {
+                placeholder("Waiting for the presentation", "Open this window from a lesson: press Notes.")
             }
-            None => alone("Waiting for the presentation", "Open this window from a lesson: press Notes."),
         }
     }
 }
 
 impl Notes {
-    fn hear(&mut self, text: &str) {
+    fn receive(&mut self, text: &str) {
         let Some(desk) = Desk::read(text) else { return };
         let place = |desk: &Desk| (desk.lesson.clone(), desk.step);
         if self.desk.as_ref().map(place) != Some(place(&desk)) {
@@ -107,13 +109,13 @@ impl Notes {
                     <button class="btn" onclick={reset}>{ "Begin at 0:00" }</button>
                 </header>
                 <h1>{ &desk.title }</h1>
-                <p class="desk-time">{ lasts(step, desk.seconds) }</p>
+                <p class="desk-time">{ describe_time(step, desk.seconds) }</p>
                 <p class="desk-cue" role="status">
                     if self.gone { { "The presentation was closed. Open it again, and it goes on here." } }
                     else if !desk.cue.is_empty() { <b>{ "The room reads " }</b>{ &desk.cue } }
                 </p>
-                <div class="desk-notes">{ said(&desk.notes) }</div>
-                <p class="desk-next">{ after(&desk.next) }</p>
+                <div class="desk-notes">{ notes_text(&desk.notes) }</div>
+                <p class="desk-next">{ next_step(&desk.next) }</p>
                 <nav aria-label="Presentation">
                     <button class="btn" onclick={wish(Wish::Back)}>{ "Back" }</button>
                     <button class="btn" onclick={wish(Wish::PlayOrPause)}>{ if desk.playing { "Pause" } else { "Play" } }</button>
@@ -124,40 +126,40 @@ impl Notes {
     }
 }
 
-fn alone(title: &'static str, text: &'static str) -> Html {
+fn placeholder(title: &'static str, text: &'static str) -> Html {
     html! { <main class="desk"><h1>{ title }</h1><p>{ text.replace('*', "") }</p></main> }
 }
 
-fn said(notes: &str) -> Html {
+fn notes_text(notes: &str) -> Html {
     match notes {
         "" => html! { <p>{ "This step has no notes." }</p> },
-        // They were rendered with the page, from texts without HTML of their own.
+        // The notes were rendered from Markdown without raw HTML.
         notes => Html::from_html_unchecked(AttrValue::from(notes.to_string())),
     }
 }
 
-fn after(next: &str) -> Html {
+fn next_step(next: &str) -> Html {
     match next {
         "" => html! { "This is the last step." },
         next => html! { <><b>{ "Then " }</b>{ next }</> },
     }
 }
 
-/// `0:42 of 1:30`.
-fn lasts(passed: u64, seconds: u64) -> String {
+/// Formats elapsed and planned time: `0:42 of 1:30`.
+fn describe_time(passed: u64, seconds: u64) -> String {
     match seconds {
         0 => clock(passed),
         seconds => format!("{} of {}", clock(passed), clock(seconds)),
     }
 }
 
-/// `12:04`.
+/// Formats seconds as `12:04`.
 fn clock(seconds: u64) -> String {
     format!("{}:{:02}", seconds / 60, seconds % 60)
 }
 
-/// What a key means here: those of a clicker, and the presentation's own. A button keeps Space and Enter.
-fn meaning(event: &KeyboardEvent) -> Option<Wish> {
+/// Maps a clicker's and the presentation's keys to requests. Space and Enter are left to the focused button.
+fn request_for_key(event: &KeyboardEvent) -> Option<Wish> {
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return None;
     }
@@ -177,7 +179,7 @@ mod tests {
 
     #[test]
     fn time_is_told_in_minutes() {
-        assert_eq!(lasts(42, 90), "0:42 of 1:30");
-        assert_eq!(lasts(724, 0), "12:04");
+        assert_eq!(describe_time(42, 90), "0:42 of 1:30");
+        assert_eq!(describe_time(724, 0), "12:04");
     }
 }

@@ -35,7 +35,7 @@ pub(crate) fn press_server(model: &mut Model, id: ServerId) -> bool {
     true
 }
 
-/// Whether this server was pressed as the answer, and the run is still showing what happens.
+/// Returns whether this server was pressed as the answer, and the run is still showing what happens.
 fn is_same_press(model: &Model, id: ServerId) -> bool {
     let at = &model.learning.at;
     at.pressed == Some(id) && matches!(at.answer, Answer::Given(_)) && show::is_under_way(model)
@@ -59,7 +59,7 @@ pub(crate) fn guard(model: &Model, statement: &Statement) -> Result<(), String> 
     }
 }
 
-/// Takes a number that was typed as the answer. What is no number is only remembered, and the page asks for one.
+/// Takes a number that was typed as the answer. For any other text, the page asks for a number.
 pub(crate) fn type_number(model: &mut Model, text: &str) {
     let Some(ask) = open_question(model, By::Number) else { return };
     let number = text.trim().parse::<u64>().ok();

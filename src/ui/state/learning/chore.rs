@@ -1,12 +1,12 @@
-//! What lessons ask of the browser.
+//! The side effects of lessons.
 
-/// Something to be done outside.
+/// Something that only the browser can do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Chore {
     /// Load a file of the lessons.
     Fetch(String),
-    /// Keep this progress, with what another page has kept meanwhile.
+    /// Save this progress, merged with what other tabs have saved.
     Keep(String),
-    /// The address ends in this from now on.
+    /// Replace the address's fragment.
     Address(String),
 }

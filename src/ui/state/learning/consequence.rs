@@ -1,7 +1,7 @@
-//! What comes of something that the learner did in a lesson: time runs until it is there, and then stands again.
+//! Lets time run after a learner's action until its effect is visible, and then pauses.
 //!
-//! Nobody has to press *Play* for it. What will happen is found out on a copy of the run, so that it can be shown slowly enough
-//! to be seen and never takes long. If the learner does something else meanwhile, it is done at the moment that is seen.
+//! A copy of the run is played ahead to choose a pace that is easy to watch and never takes long. A further action
+//! during playback happens at the moment on screen.
 
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
@@ -18,25 +18,25 @@ use crate::ui::state::model::Model;
 use crate::ui::state::time::travel::arrived;
 use crate::ui::state::types::stretch::Shows;
 
-/// Time runs at least this long, so that something is seen to go on.
+/// Time runs at least this long, so that something visibly happens.
 const MIN_TIME: Micros = Micros(100_000);
-/// Where no answer comes, time stands again after this long.
+/// Time pauses after this long if no answer comes.
 const MAX_TIME: Micros = Micros(2_000_000);
 /// If the goal comes by itself within this time, time runs until it is there.
 const MAX_TIME_TO_GOAL: Micros = Micros(6_000_000);
-/// No more events than this are looked at.
+/// The maximum number of events to play ahead.
 const MAX_EVENTS: usize = 4_000;
 
-/// What a statement's answer is.
+/// What to wait for after a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Answer {
     /// The client was told what became of its operation.
     Client(ClientId),
     /// Every running server has a leader that it can talk to.
     Cluster,
-    /// The message arrived. Everything else waits for the learner's hand.
+    /// The message has arrived. The learner moves everything else.
     Delivery,
-    /// Nothing comes of it by itself.
+    /// The statement has no effect to wait for.
     Nothing,
 }
 
@@ -94,7 +94,7 @@ impl Answer {
     }
 }
 
-/// Whether every running server follows a leader that it can talk to, or leads.
+/// Returns whether every running server follows a leader that it can talk to, or leads.
 fn has_settled(cluster: &Cluster) -> bool {
     let mut running = cluster.machines.values().filter(|machine| machine.is_running());
     running.all(|machine| {
@@ -103,7 +103,7 @@ fn has_settled(cluster: &Cluster) -> bool {
     })
 }
 
-/// Shows what comes of a statement that was just done. `before` is the latest event before it.
+/// Shows the effect of a statement that just ran. `before` is the last event before it.
 pub(crate) fn show(model: &mut Model, statement: &Statement, before: EventId) {
     let is_busy = model.playback.playing || model.hurries || stepping::goes(model);
     let learning = &model.learning;
@@ -119,9 +119,9 @@ pub(crate) fn show(model: &mut Model, statement: &Statement, before: EventId) {
             let done = model.player.events().iter().filter(|event| event.id > before);
             (Shows::Delivery, done.cloned().collect(), here)
         }
-        Answer::Client(_) | Answer::Cluster if wants_more(model, answer) => return,
+        Answer::Client(_) | Answer::Cluster if stays_paused(model, answer) => return,
         Answer::Client(_) | Answer::Cluster => {
-            let (events, end) = foresee(&model.player, answer, goal);
+            let (events, end) = play_ahead(&model.player, answer, goal);
             (Shows::Answer, events, end)
         }
     };
@@ -132,7 +132,7 @@ pub(crate) fn show(model: &mut Model, statement: &Statement, before: EventId) {
 /// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
 pub(crate) fn wait(model: &mut Model) {
     make_way(model);
-    let (events, end) = foresee(&model.player, Answer::Cluster, model.learning.task());
+    let (events, end) = play_ahead(&model.player, Answer::Cluster, model.learning.task());
     play(model, Shows::Answer, &events, end, None);
 }
 
@@ -155,7 +155,7 @@ fn play(model: &mut Model, shows: Shows, events: &[Event], end: Moment, rewind_t
 
 /// Returns what happens until the answer is there, and when that is. If the goal comes by itself soon after, the answer is
 /// that.
-fn foresee(player: &Player, answer: Answer, goal: Option<&Task>) -> (Vec<Event>, Moment) {
+fn play_ahead(player: &Player, answer: Answer, goal: Option<&Task>) -> (Vec<Event>, Moment) {
     let mut ahead = player.clone();
     let since = ahead.now();
     let is_reached =
@@ -179,8 +179,9 @@ fn foresee(player: &Player, answer: Answer, goal: Option<&Task>) -> (Vec<Event>,
     (events, ahead.place())
 }
 
-/// Whether a challenge is to be left standing: its solution does more at this moment, or lets nothing happen by itself.
-fn wants_more(model: &Model, answer: Answer) -> bool {
+/// Returns whether a challenge stays paused: its timers are off, or its solution takes further actions at this moment.
+/// With timers on, a client's request always gets its answer.
+fn stays_paused(model: &Model, answer: Answer) -> bool {
     let Some(sheet) = model.learning.sheet.as_ref().filter(|_| model.learning.is_staged()) else {
         return false;
     };
@@ -194,8 +195,7 @@ fn count_first_actions(sheet: &Sheet) -> usize {
     lines.take_while(|line| matches!(line, Line::Act(_))).count()
 }
 
-/// Makes room for something that is done while something is being shown: what was shown of an answer ends here, and
-/// everything else is shown to its end at once.
+/// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.
 pub(crate) fn make_way(model: &mut Model) {
     if !show::is_under_way(model) {
         return;
@@ -212,7 +212,7 @@ pub(crate) fn make_way(model: &mut Model) {
     }
 }
 
-/// Ends a delivery that is being shown: a line that is typed after it is about what it did.
+/// Skips to the end of a delivery, so that the next typed line sees its result.
 pub(crate) fn finish_delivery(model: &mut Model) {
     let is_delivery = model.stretch.as_ref().is_some_and(|stretch| stretch.shows == Shows::Delivery);
     if is_delivery && show::is_under_way(model) {

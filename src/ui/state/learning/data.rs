@@ -1,4 +1,4 @@
-//! Lessons and challenges as they were rendered when the page was built: what the panel shows and the engine plays.
+//! The course as the page holds it.
 
 pub(crate) mod read;
 
@@ -8,7 +8,7 @@ pub use crate::ui::state::learning::data::read::{index, lesson, passage, sheet, 
 
 pub use crate::lesson::data::{Ask, By, Choice, Dial, Lesson, Part, Sheet, Step, Task};
 
-/// All there is to learn.
+/// The list of lessons and challenges.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Index {
     /// The lessons, in the order of the course.
@@ -17,16 +17,15 @@ pub struct Index {
     pub challenges: Vec<Listed>,
 }
 
-/// A line of the list.
+/// A lesson or challenge in the list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Listed {
     /// Its name in links.
     pub id: String,
-    /// What it is called.
     pub title: String,
     /// How long a lesson takes, in minutes; how hard a challenge is, from 1 to 5.
     pub weight: u64,
-    /// In how few actions a challenge can be done well.
+    /// The number of actions in a good solution of a challenge.
     pub par: u64,
     /// The names of a lesson's steps.
     pub steps: Vec<String>,
@@ -44,5 +43,5 @@ impl Index {
     }
 }
 
-/// Words or misconceptions by their names: title and HTML.
+/// The title and HTML of each glossary entry or misconception, by name.
 pub type Words = BTreeMap<String, (String, String)>;

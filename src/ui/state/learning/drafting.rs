@@ -1,5 +1,5 @@
-//! Lessons that somebody is writing: a folder is read as often as it changes, played by a worker, and shown where the
-//! lessons of the course are shown, with what is wrong with it.
+//! The preview of draft lessons. Whenever their folder changes, a worker checks and renders them, and they replace the
+//! course in the panel.
 
 use std::rc::Rc;
 
@@ -13,11 +13,11 @@ use crate::ui::state::msg::Errand;
 
 pub use crate::ui::state::types::drafting::{Draft, Drafts};
 
-/// Does what happens to them.
+/// Handles a message about the drafts.
 pub fn draft(model: &mut Model, draft: Draft) {
     match draft {
         Draft::Read(told) => read(model, &told),
-        Draft::Judged(told) => judged(model, told.as_deref()),
+        Draft::Judged(told) => show_preview(model, told.as_deref()),
         Draft::Leave => {
             model.drafts = None;
             model.errands.push(Errand::CloseDrafts);
@@ -39,7 +39,7 @@ fn read(model: &mut Model, told: &str) {
     learning::learn(model, Learn::Show);
 }
 
-fn judged(model: &mut Model, told: Option<&str>) {
+fn show_preview(model: &mut Model, told: Option<&str>) {
     let value: Value = told.and_then(|told| serde_json::from_str(told).ok()).unwrap_or_default();
     let Some(drafts) = &mut model.drafts else { return };
     let drafts = Rc::make_mut(drafts);
@@ -64,7 +64,7 @@ fn judged(model: &mut Model, told: Option<&str>) {
     }
 }
 
-/// The lesson of a folder that has one.
+/// Returns the lesson's id if the index lists exactly one.
 fn only_lesson(index: &str) -> Option<String> {
     let mut lessons = learning::data::index(index).ok()?.lessons;
     lessons.pop().filter(|_| lessons.is_empty()).map(|lesson| lesson.id)

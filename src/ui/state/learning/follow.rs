@@ -1,4 +1,4 @@
-//! What the run says to a step: looked at after every message.
+//! Judges the open step after every message: which answer came true, and whether the goal is reached.
 
 use crate::lesson::code::Code;
 use crate::lesson::{Goal, Grade};
@@ -15,23 +15,23 @@ use crate::ui::state::learning::progress::Mark;
 use crate::ui::state::learning::{Learning, answering, consequence, edit};
 use crate::ui::state::model::Model;
 
-/// Takes over what the run shows now.
+/// Updates the step's state from the run.
 pub fn follow(model: &mut Model) {
     let is_over = model.stretch.as_ref().is_some_and(|stretch| stretch.is_over(&model.player));
     if !model.learning.is_staged() {
-        // The run is the reader's own: what was shown of it is not shown again.
+        // In the learner's own run, a finished stretch is not shown again.
         model.stretch = model.stretch.take().filter(|_| !is_over);
         return;
     }
     let at = &model.learning.at;
-    let (remark, actions) = (remark(model), actions(&model.player, at.first).count());
+    let (remark, actions) = (latest_note(model), actions(&model.player, at.first).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
         let at = &mut edit(model).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
     }
     if is_over {
-        answer(model);
-        look_for_the_goal(model);
+        judge_answer(model);
+        check_goal(model);
     }
     let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };
     if model.learning.at.unmet_goals != unmet {
@@ -48,15 +48,15 @@ fn unmet_goals(model: &Model) -> Vec<usize> {
     (0..task.goals.len()).filter(|goal| !model.player.holds(&task.goals[*goal].condition)).collect()
 }
 
-/// What was noted last in the stretch; what the step before noted at the same moment is not.
-fn remark(model: &Model) -> Option<String> {
+/// Returns the latest note in the stretch, ignoring the previous step's notes at the same moment.
+fn latest_note(model: &Model) -> Option<String> {
     let stretch = model.stretch.as_ref()?;
     let events = model.player.events().iter().rev().take_while(|event| event.at >= stretch.begin.0);
     let notes: Vec<&str> = events.filter_map(note_of).collect();
     notes.first().filter(|_| notes.len() > stretch.noted).map(|note| (*note).into())
 }
 
-/// What was done since the step began.
+/// Returns the actions since the step began.
 fn actions(player: &Player, first: usize) -> impl Iterator<Item = &Timed> {
     player.recording().acts.from(first).filter(|act| !matches!(act.statement, Statement::Note(_)))
 }
@@ -66,8 +66,8 @@ pub(crate) fn count_actions(model: &Model) -> usize {
     actions(&model.player, model.learning.at.first).count()
 }
 
-/// The run has answered: which of the choices is it?
-fn answer(model: &mut Model) {
+/// Records which choices came true, once the reveal has ended.
+fn judge_answer(model: &mut Model) {
     let learning = &model.learning;
     let Answer::Given(chosen) = learning.at.answer else { return };
     let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return };
@@ -82,10 +82,10 @@ fn answer(model: &mut Model) {
     mark.into_iter().for_each(|mark| note(model, mark));
 }
 
-fn look_for_the_goal(model: &mut Model) {
+fn check_goal(model: &mut Model) {
     let learning = &model.learning;
     let Some(task) = learning.task() else { return };
-    // What was reached in a way that does not count can be reached again once the past was changed.
+    // After an attempt that didn't count, changing the past allows another one.
     let vain = matches!(learning.at.reached, Some(Err(_))) && model.player.edition() != learning.at.vain;
     if vain || !model.player.waits() {
         let goals = task.goals.iter().map(|goal| goal.condition.clone()).collect();
@@ -93,11 +93,11 @@ fn look_for_the_goal(model: &mut Model) {
         edit(model).at.reached = None;
     }
     if model.player.met().is_some() && model.learning.at.reached.is_none() {
-        reached(model);
+        record_success(model);
     }
 }
 
-fn reached(model: &mut Model) {
+fn record_success(model: &mut Model) {
     let graded = grade(model);
     model.playback.playing = false;
     let edition = model.player.edition();
@@ -112,7 +112,7 @@ fn reached(model: &mut Model) {
     }
 }
 
-/// How well it was done; of a challenge by playing it once more, as whoever verifies its code will.
+/// Returns the grade, and a challenge's code. A challenge is replayed, exactly as when its code is verified.
 fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
     let Learning { sheet, at, .. } = &*model.learning;
     let end = model.player.met().unwrap_or_else(|| model.player.place());
@@ -128,7 +128,7 @@ fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
     }
 }
 
-/// Notes how far the step was brought.
+/// Records and saves the step's mark.
 fn note(model: &mut Model, mark: Mark) {
     let learning = edit(model);
     if let Some(lesson) = learning.lesson.clone() {
@@ -142,7 +142,7 @@ fn note(model: &mut Model, mark: Mark) {
     keep(model);
 }
 
-/// Before something is done: a challenge may not allow it; and a task begins where its stretch ends.
+/// Checks that an action is allowed, and ends any playback that is in its way.
 ///
 /// # Errors
 /// If it is not allowed.
@@ -161,8 +161,7 @@ pub fn before_acting(model: &mut Model, statement: &Statement) -> Result<(), Str
     Ok(())
 }
 
-/// Something was done, after the event `before`: time runs until its answer is there. Where no step asks for it, the run is the
-/// reader's own from here on.
+/// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.
 pub fn acted(model: &mut Model, statement: &Statement, before: EventId) {
     if model.learning.task().is_none() {
         take_over(model);

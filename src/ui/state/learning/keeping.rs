@@ -1,4 +1,4 @@
-//! What was done is kept in the browser, handed over as a file, and taken up from one.
+//! Saving, exporting and importing progress.
 
 use crate::ui::state::learning::chore::Chore;
 use crate::ui::state::learning::edit;
@@ -6,13 +6,13 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Errand;
 use crate::ui::state::notice::Notice;
 
-/// Hands it over as a file.
+/// Downloads the progress as a file.
 pub(crate) fn export(model: &mut Model) {
     let text = model.learning.progress.write();
     model.errands.push(Errand::HandOver { name: "raftarium progress.txt".into(), text });
 }
 
-/// Takes up what a file says, beside what is known.
+/// Merges a progress file into the current progress.
 pub(crate) fn import(model: &mut Model, text: Result<String, String>) {
     let learning = edit(model);
     let taken = text.and_then(|text| learning.progress.take(&text));
@@ -23,13 +23,13 @@ pub(crate) fn import(model: &mut Model, text: Result<String, String>) {
     keep(model);
 }
 
-/// Takes up a file that was opened as if it were a run, and says so.
+/// Imports a progress file that was opened as a run, and shows a notice.
 pub(crate) fn take_up(model: &mut Model, text: Result<String, String>) {
     import(model, text);
     model.notice = Some(Notice { text: model.learning.said.clone(), offer: None });
 }
 
-/// Keeps what was done.
+/// Saves the progress in the browser.
 pub(crate) fn keep(model: &mut Model) {
     let chore = Chore::Keep(model.learning.progress.write());
     model.errands.push(Errand::Learn(chore));

@@ -1,4 +1,4 @@
-//! What can be done with lessons, and who does it.
+//! Dispatches the messages about lessons.
 
 use crate::ui::state::learning::{
     answering, comeback, consequence, edit, keeping, loading, opening, results, steps,
@@ -8,7 +8,7 @@ use crate::ui::state::msg::Errand;
 
 pub use crate::ui::state::types::learning::Learn;
 
-/// Does what is to be done with lessons.
+/// Handles a message.
 pub fn learn(model: &mut Model, learn: Learn) {
     match learn {
         Learn::Show => opening::show_panel(model),

@@ -1,29 +1,29 @@
 //! A link to a lesson, a step of it, or a challenge: `#lesson=02-leader-election&step=nobody-leads-yet`.
 
-/// What a link leads to.
+/// The address of a lesson, step or challenge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// The file that holds it, without its ending: the name of a lesson, or `challenge-` and the name of a challenge.
+    /// Its file, without the extension: a lesson's name, or `challenge-` and a challenge's name.
     pub file: String,
-    /// The name of the step; none: the first.
+    /// The step's name, or `None` for the first step.
     pub step: Option<String>,
 }
 
-/// What the file of a challenge begins with.
+/// The prefix of a challenge's file name.
 const CHALLENGE: &str = "challenge-";
 
 impl Link {
-    /// To a lesson, or to a step of it.
+    /// Returns the link to a lesson or one of its steps.
     pub fn lesson(id: &str, step: Option<&str>) -> Link {
         Link { file: id.into(), step: step.map(String::from) }
     }
 
-    /// To a challenge.
+    /// Returns the link to a challenge.
     pub fn challenge(id: &str) -> Link {
         Link { file: format!("{CHALLENGE}{id}"), step: None }
     }
 
-    /// What stands behind the `#` of an address, if that leads to a lesson or challenge.
+    /// Parses an address's fragment. `None` if it names no lesson or challenge.
     pub fn read(fragment: &str) -> Option<Link> {
         let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
         let of = |key: &str| {
@@ -37,12 +37,12 @@ impl Link {
         }
     }
 
-    /// The challenge it leads to, if it leads to one.
+    /// Returns the challenge's name, or `None` for a lesson.
     pub fn to_challenge(&self) -> Option<&str> {
         self.file.strip_prefix(CHALLENGE)
     }
 
-    /// As it stands in an address.
+    /// Returns the link as a fragment, with its `#`.
     pub fn fragment(&self) -> String {
         match (self.to_challenge(), &self.step) {
             (Some(id), _) => format!("#challenge={id}"),
@@ -52,7 +52,7 @@ impl Link {
     }
 }
 
-/// A name becomes part of an address: nothing in it may lead elsewhere.
+/// Returns whether a name is safe to use in a file's address.
 pub(crate) fn is_name(value: &str) -> bool {
     let may_stand = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
     !value.is_empty() && value.chars().all(may_stand)

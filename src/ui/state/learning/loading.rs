@@ -1,4 +1,4 @@
-//! The texts: they come when they are wanted, from the page's host or from lessons in the making.
+//! Loads the course's files on demand, from the server or from the drafts.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::ui::state::msg::Errand;
 
 pub use crate::ui::state::types::learning::Load;
 
-/// Asks for a file: of the lessons in the making, if there are such, or else of the course.
+/// Requests a file, preferring the drafts if they have it.
 pub(crate) fn fetch(model: &mut Model, file: &str) {
     if let Some(text) = model.drafts.as_ref().and_then(|drafts| drafts.file(file)).cloned() {
         return loaded(model, file, Ok(text));
@@ -19,7 +19,7 @@ pub(crate) fn fetch(model: &mut Model, file: &str) {
     model.errands.push(Errand::Learn(Chore::Fetch(file.into())));
 }
 
-/// All lists and what is open are asked for once more: they may be others now.
+/// Reloads the lists and the open lesson, because the drafts have changed.
 pub(crate) fn anew(model: &mut Model) {
     let link = model.learning.link.clone();
     let learning = edit(model);
@@ -31,7 +31,7 @@ pub(crate) fn anew(model: &mut Model) {
     link.into_iter().for_each(|link| fetch(model, &link.file));
 }
 
-/// A file came, or why it did not.
+/// Handles a file that has arrived or failed to load.
 pub(crate) fn loaded(model: &mut Model, file: &str, text: Result<String, String>) {
     fn load<T>(text: Result<String, String>, read: fn(&str) -> Result<T, String>) -> Load<T> {
         text.and_then(|text| read(&text)).map_or_else(Load::Failed, |here| Load::Here(Rc::new(here)))
@@ -52,7 +52,7 @@ pub(crate) fn loaded(model: &mut Model, file: &str, text: Result<String, String>
     }
 }
 
-/// Asks again for all that did not come.
+/// Requests everything again that failed to load.
 pub(crate) fn retry(model: &mut Model) {
     let learning = edit(model);
     learning.trouble = None;
@@ -68,7 +68,7 @@ pub(crate) fn retry(model: &mut Model) {
     aside.into_iter().for_each(|(list, name)| explain(model, list, name));
 }
 
-/// Explains a word of a list, which is loaded first.
+/// Opens an entry of the glossary or the misconceptions, loading that list if needed.
 pub(crate) fn explain(model: &mut Model, list: &'static str, name: String) {
     let learning = edit(model);
     learning.aside = Some((list, name));

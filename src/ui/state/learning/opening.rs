@@ -1,4 +1,4 @@
-//! Lessons are opened and left, and with them the runs: what was open before comes back, what was taken over is kept.
+//! Opening and leaving lessons. The learner's own run is put aside meanwhile.
 
 use crate::ui::state::learning::chore::Chore;
 use crate::ui::state::learning::link::Link;
@@ -18,7 +18,7 @@ pub(crate) fn show_panel(model: &mut Model) {
     ask_for_list(model);
 }
 
-/// Loads the list if it is not there: the panel shows it, and the palette has all that stands in it.
+/// Loads the list if needed. The panel and the palette both use it.
 pub(crate) fn ask_for_list(model: &mut Model) {
     if matches!(model.learning.index, Load::Not) {
         edit(model).index = Load::Coming;
@@ -26,7 +26,7 @@ pub(crate) fn ask_for_list(model: &mut Model) {
     }
 }
 
-/// To the list of the course, and to the run that was open before.
+/// Leaves the lesson and reloads the course.
 pub(crate) fn forget(model: &mut Model) {
     leave(model);
     anew(model);
@@ -62,7 +62,7 @@ pub(crate) fn make_room(model: &mut Model) -> bool {
     true
 }
 
-/// The run that is open when a lesson is opened comes back when that is left.
+/// Saves the open run, to restore it when the lesson is left.
 fn put_aside(model: &mut Model) {
     if model.learning.before.is_some() {
         return;
@@ -71,7 +71,7 @@ fn put_aside(model: &mut Model) {
     edit(model).before = Some(before);
 }
 
-/// To the list, and to the run that was open before.
+/// Returns to the list, and restores the learner's own run.
 pub(crate) fn leave(model: &mut Model) {
     if model.learning.link.is_none() && model.learning.results.is_none() {
         return;
@@ -84,7 +84,7 @@ pub(crate) fn leave(model: &mut Model) {
         learning.before.take()
     };
     model.stretch = None;
-    // What an assignment locks is locked in the list, too, and after a reload of it.
+    // An assignment's locks stay in the address, so that they survive a reload.
     let list = if model.locks.is_empty() { String::new() } else { assigning::locked(LESSONS, model.locks) };
     model.errands.push(Errand::Learn(Chore::Address(list)));
     if let Some((name, text)) = before {
@@ -92,7 +92,7 @@ pub(crate) fn leave(model: &mut Model) {
     }
 }
 
-/// Another run was put in the place of this one: if it was that of a step, the reader is away from it.
+/// Records that another run has replaced the step's run.
 pub fn left(model: &mut Model) {
     if model.learning.is_staged() {
         edit(model).at.away = true;
@@ -100,7 +100,7 @@ pub fn left(model: &mut Model) {
     model.stretch = None;
 }
 
-/// The name of a run that somebody took over.
+/// Returns the name under which a step's run is saved when the learner takes it over.
 fn own_name(learning: &Learning) -> String {
     match (&learning.lesson, &learning.sheet) {
         (Some(lesson), _) => format!("{}, step {}", lesson.title, learning.at.step + 1),
@@ -109,7 +109,7 @@ fn own_name(learning: &Learning) -> String {
     }
 }
 
-/// The run is the reader's own: it has a name, and is kept.
+/// Makes the step's run the learner's own: names it and saves it.
 pub(crate) fn take_over(model: &mut Model) {
     if !model.learning.is_staged() {
         return;

@@ -1,22 +1,21 @@
-//! Where one stands in a lesson or challenge, and what one has done there.
+//! The state of the open step or challenge.
 
 use std::collections::BTreeSet;
 
 use crate::lesson::Grade;
 use crate::raft::ServerId;
 
-/// Where one stands in a lesson or challenge.
+/// The open step, and what the learner has done in it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Place {
     /// The step, from 0.
     pub step: usize,
-    /// Whether the stretch of the run that belongs to it was seen to its end.
+    /// Whether the step's stretch has played to its end.
     pub shown: bool,
-    /// What stands at the latest cue.
+    /// The text of the latest cue.
     pub remark: Option<String>,
-    /// What was predicted, and what came of it.
     pub answer: Answer,
-    /// What was typed as the answer, if it is a number that is asked for.
+    /// The text typed as a numeric answer.
     pub typed: Option<String>,
     /// The server that was pressed as the answer.
     pub(crate) pressed: Option<ServerId>,
@@ -28,17 +27,16 @@ pub struct Place {
     pub(crate) unmet_goals: Vec<usize>,
     /// How many hints are shown.
     pub hints: usize,
-    /// Whether the solution is shown.
     pub solution: Solution,
     /// How many actions were taken.
     pub actions: usize,
-    /// What came of reaching the goal: why it does not count, or how well it was done, with a challenge's code.
+    /// Once the goal is reached: the grade and a challenge's code, or why the attempt doesn't count.
     pub reached: Option<Result<(Grade, Option<String>), String>>,
-    /// Whether the run is the reader's own now.
+    /// Whether the learner has left the step's run for one of their own.
     pub away: bool,
-    /// How many statements its run was recorded with.
+    /// The number of recorded statements before the learner's first action.
     pub(crate) first: usize,
-    /// In which edition of the run the goal was reached in a way that does not count.
+    /// The revision of the run in which the goal was last reached.
     pub(crate) vain: u32,
 }
 
@@ -49,25 +47,24 @@ impl Place {
     }
 }
 
-/// What was predicted.
+/// The state of a question.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Answer {
-    /// Nothing yet.
+    /// Not answered yet.
     #[default]
     Open,
-    /// This; or nothing, but the answer is wanted. The run is under way.
+    /// The reveal is playing. Holds the chosen option, or `None` if the learner chose none.
     Given(Option<usize>),
-    /// This; and which of the choices it came to.
+    /// The reveal has ended. Holds the chosen option, and for each option whether it came true.
     Told(Option<usize>, Vec<bool>),
 }
 
-/// How much of a solution is seen.
+/// How much of the solution the learner has seen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Solution {
-    /// Nothing.
     #[default]
     Closed,
-    /// Its script.
+    /// Its script is shown.
     Open,
     /// The run has played it.
     Played,

@@ -1,4 +1,4 @@
-//! What the window of notes is told, and what it may ask for: short texts from one window of the browser to the other.
+//! The messages between the presentation and the window with the speaker's notes.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,31 +8,31 @@ use crate::ui::state::msg::Msg;
 
 pub use crate::ui::state::types::presenting::Wish;
 
-/// What stands on the lecturer's desk: the step that the room sees, and what is to be said of it.
+/// What the notes window shows about the current step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Desk {
-    /// The lesson; empty: none is open.
+    /// The lesson's title; empty if none is open.
     pub lesson: String,
     /// The step, from 1.
     pub step: u64,
     /// How many steps there are.
     pub steps: u64,
-    /// What the step is called.
+    /// The step's title.
     pub title: String,
-    /// What is to be said, as HTML.
+    /// The speaker's notes, as HTML.
     pub notes: String,
-    /// How long the step takes before a class, in seconds; 0: nothing says so.
+    /// How long the step takes in a lecture, or 0 if the notes don't say.
     pub seconds: u64,
-    /// What the room reads at the latest cue point.
+    /// The text of the latest cue.
     pub cue: String,
-    /// What the next step is called.
+    /// The next step's title; empty at the last step.
     pub next: String,
     /// Whether the run plays.
     pub playing: bool,
 }
 
 impl Desk {
-    /// What there is to say of this moment.
+    /// Returns the notes for the current step.
     pub fn of(model: &Model) -> Desk {
         let learning = &model.learning;
         let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return Desk::default() };
@@ -50,13 +50,13 @@ impl Desk {
         }
     }
 
-    /// As it is sent.
+    /// Encodes the message.
     pub fn write(&self) -> String {
-        // It has no value that JSON lacks.
+        // Strings, integers and booleans always serialize.
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// As it was sent; `None` if it was something else.
+    /// Decodes a message, or returns `None` if it is of another kind.
     pub fn read(text: &str) -> Option<Desk> {
         serde_json::from_str(text).ok()
     }
@@ -66,17 +66,17 @@ impl Wish {
     const ALL: [(Wish, &str); 4] =
         [(Wish::Tell, "tell"), (Wish::Next, "next"), (Wish::Back, "back"), (Wish::PlayOrPause, "play")];
 
-    /// As it is sent.
+    /// Encodes the message.
     pub fn word(self) -> &'static str {
         Wish::ALL.iter().find(|(wish, _)| *wish == self).map_or("", |(_, word)| word)
     }
 
-    /// As it was sent.
+    /// Decodes a message, or returns `None` if it is of another kind.
     pub fn read(word: &str) -> Option<Wish> {
         Wish::ALL.iter().find(|(_, said)| *said == word).map(|(wish, _)| *wish)
     }
 
-    /// What is to happen to the page; none if it is only to tell.
+    /// Returns the message for the page, or `None` if the window only asks for the current notes.
     pub fn msg(self) -> Option<Msg> {
         match self {
             Wish::Tell => None,

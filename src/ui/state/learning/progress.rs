@@ -1,4 +1,4 @@
-//! What somebody did in lessons and challenges, kept in the browser and nowhere else, and as a file. One line for each:
+//! A learner's progress. It stays in the browser and can be exported as a file, with one line for each fact:
 //!
 //! ```text
 //! # Progress in the lessons of Raftarium
@@ -11,35 +11,35 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::ui::state::learning::link::is_name;
 
-/// What the text begins with.
+/// The first line of a progress file.
 pub const MARK: &str = "# Progress in the lessons of Raftarium";
 
-/// What was done.
+/// The steps that a learner has opened and the challenges they have solved.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// The steps that were seen, by lesson and step.
     steps: BTreeMap<(String, String), Mark>,
-    /// The challenges that were solved: in how few actions, and the code that proves it.
+    /// The best solution of each challenge: its number of actions, and its code.
     solved: BTreeMap<String, (usize, String)>,
     /// Missed questions that were answered correctly when they were asked again.
     reviewed: BTreeSet<(String, String)>,
 }
 
-/// How far a step was brought.
+/// The outcome of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
-    /// It was read.
+    /// The step was opened.
     Seen,
-    /// It was predicted otherwise than it came.
+    /// The first answer was wrong.
     Wrong,
-    /// It was predicted, or done.
+    /// The first answer was right, or the task was solved.
     Right,
 }
 
 const MARKS: [(Mark, &str); 3] = [(Mark::Seen, "seen"), (Mark::Wrong, "wrong"), (Mark::Right, "right")];
 
 impl Progress {
-    /// A step was brought so far. The first prediction counts: what was wrong does not become right by trying again.
+    /// Records a step's outcome. Only the first answer counts.
     pub fn note(&mut self, lesson: &str, step: &str, mark: Mark) {
         let known = self.steps.entry((lesson.into(), step.into())).or_insert(mark);
         if *known == Mark::Seen {
@@ -47,7 +47,7 @@ impl Progress {
         }
     }
 
-    /// A challenge was solved. The fewest actions stay.
+    /// Records a solution, if it takes fewer actions than the best so far.
     pub fn solve(&mut self, challenge: &str, actions: usize, code: String) {
         let best = self.solved.get(challenge).is_none_or(|(known, _)| actions < *known);
         if best {
@@ -55,7 +55,7 @@ impl Progress {
         }
     }
 
-    /// How far a step was brought; none: it was not opened.
+    /// Returns a step's outcome, or `None` if it was never opened.
     pub fn of(&self, lesson: &str, step: &str) -> Option<Mark> {
         self.steps.get(&(lesson.to_string(), step.to_string())).copied()
     }
@@ -72,22 +72,21 @@ impl Progress {
         self.reviewed.insert((lesson.into(), step.into()));
     }
 
-    /// In how few actions a challenge was solved, and with which code.
+    /// Returns the number of actions and the code of a challenge's best solution.
     pub fn solution(&self, challenge: &str) -> Option<&(usize, String)> {
         self.solved.get(challenge)
     }
 
-    /// Whether a text is some progress, and no run.
+    /// Returns whether a text is a progress file.
     pub fn is_in(text: &str) -> bool {
         text.lines().next().is_some_and(|line| line.trim_end() == MARK)
     }
 
-    /// Whether there is none.
     pub fn is_empty(&self) -> bool {
         self.steps.is_empty() && self.solved.is_empty()
     }
 
-    /// As a text.
+    /// Returns the text of a progress file.
     pub fn write(&self) -> String {
         let name =
             |mark: Mark| MARKS.iter().find(|(other, _)| *other == mark).map_or("seen", |(_, name)| name);
@@ -99,10 +98,10 @@ impl Progress {
         format!("{MARK}\n{}", steps.chain(reviewed).chain(solved).collect::<String>())
     }
 
-    /// Takes up what a text says. What cannot be read of it is left out.
+    /// Merges a progress file, skipping lines that it cannot read.
     ///
     /// # Errors
-    /// If it is no progress at all.
+    /// If the text is not a progress file.
     pub fn take(&mut self, text: &str) -> Result<(), String> {
         if !Progress::is_in(text) {
             return Err(format!("expected a file that begins with `{MARK}`"));

@@ -1,5 +1,4 @@
-//! How the stretch of a step is played: from event to event, slowly enough to be followed and never for long, up to
-//! each note in its script and to its end.
+//! Plays a step's stretch event by event, at a pace that is easy to watch. Pauses at each note and at the end.
 
 use crate::raft::Time;
 use crate::recording::Player;
@@ -11,22 +10,22 @@ use crate::ui::state::time::travel::arrived;
 pub use crate::ui::state::types::stretch::Stretch;
 use crate::ui::state::types::stretch::{TRAVEL, wait};
 
-/// A frame moves time by no more: a hidden tab that is seen again goes on where it was.
-const LONGEST_FRAME: f64 = 100_000.0;
+/// The most real time that one frame counts, in microseconds, so that a hidden tab resumes where it was.
+const MAX_FRAME_TIME: f64 = 100_000.0;
 
-/// Whether something is being shown and has not come to its end.
+/// Returns whether there is a stretch that has not ended yet.
 pub fn is_under_way(model: &Model) -> bool {
     model.stretch.as_ref().is_some_and(|stretch| !stretch.is_over(&model.player))
 }
 
-/// Lets `wall` microseconds of the wall's time pass over what is shown; false if nothing is.
+/// Advances the stretch by `wall` microseconds of real time. Returns `false` if none is under way.
 pub fn advance(model: &mut Model, wall: f64) -> bool {
     if !is_under_way(model) {
         return false;
     }
     let Some(mut stretch) = model.stretch.take() else { return false };
     stretch.travelling = None;
-    stretch.seen += if model.playback.still { f64::INFINITY } else { wall.clamp(0.0, LONGEST_FRAME) };
+    stretch.seen += if model.playback.still { f64::INFINITY } else { wall.clamp(0.0, MAX_FRAME_TIME) };
     let slowed = model.playback.slowed();
     let player = &mut model.player;
     loop {
@@ -37,11 +36,11 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
         if stretch.seen < due {
             stretch.travelling = delivered.map(|id| (id, stretch.seen / due));
             let part = (to.0.saturating_sub(from.0)) as f64 * stretch.seen / due;
-            pass(player, Time(from.0 + part as u64), to);
+            advance_clock(player, Time(from.0 + part as u64), to);
             break;
         }
         stretch.seen -= due;
-        go_on(player, stretch.end);
+        step_towards(player, stretch.end);
         if stretch.is_over(player) || is_cue(player) {
             stretch.seen = 0.0;
             model.playback.playing = false;
@@ -53,7 +52,7 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
     true
 }
 
-/// To the end of what is shown, at once.
+/// Skips to the end of the stretch.
 pub fn finish(model: &mut Model) {
     if let Some(end) = model.stretch.as_ref().map(|stretch| stretch.end) {
         reach(&mut model.player, end);
@@ -68,7 +67,7 @@ pub(crate) fn foresee(player: &Player, end: Moment) -> Vec<Event> {
     let mut events = Vec::new();
     while ahead.place() < end {
         let last = last_event(&ahead);
-        go_on(&mut ahead, end);
+        step_towards(&mut ahead, end);
         events.extend(ahead.events().iter().rev().take_while(|event| event.id > last).cloned());
     }
     events.sort_by_key(|event| event.id);
@@ -79,29 +78,29 @@ fn last_event(player: &Player) -> EventId {
     player.events().last().map_or(EventId(0), |event| event.id)
 }
 
-/// Onward to a moment.
+/// Plays forward to a moment.
 pub fn reach(player: &mut Player, moment: Moment) {
     while player.place() < moment {
-        go_on(player, moment);
+        step_towards(player, moment);
     }
 }
 
-/// One event further; or, if none is due before, to the end.
-fn go_on(player: &mut Player, end: Moment) {
+/// Plays the next event, or moves to `end` if none comes before it.
+fn step_towards(player: &mut Player, end: Moment) {
     if !(player.next_at().is_some_and(|at| at <= end.0) && player.step()) {
-        // Where the end cannot be reached by events, its time has come nevertheless.
+        // Time must advance even without events, or the caller would loop forever.
         player.run_to(Time(end.0.0.max(player.now().0 + u64::from(player.now() == end.0))));
     }
 }
 
-/// Time passes, and nothing happens.
-fn pass(player: &mut Player, now: Time, before: Time) {
+/// Advances the clock to `now`, if that is before the next event.
+fn advance_clock(player: &mut Player, now: Time, before: Time) {
     if player.now() < now && now < before {
         player.run_to(now);
     }
 }
 
-/// Whether playing stops here: something was noted.
+/// Returns whether the last event is a note, at which playback pauses.
 fn is_cue(player: &Player) -> bool {
     player.events().last().is_some_and(|event| note_of(event).is_some())
 }

@@ -1,4 +1,4 @@
-//! The run of a lesson at a step: what all steps before it did, and the stretch that is played now.
+//! Builds a step's run: everything that earlier steps did, followed by the stretch to show.
 
 use crate::lesson::Stage;
 use crate::lesson::stage::begins_anew;
@@ -9,25 +9,24 @@ use crate::sim::statement::Statement;
 use crate::ui::state::learning::data::read::passage;
 use crate::ui::state::learning::data::{Lesson, Part, Step};
 
-/// A moment, and after how many of its events.
+/// A time, and the number of events that have happened at that time.
 pub type Moment = (Time, u32);
 
 /// A run that is to be played from one moment to another.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Staged {
-    /// The run.
     pub recording: Recording,
     /// Where the stretch begins.
     pub begin: Moment,
     /// Where it ends.
     pub end: Moment,
-    /// How much was noted before it at the moment at which it begins.
+    /// The number of earlier notes at the time at which the stretch begins.
     pub noted: usize,
     /// When each of its events happens.
     pub events: Vec<Time>,
 }
 
-/// The scripts that were played before a step, each step ended as its reveal or its solution has it.
+/// Returns the scripts of all earlier steps, including their reveals and solutions.
 pub fn before(lesson: &Lesson, step: usize) -> Vec<&str> {
     lesson.steps[..step].iter().flat_map(|step| [step.show.as_str(), ending(step)]).collect()
 }
@@ -51,7 +50,7 @@ pub(crate) fn split_setup(script: &str) -> (&str, &str) {
     script.split_at(end)
 }
 
-/// With what a step ends.
+/// Returns a step's reveal or solution.
 fn ending(step: &Step) -> &str {
     match &step.part {
         Part::Ask(ask) => &ask.reveal,
@@ -66,11 +65,11 @@ fn ending(step: &Step) -> &str {
 /// If a script cannot be played.
 pub fn stage(before: &[&str], last: &str) -> Result<Staged, String> {
     let mut stage = Stage::default();
-    // What may break was looked at when the lesson was checked.
+    // `lesson check` has already reported any unexpected violation.
     stage.let_break();
     let mut pieces: Vec<&str> = before.to_vec();
     pieces.push(last);
-    // A piece that begins anew makes all before it idle.
+    // Scripts before the last `case` have no effect.
     let first = pieces.iter().rposition(|piece| begins_anew(piece)).unwrap_or(0);
     let (mut begin, mut happened, mut noted) = (stage.now(), 0, 0);
     for (place, piece) in pieces.iter().enumerate().skip(first) {
@@ -94,7 +93,7 @@ pub fn stage(before: &[&str], last: &str) -> Result<Staged, String> {
     })
 }
 
-/// How much was noted at the moment that a run has come to.
+/// Returns the number of notes at the run's current time.
 fn noted_now(stage: &Stage) -> usize {
     let now = stage.acts().iter().rev().take_while(|act| act.at == stage.now().0);
     now.filter(|act| matches!(act.statement, Statement::Note(_))).count()

@@ -1,4 +1,4 @@
-//! Going from step to step, and what can be done in one.
+//! Moving between steps, and the actions within one.
 
 use std::rc::Rc;
 
@@ -22,16 +22,16 @@ use crate::ui::state::msg::Errand;
 use crate::ui::state::run::{assigning, runs};
 use crate::ui::state::time::travel;
 
-/// Does what is to be done in a lesson or challenge that is open.
+/// Handles a message for the open lesson or challenge.
 pub fn step(model: &mut Model, learn: Learn) {
     match learn {
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => show_panel(model),
-        Learn::Next if model.screen.present && in_step(model) => {}
+        Learn::Next if model.screen.present && advance_within_step(model) => {}
         Learn::Next if model.learning.is_review => leave(model),
         Learn::Next => next(model),
         Learn::Back => match model.learning.at.step.checked_sub(1) {
             Some(before) => go(model, before),
-            None => again(model),
+            None => restart(model),
         },
         Learn::Step(step) => go(model, step),
         Learn::Skip => show::finish(model),
@@ -44,10 +44,10 @@ pub fn step(model: &mut Model, learn: Learn) {
         }
         Learn::Number(text) => answering::type_number(model, &text),
         Learn::Solution => solution(model),
-        Learn::Again => again(model),
+        Learn::Again => restart(model),
         Learn::TakeOver => take_over(model),
         Learn::ComeBack => come_back(model),
-        // `learn` does these, whatever is open.
+        // `learn` handles these.
         Learn::Show
         | Learn::Open(_)
         | Learn::List
@@ -72,9 +72,9 @@ pub fn step(model: &mut Model, learn: Learn) {
     }
 }
 
-/// A room is shown all of a step by one key: its run, up to each note and to the end, then the answer. Whether there
-/// was something left to show.
-fn in_step(model: &mut Model) -> bool {
+/// Advances within a step for a presenter's clicker: through its notes, to its end, then to the answer. Returns `false`
+/// if nothing is left to show.
+fn advance_within_step(model: &mut Model) -> bool {
     let asks = matches!(model.learning.step().map(|step| &step.part), Some(Part::Ask(_)));
     match show::is_under_way(model) {
         true if model.playback.playing => show::finish(model),
@@ -95,14 +95,14 @@ fn next(model: &mut Model) {
     }
 }
 
-/// The lesson after the open one.
+/// Returns the id of the lesson after the open one.
 pub fn next_lesson(learning: &Learning) -> Option<String> {
     let (Load::Here(index), Some(lesson)) = (&learning.index, &learning.lesson) else { return None };
     let place = index.lessons.iter().position(|listed| listed.id == lesson.id)?;
     index.lessons.get(place + 1).map(|listed| listed.id.clone())
 }
 
-/// A file came: the lesson or challenge that is wanted, or the challenge of the step.
+/// Opens a loaded lesson or challenge, if it is still wanted.
 pub fn arrived(model: &mut Model, file: &str, text: Result<String, String>) {
     let link = model.learning.link.clone();
     let Some(link) = link.filter(|_| lacking(&model.learning).is_some_and(|lacking| lacking == file)) else {
@@ -118,7 +118,7 @@ pub fn arrived(model: &mut Model, file: &str, text: Result<String, String>) {
     }
 }
 
-/// The file that is wanted and not here.
+/// Returns the file that the panel is waiting for, if any.
 pub fn lacking(learning: &Learning) -> Option<String> {
     let link = learning.link.as_ref()?;
     match (learning.step().map(|step| &step.part), &learning.sheet) {
@@ -131,7 +131,7 @@ pub fn lacking(learning: &Learning) -> Option<String> {
 fn begin_lesson(model: &mut Model, lesson: Lesson, link: &Link) {
     let wanted = link.step.as_ref();
     let place = lesson.steps.iter().position(|step| Some(&step.id) == wanted);
-    // Who writes a lesson gives a step another title, and stays at it.
+    // An author who renames the open step of a draft stays at that step.
     let step = place.unwrap_or(model.learning.at.step.min(lesson.steps.len() - 1));
     edit(model).lesson = Some(Rc::new(lesson));
     go(model, step);
@@ -140,10 +140,10 @@ fn begin_lesson(model: &mut Model, lesson: Lesson, link: &Link) {
 fn begin_challenge(model: &mut Model, sheet: Sheet) {
     edit(model).sheet = Some(Rc::new(sheet));
     stage(model, true);
-    keep_address(model);
+    update_address(model);
 }
 
-/// To a step of the open lesson.
+/// Opens a step of the current lesson.
 pub fn go(model: &mut Model, step: usize) {
     let Some(lesson) = model.learning.lesson.clone().filter(|lesson| step < lesson.steps.len()) else {
         return;
@@ -160,20 +160,20 @@ pub fn go(model: &mut Model, step: usize) {
     learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
     learning.progress.note(&lesson.id, &here.id, Mark::Seen);
     keep(model);
-    keep_address(model);
+    update_address(model);
     stage(model, true);
     if let Part::Challenge(id) = &here.part {
         fetch(model, &Link::challenge(id).file);
     }
 }
 
-/// The address is that of the step, to be sent and to be opened again.
-fn keep_address(model: &mut Model) {
+/// Puts the step's link into the address bar.
+fn update_address(model: &mut Model) {
     let fragment = model.learning.link.as_ref().map_or_else(String::new, Link::fragment);
     model.errands.push(Errand::Learn(Chore::Address(assigning::locked(&fragment, model.locks))));
 }
 
-/// Puts the run of the step on the stage; it is played, or stands at its end at once.
+/// Loads the step's run, and either plays its stretch or skips to the end.
 fn stage(model: &mut Model, play: bool) {
     match staged(&model.learning).and_then(|staged| enter(model, &staged)) {
         Ok(()) if play => model.playback.playing = show::is_under_way(model),
@@ -182,7 +182,7 @@ fn stage(model: &mut Model, play: bool) {
     }
 }
 
-/// The run of the step, as far as one has come in it.
+/// Builds the step's run, including the reveal or solution if the learner has got that far.
 fn staged(learning: &Learning) -> Result<Staged, String> {
     let (at, none) = (&learning.at, Vec::new());
     let (mut before, show) = match (&learning.sheet, &learning.lesson) {
@@ -213,7 +213,7 @@ fn staged(learning: &Learning) -> Result<Staged, String> {
 fn enter(model: &mut Model, staged: &Staged) -> Result<(), String> {
     let player = Player::open(staged.recording.clone()).map_err(|refused| refused.to_string())?;
     model.begin_with(player);
-    // What was said to another run is not this one's.
+    // The console's output belongs to the previous run.
     Rc::make_mut(&mut model.talk).clear();
     model.playback.keep_the_pace();
     model.runs.seen.set(None);
@@ -245,7 +245,7 @@ pub(crate) fn predict(model: &mut Model, choice: Option<usize>) {
     }
 }
 
-/// Once it is shown, it is played.
+/// Shows the solution, or plays it if it is already shown.
 fn solution(model: &mut Model) {
     let at = &mut edit(model).at;
     if at.solution == Solution::Closed {
@@ -256,13 +256,13 @@ fn solution(model: &mut Model) {
     }
 }
 
-fn again(model: &mut Model) {
+fn restart(model: &mut Model) {
     let at = &mut edit(model).at;
     *at = Place { step: at.step, hints: at.hints, ..Place::default() };
     stage(model, true);
 }
 
-/// Back to the step, where the reader left it: what was shown is not shown again.
+/// Returns to the step where the learner left it, without replaying its stretch.
 fn come_back(model: &mut Model) {
     if !model.learning.at.away {
         return;

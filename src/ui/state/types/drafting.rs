@@ -2,32 +2,32 @@
 
 use std::collections::BTreeMap;
 
-/// A folder of lessons in the making.
+/// A folder of draft lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Drafts {
-    /// What the folder is called.
+    /// The folder's name.
     pub name: String,
-    /// What is wrong with it: in which file, in which line, and what.
+    /// The file, line and message of each fault.
     pub faults: Vec<(String, u64, String)>,
     /// Why it cannot be read at all.
     pub trouble: Option<String>,
-    /// What the page can show of it: the files that `lesson build` would write, by name.
+    /// The files that `lesson build` would write, by name.
     pub(crate) files: BTreeMap<String, String>,
 }
 
-/// What happens to the drafts.
+/// A message about the drafts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Draft {
-    /// The folder was read: its name, and its texts and those that the course lends it, or why it could not be read.
+    /// The folder was read. Holds JSON with its name and either its texts and fallback files, or an error.
     Read(String),
-    /// The worker has played it; none: the worker failed.
+    /// The worker's result, or `None` if the worker failed.
     Judged(Option<String>),
-    /// Back to the course.
+    /// Returns to the course.
     Leave,
 }
 
 impl Drafts {
-    /// A file of the lessons, if it is one of these.
+    /// Returns a rendered file by its name without the extension.
     pub fn file(&self, name: &str) -> Option<&String> {
         self.files.get(&format!("{name}.json"))
     }

@@ -1,4 +1,4 @@
-//! What is known of lessons, and which one is open.
+//! The state and messages of the Learn panel.
 
 use std::rc::Rc;
 
@@ -11,34 +11,29 @@ use crate::ui::state::learning::link::Link;
 use crate::ui::state::learning::place::{Answer, Place};
 use crate::ui::state::learning::progress::Progress;
 
-/// All that is known of lessons, and which is open.
+/// The loaded parts of the course, the open lesson and the learner's progress.
 #[derive(Clone, Debug, Default)]
 pub struct Learning {
-    /// The list of all.
     pub index: Load<Index>,
-    /// The words that are explained.
     pub glossary: Load<Words>,
-    /// What people believe at first.
     pub misconceptions: Load<Words>,
-    /// What is open, or on its way; none: the list.
+    /// What is open or loading, or `None` for the list.
     pub link: Option<Link>,
     /// The lesson, if one is open.
     pub lesson: Option<Rc<Lesson>>,
-    /// The challenge, if one is open or stands in the step.
+    /// The open challenge, alone or as a lesson's step.
     pub sheet: Option<Rc<Sheet>>,
-    /// Why what is wanted cannot be shown.
+    /// Why the lesson or step can't be shown.
     pub trouble: Option<String>,
-    /// Where one stands in it.
     pub at: Place,
-    /// The word that is explained: `glossary` or `misconceptions`, and its name.
+    /// The open explanation: `glossary` or `misconceptions`, and the entry's name.
     pub aside: Option<(&'static str, String)>,
     /// Whether all steps are listed by their titles.
     pub listed: bool,
-    /// What was done.
     pub progress: Progress,
-    /// What came of the latest thing that was done with progress.
+    /// The outcome of the last import of progress.
     pub said: String,
-    /// The run that was open before: its name and its text.
+    /// The name and text of the learner's own run, which is restored after the lesson.
     pub(crate) before: Option<(String, String)>,
     pub(crate) comeback: Comeback,
     /// Whether the open lesson is only there to ask a missed question again.
@@ -81,22 +76,22 @@ pub(crate) struct Results {
 }
 
 impl Learning {
-    /// With what was done in earlier visits.
+    /// Creates the state from the saved progress.
     pub fn new(progress: &str) -> Learning {
         let mut learning = Learning::default();
-        // What is kept is ours; if it is not, there is no progress.
+        // Unreadable progress counts as none.
         let _ = learning.progress.take(progress);
         learning.comeback.is_returning = !learning.progress.is_empty();
         learning.comeback.candidates = learning.progress.missed().cloned().collect();
         learning
     }
 
-    /// The step one stands at.
+    /// Returns the open step.
     pub fn step(&self) -> Option<&data::Step> {
         self.lesson.as_ref().and_then(|lesson| lesson.steps.get(self.at.step))
     }
 
-    /// What is to be done here.
+    /// Returns the task of the open step or challenge.
     pub fn task(&self) -> Option<&Task> {
         match (&self.sheet, self.step().map(|step| &step.part)) {
             (Some(sheet), _) => Some(&sheet.task),
@@ -117,58 +112,58 @@ impl Learning {
         has_question && self.is_staged() && self.at.answer == Answer::Open
     }
 
-    /// Whether the run that is open is that of a step or a challenge.
+    /// Returns whether the run on screen belongs to a step or challenge.
     pub fn is_staged(&self) -> bool {
         (self.lesson.is_some() || self.sheet.is_some()) && !self.at.away
     }
 }
 
-/// What can be done with lessons.
+/// A message about lessons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Learn {
-    /// To the panel, as it was left.
+    /// Shows the panel.
     Show,
-    /// Open a lesson, a step of it, or a challenge.
+    /// Opens a lesson, step or challenge.
     Open(Link),
-    /// To the next step; presenting, to the next thing to be seen.
+    /// Goes to the next step; in a presentation, first through the rest of this one.
     Next,
-    /// To the step before.
+    /// Goes to the previous step.
     Back,
-    /// To this step.
+    /// Goes to the step with this index.
     Step(usize),
-    /// List all steps, or do not.
+    /// Toggles the list of steps.
     List,
-    /// To the end of what is being shown.
+    /// Skips to the end of the playback.
     Skip,
-    /// This is predicted; or nothing, but the answer is wanted.
+    /// Answers with this choice. `None` shows the answer without a guess.
     Answer(Option<usize>),
-    /// This was typed as the number that is asked for.
+    /// Answers with a typed number.
     Number(String),
-    /// One hint more.
+    /// Shows the next hint.
     Hint,
-    /// Show the solution; once it is shown, play it.
+    /// Shows the solution, or plays it if it is already shown.
     Solution,
-    /// The step anew.
+    /// Restarts the step.
     Again,
-    /// The run is the reader's own from here on.
+    /// Makes the step's run the learner's own.
     TakeOver,
-    /// Back to the step.
+    /// Returns from the learner's own run to the step.
     ComeBack,
-    /// To the list, and to the run that was open before.
+    /// Returns to the list, and restores the learner's own run.
     Leave,
-    /// Explain a word of `glossary` or `misconceptions`.
+    /// Opens an entry of `glossary` or `misconceptions`.
     Explain(&'static str, String),
-    /// No more.
+    /// Closes that entry.
     CloseAside,
-    /// A file came, or why it did not.
+    /// Delivers a file, or the reason why it failed to load.
     Loaded { file: String, text: Result<String, String> },
-    /// Ask again for what did not come.
+    /// Requests everything again that failed to load.
     Retry,
-    /// Put a challenge's code on the clipboard.
+    /// Copies a challenge's result code.
     CopyCode,
-    /// Hand the progress over as a file.
+    /// Downloads the progress as a file.
     Export,
-    /// Take up what a file says.
+    /// Merges a progress file, or reports why it couldn't be read.
     Import(Result<String, String>),
     /// Adds a server to the answer, or removes it.
     Pick(ServerId),
@@ -193,13 +188,13 @@ pub enum Learn {
 /// Something that is loaded when it is needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Load<T> {
-    /// Nobody asked for it.
+    /// Not requested yet.
     #[default]
     Not,
-    /// It is on its way.
+    /// Loading.
     Coming,
-    /// Here it is.
+    /// Loaded.
     Here(Rc<T>),
-    /// Why it did not come.
+    /// Failed, with the reason.
     Failed(String),
 }

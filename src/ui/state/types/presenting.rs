@@ -1,14 +1,13 @@
-//! What the window of notes may ask for.
+//! Requests from the window with the speaker's notes.
 
-/// What the window of notes asks for.
+/// A request to the presentation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wish {
-    /// To be told: it has just been opened.
+    /// Asks for the current notes, when the window opens.
     Tell,
-    /// On: past a cue point, or to the next step.
+    /// Goes past the next cue, or to the next step.
     Next,
-    /// Back.
+    /// Goes to the previous step.
     Back,
-    /// Play, or stop.
     PlayOrPause,
 }

@@ -9,14 +9,14 @@ use crate::sim::packet::MessageId;
 use crate::sim::statement::Statement;
 use crate::ui::state::learning::stage::{Moment, Staged};
 
-/// An event is seen at least so long, in microseconds of the wall's time, if the whole takes no longer than it may.
-const BEAT: f64 = 160_000.0;
-/// Nothing is waited for longer.
-const GAP: f64 = 500_000.0;
-/// A message that is delivered by hand travels this long, in microseconds of the wall's time: in the run it takes none.
+/// The shortest pause between two events, in microseconds of real time, before any speed-up.
+const MIN_PAUSE: f64 = 160_000.0;
+/// The longest pause between two events.
+const MAX_PAUSE: f64 = 500_000.0;
+/// How long a message that is delivered by hand travels on screen. It takes no simulated time.
 pub(crate) const TRAVEL: f64 = 600_000.0;
-/// The whole takes no longer.
-const WHOLE: f64 = 7_000_000.0;
+/// A stretch that would take longer than this is sped up.
+const MAX_DURATION: f64 = 7_000_000.0;
 
 /// A stretch of the run that is shown.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,17 +25,16 @@ pub struct Stretch {
     pub begin: Moment,
     /// Where it ends.
     pub end: Moment,
-    /// How much was noted before it at the moment at which it begins.
+    /// The number of earlier notes at the time at which the stretch begins.
     pub noted: usize,
-    /// Which share of the time it would take it may take.
+    /// The factor, at most 1, by which all pauses are shortened.
     pub(crate) haste: f64,
-    /// How long the latest event has been seen.
+    /// Real time since the last event, in microseconds.
     pub(crate) seen: f64,
-    /// What it shows.
     pub(crate) shows: Shows,
     /// The messages that are delivered by hand, by the events in which they arrive.
     pub(crate) by_hand: BTreeMap<EventId, MessageId>,
-    /// The message that is being delivered by hand, and which share of its way it has gone.
+    /// The message that is being delivered by hand, and its progress from 0 to 1.
     pub(crate) travelling: Option<(MessageId, f64)>,
 }
 
@@ -47,17 +46,17 @@ pub(crate) enum Shows {
     Script,
     /// Messages that the learner delivered by hand.
     Delivery,
-    /// What comes of something that the learner did.
+    /// The effect of the learner's action.
     Answer,
 }
 
 impl Stretch {
-    /// Of a step, slowed so many times.
+    /// Returns a step's stretch, slowed down by the factor `slowed`.
     pub fn of(staged: &Staged, slowed: u32) -> Stretch {
         let from = std::iter::once(staged.begin.0).chain(staged.events.iter().copied());
         let to = staged.events.iter().copied().chain([staged.end.0]);
         let whole: f64 = from.zip(to).map(|(from, to)| wait(from, to, slowed)).sum();
-        let haste = (WHOLE / whole).min(1.0);
+        let haste = (MAX_DURATION / whole).min(1.0);
         Stretch { end: staged.end, noted: staged.noted, haste, ..Stretch::empty(staged.begin) }
     }
 
@@ -86,7 +85,7 @@ impl Stretch {
             last = event.at;
         }
         whole += wait(last, self.end.0, slowed);
-        Stretch { haste: (WHOLE / whole).min(1.0), seen: 0.0, by_hand, travelling: None, ..self }
+        Stretch { haste: (MAX_DURATION / whole).min(1.0), seen: 0.0, by_hand, travelling: None, ..self }
     }
 
     /// Returns it with its end here.
@@ -105,7 +104,7 @@ impl Stretch {
         self.travelling.filter(|(id, _)| self.delivered_next(player) == Some(*id))
     }
 
-    /// Whether a run has come to its end.
+    /// Returns whether the player has reached the end of the stretch.
     pub fn is_over(&self, player: &Player) -> bool {
         player.place() >= self.end
     }
@@ -126,7 +125,7 @@ fn delivered_by_hand(event: &Event) -> Option<MessageId> {
     }
 }
 
-/// How long it takes from one event to the next.
+/// Returns the pause between two events, in microseconds of real time.
 pub(crate) fn wait(from: Time, to: Time, slowed: u32) -> f64 {
-    ((to.0.saturating_sub(from.0)) as f64 * f64::from(slowed)).clamp(BEAT, GAP)
+    ((to.0.saturating_sub(from.0)) as f64 * f64::from(slowed)).clamp(MIN_PAUSE, MAX_PAUSE)
 }

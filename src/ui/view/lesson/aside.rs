@@ -1,4 +1,4 @@
-//! A word of the text explained beside it, or what many believe at first.
+//! A glossary entry or a misconception, shown below the lesson's text.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::ui::state::learning::loading::Load;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::{button, prose};
 
-/// The explanation; nothing if none is wanted.
+/// Draws the open entry, if any.
 pub fn view(learning: &Learning, send: &Callback<Msg>) -> Html {
     let Some((list, name)) = &learning.aside else { return html! {} };
     let words = if *list == "glossary" { &learning.glossary } else { &learning.misconceptions };

@@ -1,4 +1,4 @@
-//! A prediction to make, and what the run said to it.
+//! A question, the ways to answer it, and the feedback.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use crate::ui::state::learning::place::{Answer, Place};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::{VERDICT, button, prose};
 
-/// The question, and its answer once the run has given it.
+/// Draws the question's card.
 pub fn view(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html {
     let choices = ask.choices.iter().enumerate().map(|(place, choice)| option(choice, place, at, send));
     let answers = match ask.by {
@@ -113,7 +113,7 @@ fn option(choice: &Choice, place: usize, at: &Place, send: &Callback<Msg>) -> Ht
     }
 }
 
-/// What the run said, and why it came so.
+/// Draws the feedback below the answers.
 fn verdict(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html {
     match &at.answer {
         Answer::Open => html! {
@@ -126,23 +126,29 @@ fn verdict(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html {
         Answer::Given(_) => html! {},
         Answer::Told(chosen, happened) => html! {
             <>
-                { judged(ask, at, *chosen, happened, send) }
-                { for came(ask, happened).map(|choice| right(ask.by, choice)) }
+                { guess_feedback(ask, at, *chosen, happened, send) }
+                { for true_choices(ask, happened).map(|choice| right(ask.by, choice)) }
                 <p class="row">{ button(send, "quiet", "Try it again", Learn::Again) }</p>
             </>
         },
     }
 }
 
-/// What is said first to a wrong answer.
-const OTHERWISE: &str = "Not this time. Here's what happened.";
+/// The first sentence of the feedback on a wrong answer.
+const WRONG: &str = "Not this time. Here's what happened.";
 
-/// What came of the prediction; where it was wrong, why, and what many believe at first.
-fn judged(ask: &Ask, at: &Place, chosen: Option<usize>, happened: &[bool], send: &Callback<Msg>) -> Html {
+/// Draws whether the guess was right, and if not, why.
+fn guess_feedback(
+    ask: &Ask,
+    at: &Place,
+    chosen: Option<usize>,
+    happened: &[bool],
+    send: &Callback<Msg>,
+) -> Html {
     let Some(choice) = chosen.and_then(|chosen| ask.choices.get(chosen)) else {
-        return html! { if at.is_answered_freely() { <p><b>{ OTHERWISE }</b></p> } };
+        return html! { if at.is_answered_freely() { <p><b>{ WRONG }</b></p> } };
     };
-    if came(ask, happened).any(|came| came == choice) {
+    if true_choices(ask, happened).any(|came| came == choice) {
         return html! { <p><b>{ "Yes! That's what happened." }</b></p> };
     }
     let believed = choice.misconception.clone().map(|name| {
@@ -150,15 +156,15 @@ fn judged(ask: &Ask, at: &Place, chosen: Option<usize>, happened: &[bool], send:
     });
     html! {
         <>
-            <p><b>{ OTHERWISE }</b></p>
+            <p><b>{ WRONG }</b></p>
             { why("✕ ", choice) }
             <p class="row">{ believed }</p>
         </>
     }
 }
 
-/// What happened, among the choices.
-fn came<'a>(ask: &'a Ask, happened: &'a [bool]) -> impl Iterator<Item = &'a Choice> {
+/// Returns the choices that came true.
+fn true_choices<'a>(ask: &'a Ask, happened: &'a [bool]) -> impl Iterator<Item = &'a Choice> {
     ask.choices.iter().zip(happened).filter(|(_, happened)| **happened).map(|(choice, _)| choice)
 }
 
@@ -173,7 +179,7 @@ fn right(by: By, choice: &Choice) -> Html {
     }
 }
 
-/// Why it is so, or not so, with the mark that its choice bears.
+/// Draws a choice's explanation after a tick or a cross.
 fn why(mark: &str, choice: &Choice) -> Html {
     choice.why.as_ref().map_or_else(Html::default, |why| prose(&format!("<p>{mark}{why}</p>")))
 }

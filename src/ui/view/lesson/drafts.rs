@@ -1,11 +1,11 @@
-//! Lessons in the making: what is wrong with them, and the way back to the course.
+//! The preview of draft lessons: their faults, and the way back to the course.
 
 use yew::prelude::*;
 
 use crate::ui::state::learning::drafting::{Draft, Drafts};
 use crate::ui::state::msg::Msg;
 
-/// What stands over the lessons while they are drafts.
+/// Draws the banner above draft lessons.
 pub fn view(drafts: &Drafts, send: &Callback<Msg>) -> Html {
     let leave = send.reform(|_: MouseEvent| Msg::Draft(Draft::Leave));
     html! {
@@ -30,7 +30,7 @@ fn fault((file, line, message): &(String, u64, String)) -> Html {
     html! { <li><code>{ format!("{file}:{line}") }</code>{ " " }{ message }</li> }
 }
 
-/// The way in, below the list.
+/// Draws the section for opening a folder of drafts.
 pub fn way_in() -> Html {
     html! {
         <div class="kept">

@@ -1,4 +1,4 @@
-//! What happens when a link in a text is pressed.
+//! Handles clicks on links in a lesson's text.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlAnchorElement};
@@ -7,9 +7,8 @@ use yew::prelude::*;
 use crate::ui::state::learning::learn::Learn;
 use crate::ui::state::msg::Msg;
 
-/// A word is explained where one stands; a page elsewhere is opened beside this one. Other links lead to places of
-/// the page, and are followed as all links are.
-pub fn follow(event: &MouseEvent, send: &Callback<Msg>) {
+/// Opens glossary entries in place, and external pages and scenarios in a new tab. The browser handles other links.
+pub fn handle_click(event: &MouseEvent, send: &Callback<Msg>) {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let link = element.and_then(|element| element.closest("a").ok().flatten());
     let Some(link) = link.and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok()) else { return };

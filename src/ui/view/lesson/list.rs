@@ -1,4 +1,4 @@
-//! All lessons and challenges, and what was done of them.
+//! The list of lessons and challenges, with the learner's progress.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,7 +13,7 @@ use crate::ui::state::learning::progress::Progress;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::{button, comeback, drafts};
 
-/// The list.
+/// Draws the list.
 pub fn view(learning: &Learning, send: &Callback<Msg>) -> Html {
     match &learning.index {
         Load::Here(index) => all(index, learning, send),
@@ -40,7 +40,7 @@ fn all(index: &Index, learning: &Learning, send: &Callback<Msg>) -> Html {
             <h2>{ "Challenges" }</h2>
             <p>{ format!("{solved} of {} solved. Par is the number of actions that a good solution takes.", index.challenges.len()) }</p>
             <ol>{ for index.challenges.iter().map(|listed| challenge(listed, progress)) }</ol>
-            { kept(learning, send) }
+            { progress_section(learning, send) }
             <h2>{ "For lecturers" }</h2>
             <p class="row">
                 { button(send, "", "Check result codes", Learn::ShowResults(None)) }
@@ -80,8 +80,8 @@ fn challenge(listed: &Listed, progress: &Progress) -> Html {
     }
 }
 
-/// What becomes of the progress.
-fn kept(learning: &Learning, send: &Callback<Msg>) -> Html {
+/// Draws the section for exporting and importing progress.
+fn progress_section(learning: &Learning, send: &Callback<Msg>) -> Html {
     let send_file = send.clone();
     let chosen = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();

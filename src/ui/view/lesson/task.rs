@@ -1,4 +1,4 @@
-//! A goal to reach: what is asked for, hints, the solution, and what the engine says.
+//! A task with its controls, hints, solution and feedback.
 
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use crate::ui::view::console::line::{self, CommandLine};
 use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, VERDICT, button, prose, run_line};
 
-/// The goal and all that helps to it.
+/// Draws the task's card.
 pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
     let (at, send) = (&props.learning.at, &props.send);
     let hints = task.hints.iter().take(at.hints).map(|hint| prose(&format!("<li>{hint}</li>")));
@@ -24,7 +24,7 @@ pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
         <div class="card">
             <p class="your-turn">{ if challenge.is_some() { "Your goal" } else { "Your turn" } }</p>
             <div class="asked">{ prose(&task.html) }</div>
-            if let Some(challenge) = challenge { <p class="facts">{ facts(challenge, at.actions) }</p> }
+            if let Some(challenge) = challenge { <p class="facts">{ describe_limits(challenge, at.actions) }</p> }
             if let Some(dial) = &task.dial { <Slider dial={dial.clone()} is_reset={at.actions == 0} send={send.clone()} /> }
             <p class="row">{ time_buttons(task, challenge, send) }</p>
             if !props.locks.has(Lock::Console) { { line(props) } }
@@ -63,10 +63,10 @@ fn unmet_goals(task: &Task, at: &Place) -> Html {
     }
 }
 
-/// The command line, and what was said last: whoever types does not leave the task.
+/// Draws the command line and its latest output, so that typing doesn't need the console.
 fn line(props: &Props) -> Html {
     let (talk, send) = (&props.talk, &props.send);
-    let last = talk.lines.iter().skip(talk.lines.len().saturating_sub(SAID));
+    let last = talk.lines.iter().skip(talk.lines.len().saturating_sub(MAX_OUTPUT_LINES));
     html! {
         <div class="task-line">
             { line::offers(talk, send) }
@@ -77,11 +77,11 @@ fn line(props: &Props) -> Html {
     }
 }
 
-/// So many lines of the console stand beside a task.
-const SAID: usize = 2;
+/// The number of console lines shown in a task.
+const MAX_OUTPUT_LINES: usize = 2;
 
-/// What a challenge allows, and what was taken of it.
-fn facts(challenge: &Challenge, actions: usize) -> String {
+/// Describes a challenge's limits and the actions used so far.
+fn describe_limits(challenge: &Challenge, actions: usize) -> String {
     let most = challenge.most.map(|most| format!("; you may use {most}")).unwrap_or_default();
     let within = challenge.within.map(|span| format!(", within {}", print_span(span))).unwrap_or_default();
     format!("Actions so far: {actions}. A good solution (par) takes {}{most}{within}.", challenge.par)
@@ -121,7 +121,7 @@ fn verdict(task: &Task, at: &Place, challenge: Option<&Challenge>, send: &Callba
         (Some(Ok(_)), None) => html! { <><p><b>{ "✓ Well done! You did it." }</b></p>{ for then() }</> },
         (Some(Ok((grade, code))), Some(challenge)) => html! {
             <>
-                <p><b>{ "✓ Solved" }</b>{ solved(grade, challenge.par) }</p>
+                <p><b>{ "✓ Solved" }</b>{ describe_grade(grade, challenge.par) }</p>
                 { for then() }
                 if let Some(code) = code {
                     <label class="code-of">{ "Your result code. Anybody can use it to check your solution." }<textarea readonly=true rows="3" value={code.clone()} /></label>
@@ -135,7 +135,7 @@ fn verdict(task: &Task, at: &Place, challenge: Option<&Challenge>, send: &Callba
     }
 }
 
-fn solved(grade: &Grade, par: usize) -> String {
+fn describe_grade(grade: &Grade, par: usize) -> String {
     let actions = describe_actions(grade.actions);
     let beside = match grade.actions.cmp(&par) {
         std::cmp::Ordering::Less => format!(", better than par {par}"),
