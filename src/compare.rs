@@ -214,7 +214,7 @@ mod tests {
         let first = found.first.clone().unwrap();
         assert_eq!(first.at, Time(1_000_000));
         let [Some((_, left)), Some((_, right))] = first.events else { panic!("{first:?}") };
-        assert!(left.starts_with("S1 crashes") && right.starts_with("S2 stalls"), "{left} {right}");
+        assert!(left.starts_with("S1 crashes") && right.starts_with("S2 is paused"), "{left} {right}");
         assert_eq!((found.counts[0].crashes, found.counts[1].crashes), (1, 0));
         assert!(found.until < first.at && found.same > 10);
     }

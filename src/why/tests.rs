@@ -112,7 +112,7 @@ fn an_entry_of_an_older_term_waits_for_one_of_the_leaders_own() {
 fn what_is_lost_on_the_way_led_nowhere() {
     let player = said("timeout S1\nrun 100ms\ncut S1 - S3\nSET x 1\nrun 100ms");
     let why = asked(&player, Subject::Entry(ServerId(2), Index(2)));
-    assert_eq!(why.sentence, "Entry 2 is committed, as S2 knows.");
+    assert_eq!(why.sentence, "Entry 2 is committed, and S2 knows it.");
     let steps = texts(&why.steps);
     assert!(steps.iter().all(|step| !step.contains("lost")), "{steps:?}");
 }
@@ -132,7 +132,7 @@ fn a_lost_message_and_a_clients_answer_are_explained() {
     assert_eq!(why.sentence, "Nothing gets from S1 to S2; the other direction works.");
     assert_eq!(texts(&why.steps), ["The link from S1 to S2 is cut, in this direction only."]);
     let why = asked(&player, Subject::Client(crate::sim::statement::ClientId(1)));
-    assert_eq!(why.sentence, "c1 was answered OK to SET x 1.");
+    assert_eq!(why.sentence, "c1 sent SET x 1 and got OK.");
     assert_eq!(texts(&why.steps).last(), Some(&"c1 has its answer: OK."));
     assert!(why.steps.len() >= 3, "{:?}", why.steps);
 }

@@ -189,7 +189,7 @@ fn an_election_names_what_silenced_the_leader() {
         began("disk S1 blocks 1s\nSET x 1\nrun until not leader S1 within 2s"),
         Some((
             Root::Disks(ids(&[1])),
-            "S1, the leader, waits for its disk and says nothing meanwhile.".into()
+            "S1, the leader, waits for its disk and sends nothing meanwhile.".into()
         ))
     );
     assert_eq!(began("run 10ms"), None, "nobody led before the first one");
@@ -234,7 +234,7 @@ fn an_old_answer_comes_from_the_setting_that_allows_it() {
         explained.cause,
         "S1 answered c3 from its own state and asked nobody: `reads=local` allows that."
     );
-    assert!(explained.follows.starts_with("But S3 leads since "), "{}", explained.follows);
+    assert!(explained.follows.starts_with("But S3 has been the leader since "), "{}", explained.follows);
     let violation = &stale.watched().witness.violations()[0];
     assert_eq!(stale.explain(Subject::Event(violation.event)), Some(explained));
 }

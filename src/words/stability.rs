@@ -273,12 +273,12 @@ mod tests {
         check(
             "heartbeat=400ms",
             true,
-            "Heartbeats come every 400 ms, and an election timer may run out after 150 ms:",
+            "Heartbeats come every 400 ms, but an election timer may run out after 150 ms:",
         );
         check(
             "heartbeat=147ms",
             false,
-            "Heartbeats may arrive 152 ms apart, 147 ms and 5 ms by which two hops differ",
+            "Heartbeats may arrive 152 ms apart (they are sent every 147 ms, and latency varies by 5 ms)",
         );
     }
 
@@ -286,18 +286,22 @@ mod tests {
     fn a_round_trip_is_two_hops_and_two_writes() {
         check("latency=60..100ms", true, "A vote may take 206 ms to come back");
         check("fsync=70..80ms", true, "A vote may take 190 ms to come back");
-        check("latency=200ms", true, "No election can be won: two hops and two writes take 402 ms at least");
+        check("latency=200ms", true, "No election can be won: a vote takes at least 402 ms");
     }
 
     #[test]
     fn timers_must_differ_by_more_than_a_hop() {
-        check("election-timeout=300ms", true, "All election timers are alike");
+        check("election-timeout=300ms", true, "All election timeouts are equal");
         check(
             "election-timeout=300..310ms",
             true,
-            "Election timers differ by 10 ms at most, and a candidate is heard of after 18 ms",
+            "Election timers differ by at most 10 ms, but a request for votes takes 18 ms",
         );
-        check("election-timeout=150..200ms", false, "In 83% of elections among 5 servers a second candidate");
+        check(
+            "election-timeout=150..200ms",
+            false,
+            "In 83% of elections among 5 servers, a second candidate",
+        );
         // Two are left of three, one of two.
         assert_eq!(judge(&set("election-timeout=300ms"), 2, &[]), []);
     }
@@ -314,7 +318,10 @@ mod tests {
         let slow = [(ServerId(3), Share(500_000))];
         let lease = said("stickiness=on reads=lease", &slow);
         assert!(
-            lease[0].0 && lease[0].1.starts_with("S3's clock runs at 50%, farther off than the 0%"),
+            lease[0].0
+                && lease[0]
+                    .1
+                    .starts_with("S3's clock runs at 50%, but leases only allow for a clock-drift of 0%"),
             "{lease:?}"
         );
         assert_eq!(said("reads=index", &slow), []);
@@ -323,7 +330,7 @@ mod tests {
         check(
             "stickiness=on reads=lease clock-drift=40%",
             false,
-            "A lease lasts 64 ms, with 40% of clock drift",
+            "A lease lasts 64 ms (allowing for 40% of clock drift",
         );
     }
 
@@ -337,7 +344,7 @@ mod tests {
 
     #[test]
     fn clients_wait_for_a_command_to_come_through() {
-        check("client-timeout=50ms", false, "Clients ask again after 50 ms, and a command may take 66 ms");
+        check("client-timeout=50ms", false, "Clients retry after 50 ms, but a command may take 66 ms");
     }
 
     /// How many elections are begun in ten seconds, a second after somebody first led.

@@ -82,7 +82,7 @@ fn elections() {
     );
     check(
         Note::ElectionWithheld { why: Withheld::Learner },
-        "S1's timer ran out, but a learner starts no election. (D 4.2.1)",
+        "S1's timer ran out, but learners don't start elections. (D 4.2.1)",
     );
     check(
         Note::TermAdopted { term, from, refusal: false },
@@ -94,7 +94,7 @@ fn elections() {
     );
     check(
         Note::SteppedDown { was: "leader", why: SteppedDown::NoQuorum },
-        "S1 is no longer leader: it heard no majority for an election timeout. (D 6.2)",
+        "S1 is no longer leader: it has not heard from a majority for an election timeout. (D 6.2)",
     );
     check(Note::VoteGranted { to, term, pre: false }, "S1 votes for S2 in term 3. (§5.2)");
     check(Note::VoteGranted { to: S1, term, pre: false }, "S1 votes for itself in term 3. (§5.2)");
@@ -106,7 +106,7 @@ fn elections() {
     );
     check(
         denied(OlderLastTerm { own: Term(2), theirs: Term(1) }),
-        "S1 refuses S2 its vote for term 3: its own last entry is of term 2, S2's only of term 1. (§5.4.1)",
+        "S1 refuses S2 its vote for term 3: its own last entry is from term 2, S2's only from term 1. (§5.4.1)",
     );
     check(
         denied(ShorterLog { own: Index(6), theirs: Index(4) }),
@@ -114,7 +114,7 @@ fn elections() {
     );
     check(
         denied(LeaderNear),
-        "S1 refuses S2 its vote for term 3: it leads, or heard its leader just now. (§6, D 4.2.3)",
+        "S1 refuses S2 its vote for term 3: it is the leader, or has just heard from the leader. (§6, D 4.2.3)",
     );
     check(
         Note::VoteCounted { from, votes: 2, needed: 3, pre: false },
@@ -131,21 +131,21 @@ fn elections() {
 #[test]
 fn replication() {
     let (index, term) = (Index(5), Term(2));
-    check(Note::Appended { index, term }, "S1 puts entry 5, of term 2, at the end of its log. (§5.3)");
+    check(Note::Appended { index, term }, "S1 appends entry 5 to its log, in term 2. (§5.3)");
     let accepted = |stored| Note::Accepted { leader: S3, prev: Index(3), last: index, stored, end: index };
     check(accepted(0), "S1 hears from its leader S3: their logs agree up to index 5. (§5.3)");
-    check(accepted(1), "S1 takes entry 5 from S3. (§5.3)");
-    check(accepted(2), "S1 takes 2 entries from S3, up to index 5. (§5.3)");
+    check(accepted(1), "S1 accepts entry 5 from S3. (§5.3)");
+    check(accepted(2), "S1 accepts 2 entries from S3, up to index 5. (§5.3)");
     let refused = |why| Note::Refused { leader: S3, prev: Index(4), prev_term: Term(2), why };
     check(
         refused(Refusal::Conflict { own: Term(3) }),
-        "S1 rejects S3's entries: at index 4 it holds term 3, the leader says term 2. (§5.3)",
+        "S1 rejects S3's entries: its entry 4 is from term 3, the leader's from term 2. (§5.3)",
     );
     check(
         refused(Refusal::Missing { last: Index(2) }),
         "S1 rejects S3's entries: they follow index 4, but its own log ends at 2. (§5.3)",
     );
-    check(refused(Refusal::StaleTerm), "S1 rejects S3's entries: the message is of an older term. (§5.1)");
+    check(refused(Refusal::StaleTerm), "S1 rejects S3's entries: the message is from an older term. (§5.1)");
     check(
         Note::Deleted { from: Index(4), to: Index(5) },
         "S1 deletes its entries 4 to 5: they conflict with the leader's. (§5.3)",
@@ -156,12 +156,12 @@ fn replication() {
     );
     check(
         Note::BackedUp { follower: S2, from: Index(6), to: Index(4) },
-        "S1 goes back with S2: it tries from index 4, no longer from 6. (§5.3)",
+        "S1 tries S2 again further back: from index 4 instead of 6. (§5.3)",
     );
-    check(Note::Matched { follower: S2, index }, "S1 knows now that S2 holds its log up to index 5. (§5.3)");
+    check(Note::Matched { follower: S2, index }, "S1 now knows that S2 has its log up to index 5. (§5.3)");
     check(
         Note::AnswerIgnored { from: S2, why: Rule::MatchNeverGoesBack },
-        "S1 makes no use of S2's answer: a late reply does not lower matchIndex. (Figure 2)",
+        "S1 ignores S2's answer: a late reply does not lower matchIndex. (Figure 2)",
     );
     check(
         Note::Committed { index, by: CommittedBy::Majority },
@@ -169,15 +169,15 @@ fn replication() {
     );
     check(
         Note::Committed { index, by: CommittedBy::Leader(S3) },
-        "S1 learns from S3 that all up to index 5 is committed. (§5.3)",
+        "S1 learns from S3 that everything up to index 5 is committed. (§5.3)",
     );
     check(
         Note::CommitHeldBack { index, term, why: Rule::CommitOwnTerm },
-        "A majority holds entry 5, but S1 may not commit it by counting: it is of the older term 2. (§5.4.2 Figure 8)",
+        "A majority holds entry 5, but S1 may not commit it by counting copies: it is from the older term 2. (§5.4.2 Figure 8)",
     );
     check(
         Note::SnapshotInstalled { index, kept: 2, dropped: 0 },
-        "S1 replaces its state by the leader's snapshot up to index 5 and keeps 2 entries behind it. (Figure 13)",
+        "S1 installs the leader's snapshot up to index 5 and keeps 2 entries after it. (Figure 13)",
     );
 }
 
@@ -192,15 +192,15 @@ fn membership() {
     let joint = Configuration { outgoing: Some([S1, S2].into()), ..Configuration::of_voters(3) };
     check(
         Note::ConfigurationBack { index: Index(7), configuration: Arc::new(joint) },
-        "S1 lost a configuration entry and uses the one before it: a majority of S1 and S2 and one of S1, S2 and S3 decide together. (D 4.1)",
+        "S1 lost a configuration entry and uses the one before it: a majority of S1 and S2 and a majority of S1, S2 and S3 must agree. (D 4.1)",
     );
     check(
         Note::ChangeRefused { why: ChangeRefusal::NothingCommitted },
-        "S1 refuses the change: nothing of its own term is committed yet. (raft-dev 2015-07-10)",
+        "S1 refuses the change: it has not committed an entry in its own term yet. (raft-dev 2015-07-10)",
     );
     check(
         Note::ChangeGivenUp { voters: [S1, S2].into(), why: GivenUp::TakenBack },
-        "S1 takes back the change that made S1 and S2 the voters. The voters before it decide again.",
+        "S1 undoes the change that made S1 and S2 the voters. The previous voters decide again.",
     );
     check(
         Note::LearnersStay { learners: [S3].into() },
@@ -208,7 +208,7 @@ fn membership() {
     );
     check(
         Note::RequestRefused { why: Rejection::NotLeader { leader: Some(S3) } },
-        "S1 turns a client away: it does not lead, S3 does. (§8)",
+        "S1 turns a client away: the leader is S3. (§8)",
     );
 }
 
@@ -236,7 +236,7 @@ fn the_world() {
     check(News::Sent(append_entries(S3, S1, 2)), "S3 sends S1 2 entries, to follow index 4. (§5.3)");
     check(
         News::WriteBegan { server: S1, until: Time(0) + Micros::millis(2) },
-        "S1 begins to write to its disk; what depends on it waits. (Figure 2)",
+        "S1 starts writing to its disk; anything that depends on the write waits. (Figure 2)",
     );
     check(
         News::Lost(append_entries(S3, S1, 0), Loss::Cut),
@@ -249,7 +249,7 @@ fn the_world() {
     check(News::Invoked { client: C1, sequence: 1, command: set_x() }, "c1 begins SET x 1.");
     check(
         News::Told { client: C1, sequence: 1, by: S1, answer: Answer::NotLeader(Some(S3)) },
-        "S1 tells c1: I do not lead, ask S3. (§8)",
+        "S1 tells c1: I am not the leader, ask S3. (§8)",
     );
     check(
         News::Closed { client: C1, sequence: 1, asked: S1, outcome: Outcome::Answered(Response::Ok) },
@@ -257,7 +257,7 @@ fn the_world() {
     );
     check(
         News::Closed { client: C1, sequence: 1, asked: S1, outcome: Outcome::Unknown },
-        "c1 gets no answer: its command may or may not happen. (§8)",
+        "c1 gets no answer: its command may or may not take effect. (§8)",
     );
 }
 
@@ -291,7 +291,7 @@ fn a_caption_tells_the_weightiest_news() {
     check_caption(
         Trigger::Written(S3),
         vec![News::WriteEnded { server: S3 }, sent],
-        "S3's write is on its disk: only now it sends S1 1 entry, to follow index 4. (Figure 2)",
+        "S3's write is on its disk, so now it sends S1 1 entry, to follow index 4. (Figure 2)",
     );
     check_caption(
         Trigger::Arrival(append_entries(S3, S1, 0)),
@@ -356,7 +356,7 @@ fn a_message_in_a_persons_hands_is_called_what_it_is() {
     handled(
         Statement::Deliver(which),
         vec![News::Queued(append_entries(S3, S1, 0))],
-        "The heartbeat from S3 to S1 waits: S1 stalls.",
+        "The heartbeat from S3 to S1 waits: S1 is paused.",
     );
 }
 

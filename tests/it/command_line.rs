@@ -215,7 +215,7 @@ fn two_runs_are_compared() {
     let (status, parted) = diff(&one, &other);
     assert_eq!(status, Some(1));
     assert!(
-        parted.contains("“A” at 0.500 s: S2 crashes") && parted.contains("“B” at 0.500 s: S2 stalls"),
+        parted.contains("“A” at 0.500 s: S2 crashes") && parted.contains("“B” at 0.500 s: S2 is paused"),
         "{parted}"
     );
     let crashes = parted.lines().find(|line| line.starts_with("crashes")).unwrap();

@@ -60,7 +60,7 @@ fn english_has_what_the_code_asks_for_and_nothing_else() {
     for (name, given) in &asked {
         let parts = english.phrases.get(name).unwrap_or_else(|| panic!("English lacks {name}"));
         for slot in slots(parts) {
-            assert!(given.contains(slot), "{name} wants {{{slot}}}, but is given {given:?} only");
+            assert!(given.contains(slot), "{name} needs {{{slot}}}, but is given {given:?} only");
         }
     }
     for name in english.names() {
@@ -83,9 +83,9 @@ fn another_language_is_one_more_file() {
     check(phrase!("count.entries", n = 0usize), "0 Einträge");
     check(
         phrase!("read.waits", s = "S1", index = 4u64, rule = Rule::OneVoteATerm),
-        "S1 waits with a read at index 4: höchstens eine Stimme je Amtszeit.",
+        "S1 holds back a read at index 4: höchstens eine Stimme je Amtszeit.",
     );
-    check(phrase!("goes_on", s = "S1"), "S1 goes on.");
+    check(phrase!("goes_on", s = "S1"), "S1 resumes.");
 }
 
 #[test]
