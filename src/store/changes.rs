@@ -1,5 +1,6 @@
-//! The latest changes of a store, oldest first. Who rewinds time keeps many copies of a run, and five stores in each:
-//! so changes stand on sheets that copies share, and only the last sheet is ever written to.
+//! The store's recent changes, oldest first.
+//!
+//! Rewinding needs many copies of every store, so the changes are kept in chunks that clones share.
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -7,71 +8,73 @@ use std::sync::Arc;
 
 use super::{Bytes, Record};
 
-/// What the keys of one change held before it, in their order. In one piece: most change one key, and a node of a tree
-/// takes the room of eleven.
+/// The keys that one revision changed, sorted, with their previous records. This is a slice because most
+/// changes touch one key, and a `BTreeMap` node has room for eleven.
 pub(super) type Change = Arc<[(Bytes, Option<Arc<Record>>)]>;
 
-/// So many changes stand on a full sheet.
-const SHEET: usize = 32;
+/// Number of changes in a full chunk.
+const CHUNK_LEN: usize = 32;
 
-/// Changes in order, of which copies share the full sheets.
+/// A copy-on-write queue of changes.
 #[derive(Clone, Default)]
 pub(super) struct Changes {
-    sheets: VecDeque<Arc<Vec<Change>>>,
-    /// So many at the beginning of the first sheet were let go.
+    chunks: VecDeque<Arc<Vec<Change>>>,
+    /// Number of dropped changes at the start of the first chunk.
     skipped: usize,
 }
 
 impl Changes {
     pub fn len(&self) -> usize {
-        let last = self.sheets.back().map_or(0, |sheet| sheet.len());
-        self.sheets.len().saturating_sub(1) * SHEET + last - self.skipped
+        let last = self.chunks.back().map_or(0, |chunk| chunk.len());
+        self.chunks.len().saturating_sub(1) * CHUNK_LEN + last - self.skipped
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &Change> {
-        self.from(0)
+        self.iter_from(0)
     }
 
-    /// Those from a place on, which counts from 0.
-    pub fn from(&self, place: usize) -> impl Iterator<Item = &Change> {
-        let at = place + self.skipped;
-        self.sheets.iter().skip(at / SHEET).flat_map(|sheet| sheet.iter()).skip(at % SHEET)
+    /// Iterates over the changes, skipping the first `start`.
+    pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &Change> {
+        let at = start + self.skipped;
+        self.chunks.iter().skip(at / CHUNK_LEN).flat_map(|chunk| chunk.iter()).skip(at % CHUNK_LEN)
     }
 
     pub fn push(&mut self, change: Change) {
-        match self.sheets.back_mut().filter(|sheet| sheet.len() < SHEET) {
-            Some(sheet) => Arc::make_mut(sheet).push(change),
-            None => self.sheets.push_back(Arc::new(vec![change])),
+        match self.chunks.back_mut().filter(|chunk| chunk.len() < CHUNK_LEN) {
+            Some(chunk) => Arc::make_mut(chunk).push(change),
+            None => self.chunks.push_back(Arc::new(vec![change])),
         }
     }
 
-    /// Changes that stand in another list too take the room of one from now on; nothing else changes. The lists begin
-    /// behind these revisions. Whoever shared before is through at the latest change that both have.
-    pub fn share(&mut self, behind: u64, with: &Changes, other_behind: u64) {
-        let end = |changes: &Changes, behind: u64| behind + changes.len() as u64;
-        let common = behind.max(other_behind)..end(self, behind).min(end(with, other_behind));
+    /// Makes equal changes of both lists share memory. The contents do not change.
+    ///
+    /// `base` and `other_base` are the revisions just before each list's first change. It works backwards and
+    /// stops at the first change that is already shared.
+    pub fn share(&mut self, base: u64, with: &Changes, other_base: u64) {
+        let end = |changes: &Changes, base: u64| base + changes.len() as u64;
+        let common = base.max(other_base)..end(self, base).min(end(with, other_base));
         for revision in common.rev() {
-            let at = (revision - other_behind) as usize + with.skipped;
-            let other = &with.sheets[at / SHEET][at % SHEET];
-            let at = (revision - behind) as usize + self.skipped;
-            let own = &self.sheets[at / SHEET][at % SHEET];
+            let at = (revision - other_base) as usize + with.skipped;
+            let other = &with.chunks[at / CHUNK_LEN][at % CHUNK_LEN];
+            let at = (revision - base) as usize + self.skipped;
+            let own = &self.chunks[at / CHUNK_LEN][at % CHUNK_LEN];
             if Arc::ptr_eq(own, other) {
                 return;
             }
             if own == other {
-                Arc::make_mut(&mut self.sheets[at / SHEET])[at % SHEET] = other.clone();
+                Arc::make_mut(&mut self.chunks[at / CHUNK_LEN])[at % CHUNK_LEN] = other.clone();
             }
         }
     }
 
-    /// Lets so many at the beginning go.
-    pub fn forget(&mut self, count: usize) {
+    /// Drops the oldest `count` changes.
+    pub fn drop_oldest(&mut self, count: usize) {
         if count >= self.len() {
             return *self = Changes::default();
         }
         self.skipped += count;
-        self.sheets.drain(..self.skipped / SHEET);
-        self.skipped %= SHEET;
+        self.chunks.drain(..self.skipped / CHUNK_LEN);
+        self.skipped %= CHUNK_LEN;
     }
 }
 
@@ -109,25 +112,25 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_is_a_queue(steps in proptest::collection::vec((0..3u8, 0..100usize), 0..20)) {
+        fn behaves_like_a_queue(steps in proptest::collection::vec((0..3u8, 0..100usize), 0..20)) {
             let (mut changes, mut queue, mut copies) = (Changes::default(), VecDeque::new(), Vec::new());
-            let mut gone = 0;
+            let mut dropped = 0;
             for (number, (step, count)) in steps.into_iter().enumerate() {
-                copies.push((changes.clone(), queue.clone(), gone));
+                copies.push((changes.clone(), queue.clone(), dropped));
                 match step {
                     0 => {
                         (0..count).for_each(|_| changes.push(change(number)));
                         queue.extend((0..count).map(|_| change(number)));
                     }
                     1 => {
-                        changes.forget(count);
-                        gone += queue.drain(..count.min(queue.len())).count() as u64;
+                        changes.drop_oldest(count);
+                        dropped += queue.drain(..count.min(queue.len())).count() as u64;
                     }
-                    _ => copies.iter().for_each(|(other, _, behind)| changes.share(gone, other, *behind)),
+                    _ => copies.iter().for_each(|(other, _, base)| changes.share(dropped, other, *base)),
                 }
                 prop_assert_eq!(&changes, &queue.iter().cloned().collect());
-                for place in (0..queue.len() + 3).step_by(3) {
-                    prop_assert!(changes.from(place).eq(queue.iter().skip(place)));
+                for start in (0..queue.len() + 3).step_by(3) {
+                    prop_assert!(changes.iter_from(start).eq(queue.iter().skip(start)));
                 }
             }
             for (changes, queue, _) in copies {
@@ -137,12 +140,12 @@ mod tests {
     }
 
     #[test]
-    fn what_two_lists_have_in_common_takes_the_room_of_one() {
+    fn equal_changes_share_memory() {
         let (mut early, mut late): (Changes, Changes) =
             ((0..50).map(change).collect(), (10..60).map(change).collect());
         early.share(0, &late, 10);
         assert_eq!(early, (0..50).map(change).collect());
-        assert!(early.from(10).zip(late.iter()).all(|(own, other)| Arc::ptr_eq(own, other)));
+        assert!(early.iter_from(10).zip(late.iter()).all(|(own, other)| Arc::ptr_eq(own, other)));
         late.share(10, &early, 0);
         assert_eq!(late, (10..60).map(change).collect());
     }

@@ -1,20 +1,21 @@
-//! What one can ask of the store.
+//! The store's commands.
 //!
-//! A command is written as words and printed as words ([`Command::words`]), and parsing what was printed
-//! gives the same command. Those that only read need not go through the log at all.
+//! [`Command::words`] and [`Command::parse`] convert between a command and a list of words. Commands that
+//! only read need not go through the log.
 //!
-//! A hash's fields are written `field:value`, one word each, split at the first `:`. If a field's name has a `:` in it, all
-//! fields and values are words of their own, after an empty one, and are printed as `"a:b":c`.
+//! A hash field is one word, `field:value`, split at the first `:`. If a field's name contains a `:`, the
+//! words are instead an empty word followed by alternating fields and values; this prints as `"a:b":c`.
 
 use std::fmt;
 
 use super::{Bytes, Usage, Watched};
 use super::{duration, text};
 
-/// One command. Its names are not empty, its lists hold at least one, and nothing is longer than
-/// [`LIMIT`](super::LIMIT): [`Command::parse`] sees to that. A `ttl` is how long the key is kept, in microseconds
-/// of log time, at least 1; a `CAS` that expects none expects that there is no such key; `KEYS` lists those that
-/// begin with its prefix; `MULTI` is several commands as one.
+/// A command of the store.
+///
+/// [`Command::parse`] ensures that keys, fields and lists are not empty, and that nothing is longer than
+/// [`MAX_LENGTH`](super::MAX_LENGTH). A `ttl` is in microseconds of log time, and at least 1. A `Cas` with
+/// `expected: None` succeeds only if the key does not exist.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
     Set { key: Bytes, value: Bytes, ttl: Option<u64> },
@@ -48,14 +49,14 @@ pub enum Command {
     Unwatch,
 }
 
-/// How `CAS` writes that a key is expected not to be there.
+/// The argument of `CAS` that means "the key does not exist".
 pub(super) const ABSENT: &[u8] = b"nil";
 
-/// How many characters of a command a cell of the log has room for.
-const CELL: usize = 6;
+/// Number of characters that fit into a cell of the log view.
+const MAX_SHORT_CHARS: usize = 6;
 
 impl Command {
-    /// Its name, as [`Usage::name`].
+    /// Returns the command's name in capitals.
     pub fn name(&self) -> &'static str {
         match self {
             Command::Set { .. } => "SET",
@@ -90,12 +91,12 @@ impl Command {
         }
     }
 
-    /// Its row in the table of commands.
+    /// Returns the command's row of [`USAGES`](super::USAGES).
     pub fn usage(&self) -> &'static Usage {
-        Usage::of(self.name().as_bytes()).expect("every command stands in USAGES")
+        Usage::of(self.name().as_bytes()).expect("every command is in USAGES")
     }
 
-    /// Whether it leaves every store as it is.
+    /// Whether the command never changes a store.
     pub fn reads_only(&self) -> bool {
         if let Command::Multi { commands } = self {
             return commands.iter().all(Command::reads_only);
@@ -106,18 +107,17 @@ impl Command {
             self,
             Get { .. } | StrLen { .. } | Exists { .. } | Type { .. } | Keys { .. } | Ttl { .. }
         );
-        let of_hash = matches!(self, HGet { .. } | HGetAll { .. } | HKeys { .. } | HLen { .. });
-        let of_revisions = matches!(self, History { .. } | Watch { .. } | Unwatch);
-        plain || of_hash || of_revisions || matches!(self, SHas { .. } | SMembers { .. } | SCard { .. })
+        let reads_hash = matches!(self, HGet { .. } | HGetAll { .. } | HKeys { .. } | HLen { .. });
+        let reads_revisions = matches!(self, History { .. } | Watch { .. } | Unwatch);
+        plain || reads_hash || reads_revisions || matches!(self, SHas { .. } | SMembers { .. } | SCard { .. })
     }
 
-    /// The keys it names: one, but for `DEL x y`, `EXISTS x y`, `MULTI`, and `KEYS`, which names none and looks
-    /// at all.
+    /// Returns the keys that the command names. Prefixes, as in `KEYS`, don't count.
     pub fn keys(&self) -> Vec<&Bytes> {
         self.parts().iter().flat_map(Command::own_keys).collect()
     }
 
-    /// Whether it looks at all keys.
+    /// Whether the command is or contains `KEYS`, whose answer can depend on any key.
     pub fn looks_at_all(&self) -> bool {
         self.parts().iter().any(|part| matches!(part, Command::Keys { .. }))
     }
@@ -154,12 +154,13 @@ impl Command {
         }
     }
 
-    /// The first key it names.
+    /// Returns the first key, or an empty slice if there is none.
     pub fn key(&self) -> &[u8] {
         self.keys().first().map_or(&[], |key| key.as_slice())
     }
 
-    /// The words that parse to this command, if it is no `MULTI` in which a word ends with `;`.
+    /// Returns words that parse back to this command. The exception is a `MULTI` with an argument that ends
+    /// in `;`.
     pub fn words(&self) -> Vec<Bytes> {
         let mut words = vec![self.name().into()];
         words.extend_from_slice(self.own_keys());
@@ -199,7 +200,7 @@ impl Command {
         words
     }
 
-    /// The command in the few characters that a cell of the log has room for: `x 1`, `+tag`, `-x`.
+    /// Abbreviates the command for a cell of the log view: `x 1`, `+tag`, `-x`.
     pub fn short(&self) -> String {
         let key = text::escaped(self.key());
         let shown = match self {
@@ -229,11 +230,11 @@ impl Command {
             }
             _ => format!("{key}?"),
         };
-        text::cut(&shown, CELL)
+        text::cut(&shown, MAX_SHORT_CHARS)
     }
 }
 
-/// As one would type it.
+/// Prints the command as a user would type it.
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Command::Multi { commands } = self {
@@ -242,7 +243,7 @@ impl fmt::Display for Command {
         }
         if let Command::HSet { key, fields } = self {
             write!(f, "HSET {}", text::word(key))?;
-            return fields.iter().try_for_each(|field| write!(f, " {}", printed(field)));
+            return fields.iter().try_for_each(|field| write!(f, " {}", format_field(field)));
         }
         let words: Vec<String> = self.words().iter().map(|word| text::word(word)).collect();
         f.write_str(&words.join(" "))
@@ -257,7 +258,7 @@ fn has_colon((field, _): &(Bytes, Bytes)) -> bool {
     field.contains(&b':')
 }
 
-fn printed(field: &(Bytes, Bytes)) -> String {
+fn format_field(field: &(Bytes, Bytes)) -> String {
     match has_colon(field) {
         true => format!("{}:{}", text::quoted(&field.0), text::word(&field.1)),
         false => text::word(&pair(field)),
@@ -284,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_of_the_log_shows_the_heart_of_a_command() {
+    fn commands_are_abbreviated_for_the_log_view() {
         let check = |line: &str, short: &str| assert_eq!(parse(line).short(), short, "{line}");
         check("SET x 1", "x 1");
         check("SET x 1000000", "x 100…");
@@ -340,9 +341,9 @@ mod tests {
             };
             assert_eq!(command.key(), named, "{}", usage.name);
             assert_eq!(command.usage(), usage);
-            let says_so =
+            let is_described_as_read =
                 ["Reads", "Asks", "Counts", "Lists"].iter().any(|verb| usage.summary.starts_with(verb));
-            assert_eq!(command.reads_only(), says_so, "{}", usage.name);
+            assert_eq!(command.reads_only(), is_described_as_read, "{}", usage.name);
         }
         assert_eq!(parse("DEL x y").keys(), [b"x", b"y"]);
         assert_eq!(parse("MULTI SET x 1; KEYS; DEL y z EXEC").keys(), [b"x", b"y", b"z"]);
@@ -350,14 +351,14 @@ mod tests {
 
     proptest! {
         #[test]
-        fn printed_and_parsed_again_it_is_the_same(command in random::command()) {
+        fn words_round_trip(command in random::command()) {
             prop_assert_eq!(Command::parse(&command.words()), Ok(command));
         }
 
         #[test]
-        fn its_short_form_fits_and_shows_no_control_character(command in random::command()) {
+        fn abbreviations_fit_and_have_no_control_characters(command in random::command()) {
             let short = command.short();
-            prop_assert!(short.chars().count() <= CELL);
+            prop_assert!(short.chars().count() <= MAX_SHORT_CHARS);
             prop_assert!(!short.chars().any(char::is_control));
         }
     }

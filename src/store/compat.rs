@@ -1,6 +1,6 @@
-//! Three commands in the fixed layout of a well-known small cache, beside this store's own encoding.
+//! An alternative encoding of three commands, compatible with a simple cache protocol.
 //!
-//! One byte says which it is; lengths and times are four bytes, the lowest first (little-endian):
+//! The first byte is the command's code. Lengths and times are 32-bit little-endian numbers:
 //!
 //! ```text
 //! SET    1, length of key, key, length of value, value, TTL in milliseconds or 0 for none
@@ -8,23 +8,24 @@
 //! JOIN   3, length of server id, id, length of address, address
 //! ```
 //!
-//! The reader takes any bytes whatever; a length that is not there is found out before anything is made of it.
+//! The decoder is safe on arbitrary input: it checks each length before it allocates.
 
 use super::{Bytes, Command, WireError};
 
-/// What can be said in this layout.
+/// A command of the cache protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Compat {
-    /// Sets a key, for so many milliseconds if that is not 0.
+    /// Sets a key. `ttl` is in milliseconds; 0 means that the key does not expire.
     Set { key: Bytes, value: Bytes, ttl: u32 },
     /// Reads a key.
     Get { key: Bytes },
-    /// A server asks to be one of the cluster.
+    /// Asks to add a server to the cluster.
     Join { id: Bytes, address: Bytes },
 }
 
 impl Compat {
-    /// A store's command in this layout; none if the layout has no such command, or no such time.
+    /// Converts a command of the store. Returns `None` if this encoding cannot express the command or its
+    /// TTL.
     pub fn of(command: &Command) -> Option<Compat> {
         match command {
             Command::Set { key, value, ttl } => {
@@ -41,7 +42,7 @@ impl Compat {
         }
     }
 
-    /// The store's command that it is; none of a `Join`.
+    /// Converts to a command of the store. Returns `None` for `Join`.
     pub fn command(&self) -> Option<Command> {
         Some(match self {
             Compat::Set { key, value, ttl } => {
@@ -53,7 +54,6 @@ impl Compat {
         })
     }
 
-    /// Its bytes.
     pub fn encode(&self) -> Vec<u8> {
         match self {
             Compat::Set { key, value, ttl } => {
@@ -64,38 +64,38 @@ impl Compat {
         }
     }
 
-    /// What these bytes say, all of them.
+    /// Decodes a command.
     ///
     /// # Errors
-    /// The place up to which they could be read, and what is wrong there.
+    /// If the bytes are not exactly one valid command.
     pub fn decode(bytes: &[u8]) -> Result<Compat, WireError> {
-        let mut rest = Rest { bytes, at: 0 };
-        let read = match rest.take(1)?[0] {
-            1 => Compat::Set { key: rest.framed()?, value: rest.framed()?, ttl: rest.number()? },
-            2 => Compat::Get { key: rest.framed()? },
-            3 => Compat::Join { id: rest.framed()?, address: rest.framed()? },
-            other => return Err(rest.wrong(format!("no command has the code {other}"))),
+        let mut cursor = Cursor { bytes, at: 0 };
+        let read = match cursor.take(1)?[0] {
+            1 => Compat::Set { key: cursor.framed()?, value: cursor.framed()?, ttl: cursor.number()? },
+            2 => Compat::Get { key: cursor.framed()? },
+            3 => Compat::Join { id: cursor.framed()?, address: cursor.framed()? },
+            other => return Err(cursor.error(format!("no command has the code {other}"))),
         };
-        if rest.at == bytes.len() { Ok(read) } else { Err(rest.wrong("more than was expected".into())) }
+        if cursor.at == bytes.len() { Ok(read) } else { Err(cursor.error("more than was expected".into())) }
     }
 }
 
-/// Bytes behind their number.
+/// Prefixes bytes with their length.
 fn framed(bytes: &[u8]) -> Vec<u8> {
-    // What the store takes is far shorter than the four bytes can say.
+    // The store's keys and values are far shorter than `u32::MAX`.
     let length = u32::try_from(bytes.len()).unwrap_or(u32::MAX);
     [&length.to_le_bytes(), bytes].concat()
 }
 
-/// What is left to read.
-struct Rest<'a> {
+/// A position in the input.
+struct Cursor<'a> {
     bytes: &'a [u8],
     at: usize,
 }
 
-impl<'a> Rest<'a> {
+impl<'a> Cursor<'a> {
     fn take(&mut self, count: usize) -> Result<&'a [u8], WireError> {
-        let found = self.bytes[self.at..].get(..count).ok_or_else(|| self.wrong("cut short".into()))?;
+        let found = self.bytes[self.at..].get(..count).ok_or_else(|| self.error("cut short".into()))?;
         self.at += count;
         Ok(found)
     }
@@ -107,11 +107,11 @@ impl<'a> Rest<'a> {
 
     fn framed(&mut self) -> Result<Bytes, WireError> {
         let length = self.number()?;
-        let length = usize::try_from(length).map_err(|_| self.wrong("cut short".into()))?;
+        let length = usize::try_from(length).map_err(|_| self.error("cut short".into()))?;
         Ok(self.take(length)?.to_vec())
     }
 
-    fn wrong(&self, message: String) -> WireError {
+    fn error(&self, message: String) -> WireError {
         WireError { at: self.at, message }
     }
 }
@@ -128,10 +128,10 @@ mod tests {
     }
 
     #[test]
-    fn a_command_is_these_bytes() {
-        let check = |said: Compat, bytes: &[u8]| {
-            assert_eq!(said.encode(), bytes);
-            assert_eq!(Compat::decode(bytes), Ok(said));
+    fn commands_have_the_documented_encoding() {
+        let check = |compat: Compat, bytes: &[u8]| {
+            assert_eq!(compat.encode(), bytes);
+            assert_eq!(Compat::decode(bytes), Ok(compat));
         };
         check(of("SET x 12").unwrap(), b"\x01\x01\0\0\0x\x02\0\0\x0012\0\0\0\0");
         check(of("SET x 1 TTL 500ms").unwrap(), b"\x01\x01\0\0\0x\x01\0\0\x001\xf4\x01\0\0");
@@ -141,14 +141,14 @@ mod tests {
     }
 
     #[test]
-    fn what_the_layout_cannot_say_is_not_said() {
+    fn unsupported_commands_are_not_converted() {
         assert_eq!(of("SET x 1 TTL 1500us"), None);
         assert_eq!(of("DEL x"), None);
         assert!(of("SET x 1 TTL 3600s").is_some());
     }
 
     #[test]
-    fn bytes_that_say_nothing_get_the_place_and_the_reason() {
+    fn decoding_errors_give_position_and_reason() {
         let check = |bytes: &[u8], error: &str| {
             assert_eq!(Compat::decode(bytes).unwrap_err().to_string(), error);
         };
@@ -161,18 +161,18 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_was_written_is_read(command in random::command()) {
-            if let Some(said) = Compat::of(&command) {
-                prop_assert_eq!(Compat::decode(&said.encode()), Ok(said.clone()));
-                prop_assert_eq!(said.command(), Some(command));
+        fn commands_round_trip(command in random::command()) {
+            if let Some(compat) = Compat::of(&command) {
+                prop_assert_eq!(Compat::decode(&compat.encode()), Ok(compat.clone()));
+                prop_assert_eq!(compat.command(), Some(command));
             }
         }
 
         #[test]
-        fn any_bytes_are_survived_and_there_is_one_way_to_write(bytes: Vec<u8>, code in 1..4u8) {
+        fn arbitrary_bytes_are_rejected_or_canonical(bytes: Vec<u8>, code in 1..4u8) {
             let bytes = [&[code], &bytes[..]].concat();
-            if let Ok(said) = Compat::decode(&bytes) {
-                prop_assert_eq!(said.encode(), bytes);
+            if let Ok(compat) = Compat::decode(&bytes) {
+                prop_assert_eq!(compat.encode(), bytes);
             }
         }
     }

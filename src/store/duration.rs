@@ -1,29 +1,30 @@
-//! Durations as one writes them, `500ms` or `1.5s`: whole microseconds, without a float between.
+//! Parses and prints durations such as `500ms` or `1.5s`, in whole microseconds and without floating point.
 
-/// The units, the largest first, in microseconds.
+/// The units and their lengths in microseconds, largest first.
 const UNITS: [(&str, u64); 3] = [("s", 1_000_000), ("ms", 1_000), ("us", 1)];
 
-/// The microseconds of `500ms`; none if it is no duration, or no whole number of them.
+/// Parses a duration into microseconds. Returns `None` if it is invalid or has a fraction of a microsecond.
 pub fn parse(text: &str) -> Option<u64> {
     let (digits, unit) = unit(text);
     decimal(digits, unit?)
 }
 
-/// A duration in the largest unit that needs no fraction.
+/// Prints a duration in the largest unit that needs no fraction.
 pub fn print(micros: u64) -> String {
     let (unit, size) = unit_for(&[micros]);
     format!("{}{unit}", micros / size)
 }
 
-/// The digits, and how many microseconds the unit behind them has.
+/// Splits off the unit and returns it in microseconds. Without a known unit, returns the whole text and
+/// `None`.
 pub fn unit(text: &str) -> (&str, Option<u64>) {
     let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
-    let behind = &text[digits.len()..];
-    let found = UNITS.iter().find(|(name, _)| behind.eq_ignore_ascii_case(name));
+    let suffix = &text[digits.len()..];
+    let found = UNITS.iter().find(|(name, _)| suffix.eq_ignore_ascii_case(name));
     found.map_or((text, None), |(_, size)| (digits, Some(*size)))
 }
 
-/// `1.5` of a unit in whole parts of it; none if it does not come out even.
+/// Multiplies a decimal such as `1.5` by `unit`. Returns `None` unless the result is a whole number.
 pub fn decimal(digits: &str, unit: u64) -> Option<u64> {
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let is_decimal = !whole.is_empty() && whole.bytes().chain(fraction.bytes()).all(|b| b.is_ascii_digit());
@@ -35,7 +36,7 @@ pub fn decimal(digits: &str, unit: u64) -> Option<u64> {
     (parts % scale == 0).then_some(parts / scale)
 }
 
-/// The largest unit that all of these are whole numbers of, and how many microseconds it has.
+/// Returns the name and length of the largest unit that divides all of `spans`.
 pub fn unit_for(spans: &[u64]) -> (&'static str, u64) {
     if spans.iter().all(|span| *span == 0) {
         return ("ms", 1_000);

@@ -1,23 +1,22 @@
-//! What each command does to the key it names.
+//! Executes single commands.
 //!
-//! There are three ways to go about it: look at what the key holds, put something into it (there is always
-//! something to put into, a new value if need be), take something out of it. Each finds out whether the key
-//! holds the type that the command needs before it does anything.
+//! Commands reach a value through one of three helpers: `view` reads it, `put` adds to it or creates it, and
+//! `take` removes from it. Each fails with WRONGTYPE, and changes nothing, if the key holds another type.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::parse::whole_number;
-use super::{Bytes, Command, Error, Kind, LIMIT, Record, Response, Store, Value, multi, revisions};
+use super::{Bytes, Command, Error, Kind, MAX_LENGTH, Record, Response, Store, Value, multi, revisions};
 
 impl Store {
-    /// The answer, and whether anything was written.
+    /// Executes a command. Returns its response and whether it wrote anything.
     pub(super) fn execute(&mut self, command: &Command) -> Result<(Response, bool), Error> {
         match command {
             _ if command.reads_only() => Ok((self.answer(command)?, false)),
             Command::Set { key, value, ttl } => {
                 self.put(command, Kind::String, |held| held.replace(value))?;
-                self.mark(key, ttl.map(|ttl| self.in_time(ttl)));
+                self.set_deadline(key, ttl.map(|ttl| self.deadline_after(ttl)));
                 Ok((Response::Ok, true))
             }
             Command::HSet { fields, .. } => {
@@ -35,12 +34,12 @@ impl Store {
             }
             Command::Del { keys } => Ok(counted(keys.iter().filter(|key| self.remove(key)).count())),
             Command::Expire { key, ttl } => {
-                Ok(counted(usize::from(self.mark(key, Some(self.in_time(*ttl))).is_some())))
+                Ok(counted(usize::from(self.set_deadline(key, Some(self.deadline_after(*ttl))).is_some())))
             }
             Command::Persist { key } => {
-                let had_one = self.get(key).is_some_and(|record| record.deadline.is_some());
-                self.mark(key, None);
-                Ok(counted(usize::from(had_one)))
+                let had_deadline = self.get(key).is_some_and(|record| record.deadline.is_some());
+                self.set_deadline(key, None);
+                Ok(counted(usize::from(had_deadline)))
             }
             Command::Incr { key, by } => {
                 let sum = self.sum(command, key, *by)?;
@@ -49,33 +48,33 @@ impl Store {
             }
             Command::Append { key, value } => {
                 let length = self.text(command)?.map_or(0, Vec::len) + value.len();
-                if length > LIMIT {
+                if length > MAX_LENGTH {
                     return Err(Error::too_long(key, length));
                 }
                 Ok((count(self.put(command, Kind::String, |held| held.append(value))?), true))
             }
             Command::Cas { expected, new, .. } => {
-                let is_so = self.text(command)? == expected.as_ref();
-                if is_so {
+                let is_match = self.text(command)? == expected.as_ref();
+                if is_match {
                     self.put(command, Kind::String, |held| held.replace(new))?;
                 }
-                Ok((yes_or_no(is_so), is_so))
+                Ok((yes_or_no(is_match), is_match))
             }
             Command::GetDel { key } => {
-                let answer = found(self.text(command)?);
+                let answer = value_or_nil(self.text(command)?);
                 Ok((answer, self.remove(key)))
             }
             _ => unreachable!("{} neither reads nor writes", command.name()),
         }
     }
 
-    /// The answer to a command that only reads.
+    /// Answers a read-only command.
     pub(super) fn answer(&self, command: &Command) -> Result<Response, Error> {
         match command {
-            Command::Get { .. } => Ok(found(self.text(command)?)),
+            Command::Get { .. } => Ok(value_or_nil(self.text(command)?)),
             Command::StrLen { .. } => Ok(count(self.text(command)?.map_or(0, Vec::len))),
             Command::HGet { field, .. } => {
-                Ok(found(self.fields(command)?.and_then(|fields| fields.get(field))))
+                Ok(value_or_nil(self.fields(command)?.and_then(|fields| fields.get(field))))
             }
             Command::HGetAll { .. } => {
                 let pairs = self.fields(command)?.into_iter().flatten();
@@ -122,14 +121,14 @@ impl Store {
         self.view(command, Kind::Set, Value::set)
     }
 
-    /// The number that the key holds and this one together.
+    /// Returns the key's number plus `by`. A missing key counts as 0.
     fn sum(&self, command: &Command, key: &[u8], by: i64) -> Result<i64, Error> {
         let Some(text) = self.text(command)? else { return Ok(by) };
         let held = whole_number(text).ok_or_else(|| Error::not_a_number(key))?;
         held.checked_add(by).ok_or_else(|| Error::overflow(key, held))
     }
 
-    /// What the key holds, if it holds anything.
+    /// Reads the key's value as the type `needs`; `None` if the key does not exist.
     fn view<'a, T>(
         &'a self,
         command: &Command,
@@ -142,7 +141,7 @@ impl Store {
         view(&record.value).map(Some).ok_or_else(|| wrong_type(command, &record.value, needs))
     }
 
-    /// Puts something into what the key holds, or into a new value.
+    /// Updates the key's value, first creating an empty one if necessary.
     fn put<T>(
         &mut self,
         command: &Command,
@@ -156,7 +155,7 @@ impl Store {
         put(value).ok_or_else(|| wrong_type(command, value, needs))
     }
 
-    /// Takes something out of what the key holds, if it holds anything.
+    /// Removes items from the key's value, and returns how many.
     fn take(
         &mut self,
         command: &Command,
@@ -172,7 +171,7 @@ impl Store {
     }
 }
 
-fn found(value: Option<&Bytes>) -> Response {
+fn value_or_nil(value: Option<&Bytes>) -> Response {
     value.map_or(Response::Nil, |value| Response::Value(value.clone()))
 }
 
@@ -188,7 +187,7 @@ fn count(number: usize) -> Response {
     Response::Count(number as i64)
 }
 
-/// Something was written if there is something to count.
+/// Returns a count as the response. The command wrote something if the count is not zero.
 fn counted(number: usize) -> (Response, bool) {
     (count(number), number > 0)
 }

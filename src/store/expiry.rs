@@ -1,31 +1,30 @@
-//! Keys that expire, in log time.
+//! Key expiry, in log time.
 //!
-//! A key may have a deadline: the moment of the store's own clock at which it goes. That clock stands still
-//! between entries, and each entry, whatever it carries, first moves it to its stamp, removes the keys whose
-//! deadline is reached, and only then is carried out. So a key expires *at an index*, the same on every server,
-//! however late a server gets there and whatever time it is where the server stands. What it costs: in a cluster
-//! where nothing is appended the time of the log stands still, and a read may see a key that is overdue.
+//! A key's deadline is a time on the store's own clock, which stands still between entries. Applying any
+//! entry first advances the clock to the entry's stamp and removes the keys that are due. A key therefore
+//! expires at the same *index* on every server, whenever that server applies the entry. The price is that log
+//! time stops while nothing is appended, so a read may see a key that is overdue.
 //!
-//! All keys that expire at one entry are one change, and one revision.
+//! All keys that expire at one entry form a single revision.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{Bytes, Record, Store};
 
-/// The keys of these that have a deadline, the next to expire first.
+/// Builds the index of deadlines, earliest first.
 pub(super) fn deadlines(records: &BTreeMap<Bytes, Arc<Record>>) -> BTreeSet<(u64, Bytes)> {
     records.iter().filter_map(|(key, record)| Some((record.deadline?, key.clone()))).collect()
 }
 
 impl Store {
-    /// The moment when so many microseconds of log time will have passed.
-    pub(super) fn in_time(&self, ttl: u64) -> u64 {
+    /// Returns the log time `ttl` microseconds from now.
+    pub(super) fn deadline_after(&self, ttl: u64) -> u64 {
         self.clock.saturating_add(ttl)
     }
 
-    /// Gives a key a deadline, or takes it away; none if there is no such key.
-    pub(super) fn mark(&mut self, key: &Bytes, deadline: Option<u64>) -> Option<()> {
+    /// Sets or clears a key's deadline. Returns `None` if the key does not exist.
+    pub(super) fn set_deadline(&mut self, key: &Bytes, deadline: Option<u64>) -> Option<()> {
         let before = self.records.get(key)?.deadline;
         if before != deadline {
             let record = Arc::make_mut(&mut self.records).get_mut(key)?;
@@ -37,20 +36,20 @@ impl Store {
         Some(())
     }
 
-    /// Removes a key, and tells whether it was there.
+    /// Removes a key and returns whether it existed.
     pub(super) fn remove(&mut self, key: &Bytes) -> bool {
-        self.mark(key, None).is_some() && Arc::make_mut(&mut self.records).remove(key).is_some()
+        self.set_deadline(key, None).is_some() && Arc::make_mut(&mut self.records).remove(key).is_some()
     }
 
-    /// Removes the keys whose deadline is not after `now`, and tells which.
+    /// Removes and returns the keys whose deadline is at or before `now`.
     pub(super) fn expire(&mut self, now: u64) -> Vec<Bytes> {
         let is_due = |(deadline, _): &&(u64, Bytes)| *deadline <= now;
         let due: Vec<Bytes> = self.deadlines.iter().take_while(is_due).map(|(_, key)| key.clone()).collect();
-        let change = due.iter().map(|key| (key.clone(), self.held(key))).collect();
+        let change = due.iter().map(|key| (key.clone(), self.shared_record(key))).collect();
         due.iter().for_each(|key| {
             self.remove(key);
         });
-        self.seal(change);
+        self.finish_change(change);
         due
     }
 }
@@ -92,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn what_sets_it_anew_decides_how_long_it_stays() {
+    fn the_latest_command_decides_the_deadline() {
         check(
             r#"
             0 SET x 1 TTL 50ms -> OK
@@ -111,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn any_type_expires_and_what_is_gone_comes_back_without_a_deadline() {
+    fn every_type_expires_and_a_recreated_key_has_no_deadline() {
         let store = check(
             "
             0 HSET h k:1 -> 1

@@ -1,20 +1,19 @@
-//! The machine itself: entries in, answers out.
+//! The store's state, and how it applies log entries.
 //!
-//! Five things make up its state, beside the keys: the index of the last entry applied; the number of changes
-//! made so far, called *revision*; the latest of these changes; a clock; and the sessions. The clock runs in log time: the leader stamps each
-//! entry, and the largest stamp applied is the time here, the same on every server at the same index.
+//! Besides the keys, the state consists of the index of the last applied entry, the *revision* (the number of
+//! changes so far), the recent changes, the sessions and a clock. The clock shows *log time*: the largest
+//! stamp that a leader put on any applied entry. It is the same on every server at the same index.
 //!
-//! One command is one change, and one revision, however many fields it sets or keys it removes. `SET` and `HSET`
-//! always change their key, even to the value it had; a command that adds or removes nothing changes nothing.
+//! A command makes at most one revision, however many keys or fields it touches. `SET` and `HSET` always
+//! count as a change, even if the value stays the same. A command that adds or removes nothing does not.
 //!
-//! A clone costs next to nothing, for it shares everything with its original until one of the two changes: a
-//! player that rewinds time holds many stores.
+//! Clones are cheap (copy-on-write), because rewinding keeps many of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::changes::Changes;
-use super::revisions::Changing;
+use super::revisions::PendingChange;
 use super::{Bytes, Command, Error, Guarantee, Record, Request, Response, Session, multi};
 
 /// The replicated state.
@@ -23,27 +22,27 @@ pub struct Store {
     pub(super) applied: u64,
     pub(super) clock: u64,
     pub(super) revision: u64,
-    /// Each holds something: a hash or a set without anything in it is not kept.
+    /// Never contains an empty hash or set.
     pub(super) records: Arc<BTreeMap<Bytes, Arc<Record>>>,
-    /// The keys that have a deadline, the next to expire first: it follows from the records.
+    /// An index of the deadlines in `records`, earliest first.
     pub(super) deadlines: Arc<BTreeSet<(u64, Bytes)>>,
     pub(super) sessions: Arc<BTreeMap<u32, Session>>,
-    /// The latest changes, up to this revision.
+    /// The recent changes. The last one made `revision`.
     pub(super) changes: Changes,
 }
 
-/// What became of a request.
+/// The result of applying a request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Applied {
     pub response: Response,
-    /// It came before: it was not carried out again, and the response is the remembered one.
+    /// Whether the request was a duplicate, which was answered from its session and not executed again.
     pub repeated: bool,
-    /// It changed a key, and so made a revision.
+    /// Whether the request made a new revision.
     pub changed: bool,
 }
 
 impl Store {
-    /// The empty store, which applied nothing.
+    /// Creates an empty store.
     pub fn new() -> Store {
         Store::default()
     }
@@ -59,10 +58,11 @@ impl Store {
         self.advance(index, stamp, None);
     }
 
-    /// Goes on to an entry: the clock to its stamp, and what expires goes. Tells which keys did.
+    /// Moves on to an entry: advances the clock to its stamp and expires sessions and keys. Returns the
+    /// expired keys.
     ///
-    /// With a clock of one's own, in microseconds, that decides what expires: so servers part, and a rule
-    /// forbids it.
+    /// If `own_clock` (in microseconds) is given, it decides what expires instead of log time. That lets
+    /// servers diverge, so it is only used when the rule against it is switched off.
     pub fn advance(&mut self, index: u64, stamp: u64, own_clock: Option<u64>) -> Vec<Bytes> {
         self.applied = index;
         self.clock = self.clock.max(stamp);
@@ -71,15 +71,15 @@ impl Store {
         self.expire(now)
     }
 
-    /// Carries out the request of the entry that it went on to.
+    /// Executes the request of the current entry. Call [`Store::advance`] first.
     pub fn serve(&mut self, request: &Request, guarantee: Guarantee) -> Applied {
-        let applied = self.serve_as_promised(request, guarantee);
+        let applied = self.serve_with_guarantee(request, guarantee);
         self.shorten_sessions(request.session_timeout);
         self.keep_revisions(request.revisions);
         applied
     }
 
-    /// Answers a command that only reads, as of this revision if it is not the latest.
+    /// Answers a read-only command at revision `as_of`, or at the latest revision if that is `None`.
     ///
     /// # Panics
     /// If the command writes: that has to go through the log.
@@ -89,27 +89,27 @@ impl Store {
         answer.unwrap_or_else(Response::Error)
     }
 
-    fn serve_as_promised(&mut self, request: &Request, guarantee: Guarantee) -> Applied {
+    fn serve_with_guarantee(&mut self, request: &Request, guarantee: Guarantee) -> Applied {
         if request.client == 0 {
-            return self.carry_out(request);
+            return self.execute_request(request);
         }
         let once = guarantee == Guarantee::ExactlyOnce;
         if let Some(response) = self.recall(request.client, request.sequence).filter(|_| once) {
             self.renew(request);
             return Applied { response, repeated: true, changed: false };
         }
-        let applied = self.carry_out(request);
+        let applied = self.execute_request(request);
         self.remember(request, &applied.response);
         applied
     }
 
-    /// What another store holds too takes the room of one from now on; nothing else changes.
+    /// Makes equal parts of both stores share memory. The contents do not change.
     pub fn share(&mut self, with: &Store) {
         if self == with {
             *self = with.clone();
         } else {
-            let behind = self.oldest_revision();
-            self.changes.share(behind, &with.changes, with.oldest_revision());
+            let base = self.oldest_revision();
+            self.changes.share(base, &with.changes, with.oldest_revision());
         }
     }
 
@@ -123,53 +123,54 @@ impl Store {
         self.clock
     }
 
-    /// How many changes were made.
+    /// The number of changes made so far.
     pub fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// What a key holds.
     pub fn get(&self, key: &[u8]) -> Option<&Record> {
         self.records.get(key).map(Arc::as_ref)
     }
 
-    /// All keys with what they hold, in order.
+    /// Iterates over all keys and their records, sorted by key.
     pub fn records(&self) -> impl Iterator<Item = (&[u8], &Record)> {
         self.records.iter().map(|(key, record)| (key.as_slice(), record.as_ref()))
     }
 
-    /// All clients with their sessions, in order.
+    /// Iterates over all sessions, sorted by client.
     pub fn sessions(&self) -> impl Iterator<Item = (u32, &Session)> {
         self.sessions.iter().map(|(client, session)| (*client, session))
     }
 
-    fn carry_out(&mut self, request: &Request) -> Applied {
+    fn execute_request(&mut self, request: &Request) -> Applied {
         let command = &request.command;
         if command.reads_only() {
             let response = self.read(command, request.as_of);
             return Applied { response, repeated: false, changed: false };
         }
-        let mut change = Changing::new();
+        let mut change = PendingChange::new();
         let answer = match command {
             Command::Multi { commands } => {
-                let mut one = |part| self.do_part(part, &mut change).map_err(|why| multi::refused(part, why));
+                let mut one =
+                    |part| self.execute_part(part, &mut change).map_err(|why| multi::refused(part, why));
                 commands.iter().map(&mut one).collect::<Result<_, _>>().map(Response::Each)
             }
-            one => self.do_part(one, &mut change),
+            one => self.execute_part(one, &mut change),
         };
         if answer.is_err() {
-            self.take_back(&change);
+            self.undo(&change);
             change.clear();
         }
-        let changed = self.seal(change);
+        let changed = self.finish_change(change);
         Applied { response: answer.unwrap_or_else(Response::Error), repeated: false, changed }
     }
 
-    /// One command of a request, and to the change what its keys held before.
-    fn do_part(&mut self, part: &Command, change: &mut Changing) -> Result<Response, Error> {
-        let before: Changing = part.keys().into_iter().map(|key| (key.clone(), self.held(key))).collect();
+    /// Executes one command of a request, and adds the previous records of the keys it changed to `change`.
+    fn execute_part(&mut self, part: &Command, change: &mut PendingChange) -> Result<Response, Error> {
+        let before: PendingChange =
+            part.keys().into_iter().map(|key| (key.clone(), self.shared_record(key))).collect();
         let (response, changed) = self.execute(part)?;
-        self.drop_what_is_gone(part);
+        self.remove_emptied(part);
         if changed {
             let touched =
                 before.into_iter().filter(|(key, before)| before.is_some() || self.get(key).is_some());
@@ -180,8 +181,8 @@ impl Store {
         Ok(response)
     }
 
-    /// Of what a command left nothing is gone.
-    fn drop_what_is_gone(&mut self, command: &Command) {
+    /// Deletes the hashes and sets that the command left empty.
+    fn remove_emptied(&mut self, command: &Command) {
         for key in command.keys() {
             if self.get(key).is_some_and(|record| record.value.is_gone()) {
                 self.remove(key);
@@ -189,7 +190,7 @@ impl Store {
         }
     }
 
-    /// Returns the answer to a client's request that came before, or `None` if it is new.
+    /// Returns the response for a duplicate request, or `None` if the request is new.
     pub fn recall(&self, client: u32, sequence: u64) -> Option<Response> {
         self.sessions.get(&client)?.recall(sequence)
     }
@@ -201,7 +202,7 @@ impl Store {
         session.renew(request, self.clock);
     }
 
-    /// One who asks again is not silent; an expired session stays so until its client asks something new.
+    /// Extends a session because its client retried. An expired session is only revived by a new request.
     fn renew(&mut self, request: &Request) {
         let now = self.clock;
         let session = Arc::make_mut(&mut self.sessions).get_mut(&request.client);
@@ -210,8 +211,8 @@ impl Store {
         }
     }
 
-    /// Lets no session live on longer than if its client had asked just now: a shorter `session-timeout` holds at the
-    /// next entry, for all clients and at the same index on every server.
+    /// Makes all sessions expire within `session_timeout` from now. This is how a shortened timeout takes
+    /// effect for all clients, at the same index on every server.
     fn shorten_sessions(&mut self, session_timeout: u64) {
         let latest = self.clock.saturating_add(session_timeout);
         if session_timeout > 0 && self.sessions.values().any(|session| session.outlives(latest)) {
@@ -329,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn what_strings_can_besides() {
+    fn other_string_commands() {
         let store = check(
             r#"
             APPEND x ab -> 2
@@ -426,7 +427,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_makes_one_revision_and_only_a_change() {
+    fn each_change_makes_exactly_one_revision() {
         let mut store = Store::new();
         let mut check = |line: &str, changed: bool, revision: u64| {
             let index = store.applied() + 1;
@@ -457,7 +458,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clone_keeps_what_it_had() {
+    fn clones_are_independent() {
         let mut store = check("HSET h k:1 -> 1");
         let before = store.clone();
         store.apply(2, 0, &random::request_of("HSET h k:2", 2), Guarantee::ExactlyOnce);
@@ -467,11 +468,11 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_answers_as_a_naive_store_does(commands in random::commands()) {
+        fn answers_match_the_naive_store(commands in random::commands()) {
             let (mut store, mut naive) = (Store::new(), Naive::default());
-            // What `revisions` compares by other means.
-            let told = |command: &&Command| !random::OF_REVISIONS.contains(&command.name());
-            for (command, index) in commands.iter().filter(told).zip(1..) {
+            // The naive store has no revisions; `revisions.rs` and `watch.rs` test those.
+            let is_supported = |command: &&Command| !random::OF_REVISIONS.contains(&command.name());
+            for (command, index) in commands.iter().filter(is_supported).zip(1..) {
                 let request = Request::of_nobody(command.clone());
                 let now = 1000 * index;
                 store.apply_nothing(index, now);
@@ -498,7 +499,7 @@ mod tests {
         }
 
         #[test]
-        fn what_says_it_changed_nothing_changed_nothing(commands in random::commands()) {
+        fn the_changed_flag_is_accurate(commands in random::commands()) {
             let mut store = Store::new();
             for command in commands {
                 let before = store.clone();

@@ -1,38 +1,38 @@
-//! Several commands as one: `MULTI SET x 1; INCR n EXEC`.
+//! Transactions: `MULTI SET x 1; INCR n EXEC`.
 //!
-//! They are one request and one entry, applied whole or not at all: if one of them is refused, none was done, and
-//! the answer says which it was. Nothing comes in between, each sees what those before it did, and all of it is
-//! one change with one revision.
+//! A transaction is one request, one entry and at most one revision. Each command sees the effects of the
+//! earlier ones. If one fails, all are rolled back, and the error names the one that failed.
 //!
-//! Where Redis queues what stands between MULTI and EXEC, and does the rest if one command fails, here it is one
-//! line and all or nothing.
+//! This differs from Redis, which queues the commands one by one and continues after a failure.
 
 use super::{Bytes, Command, CommandError, Error, text};
 
-/// The most commands that can be one.
-pub const MOST: usize = 100;
+/// Maximum number of commands in a `MULTI`.
+pub const MAX_COMMANDS: usize = 100;
+#[doc(hidden)]
+pub use MAX_COMMANDS as MOST;
 
-/// What cannot be one of several.
-const ALONE: [&str; 4] = ["MULTI", "HISTORY", "WATCH", "UNWATCH"];
+/// The commands that are not allowed in a `MULTI`.
+const FORBIDDEN: [&str; 4] = ["MULTI", "HISTORY", "WATCH", "UNWATCH"];
 
 impl Command {
-    /// Several commands as one.
+    /// Combines commands into a `MULTI`.
     ///
     /// # Errors
-    /// Which of them, from 0, cannot stand there, and why.
+    /// The position of the offending command, starting at 0, and the reason.
     pub fn multi(commands: Vec<Command>) -> Result<Command, (usize, String)> {
-        if commands.is_empty() || commands.len() > MOST {
+        if commands.is_empty() || commands.len() > MAX_COMMANDS {
             let found = commands.len();
-            return Err((0, format!("`MULTI` takes 1 to {MOST} commands, found {found}")));
+            return Err((0, format!("`MULTI` takes 1 to {MAX_COMMANDS} commands, found {found}")));
         }
-        let alone = commands.iter().position(|command| ALONE.contains(&command.name()));
-        match alone {
-            Some(nth) => Err((nth, format!("`{}` cannot stand in a `MULTI`", commands[nth].name()))),
+        let forbidden = commands.iter().position(|command| FORBIDDEN.contains(&command.name()));
+        match forbidden {
+            Some(nth) => Err((nth, format!("`{}` is not allowed in a `MULTI`", commands[nth].name()))),
             None => Ok(Command::Multi { commands }),
         }
     }
 
-    /// The commands that this one is made of: itself, or several.
+    /// Returns the commands of a `MULTI`, or else the command itself.
     pub fn parts(&self) -> &[Command] {
         match self {
             Command::Multi { commands } => commands,
@@ -41,12 +41,12 @@ impl Command {
     }
 }
 
-/// Words that begin with MULTI. A `;` is a word or ends one, so no argument ends with it; a script, which has
-/// quotes, puts the commands together itself.
+/// Parses words that begin with `MULTI`. Any word that ends in `;` ends a command, so an argument cannot end
+/// in one. The script parser has quotes for that case, and calls [`Command::multi`] itself.
 pub(super) fn parse(words: &[Bytes]) -> Result<Command, CommandError> {
     let body = match words {
         [_, body @ .., last] if last.eq_ignore_ascii_case(b"EXEC") => body,
-        _ => return Err(CommandError { word: words.len(), message: missing() }),
+        _ => return Err(CommandError { word: words.len(), message: syntax_help() }),
     };
     let (mut commands, mut starts) = (Vec::new(), Vec::new());
     let mut start = 1;
@@ -63,16 +63,18 @@ pub(super) fn parse(words: &[Bytes]) -> Result<Command, CommandError> {
     }
     let at = |nth: usize| starts.get(nth).copied().unwrap_or(words.len() - 1);
     match body.last() {
-        Some(last) if last.ends_with(b";") => Err(CommandError { word: words.len() - 1, message: missing() }),
+        Some(last) if last.ends_with(b";") => {
+            Err(CommandError { word: words.len() - 1, message: syntax_help() })
+        }
         _ => Command::multi(commands).map_err(|(nth, message)| CommandError { word: at(nth), message }),
     }
 }
 
-fn missing() -> String {
+fn syntax_help() -> String {
     "`MULTI` is commands between `;`, and ends with `EXEC`: `MULTI SET x 1; INCR n EXEC`".into()
 }
 
-/// Why nothing was done, and which command it was.
+/// Adds to an error which command of the `MULTI` failed.
 pub(super) fn refused(part: &Command, error: Error) -> Error {
     let part = text::cut(&part.to_string(), 40);
     Error { sentence: format!("{} (in {part}; nothing of the MULTI was done)", error.sentence), ..error }
@@ -84,7 +86,7 @@ mod tests {
     use crate::store::{Guarantee, Request, Store, random};
 
     #[test]
-    fn all_of_it_is_one_change() {
+    fn a_multi_is_one_revision() {
         let mut store = Store::new();
         let mut check = |line: &str, answer: &str, revision: u64| {
             let request = random::request_of(line, store.applied() + 1);
@@ -104,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn if_one_is_refused_none_was_done() {
+    fn a_failure_rolls_back_all_commands() {
         let mut store = Store::new();
         let before = "MULTI SET x 1 TTL 1s; HSET h k:1; SET n a EXEC";
         store.apply(1, 0, &random::request_of(before, 1), Guarantee::AtLeastOnce);
@@ -129,23 +131,23 @@ mod tests {
     }
 
     #[test]
-    fn words_that_are_no_multi_get_the_place_and_the_reason() {
+    fn parse_errors_give_position_and_reason() {
         let check = |line: &str, word: usize, message: &str| {
             let error = Command::parse(&random::words(line)).unwrap_err();
             assert_eq!((error.word, error.message.as_str()), (word, message), "{line}");
         };
-        check("MULTI", 1, &missing());
-        check("MULTI SET x 1", 4, &missing());
+        check("MULTI", 1, &syntax_help());
+        check("MULTI SET x 1", 4, &syntax_help());
         check("MULTI EXEC", 1, "`MULTI` takes 1 to 100 commands, found 0");
-        check("MULTI SET x 1; EXEC", 4, &missing());
+        check("MULTI SET x 1; EXEC", 4, &syntax_help());
         check(
             "MULTI SET x 1; INCR y z EXEC",
             6,
             "expected a whole number of 64 bits, found z: `INCR key [n]`",
         );
         check("MULTI SET x EXEC", 3, "`SET` needs a value: `SET key value [TTL duration]`");
-        check("MULTI GET x; HISTORY x EXEC", 3, "`HISTORY` cannot stand in a `MULTI`");
-        let many = format!("MULTI {} EXEC", vec!["GET x"; MOST + 1].join("; "));
+        check("MULTI GET x; HISTORY x EXEC", 3, "`HISTORY` is not allowed in a `MULTI`");
+        let many = format!("MULTI {} EXEC", vec!["GET x"; MAX_COMMANDS + 1].join("; "));
         check(&many, 1, "`MULTI` takes 1 to 100 commands, found 101");
     }
 

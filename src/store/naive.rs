@@ -1,6 +1,6 @@
-//! The store as one would write it in five minutes, to compare the real one with.
+//! A deliberately simple store that tests compare the real one with.
 //!
-//! It shares no code with it: words in, printed answers out, and three maps in place of three types.
+//! It shares no code with the real store: it takes words, returns printed answers and has one map per type.
 
 use std::collections::{HashMap, HashSet};
 
@@ -20,14 +20,14 @@ impl Naive {
         self.strings.len() + self.hashes.len() + self.sets.len()
     }
 
-    /// `now`: the time of the log in microseconds.
+    /// Executes a command at the log time `now`, in microseconds, and returns the printed answer.
     pub fn apply(&mut self, now: u64, words: &[Bytes]) -> String {
         self.now = now;
         let due = |key: &Bytes| self.deadlines.get(key).is_some_and(|deadline| *deadline <= now);
         self.strings.retain(|key, _| !due(key));
         self.hashes.retain(|key, _| !due(key));
         self.sets.retain(|key, _| !due(key));
-        self.forget();
+        self.prune_deadlines();
         if words[0] == b"MULTI" {
             return self.multi(&words[1..words.len() - 1]);
         }
@@ -36,13 +36,13 @@ impl Naive {
             return self.keys(words.get(1).map_or(b"", |prefix| prefix));
         }
         let key = &words[1];
-        if let Some(refusal) = self.refuse(command, key) {
+        if let Some(refusal) = self.type_error(command, key) {
             return refusal;
         }
-        let answer = self.carry_out(command, key, &words[2..]);
+        let answer = self.execute(command, key, &words[2..]);
         self.hashes.retain(|_, hash| !hash.is_empty());
         self.sets.retain(|_, set| !set.is_empty());
-        self.forget();
+        self.prune_deadlines();
         answer
     }
 
@@ -65,8 +65,8 @@ impl Naive {
         answers.join("; ")
     }
 
-    /// What is not there has no deadline.
-    fn forget(&mut self) {
+    /// Removes the deadlines of keys that no longer exist.
+    fn prune_deadlines(&mut self) {
         let mut deadlines = std::mem::take(&mut self.deadlines);
         deadlines.retain(|key, _| self.has(key));
         self.deadlines = deadlines;
@@ -76,7 +76,7 @@ impl Naive {
         self.strings.contains_key(key) || self.hashes.contains_key(key) || self.sets.contains_key(key)
     }
 
-    fn refuse(&self, command: &str, key: &Bytes) -> Option<String> {
+    fn type_error(&self, command: &str, key: &Bytes) -> Option<String> {
         let needs = match command {
             "DEL" | "EXPIRE" | "PERSIST" | "TTL" | "EXISTS" | "TYPE" => return None,
             "SET" | "GET" | "INCR" | "APPEND" | "CAS" | "GETDEL" | "STRLEN" => "STRING",
@@ -93,7 +93,7 @@ impl Naive {
         (holds != needs).then(|| format!("error WRONGTYPE {key} holds a {holds}, {command} needs a {needs}"))
     }
 
-    fn carry_out(&mut self, command: &str, key: &Bytes, rest: &[Bytes]) -> String {
+    fn execute(&mut self, command: &str, key: &Bytes, rest: &[Bytes]) -> String {
         match command {
             "SET" => {
                 self.strings.insert(key.clone(), rest[0].clone());
@@ -222,7 +222,7 @@ impl Naive {
     }
 }
 
-/// Good enough for the letters that the property uses.
+/// Prints a value without escaping, because the tests only use letters and digits.
 fn print(value: Option<&Bytes>) -> String {
     value.map_or("nil".into(), |value| format!("\"{}\"", String::from_utf8_lossy(value)))
 }

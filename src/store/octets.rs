@@ -1,35 +1,33 @@
-//! What every encoding here is made of: a version, then bytes, numbers, and bytes behind their number.
+//! The building blocks of the binary encodings: a version byte, numbers and length-prefixed bytes.
 //!
-//! A number is written in seven bits a byte, the lowest first, and a byte with its eighth bit set is followed by
-//! another (LEB128), so that the small numbers, which are nearly all, take one byte.
+//! Numbers use LEB128: seven bits per byte, lowest first, with the top bit set if another byte follows. Most
+//! numbers are small and take one byte.
 //!
-//! There is one way to write a thing, and the reader refuses all others: equal bytes, equal meaning. It takes
-//! any bytes whatever, and never more memory than a small multiple of theirs: a length that is not there is
-//! found out before anything is made of it.
+//! Encodings are canonical: each value has exactly one, and the reader rejects all others. The reader is safe
+//! on arbitrary input. It checks each length before it allocates, so its memory use is proportional to the
+//! input.
 
 use std::fmt;
 
 use super::Bytes;
 
-/// Bytes being written.
+/// Encodes values into a buffer.
 #[derive(Clone, Debug)]
 pub struct Writer {
-    /// What was written so far.
     pub bytes: Vec<u8>,
 }
 
 impl Writer {
-    /// Begins with the version of what is being written.
+    /// Starts an encoding with its version byte.
     pub fn new(version: u8) -> Writer {
         Writer { bytes: vec![version] }
     }
 
-    /// One byte as it is.
     pub fn byte(&mut self, byte: u8) {
         self.bytes.push(byte);
     }
 
-    /// A number, in as few bytes as it needs.
+    /// Writes a number as LEB128.
     pub fn number(&mut self, mut number: u64) {
         while number >= 0x80 {
             self.byte(number as u8 | 0x80);
@@ -38,20 +36,20 @@ impl Writer {
         self.byte(number as u8);
     }
 
-    /// Bytes, behind their number.
+    /// Writes the length, then the bytes.
     pub fn bytes(&mut self, bytes: &[u8]) {
         self.number(bytes.len() as u64);
         self.bytes.extend_from_slice(bytes);
     }
 
-    /// A list of bytes, behind its length.
+    /// Writes the number of items, then each item with its length.
     pub fn list<'a>(&mut self, list: impl ExactSizeIterator<Item = &'a Bytes>) {
         self.number(list.len() as u64);
         list.for_each(|bytes| self.bytes(bytes));
     }
 }
 
-/// Bytes being read.
+/// Decodes what a [`Writer`] wrote.
 #[derive(Clone, Debug)]
 pub struct Reader<'a> {
     bytes: &'a [u8],
@@ -59,7 +57,7 @@ pub struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Begins with the version, the only one that can be read.
+    /// Reads the version byte, and fails unless it is `version`.
     pub fn new(bytes: &'a [u8], version: u8) -> Result<Reader<'a>, WireError> {
         let mut reader = Reader { bytes, at: 0 };
         match reader.byte()? {
@@ -68,14 +66,13 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// One byte.
     pub fn byte(&mut self) -> Result<u8, WireError> {
         let byte = self.bytes.get(self.at).copied().ok_or_else(|| self.wrong("cut short"))?;
         self.at += 1;
         Ok(byte)
     }
 
-    /// A number.
+    /// Reads a LEB128 number. Rejects overflow and padding.
     pub fn number(&mut self) -> Result<u64, WireError> {
         let mut number = 0;
         for shift in (0..64).step_by(7) {
@@ -92,7 +89,7 @@ impl<'a> Reader<'a> {
         Err(self.wrong("a number that is too large or too long"))
     }
 
-    /// Bytes behind their number.
+    /// Reads length-prefixed bytes.
     pub fn bytes(&mut self) -> Result<&'a [u8], WireError> {
         let length = self.number()?;
         let rest = &self.bytes[self.at..];
@@ -102,28 +99,27 @@ impl<'a> Reader<'a> {
         Ok(bytes)
     }
 
-    /// A list of bytes behind its length.
+    /// Reads a list written by [`Writer::list`].
     pub fn list(&mut self) -> Result<Vec<Bytes>, WireError> {
         (0..self.number()?).map(|_| Ok(self.bytes()?.to_vec())).collect()
     }
 
-    /// The end, and nothing more.
+    /// Fails if any input is left.
     pub fn end(&self) -> Result<(), WireError> {
         if self.at == self.bytes.len() { Ok(()) } else { Err(self.wrong("more than was expected")) }
     }
 
-    /// An error behind what was read so far.
+    /// Creates an error at the current position.
     pub fn wrong(&self, message: impl Into<String>) -> WireError {
         WireError { at: self.at, message: message.into() }
     }
 }
 
-/// Why bytes could not be read.
+/// A decoding error.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct WireError {
-    /// Up to which byte they could.
+    /// Number of bytes read before the error was detected.
     pub at: usize,
-    /// What is wrong there.
     pub message: String,
 }
 
@@ -158,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_number_is_refused() {
+    fn malformed_numbers_are_rejected() {
         let check = |bytes: &[u8], error: &str| {
             let bytes = [&[1], bytes].concat();
             assert_eq!(Reader::new(&bytes, 1).unwrap().number().unwrap_err().to_string(), error);
@@ -171,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn a_length_that_is_not_there_is_refused() {
+    fn a_length_beyond_the_input_is_rejected() {
         let check = |length: u64| {
             let mut writer = Writer::new(1);
             writer.number(length);
@@ -186,7 +182,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_was_written_is_read(number: u64, bytes: Vec<u8>, list: Vec<Vec<u8>>) {
+        fn values_round_trip(number: u64, bytes: Vec<u8>, list: Vec<Vec<u8>>) {
             let mut writer = Writer::new(7);
             writer.number(number);
             writer.bytes(&bytes);
@@ -199,7 +195,7 @@ mod tests {
         }
 
         #[test]
-        fn there_is_one_way_to_write_a_number(bytes in prop::collection::vec(any::<u8>(), 0..12)) {
+        fn number_encodings_are_canonical(bytes in prop::collection::vec(any::<u8>(), 0..12)) {
             let framed = [&[1], &bytes[..]].concat();
             let mut reader = Reader::new(&framed, 1).unwrap();
             if let Ok(number) = reader.number() {

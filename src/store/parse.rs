@@ -1,14 +1,14 @@
-//! Words into commands, with an error at the word that is at fault.
+//! Parses words into commands. Errors point at the offending word.
 
 use std::fmt;
 
 use super::command::ABSENT;
-use super::{Bytes, Command, LIMIT, LONGEST_TTL, USAGES, Usage, Watched, duration, multi, text};
+use super::{Bytes, Command, MAX_LENGTH, MAX_TTL, USAGES, Usage, Watched, duration, multi, text};
 
-/// Why words are no command.
+/// A parse error in a command.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CommandError {
-    /// Which word is at fault, counted from the command's name; one beyond the last if one is missing.
+    /// The position of the offending word; the command's name is 0. For a missing word, the number of words.
     pub word: usize,
     /// What is wrong and what was expected.
     pub message: String,
@@ -23,9 +23,9 @@ impl fmt::Display for CommandError {
 impl std::error::Error for CommandError {}
 
 impl Command {
-    /// The command that these words are; the first is its name, in either case.
+    /// Parses a command. The first word is its name, in upper or lower case.
     pub fn parse(words: &[Bytes]) -> Result<Command, CommandError> {
-        let usage = find(words.first())?;
+        let usage = find_usage(words.first())?;
         if usage.name == "MULTI" {
             return multi::parse(words);
         }
@@ -53,7 +53,7 @@ impl Command {
             "STRLEN" => Command::StrLen { key: rest.name()? },
             "EXISTS" => Command::Exists { keys: rest.many(Words::name)? },
             "TYPE" => Command::Type { key: rest.name()? },
-            "KEYS" => Command::Keys { prefix: if rest.is_over() { Bytes::new() } else { rest.name()? } },
+            "KEYS" => Command::Keys { prefix: if rest.is_at_end() { Bytes::new() } else { rest.name()? } },
             "HGETALL" => Command::HGetAll { key: rest.name()? },
             "HKEYS" => Command::HKeys { key: rest.name()? },
             "HLEN" => Command::HLen { key: rest.name()? },
@@ -62,14 +62,14 @@ impl Command {
             "WATCH" => Command::Watch { watched: rest.watched()? },
             "UNWATCH" => Command::Unwatch,
             "HISTORY" => Command::History { key: rest.name()? },
-            name => unreachable!("{name} stands in USAGES and is not parsed"),
+            name => unreachable!("{name} is in USAGES but is not parsed"),
         };
         rest.end()?;
         Ok(command)
     }
 }
 
-fn find(name: Option<&Bytes>) -> Result<&'static Usage, CommandError> {
+fn find_usage(name: Option<&Bytes>) -> Result<&'static Usage, CommandError> {
     name.and_then(|name| Usage::of(name)).ok_or_else(|| {
         let found = name.map_or("no command".into(), |name| format!("unknown command {}", text::name(name)));
         let known: Vec<&str> = USAGES.iter().map(|usage| usage.name).collect();
@@ -77,13 +77,13 @@ fn find(name: Option<&Bytes>) -> Result<&'static Usage, CommandError> {
     })
 }
 
-/// The number that is written so, and in no other way.
+/// Parses an integer in canonical form: no `+` and no leading zeros.
 pub(super) fn whole_number(text: &[u8]) -> Option<i64> {
     let number: i64 = str::from_utf8(text).ok()?.parse().ok()?;
     (number.to_string().as_bytes() == text).then_some(number)
 }
 
-/// The words behind a command's name, taken one after the other.
+/// A cursor over a command's arguments.
 struct Words<'a> {
     usage: &'static Usage,
     words: &'a [Bytes],
@@ -91,20 +91,20 @@ struct Words<'a> {
 }
 
 impl<'a> Words<'a> {
-    /// A key or a field: not empty.
+    /// Reads a key or field, which must not be empty.
     fn name(&mut self) -> Result<Bytes, CommandError> {
         let word = self.next()?;
         self.check_name(self.argument(), word)
     }
 
-    /// A value or a member: may be empty.
+    /// Reads a value or member, which may be empty.
     fn value(&mut self) -> Result<Bytes, CommandError> {
         let word = self.next()?;
         self.check_length(self.argument(), word)
     }
 
-    /// The fields of a hash: `field:value` in each word; or, if a word has no colon, fields and values by turns. An empty
-    /// word before them says that they take turns though all have colons.
+    /// Reads the fields of a hash as `field:value` words. Fields and values alternate instead if the number
+    /// of words is even and one has no colon, or if an empty word comes first.
     fn fields(&mut self) -> Result<Vec<(Bytes, Bytes)>, CommandError> {
         let rest = self.words.get(self.at..).unwrap_or_default();
         let is_marked = rest.len() > 1 && rest[0].is_empty() && rest.len() % 2 == 1;
@@ -121,18 +121,18 @@ impl<'a> Words<'a> {
         })
     }
 
-    /// A field and its value in one word.
+    /// Reads a `field:value` word.
     fn pair(&mut self) -> Result<(Bytes, Bytes), CommandError> {
         let word = self.next()?;
         let Some(colon) = word.iter().position(|byte| *byte == b':') else {
-            return Err(self.wrong(format!("{} has no `:`", text::name(word))));
+            return Err(self.error(format!("{} has no `:`", text::name(word))));
         };
         let field = self.check_name("field", &word[..colon])?;
         let value = self.check_length("value", &word[colon + 1..])?;
         Ok((field, value))
     }
 
-    /// `TTL 500ms`, or nothing.
+    /// Reads an optional `TTL 500ms`.
     fn ttl(&mut self) -> Result<Option<u64>, CommandError> {
         match self.words.get(self.at) {
             Some(word) if word.eq_ignore_ascii_case(b"TTL") => {
@@ -143,40 +143,40 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// How long a key is kept: `500ms`.
+    /// Reads a time to live, such as `500ms`.
     fn duration(&mut self) -> Result<u64, CommandError> {
         let word = self.next()?;
         let micros = str::from_utf8(word).ok().and_then(duration::parse);
-        micros.filter(|micros| (1..=LONGEST_TTL).contains(micros)).ok_or_else(|| {
-            let longest = duration::print(LONGEST_TTL);
+        micros.filter(|micros| (1..=MAX_TTL).contains(micros)).ok_or_else(|| {
+            let longest = duration::print(MAX_TTL);
             let allowed = format!("expected a duration such as 500ms, from 1us to {longest}");
-            self.wrong(format!("{allowed}, found {}", text::name(word)))
+            self.error(format!("{allowed}, found {}", text::name(word)))
         })
     }
 
-    /// How much is added: 1 if nothing is said.
+    /// Reads the amount of an `INCR`, which defaults to 1.
     fn amount(&mut self) -> Result<i64, CommandError> {
-        if self.is_over() {
+        if self.is_at_end() {
             return Ok(1);
         }
         let word = self.next()?;
         whole_number(word).ok_or_else(|| {
-            self.wrong(format!("expected a whole number of 64 bits, found {}", text::name(word)))
+            self.error(format!("expected a whole number of 64 bits, found {}", text::name(word)))
         })
     }
 
-    /// `x`, or `PREFIX x`.
+    /// Reads `x` or `PREFIX x`.
     fn watched(&mut self) -> Result<Watched, CommandError> {
         let prefix = self.words.len() == 3 && self.words[1].eq_ignore_ascii_case(b"PREFIX");
         self.at += usize::from(prefix);
         Ok(Watched { name: self.name()?, prefix })
     }
 
-    fn is_over(&self) -> bool {
+    fn is_at_end(&self) -> bool {
         self.at >= self.words.len()
     }
 
-    /// All that is left, at least one.
+    /// Reads all remaining items. There must be at least one.
     fn many<T>(&mut self, one: fn(&mut Self) -> Result<T, CommandError>) -> Result<Vec<T>, CommandError> {
         let mut all = vec![one(self)?];
         while self.at < self.words.len() {
@@ -191,15 +191,15 @@ impl<'a> Words<'a> {
             Some(_) => {
                 if self.at == 1 {
                     self.at += 1;
-                    return Err(self.wrong(format!("`{}` ends here", self.usage.name)));
+                    return Err(self.error(format!("`{}` ends here", self.usage.name)));
                 }
                 let last = self.argument();
                 self.at += 1;
                 if self.usage.name == "SET" && last == "value" {
                     let found = text::name(&self.words[self.at - 1]);
-                    return Err(self.wrong(format!("`SET` ends with its value or a TTL, found {found}")));
+                    return Err(self.error(format!("`SET` ends with its value or a TTL, found {found}")));
                 }
-                Err(self.wrong(format!("`{}` ends with its {last}", self.usage.name)))
+                Err(self.error(format!("`{}` ends with its {last}", self.usage.name)))
             }
         }
     }
@@ -208,35 +208,37 @@ impl<'a> Words<'a> {
         let word = self.words.get(self.at);
         self.at += 1;
         word.ok_or_else(|| {
-            let a = if self.argument().starts_with('e') { "an" } else { "a" };
-            self.wrong(format!("`{}` needs {a} {}", self.usage.name, self.argument()))
+            let missing = match self.argument() {
+                "expected" => "the expected value".into(),
+                "new" => "the new value".into(),
+                argument => format!("a {argument}"),
+            };
+            self.error(format!("`{}` needs {missing}", self.usage.name))
         })
     }
 
     fn check_name(&self, what: &str, word: &[u8]) -> Result<Bytes, CommandError> {
         match word {
-            [] => Err(self.wrong(format!("a {what} may not be empty"))),
+            [] => Err(self.error(format!("a {what} may not be empty"))),
             _ => self.check_length(what, word),
         }
     }
 
     fn check_length(&self, what: &str, word: &[u8]) -> Result<Bytes, CommandError> {
         match word.len() {
-            0..=LIMIT => Ok(word.to_vec()),
-            length => {
-                Err(self
-                    .wrong(format!("this {what} has {length} bytes, at most {LIMIT} (4 KiB) are allowed")))
-            }
+            0..=MAX_LENGTH => Ok(word.to_vec()),
+            length => Err(self
+                .error(format!("this {what} has {length} bytes, at most {MAX_LENGTH} (4 KiB) are allowed"))),
         }
     }
 
-    /// What the usage calls the word taken last.
+    /// Returns the usage's name for the word that was read last.
     fn argument(&self) -> &'static str {
         self.usage.arguments().take(self.at - 1).last().unwrap_or("argument")
     }
 
-    /// An error at the word taken last.
-    fn wrong(&self, what: String) -> CommandError {
+    /// Creates an error at the word that was read last.
+    fn error(&self, what: String) -> CommandError {
         CommandError { word: self.at - 1, message: format!("{what}: `{}`", self.usage.usage) }
     }
 }
@@ -283,8 +285,8 @@ mod tests {
             "expected a whole number of 64 bits, found 9223372036854775808: `INCR key [n]`",
         );
         check("APPEND x", 2, "`APPEND` needs a value: `APPEND key value`");
-        check("CAS x", 2, "`CAS` needs an expected: `CAS key expected new`");
-        check("CAS x 1", 3, "`CAS` needs a new: `CAS key expected new`");
+        check("CAS x", 2, "`CAS` needs the expected value: `CAS key expected new`");
+        check("CAS x 1", 3, "`CAS` needs the new value: `CAS key expected new`");
         check("EXISTS", 1, "`EXISTS` needs a key: `EXISTS key …`");
         check("KEYS a b", 2, "`KEYS` ends with its prefix: `KEYS [prefix]`");
         check("WATCH", 1, "`WATCH` needs a key: `WATCH key | PREFIX prefix`");
@@ -301,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_and_values_may_take_turns() {
+    fn fields_and_values_may_alternate() {
         let check = |line: &str, fields: &[(&str, &str)]| {
             let fields = fields.iter().map(|(field, value)| ((*field).into(), (*value).into())).collect();
             let command = Command::HSet { key: b"h".into(), fields };
@@ -316,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ttl_is_a_duration_and_more_than_nothing() {
+    fn a_ttl_must_be_a_positive_duration() {
         let check = |duration: &str| {
             let error = Command::parse(&random::words(&format!("EXPIRE x {duration}"))).unwrap_err();
             let expected = "expected a duration such as 500ms, from 1us to 3600s, found ";
@@ -342,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_long_is_refused_with_the_limit() {
+    fn overlong_arguments_are_rejected() {
         let long = |length: usize| "a".repeat(length);
         let check = |line: String, refused: Option<&str>| {
             let error = Command::parse(&random::words(&line)).err().map(|error| error.message);
@@ -350,21 +352,21 @@ mod tests {
             assert_eq!(start, refused);
         };
         let key = "this key has 4097 bytes, at most 4096 (4 KiB) are allowed";
-        check(format!("SET {} {}", long(LIMIT), long(LIMIT)), None);
-        check(format!("SET {} 1", long(LIMIT + 1)), Some(key));
+        check(format!("SET {} {}", long(MAX_LENGTH), long(MAX_LENGTH)), None);
+        check(format!("SET {} 1", long(MAX_LENGTH + 1)), Some(key));
         check(
             format!("SET x {}", long(1 << 20)),
             Some("this value has 1048576 bytes, at most 4096 (4 KiB) are allowed"),
         );
-        check(format!("HSET h {}:{}", long(LIMIT), long(LIMIT)), None);
-        check(format!("HSET h {}:1", long(LIMIT + 1)), Some(&key.replace("key", "field")));
-        check(format!("HSET h k:{}", long(LIMIT + 1)), Some(&key.replace("key", "value")));
-        check(format!("SHAS s {}", long(LIMIT + 1)), Some(&key.replace("key", "member")));
+        check(format!("HSET h {}:{}", long(MAX_LENGTH), long(MAX_LENGTH)), None);
+        check(format!("HSET h {}:1", long(MAX_LENGTH + 1)), Some(&key.replace("key", "field")));
+        check(format!("HSET h k:{}", long(MAX_LENGTH + 1)), Some(&key.replace("key", "value")));
+        check(format!("SHAS s {}", long(MAX_LENGTH + 1)), Some(&key.replace("key", "member")));
     }
 
     proptest! {
         #[test]
-        fn any_words_are_a_command_or_get_an_error_at_one_of_them(words in random::scribble()) {
+        fn arbitrary_words_parse_or_give_a_valid_error_position(words in random::command_like_words()) {
             match Command::parse(&words) {
                 Ok(command) if !["MULTI", "HSET"].contains(&command.name()) => {
                     prop_assert_eq!(&command.words()[1..], &words[1..]);

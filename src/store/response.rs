@@ -1,58 +1,58 @@
-//! What the store answers.
+//! The store's responses and errors.
 
 use std::fmt;
 
-use super::{Bytes, Kind, LIMIT, duration, text};
+use super::{Bytes, Kind, MAX_LENGTH, duration, text};
 
-/// The answer to one command; it prints as the console shows it and `expect reply …` is written.
+/// The answer to a command. The console and `expect reply …` use its printed form.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Response {
     /// Done: `OK`.
     Ok,
     /// A value: `"1"`.
     Value(Bytes),
-    /// Nothing is there: `nil`.
+    /// No such key or field: `nil`.
     Nil,
-    /// How many: `3`.
+    /// A number: `3`.
     Count(i64),
     /// `yes`.
     Yes,
     /// `no`.
     No,
-    /// Values, one beside the other: `"a" "b"`, or `none`.
+    /// Several values: `"a" "b"`, or `none` if empty.
     List(Vec<Bytes>),
-    /// Several answers, one behind the other: `3; "a"; 5; nil`, or `none`. They hold none of this kind.
+    /// Several responses: `3; "a"; 5; nil`, or `none` if empty. Never nested.
     Each(Vec<Response>),
-    /// How much longer, in microseconds: `500ms`, or `none` for what has no end.
+    /// A remaining time to live, in microseconds: `500ms`, or `none` if the key does not expire.
     Lasts(Option<u64>),
-    /// Refused: `error WRONGTYPE` and why. Nothing has changed.
+    /// The command failed and changed nothing: `error WRONGTYPE …`.
     Error(Error),
 }
 
-/// Why the store refused.
+/// The reason why a command failed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Error {
     pub code: Code,
-    /// The reason, for people.
+    /// A human-readable message. Sessions store it, so its wording affects snapshots and their digests.
     pub sentence: String,
 }
 
-/// The reason, for programs.
+/// A machine-readable error code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Code {
-    /// The key holds a value of another type than the command needs.
+    /// The command needs a value of another type.
     WrongType,
-    /// The key holds a STRING that is no whole number.
+    /// The value is not a 64-bit integer.
     NotANumber,
-    /// The number would go beyond 64 bits.
+    /// The result does not fit in 64 bits.
     Overflow,
-    /// The value would be longer than is allowed.
+    /// The value would be longer than [`MAX_LENGTH`].
     TooLong,
     /// The revision is not kept any more.
     Compacted,
     /// There is no such revision yet.
     Future,
-    /// The request came before, and its answer is not remembered any more.
+    /// The request is not new, and its answer is no longer stored.
     SessionExpired,
 }
 
@@ -74,7 +74,7 @@ impl Error {
 
     pub(super) fn too_long(key: &[u8], length: usize) -> Error {
         let name = text::name(key);
-        let sentence = format!("{name} would have {length} bytes, at most {LIMIT} (4 KiB) are allowed");
+        let sentence = format!("{name} would have {length} bytes, at most {MAX_LENGTH} (4 KiB) are allowed");
         Error { code: Code::TooLong, sentence }
     }
 

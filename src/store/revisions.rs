@@ -1,10 +1,9 @@
-//! Old revisions: what the store was like before its latest changes.
+//! Reading the store at earlier revisions.
 //!
-//! Every change has a revision, the number of changes up to it. Of each of the latest ones it is kept what its
-//! keys held *before* it, so an older state is the present one with the later changes taken back, and nothing has
-//! to be kept of keys that did not change. How many are kept each request says, as the server that led had it set
-//! (`revisions`); so all who apply it forget the same ones at the same index. What is older is *compacted*: a read
-//! of it is answered so, and never with something else.
+//! Changes are numbered by *revision*. For each recent change, the store keeps the *previous* records of its
+//! keys, so an earlier state is rebuilt by undoing changes, and unchanged keys cost nothing. The leader puts
+//! its `revisions` setting into each request, so all servers drop old changes at the same index. Reading a
+//! dropped revision fails with COMPACTED.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,10 +11,10 @@ use std::sync::Arc;
 use super::changes::Change;
 use super::{Bytes, Error, Record, Response, Store, Value};
 
-/// A change under way: what each of its keys held before it.
-pub(super) type Changing = BTreeMap<Bytes, Option<Arc<Record>>>;
+/// A change in progress: the previous record of each key that it has touched.
+pub(super) type PendingChange = BTreeMap<Bytes, Option<Arc<Record>>>;
 
-/// A key as it is from some revision on; none: it is not there.
+/// A revision, and a key's record from then on; `None` if the key was removed.
 pub type Version<'a> = (u64, Option<&'a Record>);
 
 impl Store {
@@ -24,7 +23,7 @@ impl Store {
         self.revision - self.changes.len() as u64
     }
 
-    /// The store as it was at a revision, for reading; only what time is left follows today's clock.
+    /// Returns the keys as they were at a revision, for reading. `TTL` still uses the current clock.
     ///
     /// # Errors
     /// COMPACTED if the revision is not kept any more, FUTURE if there is no such revision yet.
@@ -37,18 +36,15 @@ impl Store {
         }
         let mut past = self.clone();
         let kept = (revision - self.oldest_revision()) as usize;
-        let later: Vec<_> = self.changes.from(kept).collect();
-        later
-            .iter()
-            .rev()
-            .for_each(|change| past.take_back(change.iter().map(|(key, before)| (key, before))));
+        let later: Vec<_> = self.changes.iter_from(kept).collect();
+        later.iter().rev().for_each(|change| past.undo(change.iter().map(|(key, before)| (key, before))));
         past.changes = self.changes.iter().take(kept).cloned().collect();
         past.revision = revision;
         Ok(past)
     }
 
-    /// All that is known of a key, oldest first: what it held when the oldest revision was made, and what it has
-    /// held since each change to it. Deleted and expired keys have a history too.
+    /// Returns a key's versions, oldest first: its record at the oldest kept revision, then one for each
+    /// change. Deleted and expired keys have a history too.
     pub fn history(&self, key: &[u8]) -> Vec<Version<'_>> {
         let numbered = (self.oldest_revision() + 1..).zip(self.changes.iter());
         let changes =
@@ -61,8 +57,9 @@ impl Store {
         first.map(|record| (record.revision, Some(record))).into_iter().chain(versions).collect()
     }
 
-    /// Ends a change, unless nothing is left of it: it gets the next revision.
-    pub(super) fn seal(&mut self, mut change: Changing) -> bool {
+    /// Records a change as the next revision. Returns `false`, and does nothing, if none of its keys existed
+    /// before or exists now.
+    pub(super) fn finish_change(&mut self, mut change: PendingChange) -> bool {
         change.retain(|key, before| before.is_some() || self.records.contains_key(key));
         if change.is_empty() {
             return false;
@@ -78,8 +75,8 @@ impl Store {
         true
     }
 
-    /// Puts back what the keys of a change held before it.
-    pub(super) fn take_back<'a>(
+    /// Restores the records that a change replaced.
+    pub(super) fn undo<'a>(
         &mut self,
         change: impl IntoIterator<Item = (&'a Bytes, &'a Option<Arc<Record>>)>,
     ) {
@@ -93,21 +90,21 @@ impl Store {
         }
     }
 
-    /// What a key holds, to be kept.
-    pub(super) fn held(&self, key: &[u8]) -> Option<Arc<Record>> {
+    /// Returns a shared handle to a key's record.
+    pub(super) fn shared_record(&self, key: &[u8]) -> Option<Arc<Record>> {
         self.records.get(key).cloned()
     }
 
-    /// Compacts: only so many old revisions are kept.
-    pub(super) fn keep_revisions(&mut self, most: u64) {
-        let beyond = (self.changes.len() as u64).saturating_sub(most) as usize;
-        if beyond > 0 {
-            self.changes.forget(beyond);
+    /// Drops all but the latest `count` changes.
+    pub(super) fn keep_revisions(&mut self, count: u64) {
+        let excess = (self.changes.len() as u64).saturating_sub(count) as usize;
+        if excess > 0 {
+            self.changes.drop_oldest(excess);
         }
     }
 }
 
-/// A history as it is answered: each revision, and behind it what the key held from then on.
+/// Builds the response to `HISTORY`: each revision, followed by the key's value from then on.
 pub(super) fn answer(history: Vec<Version>) -> Response {
     let held = |record: Option<&Record>| match record.map(|record| &record.value) {
         None => Response::Nil,
@@ -121,7 +118,7 @@ pub(super) fn answer(history: Vec<Version>) -> Response {
     Response::Each(history.into_iter().flat_map(both).collect())
 }
 
-/// What a key held before a change, if the change is one of it.
+/// Returns a key's record before a change, or `None` if the change did not touch the key.
 pub(super) fn before<'a>(change: &'a Change, key: &[u8]) -> Option<&'a Option<Arc<Record>>> {
     change.iter().find(|(changed, _)| changed == key).map(|(_, before)| before)
 }
@@ -133,7 +130,7 @@ mod tests {
     use super::*;
     use crate::store::{Guarantee, Request, random};
 
-    /// Runs lines of `command -> answer`, a read behind `@5` as of that revision.
+    /// Runs lines of `command -> answer`. A command that ends in `@5` reads revision 5.
     fn check(revisions: u64, story: &str) -> Store {
         let mut store = Store::new();
         let lines = story.lines().map(str::trim).filter(|line| !line.is_empty());
@@ -176,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_compacted_is_said_to_be() {
+    fn compacted_revisions_cannot_be_read() {
         let store = check(
             2,
             r#"
@@ -203,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn hashes_sets_and_what_expires_have_a_history() {
+    fn hashes_sets_and_expired_keys_have_a_history() {
         let mut store = check(
             9,
             r#"
@@ -222,13 +219,13 @@ mod tests {
     }
 
     proptest! {
-        /// By other means: the stores that there were.
+        /// Compares with a clone that was taken at each revision.
         #[test]
-        fn an_older_state_is_what_it_was(commands in random::commands(), revisions in 0..30u64) {
+        fn earlier_states_are_rebuilt_exactly(commands in random::commands(), revisions in 0..30u64) {
             let (mut store, mut then) = (Store::new(), vec![Store::new()]);
             for (command, index) in commands.into_iter().zip(1..) {
                 let request = Request { revisions, ..Request::of_nobody(command) };
-                // Keys may expire on the way, a change of its own.
+                // Expiring keys make a separate revision.
                 store.apply_nothing(index, 1000 * index);
                 (store.revision() >= then.len() as u64).then(|| then.push(store.clone()));
                 store.apply(index, 1000 * index, &request, Guarantee::ExactlyOnce);
@@ -246,7 +243,7 @@ mod tests {
         }
 
         #[test]
-        fn a_history_tells_what_reads_of_old_revisions_tell(commands in random::commands()) {
+        fn history_agrees_with_reads_of_old_revisions(commands in random::commands()) {
             let mut store = Store::new();
             for (command, index) in commands.into_iter().zip(1..) {
                 let request = Request { revisions: 20, ..Request::of_nobody(command) };
@@ -256,8 +253,8 @@ mod tests {
                 let history = store.history(key);
                 for revision in store.oldest_revision()..=store.revision() {
                     let past = store.as_of(revision).unwrap();
-                    let told = history.iter().rev().find(|(since, _)| *since <= revision);
-                    prop_assert_eq!(told.and_then(|(_, record)| *record), past.get(key));
+                    let version = history.iter().rev().find(|(since, _)| *since <= revision);
+                    prop_assert_eq!(version.and_then(|(_, record)| *record), past.get(key));
                 }
             }
         }

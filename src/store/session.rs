@@ -1,44 +1,42 @@
-//! Sessions: a request is carried out once, however often it arrives (§8, D 6.3).
+//! Sessions: a request is executed once, however often it arrives (§8, D 6.3).
 //!
-//! A client that hears nothing cannot know whether its request or the answer was lost, so it asks again, and
-//! the same request may stand in the log twice. Both entries are applied, on every server; the second is to
-//! change nothing and to give the answer of the first. So a session remembers its client's last sequence number
-//! and its answers, it is part of the store's state, and it travels in the snapshot with it.
+//! A client that gets no answer retries, so the same request can be in the log twice. The second entry must
+//! change nothing and give the same answer as the first. A session therefore stores its client's last
+//! sequence number and recent answers. Sessions are part of the replicated state, and of snapshots.
 //!
-//! What a client has been told needs no remembering: each request says which is the first that its client
-//! still waits for, and answers below that are forgotten. Asked for one of those, the store only knows that the
-//! request is not new, says SESSIONEXPIRED, and does not carry it out.
+//! Each request names the oldest request that its client still waits for, and earlier answers are dropped. A
+//! duplicate whose answer was dropped is not executed. It gets SESSIONEXPIRED, which means that the outcome
+//! is unknown.
 //!
-//! A session begins with its client's first command (in D 6.3 it is registered by an entry of its own). It expires
-//! when its client was silent for long enough in log time, so at the same index on every server (D 6.3). For how
-//! long stands in each request, where the server that led put it: all who apply it agree. Of an expired session the
-//! last number stays and the answers go: what comes again is known to have come, is not carried out, and its
-//! client is told SESSIONEXPIRED, which is to say that it cannot know what came of it.
+//! A session begins with its client's first command (D 6.3 uses a separate entry for that). It expires after
+//! a period of silence in log time. The leader puts that period into each request, so sessions expire at the
+//! same index on every server. An expired session loses its answers but keeps its last sequence number, so
+//! duplicates are still detected.
 
 use std::collections::BTreeMap;
 
-use super::{Command, Error, REVISIONS, Response};
+use super::{Command, DEFAULT_REVISIONS, Error, Response};
 
-/// A command as its client sends it: again and again, unchanged, until there is an answer.
+/// A client's command, with the data needed to detect retries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
-    /// The client; 0 has no session, and each of its requests is carried out.
+    /// The client's id. Client 0 has no session, so its duplicates are not detected.
     pub client: u32,
-    /// Which of the client's requests it is. Each has a higher number than the one before.
+    /// Increases with each new request of the client. A retry keeps its number.
     pub sequence: u64,
-    /// The client's first request that it still waits for: answers below are not needed any more.
+    /// The oldest request that the client still waits for. Earlier answers can be dropped.
     pub first_outstanding: u64,
-    /// How long the session lives on without another request, in microseconds of log time; 0 for ever.
+    /// How long the session lasts without another request, in microseconds of log time; 0 means forever.
     pub session_timeout: u64,
-    /// How many old revisions of the store are kept from here on.
+    /// Number of old revisions that the store keeps from now on.
     pub revisions: u64,
-    /// The revision that is read, if not the latest; only for commands that read.
+    /// The revision to read; `None` for the latest. Only for read-only commands.
     pub as_of: Option<u64>,
     pub command: Command,
 }
 
 impl Request {
-    /// A command of no client, with all else as it is if nothing is said.
+    /// Creates a request with no session and default settings.
     pub fn of_nobody(command: Command) -> Request {
         let (client, sequence, first_outstanding, session_timeout) = (0, 0, 0, 0);
         Request {
@@ -46,31 +44,31 @@ impl Request {
             sequence,
             first_outstanding,
             session_timeout,
-            revisions: REVISIONS,
+            revisions: DEFAULT_REVISIONS,
             as_of: None,
             command,
         }
     }
 }
 
-/// What is promised of a request that arrives more than once.
+/// How duplicates of a request are treated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Guarantee {
-    /// It is carried out at its first entry.
+    /// Only the first entry with the request is executed.
     ExactlyOnce,
-    /// It is carried out at each of its entries. That it was is remembered, for a copy that comes once
-    /// `ExactlyOnce` is promised again.
+    /// Every entry with the request is executed. The session still records it, in case a duplicate arrives
+    /// after a switch to `ExactlyOnce`.
     AtLeastOnce,
 }
 
 /// What the store knows of one client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
-    /// The highest number carried out.
+    /// The highest sequence number executed.
     pub last_sequence: u64,
     /// The answers that the client may ask for again.
     pub answers: BTreeMap<u64, Response>,
-    /// The log time at which it expires, in microseconds; none: it does not, or it has.
+    /// The log time at which the session expires, in microseconds; `None` if it never will or already has.
     pub expires: Option<u64>,
 }
 
@@ -79,37 +77,37 @@ impl Session {
         Session { last_sequence, answers: BTreeMap::new(), expires: None }
     }
 
-    /// Its client was heard: it lives on from here.
+    /// Restarts the session's timeout.
     pub(super) fn renew(&mut self, request: &Request, now: u64) {
         self.expires =
             Some(request.session_timeout).filter(|span| *span > 0).map(|span| now.saturating_add(span));
     }
 
-    /// Whether its time has come.
+    /// Whether the session's timeout has run out.
     pub(super) fn is_due(&self, now: u64) -> bool {
         self.expires.is_some_and(|expires| expires <= now)
     }
 
-    /// Whether it has answers to keep beyond this time.
+    /// Whether the session would keep answers beyond the time `latest`.
     pub(super) fn outlives(&self, latest: u64) -> bool {
         !self.answers.is_empty() && self.expires.is_none_or(|expires| expires > latest)
     }
 
-    /// The answers go, the last number stays.
+    /// Drops the answers but keeps the last sequence number.
     pub(super) fn expire(&mut self) {
         self.answers = BTreeMap::new();
         self.expires = None;
     }
 
-    /// The answer to a request that came before, `None` to a new one.
+    /// Returns the response for a duplicate request, or `None` if the request is new.
     pub(super) fn recall(&self, sequence: u64) -> Option<Response> {
         let forgotten = || Response::Error(Error::session_expired(sequence));
         let repeated = sequence <= self.last_sequence;
         repeated.then(|| self.answers.get(&sequence).cloned().unwrap_or_else(forgotten))
     }
 
-    /// Keeps the answer to a request and forgets those that its client does not wait for. Of a request that is
-    /// carried out at each of its entries the first answer is kept.
+    /// Stores a response and drops those that the client no longer waits for. If a request is executed more
+    /// than once, its first response is kept.
     pub(super) fn remember(&mut self, request: &Request, response: Response) {
         if request.sequence >= self.last_sequence {
             self.answers = self.answers.split_off(&request.first_outstanding);
@@ -126,7 +124,8 @@ mod tests {
     use super::*;
     use crate::store::{Store, random};
 
-    /// Applies lines of `client.sequence first_outstanding command -> answer`, ` again` behind a repeated one.
+    /// Applies lines of `client.sequence first_outstanding command -> answer`. A trailing ` again` marks a
+    /// duplicate.
     fn check(guarantee: Guarantee, story: &str) -> Store {
         let mut store = Store::new();
         let lines = story.lines().map(str::trim).filter(|line| !line.is_empty());
@@ -205,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_session_expires_when_its_client_was_silent_for_long_in_log_time() {
+    fn an_idle_session_expires_in_log_time() {
         let mut store = Store::new();
         let mut check = |at: u64, line: &str, answer: &str| {
             let request = Request { session_timeout: 100, ..parse(line) };
@@ -225,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn a_shorter_time_holds_for_all_sessions_from_the_next_entry_on() {
+    fn a_shorter_timeout_applies_to_all_sessions_at_the_next_entry() {
         let mut store = Store::new();
         let mut check = |at: u64, session_timeout: u64, line: &str, answer: &str| {
             let request = Request { session_timeout, ..parse(line) };
@@ -253,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_done_without_sessions_is_not_done_again_with_them() {
+    fn duplicates_are_detected_after_sessions_are_switched_on() {
         let story = "
             1.1 1 INCR n -> 1
             1.2 2 INCR n -> 2

@@ -1,21 +1,20 @@
-//! The whole state as bytes, and what it comes down to in one number.
+//! Encodes the whole store as a snapshot, and hashes it into a digest.
 //!
-//! A server that is far behind gets the state in place of the entries that led to it (§7). All of it travels:
-//! an answer lost on the way would be a request applied twice (D 6.3). In [`octets`](super::octets):
+//! A server that is far behind gets a snapshot instead of log entries (§7). It must include the sessions, or a
+//! request could be applied twice (D 6.3). The format, in terms of [`octets`](super::octets):
 //!
 //! ```text
 //! version   1 byte     2
 //! applied, clock, revision   numbers
-//! records   number, then as many times: key bytes, revision number, deadline number or 0 for none, and
+//! records   count, then for each: key bytes, revision number, deadline number or 0 for none, and
 //!           0 and bytes for a STRING; 1, number, and fields and values for a HASH; 2, number, and members for a SET
-//! sessions  number, then as many times: client number, last sequence number, expiry number or 0 for none, and
-//!           number of answers, then as many times: sequence number, response
-//! changes   number, then as many times, up to this revision: number, and as many times: key bytes, and what it held
-//!           before, 0 for nothing, or 1 and the record as above
+//! sessions  count, then for each: client number, last sequence number, expiry number or 0 for none, and
+//!           number of answers, then for each: sequence number, response
+//! changes   count, then for each, up to this revision: count of keys, then for each: key bytes, and its previous
+//!           record: 0 for nothing, or 1 and the record as above
 //! ```
 //!
-//! Whatever has an order stands in it. So equal states have equal snapshots, and [`Store::digest`] is a hash of
-//! the snapshot: the same number on every machine.
+//! Maps and sets are sorted, so equal states have equal snapshots and the same [`Store::digest`] on every machine.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -28,7 +27,7 @@ use super::{Bytes, Record, Response, Session, Store, Value, expiry};
 pub const VERSION: u8 = 2;
 
 impl Store {
-    /// The whole state as bytes.
+    /// Encodes the whole state.
     pub fn to_snapshot(&self) -> Vec<u8> {
         let mut writer = Writer::new(VERSION);
         writer.number(self.applied);
@@ -48,7 +47,7 @@ impl Store {
         writer.bytes
     }
 
-    /// The state that these bytes are, all of them.
+    /// Decodes a snapshot. Trailing bytes are an error.
     pub fn from_snapshot(bytes: &[u8]) -> Result<Store, WireError> {
         let mut reader = Reader::new(bytes, VERSION)?;
         let (applied, clock, revision) = (reader.number()?, reader.number()?, reader.number()?);
@@ -61,12 +60,12 @@ impl Store {
         Ok(Store { applied, clock, revision, records, deadlines, sessions, changes })
     }
 
-    /// The same state, but of no client is it known what was done for it.
+    /// Returns a copy that has no sessions.
     pub fn without_sessions(&self) -> Store {
         Store { sessions: Arc::default(), ..self.clone() }
     }
 
-    /// A number that equal states share and different ones do not (FNV-1a over the snapshot).
+    /// Returns a hash of the whole state (FNV-1a of the snapshot).
     pub fn digest(&self) -> u64 {
         let step = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0000_0100_0000_01b3);
         self.to_snapshot().iter().fold(0xcbf2_9ce4_8422_2325, step)
@@ -147,23 +146,23 @@ impl Reader<'_> {
         Ok(Arc::new(Record { value, revision, deadline }))
     }
 
-    /// The changes up to a revision, with what was there before each.
+    /// Reads the list of changes, which ends at `revision`.
     fn changes(&mut self, revision: u64) -> Result<Changes, WireError> {
         let count = self.number()?;
         let Some(oldest) = revision.checked_sub(count) else {
             return Err(self.wrong(format!("{count} changes in a store of revision {revision}")));
         };
-        let changes = (oldest..revision).map(|before| self.map(|reader| reader.before(before)));
+        let changes = (oldest..revision).map(|before| self.map(|reader| reader.previous_record(before)));
         changes.map(|change| Ok(change?.into_iter().collect())).collect()
     }
 
-    /// A key, and what it held at a revision.
-    fn before(&mut self, revision: u64) -> Result<(Bytes, Option<Arc<Record>>), WireError> {
+    /// Reads a key and its record at `revision`.
+    fn previous_record(&mut self, revision: u64) -> Result<(Bytes, Option<Arc<Record>>), WireError> {
         let key = self.name()?;
         let held = match self.byte()? {
             0 => None,
             1 => Some(self.record(revision)?),
-            _ => return Err(self.wrong("neither something held before nor nothing")),
+            _ => return Err(self.wrong("the flag of a previous record must be 0 or 1")),
         };
         Ok((key, held))
     }
@@ -192,7 +191,7 @@ impl Reader<'_> {
         Ok((client, Session { last_sequence, answers, expires }))
     }
 
-    /// A number and as many pairs, in the order of their keys.
+    /// Reads a count and that many pairs. Their keys must be strictly increasing.
     fn map<K: Ord, V>(
         &mut self,
         mut pair: impl FnMut(&mut Self) -> Result<(K, V), WireError>,
@@ -225,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_is_these_bytes() {
+    fn snapshots_have_the_documented_encoding() {
         let check = |lines: &[&str], bytes: &[u8]| assert_eq!(store(lines).to_snapshot(), bytes, "{lines:?}");
         check(&[], b"\x02\x00\x00\x00\x00\x00\x00");
         check(
@@ -243,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_that_are_no_snapshot_get_the_place_and_the_reason() {
+    fn decoding_errors_give_position_and_reason() {
         let check = |bytes: &[u8], error: &str| {
             assert_eq!(Store::from_snapshot(bytes).unwrap_err().to_string(), error)
         };
@@ -269,7 +268,7 @@ mod tests {
         );
         check(
             b"\x02\x01\x00\x01\x00\x00\x01\x01\x01x\x02",
-            "byte 11: neither something held before nor nothing",
+            "byte 11: the flag of a previous record must be 0 or 1",
         );
         check(b"\x02\x01\x00\x00\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01", "byte 14: cut short");
     }
@@ -316,20 +315,20 @@ mod tests {
         }
 
         #[test]
-        fn a_beginning_is_no_snapshot(store in random::store(), cut: prop::sample::Index) {
+        fn a_truncated_snapshot_is_rejected(store in random::store(), cut: prop::sample::Index) {
             let bytes = store.to_snapshot();
             prop_assert!(Store::from_snapshot(&bytes[..cut.index(bytes.len())]).is_err());
         }
 
         #[test]
-        fn there_is_one_way_to_write_a_state(bytes in random::damaged(snapshots())) {
+        fn snapshots_are_canonical(bytes in random::damaged(snapshots())) {
             if let Ok(store) = Store::from_snapshot(&bytes) {
                 prop_assert_eq!(store.to_snapshot(), bytes);
             }
         }
 
         #[test]
-        fn any_bytes_are_survived(bytes: Vec<u8>) {
+        fn arbitrary_bytes_do_not_panic(bytes: Vec<u8>) {
             let _ = Store::from_snapshot(&bytes);
             let _ = Store::from_snapshot(&[&[VERSION], &bytes[..]].concat());
         }

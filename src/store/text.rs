@@ -1,20 +1,19 @@
-//! Bytes as text: what can be read is shown, the rest is escaped.
+//! Prints bytes as text, escaping anything unreadable.
 //!
-//! The escapes are those of the script language, `\"` `\\` `\n` `\t`, `\u{…}` for other characters that
-//! control how text is shown and are not seen themselves, and `\xHH` for a byte that is no UTF-8, so that every
-//! value has one printed form and no two values share one.
+//! The escapes are those of the script language: `\"`, `\\`, `\n`, `\t`, `\u{…}` for other invisible control
+//! characters, and `\xHH` for bytes that are not UTF-8. Different values always print differently.
 
 use std::fmt::Write;
 
-/// How many characters of a name a sentence quotes.
-const NAME: usize = 40;
+/// Maximum number of characters of a name in a message.
+const MAX_NAME_CHARS: usize = 40;
 
-/// In double quotes, as answers print values: `"a b"`.
+/// Escapes bytes and puts them in double quotes: `"a b"`.
 pub fn quoted(bytes: &[u8]) -> String {
     format!("\"{}\"", escaped(bytes))
 }
 
-/// As one would type it: `plain`, or `"in quotes"` where it has to be.
+/// Prints bytes as a word of a script: `plain`, or `"in quotes"` if necessary.
 pub fn word(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
         Ok(text) if !text.is_empty() && text.chars().all(is_plain) => text.into(),
@@ -22,16 +21,16 @@ pub fn word(bytes: &[u8]) -> String {
     }
 }
 
-/// As a word in a sentence; the end of a very long one is left out.
+/// Like [`word`], but shortens long words for use in a message.
 pub fn name(bytes: &[u8]) -> String {
-    cut(&word(bytes), NAME)
+    cut(&word(bytes), MAX_NAME_CHARS)
 }
 
-/// Without quotes around it.
+/// Escapes bytes without adding quotes.
 pub fn escaped(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
-        chunk.valid().chars().for_each(|c| push(&mut text, c));
+        chunk.valid().chars().for_each(|c| push_escaped(&mut text, c));
         for byte in chunk.invalid() {
             let _ = write!(text, "\\x{byte:02x}");
         }
@@ -39,32 +38,33 @@ pub fn escaped(bytes: &[u8]) -> String {
     text
 }
 
-/// The first characters of a text, `…` the last of them if something is left out.
-pub fn cut(text: &str, most: usize) -> String {
+/// Shortens a text to `max_chars` characters, ending in `…` if anything was cut.
+pub fn cut(text: &str, max_chars: usize) -> String {
     match text.chars().count() {
-        count if count <= most => text.into(),
-        _ => text.chars().take(most - 1).chain(['…']).collect(),
+        count if count <= max_chars => text.into(),
+        _ => text.chars().take(max_chars - 1).chain(['…']).collect(),
     }
 }
 
-fn push(text: &mut String, c: char) {
+fn push_escaped(text: &mut String, c: char) {
     match c {
         '"' => text.push_str("\\\""),
         '\\' => text.push_str("\\\\"),
         '\n' => text.push_str("\\n"),
         '\t' => text.push_str("\\t"),
-        c if is_unseen(c) => text.extend(c.escape_unicode()),
+        c if is_invisible(c) => text.extend(c.escape_unicode()),
         c => text.push(c),
     }
 }
 
-/// Control characters, and those that break lines or turn the direction of what follows them.
-fn is_unseen(c: char) -> bool {
-    let turns = matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    c.is_control() || turns || matches!(c, '\u{2028}' | '\u{2029}' | '\u{feff}')
+/// Whether `c` is a control character, a line separator, a byte order mark or a mark of text direction.
+fn is_invisible(c: char) -> bool {
+    let sets_direction =
+        matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    c.is_control() || sets_direction || matches!(c, '\u{2028}' | '\u{2029}' | '\u{feff}')
 }
 
-/// Characters that mean nothing to the script language, wherever in a word they stand.
+/// Whether `c` can appear anywhere in a word of a script without quotes.
 fn is_plain(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '.' | ':' | '/' | '-')
 }
@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_can_be_read_is_shown_and_the_rest_escaped() {
+    fn only_unreadable_bytes_are_escaped() {
         let check = |bytes: &[u8], text: &str| assert_eq!(escaped(bytes), text);
         check(b"", "");
         check(b"a b", "a b");
@@ -101,12 +101,12 @@ mod tests {
 
     #[test]
     fn a_long_name_is_cut() {
-        assert_eq!(name(&[b'a'; 1000]).chars().count(), NAME);
+        assert_eq!(name(&[b'a'; 1000]).chars().count(), MAX_NAME_CHARS);
         assert_eq!(cut("abcd", 4), "abcd");
         assert_eq!(cut("abcde", 4), "abc…");
     }
 
-    /// The bytes of a quoted text, read back by other means: one escape after the other.
+    /// Reverses [`escaped`], independently of the script parser.
     fn unescaped(text: &str) -> Vec<u8> {
         let Some((plain, rest)) = text.split_once('\\') else {
             return text.into();
@@ -127,13 +127,13 @@ mod tests {
 
     proptest! {
         #[test]
-        fn nothing_is_lost(bytes: Vec<u8>) {
+        fn escaping_round_trips(bytes: Vec<u8>) {
             prop_assert_eq!(unescaped(&escaped(&bytes)), bytes);
         }
 
         #[test]
-        fn nothing_stays_unseen(text: String) {
-            prop_assert!(!escaped(text.as_bytes()).chars().any(is_unseen));
+        fn no_invisible_character_survives_escaping(text: String) {
+            prop_assert!(!escaped(text.as_bytes()).chars().any(is_invisible));
         }
     }
 }

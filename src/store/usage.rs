@@ -1,28 +1,25 @@
-//! The one table of the commands: errors, help, completion and the reference are made from it.
+//! The table of commands, from which errors, help, completion and the reference are generated.
 
-/// How one command is used.
+/// The documentation of one command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Usage {
-    /// Its name, in capitals.
+    /// The name, in capitals.
     pub name: &'static str,
-    /// Its name and arguments; a `…` at the end says that the last one may be repeated, and what stands in
-    /// brackets may be left out.
+    /// The name and arguments. A final `…` means that the last argument may repeat; brackets mean optional.
     pub usage: &'static str,
-    /// What it does, in one sentence.
     pub summary: &'static str,
-    /// What it answers.
+    /// A description of the response.
     pub answer: &'static str,
-    /// Lines to try.
     pub examples: &'static [&'static str],
 }
 
 impl Usage {
-    /// The usage of the command of this name, written in either case.
+    /// Looks up a command by name, ignoring case.
     pub fn of(name: &[u8]) -> Option<&'static Usage> {
         USAGES.iter().find(|usage| usage.name.as_bytes().eq_ignore_ascii_case(name))
     }
 
-    /// What stands behind the name: `key`, `value`.
+    /// Returns the names of the arguments, such as `key` and `value`.
     pub fn arguments(&self) -> impl Iterator<Item = &'static str> {
         let words = self.usage.split(' ').skip(1).filter(|word| *word != "…");
         words.map(|word| word.trim_matches(['[', ']']))
@@ -34,7 +31,7 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "SET",
         usage: "SET key value [TTL duration]",
-        summary: "Sets a key to a value, in place of the one it had; the key expires when so much log time has passed, \
+        summary: "Sets a key, replacing its value. With TTL the key expires after that much log time, \
                   and without TTL it does not expire.",
         answer: "OK",
         examples: &["SET x 1", "SET greeting \"hello, world\"", "SET x 1 TTL 500ms"],
@@ -49,7 +46,7 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "DEL",
         usage: "DEL key …",
-        summary: "Removes keys, of whatever type they are.",
+        summary: "Removes keys of any type.",
         answer: "how many keys were removed",
         examples: &["DEL x", "DEL x y"],
     },
@@ -57,7 +54,7 @@ pub const USAGES: &[Usage] = &[
         name: "HSET",
         usage: "HSET key field:value …",
         summary: "Sets fields of a hash; the first `:` of each word ends the field's name. If a word has no `:`, fields and \
-                  values take turns.",
+                  values alternate.",
         answer: "how many fields are new",
         examples: &["HSET user name:ada", "HSET user name:ada \"home:12 St James's Square\""],
     },
@@ -71,7 +68,7 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "HDEL",
         usage: "HDEL key field …",
-        summary: "Removes fields of a hash; with its last field the hash is gone.",
+        summary: "Removes fields of a hash. An empty hash is deleted.",
         answer: "how many fields were removed",
         examples: &["HDEL user name", "HDEL user name home"],
     },
@@ -92,21 +89,21 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "SDEL",
         usage: "SDEL key member …",
-        summary: "Removes members of a set; with its last member the set is gone.",
+        summary: "Removes members of a set. An empty set is deleted.",
         answer: "how many members were removed",
         examples: &["SDEL tag a", "SDEL tag a b"],
     },
     Usage {
         name: "EXPIRE",
         usage: "EXPIRE key duration",
-        summary: "Lets a key of any type expire when so much log time has passed.",
+        summary: "Makes a key of any type expire after that much log time.",
         answer: "1, or 0 if there is no such key",
         examples: &["EXPIRE x 500ms"],
     },
     Usage {
         name: "PERSIST",
         usage: "PERSIST key",
-        summary: "Lets a key not expire.",
+        summary: "Removes a key's time to live.",
         answer: "1, or 0 if it would not have expired",
         examples: &["PERSIST x"],
     },
@@ -120,28 +117,28 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "INCR",
         usage: "INCR key [n]",
-        summary: "Adds n, or 1, to the whole number that a key holds; a key that is not there counts as 0. A sum beyond 64 bits is refused.",
+        summary: "Adds n (default 1) to a key's number; a missing key counts as 0. A sum beyond 64 bits is refused.",
         answer: "the sum",
         examples: &["INCR visits", "INCR visits 10", "INCR visits -1"],
     },
     Usage {
         name: "APPEND",
         usage: "APPEND key value",
-        summary: "Puts a value behind the one that a key holds.",
-        answer: "how many bytes it has now",
+        summary: "Appends to a key's value.",
+        answer: "the new length in bytes",
         examples: &["APPEND x 1"],
     },
     Usage {
         name: "CAS",
         usage: "CAS key expected new",
-        summary: "Sets a key if it holds what is expected; nil expects that there is no such key.",
+        summary: "Sets a key only if it holds the expected value; nil means that the key must not exist.",
         answer: "yes, or no if it holds something else",
         examples: &["CAS x 1 2", "CAS x nil 1"],
     },
     Usage {
         name: "GETDEL",
         usage: "GETDEL key",
-        summary: "Removes a key and tells what it held.",
+        summary: "Removes a key and returns its value.",
         answer: "the value, or nil",
         examples: &["GETDEL x"],
     },
@@ -155,28 +152,28 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "EXISTS",
         usage: "EXISTS key …",
-        summary: "Counts which of the keys are there, one named twice twice.",
+        summary: "Counts how many of the keys exist; a repeated key counts each time.",
         answer: "how many",
         examples: &["EXISTS x", "EXISTS x y"],
     },
     Usage {
         name: "TYPE",
         usage: "TYPE key",
-        summary: "Asks of which type a key is.",
+        summary: "Reads the type of a key.",
         answer: "\"string\", \"hash\", \"set\", or none if there is no such key",
         examples: &["TYPE x"],
     },
     Usage {
         name: "KEYS",
         usage: "KEYS [prefix]",
-        summary: "Lists the keys that begin so, or all, in order; a `*` may end the prefix.",
+        summary: "Lists all keys, or those with a prefix, in order; a `*` may end the prefix.",
         answer: "the keys, or none",
         examples: &["KEYS", "KEYS user"],
     },
     Usage {
         name: "HGETALL",
         usage: "HGETALL key",
-        summary: "Lists the fields of a hash, each with its value behind it.",
+        summary: "Lists the fields of a hash, each followed by its value.",
         answer: "fields and values, or none",
         examples: &["HGETALL user"],
     },
@@ -211,28 +208,28 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "HISTORY",
         usage: "HISTORY key",
-        summary: "Lists what a key held and holds, each from a revision on, as far back as revisions are kept.",
-        answer: "revisions, each with the value behind it, nil where the key was not there; or none",
+        summary: "Lists a key's past and present values, as far back as revisions are kept.",
+        answer: "revisions, each followed by the new value (nil if the key was removed); or none",
         examples: &["HISTORY x"],
     },
     Usage {
         name: "MULTI",
         usage: "MULTI command; … EXEC",
-        summary: "Does several commands as one: one entry and one revision, whole or not at all. If one of them is refused, none is done.",
-        answer: "what each of them answers, parted by `;`, or the error of the one that was refused",
+        summary: "Runs several commands atomically, as one entry and one revision. If one fails, none takes effect.",
+        answer: "their results, separated by `;`, or the first error",
         examples: &["MULTI SET x 1; INCR visits EXEC", "MULTI CAS x 1 2; GET y EXEC"],
     },
     Usage {
         name: "WATCH",
         usage: "WATCH key | PREFIX prefix",
-        summary: "Asks that the client be told every change of a key, or of all keys that begin so, from now on: in order, and once.",
-        answer: "the revision from which on it watches",
+        summary: "Asks for every future change to a key, or to all keys with a prefix. Each arrives once, in order.",
+        answer: "the revision at which the watch starts",
         examples: &["WATCH x", "WATCH PREFIX user"],
     },
     Usage {
         name: "UNWATCH",
         usage: "UNWATCH",
-        summary: "Asks that the client be told of changes no more.",
+        summary: "Asks to stop watching.",
         answer: "OK",
         examples: &["UNWATCH"],
     },

@@ -1,7 +1,7 @@
-//! What a key holds: a STRING, a HASH or a SET.
+//! The three types of value: STRING, HASH and SET.
 //!
-//! The methods here know the three types and nothing of keys. Asked for what its type does not have, a value
-//! says `None` and stays as it is; the machine makes WRONGTYPE of that.
+//! A method that is called on the wrong type returns `None` and changes nothing. The store reports that as
+//! WRONGTYPE.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -16,7 +16,7 @@ pub enum Value {
     Set(BTreeSet<Bytes>),
 }
 
-/// The types.
+/// The type of a [`Value`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
     String,
@@ -24,18 +24,17 @@ pub enum Kind {
     Set,
 }
 
-/// What the store keeps of one key.
+/// A key's value and metadata.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
     pub value: Value,
-    /// The revision that last changed it.
+    /// The revision that last changed the key.
     pub revision: u64,
-    /// The log time at which it expires, in microseconds; none: it does not.
+    /// The log time at which the key expires, in microseconds; `None` if it never does.
     pub deadline: Option<u64>,
 }
 
 impl Value {
-    /// The value of this type that nothing was put into.
     pub fn empty(kind: Kind) -> Value {
         match kind {
             Kind::String => Value::String(Bytes::new()),
@@ -44,7 +43,6 @@ impl Value {
         }
     }
 
-    /// Its type.
     pub fn kind(&self) -> Kind {
         match self {
             Value::String(_) => Kind::String,
@@ -53,7 +51,7 @@ impl Value {
         }
     }
 
-    /// Whether a key that holds it is gone: a hash without fields, a set without members.
+    /// Whether this is an empty hash or set, whose key must be deleted.
     pub fn is_gone(&self) -> bool {
         match self {
             Value::String(_) => false,
@@ -85,7 +83,7 @@ impl Value {
         Some(())
     }
 
-    /// Puts more behind a STRING; how many bytes it has then.
+    /// Appends to a STRING and returns its new length.
     pub(super) fn append(&mut self, more: &[u8]) -> Option<usize> {
         let Value::String(bytes) = self else {
             return None;
@@ -94,7 +92,7 @@ impl Value {
         Some(bytes.len())
     }
 
-    /// How many of the fields are new.
+    /// Sets fields of a HASH and returns how many are new.
     pub(super) fn put_fields(&mut self, new: &[(Bytes, Bytes)]) -> Option<usize> {
         let Value::Hash(fields) = self else {
             return None;
@@ -104,7 +102,7 @@ impl Value {
         Some(fields.len() - before)
     }
 
-    /// How many of the fields were there.
+    /// Removes fields of a HASH and returns how many existed.
     pub(super) fn remove_fields(&mut self, old: &[Bytes]) -> Option<usize> {
         let Value::Hash(fields) = self else {
             return None;
@@ -112,7 +110,7 @@ impl Value {
         Some(old.iter().filter(|field| fields.remove(*field).is_some()).count())
     }
 
-    /// How many of the members are new.
+    /// Adds members to a SET and returns how many are new.
     pub(super) fn put_members(&mut self, new: &[Bytes]) -> Option<usize> {
         let Value::Set(members) = self else {
             return None;
@@ -122,7 +120,7 @@ impl Value {
         Some(members.len() - before)
     }
 
-    /// How many of the members were there.
+    /// Removes members of a SET and returns how many existed.
     pub(super) fn remove_members(&mut self, old: &[Bytes]) -> Option<usize> {
         let Value::Set(members) = self else {
             return None;

@@ -1,15 +1,15 @@
-//! What a watcher is told: every change of a key, or of all keys that begin so, in order.
+//! Watches: reports of every change to a key or prefix, in order.
 //!
-//! A watcher names the last revision that it knows and is told what happened after it. So it is told everything
-//! once, whichever server it asks, as long as those revisions are kept; if some are compacted it is told that.
-//! (etcd's watch works so; Redis's WATCH is another thing, the condition of an EXEC.)
+//! A watcher sends the last revision that it knows and receives the changes after it. So it sees each change
+//! once, whichever server it asks. If some revisions are already compacted, the report says so. This is like
+//! etcd's watch, and unrelated to Redis's `WATCH`.
 
 use std::fmt;
 
 use super::revisions::before;
 use super::{Bytes, Record, Store, Value, text};
 
-/// What is watched: a key, or with `prefix` all keys that begin so.
+/// The target of a watch: the key `name` or, if `prefix` is set, all keys that start with it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Watched {
     pub name: Bytes,
@@ -18,70 +18,74 @@ pub struct Watched {
 
 /// A change of one key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Told {
+pub struct KeyChange {
     pub revision: u64,
     pub key: Bytes,
-    /// What it holds since; none: it is gone.
+    /// The new value; `None` if the key was removed.
     pub value: Option<Value>,
 }
 
-/// What happened to what is watched, after one revision and up to another.
+#[doc(hidden)]
+pub use KeyChange as Told;
+
+/// The changes to watched keys within a range of revisions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Report {
     /// The last revision that the watcher knew.
     pub after: u64,
-    /// The last that it knows with this.
+    /// The last revision that this report covers.
     pub upto: u64,
-    /// What happened up to this revision is compacted: it cannot be told.
+    /// If set, the changes up to this revision are compacted and cannot be reported.
     pub missed: Option<u64>,
-    /// All changes beside that, in order.
-    pub told: Vec<Told>,
+    /// The changes after `missed`, oldest first.
+    pub told: Vec<KeyChange>,
 }
 
 impl Watched {
-    /// Whether it covers this key.
+    /// Whether the watch includes this key.
     pub fn covers(&self, key: &[u8]) -> bool {
         if self.prefix { key.starts_with(&self.name) } else { key == self.name }
     }
 }
 
 impl Store {
-    /// What happened after a revision to what is watched; about `most` changes of it at most.
-    pub fn report(&self, watched: &Watched, after: u64, most: usize) -> Report {
+    /// Reports the changes to watched keys after a revision. Stops after `limit` changes, but never within a
+    /// revision.
+    pub fn report(&self, watched: &Watched, after: u64, limit: usize) -> Report {
         let oldest = self.oldest_revision();
         let missed = Some(oldest).filter(|oldest| *oldest > after);
         let mut report = Report { after, upto: missed.unwrap_or(after), missed, told: Vec::new() };
         let known = report.upto;
         let later = (oldest + 1..).zip(self.changes.iter()).skip_while(|(revision, _)| *revision <= known);
         for (revision, change) in later {
-            if report.told.len() >= most {
+            if report.told.len() >= limit {
                 break;
             }
             let covered = change.iter().map(|(key, _)| key).filter(|key| watched.covers(key));
-            report.told.extend(covered.map(|key| self.told(key, revision)));
+            report.told.extend(covered.map(|key| self.change_at(key, revision)));
             report.upto = revision;
         }
         report
     }
 
-    /// What a key held since a change of it.
-    fn told(&self, key: &Bytes, revision: u64) -> Told {
-        let later = self.changes.from((revision - self.oldest_revision()) as usize);
+    /// Returns the value that a key got at a revision.
+    fn change_at(&self, key: &Bytes, revision: u64) -> KeyChange {
+        let later = self.changes.iter_from((revision - self.oldest_revision()) as usize);
         let held_before = later.filter_map(|change| before(change, key)).next();
         let held: Option<&Record> = held_before.map_or_else(|| self.get(key), |record| record.as_deref());
-        Told { revision, key: key.clone(), value: held.map(|record| record.value.clone()) }
+        KeyChange { revision, key: key.clone(), value: held.map(|record| record.value.clone()) }
     }
 }
 
-/// As it stands behind `WATCH`.
+/// Prints the arguments of `WATCH`.
 impl fmt::Display for Watched {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", if self.prefix { "PREFIX " } else { "" }, text::word(&self.name))
     }
 }
 
-/// `x=1`, `-x` for what is gone; a hash with its fields, a set with its members.
-impl fmt::Display for Told {
+/// Prints `x=1` for a string, `h.k=1` for a hash, `s/a` for a set and `-x` for a removed key.
+impl fmt::Display for KeyChange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let key = text::word(&self.key);
         let list = |words: Vec<String>| words.join(",");
@@ -123,11 +127,11 @@ mod tests {
     }
 
     #[test]
-    fn a_report_tells_what_happened_since() {
+    fn a_report_lists_the_changes_after_a_revision() {
         let lines = ["SET x 1", "SET xy 2", "MULTI SET x 2; HSET h k:1 EXEC", "DEL x h", "SSET h a", "GET x"];
-        let check = |name: &str, prefix: bool, after: u64, most: usize, expected: &str| {
+        let check = |name: &str, prefix: bool, after: u64, limit: usize, expected: &str| {
             let watched = Watched { name: name.into(), prefix };
-            assert_eq!(printed(&store(9, &lines).report(&watched, after, most)), expected);
+            assert_eq!(printed(&store(9, &lines).report(&watched, after, limit)), expected);
         };
         check("x", false, 0, 9, "1:x=1 3:x=2 4:-x upto 5");
         check("x", true, 0, 9, "1:x=1 2:xy=2 3:x=2 4:-x upto 5");
@@ -141,7 +145,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn whoever_asks_in_pieces_is_told_everything_once(commands in random::commands(), most in 1..5usize) {
+        fn successive_reports_list_each_change_once(commands in random::commands(), limit in 1..5usize) {
             let mut store = Store::new();
             for (command, index) in commands.into_iter().zip(1..) {
                 store.apply(index, 1000 * index, &Request::of_nobody(command), Guarantee::ExactlyOnce);
@@ -149,7 +153,7 @@ mod tests {
             let watched = Watched { name: b"a".into(), prefix: false };
             let (mut told, mut known) = (Vec::new(), 0);
             while known < store.revision() {
-                let report = store.report(&watched, known, most);
+                let report = store.report(&watched, known, limit);
                 prop_assert!(report.after == known && report.upto > known);
                 told.extend(report.told.into_iter().map(|told| (told.revision, told.value)));
                 known = report.upto;

@@ -1,10 +1,10 @@
-//! Whatever is wrong is answered with where, what and what was expected; nothing else happens.
+//! Invalid scripts get an error that gives the position, the problem and what was expected.
 
 use raftarium::script::Script;
 use raftarium::script::run::{Nobody, run};
 use raftarium::store::USAGES;
 
-/// A script of one faulty line, and the whole answer: the place and message, and the carets.
+/// Checks the error for a one-line script: its column and message, and the carets below the line.
 fn check(line: &str, answer: &str, carets: &str) {
     check_all(line, &format!("test:1:{answer}\n  1 | {line}\n    | {carets}"));
 }
@@ -14,7 +14,7 @@ fn check_all(text: &str, answer: &str) {
     assert_eq!(error.explain("test"), answer);
 }
 
-/// A script that can be read, and the answers to the expectations that fail in it.
+/// Runs a valid script and checks the messages of its failures.
 fn check_run(text: &str, answers: &[&str]) {
     let script = Script::parse(text).unwrap_or_else(|error| panic!("{}", error.explain("test")));
     let report = run(&script, &mut Nobody);
@@ -135,7 +135,7 @@ fn values_out_of_range() {
 }
 
 #[test]
-fn what_is_missing_or_too_much() {
+fn missing_and_extra_arguments() {
     check("kill", "5: expected a server: `kill S1`", "    ^");
     check("kill S1 frob", "9: frob is too much here: `kill S1`", "        ^^^^");
     check("cut S1", "7: expected -> or -: `cut S1 -> S2`", "      ^");
@@ -175,7 +175,7 @@ fn what_is_missing_or_too_much() {
 }
 
 #[test]
-fn store_commands_are_answered_with_their_usage() {
+fn errors_in_store_commands_show_the_usage() {
     check("SET x", "6: `SET` needs a value: `SET key value [TTL duration]`", "     ^");
     check("c2: HSET h k", "12: k has no `:`: `HSET key field:value …`", "           ^");
     check(
@@ -210,7 +210,7 @@ fn store_commands_are_answered_with_their_usage() {
 }
 
 #[test]
-fn several_commands_are_answered_at_the_one_at_fault() {
+fn errors_in_multi_point_at_the_faulty_command() {
     check(
         "MULTI SET x 1; INCR y z EXEC",
         "23: expected a whole number of 64 bits, found z: `INCR key [n]`",
@@ -226,11 +226,11 @@ fn several_commands_are_answered_at_the_one_at_fault() {
         "14: expected a store command here, as in `MULTI SET x 1; INCR n EXEC`",
         "             ^^^^",
     );
-    check("MULTI GET x; HISTORY x EXEC", "14: `HISTORY` cannot stand in a `MULTI`", "             ^^^^^^^");
+    check("MULTI GET x; HISTORY x EXEC", "14: `HISTORY` is not allowed in a `MULTI`", "             ^^^^^^^");
 }
 
 #[test]
-fn every_command_asks_for_what_is_missing_and_refuses_what_is_too_much() {
+fn every_command_rejects_missing_and_extra_arguments() {
     for usage in USAGES {
         let is_whole = ["KEYS", "UNWATCH"].contains(&usage.name);
         assert_eq!(Script::parse(usage.name).is_ok(), is_whole, "{}", usage.name);
@@ -281,7 +281,7 @@ fn keys_and_values_have_a_limit() {
 }
 
 #[test]
-fn all_errors_are_told_once_in_order() {
+fn all_errors_are_reported_once_in_order() {
     let text = "kill S9\ncase \"a\"\nfrob\nkill S8\ncase \"b\"\nkill S1";
     check_all(
         text,
@@ -292,7 +292,7 @@ fn all_errors_are_told_once_in_order() {
 }
 
 #[test]
-fn what_no_run_could_reach_is_not_given() {
+fn given_refuses_unreachable_states() {
     check_run(
         "given S1 term=1 log=2\nexpect S1 term=0",
         &[
@@ -301,7 +301,7 @@ fn what_no_run_could_reach_is_not_given() {
     );
     check_run("given S1 term=1 log=2\nexpect refused\nexpect S1 term=0", &[]);
     check_run("given S1 log=1 commit=2\nexpect refused", &[]);
-    // Each for itself is possible; together they break log-matching.
+    // Each log is possible by itself; together they violate log-matching.
     let text = "given S1 log=1,\"2:SET x 1\"\ngiven S2 log=1,\"2:SET x 2\"\nexpect refused\nexpect S1 last=2\nexpect S2 last=0";
     check_run(text, &[]);
     check_run(
@@ -311,13 +311,13 @@ fn what_no_run_could_reach_is_not_given() {
 }
 
 #[test]
-fn what_cannot_be_done_now_is_refused() {
+fn statements_that_are_impossible_now_are_refused() {
     check_run(
         "kill S1\nkill S1\nexpect S1 state=crashed",
         &["test:2:1: refused: S1 is down\n  2 | kill S1\n    | ^^^^^^^"],
     );
     check_run("start S1\nexpect refused\nkill S1\nexpect not refused", &[]);
-    // It counts as expected only if that is said at once.
+    // `expect refused` only excuses the statement right before it.
     check_run(
         "start S1\nexpect safe\nexpect refused",
         &["test:1:1: refused: S1 runs already\n  1 | start S1\n    | ^^^^^^^^"],
@@ -327,7 +327,7 @@ fn what_cannot_be_done_now_is_refused() {
 }
 
 #[test]
-fn what_is_refused_whole_may_be_expected_to_be() {
+fn expect_refused_covers_invalid_arguments() {
     check_run(
         "kill S9\nexpect refused\nset loss=200%\nexpect refused\nset timers=off\nexpect not leader",
         &[],
@@ -341,7 +341,7 @@ fn what_is_refused_whole_may_be_expected_to_be() {
         "add S4\nexpect refused\nkill S4",
         &["test:3:1: refused: unknown server S4 (this cluster has S1…S3)\n  3 | kill S4\n    | ^^^^^^^"],
     );
-    // But no slip of the pen is.
+    // It doesn't cover a misspelled statement.
     check_all(
         "kil S1\nexpect refused",
         "test:1:1: unknown statement kil; did you mean kill?\n  1 | kil S1\n    | ^^^",
