@@ -1,10 +1,8 @@
-//! Two runs, one beside the other: until when they are the same, what differs first, and what came of each in
-//! numbers.
+//! Compares two runs: finds their first difference and collects statistics for each.
 //!
-//! A run is compared event by event, so two runs with the same seed are the same until what was done to one of
-//! them makes a difference, however late that shows.
+//! Runs are compared event by event, so a different setting shows up only where it first has an effect.
 
-mod apart;
+mod contrast;
 mod counts;
 
 use crate::raft::Time;
@@ -15,52 +13,50 @@ use crate::words;
 
 pub use counts::Counts;
 
-/// An event, and whether an invariant broke in it.
+/// An event, and whether it violated an invariant.
 #[derive(Clone, Debug)]
 pub struct Happened {
-    /// The event.
     pub event: Event,
-    /// Whether an invariant broke in it.
     pub broke: bool,
 }
 
-/// What came of comparing two runs.
+/// The result of comparing two runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
-    /// So many events are the same in both.
+    /// Number of events before the first difference.
     pub same: usize,
-    /// The latest of them.
+    /// The time of the last common event.
     pub until: Time,
-    /// The first that is not; none: the runs are the same.
+    /// The first difference; `None` if the runs are the same.
     pub first: Option<Difference>,
-    /// What came of each.
+    /// The statistics of each run.
     pub counts: [Counts; 2],
 }
 
-/// Where two runs part.
+/// The first pair of events that differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The moment, the earlier of the two.
+    /// The time of the earlier event.
     pub at: Time,
-    /// The first event in each that is not in the other, with its moment; none: it has no more events.
+    /// The time and description of each run's event; `None` for a run that has ended.
     pub events: [Option<(Time, String)>; 2],
 }
 
-/// Compares two recordings up to a moment each, but no more than so many events of each.
+/// Compares two recordings, each up to its given time and for at most `max_events` events.
 ///
 /// # Errors
 /// If one of them cannot be set up.
 pub fn recordings(
     left: (&Recording, Time),
     right: (&Recording, Time),
-    most: usize,
+    max_events: usize,
 ) -> Result<Comparison, Refused> {
     let mut comparison = Comparison::default();
-    // Until something else was done in one of them it is one run, and happens once.
+    // Simulate the common beginning only once.
     let mut one = Player::open(left.0.clone())?;
-    let parting = parting(left.0, right.0).min(left.1).min(right.1);
-    let before = |player: &Player| player.next_at().is_some_and(|at| at < parting);
-    while comparison.same < most
+    let diverges_at = divergence_time(left.0, right.0).min(left.1).min(right.1);
+    let before = |player: &Player| player.next_at().is_some_and(|at| at < diverges_at);
+    while comparison.same < max_events
         && before(&one)
         && let Some(happened) = step(&mut one)
     {
@@ -73,13 +69,17 @@ pub fn recordings(
     if let Some(event) = one.events().last() {
         other.seek_event(event.id);
     }
-    let rest = most - comparison.same;
-    go_on(&mut comparison, happen(one, left.1).take(rest), happen(other, right.1).take(rest));
+    let rest = max_events - comparison.same;
+    compare_rest(
+        &mut comparison,
+        events_until(one, left.1).take(rest),
+        events_until(other, right.1).take(rest),
+    );
     Ok(comparison)
 }
 
-/// The moment before which nothing else was done in one than in the other.
-fn parting(left: &Recording, right: &Recording) -> Time {
+/// Returns the time of the first statement that differs, or 0 if the setups differ.
+fn divergence_time(left: &Recording, right: &Recording) -> Time {
     if left.setup != right.setup {
         return Time(0);
     }
@@ -94,22 +94,22 @@ fn step(player: &mut Player) -> Option<Happened> {
     Some(Happened { event, broke })
 }
 
-/// What happens from here up to a moment.
-fn happen(mut player: Player, end: Time) -> impl Iterator<Item = Happened> {
+/// Yields the player's events up to `end`.
+fn events_until(mut player: Player, end: Time) -> impl Iterator<Item = Happened> {
     std::iter::from_fn(move || {
         player.next_at().is_some_and(|at| at <= end).then(|| step(&mut player)).flatten()
     })
 }
 
-/// Compares what happened in two runs.
+/// Compares two sequences of events.
 pub fn events(left: impl Iterator<Item = Happened>, right: impl Iterator<Item = Happened>) -> Comparison {
     let mut comparison = Comparison::default();
-    go_on(&mut comparison, left, right);
+    compare_rest(&mut comparison, left, right);
     comparison
 }
 
-/// Goes on to compare: what happens in two runs from here on.
-fn go_on(
+/// Adds the remaining events of both runs to a comparison.
+fn compare_rest(
     comparison: &mut Comparison,
     mut left: impl Iterator<Item = Happened>,
     mut right: impl Iterator<Item = Happened>,
@@ -135,15 +135,18 @@ fn go_on(
 
 fn difference(left: Option<&Happened>, right: Option<&Happened>) -> Difference {
     let moments = left.iter().chain(&right).map(|happened| happened.event.at);
-    let told = |one: Option<&Happened>, other: Option<&Happened>| {
+    let describe = |one: Option<&Happened>, other: Option<&Happened>| {
         let (event, other) = (&one?.event, other.map(|other| &other.event));
-        Some((event.at, apart::tell(event, other)))
+        Some((event.at, contrast::describe(event, other)))
     };
-    Difference { at: moments.min().unwrap_or_default(), events: [told(left, right), told(right, left)] }
+    Difference {
+        at: moments.min().unwrap_or_default(),
+        events: [describe(left, right), describe(right, left)],
+    }
 }
 
 impl Comparison {
-    /// The first difference in a sentence or two; `names` are those of the two runs.
+    /// Describes the first difference, calling the runs by `names`.
     pub fn sentence(&self, names: [&str; 2]) -> String {
         let Some(first) = &self.first else {
             let count = self.same;
@@ -163,7 +166,7 @@ impl Comparison {
         format!("{begin}{}{}", side(&first.events[0], names[0]), side(&first.events[1], names[1]))
     }
 
-    /// The counts side by side: what is counted, and how much it is in each.
+    /// Returns the statistics as rows of label, left value and right value.
     pub fn table(&self) -> Vec<(&'static str, String, String)> {
         let [left, right] = &self.counts;
         left.rows()
@@ -182,7 +185,7 @@ mod tests {
     use crate::script::Line;
     use crate::sim::statement::{Setup, Statement};
 
-    /// What is recorded of these statements, half a second apart, and when it ends.
+    /// Records these statements half a second apart. Returns the recording and its end.
     fn recorded(lines: &[&str]) -> (Recording, Time) {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in lines {
@@ -200,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_is_as_itself() {
+    fn a_run_equals_itself() {
         let same = compare(&["SET x 1"], &["SET x 1"]);
         assert_eq!(same.first, None);
         assert_eq!(same.counts[0], same.counts[1]);
@@ -209,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_difference_is_what_was_done() {
+    fn the_first_difference_is_the_differing_statement() {
         let found = compare(&["SET x 1", "kill S1"], &["SET x 1", "pause S2"]);
         let first = found.first.clone().unwrap();
         assert_eq!(first.at, Time(1_000_000));
@@ -220,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn a_setting_makes_a_difference_where_it_is_first_felt() {
+    fn settings_and_extra_statements_are_differences() {
         let found = compare(&["set fsync=0ms"], &["set fsync=1ms"]);
         assert_eq!(found.first.as_ref().unwrap().at, Time(500_000));
         let longer = compare(&[], &["SET x 1"]);
@@ -233,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn two_runs_that_part_are_not_told_by_the_same_words() {
+    fn differing_events_get_different_descriptions() {
         let lines = ["kill S1", "SET x 1", "SET x 2", "start S1"];
         for setting in ["fsync=2..3ms", "reads=lease stickiness=on", "latency=12..15ms", "checkquorum=on"] {
             let (own, end) = recorded(&lines);

@@ -1,9 +1,7 @@
-//! What a run measures: elections and terms, how long commits take, what they cost, and whether the cluster
-//! could be used. Read off the events, in buckets of time.
+//! Statistics over time: elections, terms, commit latency, network traffic and availability.
 //!
-//! However long the run, there are at most [`MOST`] buckets: when they are full, each is made as wide as two.
-//! A copy shares its buckets with what it was copied from, so that a player can keep one for each moment that
-//! it goes back to.
+//! Events are counted in at most [`MAX_BUCKETS`] buckets of time; when these run out, neighbours are merged.
+//! Clones share their buckets, so a player can cheaply keep a copy for each keyframe.
 
 mod availability;
 mod csv;
@@ -24,51 +22,53 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, News, Trigger};
 use crate::sim::packet::Body;
 
-/// So many buckets there are at the most; an even number.
-pub const MOST: usize = 240;
-/// How wide a bucket is at first.
-const FIRST_WIDTH: Micros = Micros::millis(10);
+/// Maximum number of buckets. Must be even.
+pub const MAX_BUCKETS: usize = 240;
+#[doc(hidden)]
+pub use MAX_BUCKETS as MOST;
 
-/// What a run measured so far.
+const INITIAL_BUCKET_WIDTH: Micros = Micros::millis(10);
+
+/// The statistics of a run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Figures {
     width: Micros,
     buckets: Vec<Arc<Bucket>>,
-    /// Up to when availability is counted.
+    /// The time up to which availability has been counted.
     until: Time,
     availability: Availability,
     term: Term,
-    /// When leaders appended what is not applied anywhere yet.
+    /// When each entry was appended by its leader. Entries are removed once any server applies them.
     appended: BTreeMap<(Index, Term), Time>,
     /// The last entry that any server applied.
     applied: Index,
 }
 
-/// What was measured in one stretch of time.
+/// The statistics of one interval.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bucket {
     /// Elections that were begun.
     pub elections: u32,
     /// Elections that were won.
     pub won: u32,
-    /// The highest term that any server was in, up to its end.
+    /// The highest term of any server so far.
     pub term: Term,
-    /// Commands that were committed: applied for the first time at any server.
+    /// Commands committed, counted when the first server applies them.
     pub commands: u32,
-    /// How long each of them took from its leader's append on, in microseconds.
+    /// The time from the leader's append until a command is first applied, in microseconds.
     pub latency: Spread,
-    /// Messages from server to server, copies that a link made not counted.
+    /// Messages between servers, without duplicates made by the network.
     pub messages: u64,
-    /// Their bytes.
+    /// The encoded size of those messages.
     pub bytes: u64,
-    /// For how long it was how available, in the order of [`Availability::ALL`].
+    /// The time spent in each state of [`Availability::ALL`].
     pub time: [Micros; 3],
 }
 
 impl Default for Figures {
     fn default() -> Figures {
         Figures {
-            width: FIRST_WIDTH,
+            width: INITIAL_BUCKET_WIDTH,
             buckets: Vec::new(),
             until: Time(0),
             availability: Availability::NoLeader,
@@ -80,56 +80,56 @@ impl Default for Figures {
 }
 
 impl Figures {
-    /// The buckets from the run's beginning on, each with the moment at which it begins.
+    /// Iterates over the buckets and their start times, oldest first.
     pub fn buckets(&self) -> impl Iterator<Item = (Time, &Bucket)> {
-        self.buckets.iter().enumerate().map(|(place, bucket)| (self.begin(place), &**bucket))
+        self.buckets.iter().enumerate().map(|(position, bucket)| (self.start_of(position), &**bucket))
     }
 
-    /// How wide each of them is.
+    /// The duration of each bucket.
     pub fn width(&self) -> Micros {
         self.width
     }
 
-    /// The same up to a later moment, since when nothing happened.
+    /// Returns a copy extended to `now`, assuming no further events.
     pub fn up_to(&self, now: Time) -> Figures {
         let mut figures = self.clone();
         figures.pass_to(now);
         figures
     }
 
-    /// The moment up to which it was measured: that of the latest event, if nobody asked for a later one.
+    /// The time of the latest event, or the time given to [`Figures::up_to`].
     pub fn until(&self) -> Time {
         self.until
     }
 
-    /// The same in at most so many wider buckets, for a table.
-    pub fn coarser(&self, most: usize) -> Figures {
+    /// Returns a copy merged into at most `max_buckets` buckets.
+    pub fn coarser(&self, max_buckets: usize) -> Figures {
         let mut figures = self.clone();
-        while figures.buckets.len() > most.max(1) {
+        while figures.buckets.len() > max_buckets.max(1) {
             figures.widen();
         }
         figures
     }
 
-    /// All of it as one bucket.
+    /// Sums all buckets.
     pub fn total(&self) -> Bucket {
         self.buckets.iter().fold(Bucket::default(), |total, bucket| total.with(bucket))
     }
 
-    /// Takes an event over, and the cluster as it is after it.
+    /// Counts an event. `cluster` is the state after it.
     pub fn take(&mut self, event: &Event, cluster: &Cluster) {
         self.pass_to(event.at);
-        if matches!(event.trigger, Trigger::Act(_)) || event.news.iter().any(changes_standing) {
+        if matches!(event.trigger, Trigger::Act(_)) || event.news.iter().any(affects_availability) {
             self.availability = Availability::of(cluster);
             let terms = cluster.machines.values().filter_map(|machine| machine.host.as_ref());
             self.term = terms.map(|host| host.server.current_term).fold(self.term, Term::max);
         }
-        event.news.iter().for_each(|news| self.take_news(news, event.at));
+        event.news.iter().for_each(|news| self.count_news(news, event.at));
         let term = self.term;
         self.bucket(event.at).term = term;
     }
 
-    fn take_news(&mut self, news: &News, at: Time) {
+    fn count_news(&mut self, news: &News, at: Time) {
         match news {
             News::Server(_, Note::ElectionStarted { .. }) => self.bucket(at).elections += 1,
             News::Server(_, Note::Elected { .. }) => self.bucket(at).won += 1,
@@ -157,31 +157,31 @@ impl Figures {
         }
     }
 
-    /// Counts how available it was until then.
+    /// Counts the time until `to` towards the current availability.
     fn pass_to(&mut self, to: Time) {
         while self.until < to {
-            let place = self.until.0 / self.width.0;
-            let end = Time((place + 1) * self.width.0).min(to);
-            let (span, standing) = (end - self.until, self.availability as usize);
-            self.bucket(self.until).time[standing].0 += span.0;
+            let position = self.until.0 / self.width.0;
+            let end = Time((position + 1) * self.width.0).min(to);
+            let (span, state) = (end - self.until, self.availability as usize);
+            self.bucket(self.until).time[state].0 += span.0;
             self.until = end;
         }
     }
 
-    /// The bucket of a moment, which is no earlier than that of the last one.
+    /// Returns the bucket for a time, adding and merging buckets as needed.
     fn bucket(&mut self, at: Time) -> &mut Bucket {
-        while at.0 / self.width.0 >= MOST as u64 {
+        while at.0 / self.width.0 >= MAX_BUCKETS as u64 {
             self.widen();
         }
-        let place = (at.0 / self.width.0) as usize;
+        let position = (at.0 / self.width.0) as usize;
         let new = Bucket { term: self.term, ..Bucket::default() };
-        while self.buckets.len() <= place {
+        while self.buckets.len() <= position {
             self.buckets.push(Arc::new(new.clone()));
         }
-        Arc::make_mut(&mut self.buckets[place])
+        Arc::make_mut(&mut self.buckets[position])
     }
 
-    /// Makes each two neighbours one.
+    /// Doubles the width by merging pairs of buckets.
     fn widen(&mut self) {
         self.width = Micros(2 * self.width.0);
         let pairs = self.buckets.chunks(2);
@@ -193,13 +193,13 @@ impl Figures {
             .collect();
     }
 
-    fn begin(&self, place: usize) -> Time {
-        Time(self.width.0 * place as u64)
+    fn start_of(&self, position: usize) -> Time {
+        Time(self.width.0 * position as u64)
     }
 }
 
 impl Bucket {
-    /// Both together; `later` is the later one.
+    /// Merges a later bucket into this one.
     pub fn with(mut self, later: &Bucket) -> Bucket {
         self.elections += later.elections;
         self.won += later.won;
@@ -214,19 +214,19 @@ impl Bucket {
         self
     }
 
-    /// Messages for each command that was committed, in hundredths; none if none was.
+    /// Messages per committed command, in hundredths; `None` if nothing was committed.
     pub fn messages_per_command(&self) -> Option<u64> {
         (self.messages * 100).checked_div(self.commands.into())
     }
 
-    /// Their bytes for each command that was committed; none if none was.
+    /// Bytes per committed command; `None` if nothing was committed.
     pub fn bytes_per_command(&self) -> Option<u64> {
         self.bytes.checked_div(self.commands.into())
     }
 }
 
-/// Whether it may change who leads, in which term, and whom a leader can reach.
-fn changes_standing(news: &News) -> bool {
+/// Whether an effect can change the leader, the term or the servers that a leader reaches.
+fn affects_availability(news: &News) -> bool {
     match news {
         News::Crashed { .. } | News::Started { .. } | News::Stalled { .. } => true,
         News::Server(_, note) => matches!(

@@ -1,21 +1,21 @@
-//! Why something is so: what is at the bottom of a trouble, the events that led to it, the rule that decided it, and
-//! the function that obeys this rule.
+//! Answers *Why?*: the root cause of a problem, the events that led to a state, the rule that decided it and
+//! the function that implements the rule.
 //!
-//! Nothing is worked out again. Every event knows its cause, every note its rule; of a state, the event is looked
-//! for that made it so.
+//! Answers come from the recorded events, not from running the protocol again: each event names its cause and
+//! each note its rule. For a question about a state, the answer starts at the event that last changed it.
 
 pub mod code;
 pub mod entry;
 
 mod chain;
-mod deciding;
+mod clients;
 mod elections;
 mod explanation;
+mod last_change;
 mod majority;
 mod ruling;
 mod sentence;
 mod violation;
-mod waiting;
 
 use crate::check::Violation;
 use crate::raft::rules::Rule;
@@ -30,20 +30,20 @@ pub use chain::find;
 pub use explanation::{Explanation, Root, trouble};
 pub use ruling::{rules, ruling};
 
-/// What is asked about.
+/// The thing that a user asks about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Subject {
     /// Why did this happen?
     Event(EventId),
-    /// Why is it leader, follower, down?
+    /// Why is this server leader, follower or down?
     Role(ServerId),
-    /// Why is it in this term?
+    /// Why is this server in its current term?
     Term(ServerId),
-    /// Why did it vote so?
+    /// Why did this server vote as it did?
     Vote(ServerId),
-    /// Why is its commit index what it is?
+    /// Why is this server's commit index where it is?
     Commit(ServerId),
-    /// Why does its log end so?
+    /// Why does this server's log end where it does?
     Log(ServerId),
     /// Why is this entry committed, or not?
     Entry(ServerId, Index),
@@ -51,72 +51,69 @@ pub enum Subject {
     Message(MessageId),
     /// Why is this link cut, or not?
     Link(Party, Party),
-    /// Why was this client told so?
+    /// Why did this client get its answer, or none yet?
     Client(ClientId),
 }
 
-/// The answer.
+/// The answer to a question about a [`Subject`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Why {
-    /// What was asked about.
     pub subject: Subject,
-    /// It, in one sentence.
+    /// One sentence that describes the subject.
     pub sentence: String,
-    /// If it is part of a trouble: what caused that, what follows, and what helps.
+    /// Cause, consequence and remedy, if the subject is affected by a problem.
     pub explanation: Option<Explanation>,
-    /// The event that made it so; none: the run began so.
+    /// The event that brought this state about; `None` if no recorded event did.
     pub event: Option<EventId>,
-    /// What led to it: the first cause first, the event itself last.
+    /// The chain of causes, oldest first and ending with `event`.
     pub steps: Vec<Step>,
     /// How many events before the first step are left out.
     pub earlier: usize,
-    /// What had to come together: votes, copies.
+    /// Other events that contributed, such as the votes of an election.
     pub parts: Vec<Step>,
-    /// The rule that decided it; none if no rule of Raft did.
+    /// The deciding rule; `None` if no rule of Raft decided.
     pub rule: Option<Rule>,
-    /// Where no rule decided it: who did.
+    /// A sentence to show if `rule` is `None`: it names the user, the network or the client instead.
     pub unruled: String,
-    /// Other rules that had a part in it.
+    /// Other rules that were involved.
     pub beside: Vec<Rule>,
 }
 
-/// One event of the answer.
+/// An event as it is listed in an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// Which.
     pub event: EventId,
-    /// When.
     pub at: Time,
-    /// What happened.
     pub text: String,
-    /// Where to read about it.
+    /// The section of the paper or dissertation to read.
     pub section: Option<&'static str>,
 }
 
-/// Answers. `events` are those that led to the cluster's moment; for an event, all that are known.
+/// Explains a subject, or returns `None` if it doesn't exist. `events` are those up to the cluster's current
+/// time; for [`Subject::Event`] they may include later ones.
 pub fn why(cluster: &Cluster, events: &[Event], subject: Subject) -> Option<Why> {
     why_among(cluster, &[], events, subject)
 }
 
-/// The same in a run in which invariants are broken: the event that broke one is explained by what allowed it.
+/// Like [`why`], but also explains the events that caused `violations`.
 pub fn why_among(
     cluster: &Cluster,
     violations: &[Violation],
     events: &[Event],
     subject: Subject,
 ) -> Option<Why> {
-    let event = deciding::deciding(cluster, events, subject);
+    let event = last_change::deciding_event(cluster, events, subject);
     let sentence = match subject {
         Subject::Event(_) => words::caption(event?).text,
         _ => sentence::sentence(cluster, subject)?.to_string(),
     };
     let (mut steps, earlier) = event.map_or_else(Default::default, |event| chain::chain(events, event));
-    let news = event.and_then(|event| deciding::answering(event, subject));
+    let news = event.and_then(|event| last_change::relevant_news(event, subject));
     if let (Some(news), Some(last)) = (news, steps.last_mut()) {
         let Sentence { text, section } = words::sentence(news);
         *last = Step { text, section, ..*last };
     }
-    let rules_of = |event| ruling::rules_behind(event, news.or(words::told(event)));
+    let rules_of = |event| ruling::rules_behind(event, news.or(words::main_news(event)));
     let mut rules = event.map_or_else(Vec::new, rules_of);
     if let Subject::Entry(server, index) = subject {
         let verdict = entry::standing(cluster, server, index)?.verdict.rule();

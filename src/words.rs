@@ -1,11 +1,11 @@
-//! What happened, in sentences.
+//! Describes events and clusters in sentences.
 //!
-//! The caption over the ring, the lists of events, the terminal's prompt and the names that a screen reader
-//! speaks all take their words from here, so that a thing is called the same everywhere. The words are the
-//! paper's. A sentence says what a note says and works nothing out again: whoever decided also said why.
+//! Captions, event lists, the prompt and labels for screen readers all get their text here, so they use the
+//! same terms, which are those of the paper. A sentence only restates the reason that a server gave in its
+//! note; it never works the decision out again.
 //!
-//! Read in this order: one sentence for each single thing that happens ([`sentence`]), the one that stands
-//! for a whole event ([`caption()`]), then the vocabulary below them.
+//! Start with [`sentence`], which describes one effect of an event, and [`caption()`], which sums up a whole
+//! event.
 
 pub mod language;
 
@@ -14,10 +14,10 @@ mod caption;
 mod client;
 mod grammar;
 mod message;
-mod names;
 mod note;
 mod refusal;
 mod stability;
+mod status;
 
 use std::fmt;
 
@@ -28,17 +28,19 @@ use crate::sim::event::{Loss, News};
 use crate::sim::packet::Packet;
 
 pub use act::act;
-pub use caption::{Weight, caption, caption_after, caption_in, told, weight};
+#[doc(hidden)]
+pub use caption::main_news as told;
+pub use caption::{Weight, caption, caption_after, caption_in, main_news, weight};
 pub use client::{answer, payload};
 pub use grammar::{listed, moment, span};
 pub use message::{contents, named};
-pub use names::{
+pub use stability::{Concern, concerns, judge};
+pub use status::{
     configuration, is_member, modified, no_leader, no_majority, role, role_in, server, state, summary,
     wrong_clock,
 };
-pub use stability::{Concern, concerns, judge};
 
-/// One sentence for a student, and where to read about it.
+/// A sentence, with a reference for further reading.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
     /// The sentence, with its full stop.
@@ -47,38 +49,40 @@ pub struct Sentence {
     pub section: Option<&'static str>,
 }
 
-/// A sentence before it is said in a language.
-struct Saying {
+/// A [`Sentence`] that has not been rendered in a language yet.
+struct CitedPhrase {
     phrase: Phrase,
     section: Option<&'static str>,
 }
 
-/// What one piece of news says.
+/// Describes one effect of an event, in the current language.
 pub fn sentence(news: &News) -> Sentence {
-    of_news(news).spoken()
+    describe_news(news).render()
 }
 
-/// The same in any language.
+/// Like [`sentence`], in the given language.
 pub fn sentence_in(language: &Language, news: &News) -> Sentence {
-    of_news(news).said_in(language)
+    describe_news(news).render_in(language)
 }
 
-fn of_news(news: &News) -> Saying {
+fn describe_news(news: &News) -> CitedPhrase {
     match news {
-        News::Server(server, note) => note::saying(*server, note),
+        News::Server(server, note) => note::describe(*server, note),
         News::Sent(packet) => message::sent(packet),
-        News::Lost(packet, loss) => lost(packet, *loss).alone(),
-        News::Queued(packet) => phrase!("queued", message = message::between(packet), to = packet.to).alone(),
+        News::Lost(packet, loss) => lost(packet, *loss).uncited(),
+        News::Queued(packet) => {
+            phrase!("queued", message = message::between(packet), to = packet.to).uncited()
+        }
         News::Applied { server, index, payload, response, repeated, .. } => {
             client::applied(*server, *index, payload, response.as_ref(), *repeated)
         }
         News::Expired { server, index, keys } => client::expired(*server, *index, keys),
-        News::WriteBegan { server, .. } => phrase!("write.began", s = *server).at("Figure 2"),
-        News::WriteEnded { server } => phrase!("write.ended", s = *server).at("Figure 2"),
-        News::Crashed { server, writes, held_back } => crashed(*server, *writes, *held_back).alone(),
-        News::Started { server } => phrase!("started", s = *server).at("§5.1"),
-        News::Stalled { server, paused: true } => phrase!("stalled", s = *server).alone(),
-        News::Stalled { server, paused: false } => phrase!("goes_on", s = *server).alone(),
+        News::WriteBegan { server, .. } => phrase!("write.began", s = *server).citing("Figure 2"),
+        News::WriteEnded { server } => phrase!("write.ended", s = *server).citing("Figure 2"),
+        News::Crashed { server, writes, held_back } => crashed(*server, *writes, *held_back).uncited(),
+        News::Started { server } => phrase!("started", s = *server).citing("§5.1"),
+        News::Stalled { server, paused: true } => phrase!("stalled", s = *server).uncited(),
+        News::Stalled { server, paused: false } => phrase!("goes_on", s = *server).uncited(),
         News::Invoked { client, command, .. } => client::invoked(*client, command),
         News::Asked { client, server, attempt, .. } => client::asked(*client, *server, *attempt),
         News::Told { client, by, answer, .. } => client::told(*client, *by, answer),
@@ -106,7 +110,7 @@ fn crashed(s: ServerId, writes: usize, held_back: usize) -> Phrase {
     }
 }
 
-/// Where a rule stands, as it is cited on the screen.
+/// Returns a rule's source as it is shown to users, such as `Figure 2` or `§5.2`.
 pub fn cited(rule: Rule) -> &'static str {
     match rule.info().source {
         "F2" => "Figure 2",
@@ -116,22 +120,22 @@ pub fn cited(rule: Rule) -> &'static str {
 }
 
 impl Phrase {
-    fn at(self, section: &'static str) -> Saying {
-        Saying { phrase: self, section: Some(section) }
+    fn citing(self, section: &'static str) -> CitedPhrase {
+        CitedPhrase { phrase: self, section: Some(section) }
     }
 
-    fn alone(self) -> Saying {
-        Saying { phrase: self, section: None }
+    fn uncited(self) -> CitedPhrase {
+        CitedPhrase { phrase: self, section: None }
     }
 }
 
-impl Saying {
-    fn said_in(&self, language: &Language) -> Sentence {
+impl CitedPhrase {
+    fn render_in(&self, language: &Language) -> Sentence {
         Sentence { text: language.say(&self.phrase), section: self.section }
     }
 
-    fn spoken(&self) -> Sentence {
-        self.said_in(Language::spoken())
+    fn render(&self) -> Sentence {
+        self.render_in(Language::spoken())
     }
 }
 

@@ -1,4 +1,4 @@
-//! What a run comes to in numbers.
+//! The statistics that a comparison shows for each run.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +9,9 @@ use crate::sim::event::{News, Outcome};
 use crate::sim::statement::ClientId;
 use crate::words;
 
-/// Counted while a run goes.
+/// Totals over the events of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Events.
     pub events: u64,
     /// Elections won.
     pub elections: u64,
@@ -22,17 +21,16 @@ pub struct Counts {
     pub sent: u64,
     /// Messages lost.
     pub lost: u64,
-    /// The last index that a leader found committed.
+    /// The highest index that a leader committed.
     pub committed: Index,
-    /// How often entries that conflicted were deleted.
+    /// Number of times that a server deleted conflicting entries.
     pub conflicts: u64,
-    /// Servers that crashed.
     pub crashes: u64,
-    /// Operations of clients that were answered.
+    /// Client operations that were answered.
     pub answered: u64,
-    /// Operations of which the client does not know.
+    /// Client operations whose outcome the client never learned.
     pub unknown: u64,
-    /// Invariants that broke.
+    /// Events that violated an invariant.
     pub violations: u64,
     /// How long each answered operation took.
     latencies: Vec<Micros>,
@@ -44,10 +42,10 @@ impl Counts {
         self.events += 1;
         self.violations += u64::from(happened.broke);
         let at = happened.event.at;
-        happened.event.news.iter().for_each(|news| self.hear(at, news));
+        happened.event.news.iter().for_each(|news| self.count_news(at, news));
     }
 
-    fn hear(&mut self, at: Time, news: &News) {
+    fn count_news(&mut self, at: Time, news: &News) {
         match news {
             News::Sent(_) => self.sent += 1,
             News::Lost(..) => self.lost += 1,
@@ -74,17 +72,17 @@ impl Counts {
         }
     }
 
-    /// How long the given share of the answered operations took at most, in hundredths; none if none was answered.
-    pub fn latency(&self, hundredths: usize) -> Option<Micros> {
+    /// Returns a percentile of the answered operations' latencies; `None` if there are none.
+    pub fn latency(&self, percentile: usize) -> Option<Micros> {
         let mut sorted = self.latencies.clone();
         sorted.sort();
-        let place = (sorted.len() * hundredths).div_ceil(100);
-        sorted.get(place.saturating_sub(1)).copied()
+        let rank = (sorted.len() * percentile).div_ceil(100);
+        sorted.get(rank.saturating_sub(1)).copied()
     }
 
-    /// What is counted, and how much it is.
+    /// Returns a label and a formatted value for each statistic.
     pub fn rows(&self) -> Vec<(&'static str, String)> {
-        let latency = |hundredths| self.latency(hundredths).map_or("–".into(), words::span);
+        let latency = |percentile| self.latency(percentile).map_or("–".into(), words::span);
         vec![
             ("elections won", self.elections.to_string()),
             ("highest term", self.term.to_string()),

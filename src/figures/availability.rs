@@ -1,4 +1,4 @@
-//! Whether a cluster can be used: it takes a leader, and the leader takes a majority.
+//! A cluster is available if it has a leader that can reach a majority.
 
 use std::collections::BTreeSet;
 
@@ -6,23 +6,22 @@ use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
 
-/// How a cluster stands.
+/// Whether a cluster can commit, and if not, why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Availability {
-    /// Somebody leads and reaches a majority, both ways: commands can be committed.
+    /// The leader can exchange messages with a majority.
     Available,
-    /// Somebody leads and reaches none.
+    /// The leader cannot reach a majority.
     NoQuorum,
-    /// Nobody leads.
     NoLeader,
 }
 
 impl Availability {
-    /// All, the best first.
+    /// All states, best first.
     pub const ALL: [Availability; 3] =
         [Availability::Available, Availability::NoQuorum, Availability::NoLeader];
 
-    /// What it is called.
+    /// Returns the label that users see.
     pub fn name(self) -> &'static str {
         match self {
             Availability::Available => "leader and quorum",
@@ -31,17 +30,20 @@ impl Availability {
         }
     }
 
-    /// How a cluster stands now. Of several who believe that they lead, the one of the highest term counts.
+    /// Returns a cluster's current availability. If there are several leaders, the one with the highest term
+    /// counts.
     pub fn of(cluster: &Cluster) -> Availability {
-        let leads = cluster.leader();
-        let server = leads.and_then(|id| Some(&cluster.machines.get(&id)?.host.as_ref()?.server));
+        let leader = cluster.leader();
+        let server = leader.and_then(|id| Some(&cluster.machines.get(&id)?.host.as_ref()?.server));
         let Some(server) = server else { return Availability::NoLeader };
         let configuration = server.configuration();
-        let enough = |voters: &BTreeSet<ServerId>| {
+        let reaches_majority = |voters: &BTreeSet<ServerId>| {
             let reached = voters.iter().filter(|voter| cluster.can_talk(server.id, **voter)).count();
             reached >= majority(voters.len())
         };
-        match enough(&configuration.voters) && configuration.outgoing.as_ref().is_none_or(enough) {
+        match reaches_majority(&configuration.voters)
+            && configuration.outgoing.as_ref().is_none_or(reaches_majority)
+        {
             true => Availability::Available,
             false => Availability::NoQuorum,
         }

@@ -1,61 +1,60 @@
-//! How spans of time are spread: counted in steps of at most 1/64 of the span, so that many spans take little
-//! room and two counts can be added.
+//! A compact histogram of durations. Bins grow logarithmically, so values are accurate to 1/64.
 
-/// Between a span and its double lie so many steps; below it each number is a step of its own.
-const STEPS: u64 = 64;
+/// Number of bins between a value and its double. Values below this have a bin each.
+const BINS_PER_DOUBLING: u64 = 64;
 
-/// Spans, counted.
+/// A histogram of durations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spread {
-    /// Steps and how many spans each counts, rising.
+    /// The bins that are in use and their counts, sorted by bin.
     counts: Vec<(u64, u64)>,
 }
 
 impl Spread {
-    /// Counts a span.
+    /// Records a duration.
     pub fn add(&mut self, span: u64) {
-        self.put(step(span), 1);
+        self.put(bin_of(span), 1);
     }
 
-    /// Counts all that another one counted.
+    /// Merges another histogram into this one.
     pub fn add_all(&mut self, other: &Spread) {
-        other.counts.iter().for_each(|(step, count)| self.put(*step, *count));
+        other.counts.iter().for_each(|(bin, count)| self.put(*bin, *count));
     }
 
-    /// The span that so many percent of all do not exceed, to 1/64 of it; none if none was counted.
+    /// Returns a percentile, rounded down by at most 1/64; `None` if the histogram is empty.
     pub fn percentile(&self, percent: u64) -> Option<u64> {
         let all: u64 = self.counts.iter().map(|(_, count)| count).sum();
         let rank = (all * percent).div_ceil(100).max(1);
-        let mut behind = 0;
+        let mut seen = 0;
         let found = self.counts.iter().find(|(_, count)| {
-            behind += count;
-            behind >= rank
+            seen += count;
+            seen >= rank
         });
-        found.map(|(step, _)| least(*step))
+        found.map(|(bin, _)| lower_bound(*bin))
     }
 
-    fn put(&mut self, step: u64, count: u64) {
-        match self.counts.binary_search_by_key(&step, |(other, _)| *other) {
+    fn put(&mut self, bin: u64, count: u64) {
+        match self.counts.binary_search_by_key(&bin, |(other, _)| *other) {
             Ok(place) => self.counts[place].1 += count,
-            Err(place) => self.counts.insert(place, (step, count)),
+            Err(place) => self.counts.insert(place, (bin, count)),
         }
     }
 }
 
-/// The step that a span falls into.
-fn step(span: u64) -> u64 {
-    let doublings = (span / STEPS).checked_ilog2().map_or(0, |doublings| u64::from(doublings) + 1);
+fn bin_of(span: u64) -> u64 {
+    let doublings =
+        (span / BINS_PER_DOUBLING).checked_ilog2().map_or(0, |doublings| u64::from(doublings) + 1);
     match doublings {
         0 => span,
-        doublings => doublings * STEPS + (span >> (doublings - 1)) - STEPS,
+        doublings => doublings * BINS_PER_DOUBLING + (span >> (doublings - 1)) - BINS_PER_DOUBLING,
     }
 }
 
-/// The least span of a step.
-fn least(step: u64) -> u64 {
-    match step / STEPS {
-        0 => step,
-        doublings => (step - doublings * STEPS + STEPS) << (doublings - 1),
+/// Returns the smallest duration in a bin.
+fn lower_bound(bin: u64) -> u64 {
+    match bin / BINS_PER_DOUBLING {
+        0 => bin,
+        doublings => (bin - doublings * BINS_PER_DOUBLING + BINS_PER_DOUBLING) << (doublings - 1),
     }
 }
 
@@ -64,17 +63,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_step_is_narrow_and_its_least_span_falls_into_it() {
+    fn bins_are_narrow_and_contain_their_lower_bound() {
         for span in (0..70_000).chain([1 << 30, (1 << 40) + 12_345, u64::MAX]) {
-            let least = least(step(span));
-            assert!(least <= span && span - least <= span / STEPS, "{span}: {least}");
-            assert_eq!(step(least), step(span));
+            let lower_bound = lower_bound(bin_of(span));
+            assert!(
+                lower_bound <= span && span - lower_bound <= span / BINS_PER_DOUBLING,
+                "{span}: {lower_bound}"
+            );
+            assert_eq!(bin_of(lower_bound), bin_of(span));
         }
-        assert!((1..70_000).all(|span| step(span) >= step(span - 1)));
+        assert!((1..70_000).all(|span| bin_of(span) >= bin_of(span - 1)));
     }
 
     #[test]
-    fn percentiles_are_those_of_the_spans() {
+    fn percentiles_match_the_recorded_values() {
         let mut spread = Spread::default();
         assert_eq!(spread.percentile(50), None);
         (1..=60).for_each(|span| spread.add(span));

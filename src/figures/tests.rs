@@ -3,7 +3,7 @@ use crate::recording::Player;
 use crate::script::{self, Line};
 use crate::sim::statement::Setup;
 
-fn say(player: &mut Player, lines: &[&str]) {
+fn execute(player: &mut Player, lines: &[&str]) {
     for line in lines {
         match script::parse_line(line) {
             Ok(Some(Line::Act(statement))) => player.act(statement).expect(line),
@@ -13,10 +13,10 @@ fn say(player: &mut Player, lines: &[&str]) {
     }
 }
 
-/// Three servers of which S1 leads; nothing moves by itself, and a hop takes ten milliseconds.
-fn led() -> Player {
+/// Returns three servers led by S1, with timers off and a latency of 10 ms.
+fn with_leader() -> Player {
     let mut player = Player::new(Setup::default()).unwrap();
-    say(&mut player, &["set timers=off fsync=0ms latency=10ms", "timeout S1", "run 100ms"]);
+    execute(&mut player, &["set timers=off fsync=0ms latency=10ms", "timeout S1", "run 100ms"]);
     player
 }
 
@@ -26,21 +26,21 @@ fn total(player: &Player) -> Bucket {
 
 #[test]
 fn an_election_is_counted_with_its_term_and_messages() {
-    let bucket = total(&led());
+    let bucket = total(&with_leader());
     assert_eq!((bucket.elections, bucket.won, bucket.term), (1, 1, Term(1)));
-    // Two ask and two answer; two entries go out and two answers come back.
+    // Two RequestVotes and two AppendEntries, each with a reply.
     assert_eq!(bucket.messages, 8);
     assert_eq!((bucket.commands, bucket.messages_per_command()), (0, None));
 }
 
 #[test]
-fn a_command_takes_from_its_append_to_its_commit() {
-    let mut player = led();
+fn latency_is_measured_from_append_to_commit() {
+    let mut player = with_leader();
     let before = total(&player);
-    say(&mut player, &["SET x 1", "run 100ms"]);
+    execute(&mut player, &["SET x 1", "run 100ms"]);
     let bucket = total(&player);
     assert_eq!(bucket.commands, 1);
-    // A round trip of 20 ms, to 1/64.
+    // A round trip of 20 ms, rounded down by at most 1/64.
     let p50 = bucket.latency.percentile(50).unwrap();
     assert!((19_687..=20_000).contains(&p50), "{p50}");
     assert_eq!(bucket.messages - before.messages, 4);
@@ -49,9 +49,9 @@ fn a_command_takes_from_its_append_to_its_commit() {
 }
 
 #[test]
-fn bytes_are_those_of_the_wire() {
-    let mut player = led();
-    say(&mut player, &["SET x 1", "run 100ms"]);
+fn bytes_are_counted_as_encoded() {
+    let mut player = with_leader();
+    execute(&mut player, &["SET x 1", "run 100ms"]);
     let sent = player.events().iter().flat_map(|event| event.sent());
     let bytes = sent.filter_map(|packet| match &packet.body {
         Body::Server(message) => Some(wire::encode_message(message).len() as u64),
@@ -62,17 +62,17 @@ fn bytes_are_those_of_the_wire() {
 
 #[test]
 fn availability_is_counted_to_the_microsecond() {
-    let mut player = led();
+    let mut player = with_leader();
     let check = |player: &Player, expected: [u64; 3]| {
         assert_eq!(total(player).time.map(|span| span.0 / 1_000), expected);
     };
-    say(
+    execute(
         &mut player,
         &["kill S2", "run 50ms", "kill S3", "run 30ms", "start S3", "run 5ms", "kill S1", "run 7ms"],
     );
-    say(&mut player, &["note \"the end\""]);
+    execute(&mut player, &["note \"the end\""]);
     check(&player, [80 + 50 + 5, 30, 20 + 7]);
-    say(
+    execute(
         &mut player,
         &[
             "start S1",
@@ -89,14 +89,14 @@ fn availability_is_counted_to_the_microsecond() {
 }
 
 #[test]
-fn going_back_forgets_and_a_jump_leaves_nothing_out() {
+fn seeking_restores_the_figures_of_that_moment() {
     let mut player = Player::new(Setup { servers: 5, ..Setup::default() }).unwrap();
     let mut seen = Vec::new();
     for statement in ["load c1 rate=50/s", "run 400ms", "kill S1", "run 3s", "start S1", "run 2s"] {
-        say(&mut player, &[statement]);
+        execute(&mut player, &[statement]);
         seen.push((player.now(), player.figures().clone()));
-        // What is done next is of a later moment.
-        say(&mut player, &["run 1ms"]);
+        // Keep the next statement out of the saved moment.
+        execute(&mut player, &["run 1ms"]);
     }
     for place in [4, 1, 5, 0, 3] {
         let (moment, figures) = &seen[place];
@@ -111,13 +111,17 @@ fn going_back_forgets_and_a_jump_leaves_nothing_out() {
 }
 
 #[test]
-fn a_long_run_takes_no_more_room_than_a_short_one() {
-    let mut player = led();
-    say(&mut player, &["SET x 1", "run 1s"]);
+fn a_long_run_needs_a_bounded_number_of_buckets() {
+    let mut player = with_leader();
+    execute(&mut player, &["SET x 1", "run 1s"]);
     let short = total(&player);
-    say(&mut player, &["run 3600s", "SET x 2", "run 1s"]);
+    execute(&mut player, &["run 3600s", "SET x 2", "run 1s"]);
     let figures = player.figures();
-    assert!(figures.buckets.len() <= MOST && figures.buckets.len() > MOST / 4, "{}", figures.buckets.len());
+    assert!(
+        figures.buckets.len() <= MAX_BUCKETS && figures.buckets.len() > MAX_BUCKETS / 4,
+        "{}",
+        figures.buckets.len()
+    );
     assert!(figures.appended.is_empty());
     let long = figures.total();
     assert_eq!((long.commands, long.elections), (short.commands + 1, short.elections));
@@ -126,9 +130,9 @@ fn a_long_run_takes_no_more_room_than_a_short_one() {
 }
 
 #[test]
-fn a_coarser_picture_counts_the_same() {
+fn merging_buckets_keeps_the_totals() {
     let mut player = Player::new(Setup::default()).unwrap();
-    say(&mut player, &["load c1 rate=20/s", "run 5s"]);
+    execute(&mut player, &["load c1 rate=20/s", "run 5s"]);
     let coarse = player.figures().coarser(24);
     assert!(coarse.buckets.len() <= 24);
     assert_eq!(coarse.total(), total(&player));
@@ -136,8 +140,8 @@ fn a_coarser_picture_counts_the_same() {
 
 #[test]
 fn a_row_of_values_for_each_bucket() {
-    let mut player = led();
-    say(&mut player, &["SET x 1", "run 100ms"]);
+    let mut player = with_leader();
+    execute(&mut player, &["SET x 1", "run 100ms"]);
     let rows: Vec<String> = rows(player.figures()).collect();
     let columns = |row: &str| row.split(',').count();
     assert!(rows.iter().all(|row| columns(row) == columns(HEAD)), "{rows:?}");
@@ -147,8 +151,8 @@ fn a_row_of_values_for_each_bucket() {
 
 #[test]
 fn hand_made_terms_are_seen() {
-    let mut player = led();
-    say(&mut player, &["send S2 -> S1 AppendEntries term=7"]);
+    let mut player = with_leader();
+    execute(&mut player, &["send S2 -> S1 AppendEntries term=7"]);
     assert_eq!(total(&player).term, Term(7));
     assert_eq!(player.figures().availability, Availability::NoLeader);
 }

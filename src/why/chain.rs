@@ -1,6 +1,6 @@
-//! The events behind an event: each knows the one that caused it, so this is a walk and no guess.
+//! Traces an event back through its causes. Every event records the one that caused it.
 
-use super::{Step, deciding, step};
+use super::{Step, last_change, step};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::event::{Event, EventId, Loss, News, Trigger};
@@ -8,24 +8,24 @@ use crate::sim::statement::Party;
 use crate::words::language::phrase;
 use crate::words::{self, Weight};
 
-/// How many events of a chain are told; those before them are only counted.
-const MOST: usize = 7;
+/// Maximum number of events listed in a chain. Earlier ones are only counted.
+const MAX_STEPS: usize = 7;
 
-/// The event of this number, if it is among them.
+/// Finds an event by id in a sorted list.
 pub fn find(events: &[Event], id: EventId) -> Option<&Event> {
     events.binary_search_by_key(&id, |event| event.id).ok().map(|place| &events[place])
 }
 
-/// The events that caused this one, the first cause first and the event itself last, and how many before them are
-/// left out. A leader's heartbeat is due because of the one before: of such a row only the last is told.
+/// Returns an event's chain of causes, oldest first and ending with the event, and the number of earlier
+/// causes that are left out. Of a series of routine heartbeats, only the last is listed.
 pub(super) fn chain(events: &[Event], event: &Event) -> (Vec<Step>, usize) {
     let mut steps = vec![step(event)];
     let (mut earlier, mut last) = (0, event);
     while let Some(cause) = last.cause.and_then(|id| find(events, id)) {
-        match same_round(last, cause) {
-            _ if steps.len() == MOST => earlier += 1,
+        match is_routine_repeat(last, cause) {
+            _ if steps.len() == MAX_STEPS => earlier += 1,
             true => {}
-            false => steps.push(step(&as_cause(cause))),
+            false => steps.push(step(&without_losses(cause))),
         }
         last = cause;
     }
@@ -33,14 +33,14 @@ pub(super) fn chain(events: &[Event], event: &Event) -> (Vec<Step>, usize) {
     (steps, earlier)
 }
 
-/// A cause is told without what was lost: that led nowhere.
-fn as_cause(event: &Event) -> Event {
+/// Returns the event without its lost messages, which cannot have caused anything.
+fn without_losses(event: &Event) -> Event {
     let news = event.news.iter().filter(|news| !matches!(news, News::Lost(..)));
     Event { news: news.cloned().collect(), ..event.clone() }
 }
 
-/// Whether both are the daily round of one timer.
-fn same_round(event: &Event, cause: &Event) -> bool {
+/// Whether both events are routine firings of the same server's timer.
+fn is_routine_repeat(event: &Event, cause: &Event) -> bool {
     match (&event.trigger, &cause.trigger) {
         (Trigger::Timer(one), Trigger::Timer(other)) => {
             one == other && words::weight(event) == Weight::Dull && words::weight(cause) == Weight::Dull
@@ -49,7 +49,8 @@ fn same_round(event: &Event, cause: &Event) -> bool {
     }
 }
 
-/// What had to come together for it, beside its cause: the votes of an election, the copies of an entry.
+/// Returns the other events that contributed to this one: the votes of an election, the acknowledgements of
+/// an entry, or the fault that lost a message.
 pub(super) fn parts(events: &[Event], event: &Event) -> Vec<Step> {
     event
         .notes()
@@ -60,16 +61,16 @@ pub(super) fn parts(events: &[Event], event: &Event) -> Vec<Step> {
             }
             _ => None,
         })
-        .unwrap_or_else(|| loss(events, event))
+        .unwrap_or_else(|| cause_of_loss(events, event))
 }
 
-/// What a loss comes from: the cut, or the crash.
-fn loss(events: &[Event], event: &Event) -> Vec<Step> {
+/// Returns the cut or crash that made this event lose a message.
+fn cause_of_loss(events: &[Event], event: &Event) -> Vec<Step> {
     let before = &events[..events.partition_point(|other| other.id < event.id)];
     let cause = event.news.iter().find_map(|news| match news {
-        News::Lost(packet, Loss::Cut) => deciding::link(before, packet.from, packet.to),
+        News::Lost(packet, Loss::Cut) => last_change::latest_link_change(before, packet.from, packet.to),
         News::Lost(packet, Loss::ReceiverDown) => match packet.to {
-            Party::Server(id) => deciding::crash(before, id),
+            Party::Server(id) => last_change::latest_crash(before, id),
             Party::Client(_) => None,
         },
         _ => None,
@@ -77,7 +78,7 @@ fn loss(events: &[Event], event: &Event) -> Vec<Step> {
     cause.map(step).into_iter().collect()
 }
 
-/// The votes that a leader counted, its own too.
+/// Returns the votes that elected a leader, including its own.
 fn votes(events: &[Event], elected: &Event, server: ServerId, term: Term) -> Vec<Step> {
     let here = events.partition_point(|event| event.id <= elected.id);
     let mut votes = Vec::new();
@@ -99,7 +100,7 @@ fn votes(events: &[Event], elected: &Event, server: ServerId, term: Term) -> Vec
     votes
 }
 
-/// The latest word of each server that holds the entry, as the leader heard it, and the write of its own copy.
+/// Returns each follower's latest acknowledgement that covers the entry, and the leader's own disk write.
 fn copies(events: &[Event], committed: &Event, leader: ServerId, index: Index) -> Vec<Step> {
     let here = events.partition_point(|event| event.id <= committed.id);
     let (mut heard, mut copies): (Vec<ServerId>, Vec<Step>) = Default::default();
@@ -110,12 +111,12 @@ fn copies(events: &[Event], committed: &Event, leader: ServerId, index: Index) -
                 && !heard.contains(&follower)
             {
                 heard.push(follower);
-                let of_it =
+                let is_from_follower =
                     |note: &Note| matches!(note, Note::Matched { follower: id, .. } if *id == follower);
-                copies.push(step_with(event, of_it, id));
+                copies.push(step_with(event, is_from_follower, id));
             }
         }
-        if wrote(events, event, leader, index) {
+        if finishes_write(events, event, leader, index) {
             let text = phrase!("matched.own", s = leader, index = index).to_string();
             copies.push(Step { text, ..step(event) });
         }
@@ -127,8 +128,8 @@ fn copies(events: &[Event], committed: &Event, leader: ServerId, index: Index) -
     copies
 }
 
-/// Whether this is the end of the write of the leader's own copy.
-fn wrote(events: &[Event], event: &Event, leader: ServerId, index: Index) -> bool {
+/// Whether the leader finished writing the entry to its disk in this event.
+fn finishes_write(events: &[Event], event: &Event, leader: ServerId, index: Index) -> bool {
     let appends = |(id, note): (ServerId, &Note)| {
         let at = match note {
             Note::Appended { index, .. } | Note::TermBegun { index } => *index,
@@ -140,7 +141,7 @@ fn wrote(events: &[Event], event: &Event, leader: ServerId, index: Index) -> boo
     event.trigger == Trigger::Written(leader) && began.is_some_and(|began| began.notes().any(appends))
 }
 
-/// An event, told by the note that is wanted of it.
+/// Describes an event by the server's first matching note instead of its caption.
 fn step_with(event: &Event, wanted: impl Fn(&Note) -> bool, server: ServerId) -> Step {
     let news = event
         .news

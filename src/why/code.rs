@@ -1,8 +1,8 @@
-//! Where each rule stands in the code: the function that obeys it.
+//! Maps each rule to the function that implements it.
 
 use crate::raft::rules::Rule;
 
-/// The path of the function in which the rule decides, as in `raft::election::Server::vote_denial`.
+/// Returns the path of a rule's function, such as `raft::election::Server::vote_denial`.
 pub fn function(rule: Rule) -> &'static str {
     match rule {
         Rule::AdoptHigherTerm | Rule::StepDown => "raft::server::Server::see_term",
@@ -64,11 +64,11 @@ pub fn function(rule: Rule) -> &'static str {
     }
 }
 
-/// The file of that function, from the package's folder.
+/// Returns the file that contains a rule's function, relative to the package.
 pub fn file(rule: Rule) -> String {
-    let rooms: Vec<&str> =
+    let modules: Vec<&str> =
         function(rule).split("::").take_while(|part| part.starts_with(char::is_lowercase)).collect();
-    format!("src/{}.rs", rooms.join("/"))
+    format!("src/{}.rs", modules.join("/"))
 }
 
 #[cfg(test)]
@@ -79,7 +79,7 @@ mod tests {
     use super::*;
     use crate::raft::rules::RULES;
 
-    /// The text of a function: from its name to the next function of the file.
+    /// Returns a function's source, from its name to the next function.
     fn body<'a>(text: &'a str, name: &str) -> Option<&'a str> {
         let at = text.find(&format!("fn {name}("))?;
         let rest = &text[at + 3..];
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn each_rule_is_obeyed_by_the_function_that_is_named() {
+    fn each_rule_is_checked_in_the_named_function() {
         for info in RULES {
             let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file(info.rule));
             let text = fs::read_to_string(&path).unwrap_or_else(|_| panic!("there is no {}", path.display()));
@@ -98,7 +98,7 @@ mod tests {
             assert!(owns, "{} has no impl of {owner}", path.display());
             let body = body(&text, name).unwrap_or_else(|| panic!("{} has no fn {name}", path.display()));
             let asks = format!("Rule::{:?}", info.rule);
-            // The one rule without a switch has nothing to ask.
+            // A rule that cannot be switched off has no check.
             let asked = info.breaks.is_none() || body.contains(&asks);
             assert!(asked, "{name} in {} does not ask for {asks}: where is it now?", path.display());
         }

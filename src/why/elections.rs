@@ -1,4 +1,4 @@
-//! Why leaders come and go: what kept a server from hearing its leader until its timer ran out.
+//! Explains elections: what kept a server from hearing its leader before its timer ran out.
 
 use std::collections::BTreeMap;
 
@@ -14,10 +14,10 @@ use crate::sim::statement::{DiskFault, Ends, Statement};
 use crate::words::language::phrase;
 use crate::words::{self, span};
 
-/// This many elections in a short time are no accident.
-const REPEATED: usize = 3;
-/// A short time, in election timeouts.
-const SHORT_TIME: u64 = 10;
+/// Minimum number of recent elections that counts as a problem.
+const MIN_REPEATED_ELECTIONS: usize = 3;
+/// How far back "recent" goes, in election timeouts.
+const RECENT_TIMEOUTS: u64 = 10;
 
 /// Why a server did not hear its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,9 +28,9 @@ enum Silence {
     Lost,
     /// The leader waited for its disk.
     Blocked,
-    /// This server's clock, or the leader's, runs wrong.
+    /// This server's clock is wrong: a slow leader or a fast follower.
     Clock(ServerId),
-    /// No message came in time.
+    /// The election timeout is too short for the heartbeats.
     Late,
     /// The leader has crashed.
     Crashed,
@@ -40,53 +40,53 @@ enum Silence {
 
 /// A server that heard nothing from its leader until its election timer ran out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Unheard {
+struct MissedLeader {
     silence: Silence,
     leader: ServerId,
     server: ServerId,
 }
 
-/// Explains why elections follow one another; `None` if they don't.
+/// Explains repeated elections; `None` if there are few, or no cause is found.
 pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
     let recent = recent(cluster, events);
     let begun: Vec<(&Event, ServerId)> =
         recent.iter().filter_map(|event| Some((event, started_by_timer(event)?))).collect();
-    if begun.len() < REPEATED {
+    if begun.len() < MIN_REPEATED_ELECTIONS {
         return None;
     }
-    let mut found: BTreeMap<Unheard, usize> = BTreeMap::new();
+    let mut found: BTreeMap<MissedLeader, usize> = BTreeMap::new();
     for (event, server) in begun {
-        let unheard = unheard(cluster, events, event, server);
+        let missed = diagnose(cluster, events, event, server);
         // A crash explains one election, not the next.
-        let lasts = |unheard: &Unheard| !matches!(unheard.silence, Silence::Crashed | Silence::Paused);
-        unheard.filter(lasts).into_iter().for_each(|unheard| *found.entry(unheard).or_default() += 1);
+        let lasts = |missed: &MissedLeader| !matches!(missed.silence, Silence::Crashed | Silence::Paused);
+        missed.filter(lasts).into_iter().for_each(|missed| *found.entry(missed).or_default() += 1);
     }
-    let most = found.into_iter().max_by_key(|(_, times)| *times).filter(|(_, times)| *times > 1);
-    match most {
-        Some((unheard, _)) => Some(unheard.explain(cluster, has_deposed(recent))),
+    let commonest = found.into_iter().max_by_key(|(_, times)| *times).filter(|(_, times)| *times > 1);
+    match commonest {
+        Some((missed, _)) => Some(missed.explain(cluster, has_deposed(recent))),
         None => explain_settings(cluster),
     }
 }
 
-/// The same, only if the cluster suffers from it: a leader lost its job, or there is none.
-pub(super) fn explain_unrest(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
-    let suffers = || cluster.leader().is_none() || has_deposed(recent(cluster, events));
-    explain(cluster, events).filter(|_| suffers())
+/// Like [`explain`], but only if the elections do harm: a leader had to step down, or there is none.
+pub(super) fn explain_instability(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
+    let does_harm = || cluster.leader().is_none() || has_deposed(recent(cluster, events));
+    explain(cluster, events).filter(|_| does_harm())
 }
 
-/// Explains an event in which an election begins, or in which one that began before takes a leader its job.
+/// Explains an event that starts an election, or in which an election's new term makes a leader step down.
 pub(super) fn explain_event(cluster: &Cluster, events: &[Event], event: &Event) -> Option<Explanation> {
     let before = &events[..events.partition_point(|other| other.id < event.id)];
     let deposed_by = deposing_term(event);
     let begun = match deposed_by {
-        Some(term) => before.iter().rev().find(|event| begins(event, term))?,
+        Some(term) => before.iter().rev().find(|event| starts_election(event, term))?,
         None => event,
     };
-    let unheard = unheard(cluster, events, begun, started_by_timer(begun)?)?;
-    Some(unheard.explain(cluster, deposed_by.is_some()))
+    let missed = diagnose(cluster, events, begun, started_by_timer(begun)?)?;
+    Some(missed.explain(cluster, deposed_by.is_some()))
 }
 
-/// The new term that took a leader its job in this event; `None` if none did.
+/// Returns the new term that made a leader step down in this event, if any.
 fn deposing_term(event: &Event) -> Option<Term> {
     let is_deposed =
         |note: &Note| matches!(note, Note::SteppedDown { was: "leader", why: SteppedDown::HigherTerm });
@@ -98,14 +98,14 @@ fn deposing_term(event: &Event) -> Option<Term> {
     event.notes().find_map(|(_, note)| adopted(note))
 }
 
-/// Whether the election of this term begins in this event.
-fn begins(event: &Event, wanted: Term) -> bool {
+/// Whether the event starts an election for this term.
+fn starts_election(event: &Event, wanted: Term) -> bool {
     event.notes().any(|(_, note)| matches!(note, Note::ElectionStarted { term, .. } if *term == wanted))
 }
 
-/// The events of the latest short time.
+/// Returns the events of the last [`RECENT_TIMEOUTS`] election timeouts.
 fn recent<'a>(cluster: &Cluster, events: &'a [Event]) -> &'a [Event] {
-    let span = Micros(SHORT_TIME * cluster.settings.server.election_timeout.1.0);
+    let span = Micros(RECENT_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
     &events[events.partition_point(|event| event.at + span < cluster.now)..]
 }
 
@@ -114,23 +114,23 @@ fn has_deposed(events: &[Event]) -> bool {
     events.iter().any(|event| event.notes().any(|(_, note)| deposed(note)))
 }
 
-/// The server whose election timer ran out in this event, so that it began an election.
+/// Returns the server whose timer started an election or pre-vote in this event.
 fn started_by_timer(event: &Event) -> Option<ServerId> {
     let Trigger::Timer(server) = event.trigger else { return None };
     let starts = |note: &Note| matches!(note, Note::ElectionStarted { .. } | Note::PreVoteStarted { .. });
     event.notes().any(|(_, note)| starts(note)).then_some(server)
 }
 
-/// Why this server heard nothing from its leader before it began this election. `None` if there was no leader, or if
-/// the run does not show why.
-fn unheard(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId) -> Option<Unheard> {
+/// Finds out why a server did not hear its leader before it started this election. `None` if there was no
+/// leader, or the events show no reason.
+fn diagnose(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId) -> Option<MissedLeader> {
     let place = |id: EventId| events.partition_point(|event| event.id < id);
     let before = &events[..place(begun.id)];
     let leader = leader_before(before).filter(|leader| *leader != server)?;
     // Its timer was set in the event that caused this one.
     let since = begun.cause.map_or(0, |set| events.partition_point(|event| event.id <= set));
     let waited = &before[since.min(before.len())..];
-    let is_of_leader = |packet: &Packet| {
+    let is_from_leader = |packet: &Packet| {
         let leads = matches!(packet.message(), Some(Message::AppendEntries(_) | Message::InstallSnapshot(_)));
         packet.from == leader.into() && packet.to == server.into() && leads
     };
@@ -140,11 +140,11 @@ fn unheard(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId)
             News::Lost(packet, loss) => Some((packet, *loss)),
             _ => None,
         })
-        .any(|(packet, loss)| loss == why && is_of_leader(packet))
+        .any(|(packet, loss)| loss == why && is_from_leader(packet))
     };
-    let has_sent = waited.iter().any(|event| event.sent().any(|packet| is_of_leader(packet)));
+    let has_sent = waited.iter().any(|event| event.sent().any(|packet| is_from_leader(packet)));
     let machine = cluster.machines.get(&leader)?;
-    let silence = match silence_by_hand(before, leader) {
+    let silence = match leader_outage(before, leader) {
         Some(silence) => silence,
         None if lost(Loss::Cut) => Silence::Cut,
         None if lost(Loss::Chance) => Silence::Lost,
@@ -155,7 +155,7 @@ fn unheard(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId)
             None => return None,
         },
     };
-    Some(Unheard { silence, leader, server })
+    Some(MissedLeader { silence, leader, server })
 }
 
 /// Whether an election timer may run out before the next heartbeat has arrived.
@@ -165,15 +165,15 @@ fn is_timeout_short(cluster: &Cluster, leader: ServerId, server: ServerId) -> bo
     settings.server.heartbeat.0 + link.latency.1.0 >= settings.server.election_timeout.0.0
 }
 
-/// Who was elected last.
+/// Returns the most recently elected server.
 fn leader_before(events: &[Event]) -> Option<ServerId> {
     events.iter().rev().find_map(|event| {
         event.notes().find_map(|(server, note)| matches!(note, Note::Elected { .. }).then_some(server))
     })
 }
 
-/// Whether this leader was crashed or paused since it was elected, and did not go on.
-fn silence_by_hand(events: &[Event], leader: ServerId) -> Option<Silence> {
+/// Reports whether the leader has crashed since its election, or is paused.
+fn leader_outage(events: &[Event], leader: ServerId) -> Option<Silence> {
     let latest = events.iter().rev().flat_map(|event| event.news.iter().rev()).find_map(|news| match news {
         News::Crashed { server, .. } if *server == leader => Some(Some(Silence::Crashed)),
         News::Stalled { server, paused } if *server == leader => Some(paused.then_some(Silence::Paused)),
@@ -183,7 +183,7 @@ fn silence_by_hand(events: &[Event], leader: ServerId) -> Option<Silence> {
     latest.flatten()
 }
 
-/// Whose clock makes heartbeats too rare: the leader's if it is slow, the follower's if it is fast.
+/// Returns the server whose clock makes heartbeats seem too rare: a slow leader or a fast follower.
 fn odd_clock(cluster: &Cluster, leader: ServerId, follower: ServerId) -> Option<ServerId> {
     let rate = |id: ServerId| cluster.machines.get(&id).map(|machine| machine.clock.rate);
     if rate(leader).is_some_and(|rate| rate < Share(700_000)) {
@@ -192,10 +192,10 @@ fn odd_clock(cluster: &Cluster, leader: ServerId, follower: ServerId) -> Option<
     rate(follower).filter(|rate| *rate > Share(1_500_000)).map(|_| follower)
 }
 
-impl Unheard {
-    /// `deposes`: whether the elections take leaders their job.
+impl MissedLeader {
+    /// Builds the explanation. `deposes` says whether the election made a leader step down.
     fn explain(self, cluster: &Cluster, deposes: bool) -> Explanation {
-        let Unheard { silence, leader, server: s } = self;
+        let MissedLeader { silence, leader, server: s } = self;
         let settings = &cluster.settings;
         let (cause, root, help, remedy) = match silence {
             Silence::Cut => {
@@ -256,7 +256,8 @@ impl Unheard {
     }
 }
 
-/// An election timeout that leaves room for heartbeats and votes, and the statement that sets it.
+/// Suggests an election timeout that is long enough for heartbeats and votes. Returns the advice and its
+/// statement.
 fn longer_timeout(cluster: &Cluster, latency: Micros) -> (crate::words::language::Phrase, Vec<Statement>) {
     let settings = &cluster.settings;
     let votes = 4 * (latency.0 + settings.fsync.1.0);
@@ -266,7 +267,7 @@ fn longer_timeout(cluster: &Cluster, latency: Micros) -> (crate::words::language
     (help, vec![Statement::Set(vec![Setting::ElectionTimeout(timeout.0, timeout.1)])])
 }
 
-/// Explains elections that nobody wins by what speaks against the settings; `None` if nothing does.
+/// Blames repeated elections on the settings, if there is a grave warning about them.
 fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
     let concern = words::concerns(cluster).into_iter().find(|concern| concern.grave)?;
     let (help, remedy) = longer_timeout(cluster, cluster.settings.link.latency.1);

@@ -1,4 +1,4 @@
-//! How an entry stands: who holds it, how many it takes, and why it is committed or not.
+//! The replication status of an entry: which servers have it, and why it is committed or not.
 
 use crate::raft::log::{Entry, Log};
 use crate::raft::quorum::majority;
@@ -9,16 +9,16 @@ use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::words;
 
-/// How one entry stands in the whole cluster.
+/// The status of one entry across the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Standing {
-    /// Each server, in order, and where it has this very entry.
+    /// Each server's copy of the entry, sorted by server.
     pub copies: Vec<(ServerId, Copy)>,
-    /// Those of the voters that have it on disk.
+    /// The voters that have the entry on disk.
     pub stored: Vec<ServerId>,
-    /// How many voters it takes; of a joint configuration, of the new half.
+    /// The size of a majority. In a joint configuration, only the new voters are counted.
     pub needed: usize,
-    /// How many voters there are.
+    /// Number of voters.
     pub voters: usize,
     /// The leader and its term.
     pub leader: Option<(ServerId, Term)>,
@@ -31,39 +31,38 @@ pub struct Standing {
 /// Where a server has an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Copy {
-    /// Nowhere.
+    /// The server's log has no entry at this index.
     Missing,
-    /// It has another one at this index.
+    /// The server has a different entry at this index, from the given term.
     Other(Term),
-    /// In memory only: its write is under way.
+    /// In memory only; the write has not finished.
     Memory,
-    /// On its disk.
     Disk,
-    /// A snapshot stands for it.
+    /// The server's snapshot covers this index.
     Snapshot,
 }
 
 /// Why an entry is committed, or not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// This server knows it to be committed.
+    /// This server knows that the entry is committed.
     Committed,
     /// The leader has committed it; this server has not been told yet.
     NotToldYet,
-    /// The leader has another entry there: this one will go.
+    /// The leader has an entry from the given term at this index, which will replace this one.
     Conflicts(Term),
-    /// Nobody leads who could count the copies.
+    /// There is no leader to count the copies.
     NobodyLeads,
     /// Too few voters have it on disk.
     TooFew,
-    /// Enough have it, but it is of an older term than the leader's: no count commits it by itself.
+    /// A majority has it, but it is from an earlier term, so counting copies cannot commit it (§5.4.2).
     OlderTerm,
-    /// Enough have it, but the leader has heard so from only this many, itself included.
+    /// A majority has it, but the leader only knows of this many copies, including its own.
     NotHeard(usize),
 }
 
 impl Verdict {
-    /// The rule behind it.
+    /// Returns the rule that leads to this verdict.
     pub fn rule(self) -> Rule {
         match self {
             Verdict::OlderTerm => Rule::CommitOwnTerm,
@@ -75,7 +74,7 @@ impl Verdict {
     }
 }
 
-/// How the entry at this place of a server's log stands; none if there is none.
+/// Returns the status of a server's entry; `None` if its log has no entry at `index`.
 pub fn standing(cluster: &Cluster, server: ServerId, index: Index) -> Option<Standing> {
     let machine = cluster.machines.get(&server)?;
     let entry = log(machine).get(index)?;
@@ -132,7 +131,7 @@ fn copy(machine: &Machine, index: Index, entry: &Entry) -> Copy {
     }
 }
 
-/// A server's log: in memory if it runs, else what is on its disk.
+/// Returns a server's log: from memory or, if the server is down, from disk.
 fn log(machine: &Machine) -> &Log {
     machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
 }

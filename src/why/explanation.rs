@@ -1,9 +1,9 @@
-//! What is at the bottom of a trouble: the cause first, then what follows from it, then what helps.
+//! Explains a problem by its root cause, its consequence and a remedy.
 //!
-//! Each text is read off the run: which message was lost on a cut link, whose timer ran out, who answered a read. A
-//! setting or a rule is named only if the run shows what it did.
+//! Explanations rest on evidence in the run, such as a message lost on a cut link. A setting or rule is
+//! blamed only if the events show its effect.
 
-use super::{Subject, elections, find, majority, violation, waiting};
+use super::{Subject, clients, elections, find, majority, violation};
 use crate::check::Violation;
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
@@ -12,33 +12,32 @@ use crate::sim::event::Event;
 use crate::sim::statement::Statement;
 use crate::words::language::Phrase;
 
-/// Why something goes wrong, in three or four sentences.
+/// The explanation of a problem, in a few sentences.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// What is at the bottom of it.
     pub root: Root,
-    /// The same in a sentence or two.
+    /// The root cause in words.
     pub cause: String,
-    /// What follows from it.
+    /// The consequence.
     pub follows: String,
-    /// What helps.
+    /// The remedy in words.
     pub helps: String,
-    /// The statements that do it, in order; empty if there is nothing to do but wait.
+    /// The statements that carry out the remedy, in order; empty if no statement would help.
     pub remedy: Vec<Statement>,
 }
 
-/// What can be at the bottom of a trouble.
+/// The root cause of a problem.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Root {
-    /// A rule of the protocol is switched off, or several that protect the same.
+    /// These rules are switched off.
     Rules(Vec<Rule>),
     /// Reads are answered without asking anybody: `reads=local`, or `GET x local`.
     LocalReads,
     /// Repeated requests are carried out again: `sessions=off`.
     NoSessions,
-    /// A lease was trusted, but this server's clock runs wrong.
+    /// This server's clock is wrong, which breaks a lease or causes elections.
     Clock(ServerId),
-    /// This server's disk lost what it had confirmed.
+    /// This server's disk lost writes that it had confirmed.
     ForgetfulDisk(ServerId),
     /// A message was made by hand.
     HandMade,
@@ -74,19 +73,19 @@ fn join(phrases: &[Phrase]) -> String {
     phrases.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
 }
 
-/// Explains the gravest trouble that a cluster is in: a broken invariant, then that nothing can be saved, then that
-/// leaders come and go. `None` if it is healthy, or if it only needs a moment to elect a leader.
+/// Explains a cluster's most serious problem: first a violated invariant, then being unable to commit, then
+/// repeated elections. `None` if it is healthy or is just electing a leader.
 pub fn trouble(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<Explanation> {
     let broken =
         violations.first().and_then(|violation| violation::explain(cluster, violations, events, violation));
-    let slow = || waiting::explain_disk(cluster, cluster.leader()?);
+    let slow = || clients::explain_disk(cluster, cluster.leader()?);
     broken
         .or_else(|| majority::explain_cluster(cluster))
         .or_else(slow)
-        .or_else(|| elections::explain_unrest(cluster, events))
+        .or_else(|| elections::explain_instability(cluster, events))
 }
 
-/// Explains the trouble that something is part of; `None` if it is part of none.
+/// Explains the problem that affects a subject, if any.
 pub(super) fn explain(
     cluster: &Cluster,
     violations: &[Violation],
@@ -107,9 +106,9 @@ pub(super) fn explain(
             if index <= server.commit_index {
                 return None;
             }
-            majority::explain_leader(cluster, id).or_else(|| waiting::explain_disk(cluster, id))
+            majority::explain_leader(cluster, id).or_else(|| clients::explain_disk(cluster, id))
         }
-        Subject::Client(id) => waiting::explain(cluster, events, id),
+        Subject::Client(id) => clients::explain(cluster, events, id),
         Subject::Term(_) => elections::explain(cluster, events),
         Subject::Vote(_) | Subject::Log(_) | Subject::Message(_) | Subject::Link(..) => None,
     }

@@ -1,4 +1,4 @@
-//! Why a server has no majority: whom it can't reach, who has crashed, whose disk does not get on.
+//! Explains why a server has no majority: cut links, crashes, pauses or stuck disks.
 
 use std::collections::BTreeSet;
 use std::iter::once;
@@ -12,37 +12,38 @@ use crate::sim::statement::Statement;
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// The voters as one server sees them.
-struct Sight {
+/// The voters, grouped by whether one server can count on them, and if not, why.
+struct Reach {
     server: ServerId,
     voters: usize,
-    /// Those that can help it to save something, itself included.
-    helpful: Vec<ServerId>,
+    /// Voters that can store and acknowledge entries, which may include the server itself.
+    available: Vec<ServerId>,
     down: Vec<ServerId>,
     paused: Vec<ServerId>,
-    /// Those whose disks don't get on.
+    /// Voters whose disks are stuck.
     disks: Vec<ServerId>,
-    /// Those with which no message gets through in either direction.
+    /// Voters that are cut off in both directions.
     apart: Vec<ServerId>,
-    /// Those of which it hears nothing, though they hear it.
+    /// Voters that hear the server but cannot answer.
     unheard: Vec<ServerId>,
-    /// Those that hear nothing of it, though it hears them.
+    /// Voters that the server hears but cannot send to.
     deaf: Vec<ServerId>,
 }
 
-impl Sight {
-    /// `None` if nobody runs who knows the voters. Of a joint configuration, the half that lacks a majority.
-    fn of(cluster: &Cluster, server: ServerId) -> Option<Sight> {
+impl Reach {
+    /// Groups the voters; `None` if no running server knows them. In a joint configuration, it picks the half
+    /// that lacks a majority.
+    fn of(cluster: &Cluster, server: ServerId) -> Option<Reach> {
         let configuration = words::configuration(cluster)?;
         let halves = once(&configuration.voters).chain(&configuration.outgoing);
-        halves.map(|voters| Sight::among(cluster, server, voters)).min_by_key(Sight::has_majority)
+        halves.map(|voters| Reach::among(cluster, server, voters)).min_by_key(Reach::has_majority)
     }
 
-    fn among(cluster: &Cluster, server: ServerId, voters: &BTreeSet<ServerId>) -> Sight {
-        let mut sight = Sight {
+    fn among(cluster: &Cluster, server: ServerId, voters: &BTreeSet<ServerId>) -> Reach {
+        let mut reach = Reach {
             server,
             voters: voters.len(),
-            helpful: Vec::new(),
+            available: Vec::new(),
             down: Vec::new(),
             paused: Vec::new(),
             disks: Vec::new(),
@@ -54,25 +55,25 @@ impl Sight {
         for id in voters.iter().copied() {
             let Some(machine) = cluster.machines.get(&id) else { continue };
             let group = match (cut(server, id), cut(id, server)) {
-                _ if machine.host.is_none() => &mut sight.down,
-                _ if machine.paused => &mut sight.paused,
-                (true, true) => &mut sight.apart,
-                (true, false) => &mut sight.deaf,
-                (false, true) => &mut sight.unheard,
-                (false, false) if is_disk_stuck(cluster, machine) => &mut sight.disks,
-                (false, false) => &mut sight.helpful,
+                _ if machine.host.is_none() => &mut reach.down,
+                _ if machine.paused => &mut reach.paused,
+                (true, true) => &mut reach.apart,
+                (true, false) => &mut reach.deaf,
+                (false, true) => &mut reach.unheard,
+                (false, false) if is_disk_stuck(cluster, machine) => &mut reach.disks,
+                (false, false) => &mut reach.available,
             };
             group.push(id);
         }
-        sight
+        reach
     }
 
     fn has_majority(&self) -> bool {
-        self.helpful.len() >= majority(self.voters)
+        self.available.len() >= majority(self.voters)
     }
 
     /// Whether the others can't elect another leader, because too many of them hear this one.
-    fn holds_up(&self) -> bool {
+    fn blocks_election(&self) -> bool {
         self.apart.len() + self.deaf.len() < majority(self.voters)
     }
 
@@ -80,7 +81,7 @@ impl Sight {
         !(self.apart.is_empty() && self.unheard.is_empty() && self.deaf.is_empty())
     }
 
-    /// What keeps the others away. Who has crashed is no news to a server that is cut off from more than enough.
+    /// Returns a phrase for each group of unavailable voters.
     fn causes(&self) -> Vec<Phrase> {
         let (s, n) = (self.server, Vec::len);
         let list = |servers: &[ServerId]| Slot::list(servers.iter().copied());
@@ -98,13 +99,13 @@ impl Sight {
     fn root(&self) -> Root {
         match self {
             _ if self.is_cut_off() => Root::Cut,
-            Sight { down, .. } if !down.is_empty() => Root::Down(down.clone()),
-            Sight { paused, .. } if !paused.is_empty() => Root::Paused(paused.clone()),
-            Sight { disks, .. } => Root::Disks(disks.clone()),
+            Reach { down, .. } if !down.is_empty() => Root::Down(down.clone()),
+            Reach { paused, .. } if !paused.is_empty() => Root::Paused(paused.clone()),
+            Reach { disks, .. } => Root::Disks(disks.clone()),
         }
     }
 
-    /// What helps, and the statements that do it.
+    /// Returns the advice, and the statements that carry it out.
     fn remedy(&self) -> (Vec<Phrase>, Vec<Statement>) {
         let (mut helps, mut remedy) = (Vec::new(), Vec::new());
         if self.is_cut_off() {
@@ -135,10 +136,10 @@ pub(super) fn is_disk_stuck(cluster: &Cluster, machine: &Machine) -> bool {
     machine.disk.pending.front().is_some_and(|write| write.done.0 - write.began.0 >= timeout.0)
 }
 
-/// Explains why a leader can save nothing; `None` if it has a majority, or does not lead.
+/// Explains why a leader cannot commit; `None` if the server has a majority or is not a leader.
 pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanation> {
     let server = &cluster.machines.get(&id)?.host.as_ref().filter(|host| host.server.is_leader())?.server;
-    let sight = Sight::of(cluster, id).filter(|sight| !sight.has_majority())?;
+    let reach = Reach::of(cluster, id).filter(|reach| !reach.has_majority())?;
     let newer = cluster.leader().filter(|other| *other != id);
     let newer = newer.filter(|other| {
         let host = cluster.machines.get(other).and_then(|machine| machine.host.as_ref());
@@ -147,37 +148,42 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
     let mut follows = vec![phrase!(
         "follows.leader",
         s = id,
-        needed = majority(sight.voters),
-        voters = sight.voters,
-        reached = sight.helpful.len()
+        needed = majority(reach.voters),
+        voters = reach.voters,
+        reached = reach.available.len()
     )];
     follows.extend(newer.map(|leader| phrase!("follows.leader.other", leader = leader)));
-    if !sight.unheard.is_empty() && sight.holds_up() {
+    if !reach.unheard.is_empty() && reach.blocks_election() {
         follows.push(phrase!("follows.leader.heard", s = id));
     }
-    let (mut helps, remedy) = sight.remedy();
-    if let Some(leader) = newer.filter(|_| sight.is_cut_off()) {
+    let (mut helps, remedy) = reach.remedy();
+    if let Some(leader) = newer.filter(|_| reach.is_cut_off()) {
         helps.push(phrase!("helps.follows", s = id, leader = leader));
     }
-    Some(Sentences { cause: sight.causes(), follows, helps }.explain(sight.root(), remedy))
+    Some(Sentences { cause: reach.causes(), follows, helps }.explain(reach.root(), remedy))
 }
 
-/// Explains why nobody in the cluster can save anything; `None` if somebody can, whether it leads yet or not.
+/// Explains why the cluster cannot commit; `None` if some server has a majority and is or can become the
+/// leader.
 pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
-    let holds_up = |id: &ServerId| Sight::of(cluster, *id).is_some_and(|sight| sight.holds_up());
-    if let Some(explanation) = cluster.leader().filter(holds_up).and_then(|id| explain_leader(cluster, id)) {
+    let blocks_election =
+        |id: &ServerId| Reach::of(cluster, *id).is_some_and(|reach| reach.blocks_election());
+    if let Some(explanation) =
+        cluster.leader().filter(blocks_election).and_then(|id| explain_leader(cluster, id))
+    {
         return Some(explanation);
     }
     let voters = words::configuration(cluster).map(|configuration| configuration.all_voters());
-    let Some(voters) = voters else { return explain_nobody(cluster) };
+    let Some(voters) = voters else { return explain_all_down(cluster) };
     let running = |id: &ServerId| cluster.machines.get(id).is_some_and(Machine::is_running);
-    let sights: Option<Vec<Sight>> = voters
+    let reaches: Option<Vec<Reach>> = voters
         .into_iter()
         .filter(running)
-        .map(|id| Sight::of(cluster, id).filter(|sight| !sight.has_majority()))
+        .map(|id| Reach::of(cluster, id).filter(|reach| !reach.has_majority()))
         .collect();
     let leader = cluster.leader();
-    let best = sights?.into_iter().max_by_key(|sight| (sight.helpful.len(), Some(sight.server) == leader))?;
+    let best =
+        reaches?.into_iter().max_by_key(|reach| (reach.available.len(), Some(reach.server) == leader))?;
     if let Some(explanation) =
         leader.filter(|id| *id == best.server).and_then(|id| explain_leader(cluster, id))
     {
@@ -187,14 +193,14 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
         "follows.nobody",
         needed = majority(best.voters),
         voters = best.voters,
-        reached = best.helpful.len()
+        reached = best.available.len()
     )];
     let (helps, remedy) = best.remedy();
     Some(Sentences { cause: best.causes(), follows, helps }.explain(best.root(), remedy))
 }
 
-/// Explains a cluster in which no server runs.
-fn explain_nobody(cluster: &Cluster) -> Option<Explanation> {
+/// Explains a cluster in which every server has crashed.
+fn explain_all_down(cluster: &Cluster) -> Option<Explanation> {
     let (down, others): (Vec<_>, Vec<_>) =
         cluster.machines.iter().partition(|(_, machine)| machine.host.is_none());
     if !others.is_empty() || down.is_empty() {

@@ -1,4 +1,4 @@
-//! Which rule decided an event, read off its news.
+//! Finds the rules that decided an event.
 
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note};
@@ -7,19 +7,20 @@ use crate::sim::event::{Event, News, Trigger};
 use crate::sim::packet::Packet;
 use crate::words;
 
-/// The rule that decided what this event is told for; none if no rule of Raft did.
+/// Returns the rule that decided the event's main effect, or else another of its effects; `None` if no rule
+/// did.
 pub fn ruling(event: &Event) -> Option<Rule> {
-    behind(event, words::told(event))
+    deciding_rule(event, words::main_news(event))
 }
 
-/// All rules that had a part in it, the deciding one first.
+/// Returns all rules involved in an event, the deciding one first.
 pub fn rules(event: &Event) -> Vec<Rule> {
-    rules_behind(event, words::told(event))
+    rules_behind(event, words::main_news(event))
 }
 
-/// The same where this is what one asks about, of all that came of the event.
+/// Like [`rules`], treating `news` as the main effect.
 pub(super) fn rules_behind(event: &Event, news: Option<&News>) -> Vec<Rule> {
-    let mut rules: Vec<Rule> = behind(event, news).into_iter().collect();
+    let mut rules: Vec<Rule> = deciding_rule(event, news).into_iter().collect();
     for (rule, _) in event.news.iter().flat_map(News::rules) {
         if !rules.contains(&rule) {
             rules.push(rule);
@@ -28,23 +29,25 @@ pub(super) fn rules_behind(event: &Event, news: Option<&News>) -> Vec<Rule> {
     rules
 }
 
-fn behind(event: &Event, news: Option<&News>) -> Option<Rule> {
-    let told = news.and_then(|news| of_news(event, news));
-    told.or_else(|| event.news.iter().find_map(|news| of_news(event, news)))
+fn deciding_rule(event: &Event, news: Option<&News>) -> Option<Rule> {
+    let main = news.and_then(|news| rule_of_news(event, news));
+    main.or_else(|| event.news.iter().find_map(|news| rule_of_news(event, news)))
 }
 
-fn of_news(event: &Event, news: &News) -> Option<Rule> {
+fn rule_of_news(event: &Event, news: &News) -> Option<Rule> {
     match news {
-        News::Server(_, note) => note.rule().or_else(|| obeyed(note)),
+        News::Server(_, note) => note.rule().or_else(|| related_rule(note)),
         News::Applied { repeated: false, .. } => Some(Rule::ApplyInOrder),
-        News::WriteEnded { .. } | News::WriteBegan { .. } => event.sent().find_map(|sent| waited(sent)),
-        News::Sent(packet) if matches!(event.trigger, Trigger::Written(_)) => waited(packet),
+        News::WriteEnded { .. } | News::WriteBegan { .. } => {
+            event.sent().find_map(|sent| persistence_rule(sent))
+        }
+        News::Sent(packet) if matches!(event.trigger, Trigger::Written(_)) => persistence_rule(packet),
         _ => news.rules().next().map(|(rule, _)| rule),
     }
 }
 
-/// What a note that no rule forbade or forced was in accord with.
-fn obeyed(note: &Note) -> Option<Rule> {
+/// Returns the most relevant rule for a note that doesn't name one.
+fn related_rule(note: &Note) -> Option<Rule> {
     Some(match note {
         Note::ElectionStarted { ordered: true, .. } | Note::TransferStarted { .. } => {
             Rule::TransferWhenCaughtUp
@@ -63,8 +66,8 @@ fn obeyed(note: &Note) -> Option<Rule> {
     })
 }
 
-/// What a message had to wait for: a server writes before it speaks.
-fn waited(packet: &Packet) -> Option<Rule> {
+/// Returns the persistence rule that made a message wait for the disk.
+fn persistence_rule(packet: &Packet) -> Option<Rule> {
     Some(match packet.message()? {
         Message::RequestVote(_) | Message::RequestVoteReply(_) => Rule::PersistVote,
         Message::AppendEntries(_) | Message::AppendEntriesReply(_) => Rule::PersistEntries,

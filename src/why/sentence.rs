@@ -1,4 +1,4 @@
-//! What a thing is, in one sentence.
+//! Describes the current state of a subject in one sentence.
 
 use super::Subject;
 use super::entry::{self, Standing, Verdict};
@@ -13,14 +13,14 @@ use crate::sim::statement::Party;
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// The sentence; none if the thing is not there (any more), or is an event, which tells itself.
+/// Describes a subject. Returns `None` if it doesn't exist, and for events, which have captions.
 pub(super) fn sentence(cluster: &Cluster, subject: Subject) -> Option<Phrase> {
     let server = |id: ServerId| Some(&cluster.machines.get(&id)?.host.as_ref()?.server);
     match subject {
         Subject::Event(_) => None,
-        Subject::Role(id) => Some(role(id, cluster.machines.get(&id)?)),
+        Subject::Role(id) => Some(describe_role(id, cluster.machines.get(&id)?)),
         Subject::Term(id) => Some(phrase!("is.term", s = id, term = server(id)?.current_term)),
-        Subject::Vote(id) => Some(vote(server(id)?)),
+        Subject::Vote(id) => Some(describe_vote(server(id)?)),
         Subject::Commit(id) => Some(match server(id)?.commit_index {
             Index(0) => phrase!("is.commit.nothing", s = id),
             index => phrase!("is.commit", s = id, index = index),
@@ -29,17 +29,17 @@ pub(super) fn sentence(cluster: &Cluster, subject: Subject) -> Option<Phrase> {
             let last = server(id)?.log.last_index();
             Some(phrase!("is.log", s = id, index = last, term = server(id)?.log.last_term()))
         }
-        Subject::Entry(id, index) => Some(of_entry(id, index, &entry::standing(cluster, id, index)?)),
+        Subject::Entry(id, index) => Some(describe_entry(id, index, &entry::standing(cluster, id, index)?)),
         Subject::Message(id) => {
             let packet = &cluster.network.in_flight.get(&id)?.packet;
             Some(phrase!("is.message", message = words::named(packet)))
         }
-        Subject::Link(from, to) => Some(link(cluster, from, to)),
-        Subject::Client(id) => Some(client(cluster.clients.get(&id)?)),
+        Subject::Link(from, to) => Some(describe_link(cluster, from, to)),
+        Subject::Client(id) => Some(describe_client(cluster.clients.get(&id)?)),
     }
 }
 
-/// Who decided what no rule did.
+/// Names the cause of an event that no rule decided.
 pub(super) fn unruled(event: &Event) -> Phrase {
     let lost = event.news.iter().any(|news| matches!(news, News::Lost(..)));
     match &event.trigger {
@@ -50,7 +50,7 @@ pub(super) fn unruled(event: &Event) -> Phrase {
     }
 }
 
-fn role(id: ServerId, machine: &Machine) -> Phrase {
+fn describe_role(id: ServerId, machine: &Machine) -> Phrase {
     let Some(host) = &machine.host else { return phrase!("is.down", s = id) };
     let server = &host.server;
     let (term, voters) = (server.current_term, server.configuration().all_voters().len());
@@ -71,7 +71,7 @@ fn role(id: ServerId, machine: &Machine) -> Phrase {
     }
 }
 
-fn vote(server: &Server) -> Phrase {
+fn describe_vote(server: &Server) -> Phrase {
     let (id, term) = (server.id, server.current_term);
     match server.voted_for {
         None => phrase!("is.vote.none", s = id, term = term),
@@ -80,7 +80,7 @@ fn vote(server: &Server) -> Phrase {
     }
 }
 
-fn of_entry(id: ServerId, index: Index, standing: &Standing) -> Phrase {
+fn describe_entry(id: ServerId, index: Index, standing: &Standing) -> Phrase {
     let (leader, own_term) = match standing.leader {
         Some((leader, term)) => (leader, term == standing.term),
         None => (id, false),
@@ -108,7 +108,7 @@ fn of_entry(id: ServerId, index: Index, standing: &Standing) -> Phrase {
     }
 }
 
-fn link(cluster: &Cluster, from: Party, to: Party) -> Phrase {
+fn describe_link(cluster: &Cluster, from: Party, to: Party) -> Phrase {
     let network = &cluster.network;
     match (network.is_cut(from, to), network.is_cut(to, from)) {
         (false, false) => phrase!("is.link", from = from, to = to),
@@ -118,7 +118,7 @@ fn link(cluster: &Cluster, from: Party, to: Party) -> Phrase {
     }
 }
 
-fn client(client: &Client) -> Phrase {
+fn describe_client(client: &Client) -> Phrase {
     let c = client.id;
     let Some(call) = client.latest() else { return phrase!("is.client.idle", c = c) };
     let (command, asked) = (&call.operation.command, call.asked);

@@ -1,4 +1,4 @@
-//! Answers, over scripted and random runs.
+//! Checks the answers to *Why?* in scripted and random runs.
 
 use super::entry::{Copy, Verdict, standing};
 use super::*;
@@ -7,8 +7,8 @@ use crate::script;
 use crate::sim::statement::Setup;
 use crate::world::World;
 
-/// A run of three servers in which these lines are said.
-fn said(lines: &str) -> Player {
+/// Runs these lines on three servers.
+fn play(lines: &str) -> Player {
     let mut player = Player::new(Setup::default()).unwrap();
     for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
         match script::parse_line(line).unwrap().unwrap() {
@@ -20,7 +20,7 @@ fn said(lines: &str) -> Player {
     player
 }
 
-fn asked(player: &Player, subject: Subject) -> Why {
+fn ask(player: &Player, subject: Subject) -> Why {
     why(&player.watched().cluster, player.events(), subject).expect("it is answered")
 }
 
@@ -28,13 +28,13 @@ fn texts(steps: &[Step]) -> Vec<&str> {
     steps.iter().map(|step| step.text.as_str()).collect()
 }
 
-const LED: &str = "set timers=off
+const ELECT_S1: &str = "set timers=off
     timeout S1
     run 50ms";
 
 #[test]
-fn a_leader_leads_because_of_votes_that_were_asked_for() {
-    let why = asked(&said(LED), Subject::Role(ServerId(1)));
+fn a_leader_is_explained_by_its_votes() {
+    let why = ask(&play(ELECT_S1), Subject::Role(ServerId(1)));
     assert_eq!(why.sentence, "S1 leads term 1.");
     assert_eq!(why.rule, Some(Rule::MajorityElects));
     let steps = texts(&why.steps);
@@ -45,9 +45,9 @@ fn a_leader_leads_because_of_votes_that_were_asked_for() {
 }
 
 #[test]
-fn who_asks_about_one_of_the_things_that_happened_at_once_is_told_of_that_one() {
-    let mut player = said(&format!("{LED}\nSET x 1"));
-    let why = asked(&player, Subject::Role(ServerId(2)));
+fn the_answer_picks_the_effect_that_was_asked_about() {
+    let mut player = play(&format!("{ELECT_S1}\nSET x 1"));
+    let why = ask(&player, Subject::Role(ServerId(2)));
     assert_eq!(texts(&why.steps).last(), Some(&"S2 follows S1, the leader of term 1."));
     assert_eq!(why.rule, Some(Rule::ResetTimerWhenDue));
     let answers = |player: &Player| {
@@ -58,24 +58,24 @@ fn who_asks_about_one_of_the_things_that_happened_at_once_is_told_of_that_one() 
         player.step();
     }
     let answer = answers(&player).unwrap();
-    let why = asked(&player, Subject::Message(answer.id));
+    let why = ask(&player, Subject::Message(answer.id));
     assert_eq!(why.rule, Some(Rule::PersistEntries));
     assert!(why.steps.last().unwrap().text.contains("holds the log up to index 1"), "{:?}", why.steps);
 }
 
 #[test]
 fn an_entry_is_committed_or_not_for_a_reason() {
-    let player = said(&format!("{LED}\ncut S1 -> S2\ncut S1 -> S3\nSET x 1\nrun 50ms"));
+    let player = play(&format!("{ELECT_S1}\ncut S1 -> S2\ncut S1 -> S3\nSET x 1\nrun 50ms"));
     let cluster = &player.watched().cluster;
     let first = standing(cluster, ServerId(1), Index(1)).unwrap();
     assert_eq!((first.verdict, first.stored.len()), (Verdict::Committed, 3));
     let second = standing(cluster, ServerId(1), Index(2)).unwrap();
     assert_eq!((second.verdict, second.needed, second.voters), (Verdict::TooFew, 2, 3));
     assert_eq!(second.copies[1], (ServerId(2), Copy::Missing));
-    let why = asked(&player, Subject::Entry(ServerId(1), Index(2)));
+    let why = ask(&player, Subject::Entry(ServerId(1), Index(2)));
     assert_eq!(why.sentence, "Entry 2 is not committed: it is stored on S1; 2 of 3 are needed.");
     assert_eq!(why.rule, Some(Rule::MajorityCommits));
-    let why = asked(&player, Subject::Entry(ServerId(1), Index(1)));
+    let why = ask(&player, Subject::Entry(ServerId(1), Index(1)));
     assert_eq!(why.parts.len(), 2, "the copies that were counted: {:?}", why.parts);
     let behind = standing(cluster, ServerId(2), Index(1)).unwrap();
     assert_eq!(behind.verdict, Verdict::NotToldYet);
@@ -83,7 +83,7 @@ fn an_entry_is_committed_or_not_for_a_reason() {
 
 #[test]
 fn an_entry_of_an_older_term_waits_for_one_of_the_leaders_own() {
-    let player = said(
+    let player = play(
         "set timers=off noop=off fsync=0ms
          timeout S1
          settle
@@ -104,14 +104,14 @@ fn an_entry_of_an_older_term_waits_for_one_of_the_leaders_own() {
     );
     let verdict = standing(&player.watched().cluster, ServerId(1), Index(1)).unwrap().verdict;
     assert_eq!(verdict, Verdict::OlderTerm);
-    let why = asked(&player, Subject::Entry(ServerId(1), Index(1)));
+    let why = ask(&player, Subject::Entry(ServerId(1), Index(1)));
     assert_eq!(why.rule, Some(Rule::CommitOwnTerm));
 }
 
 #[test]
-fn what_is_lost_on_the_way_led_nowhere() {
-    let player = said("timeout S1\nrun 100ms\ncut S1 - S3\nSET x 1\nrun 100ms");
-    let why = asked(&player, Subject::Entry(ServerId(2), Index(2)));
+fn lost_messages_are_not_listed_as_causes() {
+    let player = play("timeout S1\nrun 100ms\ncut S1 - S3\nSET x 1\nrun 100ms");
+    let why = ask(&player, Subject::Entry(ServerId(2), Index(2)));
     assert_eq!(why.sentence, "Entry 2 is committed, and S2 knows it.");
     let steps = texts(&why.steps);
     assert!(steps.iter().all(|step| !step.contains("lost")), "{steps:?}");
@@ -119,26 +119,26 @@ fn what_is_lost_on_the_way_led_nowhere() {
 
 #[test]
 fn a_lost_message_and_a_clients_answer_are_explained() {
-    let player = said(&format!("{LED}\nSET x 1\nrun 120ms\ncut S1 -> S2\nbeat S1"));
+    let player = play(&format!("{ELECT_S1}\nSET x 1\nrun 120ms\ncut S1 -> S2\nbeat S1"));
     let lost = player.events().last().unwrap();
-    let why = asked(&player, Subject::Event(lost.id));
+    let why = ask(&player, Subject::Event(lost.id));
     assert_eq!(why.event, Some(lost.id));
     assert_eq!(texts(&why.parts), ["The link from S1 to S2 is cut, in this direction only."]);
     assert_eq!(
         (why.rule, why.unruled.as_str()),
         (None, "This was done by hand: no rule of Raft decided it.")
     );
-    let why = asked(&player, Subject::Link(ServerId(1).into(), ServerId(2).into()));
+    let why = ask(&player, Subject::Link(ServerId(1).into(), ServerId(2).into()));
     assert_eq!(why.sentence, "Nothing gets from S1 to S2; the other direction works.");
     assert_eq!(texts(&why.steps), ["The link from S1 to S2 is cut, in this direction only."]);
-    let why = asked(&player, Subject::Client(crate::sim::statement::ClientId(1)));
+    let why = ask(&player, Subject::Client(crate::sim::statement::ClientId(1)));
     assert_eq!(why.sentence, "c1 sent SET x 1 and got OK.");
     assert_eq!(texts(&why.steps).last(), Some(&"c1 has its answer: OK."));
     assert!(why.steps.len() >= 3, "{:?}", why.steps);
 }
 
 #[test]
-fn whatever_happens_can_be_explained() {
+fn every_subject_in_random_runs_has_an_answer() {
     for seed in 0..20 {
         let mut world = World::new(seed);
         let mut player = Player::new(world.setup.clone()).unwrap();
@@ -150,7 +150,7 @@ fn whatever_happens_can_be_explained() {
         }
         let cluster = &player.watched().cluster;
         for event in player.events() {
-            let why = asked(&player, Subject::Event(event.id));
+            let why = ask(&player, Subject::Event(event.id));
             assert!(!why.sentence.contains('{') && why.sentence.len() > 3, "{}", why.sentence);
             assert_eq!(why.steps.last().map(|step| step.event), Some(event.id));
             assert!(why.steps.is_sorted_by_key(|step| step.event));
@@ -168,14 +168,14 @@ fn whatever_happens_can_be_explained() {
                 subjects.extend(log.iter().map(|(index, _)| Subject::Entry(*id, index)));
             }
             for subject in subjects {
-                asked(&player, subject);
+                ask(&player, subject);
             }
         }
         for id in cluster.network.in_flight.keys() {
-            assert!(!asked(&player, Subject::Message(*id)).steps.is_empty());
+            assert!(!ask(&player, Subject::Message(*id)).steps.is_empty());
         }
         for id in cluster.clients.keys() {
-            asked(&player, Subject::Client(*id));
+            ask(&player, Subject::Client(*id));
         }
     }
 }

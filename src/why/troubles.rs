@@ -1,4 +1,4 @@
-//! What is at the bottom of a trouble: for each cause a run that has it, and one that looks alike and has another.
+//! Tests of root causes. Runs with the same symptom must be traced to their different causes.
 
 use std::fs;
 use std::path::Path;
@@ -13,7 +13,7 @@ use crate::script::run::{Audience, run};
 use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, Statement};
 
-/// A run, and what happened in it.
+/// The events and final state of a run.
 #[derive(Default)]
 struct Run {
     events: Vec<Event>,
@@ -54,8 +54,8 @@ impl Run {
         why_among(&watched.cluster, watched.witness.violations(), &self.events, subject)?.explanation
     }
 
-    /// Does this, and lets time pass.
-    fn go_on(&mut self, statements: &[Statement], span: Micros) {
+    /// Applies the statements, then runs for `span`.
+    fn apply_and_run(&mut self, statements: &[Statement], span: Micros) {
         let mut watched = self.watched().clone();
         for statement in statements {
             self.events.extend(watched.act(statement).expect("what helps can be done"));
@@ -69,7 +69,7 @@ impl Run {
     }
 }
 
-/// Checks the cause of a trouble, and that what helps ends it.
+/// Checks a problem's root cause, and that the remedy ends the problem.
 #[track_caller]
 fn check(text: &str, root: &Root, cause: &str) {
     let mut run = Run::of(text);
@@ -77,11 +77,11 @@ fn check(text: &str, root: &Root, cause: &str) {
     assert_eq!((&explanation.root, explanation.cause.as_str()), (root, cause), "{text}");
     assert!(!explanation.follows.is_empty() && !explanation.helps.is_empty());
     assert!(!explanation.remedy.is_empty(), "{explanation:?}");
-    run.go_on(&explanation.remedy, Micros::millis(10_000));
+    run.apply_and_run(&explanation.remedy, Micros::millis(10_000));
     assert_eq!(run.trouble(), None, "{:?} does not help", explanation.remedy);
 }
 
-const LED: &str = "timeout S1\nrun until leader S1 within 1s\nrun 100ms\n";
+const ELECT_S1: &str = "timeout S1\nrun until leader S1 within 1s\nrun 100ms\n";
 
 fn ids(ids: &[u16]) -> Vec<ServerId> {
     ids.iter().copied().map(ServerId).collect()
@@ -89,62 +89,78 @@ fn ids(ids: &[u16]) -> Vec<ServerId> {
 
 #[test]
 fn a_healthy_cluster_has_no_trouble() {
-    assert_eq!(Run::of(&format!("cluster 5\n{LED}SET x 1\nrun 1s")).trouble(), None);
+    assert_eq!(Run::of(&format!("cluster 5\n{ELECT_S1}SET x 1\nrun 1s")).trouble(), None);
     assert_eq!(
-        Run::of(&format!("cluster 5\n{LED}kill S1\nrun 100ms")).trouble(),
+        Run::of(&format!("cluster 5\n{ELECT_S1}kill S1\nrun 100ms")).trouble(),
         None,
         "the others elect one"
     );
     assert_eq!(Run::of("cluster 5\nrun 3s").trouble(), None);
-    assert_eq!(Run::of(&format!("{LED}partition S1 S2 | S3\nrun 3s")).trouble(), None, "a majority goes on");
+    assert_eq!(
+        Run::of(&format!("{ELECT_S1}partition S1 S2 | S3\nrun 3s")).trouble(),
+        None,
+        "a majority goes on"
+    );
 }
 
-/// Split votes, a crash and a new leader are no trouble: they pass by themselves.
+/// Split votes and a change of leader resolve themselves.
 #[test]
-fn what_passes_by_itself_is_no_trouble() {
+fn transient_states_are_not_reported() {
     for seed in 1..25 {
         let servers = [3, 5, 7][seed % 3];
         let mut run = Run::of(&format!("cluster {servers}\nseed {seed}\nload c1 rate=20/s\nrun 1ms"));
         for moment in 0..60 {
             if moment == 30 {
                 let leader = run.watched().cluster.leader().expect("somebody leads after 1.5 s");
-                run.go_on(&[Statement::Kill(leader)], Micros(1));
+                run.apply_and_run(&[Statement::Kill(leader)], Micros(1));
             }
-            run.go_on(&[], Micros::millis(50));
+            run.apply_and_run(&[], Micros::millis(50));
             assert_eq!(run.trouble(), None, "seed {seed}, at {:?}", run.watched().cluster.now);
         }
     }
 }
 
 #[test]
-fn without_a_majority_it_is_said_who_is_missing_and_why() {
-    check(&format!("{LED}kill S2\nkill S3\nrun 1s"), &Root::Down(ids(&[2, 3])), "S2 and S3 have crashed.");
-    check(&format!("{LED}pause S2\npause S3\nrun 1s"), &Root::Paused(ids(&[2, 3])), "S2 and S3 are paused.");
-    check(&format!("{LED}partition S1 | S2 | S3\nrun 10ms"), &Root::Cut, "S1 is cut off from S2 and S3.");
+fn a_lost_majority_names_the_missing_servers() {
     check(
-        &format!("{LED}cut S2 -> S1\ncut S3 -> S1\nrun 100ms"),
+        &format!("{ELECT_S1}kill S2\nkill S3\nrun 1s"),
+        &Root::Down(ids(&[2, 3])),
+        "S2 and S3 have crashed.",
+    );
+    check(
+        &format!("{ELECT_S1}pause S2\npause S3\nrun 1s"),
+        &Root::Paused(ids(&[2, 3])),
+        "S2 and S3 are paused.",
+    );
+    check(
+        &format!("{ELECT_S1}partition S1 | S2 | S3\nrun 10ms"),
+        &Root::Cut,
+        "S1 is cut off from S2 and S3.",
+    );
+    check(
+        &format!("{ELECT_S1}cut S2 -> S1\ncut S3 -> S1\nrun 100ms"),
         &Root::Cut,
         "S1 hears nothing from S2 and S3, though its own messages get through.",
     );
     check(
-        &format!("{LED}disk S2 full\ndisk S3 full\nSET x 1\nrun 100ms"),
+        &format!("{ELECT_S1}disk S2 full\ndisk S3 full\nSET x 1\nrun 100ms"),
         &Root::Disks(ids(&[2, 3])),
         "S2 and S3 wait for their disks.",
     );
     check(
-        &format!("{LED}disk S1 full\nSET x 1\nrun 1s"),
+        &format!("{ELECT_S1}disk S1 full\nSET x 1\nrun 1s"),
         &Root::Disks(ids(&[1])),
         "S1 leads, but its disk takes too long for a write.",
     );
     check(
-        &format!("{LED}kill S1\nkill S2\nkill S3"),
+        &format!("{ELECT_S1}kill S1\nkill S2\nkill S3"),
         &Root::Down(ids(&[1, 2, 3])),
         "S1, S2 and S3 have crashed.",
     );
 }
 
 #[test]
-fn repeated_elections_come_from_a_cut_link_a_short_timeout_a_clock_or_losses() {
+fn repeated_elections_come_from_a_cut_link_a_short_timeout_or_losses() {
     check(
         "timeout S3\nrun until leader S3 within 1s\ncut S1 - S3\nclock S2 60%\nrun 5s",
         &Root::Cut,
@@ -155,18 +171,16 @@ fn repeated_elections_come_from_a_cut_link_a_short_timeout_a_clock_or_losses() {
     assert!(short.cause.contains("sends a heartbeat every 400 ms"), "{}", short.cause);
     let never = Run::of("set latency=200ms\nrun 5s").trouble().expect("nobody is elected");
     assert!(never.cause.starts_with("No election can be won"), "{}", never.cause);
-    let clock = Run::of(&format!("{LED}clock S1 10%\nrun 300ms")).events;
-    assert!(!clock.is_empty());
     let lossy = Run::of("cluster 5\nset loss=60%\nrun 5s").trouble().expect("leaders come and go");
     assert_eq!(lossy.root, Root::Loss);
 }
 
 #[test]
-fn what_helps_against_a_short_timeout_ends_the_elections() {
+fn the_remedies_end_repeated_elections() {
     for settings in ["heartbeat=400ms", "latency=200ms", "loss=60%", "fsync=150ms"] {
         let mut run = Run::of(&format!("cluster 5\nset {settings}\nrun 5s"));
         let remedy = run.trouble().unwrap_or_else(|| panic!("{settings}")).remedy;
-        run.go_on(&remedy, Micros::millis(60_000));
+        run.apply_and_run(&remedy, Micros::millis(60_000));
         assert_eq!(run.trouble(), None, "{settings}: {remedy:?}");
     }
 }
@@ -174,7 +188,7 @@ fn what_helps_against_a_short_timeout_ends_the_elections() {
 #[test]
 fn an_election_names_what_silenced_the_leader() {
     let began = |text: &str| {
-        let run = Run::of(&format!("cluster 5\n{LED}{text}"));
+        let run = Run::of(&format!("cluster 5\n{ELECT_S1}{text}"));
         let starts = |event: &&Event| {
             event.notes().any(|(_, note)| matches!(note, crate::raft::note::Note::ElectionStarted { .. }))
         };
@@ -192,13 +206,17 @@ fn an_election_names_what_silenced_the_leader() {
             "S1, the leader, waits for its disk and sends nothing meanwhile.".into()
         ))
     );
+    assert_eq!(
+        began("clock S1 10%\nrun until not leader S1 within 2s"),
+        Some((Root::Clock(ServerId(1)), "S1's clock runs at 10% of the usual speed.".into()))
+    );
     assert_eq!(began("run 10ms"), None, "nobody led before the first one");
 }
 
 #[test]
 fn a_client_waits_for_a_dead_server_a_lonely_leader_or_a_slow_disk() {
     let waits = |text: &str| {
-        let explained = Run::of(&format!("{LED}{text}")).explain(Subject::Client(ClientId(1)));
+        let explained = Run::of(&format!("{ELECT_S1}{text}")).explain(Subject::Client(ClientId(1)));
         explained.map(|explanation| (explanation.root, explanation.cause))
     };
     assert_eq!(waits("SET x 1\nrun 20ms"), None, "it is on its way");
@@ -219,14 +237,14 @@ fn a_client_waits_for_a_dead_server_a_lonely_leader_or_a_slow_disk() {
         waits("disk S1 blocks 3s\nSET x 1\nrun 100ms"),
         Some((Root::Disks(ids(&[1])), "c1 asked S1, which waits for its disk.".into()))
     );
-    let entry = Run::of(&format!("{LED}kill S2\nkill S3\nSET x 1\nrun 100ms"));
+    let entry = Run::of(&format!("{ELECT_S1}kill S2\nkill S3\nSET x 1\nrun 100ms"));
     let explained = entry.explain(Subject::Entry(ServerId(1), Index(2))).expect("it is not committed");
     assert_eq!(explained.root, Root::Down(ids(&[2, 3])));
     assert_eq!(entry.explain(Subject::Entry(ServerId(1), Index(1))), None, "it is committed");
 }
 
 #[test]
-fn an_old_answer_comes_from_the_setting_that_allows_it() {
+fn a_stale_read_is_blamed_on_local_reads() {
     let stale = Run::of(crate::examples::scenarios::Scenario::named("stale-read").unwrap().script);
     let explained = stale.trouble().expect("an invariant is broken");
     assert_eq!(explained.root, Root::LocalReads);
@@ -240,7 +258,7 @@ fn an_old_answer_comes_from_the_setting_that_allows_it() {
 }
 
 #[test]
-fn a_request_that_counts_twice_does_so_because_of_a_setting_or_a_rule() {
+fn a_duplicate_write_is_blamed_on_the_setting_or_the_rule() {
     let twice = "timeout S1\nrun until leader S1 within 1s\nhold S1 -> c1\nINCR x\nrun 700ms\nrelease\nrun 2s\nINCR x\nrun 1s\nexpect not linearizable";
     let by_setting = Run::of(&format!("set sessions=off\n{twice}")).trouble().expect("x counts twice");
     assert_eq!(by_setting.root, Root::NoSessions, "{by_setting:?}");
@@ -250,7 +268,7 @@ fn a_request_that_counts_twice_does_so_because_of_a_setting_or_a_rule() {
 
 /// For each rule there is a script in which it is off and its invariant breaks.
 #[test]
-fn where_a_rule_is_off_the_cause_is_this_rule() {
+fn a_violation_is_blamed_on_the_rule_that_is_off() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scripts/rules");
     let mut explained = 0;
     for rule in crate::raft::rules::RULES.iter().filter(|rule| rule.breaks.is_some()) {

@@ -1,4 +1,4 @@
-//! Why an invariant broke: the setting, the fault or the rule that allowed it.
+//! Explains a violated invariant by the setting, fault or disabled rule that allowed it.
 
 use std::collections::BTreeMap;
 
@@ -16,8 +16,8 @@ use crate::sim::statement::{ClientId, DiskFault, How, Statement};
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// Explains a violation; `None` if the run does not show what allowed it. What clients are told goes wrong because of
-/// what went wrong before.
+/// Explains a violation; `None` if the events show no cause. A violation of linearizability is traced to an
+/// earlier violation of another invariant, if there is one.
 pub(super) fn explain(
     cluster: &Cluster,
     violations: &[Violation],
@@ -37,14 +37,14 @@ pub(super) fn explain(
     explain_fault(cluster, before, violation)
 }
 
-/// Explains an answer that no single store would have given.
+/// Explains an answer that is not linearizable.
 fn explain_answer(cluster: &Cluster, before: &[Event]) -> Option<Explanation> {
-    let (client, call) = answered(cluster, before.last()?)?;
+    let (client, call) = ended_call(cluster, before.last()?)?;
     explain_repetition(cluster, before).or_else(|| explain_read(before, client, call))
 }
 
-/// The call that ended in this event.
-fn answered<'a>(cluster: &'a Cluster, event: &Event) -> Option<(ClientId, &'a Call)> {
+/// Returns the call that ended in this event.
+fn ended_call<'a>(cluster: &'a Cluster, event: &Event) -> Option<(ClientId, &'a Call)> {
     event.news.iter().find_map(|news| match news {
         News::Closed { client, sequence, .. } => {
             Some((*client, cluster.clients.get(client)?.call(*sequence)?))
@@ -53,7 +53,7 @@ fn answered<'a>(cluster: &'a Cluster, event: &Event) -> Option<(ClientId, &'a Ca
     })
 }
 
-/// A server that answered from its own state without asking anybody.
+/// Explains a stale answer by a local read; `None` if the call was not one.
 fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Explanation> {
     let operation = &call.operation;
     let by_setting = operation.how == How::AsSet && call.reads == Reads::Local;
@@ -81,7 +81,7 @@ fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Expla
     Some(sentences.explain(Root::LocalReads, remedy))
 }
 
-/// Who was elected last, and when.
+/// Returns the most recently elected server and the event of its election.
 fn latest_election(before: &[Event]) -> Option<(ServerId, &Event)> {
     before.iter().rev().find_map(|event| {
         let elected = |(id, note): (ServerId, &Note)| matches!(note, Note::Elected { .. }).then_some(id);
@@ -89,7 +89,7 @@ fn latest_election(before: &[Event]) -> Option<(ServerId, &Event)> {
     })
 }
 
-/// Whether a server takes itself for the leader.
+/// Whether a server believes that it is the leader.
 fn still_leads(before: &[Event], server: ServerId) -> bool {
     let latest = before.iter().rev().flat_map(Event::notes).find_map(|(id, note)| match note {
         Note::Elected { .. } if id == server => Some(true),
@@ -99,7 +99,7 @@ fn still_leads(before: &[Event], server: ServerId) -> bool {
     latest.unwrap_or(false)
 }
 
-/// A request that was carried out twice.
+/// Explains a wrong answer by a request that was executed twice, if there is one.
 fn explain_repetition(cluster: &Cluster, before: &[Event]) -> Option<Explanation> {
     let (first, second, command) = applied_twice(before)?;
     let rule = cluster.rules.broken().any(|rule| rule == Rule::SessionOnce);
@@ -123,7 +123,7 @@ fn explain_repetition(cluster: &Cluster, before: &[Event]) -> Option<Explanation
     Some(sentences.explain(root, vec![remedy]))
 }
 
-/// The latest request that a server applied at two indexes, and what it asked for.
+/// Finds the latest request that a server executed twice. Returns both indexes and the command.
 fn applied_twice(before: &[Event]) -> Option<(Index, Index, String)> {
     let mut seen: BTreeMap<(ServerId, (u32, u64)), Index> = BTreeMap::new();
     let mut twice = None;
@@ -141,7 +141,8 @@ fn applied_twice(before: &[Event]) -> Option<(Index, Index, String)> {
     twice
 }
 
-/// Explains data that was lost or differs: a disk that forgot, a rule that is off, a message made by hand, a clock.
+/// Explains lost or diverging data by a forgetful disk, a disabled rule, a hand-made message or a wrong
+/// clock.
 fn explain_fault(cluster: &Cluster, before: &[Event], violation: &Violation) -> Option<Explanation> {
     let (cause, root, helps, remedy) = forgetful_disk(before)
         .or_else(|| broken_rules(before, cluster, violation.invariant))
@@ -153,19 +154,19 @@ fn explain_fault(cluster: &Cluster, before: &[Event], violation: &Violation) -> 
 
 type Fault = (Phrase, Root, Phrase, Vec<Statement>);
 
-fn act(event: &Event) -> Option<&Statement> {
+fn statement_of(event: &Event) -> Option<&Statement> {
     match &event.trigger {
         Trigger::Act(statement) => Some(statement),
         _ => None,
     }
 }
 
-/// A disk that confirmed what it did not keep, on a server that crashed since.
+/// Blames the latest server that crashed while its disk was set to `forgets`.
 fn forgetful_disk(before: &[Event]) -> Option<Fault> {
     let mut forgetful: Vec<ServerId> = Vec::new();
     let mut found = None;
     for event in before {
-        match act(event) {
+        match statement_of(event) {
             Some(Statement::DiskFault(id, DiskFault::Forgets)) => forgetful.push(*id),
             Some(Statement::DiskFault(id, _) | Statement::Disk(id, _)) => {
                 forgetful.retain(|other| other != id)
@@ -183,10 +184,10 @@ fn forgetful_disk(before: &[Event]) -> Option<Fault> {
     Some((cause, Root::ForgetfulDisk(s), phrase!("helps.forgets", s = s), vec![Statement::Disk(s, None)]))
 }
 
-/// The rules that were switched off; if some of them protect this very invariant, only those.
+/// Blames the rules that are or were off, preferring those that protect this invariant.
 fn broken_rules(before: &[Event], cluster: &Cluster, invariant: Invariant) -> Option<Fault> {
     let mut off: Vec<Rule> = cluster.rules.broken().collect();
-    for statement in before.iter().filter_map(act) {
+    for statement in before.iter().filter_map(statement_of) {
         if let Statement::Break(rules) = statement {
             off.extend(rules.iter().filter(|rule| cluster.rules.keep(**rule)));
         }
@@ -207,9 +208,9 @@ fn broken_rules(before: &[Event], cluster: &Cluster, invariant: Invariant) -> Op
     Some((cause, Root::Rules(off), help, remedy))
 }
 
-/// A message that no server sent.
+/// Blames the latest hand-made message.
 fn hand_made(before: &[Event]) -> Option<Fault> {
-    let made = before.iter().rev().find_map(|event| match act(event)? {
+    let made = before.iter().rev().find_map(|event| match statement_of(event)? {
         Statement::Send(made) => Some(made),
         _ => None,
     })?;
@@ -217,7 +218,7 @@ fn hand_made(before: &[Event]) -> Option<Fault> {
     Some((cause, Root::HandMade, phrase!("helps.hand_made"), Vec::new()))
 }
 
-/// A clock on which a lease can't rely.
+/// Blames a clock that drifts more than leases allow.
 fn wrong_clock(cluster: &Cluster) -> Option<Fault> {
     let drift = cluster.settings.server.clock_drift;
     let is_off = |rate: u32| rate.abs_diff(1_000_000) > drift;

@@ -1,27 +1,26 @@
-//! What a person did: a phrase for each statement.
+//! Describes the user's actions: one phrase for each statement.
 
 use super::language::{Phrase, Slot, phrase};
-use super::{Saying, Sentence, message, span};
+use super::{CitedPhrase, Sentence, message, span};
 use crate::raft::rules::Rule;
 use crate::raft::{Micros, ServerId};
 use crate::sim::packet::{Packet, Pattern};
 use crate::sim::statement::{DiskFault, Ends, Party, Statement};
 
-/// A write that takes so long has no end that anybody waits for.
-const STUCK: Micros = Micros::millis(60_000);
+/// A disk whose writes take at least this long is described as stuck.
+const MIN_STUCK_WRITE: Micros = Micros::millis(60_000);
 
-/// What a statement does.
+/// Describes what a statement does.
 pub fn act(statement: &Statement) -> Sentence {
-    saying(statement, None).spoken()
+    describe(statement, None).render()
 }
 
-/// The same, with the message that it was done to.
-pub(super) fn saying(statement: &Statement, handled: Option<&Packet>) -> Saying {
-    of(statement, handled).alone()
+/// Like [`act`], but names the message that the statement acted on, if any.
+pub(super) fn describe(statement: &Statement, handled: Option<&Packet>) -> CitedPhrase {
+    phrase_for(statement, handled).uncited()
 }
 
-/// A table: one row for each statement.
-fn of(statement: &Statement, handled: Option<&Packet>) -> Phrase {
+fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
     let message = |which: &Pattern| message(which, handled);
     match statement {
         Statement::Set(settings) => phrase!("act.set", settings = Slot::list(settings)),
@@ -42,12 +41,14 @@ fn of(statement: &Statement, handled: Option<&Packet>) -> Phrase {
         Statement::DiskFault(s, DiskFault::Fails) => phrase!("act.disk.fails", s = *s),
         Statement::DiskFault(s, DiskFault::Full) => phrase!("act.disk.full", s = *s),
         Statement::DiskFault(s, DiskFault::Forgets) => phrase!("act.disk.forgets", s = *s),
-        Statement::DiskFault(s, DiskFault::Blocks(_, most)) => {
-            phrase!("act.disk.blocks", s = *s, most = span(*most))
+        Statement::DiskFault(s, DiskFault::Blocks(_, longest)) => {
+            phrase!("act.disk.blocks", s = *s, most = span(*longest))
         }
         Statement::Disk(s, None) => phrase!("act.disk.usual", s = *s),
-        Statement::Disk(s, Some((_, most))) if *most >= STUCK => phrase!("act.disk.stuck", s = *s),
-        Statement::Disk(s, Some((_, most))) => phrase!("act.disk", s = *s, most = span(*most)),
+        Statement::Disk(s, Some((_, longest))) if *longest >= MIN_STUCK_WRITE => {
+            phrase!("act.disk.stuck", s = *s)
+        }
+        Statement::Disk(s, Some((_, longest))) => phrase!("act.disk", s = *s, most = span(*longest)),
         Statement::Partition(groups) => partition(groups),
         Statement::Cut(ends) => match ends.both {
             true => phrase!("act.cut", between = between(*ends)),
@@ -93,7 +94,7 @@ fn of(statement: &Statement, handled: Option<&Packet>) -> Phrase {
     }
 }
 
-/// What a message is, if that is known; else it is called as it was named.
+/// Describes the message if it is known, and otherwise falls back on the pattern.
 fn message(which: &Pattern, handled: Option<&Packet>) -> Slot {
     match (which, handled) {
         (_, Some(packet)) => phrase!("act.message.known", message = message::between(packet)).into(),
@@ -106,7 +107,7 @@ fn rule_list(rules: &[Rule]) -> Slot {
     Slot::list(rules.iter().map(|rule| rule.id()))
 }
 
-/// Servers that no group names are alone; which those are, the statement does not say.
+/// Describes a partition. Servers outside all groups are isolated, but the statement doesn't list them.
 fn partition(groups: &[Vec<ServerId>]) -> Phrase {
     match groups {
         [group] if group.len() < 2 => phrase!("act.partition.all"),
@@ -122,7 +123,7 @@ fn partition(groups: &[Vec<ServerId>]) -> Phrase {
     }
 }
 
-/// The link that a statement cuts, as it is called among others: `S1 – S2`, or in one direction `S1 → S2`.
+/// Labels the link of a `cut`: `S1 – S2`, or `S1 → S2` for one direction. `None` for other statements.
 pub(super) fn cut(statement: &Statement) -> Option<String> {
     let Statement::Cut(Ends { from, to, both }) = statement else { return None };
     Some(format!("{from} {} {to}", if *both { '–' } else { '→' }))

@@ -1,13 +1,13 @@
-//! One sentence for a whole event: that of its weightiest news.
+//! Sums up an event in one sentence, by choosing its most important effect.
 //!
-//! An event often brings several things at once: an answer arrives, so a follower is known to match, so an
-//! entry is committed, so a client is answered. A student wants the one that matters most. A few belong in
-//! one sentence: the vote that elects and the election, the higher term and the leader that it deposes.
+//! An event often has several effects: a reply arrives, an entry is committed and a client is answered. The
+//! caption shows the one that matters most. A few pairs share a sentence, such as the deciding vote and the
+//! won election.
 
 use std::iter::once;
 
 use super::language::{Language, Slot, phrase};
-use super::{Saying, Sentence, act, client, message, note, of_news};
+use super::{CitedPhrase, Sentence, act, client, describe_news, message, note};
 use crate::raft::ServerId;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note, Refusal, SteppedDown};
@@ -15,51 +15,51 @@ use crate::sim::event::{Event, News, Trigger};
 use crate::sim::packet::{Body, Packet};
 use crate::sim::statement::{Party, Statement};
 
-/// News at least this weighty says more than "such a thing was done by hand".
-const MORE_THAN_THE_ACT: u8 = 45;
+/// Minimum weight at which a caption shows the effect of a user's action instead of the action.
+const MIN_EFFECT_WEIGHT: u8 = 45;
 
-/// How much an event matters to someone who watches.
+/// How much an event matters to a viewer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Weight {
-    /// The daily round: heartbeats, their answers, writes that end.
+    /// Routine: heartbeats, their replies, finished writes.
     Dull,
-    /// Worth its sentence.
+    /// Worth a caption.
     Telling,
     /// A turning point: an election begun or won, an entry committed, a conflict, a crash, a cut.
     Turning,
 }
 
-/// How much an event matters.
+/// Rates an event by its most important effect.
 pub fn weight(event: &Event) -> Weight {
-    let weightiest = event.news.iter().map(weight_of_news).max().unwrap_or(0);
+    let highest = event.news.iter().map(weight_of_news).max().unwrap_or(0);
     match &event.trigger {
-        _ if weightiest >= 88 => Weight::Turning,
-        Trigger::Act(statement) if turns(statement) => Weight::Turning,
+        _ if highest >= 88 => Weight::Turning,
+        Trigger::Act(statement) if is_turning_point(statement) => Weight::Turning,
         Trigger::Act(_) => Weight::Telling,
-        _ if weightiest >= 40 => Weight::Telling,
+        _ if highest >= 40 => Weight::Telling,
         _ => Weight::Dull,
     }
 }
 
-fn turns(statement: &Statement) -> bool {
+fn is_turning_point(statement: &Statement) -> bool {
     matches!(
         statement,
         Statement::Partition(_) | Statement::Cut(_) | Statement::Heal(_) | Statement::Break(_)
     )
 }
 
-/// The one sentence that says what happened.
+/// Sums up an event in one sentence, in the current language.
 pub fn caption(event: &Event) -> Sentence {
-    saying(event).spoken()
+    describe(event).render()
 }
 
-/// The same in any language.
+/// Like [`caption`], in the given language.
 pub fn caption_in(language: &Language, event: &Event) -> Sentence {
-    saying(event).said_in(language)
+    describe(event).render_in(language)
 }
 
-/// The same of an event after these. Links that were cut one after the other at one moment, by one stroke perhaps, are
-/// told together.
+/// Like [`caption`], but combines consecutive cuts at the same moment into one sentence, because one gesture
+/// can cut several links.
 pub fn caption_after(before: &[Event], event: &Event) -> Sentence {
     let cut = |other: &Event| match &other.trigger {
         Trigger::Act(statement) if other.at == event.at => act::cut(statement),
@@ -69,32 +69,32 @@ pub fn caption_after(before: &[Event], event: &Event) -> Sentence {
     links.reverse();
     match links.len() {
         0 | 1 => caption(event),
-        _ => phrase!("act.cut.many", links = Slot::list(links)).alone().spoken(),
+        _ => phrase!("act.cut.many", links = Slot::list(links)).uncited().render(),
     }
 }
 
-/// The piece of news that its caption tells; none if it brought none.
-pub fn told(event: &Event) -> Option<&News> {
+/// Returns the event's most important effect, the first in a tie; `None` if it had no effects.
+pub fn main_news(event: &Event) -> Option<&News> {
     event.news.iter().rev().max_by_key(|news| weight_of_news(news))
 }
 
-fn saying(event: &Event) -> Saying {
-    match (&event.trigger, told(event)) {
-        // Where a message that is delivered does not get through, that is what happened.
+fn describe(event: &Event) -> CitedPhrase {
+    match (&event.trigger, main_news(event)) {
+        // If a message delivered by hand doesn't get through, say that instead.
         (Trigger::Act(act), Some(news @ (News::Lost(..) | News::Queued(_))))
             if matches!(**act, Statement::Deliver(_)) =>
         {
-            of_news(news)
+            describe_news(news)
         }
-        (Trigger::Act(statement), Some(news)) if weight_of_news(news) < MORE_THAN_THE_ACT => {
-            done(statement, event)
+        (Trigger::Act(statement), Some(news)) if weight_of_news(news) < MIN_EFFECT_WEIGHT => {
+            describe_action(statement, event)
         }
-        (_, None) => nothing(event),
-        (_, Some(news)) => together(event, news).unwrap_or_else(|| of_news(news)),
+        (_, None) => describe_trigger(event),
+        (_, Some(news)) => describe_combined(event, news).unwrap_or_else(|| describe_news(news)),
     }
 }
 
-/// How much a piece of news matters; of equals the first is told.
+/// Ranks an effect by importance, up to 100.
 fn weight_of_news(news: &News) -> u8 {
     match news {
         News::Server(_, note) => weight_of_note(note),
@@ -104,7 +104,7 @@ fn weight_of_news(news: &News) -> u8 {
         News::Told { .. } | News::Heard { .. } => 70,
         News::Expired { .. } => 52,
         News::Applied { .. } => 50,
-        // To a server that is down goes one after the other.
+        // Routine, because a server that is down misses every heartbeat.
         News::Lost(packet, _) | News::Queued(packet) if message::is_heartbeat(packet) => 39,
         News::Lost(..) | News::Queued(_) => 44,
         News::Invoked { .. } => 42,
@@ -122,7 +122,7 @@ fn weight_of_note(note: &Note) -> u8 {
         Note::SteppedDown { was: "leader", .. } | Note::Deleted { .. } | Note::CommitHeldBack { .. } => 92,
         Note::ElectionHeldBack { .. } => 90,
         Note::Refused { .. } | Note::SnapshotInstalled { .. } | Note::ConfigurationBack { .. } => 88,
-        // Who took the leader away waits for this.
+        // A user who has just crashed the leader is waiting for this.
         Note::ElectionStarted { .. } | Note::PreVoteStarted { .. } => 88,
         Note::ElectionWithheld { .. } => 86,
         Note::CaughtUp { .. }
@@ -151,8 +151,8 @@ fn weight_of_note(note: &Note) -> u8 {
     }
 }
 
-/// What was done by hand, and whom a client asks because of it.
-fn done(statement: &Statement, event: &Event) -> Saying {
+/// Describes a user's action. For a client's request, it names the server that is asked.
+fn describe_action(statement: &Statement, event: &Event) -> CitedPhrase {
     let asked = event.news.iter().find_map(|news| match news {
         News::Asked { server, .. } => Some(*server),
         _ => None,
@@ -161,24 +161,24 @@ fn done(statement: &Statement, event: &Event) -> Saying {
         (Statement::Ask { client: c, operation }, Some(server)) => {
             client::asks_for(*c, server, &operation.command)
         }
-        _ => act::saying(statement, event.handled.as_deref()),
+        _ => act::describe(statement, event.handled.as_deref()),
     }
 }
 
-/// Something was due and changed nothing.
-fn nothing(event: &Event) -> Saying {
+/// Describes an event that had no effects.
+fn describe_trigger(event: &Event) -> CitedPhrase {
     match &event.trigger {
-        Trigger::Act(statement) => done(statement, event),
-        Trigger::Arrival(packet) => arrived(packet),
-        Trigger::Written(s) => phrase!("write.ended", s = *s).at("Figure 2"),
-        Trigger::Timer(s) => phrase!("timer.nothing", s = *s).alone(),
-        Trigger::ClientTimer(c) => phrase!("client.waited", c = *c).alone(),
-        Trigger::Load(c) => phrase!("load.waits", c = *c).alone(),
+        Trigger::Act(statement) => describe_action(statement, event),
+        Trigger::Arrival(packet) => describe_arrival(packet),
+        Trigger::Written(s) => phrase!("write.ended", s = *s).citing("Figure 2"),
+        Trigger::Timer(s) => phrase!("timer.nothing", s = *s).uncited(),
+        Trigger::ClientTimer(c) => phrase!("client.waited", c = *c).uncited(),
+        Trigger::Load(c) => phrase!("load.waits", c = *c).uncited(),
     }
 }
 
-/// A message that brings nothing new: what it says, and that it was known.
-fn arrived(packet: &Packet) -> Saying {
+/// Describes the arrival of a message that had no effects.
+fn describe_arrival(packet: &Packet) -> CitedPhrase {
     let (to, from) = (packet.to, packet.from);
     let phrase = match packet.message() {
         Some(Message::AppendEntriesReply(m)) if m.success => {
@@ -199,30 +199,30 @@ fn arrived(packet: &Packet) -> Saying {
         _ if matches!(to, Party::Client(_)) => phrase!("arrived.client", to = to, from = from),
         _ => phrase!("arrived.nothing", message = message::between(packet)),
     };
-    phrase.alone()
+    phrase.uncited()
 }
 
-/// News that is better told together with other news of the event.
-fn together(event: &Event, news: &News) -> Option<Saying> {
+/// Describes an effect together with related ones of the same event; `None` if there are none.
+fn describe_combined(event: &Event, news: &News) -> Option<CitedPhrase> {
     match news {
-        News::Server(server, Note::Elected { .. }) => elected(event, *server),
+        News::Server(server, Note::Elected { .. }) => describe_election(event, *server),
         News::Server(server, Note::SteppedDown { was, why: SteppedDown::HigherTerm }) => {
-            deposed(event, *server, was)
+            describe_step_down(event, *server, was)
         }
         News::Server(server, Note::Refused { leader, prev, prev_term, why }) if is_heartbeat(event) => {
             let phrase = note::refused(*server, *leader, true, *prev, *prev_term, *why);
-            Some(phrase.at(if *why == Refusal::StaleTerm { "§5.1" } else { "§5.3" }))
+            Some(phrase.citing(if *why == Refusal::StaleTerm { "§5.1" } else { "§5.3" }))
         }
-        News::WriteEnded { server } => Some(spoke(event, *server)),
-        News::Sent(packet) => beat(event, packet),
+        News::WriteEnded { server } => Some(describe_finished_write(event, *server)),
+        News::Sent(packet) => describe_heartbeats(event, packet),
         News::Asked { client, server, .. } if matches!(event.trigger, Trigger::ClientTimer(_)) => {
-            Some(client::patience_over(*client, *server))
+            Some(client::retry_after_timeout(*client, *server))
         }
         _ => None,
     }
 }
 
-fn elected(event: &Event, server: ServerId) -> Option<Saying> {
+fn describe_election(event: &Event, server: ServerId) -> Option<CitedPhrase> {
     let mut term = None;
     let mut count = None;
     for (_, note) in event.notes().filter(|(id, _)| *id == server) {
@@ -238,15 +238,15 @@ fn elected(event: &Event, server: ServerId) -> Option<Saying> {
         (false, _) => phrase!("elected.votes", s = server, term = term, needed = needed),
         (true, _) => phrase!("elected.few", s = server, term = term, votes = votes, needed = needed),
     };
-    Some(phrase.at("§5.2"))
+    Some(phrase.citing("§5.2"))
 }
 
-fn deposed(event: &Event, server: ServerId, was: &str) -> Option<Saying> {
+fn describe_step_down(event: &Event, server: ServerId, was: &str) -> Option<CitedPhrase> {
     let (term, from) = event.notes().find_map(|(id, note)| match note {
         Note::TermAdopted { term, from, .. } if id == server => Some((*term, *from)),
         _ => None,
     })?;
-    Some(phrase!("deposed", s = server, term = term, from = from, was = note::role(was)).at("§5.1"))
+    Some(phrase!("deposed", s = server, term = term, from = from, was = note::role(was)).citing("§5.1"))
 }
 
 fn is_heartbeat(event: &Event) -> bool {
@@ -256,23 +256,23 @@ fn is_heartbeat(event: &Event) -> bool {
     }
 }
 
-/// A server writes before it speaks; now it may.
-fn spoke(event: &Event, server: ServerId) -> Saying {
+/// Describes a finished write and the messages that were waiting for it.
+fn describe_finished_write(event: &Event, server: ServerId) -> CitedPhrase {
     let sent: Vec<&Packet> =
         event.sent().map(|packet| &**packet).filter(|packet| packet.from == server.into()).collect();
     let phrase = match sent.as_slice() {
         [] => phrase!("write.ended", s = server),
-        [only] => phrase!("write.ended.speaks", s = server, what = message::does(only)),
+        [only] => phrase!("write.ended.speaks", s = server, what = message::verb_phrase(only)),
         [first, ..] => {
             let to = Slot::list(sent.iter().map(|packet| packet.to));
             phrase!("write.ended.speaks.many", s = server, kind = first.kind(), to = to)
         }
     };
-    phrase.at("Figure 2")
+    phrase.citing("Figure 2")
 }
 
-/// Heartbeats to everyone are one sentence.
-fn beat(event: &Event, first: &Packet) -> Option<Saying> {
+/// Describes a whole round of heartbeats; `None` if the event is not one.
+fn describe_heartbeats(event: &Event, first: &Packet) -> Option<CitedPhrase> {
     let Trigger::Timer(leader) = event.trigger else { return None };
     let packets: Vec<&Packet> = event.sent().map(|packet| &**packet).collect();
     let beats = |packet: &&Packet| matches!(packet.body, Body::Server(Message::AppendEntries(_)));

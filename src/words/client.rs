@@ -1,6 +1,6 @@
-//! What clients ask and are told, and what the store does for them.
+//! Describes clients' requests and answers, and the entries that stores apply.
 
-use super::Saying;
+use super::CitedPhrase;
 use super::language::{Phrase, Slot, phrase};
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
@@ -9,14 +9,14 @@ use crate::sim::fate::Fate;
 use crate::sim::packet::Answer;
 use crate::sim::statement::ClientId;
 use crate::sim::watching::Heard;
-use crate::store::{self, Bytes, Command, Report, Response, Told};
+use crate::store::{self, Bytes, Command, KeyChange, Report, Response};
 
-/// What an entry carries: `SET x 1`, `a no-op`, `a configuration: S1, S2 and S3`.
+/// Describes an entry's payload: `SET x 1`, `a no-op`, `the configuration of S1, S2 and S3`.
 pub fn payload(payload: &Payload) -> String {
-    carried(payload).to_string()
+    payload_phrase(payload).to_string()
 }
 
-fn carried(payload: &Payload) -> Phrase {
+fn payload_phrase(payload: &Payload) -> Phrase {
     match payload {
         Payload::Noop => phrase!("payload.noop"),
         Payload::Configuration(configuration) => {
@@ -29,15 +29,15 @@ fn carried(payload: &Payload) -> Phrase {
     }
 }
 
-/// A server's store applied an entry.
+/// Describes a server applying an entry.
 pub(super) fn applied(
     s: ServerId,
     index: Index,
     what: &Payload,
     response: Option<&Response>,
     repeated: bool,
-) -> Saying {
-    let what = carried(what);
+) -> CitedPhrase {
+    let what = payload_phrase(what);
     let phrase = match response {
         Some(response) if repeated => {
             phrase!("applied.again", s = s, what = what, index = index, response = response)
@@ -45,64 +45,64 @@ pub(super) fn applied(
         Some(response) => phrase!("applied.command", s = s, what = what, index = index, response = response),
         None => phrase!("applied", s = s, what = what, index = index),
     };
-    phrase.at(if repeated { "§8" } else { "§5.3" })
+    phrase.citing(if repeated { "§8" } else { "§5.3" })
 }
 
-/// Keys expired at an entry.
-pub(super) fn expired(s: ServerId, index: Index, keys: &[Bytes]) -> Saying {
+/// Describes the keys that expired at an entry.
+pub(super) fn expired(s: ServerId, index: Index, keys: &[Bytes]) -> CitedPhrase {
     let names: Vec<String> = keys.iter().map(|key| store::text::name(key)).collect();
-    phrase!("expired", s = s, index = index, n = names.len(), names = Slot::List(names)).alone()
+    phrase!("expired", s = s, index = index, n = names.len(), names = Slot::List(names)).uncited()
 }
 
-/// A client asks a server.
-pub(super) fn asked(client: ClientId, server: ServerId, attempt: u32) -> Saying {
+/// Describes a client sending or resending a request.
+pub(super) fn asked(client: ClientId, server: ServerId, attempt: u32) -> CitedPhrase {
     let phrase = match attempt {
         0 | 1 => phrase!("asked", c = client, server = server),
         attempt => phrase!("asked.again", c = client, server = server, attempt = attempt),
     };
-    phrase.at("§8")
+    phrase.citing("§8")
 }
 
-/// A client was told something that is not the end of it.
-pub(super) fn told(client: ClientId, by: ServerId, answer: &Answer) -> Saying {
-    phrase!("told", by = by, c = client, answer = answered(answer)).at("§8")
+/// Describes a server's reply to a client, such as a redirect.
+pub(super) fn told(client: ClientId, by: ServerId, answer: &Answer) -> CitedPhrase {
+    phrase!("told", by = by, c = client, answer = answer_phrase(answer)).citing("§8")
 }
 
-/// A client's operation ended.
-pub(super) fn closed(client: ClientId, outcome: &Outcome) -> Saying {
+/// Describes how a client's operation ended.
+pub(super) fn closed(client: ClientId, outcome: &Outcome) -> CitedPhrase {
     let phrase = match outcome {
         Outcome::Answered(response) => phrase!("closed.answered", c = client, response = response),
         Outcome::NotLeader => phrase!("closed.not_leader", c = client),
         Outcome::Busy => phrase!("closed.busy", c = client),
         Outcome::Unknown => phrase!("closed.unknown", c = client),
     };
-    phrase.at("§8")
+    phrase.citing("§8")
 }
 
-/// It is known what became of what a client does not know of.
-pub(super) fn fate(client: ClientId, command: &Command, fate: Fate) -> Saying {
+/// Describes what really happened to a write whose outcome its client never learned.
+pub(super) fn fate(client: ClientId, command: &Command, fate: Fate) -> CitedPhrase {
     let phrase = match fate {
         Fate::Happened(index) => phrase!("fate.happened", c = client, command = command, index = index),
         Fate::CannotHappen => phrase!("fate.cannot", c = client, command = command),
     };
-    phrase.alone()
+    phrase.uncited()
 }
 
-/// A client that watches was told something.
-pub(super) fn heard(client: ClientId, heard: &Heard) -> Saying {
+/// Describes a notification to a watching client.
+pub(super) fn heard(client: ClientId, heard: &Heard) -> CitedPhrase {
     let phrase = match heard {
-        Heard::Change(Told { revision, key, value: None }) => {
+        Heard::Change(KeyChange { revision, key, value: None }) => {
             phrase!("heard.gone", c = client, key = store::text::name(key), revision = *revision)
         }
         Heard::Change(told) => phrase!("heard.change", c = client, what = told, revision = told.revision),
         Heard::Missed { upto } => phrase!("heard.missed", c = client, revision = *upto),
     };
-    phrase.alone()
+    phrase.uncited()
 }
 
-/// What happened to what is watched.
+/// Describes the changes in a watch's report.
 pub(super) fn report(report: &Report) -> Phrase {
-    let told: Vec<String> = report.told.iter().map(Told::to_string).collect();
+    let told: Vec<String> = report.told.iter().map(KeyChange::to_string).collect();
     let told = (!told.is_empty()).then(|| told.join(" "));
     match (report.missed, told) {
         (None, None) => phrase!("report.nothing", revision = report.upto),
@@ -112,12 +112,12 @@ pub(super) fn report(report: &Report) -> Phrase {
     }
 }
 
-/// What a server tells a client.
+/// Returns a server's answer to a client as text.
 pub fn answer(answer: &Answer) -> String {
-    answered(answer).to_string()
+    answer_phrase(answer).to_string()
 }
 
-pub(super) fn answered(answer: &Answer) -> Phrase {
+pub(super) fn answer_phrase(answer: &Answer) -> Phrase {
     match answer {
         Answer::Done(response) => phrase!("answer.done", response = response),
         Answer::NotLeader(Some(leader)) => phrase!("answer.not_leader", leader = *leader),
@@ -127,17 +127,17 @@ pub(super) fn answered(answer: &Answer) -> Phrase {
     }
 }
 
-/// A client gave up waiting and asks another.
-pub(super) fn patience_over(client: ClientId, server: ServerId) -> Saying {
-    phrase!("asked.timeout", c = client, server = server).at("§8")
+/// Describes a client retrying after a timeout.
+pub(super) fn retry_after_timeout(client: ClientId, server: ServerId) -> CitedPhrase {
+    phrase!("asked.timeout", c = client, server = server).citing("§8")
 }
 
-/// `c1 asks S1: SET x 1.`
-pub(super) fn asks_for(client: ClientId, server: ServerId, command: &Command) -> Saying {
-    phrase!("asked.for", c = client, server = server, command = command).at("§8")
+/// Describes a new request and its server: `c1 asks S1: SET x 1.`
+pub(super) fn asks_for(client: ClientId, server: ServerId, command: &Command) -> CitedPhrase {
+    phrase!("asked.for", c = client, server = server, command = command).citing("§8")
 }
 
-/// A client begins an operation.
-pub(super) fn invoked(client: ClientId, command: &Command) -> Saying {
-    phrase!("invoked", c = client, command = command).alone()
+/// Describes a client starting an operation.
+pub(super) fn invoked(client: ClientId, command: &Command) -> CitedPhrase {
+    phrase!("invoked", c = client, command = command).uncited()
 }

@@ -1,16 +1,16 @@
-//! Lists, numbers and times, as sentences use them.
+//! Formats lists, percentages and times for use in sentences.
 
 use std::fmt::Display;
 
 use super::language::{Phrase, Slot, phrase};
 use crate::raft::{Index, Micros, Time};
 
-/// `S1`, `S1 and S2`, `S1, S2 and S3`; `nobody` if there is none.
+/// Joins items: `S1`, `S1 and S2`, `S1, S2 and S3`, or `nobody` if there are none.
 pub fn listed<T: Display>(items: impl IntoIterator<Item = T>) -> String {
     phrase!("list", names = Slot::list(items)).to_string()
 }
 
-/// `entry 4`, `entries 4 to 6`.
+/// Names a range of entries: `entry 4`, `entries 4 to 6`.
 pub(super) fn entries(from: Index, to: Index) -> Phrase {
     match from == to {
         true => phrase!("entry", index = from),
@@ -18,7 +18,7 @@ pub(super) fn entries(from: Index, to: Index) -> Phrase {
     }
 }
 
-/// A moment as the clock shows it: `1.862 s`, with microseconds where they matter: `1.862007 s`.
+/// Formats a time exactly: `1.862 s`, or `1.862007 s` if it has microseconds.
 pub fn moment(time: Time) -> String {
     let (seconds, rest) = (time.0 / 1_000_000, time.0 % 1_000_000);
     match rest % 1_000 {
@@ -27,7 +27,7 @@ pub fn moment(time: Time) -> String {
     }
 }
 
-/// A stretch of time, rounded as a person would say it: `850 µs`, `41 ms`, `1.5 s`.
+/// Formats a duration, rounded: `850 µs`, `41 ms`, `1.5 s`.
 pub fn span(span: Micros) -> String {
     match span.0 {
         micros @ 0..1_000 => format!("{micros} µs"),
@@ -37,7 +37,7 @@ pub fn span(span: Micros) -> String {
     }
 }
 
-/// Parts per million as a percentage, rounded as a person would say it: `0.03%`, `2.7%`, `22%`.
+/// Formats parts per million as a rounded percentage: `0.03%`, `2.7%`, `22%`.
 pub(super) fn percent(parts: u64) -> String {
     match parts {
         0..9_950 => {
@@ -48,7 +48,7 @@ pub(super) fn percent(parts: u64) -> String {
     }
 }
 
-/// Tenths, without a needless `.0`.
+/// Formats a number of tenths, without a trailing `.0`.
 fn decimal(tenths: u64) -> String {
     match tenths % 10 {
         0 => format!("{}", tenths / 10),
@@ -61,8 +61,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_said_as_a_person_would() {
-        let check = |micros: u64, said: &str| assert_eq!(span(Micros(micros)), said);
+    fn durations_are_rounded_and_moments_are_exact() {
+        let check = |micros: u64, expected: &str| assert_eq!(span(Micros(micros)), expected);
         check(0, "0 µs");
         check(850, "850 µs");
         check(1_000, "1 ms");
@@ -76,8 +76,8 @@ mod tests {
     }
 
     #[test]
-    fn shares_are_said_in_percent() {
-        let check = |parts: u64, said: &str| assert_eq!(percent(parts), said);
+    fn percentages_are_rounded() {
+        let check = |parts: u64, expected: &str| assert_eq!(percent(parts), expected);
         check(0, "0%");
         check(300, "0.03%");
         check(5_000, "0.5%");
@@ -89,7 +89,7 @@ mod tests {
 
     #[test]
     fn lists_read_as_in_a_sentence() {
-        let check = |items: &[&str], said: &str| assert_eq!(listed(items), said);
+        let check = |items: &[&str], expected: &str| assert_eq!(listed(items), expected);
         check(&[], "nobody");
         check(&["S1"], "S1");
         check(&["S1", "S2"], "S1 and S2");

@@ -1,4 +1,4 @@
-//! The language in which things are said: a text file of phrases, each under its name, with slots.
+//! Translation. A language is a text file of named phrases with slots.
 //!
 //! ```text
 //! # a comment
@@ -6,10 +6,12 @@
 //! count.entries = {n} {n:entry|entries}
 //! ```
 //!
-//! The code knows names and slots, never words: it puts a [`Phrase`] together, and a [`Language`] says it. A slot
-//! takes a name, a number, a list or another phrase; `{n:entry|entries}` chooses by the number in `n` between one
-//! and many. English is complete and kept so by a test. Another language is one more file: it may leave phrases
-//! out, which are said in English then, but it may name no phrase and no slot that English does not have.
+//! The code builds a [`Phrase`] from a name and slot values, and a [`Language`] renders it. A slot holds a
+//! word, a number, a list or another phrase. `{n:entry|entries}` chooses singular or plural by the number in
+//! `n`.
+//!
+//! A test ensures that English is complete. A translation may leave phrases out, which then appear in
+//! English, but it may only use names and slots that English has.
 
 pub mod spoken;
 
@@ -19,31 +21,30 @@ use std::sync::LazyLock;
 
 use crate::raft::rules::Rule;
 
-/// Something to be said, in no language yet.
+/// A message that has not been rendered in a language yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Phrase {
-    /// Its name in the language files.
+    /// The key in the language files.
     pub name: &'static str,
-    /// What goes into its slots.
+    /// The name and value of each slot.
     pub slots: Vec<(&'static str, Slot)>,
 }
 
-/// What goes into a slot.
+/// The value of a slot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Slot {
-    /// A name, a command, an answer: the same in all languages.
+    /// Text that is never translated, such as a server's name or a command.
     Word(String),
-    /// A number.
+    /// A number, which can also choose between singular and plural.
     Number(u64),
-    /// Names in a row.
+    /// Items that are joined with commas and "and".
     List(Vec<String>),
-    /// What a rule says.
+    /// The text of a rule.
     Rule(Rule),
-    /// Another phrase.
     Phrase(Phrase),
 }
 
-/// `phrase!("vote.granted", s = server, term = term)`
+/// Builds a [`Phrase`]: `phrase!("vote.granted", s = server, term = term)`.
 macro_rules! phrase {
     ($name:literal $(, $slot:ident = $value:expr)* $(,)?) => {
         $crate::words::language::Phrase {
@@ -67,78 +68,80 @@ enum Part {
     Choice { slot: String, one: String, many: String },
 }
 
-/// Why a text is no language.
+/// An error in a language file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Misread {
-    /// Its line, from 1.
+pub struct ParseError {
+    /// The line number, starting at 1.
     pub line: usize,
-    /// What is wrong there, and what was expected.
     pub message: String,
 }
+
+#[doc(hidden)]
+pub use ParseError as Misread;
 
 static ENGLISH: LazyLock<Language> =
     LazyLock::new(|| Language::read(include_str!("languages/english.txt")).expect("a test reads it too"));
 
 impl Language {
-    /// The language that has a phrase for everything.
+    /// Returns English, which has every phrase.
     pub fn english() -> &'static Language {
         &ENGLISH
     }
 
-    /// Reads the file of another language.
+    /// Parses a translation.
     ///
     /// # Errors
-    /// If a line is no phrase, or if it has a phrase or a slot that English does not have.
-    pub fn translation(text: &str) -> Result<Language, Misread> {
+    /// If a line is malformed, or uses a phrase or slot that English does not have.
+    pub fn translation(text: &str) -> Result<Language, ParseError> {
         let language = Language::read(text)?;
         let english = Language::english();
         for (line, name, _) in lines(text) {
             let name = name.unwrap_or_default();
-            let Some(known) = english.phrases.get(name).map(|parts| slots(parts)) else {
+            let Some(known) = english.phrases.get(name).map(|parts| slot_names(parts)) else {
                 match name.strip_prefix("rule.") {
                     Some(id) if Rule::named(id).is_some() => continue,
-                    _ => return misread(line, format!("English has no phrase {name}")),
+                    _ => return error_at(line, format!("English has no phrase {name}")),
                 }
             };
-            if let Some(slot) = slots(&language.phrases[name]).difference(&known).next() {
+            if let Some(slot) = slot_names(&language.phrases[name]).difference(&known).next() {
                 let known: Vec<&str> = known.iter().copied().collect();
-                return misread(line, format!("{name} has no slot {slot}, only {}", known.join(", ")));
+                return error_at(line, format!("{name} has no slot {slot}, only {}", known.join(", ")));
             }
         }
         Ok(language)
     }
 
-    fn read(text: &str) -> Result<Language, Misread> {
+    fn read(text: &str) -> Result<Language, ParseError> {
         let mut phrases = BTreeMap::new();
         for (line, name, template) in lines(text) {
-            let Some(name) = name else { return misread(line, "expected: name = phrase".into()) };
-            let parts = parts(template).map_err(|message| Misread { line, message })?;
+            let Some(name) = name else { return error_at(line, "expected: name = phrase".into()) };
+            let parts = parse_template(template).map_err(|message| ParseError { line, message })?;
             if phrases.insert(name.to_string(), parts).is_some() {
-                return misread(line, format!("{name} stands here twice"));
+                return error_at(line, format!("{name} is defined twice"));
             }
         }
         Ok(Language { phrases })
     }
 
-    /// The names of its phrases.
+    /// Iterates over the names of the language's phrases.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.phrases.keys().map(String::as_str)
     }
 
-    /// Says it.
+    /// Renders a phrase, falling back on English if this language lacks it.
     pub fn say(&self, phrase: &Phrase) -> String {
         let parts = self.phrases.get(phrase.name).or_else(|| ENGLISH.phrases.get(phrase.name));
-        let mut said = String::new();
+        let mut rendered = String::new();
         for part in parts.map_or(&[][..], Vec::as_slice) {
             match part {
-                Part::Text(text) => said.push_str(text),
-                Part::Slot(name) => said.push_str(&self.fill(phrase.slot(name))),
+                Part::Text(text) => rendered.push_str(text),
+                Part::Slot(name) => rendered.push_str(&self.fill(phrase.slot(name))),
                 Part::Choice { slot, one, many } => {
-                    said.push_str(if phrase.slot(slot) == Some(&Slot::Number(1)) { one } else { many });
+                    rendered.push_str(if phrase.slot(slot) == Some(&Slot::Number(1)) { one } else { many });
                 }
             }
         }
-        said
+        rendered
     }
 
     fn fill(&self, slot: Option<&Slot>) -> String {
@@ -157,7 +160,7 @@ impl Language {
         }
     }
 
-    /// `S1`, `S1 and S2`, `S1, S2 and S3`; `nobody` if there is none.
+    /// Joins names: `S1`, `S1 and S2`, `S1, S2 and S3`, or `nobody` if there are none.
     fn list(&self, names: &[String]) -> String {
         match names {
             [] => self.say(&phrase!("list.nobody")),
@@ -175,11 +178,11 @@ impl Phrase {
     }
 }
 
-fn misread<T>(line: usize, message: String) -> Result<T, Misread> {
-    Err(Misread { line, message })
+fn error_at<T>(line: usize, message: String) -> Result<T, ParseError> {
+    Err(ParseError { line, message })
 }
 
-/// The phrases of a file, with the numbers of their lines; without a name where there is no `=`.
+/// Yields the line number, name and template of each phrase. The name is `None` if the line has no `=`.
 fn lines(text: &str) -> impl Iterator<Item = (usize, Option<&str>, &str)> {
     let lines = text.lines().enumerate().map(|(place, line)| (place + 1, line.trim()));
     let lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
@@ -189,7 +192,7 @@ fn lines(text: &str) -> impl Iterator<Item = (usize, Option<&str>, &str)> {
     })
 }
 
-fn parts(template: &str) -> Result<Vec<Part>, String> {
+fn parse_template(template: &str) -> Result<Vec<Part>, String> {
     let mut parts = Vec::new();
     let mut rest = template;
     while let Some(open) = rest.find('{') {
@@ -197,7 +200,7 @@ fn parts(template: &str) -> Result<Vec<Part>, String> {
         if open > 0 {
             parts.push(Part::Text(rest[..open].into()));
         }
-        parts.push(slot(&rest[open + 1..close])?);
+        parts.push(parse_slot(&rest[open + 1..close])?);
         rest = &rest[close + 1..];
     }
     if !rest.is_empty() {
@@ -206,11 +209,11 @@ fn parts(template: &str) -> Result<Vec<Part>, String> {
     Ok(parts)
 }
 
-/// What stands between braces: `term`, or `n:entry|entries`.
-fn slot(inside: &str) -> Result<Part, String> {
+/// Parses the text between braces: `term`, or `n:entry|entries`.
+fn parse_slot(inside: &str) -> Result<Part, String> {
     let (name, forms) = inside.split_once(':').map_or((inside, None), |(name, forms)| (name, Some(forms)));
     if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_') {
-        return Err(format!("{{{inside}}} is no slot: expected {{name}} or {{name:one|many}}"));
+        return Err(format!("{{{inside}}} is not a slot: expected {{name}} or {{name:one|many}}"));
     }
     match forms.map(|forms| forms.split_once('|')) {
         None => Ok(Part::Slot(name.into())),
@@ -219,7 +222,7 @@ fn slot(inside: &str) -> Result<Part, String> {
     }
 }
 
-fn slots(parts: &[Part]) -> BTreeSet<&str> {
+fn slot_names(parts: &[Part]) -> BTreeSet<&str> {
     let names = parts.iter().filter_map(|part| match part {
         Part::Text(_) => None,
         Part::Slot(slot) | Part::Choice { slot, .. } => Some(slot.as_str()),
@@ -227,22 +230,22 @@ fn slots(parts: &[Part]) -> BTreeSet<&str> {
     names.collect()
 }
 
-impl fmt::Display for Misread {
+impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}: {}", self.line, self.message)
     }
 }
 
-impl std::error::Error for Misread {}
+impl std::error::Error for ParseError {}
 
-/// In the language that is spoken.
+/// Renders the phrase in the current language.
 impl fmt::Display for Phrase {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&Language::spoken().say(self))
     }
 }
 
-/// What prints alike in all languages goes into a slot as it is; a number keeps being one.
+/// Converts types that print the same in every language to [`Slot::Word`].
 macro_rules! words {
     ($($word:ty),*) => { $(impl From<$word> for Slot {
         fn from(word: $word) -> Slot {
@@ -255,7 +258,7 @@ macro_rules! words {
 
 words!(&str, &String, crate::raft::ServerId, crate::raft::Term, crate::raft::Index);
 words!(crate::sim::statement::ClientId, crate::sim::statement::Party, crate::sim::packet::MessageId);
-words!(&crate::store::Command, &crate::store::Response, &crate::store::Watched, &crate::store::Told);
+words!(&crate::store::Command, &crate::store::Response, &crate::store::Watched, &crate::store::KeyChange);
 
 macro_rules! numbers {
     ($($number:ty),*) => { $(impl From<$number> for Slot {
@@ -286,7 +289,7 @@ impl From<Phrase> for Slot {
 }
 
 impl Slot {
-    /// Names in a row.
+    /// Creates a list from the printed items.
     pub fn list<T: fmt::Display>(items: impl IntoIterator<Item = T>) -> Slot {
         Slot::List(items.into_iter().map(|item| item.to_string()).collect())
     }

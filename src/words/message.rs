@@ -1,38 +1,38 @@
-//! Messages: what they say, and what they are called.
+//! Names and describes messages.
 
 use super::language::{Phrase, Slot, phrase};
-use super::{Saying, client};
+use super::{CitedPhrase, client};
 use crate::raft::message::{
     AppendEntries, AppendEntriesReply, InstallSnapshot, Message, RequestVote, VoteReply,
 };
 use crate::raft::{Index, ServerId};
 use crate::sim::packet::{Body, Packet};
 
-/// `S3 sends S1 a heartbeat.`
-pub(super) fn sent(packet: &Packet) -> Saying {
-    let (from, what) = (packet.from, does(packet));
+/// Describes a message being sent: `S3 sends S1 a heartbeat.`
+pub(super) fn sent(packet: &Packet) -> CitedPhrase {
+    let (from, what) = (packet.from, verb_phrase(packet));
     let phrase = match packet.copy_of {
         None => phrase!("sent", from = from, what = what),
         Some(_) => phrase!("sent.copied", from = from, what = what),
     };
-    phrase.at(section(packet))
+    phrase.citing(section(packet))
 }
 
-/// What its sender does with it: `sends S1 a heartbeat`.
-pub(super) fn does(packet: &Packet) -> Phrase {
+/// Describes a message without naming its sender: `sends S1 a heartbeat`.
+pub(super) fn verb_phrase(packet: &Packet) -> Phrase {
     let to = packet.to;
     match &packet.body {
-        Body::Server(message) => says(message, to.into()),
+        Body::Server(message) => raft_verb_phrase(message, to.into()),
         Body::Request(request) => phrase!("says.request", to = to, command = &request.operation.command),
         Body::Watch(request) => {
             phrase!("says.watch", to = to, watched = &request.watched, revision = request.after)
         }
         Body::News(reply) => phrase!("says.news", to = to, report = client::report(&reply.report)),
-        Body::Reply(reply) => phrase!("says.reply", to = to, answer = client::answered(&reply.answer)),
+        Body::Reply(reply) => phrase!("says.reply", to = to, answer = client::answer_phrase(&reply.answer)),
     }
 }
 
-fn says(message: &Message, to: Slot) -> Phrase {
+fn raft_verb_phrase(message: &Message, to: Slot) -> Phrase {
     match message {
         Message::RequestVote(m) => phrase!("says.request_vote", to = to, term = m.term),
         Message::RequestVoteReply(VoteReply { vote_granted: true, term, .. }) => {
@@ -51,7 +51,7 @@ fn says(message: &Message, to: Slot) -> Phrase {
             entries = phrase!("count.entries", n = m.entries.len()),
             index = m.prev_log_index
         ),
-        Message::AppendEntriesReply(m) => appended(m, to),
+        Message::AppendEntriesReply(m) => append_reply_phrase(m, to),
         Message::InstallSnapshot(m) => phrase!("says.snapshot", to = to, index = m.last_included_index),
         Message::InstallSnapshotReply(m) => phrase!("says.snapshot.reply", to = to, n = m.offset),
         Message::TimeoutNow(_) => phrase!("says.timeout_now", to = to),
@@ -60,7 +60,7 @@ fn says(message: &Message, to: Slot) -> Phrase {
     }
 }
 
-fn appended(reply: &AppendEntriesReply, to: Slot) -> Phrase {
+fn append_reply_phrase(reply: &AppendEntriesReply, to: Slot) -> Phrase {
     match (reply.success, reply.prev_log_index) {
         (true, _) => phrase!("says.append.success", to = to, index = reply.match_index),
         (false, Index(0)) => phrase!("says.append.stale", to = to),
@@ -81,12 +81,12 @@ fn section(packet: &Packet) -> &'static str {
     }
 }
 
-/// Whether it is an AppendEntries without entries.
+/// Whether the packet is an AppendEntries without entries.
 pub(super) fn is_heartbeat(packet: &Packet) -> bool {
     matches!(packet.message(), Some(Message::AppendEntries(m)) if m.entries.is_empty())
 }
 
-/// `heartbeat from S3 to S1`: its kind, but for `heartbeat`, which everyone says.
+/// Names a message by kind, sender and receiver: `RequestVote from S3 to S1`, `heartbeat from S3 to S1`.
 pub(super) fn between(packet: &Packet) -> Phrase {
     let (from, to) = (packet.from, packet.to);
     match is_heartbeat(packet) {
@@ -95,9 +95,9 @@ pub(super) fn between(packet: &Packet) -> Phrase {
     }
 }
 
-/// Its name for a screen reader: `AppendEntries from S3 to S1, term 4, 1 entry, after index 5`.
+/// Labels a message for screen readers: `AppendEntries from S3 to S1, term 4, 1 entry, after index 5`.
 pub fn named(packet: &Packet) -> String {
-    let (kind, from, to, contents) = (packet.kind(), packet.from, packet.to, inside(packet));
+    let (kind, from, to, contents) = (packet.kind(), packet.from, packet.to, contents_phrase(packet));
     let phrase = match packet.copy_of {
         None => phrase!("named", kind = kind, from = from, to = to, contents = contents),
         Some(_) => phrase!("named.copy", kind = kind, from = from, to = to, contents = contents),
@@ -105,16 +105,16 @@ pub fn named(packet: &Packet) -> String {
     phrase.to_string()
 }
 
-/// What is in it, shortly: `term 4, 1 entry, after index 5`.
+/// Summarizes a message's fields: `term 4, 1 entry, after index 5`.
 pub fn contents(packet: &Packet) -> String {
-    inside(packet).to_string()
+    contents_phrase(packet).to_string()
 }
 
-fn inside(packet: &Packet) -> Phrase {
+fn contents_phrase(packet: &Packet) -> Phrase {
     match &packet.body {
-        Body::Server(message) => of_server(message),
+        Body::Server(message) => raft_contents(message),
         Body::Request(request) => phrase!("payload.command", command = &request.operation.command),
-        Body::Reply(reply) => client::answered(&reply.answer),
+        Body::Reply(reply) => client::answer_phrase(&reply.answer),
         Body::Watch(request) => {
             phrase!("contents.watch", watched = &request.watched, revision = request.after)
         }
@@ -122,15 +122,15 @@ fn inside(packet: &Packet) -> Phrase {
     }
 }
 
-fn of_server(message: &Message) -> Phrase {
+fn raft_contents(message: &Message) -> Phrase {
     let term = message.term();
     match message {
-        Message::RequestVote(m) | Message::PreVote(m) => candidate(m),
+        Message::RequestVote(m) | Message::PreVote(m) => vote_request_contents(m),
         Message::RequestVoteReply(m) | Message::PreVoteReply(m) => match m.vote_granted {
             true => phrase!("contents.granted", term = term),
             false => phrase!("contents.denied", term = term),
         },
-        Message::AppendEntries(m) => replicated(m),
+        Message::AppendEntries(m) => append_contents(m),
         Message::AppendEntriesReply(m) if m.success => {
             phrase!("contents.success", term = term, index = m.match_index)
         }
@@ -138,18 +138,18 @@ fn of_server(message: &Message) -> Phrase {
             phrase!("contents.stale", term = term)
         }
         Message::AppendEntriesReply(m) => phrase!("contents.failure", term = term, index = m.prev_log_index),
-        Message::InstallSnapshot(m) => chunk(m),
+        Message::InstallSnapshot(m) => snapshot_contents(m),
         Message::InstallSnapshotReply(m) => phrase!("contents.held", term = term, n = m.offset),
         Message::ReadIndexReply(m) => phrase!("contents.read_index", term = term, index = m.index),
         Message::TimeoutNow(_) | Message::ReadIndex(_) => phrase!("contents.term", term = term),
     }
 }
 
-fn candidate(m: &RequestVote) -> Phrase {
+fn vote_request_contents(m: &RequestVote) -> Phrase {
     phrase!("contents.candidate", term = m.term, last = m.last_log_index, last_term = m.last_log_term)
 }
 
-fn replicated(m: &AppendEntries) -> Phrase {
+fn append_contents(m: &AppendEntries) -> Phrase {
     match m.entries.len() {
         0 => phrase!("contents.heartbeat", term = m.term, index = m.prev_log_index),
         n => phrase!(
@@ -161,7 +161,7 @@ fn replicated(m: &AppendEntries) -> Phrase {
     }
 }
 
-fn chunk(m: &InstallSnapshot) -> Phrase {
+fn snapshot_contents(m: &InstallSnapshot) -> Phrase {
     let (term, index, bytes) = (m.term, m.last_included_index, m.data.len());
     match m.done {
         true => phrase!("contents.chunk.last", term = term, index = index, n = bytes, offset = m.offset),
@@ -169,8 +169,8 @@ fn chunk(m: &InstallSnapshot) -> Phrase {
     }
 }
 
-/// `S3 sends heartbeats to S1 and S2.`: what a leader's heartbeat timer set off.
-pub(super) fn beat(leader: ServerId, packets: &[&Packet]) -> Saying {
+/// Describes a round of heartbeats: `S3 sends heartbeats to S1 and S2: it still leads.`
+pub(super) fn beat(leader: ServerId, packets: &[&Packet]) -> CitedPhrase {
     let to = Slot::list(packets.iter().map(|packet| packet.to));
-    phrase!("beat", leader = leader, to = to, n = packets.len()).at("§5.2")
+    phrase!("beat", leader = leader, to = to, n = packets.len()).citing("§5.2")
 }

@@ -1,22 +1,20 @@
-//! What a server decided, and why: a phrase for each note.
+//! Describes the decisions that servers report in their notes.
 
 use std::collections::BTreeSet;
 
 use super::grammar::entries;
 use super::language::{Phrase, Slot, phrase};
-use super::{Saying, cited, refusal};
+use super::{CitedPhrase, cited, refusal};
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{CommittedBy, GivenUp, Ignored, Note, Refusal, SteppedDown, Withheld};
 use crate::raft::rules::Rule;
 use crate::raft::{Index, ServerId, Term};
 
-/// What is to be said of a note of this server.
-pub(super) fn saying(server: ServerId, note: &Note) -> Saying {
-    Saying { phrase: of(server, note), section: section(note) }
+pub(super) fn describe(server: ServerId, note: &Note) -> CitedPhrase {
+    CitedPhrase { phrase: phrase_for(server, note), section: section(note) }
 }
 
-/// A table: one row for each note.
-fn of(s: ServerId, note: &Note) -> Phrase {
+fn phrase_for(s: ServerId, note: &Note) -> Phrase {
     match note {
         Note::ElectionStarted { term, ordered: false } => phrase!("election.started", s = s, term = *term),
         Note::ElectionStarted { term, ordered: true } => phrase!("election.ordered", s = s, term = *term),
@@ -30,9 +28,9 @@ fn of(s: ServerId, note: &Note) -> Phrase {
             phrase!("term.adopted.refusal", s = s, term = *term, from = *from)
         }
         Note::SteppedDown { was, why } => stepped_down(s, was, *why),
-        Note::VoteGranted { to, term, pre } => granted(s, *to, *term, *pre),
+        Note::VoteGranted { to, term, pre } => vote_granted(s, *to, *term, *pre),
         Note::VoteDenied { to, term, pre, why } => refusal::vote(s, *to, *term, *pre, *why),
-        Note::VoteCounted { from, votes, needed, pre } => counted(s, *from, *votes, *needed, *pre),
+        Note::VoteCounted { from, votes, needed, pre } => vote_counted(s, *from, *votes, *needed, *pre),
         Note::VoteIgnored { from, why: Ignored::OlderTerm } => {
             phrase!("vote.ignored.old", s = s, from = *from)
         }
@@ -91,7 +89,7 @@ fn of(s: ServerId, note: &Note) -> Phrase {
         }
         Note::CaughtUp { server } => phrase!("catch_up.done", s = s, server = *server),
         Note::CatchUpGivenUp { server } => phrase!("catch_up.given_up", s = s, server = *server),
-        Note::ChangeGivenUp { voters, why } => given_up(s, voters, *why),
+        Note::ChangeGivenUp { voters, why } => change_given_up(s, voters, *why),
         Note::LearnersStay { learners } => {
             phrase!("learners.stay", s = s, learners = Slot::list(learners), n = learners.len())
         }
@@ -105,7 +103,7 @@ fn of(s: ServerId, note: &Note) -> Phrase {
         }
         Note::TransferGivenUp { to } => phrase!("transfer.given_up", s = s, to = *to),
         Note::Compacted { index } => phrase!("compacted", s = s, index = *index),
-        Note::SnapshotInstalled { index, kept, .. } => installed(s, *index, *kept),
+        Note::SnapshotInstalled { index, kept, .. } => snapshot_installed(s, *index, *kept),
         Note::SnapshotIgnored { index, commit } => {
             phrase!("snapshot.ignored", s = s, index = *index, commit = *commit)
         }
@@ -116,7 +114,7 @@ fn of(s: ServerId, note: &Note) -> Phrase {
     }
 }
 
-/// Where to read about it: mostly where the rule that decided it stands.
+/// Returns the section to cite for a note, usually the source of the rule that decided it.
 fn section(note: &Note) -> Option<&'static str> {
     Some(match note {
         Note::ElectionStarted { ordered: true, .. } | Note::TransferStarted { .. } => "D 3.10",
@@ -145,7 +143,7 @@ fn stepped_down(s: ServerId, was: &str, why: SteppedDown) -> Phrase {
     }
 }
 
-fn given_up(s: ServerId, voters: &BTreeSet<ServerId>, why: GivenUp) -> Phrase {
+fn change_given_up(s: ServerId, voters: &BTreeSet<ServerId>, why: GivenUp) -> Phrase {
     let voters = Slot::list(voters);
     match why {
         GivenUp::TooSlow => phrase!("change.given_up", s = s, voters = voters),
@@ -155,7 +153,7 @@ fn given_up(s: ServerId, voters: &BTreeSet<ServerId>, why: GivenUp) -> Phrase {
     }
 }
 
-/// A role as notes name it.
+/// Translates the name of a role.
 pub(super) fn role(name: &str) -> Slot {
     match name {
         "leader" => phrase!("role.leader").into(),
@@ -166,7 +164,7 @@ pub(super) fn role(name: &str) -> Slot {
     }
 }
 
-fn granted(s: ServerId, to: ServerId, term: Term, pre: bool) -> Phrase {
+fn vote_granted(s: ServerId, to: ServerId, term: Term, pre: bool) -> Phrase {
     match (to == s, pre) {
         (true, true) => phrase!("prevote.granted.own", s = s, term = term),
         (false, true) => phrase!("prevote.granted", s = s, to = to, term = term),
@@ -175,7 +173,7 @@ fn granted(s: ServerId, to: ServerId, term: Term, pre: bool) -> Phrase {
     }
 }
 
-fn counted(s: ServerId, from: ServerId, votes: usize, needed: usize, pre: bool) -> Phrase {
+fn vote_counted(s: ServerId, from: ServerId, votes: usize, needed: usize, pre: bool) -> Phrase {
     match (from == s, pre) {
         (true, true) => phrase!("prevote.counted.own", s = s, votes = votes, needed = needed),
         (false, true) => phrase!("prevote.counted", s = s, from = from, votes = votes, needed = needed),
@@ -198,7 +196,7 @@ fn accepted(s: ServerId, leader: ServerId, last: Index, stored: usize) -> Phrase
     }
 }
 
-/// `heartbeat`: the message held no entries.
+/// Describes a rejected AppendEntries. `heartbeat` means that it had no entries.
 pub(super) fn refused(
     s: ServerId,
     leader: ServerId,
@@ -238,7 +236,7 @@ fn committed(s: ServerId, index: Index, by: CommittedBy) -> Phrase {
     }
 }
 
-fn installed(s: ServerId, index: Index, kept: usize) -> Phrase {
+fn snapshot_installed(s: ServerId, index: Index, kept: usize) -> Phrase {
     match kept {
         0 => phrase!("snapshot.installed", s = s, index = index),
         kept => phrase!(
@@ -250,7 +248,7 @@ fn installed(s: ServerId, index: Index, kept: usize) -> Phrase {
     }
 }
 
-/// `S1, S2 and S3 vote`, `S1 votes and S2 learns`, `majorities of S1 and of S2 decide together`.
+/// Describes a configuration: `S1, S2 and S3 vote`, or `S1 votes, S2 learns`.
 fn members(configuration: &Configuration) -> Phrase {
     let (voters, learners) = (&configuration.voters, &configuration.learners);
     let vote = match &configuration.outgoing {

@@ -1,10 +1,10 @@
-//! Why a server says no: to a candidate, to a change of membership, to a client.
+//! Describes why a server refuses a vote, a membership change or a client's request.
 
 use super::language::{Phrase, phrase};
 use crate::raft::note::{ChangeRefusal, Denial, Rejection};
 use crate::raft::{ServerId, Term};
 
-/// `S1 refuses S3 its vote for term 5: …`
+/// Describes a refused vote: `S1 refuses S3 its vote for term 5: …`
 pub(super) fn vote(s: ServerId, to: ServerId, term: Term, pre: bool, why: Denial) -> Phrase {
     let why = match why {
         Denial::StaleTerm => phrase!("denial.stale"),
@@ -24,7 +24,7 @@ pub(super) fn vote(s: ServerId, to: ServerId, term: Term, pre: bool, why: Denial
     }
 }
 
-/// `S3 refuses the change: …`
+/// Describes a refused change, transfer or snapshot: `S3 refuses the change: …`
 pub(super) fn change(s: ServerId, why: &ChangeRefusal) -> Phrase {
     let why = match why {
         ChangeRefusal::NotLeader => return phrase!("change.not_leader", s = s),
@@ -42,7 +42,7 @@ pub(super) fn change(s: ServerId, why: &ChangeRefusal) -> Phrase {
     phrase!("change.refused", s = s, why = why)
 }
 
-/// `S1 turns a client away: …`
+/// Describes a refused request: `S1 turns a client away: …`
 pub(super) fn request(s: ServerId, why: Rejection) -> Phrase {
     let why = match why {
         Rejection::NotLeader { leader: Some(leader) } => phrase!("request.not_leader", leader = leader),

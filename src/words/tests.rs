@@ -1,4 +1,4 @@
-//! What is said of what: a line for each kind of news.
+//! The expected sentences for notes, other effects and whole events.
 
 use std::sync::Arc;
 
@@ -18,14 +18,14 @@ const S2: ServerId = ServerId(2);
 const S3: ServerId = ServerId(3);
 const C1: ClientId = ClientId(1);
 
-/// What S1 notes, and how it reads.
-fn check(note: Note, said: &str) {
-    assert_eq!(sentence(&News::Server(S1, note)).to_string(), said);
+/// Checks the sentence for a note of S1.
+fn check(note: Note, expected: &str) {
+    assert_eq!(sentence(&News::Server(S1, note)).to_string(), expected);
 }
 
-/// An event with this news, and its caption.
-fn check_caption(trigger: Trigger, news: Vec<News>, said: &str) {
-    assert_eq!(caption(&event(trigger, news)).to_string(), said);
+/// Checks the caption of an event with these effects.
+fn check_caption(trigger: Trigger, news: Vec<News>, expected: &str) {
+    assert_eq!(caption(&event(trigger, news)).to_string(), expected);
 }
 
 fn event(trigger: Trigger, news: Vec<News>) -> Event {
@@ -213,8 +213,8 @@ fn membership() {
 }
 
 #[test]
-fn the_world() {
-    let check = |news: News, said: &str| assert_eq!(sentence(&news).to_string(), said);
+fn messages_disks_and_clients() {
+    let check = |news: News, expected: &str| assert_eq!(sentence(&news).to_string(), expected);
     let vote = RequestVote {
         term: Term(3),
         candidate_id: S1,
@@ -262,7 +262,7 @@ fn the_world() {
 }
 
 #[test]
-fn a_caption_tells_the_weightiest_news() {
+fn a_caption_shows_the_most_important_effect() {
     let counted = Note::VoteCounted { from: S2, votes: 3, needed: 3, pre: false };
     let sent = News::Sent(append_entries(S3, S1, 1));
     check_caption(
@@ -309,7 +309,7 @@ fn a_caption_tells_the_weightiest_news() {
 }
 
 #[test]
-fn a_caption_tells_what_was_done_by_hand() {
+fn a_caption_describes_the_users_action() {
     let act = |statement| Trigger::Act(Arc::new(statement));
     let ends = Ends { from: S1.into(), to: S2.into(), both: false };
     check_caption(
@@ -339,12 +339,12 @@ fn a_caption_tells_what_was_done_by_hand() {
 }
 
 #[test]
-fn a_message_in_a_persons_hands_is_called_what_it_is() {
+fn an_action_on_a_message_names_the_message() {
     let which = Pattern::Number(MessageId(17));
-    let handled = |statement, news, said: &str| {
+    let handled = |statement, news, expected: &str| {
         let mut event = event(Trigger::Act(Arc::new(statement)), news);
         event.handled = Some(append_entries(S3, S1, 0));
-        assert_eq!(caption(&event).to_string(), said);
+        assert_eq!(caption(&event).to_string(), expected);
     };
     handled(Statement::Deliver(which.clone()), vec![], "The heartbeat from S3 to S1 is delivered by hand.");
     handled(Statement::Hold(which.clone()), vec![], "The heartbeat from S3 to S1 is held in flight.");
@@ -361,22 +361,23 @@ fn a_message_in_a_persons_hands_is_called_what_it_is() {
 }
 
 #[test]
-fn links_that_are_cut_at_one_moment_are_told_together() {
+fn simultaneous_cuts_share_a_caption() {
     let cut = |from: ServerId, to: ServerId, both| {
         let ends = Ends { from: from.into(), to: to.into(), both };
         event(Trigger::Act(Arc::new(Statement::Cut(ends))), vec![])
     };
     let cuts = [cut(S1, S2, true), cut(S1, S3, false), cut(S2, S3, true)];
-    let told = |cuts: &[Event]| cuts.split_last().map(|(last, before)| caption_after(before, last).text);
-    assert_eq!(told(&cuts[..1]).as_deref(), Some("The link between S1 and S2 is cut."));
-    assert_eq!(told(&cuts).as_deref(), Some("The links S1 – S2, S1 → S3 and S2 – S3 are cut."));
+    let caption_of =
+        |cuts: &[Event]| cuts.split_last().map(|(last, before)| caption_after(before, last).text);
+    assert_eq!(caption_of(&cuts[..1]).as_deref(), Some("The link between S1 and S2 is cut."));
+    assert_eq!(caption_of(&cuts).as_deref(), Some("The links S1 – S2, S1 → S3 and S2 – S3 are cut."));
     let mut later = cuts;
     later[2].at = Time(1);
-    assert_eq!(told(&later).as_deref(), Some("The link between S2 and S3 is cut."));
+    assert_eq!(caption_of(&later).as_deref(), Some("The link between S2 and S3 is cut."));
 }
 
 #[test]
-fn what_matters_more_weighs_more() {
+fn events_are_weighted_by_importance() {
     let weigh = |news| weight(&event(Trigger::Timer(S1), vec![news]));
     assert_eq!(weigh(News::Sent(append_entries(S3, S1, 0))), Weight::Dull);
     assert_eq!(weigh(News::Lost(append_entries(S3, S1, 0), Loss::ReceiverDown)), Weight::Dull);
@@ -388,14 +389,14 @@ fn what_matters_more_weighs_more() {
 }
 
 #[test]
-fn how_a_cluster_stands_is_what_is_not_as_it_should_be() {
+fn the_state_lists_the_faults() {
     use crate::sim::statement::Setup;
     let mut cluster = crate::sim::cluster::Cluster::new(&Setup { servers: 5, ..Setup::default() }).unwrap();
     assert_eq!(super::state(&cluster), "5 servers");
-    for said in
+    for statement in
         [Statement::Kill(ServerId(2)), Statement::Partition(vec![vec![ServerId(1)], vec![ServerId(3)]])]
     {
-        cluster.act(&said).unwrap();
+        cluster.act(&statement).unwrap();
     }
     assert_eq!(super::state(&cluster), "5 servers · S2 crashed · links cut");
     cluster.act(&Statement::Heal(None)).unwrap();

@@ -1,34 +1,33 @@
-//! Which language is spoken: English, unless the reader wants one of the others that there are.
+//! Selects the current language. The default is English.
 
 use std::sync::OnceLock;
 
 use super::Language;
 
-/// The languages beside English, each by its code as browsers and systems name it: a line for each file, such as
-/// `("de", include_str!("../languages/german.txt"))`.
+/// The translations, as language code and file: `("de", include_str!("../languages/german.txt"))`.
 pub const OTHERS: &[(&str, &str)] = &[];
 
-static SPOKEN: OnceLock<Language> = OnceLock::new();
+static CURRENT: OnceLock<Language> = OnceLock::new();
 
 impl Language {
-    /// The language in which everything is said.
+    /// Returns the current language.
     pub fn spoken() -> &'static Language {
-        SPOKEN.get().unwrap_or_else(|| Language::english())
+        CURRENT.get().unwrap_or_else(|| Language::english())
     }
 }
 
-/// Chooses what is spoken from now on, before anything was said: the first of the wanted languages that there is.
+/// Selects the first available language of `wanted`. Call it once, before any text is rendered.
 pub fn speak<'a>(wanted: impl IntoIterator<Item = &'a str>) {
-    let file = chosen(wanted, OTHERS);
-    // A file that cannot be read is found by the tests; a reader is better served in English.
+    let file = find_translation(wanted, OTHERS);
+    // Tests catch invalid files. If one slips through, fall back on English.
     if let Some(language) = file.and_then(|text| Language::translation(text).ok()) {
-        let _ = SPOKEN.set(language);
+        let _ = CURRENT.set(language);
     }
 }
 
-/// The file of the first wanted language that there is; none if that is English, or there is none of them.
-/// `de-CH` is served by `de`.
-fn chosen<'a>(
+/// Returns the file of the first available language of `wanted`; `None` means English. A region is ignored,
+/// so `de-CH` matches `de`.
+fn find_translation<'a>(
     wanted: impl IntoIterator<Item = &'a str>,
     others: &[(&str, &'static str)],
 ) -> Option<&'static str> {
@@ -45,10 +44,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_language_that_a_reader_wants_and_that_there_is_is_spoken() {
+    fn the_first_available_language_is_selected() {
         let others = [("de", "goes_on = {s} läuft weiter."), ("fr", "goes_on = {s} continue.")];
         let check = |wanted: &[&str], found: Option<&str>| {
-            assert_eq!(chosen(wanted.iter().copied(), &others), found, "{wanted:?}");
+            assert_eq!(find_translation(wanted.iter().copied(), &others), found, "{wanted:?}");
         };
         check(&["de-CH", "en"], Some(others[0].1));
         check(&["it", "fr_FR", "de"], Some(others[1].1));
@@ -58,7 +57,7 @@ mod tests {
     }
 
     #[test]
-    fn every_other_language_can_be_read() {
+    fn every_translation_is_valid() {
         for (code, text) in OTHERS {
             assert!(Language::translation(text).is_ok(), "{code}: {:?}", Language::translation(text));
         }

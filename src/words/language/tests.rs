@@ -1,4 +1,4 @@
-//! The language files: English has a phrase for everything, and another language is one more file.
+//! Checks that English has exactly the phrases that the code uses, and that translations work.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -6,15 +6,15 @@ use std::path::Path;
 
 use super::*;
 
-/// The rooms that say something.
-const ROOMS: [&str; 3] = ["src/words", "src/why", "src/story"];
+/// The modules that use phrases.
+const MODULES: [&str; 3] = ["src/words", "src/why", "src/story"];
 
-/// The names of phrases, with their slots, that the code puts together.
-fn asked_for() -> Vec<(String, BTreeSet<String>)> {
+/// Finds every `phrase!` in the source code, and returns its name and slots.
+fn used_phrases() -> Vec<(String, BTreeSet<String>)> {
     let mut texts = Vec::new();
-    for room in ROOMS.map(|room| Path::new(env!("CARGO_MANIFEST_DIR")).join(room)) {
-        texts.push(fs::read_to_string(room.with_extension("rs")).unwrap());
-        for file in fs::read_dir(room).unwrap().flatten().filter(|file| file.path().is_file()) {
+    for module in MODULES.map(|module| Path::new(env!("CARGO_MANIFEST_DIR")).join(module)) {
+        texts.push(fs::read_to_string(module.with_extension("rs")).unwrap());
+        for file in fs::read_dir(module).unwrap().flatten().filter(|file| file.path().is_file()) {
             if file.file_name() != "tests.rs" {
                 texts.push(fs::read_to_string(file.path()).unwrap());
             }
@@ -28,11 +28,11 @@ fn asked_for() -> Vec<(String, BTreeSet<String>)> {
         .collect();
     let calls =
         code.iter().flat_map(|text| text.match_indices("phrase!(").map(move |(at, _)| &text[at + 8..]));
-    calls.filter_map(call).collect()
+    calls.filter_map(parse_call).collect()
 }
 
-/// `"vote.granted", s = s, term = term)…`
-fn call(text: &str) -> Option<(String, BTreeSet<String>)> {
+/// Parses the text after `phrase!(`, such as `"vote.granted", s = s, term = term)`.
+fn parse_call(text: &str) -> Option<(String, BTreeSet<String>)> {
     let (name, rest) = text.trim_start().strip_prefix('"')?.split_once('"')?;
     let mut slots = BTreeSet::new();
     let (mut depth, mut argument) = (0, String::new());
@@ -53,30 +53,30 @@ fn call(text: &str) -> Option<(String, BTreeSet<String>)> {
 }
 
 #[test]
-fn english_has_what_the_code_asks_for_and_nothing_else() {
+fn english_has_exactly_the_phrases_that_the_code_uses() {
     let english = Language::english();
-    let asked = asked_for();
-    assert!(asked.len() > 200, "{}", asked.len());
-    for (name, given) in &asked {
+    let used = used_phrases();
+    assert!(used.len() > 200, "{}", used.len());
+    for (name, given) in &used {
         let parts = english.phrases.get(name).unwrap_or_else(|| panic!("English lacks {name}"));
-        for slot in slots(parts) {
+        for slot in slot_names(parts) {
             assert!(given.contains(slot), "{name} needs {{{slot}}}, but is given {given:?} only");
         }
     }
     for name in english.names() {
-        assert!(asked.iter().any(|(asked, _)| asked == name), "nobody says {name}");
+        assert!(used.iter().any(|(used, _)| used == name), "{name} is unused");
     }
 }
 
 #[test]
-fn another_language_is_one_more_file() {
+fn a_translation_falls_back_on_english() {
     let german = "# Deutsch\n\
                   vote.granted = {s} stimmt in Amtszeit {term} für {to}.\n\
                   list.and = {before} und {last}\n\
                   count.entries = {n} {n:Eintrag|Einträge}\n\
                   rule.one-vote-a-term = höchstens eine Stimme je Amtszeit\n";
     let german = Language::translation(german).unwrap();
-    let check = |phrase: Phrase, said: &str| assert_eq!(german.say(&phrase), said);
+    let check = |phrase: Phrase, expected: &str| assert_eq!(german.say(&phrase), expected);
     check(phrase!("vote.granted", s = "S1", to = "S2", term = 3u64), "S1 stimmt in Amtszeit 3 für S2.");
     check(phrase!("list", names = Slot::list(["a", "b", "c"])), "a, b und c");
     check(phrase!("count.entries", n = 1usize), "1 Eintrag");
@@ -89,9 +89,9 @@ fn another_language_is_one_more_file() {
 }
 
 #[test]
-fn what_is_wrong_in_a_language_is_said_with_its_line() {
-    let check = |text: &str, said: &str| {
-        assert_eq!(Language::translation(text).unwrap_err().to_string(), said);
+fn errors_in_a_translation_name_their_line() {
+    let check = |text: &str, expected: &str| {
+        assert_eq!(Language::translation(text).unwrap_err().to_string(), expected);
     };
     check(
         "goes_on = {s} va.\nvote.granted = {s} vote pour {who}.",
@@ -101,7 +101,7 @@ fn what_is_wrong_in_a_language_is_said_with_its_line() {
     check("rule.no-such-rule = rien", "line 1: English has no phrase rule.no-such-rule");
     check("\ngoes_on {s}", "line 2: expected: name = phrase");
     check("goes_on = {s va.", "line 1: a { without its }");
-    check("goes_on = {} va.", "line 1: {} is no slot: expected {name} or {name:one|many}");
+    check("goes_on = {} va.", "line 1: {} is not a slot: expected {name} or {name:one|many}");
     check("goes_on = {s:va}", "line 1: {s:va} lacks its second form: expected {s:one|many}");
-    check("goes_on = 1\ngoes_on = 2", "line 2: goes_on stands here twice");
+    check("goes_on = 1\ngoes_on = 2", "line 2: goes_on is defined twice");
 }

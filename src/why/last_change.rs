@@ -1,4 +1,4 @@
-//! Which event made a thing what it is.
+//! Finds the event that brought a state about.
 
 use super::Subject;
 use crate::raft::note::Note;
@@ -8,27 +8,33 @@ use crate::sim::event::{Event, News, Trigger};
 use crate::sim::statement::{ClientId, Party, Statement};
 use crate::words;
 
-/// The event that decided it; none if nothing did since the run began, or since what is remembered of it.
-pub(super) fn deciding<'a>(cluster: &Cluster, events: &'a [Event], subject: Subject) -> Option<&'a Event> {
+/// Returns the event that gave the subject its current state; `None` if it is not among `events`.
+pub(super) fn deciding_event<'a>(
+    cluster: &Cluster,
+    events: &'a [Event],
+    subject: Subject,
+) -> Option<&'a Event> {
     match subject {
         Subject::Event(id) => super::chain::find(events, id),
-        Subject::Role(server) => role(cluster, events, server),
+        Subject::Role(server) => latest_role_change(cluster, events, server),
         Subject::Term(server) => latest_note(events, server, changes_the_term),
         Subject::Vote(server) => latest_note(events, server, is_a_vote),
         Subject::Commit(server) => latest_note(events, server, |note| matches!(note, Note::Committed { .. })),
         Subject::Log(server) => latest_note(events, server, changes_the_log),
-        Subject::Entry(server, index) => entry(cluster, events, server, index),
+        Subject::Entry(server, index) => entry_event(cluster, events, server, index),
         Subject::Message(id) => {
             let flight = cluster.network.in_flight.get(&id)?;
             super::chain::find(events, flight.packet.sent_in)
         }
-        Subject::Link(from, to) => link(events, from, to),
-        Subject::Client(client) => latest(events, |event| event.news.iter().any(|news| is_of(news, client))),
+        Subject::Link(from, to) => latest_link_change(events, from, to),
+        Subject::Client(client) => {
+            latest(events, |event| event.news.iter().any(|news| concerns_client(news, client)))
+        }
     }
 }
 
-/// Of all that came of the event that decided it, what did; none if that is what the event is told for.
-pub(super) fn answering(event: &Event, subject: Subject) -> Option<&News> {
+/// Returns the effect of an event that concerns the subject; `None` if the event's caption will do.
+pub(super) fn relevant_news(event: &Event, subject: Subject) -> Option<&News> {
     let noted = |server: ServerId, wanted: fn(&Note) -> bool| {
         event
             .news
@@ -45,16 +51,16 @@ pub(super) fn answering(event: &Event, subject: Subject) -> Option<&News> {
         }
         _ => None,
     };
-    news.filter(|news| words::told(event) != Some(news))
+    news.filter(|news| words::main_news(event) != Some(news))
 }
 
-/// The latest thing done to a link.
-pub(super) fn link(events: &[Event], from: Party, to: Party) -> Option<&Event> {
+/// Returns the latest statement that may have changed a link.
+pub(super) fn latest_link_change(events: &[Event], from: Party, to: Party) -> Option<&Event> {
     latest(events, |event| concerns_link(event, from, to))
 }
 
-/// The latest crash of a server.
-pub(super) fn crash(events: &[Event], server: ServerId) -> Option<&Event> {
+/// Returns a server's latest crash.
+pub(super) fn latest_crash(events: &[Event], server: ServerId) -> Option<&Event> {
     latest(events, |event| {
         event.news.iter().any(|news| matches!(news, News::Crashed { server: id, .. } if *id == server))
     })
@@ -100,10 +106,10 @@ fn changes_the_log(note: &Note) -> bool {
     )
 }
 
-fn role<'a>(cluster: &Cluster, events: &'a [Event], server: ServerId) -> Option<&'a Event> {
+fn latest_role_change<'a>(cluster: &Cluster, events: &'a [Event], server: ServerId) -> Option<&'a Event> {
     let machine = cluster.machines.get(&server)?;
     if machine.host.is_none() {
-        return crash(events, server);
+        return latest_crash(events, server);
     }
     if machine.paused {
         return latest(events, |e| {
@@ -119,8 +125,14 @@ fn role<'a>(cluster: &Cluster, events: &'a [Event], server: ServerId) -> Option<
     })
 }
 
-/// Of a committed entry, the event in which its server first knew; of another, what last happened to it.
-fn entry<'a>(cluster: &Cluster, events: &'a [Event], server: ServerId, index: Index) -> Option<&'a Event> {
+/// Returns the event in which the server learned that the entry is committed or, if it hasn't, the entry's
+/// latest event there.
+fn entry_event<'a>(
+    cluster: &Cluster,
+    events: &'a [Event],
+    server: ServerId,
+    index: Index,
+) -> Option<&'a Event> {
     let host = cluster.machines.get(&server)?.host.as_ref();
     if host.is_some_and(|host| index <= host.server.commit_index) {
         let since = events.iter().rposition(|event| {
@@ -151,13 +163,13 @@ fn concerns_link(event: &Event, from: Party, to: Party) -> bool {
     }
 }
 
-fn is_of(news: &News, of: ClientId) -> bool {
+fn concerns_client(news: &News, wanted: ClientId) -> bool {
     match news {
         News::Invoked { client, .. }
         | News::Asked { client, .. }
         | News::Told { client, .. }
         | News::Heard { client, .. }
-        | News::Closed { client, .. } => *client == of,
+        | News::Closed { client, .. } => *client == wanted,
         _ => false,
     }
 }

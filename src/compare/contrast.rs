@@ -1,40 +1,39 @@
-//! What sets an event apart from the one that happened in its place in another run, so that the two are never told by
-//! the same words.
+//! Describes an event in enough detail to distinguish it from its counterpart in another run.
 
 use crate::raft::message::KINDS;
 use crate::sim::event::{Event, News};
 use crate::sim::packet::Packet;
 use crate::words::{caption, moment, sentence};
 
-/// The event as a whole; or, where that says the same of both, the first that came of it and not of the other.
-pub(super) fn tell(event: &Event, other: Option<&Event>) -> String {
+/// Describes the event or, if both events read the same, the first effect in which they differ.
+pub(super) fn describe(event: &Event, other: Option<&Event>) -> String {
     let whole = caption(event).text;
     let Some(other) = other.filter(|other| caption(other).text == whole && other.at == event.at) else {
         return whole;
     };
     let same = event.news.iter().zip(&other.news).take_while(|(one, other)| one == other).count();
     match (event.news.get(same), other.news.get(same)) {
-        (Some(news), other) => exactly(news, other),
-        (None, Some(_)) => format!("{whole} Nothing more comes of it."),
+        (Some(news), other) => describe_effect(news, other),
+        (None, Some(_)) => format!("{whole} It has no further effects."),
         (None, None) => whole,
     }
 }
 
-/// A piece of news, with what its sentence leaves out if the other's is the same.
-fn exactly(news: &News, other: Option<&News>) -> String {
-    let said = sentence(news).text;
-    let Some(other) = other.filter(|other| sentence(other).text == said) else { return said };
+/// Describes an effect, adding details if the other one reads the same.
+fn describe_effect(news: &News, other: Option<&News>) -> String {
+    let text = sentence(news).text;
+    let Some(other) = other.filter(|other| sentence(other).text == text) else { return text };
     match (news, other) {
-        (News::Sent(packet), News::Sent(other)) => format!("{said} {}", detail(packet, other)),
-        (News::WriteBegan { until, .. }, _) => format!("{said} It takes until {}.", moment(*until)),
+        (News::Sent(packet), News::Sent(other)) => format!("{text} {}", detail(packet, other)),
+        (News::WriteBegan { until, .. }, _) => format!("{text} It takes until {}.", moment(*until)),
         (News::Crashed { held_back, .. }, _) => {
-            format!("{said} Messages and answers that it held back: {held_back}.")
+            format!("{text} Messages and answers that it held back: {held_back}.")
         }
-        _ => said,
+        _ => text,
     }
 }
 
-/// When a message is due; or, if the other is due then too, the first field that is another.
+/// Gives a message's arrival time or, if both arrive together, the first field that differs.
 fn detail(packet: &Packet, other: &Packet) -> String {
     let fields = packet.message().zip(other.message()).filter(|_| packet.arrives_at == other.arrives_at);
     let differs = fields.and_then(|(message, other)| {

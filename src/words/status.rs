@@ -1,4 +1,4 @@
-//! What servers are called, and what is said of a cluster that cannot go on.
+//! Describes the current state of servers and of the cluster.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -16,7 +16,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::statement::Party;
 
-/// What a machine is doing, in one word: `leader`, `learner`, `paused`, `crashed`, …
+/// Returns a machine's state in one word: `leader`, `learner`, `paused`, `crashed`, …
 pub fn role(machine: &Machine) -> &'static str {
     match &machine.host {
         None => "crashed",
@@ -31,7 +31,7 @@ pub fn role(machine: &Machine) -> &'static str {
     }
 }
 
-/// The same of a server in its cluster: one that the cluster goes on without is `removed`, which nobody told it.
+/// Like [`role`], but returns `removed` for a server that is no longer a member, even if it doesn't know.
 pub fn role_in(cluster: &Cluster, id: ServerId) -> &'static str {
     match cluster.machines.get(&id) {
         Some(machine) if machine.host.is_some() && !is_member(cluster, id) => "removed",
@@ -40,12 +40,13 @@ pub fn role_in(cluster: &Cluster, id: ServerId) -> &'static str {
     }
 }
 
-/// Whether a server is in the configuration of the leader; without one, of the server that might be next.
+/// Whether a server is in the cluster's [`configuration`]. If that is unknown, all servers count as members.
 pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
     configuration(cluster).is_none_or(|configuration| configuration.contains(id))
 }
 
-/// That configuration; none if nobody runs who has one.
+/// Returns the leader's configuration or, without a leader, that of the running server with the most
+/// up-to-date log. `None` if no server runs, or that server has no configuration.
 pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
     let leader = cluster.leader();
     let running = cluster.machines.values().filter(|machine| machine.is_running());
@@ -57,27 +58,32 @@ pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
         .filter(|configuration| !configuration.voters.is_empty())
 }
 
-/// What a run is called in which rules are off: `Modified Raft without pre-vote, persist-vote`.
+fn members(cluster: &Cluster) -> impl Iterator<Item = (&ServerId, &Machine)> {
+    let configuration = configuration(cluster);
+    cluster.machines.iter().filter(move |(id, _)| configuration.is_none_or(|members| members.contains(**id)))
+}
+
+/// Names the rules that are off: `Modified Raft without pre-vote, persist-vote`. `None` if all are on.
 pub fn modified(rules: Rules) -> Option<String> {
     let off = || rules.broken().map(Rule::id).collect::<Vec<_>>().join(", ");
     rules.are_modified().then(|| phrase!("modified", rules = off()).to_string())
 }
 
-/// How a cluster stands, in what is not as it should be: `5 servers · S2 crashed · links cut`.
+/// Lists the number of members and their faults: `5 servers · S2 crashed · links cut`.
 pub fn state(cluster: &Cluster) -> String {
     let away = |word: &'static str| {
-        let ids = cluster.machines.iter().filter(|(_, machine)| role(machine) == word);
+        let ids = members(cluster).filter(|(_, machine)| role(machine) == word);
         let ids: Vec<ServerId> = ids.map(|(id, _)| *id).collect();
         (!ids.is_empty()).then(|| phrase!("state.away", servers = Slot::list(ids), word = word))
     };
-    let ids = || cluster.machines.keys().map(|id| Party::from(*id));
+    let ids = || members(cluster).map(|(id, _)| Party::from(*id));
     let cut = ids().any(|a| ids().any(|b| a != b && cluster.network.is_cut(a, b)));
-    let servers = phrase!("count.servers", n = cluster.machines.len());
+    let servers = phrase!("count.servers", n = members(cluster).count());
     let parts = [Some(servers), away("crashed"), away("paused"), cut.then(|| phrase!("state.cut"))];
     parts.iter().flatten().map(ToString::to_string).collect::<Vec<_>>().join(" · ")
 }
 
-/// A server's name for a screen reader: `S3, leader, term 4, committed 5 of 6 entries`.
+/// Labels a server for screen readers: `S3, leader, term 4, committed 5 of 6 entries`.
 pub fn server(cluster: &Cluster, id: ServerId) -> String {
     let role = role_in(cluster, id);
     let entries = |log: &Log| phrase!("count.entries", n = log.last_index().0);
@@ -99,13 +105,13 @@ pub fn server(cluster: &Cluster, id: ServerId) -> String {
     }
 }
 
-/// How fast a server's clock runs, in per cent, if it is further off than `drift` allows.
+/// Returns a clock's speed in percent if it is further off than `clock-drift` allows.
 pub fn wrong_clock(cluster: &Cluster, machine: &Machine) -> Option<u32> {
     let rate = machine.clock.rate.0;
     (rate.abs_diff(1_000_000) > cluster.settings.server.clock_drift).then_some(rate / 10_000)
 }
 
-/// `Five servers. S3 leads term 4. S1 follower, S4 crashed.`: the ring in words.
+/// Describes the whole cluster: `3 servers. S3 leads term 4. S1 follower, S2 crashed.`
 pub fn summary(cluster: &Cluster) -> String {
     let leader = cluster.leader();
     let leads = leader.and_then(|id| Some((id, cluster.machines[&id].host.as_ref()?.server.current_term)));
@@ -115,7 +121,7 @@ pub fn summary(cluster: &Cluster) -> String {
     };
     let others = cluster.machines.keys().filter(|id| Some(**id) != leader);
     let others: Vec<String> = others.map(|id| format!("{id} {}", role_in(cluster, *id))).collect();
-    let servers = phrase!("count.servers", n = cluster.machines.len());
+    let servers = phrase!("count.servers", n = members(cluster).count());
     match others.is_empty() {
         true => phrase!("summary.alone", servers = servers, leads = leads),
         false => phrase!("summary", servers = servers, leads = leads, others = others.join(", ")),
@@ -123,7 +129,7 @@ pub fn summary(cluster: &Cluster) -> String {
     .to_string()
 }
 
-/// `No leader: S2's timer is due in 41 ms.`; none if there is one.
+/// Names the next election timeout: `No leader: S2's timer runs out in 41 ms.` `None` if there is a leader.
 pub fn no_leader(cluster: &Cluster) -> Option<String> {
     if cluster.leader().is_some() {
         return None;
@@ -140,19 +146,20 @@ pub fn no_leader(cluster: &Cluster) -> Option<String> {
     Some(phrase.to_string())
 }
 
-/// `3 of 5 servers are needed to commit; 2 can be reached.`; none if somebody reaches enough, whether it leads yet
-/// or not.
+/// Reports a lost majority: `3 of 5 servers are needed to commit; 2 can be reached.` `None` if any voter can
+/// reach a majority, even if it is not the leader.
 pub fn no_majority(cluster: &Cluster) -> Option<String> {
     let configuration = configuration(cluster)?;
-    let lack = |id: ServerId| {
+    let shortfall = |id: ServerId| {
         let sets = once(&configuration.voters).chain(&configuration.outgoing);
         let reached =
             |voters: &BTreeSet<ServerId>| voters.iter().filter(|to| cluster.can_talk(id, **to)).count();
         sets.map(|voters| (reached(voters), voters.len()))
             .find(|(reached, voters)| *reached < majority(*voters))
     };
-    let lacks: Option<Vec<(usize, usize)>> = configuration.all_voters().into_iter().map(lack).collect();
-    let (reached, voters) = lacks?.into_iter().max()?;
+    let shortfalls: Option<Vec<(usize, usize)>> =
+        configuration.all_voters().into_iter().map(shortfall).collect();
+    let (reached, voters) = shortfalls?.into_iter().max()?;
     let needed = majority(voters);
     Some(phrase!("no_majority", needed = needed, voters = voters, reached = reached).to_string())
 }
@@ -162,8 +169,8 @@ mod tests {
     use super::*;
     use crate::sim::statement::{Setup, Statement};
 
-    /// Five servers of which some have done something.
-    fn after(statements: &[Statement]) -> Cluster {
+    /// Returns five servers after their first election and these statements.
+    fn cluster_after(statements: &[Statement]) -> Cluster {
         let mut cluster = Cluster::new(&Setup { servers: 5, ..Setup::default() }).expect("it begins");
         while cluster.leader().is_none() {
             cluster.step();
@@ -175,20 +182,20 @@ mod tests {
     }
 
     #[test]
-    fn a_server_is_called_by_what_it_does() {
-        let cluster = after(&[]);
+    fn a_server_is_labelled_with_its_role() {
+        let cluster = cluster_after(&[]);
         let leader = cluster.leader().expect("one leads");
         let name = server(&cluster, leader);
         assert_eq!(name, format!("{leader}, leader, term 1, committed 0 of 1 entry"));
         assert!(summary(&cluster).starts_with(&format!("5 servers. {leader} leads term 1.")));
-        let dead = after(&[Statement::Kill(leader)]);
+        let dead = cluster_after(&[Statement::Kill(leader)]);
         let name = server(&dead, leader);
         assert!(name.starts_with(&format!("{leader}, crashed, term 1")), "{name}");
     }
 
     #[test]
-    fn a_server_that_was_removed_is_called_so() {
-        let mut cluster = after(&[]);
+    fn a_removed_server_is_labelled_and_not_counted() {
+        let mut cluster = cluster_after(&[]);
         let leader = cluster.leader().expect("one leads");
         let gone = if leader.0 == 5 { ServerId(4) } else { ServerId(5) };
         while cluster.machines[&leader].host.as_ref().is_some_and(|host| host.server.commit_index.0 == 0) {
@@ -196,30 +203,35 @@ mod tests {
         }
         cluster.act(&Statement::Remove { server: gone, at: None }).expect("it can be removed");
         assert_eq!(role_in(&cluster, gone), "removed");
+        assert_eq!(state(&cluster), "4 servers");
+        assert!(summary(&cluster).starts_with("4 servers."));
         assert_eq!(role_in(&cluster, leader), "leader");
         cluster.act(&Statement::Kill(gone)).expect("it runs on until then");
         assert_eq!(role_in(&cluster, gone), "crashed");
+        assert_eq!(state(&cluster), "4 servers");
     }
 
     #[test]
     fn without_a_leader_the_next_timer_is_named() {
-        let leader = after(&[]).leader().expect("one leads");
-        assert_eq!(no_leader(&after(&[])), None);
-        let said = no_leader(&after(&[Statement::Kill(leader)])).expect("there is none");
-        assert!(said.starts_with("No leader: S") && said.ends_with(" ms."), "{said}");
+        let leader = cluster_after(&[]).leader().expect("one leads");
+        assert_eq!(no_leader(&cluster_after(&[])), None);
+        let text = no_leader(&cluster_after(&[Statement::Kill(leader)])).expect("there is none");
+        assert!(text.starts_with("No leader: S") && text.ends_with(" ms."), "{text}");
     }
 
     #[test]
-    fn without_a_majority_it_is_said_how_many_lack() {
-        let leader = after(&[]).leader().expect("one leads");
+    fn a_lost_majority_is_reported_with_numbers() {
+        let leader = cluster_after(&[]).leader().expect("one leads");
         let others: Vec<ServerId> = (1..=5).map(ServerId).filter(|id| *id != leader).collect();
-        let parted = |groups: &[&[ServerId]]| {
-            no_majority(&after(&[Statement::Partition(groups.iter().map(|group| group.to_vec()).collect())]))
+        let partitioned = |groups: &[&[ServerId]]| {
+            no_majority(&cluster_after(&[Statement::Partition(
+                groups.iter().map(|group| group.to_vec()).collect(),
+            )]))
         };
-        assert_eq!(no_majority(&after(&[])), None);
-        assert_eq!(parted(&[&[leader, others[0]], &others[1..]]), None, "the others will elect one");
+        assert_eq!(no_majority(&cluster_after(&[])), None);
+        assert_eq!(partitioned(&[&[leader, others[0]], &others[1..]]), None, "the others will elect one");
         assert_eq!(
-            parted(&[&[leader], &others[..2], &others[2..]]).as_deref(),
+            partitioned(&[&[leader], &others[..2], &others[2..]]).as_deref(),
             Some("3 of 5 servers are needed to commit; 2 can be reached.")
         );
     }

@@ -1,4 +1,4 @@
-//! Why a client still waits for its answer.
+//! Explains why a client is still waiting for its answer.
 
 use super::elections;
 use super::explanation::{Explanation, Root, Sentences};
@@ -10,7 +10,7 @@ use crate::sim::statement::{ClientId, Statement};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
-/// Explains why a client waits; `None` if it waits for nothing, or only for as long as an answer takes.
+/// Explains why a client waits; `None` if it has no open request, or nothing is holding it up.
 pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Option<Explanation> {
     let call = cluster.clients.get(&id)?.open.as_ref()?;
     let asked = call.asked;
@@ -26,7 +26,7 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Opti
         .or_else(|| elections::explain(cluster, events))
 }
 
-/// Why the server that was asked says nothing.
+/// Finds out why the server that was asked cannot answer, if it can't.
 fn silence(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<(Root, Phrase)> {
     let machine = cluster.machines.get(&asked)?;
     let cut = |from, to| cluster.network.is_cut(from, to);
@@ -43,7 +43,7 @@ fn silence(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<(Root
     }
 }
 
-/// A client can't tell a dead server from a slow one: it waits, and then asks another.
+/// Explains what the client will do about a server that doesn't answer.
 fn explain_silence(cluster: &Cluster, client: ClientId, root: Root, cause: Phrase) -> Explanation {
     let open = cluster.clients.get(&client).and_then(|client| client.open.as_ref());
     let only_here = open.is_some_and(|call| call.operation.at.is_some());
@@ -63,7 +63,7 @@ fn explain_silence(cluster: &Cluster, client: ClientId, root: Root, cause: Phras
     Sentences { cause: vec![cause], follows: vec![follows], helps: vec![helps] }.explain(root, remedy)
 }
 
-/// Explains why a leader with a majority does not get on: its own disk.
+/// Explains a leader that is held up by its own disk.
 pub(super) fn explain_disk(cluster: &Cluster, id: ServerId) -> Option<Explanation> {
     let machine = cluster.machines.get(&id)?;
     machine.host.as_ref().filter(|host| host.server.is_leader())?;
@@ -78,7 +78,7 @@ pub(super) fn explain_disk(cluster: &Cluster, id: ServerId) -> Option<Explanatio
     Some(sentences.explain(Root::Disks(vec![id]), vec![Statement::Disk(id, None)]))
 }
 
-/// Explains why a server that was asked knows nothing of the leader: it is cut off from it.
+/// Explains that the server cannot redirect the client, because it is cut off from the leader.
 fn explain_outsider(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<Explanation> {
     let leader = cluster.leader().filter(|leader| !cluster.can_talk(*leader, asked))?;
     let sentences = Sentences {
