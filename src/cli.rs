@@ -1,4 +1,4 @@
-//! The command line: `raftarium open`, `run`, `repl`, `search`, `fuzz`, `linearize`, `diff`, `digest`, `export` and `link`.
+//! The `raftarium` command line. The doc comments on arguments are the text of `--help`.
 
 mod diff;
 mod digest;
@@ -36,72 +36,74 @@ pub struct Arguments {
 enum Command {
     /// Shows a live cluster in the browser.
     ///
-    /// The page comes out of this program, so it needs no network. It is served on this machine only, until Ctrl-C.
+    /// The page is built into this program and needs no network. It is served to this machine only, until you
+    /// press Ctrl-C.
     Open(open::Open),
     /// Runs scripts and prints each expectation that fails.
     ///
-    /// Ends with status 0 if all hold, 1 if one failed or an invariant broke that nobody expected to, and 2 if
-    /// a script could not be read.
+    /// Exit status: 0 if all expectations hold, 1 if one fails or an invariant is violated unexpectedly, 2 if
+    /// a script cannot be read.
     Run(Run),
-    /// Looks for a run that breaks an invariant, from nothing, and prints the shortest it finds as a script.
+    /// Searches for a run that violates an invariant, and prints the shortest one found as a script.
     ///
-    /// It wanders through random schedules of single messages, timers and crashes, goes on from where the broken
-    /// rule made a difference, and shrinks what it finds. A rule that is brought by a setting is searched with
-    /// that setting on. What it finds depends on the arguments alone.
+    /// The search tries random schedules of messages, timers and crashes, continues from the points where the
+    /// broken rule made a difference, and shrinks what it finds. If the rule needs a setting, that setting is
+    /// switched on. The same arguments always give the same result.
     ///
-    /// With --every it tries all that can happen in a small cluster instead, and its first find is a shortest one.
+    /// With --every, it tries every schedule of a small cluster instead, shortest first.
     ///
-    /// Ends with status 0 if a run was found (with --table: one for every rule that guards an invariant), 1 if
-    /// none was, and 2 if the arguments make no sense.
+    /// Exit status: 0 if a run is found (with --table: one for every rule that guards an invariant), 1 if
+    /// not, 2 if the arguments are invalid.
     Search(search::Arguments),
-    /// A prompt for the language of the scripts.
+    /// Starts an interactive prompt for the script language.
     Repl(Repl),
-    /// Lets random worlds go on and checks that nothing is ever wrong with them.
+    /// Tests random clusters under random faults.
     ///
-    /// Each seed decides a world: its size, settings and faults. At first everything may happen, and every
-    /// invariant is checked after every event; then the faults stop for a majority, and it must make progress.
-    /// What is found is printed as a script that replays it, and at the end what happened how often.
+    /// Each seed determines a cluster's size, settings and faults. Every invariant is checked after every
+    /// event. Then the faults stop for a majority of the servers, which must make progress. Failures are
+    /// printed as scripts that replay them, followed by statistics.
     ///
-    /// Ends with status 0 if nothing is wrong, 1 if something is.
+    /// Exit status: 0 if no failure is found, 1 otherwise.
     Fuzz(fuzz::Fuzz),
-    /// Judges recorded histories: could one single object have answered so?
+    /// Checks recorded client histories for linearizability.
     ///
-    /// It reads histories of Jepsen, Knossos, Maelstrom and porcupine, as logs or as maps in EDN, and the JSON that
-    /// `run --history` writes; a file's content says which it is. It prints one verdict a file, and for a history that is not
-    /// linearizable as few calls as it can find that have no order.
+    /// Reads histories from Jepsen, Knossos, Maelstrom and porcupine (logs or EDN maps), and the JSON that
+    /// `run --history` writes. The format is detected from the content. Prints a verdict for each file and,
+    /// if a history is not linearizable, a small set of calls that cannot be ordered.
     ///
-    /// Ends with status 0 if all are linearizable, 1 if one is not or is not decided, and 2 if one could not
-    /// be read, whatever the others are.
+    /// Exit status: 0 if all are linearizable, 1 if one is not or is undecided, 2 if any file cannot be read.
     Linearize(linearize::Linearize),
-    /// Checks or renders lessons: `docs/lessons.md` tells how they are written.
+    /// Checks or renders lessons. Their format is described in `docs/lessons.md`.
     #[command(subcommand)]
     Lesson(lesson::Lesson),
-    /// Verifies result codes of challenges: plays each once more and says whether it reached the goal.
+    /// Verifies result codes of challenges by replaying them.
     ///
-    /// Ends with status 0 if all did, 1 if one did not or is no code, 2 if the challenges could not be read, and 3 if one did
-    /// not because another version of Raftarium made it.
+    /// Exit status: 0 if all reach their goal, 1 if one does not or is invalid, 2 if the challenges cannot be
+    /// read, 3 if one fails because another version of Raftarium made it.
     Verify(verify::Verify),
-    /// Compares two runs: the first difference between them, and what came of each in numbers.
+    /// Compares two runs: prints their first difference and statistics for each.
     ///
-    /// Ends with status 0 if they are the same, event for event, 1 if they differ, and 2 if one could not be read.
+    /// Exit status: 0 if all their events are the same, 1 if they differ, 2 if one cannot be read.
     Diff(diff::Diff),
-    /// Prints a few digits for each run: who finds the same on another machine, or on the page under *Share*, has the same
-    /// run there, to the last event.
+    /// Prints a fingerprint of each run.
     ///
-    /// Ends with status 0 if all could be played, and 2 if not.
+    /// If another machine, or the page under *Share*, shows the same digest, it has exactly the same run.
+    ///
+    /// Exit status: 0 if all runs can be played, 2 otherwise.
     Digest(digest::Digest),
-    /// Tells a recording or a script to other programs, on the standard output.
+    /// Prints the events of a run in a format for other tools.
     ///
-    /// Ends with status 0 if it could be told, and 2 if not.
+    /// Exit status: 0 on success, 2 otherwise.
     Export(export::Export),
-    /// Makes a link of a recording: an address whose fragment holds the whole run.
+    /// Prints a link that contains a whole run.
     ///
-    /// `run` takes such a link in place of a file. Ends with status 0 if there is a link, and 2 if the file holds no
-    /// recording.
+    /// `run` accepts such a link in place of a file.
+    ///
+    /// Exit status: 0 on success, 2 if the file does not contain a run.
     Link(link::Link),
 }
 
-/// What `raftarium run` is told.
+/// The arguments of `raftarium run`.
 #[derive(Debug, Args)]
 pub struct Run {
     /// The scripts, or links to runs; `-` is the standard input.
@@ -110,22 +112,22 @@ pub struct Run {
     /// Print every event.
     #[arg(long)]
     trace: bool,
-    /// Print every event and result as one JSON object a line.
+    /// Print events and results as JSON, one object per line.
     #[arg(long)]
     json: bool,
     /// Write the clients' history of every run to a file, as JSON that `linearize` reads.
     #[arg(long, value_name = "FILE")]
     history: Option<PathBuf>,
-    /// Write what the runs measure over their time as comma-separated values: elections, terms, commit latency,
-    /// messages and bytes a committed command, availability.
+    /// Write statistics over time as CSV: elections, terms, commit latency, messages and bytes per committed
+    /// command, availability.
     #[arg(long, value_name = "OUT.csv")]
     figures: Option<PathBuf>,
 }
 
-/// What `raftarium repl` is told.
+/// The arguments of `raftarium repl`.
 #[derive(Debug, Args)]
 pub struct Repl {
-    /// How many servers there are.
+    /// The number of servers.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=i64::from(crate::sim::setup::MOST_SERVERS)))]
     servers: u16,
     /// Print every event in full.
@@ -133,7 +135,7 @@ pub struct Repl {
     trace: bool,
 }
 
-/// Does what the arguments say.
+/// Parses the arguments and runs the subcommand.
 pub fn main() -> ExitCode {
     match Arguments::parse().command {
         Command::Open(arguments) => open::open(&arguments),

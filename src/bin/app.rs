@@ -1,4 +1,4 @@
-//! The page, and the worker that searches for it.
+//! The entry point of the page and of its web worker.
 
 #![forbid(unsafe_code)]
 
@@ -9,22 +9,22 @@ use raftarium::ui::view::marks::Marks;
 use raftarium::ui::view::notes::Notes;
 use raftarium::words::language::spoken;
 
-/// In the language that the address asks for, `?lang=de`, or else in the reader's.
-fn speak(window: &web_sys::Window) {
+/// Selects the language from the address (`?lang=de`), or else from the browser's preferences.
+fn select_language(window: &web_sys::Window) {
     let search = window.location().search().unwrap_or_default();
-    let asked = search.trim_start_matches('?').split('&').find_map(|part| part.strip_prefix("lang="));
-    let usual: Vec<String> =
+    let requested = search.trim_start_matches('?').split('&').find_map(|part| part.strip_prefix("lang="));
+    let preferred: Vec<String> =
         window.navigator().languages().iter().filter_map(|code| code.as_string()).collect();
-    spoken::speak(asked.into_iter().chain(usual.iter().map(String::as_str)));
+    spoken::speak(requested.into_iter().chain(preferred.iter().map(String::as_str)));
 }
 
 fn main() {
     black_box::watch();
     let Some(window) = web_sys::window() else { return worker_side::serve() };
-    speak(&window);
+    select_language(&window);
     let page = window.document().expect("a window has a page");
     let place = page.get_element_by_id("app").expect("index.html has a place for the app");
-    // A page of its own, so that whoever looks at the marks starts no cluster.
+    // The speaker notes and the gallery of marks are separate pages, which don't start a cluster.
     match window.location().hash().as_deref() {
         Ok(hash) if hash.starts_with(MARK) => drop(yew::Renderer::<Notes>::with_root(place).render()),
         Ok("#marks") => drop(yew::Renderer::<Marks>::with_root(place).render()),

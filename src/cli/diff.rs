@@ -1,4 +1,4 @@
-//! `raftarium diff A B`: two runs, the first difference between them, and what came of each in numbers.
+//! `raftarium diff A B`: prints the first difference between two runs, and statistics for each.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -15,22 +15,22 @@ use crate::script::run::Audience;
 use crate::script::{self, Script};
 use crate::sim::event::Event;
 
-/// What `raftarium diff` is told.
+/// The arguments of `raftarium diff`.
 #[derive(Debug, Args)]
 pub struct Diff {
     /// A recording, a script or a link to a run; `-` is the standard input.
     #[arg(value_name = "A")]
     left: PathBuf,
-    /// What it is compared with.
+    /// The run to compare it with.
     #[arg(value_name = "B")]
     right: PathBuf,
 }
 
-/// What happens in a script, all its cases one behind the other.
+/// Collects the events of all cases of a script.
 #[derive(Default)]
-struct Log(Vec<Happened>);
+struct EventLog(Vec<Happened>);
 
-impl Audience for Log {
+impl Audience for EventLog {
     fn event(&mut self, event: &Event, watched: &Watched) {
         let broke = watched.witness.violations().last().is_some_and(|last| last.event == event.id);
         self.0.push(Happened { event: event.clone(), broke });
@@ -39,7 +39,7 @@ impl Audience for Log {
 
 /// Compares two runs.
 pub fn diff(arguments: &Diff) -> ExitCode {
-    let logs = [&arguments.left, &arguments.right].map(|path| happened(path));
+    let logs = [&arguments.left, &arguments.right].map(|path| play_file(path));
     let [Some(left), Some(right)] = logs else { return ExitCode::from(2) };
     let comparison = compare::events(left.into_iter(), right.into_iter());
     let mut output = Output::new();
@@ -51,13 +51,13 @@ pub fn diff(arguments: &Diff) -> ExitCode {
     ExitCode::from(u8::from(comparison.first.is_some()))
 }
 
-/// What happens in a file, or none and why.
-fn happened(path: &Path) -> Option<Vec<Happened>> {
+/// Plays a file and returns its events. Prints the error and returns `None` if it cannot be read.
+fn play_file(path: &Path) -> Option<Vec<Happened>> {
     let name = escaped(&path.display().to_string());
     let text = file::script(path, MOST_BYTES).map_err(|why| eprintln!("{name}: {why}")).ok()?;
     let script =
         Script::parse(&text).map_err(|unreadable| eprintln!("{}", unreadable.explain(&name))).ok()?;
-    let mut log = Log::default();
+    let mut log = EventLog::default();
     script::run(&script, &mut log);
     Some(log.0)
 }

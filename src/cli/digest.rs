@@ -1,11 +1,11 @@
-//! `raftarium digest FILE…`: a few digits for each run, the same on every machine and on the page.
+//! `raftarium digest FILE…`: prints a fingerprint of each run, which is the same on every platform.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
 
-use super::file::{self, Given};
+use super::file::{self, Input};
 use super::output::Output;
 use crate::raft::Time;
 use crate::recording::link::Link;
@@ -13,42 +13,42 @@ use crate::recording::{Moment, Origin, Player, Recording};
 use crate::script::error::escaped;
 use crate::script::file::MOST_BYTES;
 
-/// What `raftarium digest` is told.
+/// The arguments of `raftarium digest`.
 #[derive(Debug, Args)]
 pub struct Digest {
     /// Recordings, scripts or links; `-` is the standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// The moment, in microseconds of the run; if nothing is said, that at which a link opens, or the end of a file.
+    /// The time in the run to take the digest at. Default: where a link opens, or the end of a file.
     #[arg(long, value_name = "MICROSECONDS")]
     at: Option<u64>,
 }
 
-/// Prints the digests, or why there is none.
+/// Prints a digest or an error for each file.
 pub fn digest(arguments: &Digest) -> ExitCode {
     let mut output = Output::new();
-    let mut is_read = true;
+    let mut files_ok = true;
     for path in &arguments.files {
         let name = escaped(&path.display().to_string());
-        match of(path, arguments.at) {
+        match digest_file(path, arguments.at) {
             Ok(line) => output.line(line),
             Err(why) => {
                 eprintln!("{name}: {why}");
-                is_read = false;
+                files_ok = false;
             }
         }
     }
-    ExitCode::from(if is_read { 0 } else { 2 })
+    ExitCode::from(if files_ok { 0 } else { 2 })
 }
 
-fn of(path: &Path, at: Option<u64>) -> Result<String, String> {
-    let (recording, end, now, origin) = match file::given(path, MOST_BYTES)? {
-        Given::Link(link) => {
+fn digest_file(path: &Path, at: Option<u64>) -> Result<String, String> {
+    let (recording, end, now, origin) = match file::read_input(path, MOST_BYTES)? {
+        Input::Link(link) => {
             let (link, origin) = Link::decode_with_origin(&link).map_err(|why| why.to_string())?;
             let Link { recording, end, now, .. } = link;
             (recording, end, now, origin)
         }
-        Given::Script(text) => {
+        Input::Script(text) => {
             let (recording, end) = Recording::of_text(&text)?;
             let origin = Origin::of_script(&text).unwrap_or_else(Origin::today);
             (recording, end, Moment::end_of(end), origin)

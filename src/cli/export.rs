@@ -1,4 +1,4 @@
-//! `raftarium export --as FORM FILE`: a run told to other programs.
+//! `raftarium export --as FORM FILE`: prints a run in a format for other tools.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -16,13 +16,13 @@ use crate::script::{self, Script};
 use crate::sim::event::Event;
 use crate::store::text::quoted;
 
-/// What `raftarium export` is told.
+/// The arguments of `raftarium export`.
 #[derive(Debug, Args)]
 pub struct Export {
-    /// In which form.
+    /// The output format.
     #[arg(long = "as", value_name = "FORM")]
-    form: Named,
-    /// Of a script with several cases, which one.
+    form: FormatName,
+    /// The case to export, if the script has several.
     #[arg(long, value_name = "NAME")]
     case: Option<String>,
     /// The recording or script, or a link to a run; `-` is the standard input.
@@ -30,28 +30,28 @@ pub struct Export {
     file: PathBuf,
 }
 
-/// The forms by their names.
+/// The values of `--as`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Named {
-    /// All events as JSON, one a line.
+enum FormatName {
+    /// All events as JSON, one per line.
     Jsonl,
-    /// A log for ShiViz, its regular expression in the first line.
+    /// A log for ShiViz, with the regular expression that parses it in the first line.
     Shiviz,
     /// A trace for the TLA+ specification of etcd's Raft.
     Tla,
 }
 
-/// Prints the run in this form.
+/// Prints the run in the chosen format.
 pub fn export(arguments: &Export) -> ExitCode {
     let name = escaped(&arguments.file.display().to_string());
-    match read(arguments, &name) {
+    match read_case(arguments, &name) {
         Ok(script) => {
             let form = match arguments.form {
-                Named::Jsonl => Form::JsonLines,
-                Named::Shiviz => Form::ShiViz,
-                Named::Tla => Form::Tla,
+                FormatName::Jsonl => Form::JsonLines,
+                FormatName::Shiviz => Form::ShiViz,
+                FormatName::Tla => Form::Tla,
             };
-            script::run(&script, &mut Listener { form, teller: None, output: Output::new() });
+            script::run(&script, &mut Printer { form, teller: None, output: Output::new() });
             ExitCode::SUCCESS
         }
         Err(why) => {
@@ -61,8 +61,8 @@ pub fn export(arguments: &Export) -> ExitCode {
     }
 }
 
-/// The script with the one case that is meant.
-fn read(arguments: &Export, name: &str) -> Result<Script, String> {
+/// Reads the script and keeps only the chosen case.
+fn read_case(arguments: &Export, name: &str) -> Result<Script, String> {
     let text = file::script(&arguments.file, MOST_BYTES).map_err(|why| format!("{name}: {why}"))?;
     let mut script = Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
     if let Some(case) = &arguments.case {
@@ -78,14 +78,14 @@ fn read(arguments: &Export, name: &str) -> Result<Script, String> {
     }
 }
 
-/// Tells what happens.
-struct Listener {
+/// Prints each event in the chosen format.
+struct Printer {
     form: Form,
     teller: Option<Teller>,
     output: Output,
 }
 
-impl Audience for Listener {
+impl Audience for Printer {
     fn began(&mut self, watched: &Watched) {
         let (teller, head) = Teller::new(self.form, &watched.cluster);
         self.teller = Some(teller);

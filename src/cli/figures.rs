@@ -1,4 +1,4 @@
-//! `raftarium run --figures OUT.csv`: what the runs of all files measure, in one table.
+//! `raftarium run --figures OUT.csv`: collects the statistics of all runs in one table.
 
 use std::io;
 use std::path::Path;
@@ -8,26 +8,26 @@ use crate::raft::Time;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 
-/// The runs so far, each with its file and its case.
+/// The statistics of each run so far, with the names of its file and case.
 #[derive(Debug, Default)]
 pub struct Table {
     runs: Vec<(String, String, Figures)>,
 }
 
 impl Table {
-    /// Another run begins.
+    /// Starts a new run.
     pub fn begin(&mut self, file: &str, case: &str) {
         self.runs.push((file.into(), case.into(), Figures::default()));
     }
 
-    /// Something happened in it.
+    /// Adds an event to the current run.
     pub fn take(&mut self, event: &Event, cluster: &Cluster) {
         if let Some((_, _, figures)) = self.runs.last_mut() {
             figures.take(event, cluster);
         }
     }
 
-    /// It is over; since its latest event nothing happened.
+    /// Ends the current run at `now`, which may be later than its last event.
     pub fn end(&mut self, now: Time) {
         if let Some((_, _, figures)) = self.runs.last_mut() {
             *figures = figures.up_to(now);
@@ -45,7 +45,7 @@ impl Table {
     }
 }
 
-/// A field of a table, as RFC 4180 has it.
+/// Quotes a CSV field if necessary (RFC 4180).
 fn quoted(text: &str) -> String {
     match text.contains([',', '"', '\n', '\r']) {
         true => format!("\"{}\"", text.replace('"', "\"\"")),

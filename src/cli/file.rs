@@ -1,4 +1,4 @@
-//! Files of text, read whole.
+//! Reads scripts, recordings and links from arguments and files.
 
 use std::fs;
 use std::io::{Read, stdin};
@@ -10,42 +10,42 @@ use crate::recording::{Origin, Player, Recording};
 use crate::script::decode::decode;
 use crate::script::error::escaped;
 
-/// The most events of a recording that are played for its digests, or compared with them.
+/// Maximum number of events that are replayed to compute or verify a recording's digests.
 const MAX_EVENTS: u32 = 2_000_000;
 
-/// What an argument or the file that it names holds.
-pub enum Given {
+/// The content of an argument, or of the file that it names.
+pub enum Input {
     Link(String),
     Script(String),
 }
 
-/// Reads an argument that is a link, or names a file with a link or a script.
+/// Reads an argument that is a link, or that names a file with a link or a script.
 ///
 /// # Errors
-/// If the file cannot be read, has more than `most` bytes or is no text.
-pub fn given(path: &Path, most: usize) -> Result<Given, String> {
+/// If [`text`] fails, or the end of a recording is missing.
+pub fn read_input(path: &Path, max_bytes: usize) -> Result<Input, String> {
     if let Some(link) = path.to_str().filter(|text| has_link(text)) {
-        return Ok(Given::Link(link.to_owned()));
+        return Ok(Input::Link(link.to_owned()));
     }
-    let text = text(path, most)?;
+    let text = text(path, max_bytes)?;
     match is_link(&text) {
-        true => Ok(Given::Link(text)),
+        true => Ok(Input::Link(text)),
         false if Recording::is_cut_short(&text) => {
-            Err("is cut short: the end of this recording is missing. Without its first lines, those with a #, what is left of it plays".into())
+            Err("is cut short: the end of this recording is missing. To play the rest anyway, delete the lines at the top that begin with #".into())
         }
-        false => Ok(Given::Script(text)),
+        false => Ok(Input::Script(text)),
     }
 }
 
-/// The script in a file, or in a link to a run. If another version recorded it, and this one plays it differently, that is
-/// said on the standard error.
+/// Reads a file or a link as a script. Warns on the standard error if another version recorded it and this
+/// version plays it differently.
 ///
 /// # Errors
-/// If it cannot be read, has more than `most` bytes or is no text; or why it is no link.
-pub fn script(path: &Path, most: usize) -> Result<String, String> {
-    let script = match given(path, most)? {
-        Given::Link(link) => return script_of_link(&link),
-        Given::Script(script) => script,
+/// If [`read_input`] fails, or the link is invalid.
+pub fn script(path: &Path, max_bytes: usize) -> Result<String, String> {
+    let script = match read_input(path, max_bytes)? {
+        Input::Link(link) => return script_of_link(&link),
+        Input::Script(script) => script,
     };
     if let Some(origin) = Origin::of_script(&script).filter(|origin| !origin.is_today())
         && let Ok((recording, end)) = Recording::from_script(&script)
@@ -64,14 +64,14 @@ fn script_of_link(link: &str) -> Result<String, String> {
     Ok(format!("{}{}", origin.comment(), link.recording.to_script(link.end)))
 }
 
-/// Plays a recording up to `end`, and returns digests along it, or an empty list if it can't be set up.
+/// Plays a recording up to `end` and returns its digests. There are none if its setup is invalid.
 pub fn origin(recording: &Recording, end: Time) -> Origin {
     let Ok(mut player) = Player::open(recording.clone()) else { return Origin::today() };
     player.approach(end, MAX_EVENTS);
     player.origin()
 }
 
-/// Says how this version plays a recording that another one made; `None` if nothing is known to differ.
+/// Describes how a recording from another version plays differently here; `None` if no difference is known.
 pub fn departure(recording: &Recording, end: Time, origin: &Origin) -> Option<String> {
     if origin.is_today() {
         return None;
@@ -82,22 +82,22 @@ pub fn departure(recording: &Recording, end: Time, origin: &Origin) -> Option<St
     player.describe_departure(end)
 }
 
-/// Reads a file of text; `-` is the standard input. Byte order marks, UTF-16, the line ends of all systems
-/// and what spreadsheets make of lines are understood.
+/// Reads a text file; `-` is the standard input. Accepts byte order marks, UTF-16, all kinds of line ending,
+/// and lines exported from a spreadsheet.
 ///
 /// # Errors
-/// If it cannot be read, has more than `most` bytes or is no text.
-pub fn text(path: &Path, most: usize) -> Result<String, String> {
+/// If the file cannot be read, is larger than `max_bytes` or is not text.
+pub fn text(path: &Path, max_bytes: usize) -> Result<String, String> {
     let mut bytes = Vec::new();
-    let beyond = most as u64 + 1;
+    let read_limit = max_bytes as u64 + 1;
     let read = if path == Path::new("-") {
-        stdin().take(beyond).read_to_end(&mut bytes)
+        stdin().take(read_limit).read_to_end(&mut bytes)
     } else {
-        fs::File::open(path).and_then(|file| file.take(beyond).read_to_end(&mut bytes))
+        fs::File::open(path).and_then(|file| file.take(read_limit).read_to_end(&mut bytes))
     };
     read.map_err(|error| format!("cannot be read: {error}"))?;
-    if bytes.len() > most {
-        return Err(format!("has more than {} MiB", most >> 20));
+    if bytes.len() > max_bytes {
+        return Err(format!("has more than {} MiB", max_bytes >> 20));
     }
     decode(bytes)
 }

@@ -1,7 +1,7 @@
-//! Events and results as JSON, one object a line.
+//! The output of `raftarium run --json`, one object per line.
 //!
-//! `{"event":…}` is an [event](crate::export::events), `{"case":…}` and `{"statement":…}` say where in the script it
-//! belongs, `{"failure":…}`, `{"violation":…}` and `{"error":…}` what went wrong, and the last line of all is
+//! `{"event":…}` is an [event](crate::export::events). `{"case":…}` and `{"statement":…}` give the position
+//! in the script. `{"failure":…}`, `{"violation":…}` and `{"error":…}` report problems. The last line is
 //! `{"passed":…,"failed":…}`.
 
 use serde_json::{Value, json};
@@ -14,26 +14,26 @@ use crate::script::run::{Failure, Unexpected};
 
 pub use crate::export::events::event;
 
-/// A line of the script that is about to be done.
+/// Encodes a line of the script that is about to run.
 pub fn statement(file: &str, source: &Source) -> Value {
     json!({ "statement": source.text.trim(), "file": file, "line": source.number })
 }
 
-/// A failed expectation.
+/// Encodes a failed expectation.
 pub fn failure(file: &str, failure: &Failure) -> Value {
     let Error { line, column, length, message, .. } = &failure.error;
     let inner = json!({ "file": file, "line": line, "column": column, "length": length, "found": message, "source": failure.source, "case": failure.case });
     json!({ "failure": marked(inner, failure.rules) })
 }
 
-/// An invariant that nobody expected to break.
+/// Encodes a violation that the script did not expect.
 pub fn violation(file: &str, unexpected: &Unexpected) -> Value {
     let Violation { invariant, event, at, text, .. } = &unexpected.violation;
     let inner = json!({ "file": file, "case": unexpected.case, "invariant": invariant.id(), "event": event.0, "at": at.0, "text": text });
     json!({ "violation": marked(inner, unexpected.rules) })
 }
 
-/// A line that could not be read.
+/// Encodes a parse error.
 pub fn error(file: &str, error: &Error, source: &str) -> Value {
     let Error { line, column, length, message, .. } = error;
     json!({ "error": { "file": file, "line": line, "column": column, "length": length, "message": message, "source": source } })

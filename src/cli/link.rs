@@ -1,4 +1,4 @@
-//! `raftarium link FILE`: a recording, or what a script does, as a link.
+//! `raftarium link FILE`: encodes the run of a recording or script as a link.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -14,7 +14,7 @@ use crate::recording::{Moment, Origin, Recording, link};
 use crate::script::error::escaped;
 use crate::script::file::MOST_BYTES;
 
-/// What `raftarium link` is told.
+/// The arguments of `raftarium link`.
 #[derive(Debug, Args)]
 pub struct Link {
     /// The recording or script; `-` is the standard input.
@@ -23,36 +23,36 @@ pub struct Link {
     /// The address of the page.
     #[arg(long, value_name = "URL", default_value = "")]
     page: String,
-    /// The moment at which it opens, in microseconds of the run; the end, if nothing is said.
+    /// The time in the run at which the link opens. Default: the end.
     #[arg(long, value_name = "MICROSECONDS")]
     at: Option<u64>,
-    /// It plays on from there.
+    /// Start playing when the link opens.
     #[arg(long)]
     playing: bool,
-    /// To stand within another page.
+    /// Use the compact view for embedding in another page.
     #[arg(long)]
     embedded: bool,
-    /// Large, for a projector.
+    /// Use the presenter view, for a projector.
     #[arg(long)]
     presenting: bool,
-    /// Without the console.
+    /// Hide the console.
     #[arg(long)]
     without_console: bool,
-    /// What is locked, parted by commas: it is an assignment then.
+    /// Make the link an assignment by locking these controls (comma-separated).
     #[arg(long, value_name = "LOCK", value_delimiter = ',', value_parser = Lock::ALL.map(Lock::name))]
     lock: Vec<String>,
 }
 
-/// Prints the link, or why there is none.
+/// Prints the link, or an error.
 pub fn link(arguments: &Link) -> ExitCode {
     let name = escaped(&arguments.file.display().to_string());
     let text = match file::script(&arguments.file, MOST_BYTES) {
         Ok(text) => text,
-        Err(why) => return refuse(&name, &why),
+        Err(why) => return fail(&name, &why),
     };
     let (recording, end) = match Recording::of_text(&text) {
         Ok(recorded) => recorded,
-        Err(why) => return refuse(&name, &why),
+        Err(why) => return fail(&name, &why),
     };
     let Link { playing, embedded, presenting, without_console, .. } = *arguments;
     let locks = Locks::read(&arguments.lock.join(","));
@@ -69,7 +69,7 @@ pub fn link(arguments: &Link) -> ExitCode {
     ExitCode::SUCCESS
 }
 
-fn refuse(name: &str, why: &str) -> ExitCode {
+fn fail(name: &str, why: &str) -> ExitCode {
     eprintln!("{name}: {why}");
     ExitCode::from(2)
 }

@@ -1,4 +1,4 @@
-//! `raftarium open`: the page, served on this machine and shown in the browser.
+//! `raftarium open`: serves the page on this machine and opens it in the browser.
 
 mod site;
 
@@ -24,12 +24,12 @@ use site::Content;
 enum Page {
     /// The page is part of this program.
     Carried {
-        /// What is in each file, by its path.
+        /// The path and content of each file.
         files: &'static [(&'static str, &'static [u8])],
-        /// The texts of the lessons, by their paths. Their pages are rendered here.
+        /// The path and source of each lesson. They are rendered on the first request.
         lessons: &'static [(&'static str, &'static str)],
     },
-    /// This program was compiled in a checkout, and the page is in this folder once it was built.
+    /// This program was compiled in a checkout, where `cargo xtask build` puts the page into this folder.
     Folder(&'static str),
     /// There is no page, for this reason.
     Missing(&'static str),
@@ -37,20 +37,20 @@ enum Page {
 
 const PAGE: Page = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
-/// The digits of RAFT on a telephone. It stays the same, because the browser keeps runs and progress by address.
+/// RAFT on a telephone keypad. The port is fixed because the browser stores runs and progress per origin.
 const PORT: u16 = 7238;
 
 /// How many ports after [`PORT`] are tried when it is taken.
-const OTHER_PORTS: u16 = 10;
+const FALLBACK_PORTS: u16 = 10;
 
 /// The arguments of `raftarium open`.
 #[derive(Debug, Args)]
 pub struct Open {
-    /// A recording, a script or a link to a run, which the page plays from its beginning; without it, a new cluster starts.
-    /// `-` is the standard input.
+    /// A recording, script or link to play from its beginning; `-` is the standard input. Default: a new
+    /// cluster.
     #[arg(value_name = "FILE")]
     file: Option<PathBuf>,
-    /// The port to serve the page on; 0 is any that is free. Runs and progress that the browser keeps belong to a port.
+    /// The port to serve the page on; 0 picks a free one. The browser saves runs and progress per port.
     #[arg(long, value_name = "N")]
     port: Option<u16>,
     /// Only print the address.
@@ -82,7 +82,7 @@ fn serve(arguments: &Open) -> Result<(), String> {
     site::serve(listener, find).map_err(|error| format!("the page can't be served: {error}"))
 }
 
-/// Says what is missing if there is no page to show.
+/// Checks that there is a page to serve.
 fn check(page: &Page) -> Result<(), String> {
     match page {
         Page::Carried { .. } => Ok(()),
@@ -94,7 +94,7 @@ fn check(page: &Page) -> Result<(), String> {
     }
 }
 
-/// The part of the address that holds a run.
+/// Encodes the run in a file as a URL fragment.
 fn fragment(path: &Path) -> Result<String, String> {
     let failed = |why: String| format!("{}: {why}", escaped(&path.display().to_string()));
     let text = file::script(path, MOST_BYTES).map_err(failed)?;
@@ -109,15 +109,15 @@ fn fragment(path: &Path) -> Result<String, String> {
     }
 }
 
-/// Waits on a port of this machine: the one that was asked for, or else the usual one or one of the next.
-fn listen(asked: Option<u16>) -> Result<TcpListener, String> {
+/// Listens on the requested port of 127.0.0.1, or else on the first free one from [`PORT`].
+fn listen(requested: Option<u16>) -> Result<TcpListener, String> {
     let bind = |port| TcpListener::bind(("127.0.0.1", port));
-    if let Some(port) = asked {
+    if let Some(port) = requested {
         return bind(port)
             .map_err(|error| format!("port {port} can't be used ({error}); choose another with --port N"));
     }
     let mut failure = None;
-    for port in PORT..=PORT + OTHER_PORTS {
+    for port in PORT..=PORT + FALLBACK_PORTS {
         match bind(port) {
             Ok(listener) => {
                 if port != PORT {
@@ -132,10 +132,10 @@ fn listen(asked: Option<u16>) -> Result<TcpListener, String> {
         }
     }
     let why = failure.map_or(String::new(), |error| format!(" ({error})"));
-    Err(format!("ports {PORT} to {} are taken{why}; choose another with --port N", PORT + OTHER_PORTS))
+    Err(format!("ports {PORT} to {} are taken{why}; choose another with --port N", PORT + FALLBACK_PORTS))
 }
 
-/// What is in a file of the page.
+/// Returns the content of one of the page's files.
 fn find(path: &str) -> Option<Content> {
     match PAGE {
         Page::Carried { files, lessons } => match path.strip_prefix("lessons/") {
@@ -147,7 +147,7 @@ fn find(path: &str) -> Option<Content> {
     }
 }
 
-/// The lessons' pages by name, rendered from their texts the first time that one is asked for.
+/// Returns the lessons' pages by name. The first call renders them.
 fn rendered(texts: &[(&str, &str)]) -> &'static Files {
     static RENDERED: OnceLock<Files> = OnceLock::new();
     RENDERED.get_or_init(|| {
@@ -164,7 +164,7 @@ mod tests {
     use crate::cli::lesson::lists;
 
     #[test]
-    fn what_is_missing_is_said() {
+    fn a_missing_page_is_explained() {
         let no_folder = check(&Page::Folder("/no/such/folder")).unwrap_err();
         assert!(no_folder.contains("no page in /no/such/folder yet. `cargo xtask build`"), "{no_folder}");
         let why = "Run `rustup target add wasm32-unknown-unknown`";

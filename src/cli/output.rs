@@ -1,34 +1,32 @@
-//! The standard output. Whoever reads it may stop reading (`raftarium run … | head`): then nothing more is
-//! written, and the scripts run on.
+//! Standard output that survives a closed pipe (`raftarium run … | head`): further output is dropped, and the
+//! scripts keep running.
 
 use std::io::{BufWriter, Stdout, Write, stdout};
 
-/// Lines on their way to the standard output.
+/// Buffered standard output. The writer is `None` after the first error.
 pub struct Output {
-    to: Option<BufWriter<Stdout>>,
+    writer: Option<BufWriter<Stdout>>,
 }
 
 impl Output {
-    /// The standard output of this process.
     pub fn new() -> Output {
-        Output { to: Some(BufWriter::new(stdout())) }
+        Output { writer: Some(BufWriter::new(stdout())) }
     }
 
     /// Writes a line, or several.
     pub fn line(&mut self, text: impl std::fmt::Display) {
-        if let Some(to) = &mut self.to
-            && writeln!(to, "{text}").is_err()
+        if let Some(writer) = &mut self.writer
+            && writeln!(writer, "{text}").is_err()
         {
-            self.to = None;
+            self.writer = None;
         }
     }
 
-    /// Lets all that was written be seen.
     pub fn flush(&mut self) {
-        if let Some(to) = &mut self.to
-            && to.flush().is_err()
+        if let Some(writer) = &mut self.writer
+            && writer.flush().is_err()
         {
-            self.to = None;
+            self.writer = None;
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `raftarium run FILE…`: scripts without a browser.
+//! `raftarium run FILE…`: runs scripts without a browser.
 
 use std::fs;
 use std::path::Path;
@@ -18,15 +18,15 @@ use crate::script::{self, Script};
 use crate::sim::event::Event;
 use crate::store::text::quoted;
 
-/// Runs all files, and tells how it went.
+/// Runs all files and prints a summary.
 pub fn run(arguments: &Run) -> ExitCode {
     let mut output = Output::new();
-    let (mut passed, mut failed, mut is_fine, mut is_read) = (0, 0, true, true);
+    let (mut passed, mut failed, mut is_fine, mut files_ok) = (0, 0, true, true);
     let mut histories = Vec::new();
     let mut table = arguments.figures.as_ref().map(|_| Table::default());
     for path in &arguments.files {
         let file = path.display().to_string();
-        let mut teller = Teller {
+        let mut reporter = Reporter {
             file: &file,
             trace: arguments.trace,
             json: arguments.json,
@@ -34,69 +34,68 @@ pub fn run(arguments: &Run) -> ExitCode {
             output: &mut output,
             table: table.as_mut(),
         };
-        let Some(script) = teller.read(path) else {
-            is_read = false;
+        let Some(script) = reporter.read(path) else {
+            files_ok = false;
             continue;
         };
-        let report = script::run(&script, &mut teller);
+        let report = script::run(&script, &mut reporter);
         passed += report.passed;
         failed += report.failures.len();
         is_fine &= report.is_fine();
     }
     if let Some(path) = &arguments.history
-        && let Err(why) = write(path, &histories)
+        && let Err(why) = write_histories(path, &histories)
     {
         eprintln!("{}: {why}", script::error::escaped(&path.display().to_string()));
-        is_read = false;
+        files_ok = false;
     }
     if let (Some(path), Some(table)) = (&arguments.figures, table)
         && let Err(why) = table.write(path)
     {
         eprintln!("{}: {why}", script::error::escaped(&path.display().to_string()));
-        is_read = false;
+        files_ok = false;
     }
     if arguments.json {
         output.line(json!({ "passed": passed, "failed": failed }));
     } else {
         output.line(format!("{passed} passed, {failed} failed"));
     }
-    ExitCode::from(match (is_read, is_fine) {
+    ExitCode::from(match (files_ok, is_fine) {
         (false, _) => 2,
         (true, false) => 1,
         (true, true) => 0,
     })
 }
 
-/// The history of one run, and what it is called.
-type Named = (String, History);
+type NamedHistory = (String, History);
 
-fn write(path: &Path, histories: &[Named]) -> Result<(), String> {
+fn write_histories(path: &Path, histories: &[NamedHistory]) -> Result<(), String> {
     let runs = histories.iter().map(|(name, history)| (Some(name.as_str()), history));
     fs::write(path, history::write(runs)).map_err(|error| format!("cannot be written: {error}"))
 }
 
-/// Tells what happens in one file.
-struct Teller<'a> {
+/// Prints and collects the results of one file.
+struct Reporter<'a> {
     file: &'a str,
     trace: bool,
     json: bool,
-    /// Where the clients' histories go, if they are wanted.
-    histories: Option<&'a mut Vec<Named>>,
+    /// Collects the clients' histories; `None` without `--history`.
+    histories: Option<&'a mut Vec<NamedHistory>>,
     output: &'a mut Output,
     table: Option<&'a mut Table>,
 }
 
-impl Teller<'_> {
-    /// The script in a file, or none and why.
+impl Reporter<'_> {
+    /// Parses a file. Prints the errors and returns `None` if that fails.
     fn read(&mut self, path: &Path) -> Option<Script> {
         let text = match file::script(path, MOST_BYTES) {
             Ok(text) => text,
             Err(why) => {
-                self.cannot_read(&why);
+                self.report_read_error(&why);
                 return None;
             }
         };
-        let script = Script::parse(&text).map_err(|unreadable| self.unreadable(&unreadable)).ok()?;
+        let script = Script::parse(&text).map_err(|unreadable| self.report_parse_errors(&unreadable)).ok()?;
         for source in &script.lines {
             let hint = script::hint(&source.text);
             hint.into_iter().for_each(|hint| {
@@ -106,7 +105,7 @@ impl Teller<'_> {
         Some(script)
     }
 
-    fn cannot_read(&mut self, why: &str) {
+    fn report_read_error(&mut self, why: &str) {
         if self.json {
             self.output.line(json!({ "error": { "file": self.file, "message": why } }));
         } else {
@@ -114,7 +113,7 @@ impl Teller<'_> {
         }
     }
 
-    fn unreadable(&mut self, unreadable: &Unreadable) {
+    fn report_parse_errors(&mut self, unreadable: &Unreadable) {
         if self.json {
             for (error, source) in &unreadable.errors {
                 self.output.line(json::error(self.file, error, source));
@@ -125,7 +124,7 @@ impl Teller<'_> {
     }
 }
 
-impl Audience for Teller<'_> {
+impl Audience for Reporter<'_> {
     fn case(&mut self, name: Option<&str>) {
         if let Some(table) = &mut self.table {
             table.begin(self.file, name.unwrap_or_default());

@@ -1,4 +1,4 @@
-//! Events as lines of text: when, which, why, and all that came of it.
+//! Formats events for `--trace`: time, number, cause and all effects.
 
 use crate::raft::Time;
 use crate::raft::rules::Rules;
@@ -7,13 +7,13 @@ use crate::sim::event::{Event, News, Trigger};
 use crate::sim::packet::{Body, Packet};
 use crate::words::{modified, sentence};
 
-/// One event in full; in modified Raft its first line says so.
+/// Formats an event in full. The first line names any rules that are switched off.
 pub fn event(event: &Event, rules: Rules) -> String {
     let cause = event.cause.map_or_else(String::new, |cause| format!(" after #{}", cause.0));
     let mark = modified(rules).map_or_else(String::new, |mark| format!("  [{mark}]"));
     let trigger = trigger(&event.trigger);
     let first = format!("{:>12}  #{}{cause}: {trigger}{mark}", seconds(event.at), event.id.0);
-    let rest = event.news.iter().map(|news| format!("                {}", of_news(news)));
+    let rest = event.news.iter().map(|news| format!("                {}", format_news(news)));
     std::iter::once(first).chain(rest).collect::<Vec<_>>().join("\n")
 }
 
@@ -32,7 +32,7 @@ fn trigger(trigger: &Trigger) -> String {
     }
 }
 
-fn of_news(news: &News) -> String {
+fn format_news(news: &News) -> String {
     match news {
         News::Sent(packet) => {
             let travels = print_span(packet.arrives_at - packet.sent_at);
@@ -43,7 +43,7 @@ fn of_news(news: &News) -> String {
     }
 }
 
-/// A message in full: `m17 S1 -> S2 AppendEntries term=2 …`.
+/// Formats a message with all its fields: `m17 S1 -> S2 AppendEntries term=2 …`.
 pub fn message(packet: &Packet) -> String {
     let head = format!("{} {} -> {} {}", packet.id, packet.from, packet.to, packet.kind());
     let rest = match &packet.body {

@@ -1,6 +1,6 @@
-//! A web server that hands out files to this machine.
+//! A static web server for this machine.
 //!
-//! `xtask/page` uses this file too, to serve the page while somebody works on it.
+//! `xtask/page` also uses this file, to serve the page during development.
 
 use std::borrow::Cow;
 use std::fs;
@@ -14,46 +14,49 @@ use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 
-/// What is in a file.
+/// The bytes of a file.
 pub type Content = Cow<'static, [u8]>;
 
-/// Serves files until the program ends. `find` returns what is in the file at a path, or `None` if there is none.
+/// Serves files until the program ends. `find` returns the content for a path, or `None` for a 404.
 ///
 /// # Errors
-/// If the system refuses to wait for connections.
+/// If the runtime or the listener cannot be set up.
 pub fn serve(
     listener: TcpListener,
     find: impl Fn(&str) -> Option<Content> + Send + Sync + 'static,
 ) -> io::Result<()> {
     listener.set_nonblocking(true)?;
     let find = Arc::new(find);
-    let answer = move |uri: Uri| {
+    let respond = move |uri: Uri| {
         let find = Arc::clone(&find);
-        async move { answer(uri.path(), &*find) }
+        async move { respond(uri.path(), &*find) }
     };
     tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
         let listener = tokio::net::TcpListener::from_std(listener)?;
-        axum::serve(listener, Router::new().fallback_service(get(answer))).await
+        axum::serve(listener, Router::new().fallback_service(get(respond))).await
     })
 }
 
-/// Reads a file below a folder. Paths that lead out of it find nothing.
+/// Reads a file inside `folder`. Returns `None` if it is missing or the path leaves the folder.
 pub fn read(folder: &Path, path: &str) -> Option<Content> {
     let is_inside = Path::new(path).components().all(|part| matches!(part, Component::Normal(_)));
     is_inside.then(|| fs::read(folder.join(path)).ok()).flatten().map(Cow::Owned)
 }
 
-fn answer(path: &str, find: &dyn Fn(&str) -> Option<Content>) -> Response {
+fn respond(path: &str, find: &dyn Fn(&str) -> Option<Content>) -> Response {
     let path = path.trim_start_matches('/');
     let path =
         if path.is_empty() || path.ends_with('/') { format!("{path}index.html") } else { path.to_owned() };
     match find(&path) {
         Some(content) => {
-            let kind = mime_guess::from_path(&path).first_or_octet_stream();
-            let kind =
-                if kind.type_() == "text" { format!("{kind}; charset=utf-8") } else { kind.to_string() };
-            // The browser asks each time, because the next version has the same address.
-            ([(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, "no-cache".to_owned())], content)
+            let content_type = mime_guess::from_path(&path).first_or_octet_stream();
+            let content_type = if content_type.type_() == "text" {
+                format!("{content_type}; charset=utf-8")
+            } else {
+                content_type.to_string()
+            };
+            // The browser must revalidate, because the next version has the same address.
+            ([(header::CONTENT_TYPE, content_type), (header::CACHE_CONTROL, "no-cache".to_owned())], content)
                 .into_response()
         }
         None => (StatusCode::NOT_FOUND, format!("There is no {path} here.\n")).into_response(),
@@ -74,13 +77,13 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_is_its_index_and_the_kind_is_said() {
+    fn a_folder_serves_its_index_with_a_content_type() {
         let find = |path: &str| (path == "lessons/index.html").then_some(Cow::Borrowed(&b"x"[..]));
-        let found = answer("/lessons/", &find);
+        let found = respond("/lessons/", &find);
         assert_eq!(
             (found.status(), &found.headers()["content-type"]),
             (StatusCode::OK, &"text/html; charset=utf-8".parse().unwrap())
         );
-        assert_eq!(answer("/other", &find).status(), StatusCode::NOT_FOUND);
+        assert_eq!(respond("/other", &find).status(), StatusCode::NOT_FOUND);
     }
 }
