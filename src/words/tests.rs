@@ -236,7 +236,7 @@ fn messages_disks_and_clients() {
     check(News::Sent(append_entries(S3, S1, 2)), "S3 sends S1 2 entries, to follow index 4. (§5.3)");
     check(
         News::WriteBegan { server: S1, until: Time(0) + Micros::millis(2) },
-        "S1 starts writing to its disk; anything that depends on the write waits. (Figure 2)",
+        "S1 begins writing to its disk; anything that depends on the write waits. (Figure 2)",
     );
     check(
         News::Lost(append_entries(S3, S1, 0), Loss::Cut),
