@@ -1,4 +1,4 @@
-//! What a model cannot do itself: remember beyond the session, paint the page, hear keys.
+//! The browser layer: runs the model's side effects and turns global DOM events into messages.
 
 pub(crate) mod clipboard;
 pub(crate) mod fetching;
@@ -50,10 +50,10 @@ pub(crate) fn document() -> Document {
     window().document().expect("the window has a page")
 }
 
-/// What earlier sessions left, and what the reader's system asks for.
+/// Reads the saved state and the system's preferences.
 pub fn remembered() -> Remembered {
     let embedded = embed::is_asked_for(&window().location().search().unwrap_or_default());
-    // What one did elsewhere has no place in somebody's page, nor is kept what is done there.
+    // An embed neither restores nor saves the user's runs.
     let here = if embedded { None } else { shelf::left_here() };
     Remembered {
         look: Look {
@@ -80,7 +80,7 @@ fn current_fragment() -> String {
 /// Adds an entry to the browser's history, unless the address has this fragment already.
 fn push_address(fragment: &str) {
     if current_fragment() != fragment {
-        // A sandboxed frame may refuse, and then does without.
+        // A sandboxed iframe may refuse, which is harmless.
         let _ = window()
             .history()
             .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(fragment)));
@@ -91,7 +91,7 @@ fn asks_for(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
-/// Does what the model wants done.
+/// Runs a side effect that the model requested.
 pub fn run(errand: Errand, model: &Model, send: &Callback<Msg>) {
     match errand {
         Errand::FillLine => {
@@ -104,7 +104,7 @@ pub fn run(errand: Errand, model: &Model, send: &Callback<Msg>) {
         Errand::FocusNote => on(NOTE, HtmlElement::focus),
         Errand::FocusRail => on(OPEN, HtmlElement::focus),
         Errand::Paint => paint(&model.screen),
-        // Where it is forbidden, the text can still be selected by hand.
+        // If copying is forbidden, the user can still select the text.
         Errand::Copy(text) => clipboard::copy(&text, |_| {}),
         Errand::KeepLook => {
             keep(THEME, model.screen.look.theme.name());
@@ -125,7 +125,7 @@ pub fn run(errand: Errand, model: &Model, send: &Callback<Msg>) {
             }
         }
         Errand::CloseDrafts => {
-            // The event is made here, and nobody stops it.
+            // Dispatching our own event cannot fail.
             let closed = Event::new("close-folder").map(|event| window().dispatch_event(&event));
             drop(closed);
         }
@@ -147,21 +147,21 @@ pub fn run(errand: Errand, model: &Model, send: &Callback<Msg>) {
     }
 }
 
-/// What is set to off, in storage and on the page.
+/// The value of a disabled option, in storage and in attributes.
 const OFF: &str = "off";
 
 fn letters(screen: &Screen) -> &'static str {
     if screen.look.letters { "on" } else { OFF }
 }
 
-/// Light or dark, small or large: the stylesheets read it off the page's root. The keys do so, too.
+/// Writes the theme, mode and shortcut setting to the root element, where CSS and the key handler read them.
 pub fn paint(screen: &Screen) {
     let mode = if screen.present { "present" } else { "desk" };
     if let Some(root) = document().document_element() {
         for (name, value) in
             [("data-theme", screen.look.theme.name()), ("data-mode", mode), ("data-letters", letters(screen))]
         {
-            // It fails for names that are none, and these are.
+            // This fails only for invalid attribute names.
             let _ = root.set_attribute(name, value);
         }
     }
@@ -170,12 +170,12 @@ pub fn paint(screen: &Screen) {
 fn on(id: &str, deed: impl FnOnce(&HtmlElement) -> Result<(), JsValue>) {
     let line = document().get_element_by_id(id).and_then(|line| line.dyn_into::<HtmlElement>().ok());
     if let Some(line) = line {
-        // Neither fails on an element of the page.
+        // None of the operations fails for an element in the document.
         let _ = deed(&line);
     }
 }
 
-/// A browser may forbid a page to remember anything; then it does without.
+/// Returns whether the browser allows the page to use local storage.
 pub(crate) fn may_remember() -> bool {
     Reflect::get(&window(), &"localStorage".into()).is_ok_and(|storage| storage.is_object())
 }
@@ -186,11 +186,11 @@ fn recall(name: &str) -> Option<String> {
 }
 
 fn keep(name: &str, value: &str) {
-    // Full storage loses a convenience, not the run.
+    // If storage is full, only a preference is lost.
     storage::set(name, &serde_json::Value::from(value).to_string());
 }
 
-/// Hears what is pressed anywhere on the page, and when it is `left`.
+/// Installs the global event listeners. `left` is called when the page is closed.
 pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
     let still = send.reform(|()| Msg::Still(asks_for(LESS_MOTION)));
     let dark = send.reform(|()| Msg::DarkSystem(asks_for(DARK)));
@@ -242,13 +242,13 @@ fn are_letters_on() -> bool {
     root.and_then(|root| root.get_attribute("data-letters")).is_none_or(|letters| letters != OFF)
 }
 
-/// Tells what is pointed at, whenever it is something else.
+/// Sends a message whenever the hovered or focused item changes.
 fn point(name: &'static str, send: Callback<Msg>) -> EventListener {
     let mut before = Some(None);
     hear(name, move |event| {
         let at = pointed(event);
         if at.is_none() && is_within(event, ".history") {
-            // What is drawn there has no elements of its own: it says itself what is pointed at.
+            // The history's marks are not separate elements, so it reports hovering itself.
             before = None;
         } else if before.as_ref() != Some(&at) {
             before = Some(at.clone());
@@ -257,7 +257,7 @@ fn point(name: &'static str, send: Callback<Msg>) -> EventListener {
     })
 }
 
-/// Puts the address with another fragment, or the element that shows it in a frame of this size, into the clipboard.
+/// Copies the page's URL with `fragment`, or an `<iframe>` of that URL if `frame` gives a size.
 fn copy(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>) {
     let whole = window().location().href().unwrap_or_default();
     let page = embed::page_of(&whole);
@@ -269,7 +269,7 @@ fn copy(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>) {
     clipboard::copy(&text, move |done| send.emit(Msg::Share(Share::Copied(done))));
 }
 
-/// A file that is dropped anywhere on the page is opened.
+/// Opens a file that is dropped anywhere on the page.
 fn drop_files(send: &Callback<Msg>) -> [EventListener; 2] {
     let send = send.clone();
     let dropped = move |event: &Event| {
@@ -283,30 +283,30 @@ fn drop_files(send: &Callback<Msg>) -> [EventListener; 2] {
     [hear("dragover", |event| event.prevent_default()), hear("drop", dropped)]
 }
 
-/// How much memory the page's code has taken; it never shrinks.
+/// Returns the size of the WebAssembly memory in bytes. It never shrinks.
 pub fn memory() -> usize {
     let memory: js_sys::WebAssembly::Memory = wasm_bindgen::memory().unchecked_into();
     js_sys::ArrayBuffer::from(memory.buffer()).byte_length() as usize
 }
 
-/// How long the page is open, in milliseconds: as animation frames are told. All that is done for one event of the page, such
-/// as a stroke across three links, is done at the moment of that event.
+/// Returns the milliseconds since the page loaded. Inside an event handler it returns the event's timestamp,
+/// so that all statements of one gesture get the same time.
 pub fn now() -> f64 {
     let Some(window) = web_sys::window() else { return 0.0 };
     let event = window.event().dyn_into().ok().map(|event: Event| event.time_stamp());
     event.or_else(|| Some(window.performance()?.now())).unwrap_or_default()
 }
 
-/// The browser asks whether the page is to be left: its run is not kept.
+/// Makes the browser ask for confirmation before the page is closed.
 pub fn ask_before_leaving() -> EventListener {
     hear("beforeunload", |event| event.prevent_default())
 }
 
-/// Marks the elements that these selectors name, and no others.
+/// Highlights exactly the elements that match these selectors.
 pub fn light(lit: &[String]) {
     let rule =
         if lit.is_empty() { String::new() } else { format!(":is({}) {{ --lit: 1; {LIT} }}", lit.join(",")) };
-    // A browser that knows no such stylesheets marks nothing.
+    // A browser without constructable stylesheets shows no highlights.
     let replaced = own_stylesheet().and_then(|sheet| {
         let replace: Function = Reflect::get(&sheet, &"replaceSync".into())?.dyn_into()?;
         replace.call1(&sheet, &rule.into())
@@ -325,7 +325,7 @@ fn own_stylesheet() -> Result<JsValue, JsValue> {
     Ok(sheets.get(0))
 }
 
-/// How it is lit: a frame of ink, which takes no room.
+/// An outline, because it does not affect the layout.
 const LIT: &str = "outline: 2px solid var(--ink-2); outline-offset: -1px";
 
 fn is_within(event: &Event, selector: &str) -> bool {
@@ -333,7 +333,7 @@ fn is_within(event: &Event, selector: &str) -> bool {
     element.and_then(|element| element.closest(selector).ok().flatten()).is_some()
 }
 
-/// What is pointed at, or has the focus, if it has a name.
+/// Returns the identifying attribute and value of the event's target or its nearest ancestor that has one.
 fn pointed(event: &Event) -> Option<(&'static str, String)> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
     let named = ATTRIBUTES.map(|attribute| format!("[{attribute}]")).join(",");
@@ -341,7 +341,8 @@ fn pointed(event: &Event) -> Option<(&'static str, String)> {
     ATTRIBUTES.iter().find_map(|attribute| Some((*attribute, element.get_attribute(attribute)?)))
 }
 
-/// Hears when more of the page is here than it begins with; nothing, if it begins with enough. `boot.js` notes and tells it.
+/// Calls back when `boot.js` has loaded the second WebAssembly part. Returns `None` if there is nothing to
+/// wait for.
 pub fn when_more_is_here(told: Callback<()>) -> Option<EventListener> {
     let begins = document().document_element()?.has_attribute("data-begins");
     begins.then(|| EventListener::once(&window(), "more", move |_| told.emit(())))
@@ -352,9 +353,8 @@ fn hear(event: &'static str, deed: impl FnMut(&Event) + 'static) -> EventListene
     EventListener::new_with_options(&window(), event, options, deed)
 }
 
-/// A button that is clicked does not keep the focus: the next Space shall play or pause, not press it again; nor do the logs,
-/// or the next arrow would scroll them. What
-/// presses it for a screen reader is no click, and those who listen stay where they are.
+/// Removes the focus from a clicked button or log, so that Space and the arrows keep controlling playback.
+/// Activation by a screen reader keeps the focus.
 fn leave_the_focus(event: &Event) {
     if event.unchecked_ref::<UiEvent>().detail() == 0 {
         return;
@@ -363,9 +363,9 @@ fn leave_the_focus(event: &Event) {
     let button = target.and_then(|target| target.closest("button, .log-scroll").ok().flatten());
     if let Some(button) = button {
         event.prevent_default();
-        // Tab goes on from where the focus was last.
+        // Focus it briefly, so that Tab continues from here.
         let _ = button.dyn_into::<HtmlElement>().map(|button| button.focus());
-        // In a frame no key is heard until the frame has the focus. It fails where there is no window to focus.
+        // An iframe receives no keys until its window has the focus.
         let _ = window().focus();
         let focused = document().active_element().and_then(|focused| focused.dyn_into::<HtmlElement>().ok());
         let _ = focused.map(|focused| focused.blur());

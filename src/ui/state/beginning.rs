@@ -1,4 +1,4 @@
-//! How a run begins: with the page, and in the place of another run.
+//! Creates the model when the page loads, and resets it when another run opens.
 
 use std::rc::Rc;
 
@@ -27,7 +27,8 @@ use crate::ui::state::types::screen::{Panel, Screen};
 use crate::ui::state::types::sharing::Sharing;
 
 impl Model {
-    /// A fresh cluster of five servers that runs.
+    /// Creates the model. It opens the run in the URL or the last saved one, or else a new cluster of five
+    /// servers.
     pub fn new(remembered: Remembered) -> Model {
         let player = Player::new(Model::first_setup()).expect("a fresh cluster can always be had");
         let frame = player.frame();
@@ -87,16 +88,17 @@ impl Model {
         model
     }
 
-    /// Begins a new run in the same rooms.
+    /// Replaces the run with a new one.
     ///
     /// # Errors
-    /// If it cannot be set up so; nothing changes then.
+    ///
+    /// If the setup is invalid. The model is then unchanged.
     pub fn begin(&mut self, setup: Setup) -> Result<(), Refused> {
         self.begin_with(Player::new(setup)?);
         Ok(())
     }
 
-    /// Puts another run, at its beginning, in the place of this one.
+    /// Replaces the run with `player`'s and resets everything that is derived from it.
     pub fn begin_with(&mut self, player: Player) {
         let bound = self.player.bound();
         self.player = player;

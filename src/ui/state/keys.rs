@@ -1,8 +1,8 @@
-//! The keyboard (WAI-ARIA and WCAG 2.1.4), in one table: what can be done, by which keys, and what it is called.
-//! What a key means, the page of all keys, the tooltips of buttons and the command palette are made from it.
+//! The table of actions and their shortcuts. Key handling, the list of shortcuts, tooltips and the command
+//! palette are all derived from it.
 //!
-//! Single letters are off while somebody types, and can be turned off altogether; a control that understands a key
-//! itself keeps it.
+//! As WCAG 2.1.4 requires, single-letter shortcuts can be turned off. They are also inactive in text fields,
+//! and a focused control keeps the keys that it handles itself.
 
 use Group::{Between, Clusters, Console, Lessons, Screen, Servers, Time};
 
@@ -20,23 +20,21 @@ use crate::ui::state::types::panes::Pane;
 
 pub use crate::ui::state::types::press::{Focus, Press};
 
-/// Something that can be done, by key or from the palette.
+/// An action that a shortcut or the palette can run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Action {
-    /// What it does, as one would say it.
+    /// The label shown to the user.
     pub name: &'static str,
-    /// Where it stands among the others.
     pub group: Group,
-    /// The keys that do it: the browser's names of them, `Shift+` or `Mod+` (Ctrl, or ⌘) before it.
+    /// The shortcuts, as DOM key names with an optional prefix `Shift+` or `Mod+` (Ctrl or ⌘).
     pub keys: &'static [&'static str],
-    /// What is to happen.
     pub msg: Msg,
 }
 
-/// What actions are about.
+/// A category of actions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
-    /// Playing and travelling.
+    /// Playback and seeking.
     Time,
     /// Lessons and challenges.
     Lessons,
@@ -46,17 +44,15 @@ pub enum Group {
     Clusters,
     /// The selected link or message.
     Between,
-    /// The command line and what it answered.
     Console,
-    /// What is seen of the page.
+    /// Panes, dialogs and appearance.
     Screen,
 }
 
 impl Group {
-    /// All of them, in reading order.
+    /// All groups, in display order.
     pub const ALL: [Group; 7] = [Time, Lessons, Servers, Clusters, Between, Console, Screen];
 
-    /// Its title.
     pub fn title(self) -> &'static str {
         match self {
             Time => "Time",
@@ -74,7 +70,7 @@ const fn action(group: Group, name: &'static str, keys: &'static [&'static str],
     Action { name, group, keys, msg }
 }
 
-/// Everything that can be done with one key or one choice.
+/// All actions that do not depend on the run.
 pub const ACTIONS: &[Action] = &[
     action(Time, "Play or pause", &["Space", "."], Msg::PlayOrPause),
     action(Time, "Next event", &["ArrowRight"], Msg::Step(Direction::Onward)),
@@ -183,14 +179,14 @@ pub const ACTIONS: &[Action] = &[
     action(Screen, "Export the clients' history as JSON", &[], Msg::Runs(Change::ExportHistory)),
 ];
 
-/// The keys that select a server, and what they are called together.
+/// The key label and description of the shortcuts that select a server.
 pub const SELECT: (&str, &str) = ("1 … 9", "Select a server");
 
-/// What a key means here; none if it is not ours.
+/// Returns the message for a key press, or `None` if the browser should handle it.
 pub fn meaning(press: &Press) -> Option<Msg> {
     let key = if press.key == " " { "Space" } else { &press.key };
     let ours = match press.on {
-        // Who types undoes what was typed.
+        // In a text field, undo and redo apply to the text.
         Focus::Text if press.command && matches!(key, "z" | "Z" | "y") => false,
         _ if press.command => press.on != Focus::Dialog,
         Focus::Dialog => false,
@@ -220,7 +216,8 @@ pub(crate) fn may_be_text(press: &Press) -> bool {
         && (press.key.chars().all(char::is_alphanumeric) || meaning(press).is_some())
 }
 
-/// Whether this is the chord. A character may need Shift to be typed at all.
+/// Returns whether a key press matches `chord`. Shift is ignored for characters, which may need it to be
+/// typed.
 fn is(chord: &str, key: &str, press: &Press) -> bool {
     let (command, chord) = chord.strip_prefix("Mod+").map_or((false, chord), |rest| (true, rest));
     let (shift, chord) = chord.strip_prefix("Shift+").map_or((false, chord), |rest| (true, rest));
@@ -232,7 +229,7 @@ fn is_character(key: &str) -> bool {
     key.chars().count() == 1
 }
 
-/// A chord as it stands on a key: `Shift →`, `X`.
+/// Formats a shortcut for display: `Shift →`, `X`.
 pub fn label(chord: &str) -> String {
     let (prefix, key) = chord.rsplit_once('+').filter(|(_, key)| !key.is_empty()).unwrap_or(("", chord));
     let key = match key {
@@ -253,7 +250,7 @@ pub fn label(chord: &str) -> String {
     }
 }
 
-/// A button's tooltip: what it does, and the key that does the same, if one does.
+/// Returns a button's tooltip: `name`, with the shortcut for `msg` if there is one.
 pub fn titled(name: &str, msg: &Msg) -> String {
     let action = ACTIONS.iter().find(|action| action.msg == *msg);
     match action.and_then(|action| action.keys.first()) {

@@ -1,4 +1,4 @@
-//! What the interface knows: the run, where in it we are, and what is open on the screen.
+//! The model: the run, the playhead, and the state of the screen.
 
 use std::rc::Rc;
 
@@ -40,81 +40,77 @@ use crate::ui::state::types::stretch::Stretch;
 pub struct Model {
     /// The run.
     pub player: Player,
-    /// The moment shown: the same until something happens.
+    /// The cluster at the playhead. The `Rc` changes only when an event happens.
     pub frame: Rc<Frame>,
-    /// The moment as texts, tables and the history show it.
+    /// A throttled copy of `frame` for text, tables and the history.
     pub reading: Reading,
     /// The time shown, which moves from frame to frame while playing.
     pub now: Time,
-    /// The latest time reached; to be found again after going back.
+    /// The latest time the run has reached. Seeking back does not reduce it.
     pub latest: Time,
     /// Whether and how fast time moves.
     pub playback: Playback,
-    /// The sentence on top.
+    /// The caption.
     pub telling: Telling,
-    /// What was said and answered.
+    /// The console.
     pub talk: Rc<Talk>,
-    /// Messages lost of late.
+    /// Recently lost messages.
     pub lost: Rc<Vec<LostMark>>,
-    /// What expectations look back on.
+    /// The outcome of the latest statement, for `expect`.
     pub heard: Heard,
-    /// What is chosen.
     pub selection: Option<Selection>,
-    /// The list of events.
+    /// The visible page of the event list.
     pub listing: Rc<Listing>,
-    /// Which events fit into it.
+    /// The events that match the list's filter.
     pub found: Found,
-    /// What is pointed at.
+    /// The hovered or focused item.
     pub pointed: Option<Selection>,
-    /// What was asked about last, with the answer; none: nothing is.
+    /// The open answer to "Why?", if there is one.
     pub asked: Option<Rc<Asked>>,
-    /// What clients' operations went through.
+    /// The steps of each client operation.
     pub trails: trail::Shared,
-    /// Four ways to read, as they were compared last.
+    /// The latest comparison of the four read modes.
     pub comparison: Rc<Comparison>,
     /// The search for a run that breaks a rule.
     pub searching: Rc<Searching>,
-    /// Everything that can be done, while it is searched.
     pub palette: Rc<Palette>,
-    /// Which part of the run is seen.
+    /// The history's viewport.
     pub window: Window,
-    /// The same from top to bottom, for a phone.
+    /// The vertical history for phones.
     pub upright: Upright,
-    /// What this run could have been, and what can be undone.
+    /// The run's branches and the undo stack.
     pub branches: Branches,
     /// Two runs that are compared.
     pub beside: Option<Rc<Beside>>,
     /// Why two runs could not be compared.
     pub said_beside: String,
-    /// The address that is shown to be sent.
+    /// The state of the Share dialog.
     pub sharing: Sharing,
-    /// What is not in the reader's hands: the page was opened by an assignment.
+    /// The features that an assignment has locked.
     pub locks: Locks,
     /// Lessons and challenges.
     pub learning: Rc<Learning>,
-    /// Lessons in the making, that are shown in place of the course.
+    /// Draft lessons that are previewed instead of the course.
     pub drafts: Option<Rc<Drafts>>,
-    /// The stretch of the run that a lesson shows.
+    /// The part of the run that a lesson is playing.
     pub stretch: Option<Stretch>,
-    /// A script that is stepped through.
+    /// The open script file.
     pub stepping: Option<Rc<Stepping>>,
-    /// Many lines are said at once: what they came to is taken over behind the last.
+    /// Whether a script is running a batch. The views are refreshed after its last line.
     pub hurries: bool,
-    /// What just became of the run as a whole.
     pub notice: Option<Notice>,
-    /// Where the run is on its way to.
+    /// The target of a seek that takes several frames.
     pub goal: Option<Time>,
-    /// Whether the hand that drags the playhead moved since the last frame.
+    /// Whether the pointer that drags the playhead has moved since the last frame.
     pub hand_moved: bool,
-    /// It was said how this version plays a run that another one made.
+    /// Whether the user has been warned that this version plays the run differently.
     pub told_of_origin: bool,
-    /// It was told that the run takes much memory.
+    /// Whether the user has been warned about the run's memory use.
     pub is_large: bool,
-    /// What is open.
     pub screen: Screen,
-    /// The runs that are kept, and which of them this is.
+    /// The saved runs and the name of the open one.
     pub runs: Runs,
-    /// What is to be done outside, in order.
+    /// Side effects for the browser layer to run, in order.
     pub errands: Vec<Errand>,
     pub(crate) guide: Guide,
     /// The key that was just pressed outside the command line; `None` once anything else was done.
@@ -130,51 +126,51 @@ pub(crate) enum LastKey {
     Typed { at: f64 },
 }
 
-/// What is remembered from session to session.
+/// The model's initial input: saved state, the URL and system preferences.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Remembered {
-    /// What was chosen once and for all.
+    /// The user's preferences.
     pub look: Look,
-    /// Whether the reader's system is dark.
+    /// Whether the system uses a dark theme.
     pub dark_system: bool,
-    /// What was typed.
+    /// The console's input history.
     pub history: Vec<String>,
-    /// Whether the reader asked for less motion.
+    /// Whether the system prefers reduced motion.
     pub still: bool,
-    /// The names and sizes of the runs that are kept.
+    /// The saved runs.
     pub runs: Vec<Shelved>,
-    /// What was done in lessons.
+    /// The serialized lesson progress.
     pub progress: String,
-    /// What stands behind the `#` of the address.
+    /// The URL's fragment.
     pub fragment: String,
-    /// Whether the address asks for the page to stand in another.
+    /// Whether the URL asks for the embedded layout.
     pub embedded: bool,
     /// The run that was open when the page was left: its name and its text.
     pub left_open: Option<(String, String)>,
-    /// Whether that was at this very address: the page was loaded anew.
+    /// Whether that run was open in this tab at the same URL, which means that the page was reloaded.
     pub returns: bool,
     /// The panes that were open.
     pub panes: Panes,
 }
 
 impl Model {
-    /// From now on, no more memory than this is to be used.
+    /// Limits the player's memory use.
     pub fn keep_within(&mut self, bound: Bound) {
         self.player.keep_within(bound);
     }
 
-    /// Where the playhead was dragged, as long as the run is on its way there. Towards what has not happened yet, it moves
-    /// with the run.
+    /// Returns the target of an unfinished seek if it is within the known run. For a later target, the
+    /// playhead moves with the player instead.
     pub fn dragged_to(&self) -> Option<Time> {
         self.goal.filter(|goal| *goal <= self.player.chronicle().until())
     }
 
-    /// The moment shown, to the event: where the playhead is dragged to, even if the run is yet on its way there.
+    /// Returns the playhead's exact position, even if the player has not caught up with a drag yet.
     pub fn moment(&self) -> Moment {
         self.dragged_to().map_or_else(|| self.player.moment(), Moment::end_of)
     }
 
-    /// The server that is selected, if it is one.
+    /// Returns the selected server, or the owner of the selected entry.
     pub fn selected_server(&self) -> Option<ServerId> {
         match self.selection {
             Some(Selection::Server(id) | Selection::Entry(id, _)) => Some(id),

@@ -1,4 +1,4 @@
-//! Everything that can happen to the interface, and what it wants done outside.
+//! The messages that change the model, and the side effects that it requests.
 
 use crate::raft::Time;
 use crate::sim::statement::Statement;
@@ -24,198 +24,204 @@ use crate::ui::state::types::sharing::Share;
 use crate::ui::state::types::stepping::Lines;
 use crate::ui::state::types::{palette, presenting, searching};
 
-/// What can be gone through by key.
+/// The kinds of items that a shortcut can cycle through.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// The links between servers; of the selected server first.
+    /// The links of the selected server.
     Link,
     /// The messages in flight.
     Message,
 }
 
-/// Something that a button or key does to the selected server or to the cluster.
+/// An action on the cluster or on the selected server, link or message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
-    /// Crash it, or start it again.
+    /// Crashes the server, or restarts it.
     CrashOrStart,
-    /// Its timer fires now: a leader's for the next heartbeat, any other's for an election.
+    /// Fires the server's timer: the heartbeat timer of a leader, or else the election timer.
     TimeOut,
-    /// It hears nobody.
+    /// Cuts the server off from the other servers.
     Isolate,
-    /// Everybody hears everybody.
+    /// Heals all links.
     Heal,
-    /// It stalls, or goes on.
     PauseOrResume,
-    /// Its clock runs at half the speed, or as it should again.
+    /// Toggles the server's clock between half and normal speed.
     SlowClock,
-    /// It compacts its log.
+    /// Compacts the server's log.
     Snapshot,
-    /// The leader hands over to it.
+    /// Transfers leadership to the server.
     MakeLeader,
-    /// It becomes a voter.
+    /// Promotes a learner or demotes a voter.
     Promote,
-    /// It leaves the cluster.
+    /// Removes the server from the cluster.
     Remove,
-    /// The selected link is cut one way, both ways, the other way, and healed; the selected message is copied.
+    /// Cycles a link through its cut directions, or duplicates a message.
     CutOrCopy,
-    /// The selected message is held back, or goes on.
+    /// Holds or releases the message.
     Hold,
-    /// The selected message takes as long again.
+    /// Doubles the message's travel time.
     Delay,
-    /// The selected message arrives now.
+    /// Delivers the message now.
     Deliver,
-    /// The selected message is lost.
+    /// Discards the message.
     Drop,
-    /// A new server joins.
     AddServer,
     /// A client sets x to the next number.
     SetX,
 }
 
-/// Everything that can happen to the interface.
+/// A user action or a report from the browser.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
-    /// An animation frame: so many microseconds passed since the last one.
+    /// An animation frame, with the real microseconds since the last one.
     Tick(f64),
-    /// Play, or stop.
     PlayOrPause,
-    /// To the next event, or to before the latest.
+    /// Steps forward or back by one event.
     Step(Direction),
-    /// To the next or previous turning point.
+    /// Seeks to the next or previous turning point.
     Turn(Direction),
-    /// To the start.
+    /// Seeks to the start of the run.
     Start,
-    /// To the latest moment reached.
+    /// Seeks to the latest time reached.
     Latest,
-    /// To a moment.
     Seek(Time),
-    /// To a place that was named.
+    /// Seeks to a named position, such as a term.
     GoTo(Place),
-    /// To the moment before an invariant first broke.
+    /// Seeks to just before the first invariant violation.
     BeforeViolation,
-    /// One stop slower.
     Slower,
-    /// One stop faster.
     Faster,
-    /// This stop.
+    /// Selects a speed by its index.
     Speed(usize),
-    /// A click says a statement.
+    /// Runs a statement from a button or gesture.
     Say(Statement),
-    /// A button's or a key's deed.
+    /// Applies an action to the selection or the cluster.
     Do(Deed),
-    /// A line is said that stands somewhere to be tried.
+    /// Runs a suggested line as if it had been typed.
     Try(String),
-    /// Select something, or nothing.
+    /// Sets or clears the selection.
     Select(Option<Selection>),
-    /// Select the n-th server, from 0.
+    /// Selects a server by its zero-based position.
     SelectNth(usize),
-    /// Select the next of these, or the first.
+    /// Selects the next link or message.
     SelectNext(Kind),
-    /// Something that moves is taken in hand, or let go.
+    /// Starts or ends dragging a moving item. Time waits during the drag.
     Grasp(bool),
-    /// Something happens to the command line.
+    /// Edits the command line.
     Edit(Edit),
-    /// Go to the command line.
+    /// Focuses the command line.
     GoToCommand,
-    /// Another tab of the rail.
+    /// Opens a tab of the left rail.
     Rail(Rail),
-    /// Another panel on a phone.
+    /// Switches the panel on a phone.
     Panel(Panel),
-    /// Both sides away, or back.
+    /// Hides or shows both side panes.
     Fold,
-    /// Dark if it is light, light if it is dark.
+    /// Toggles between light and dark.
     ChangeTheme,
-    /// How the page looks from now on.
+    /// Sets the user's preferences.
     Look(Look),
-    /// The reader's system is dark, or is not any more.
+    /// The system's theme has changed.
     DarkSystem(bool),
-    /// For a room that looks on, or back.
+    /// Toggles the presenter view.
     Present,
-    /// Open a dialog.
+    /// Opens a dialog.
     Show(Dialog),
-    /// It was closed.
     CloseDialog,
-    /// The browser closed this one, and tells of it when another may be open already.
+    /// The browser has closed this dialog. Another one may already be open.
     Closed(Dialog),
-    /// Begin or stop to put servers into groups.
+    /// Starts or stops grouping servers for a partition.
     Part(bool),
-    /// Close what is open, or select nothing.
+    /// Closes the dialog, or else clears the selection.
     Escape,
-    /// The history's box was measured.
-    Measured { width: f64, height: f64 },
-    /// The history is pressed at this place.
-    Grab { x: f64, y: f64 },
-    /// It is dragged there.
+    /// The history's size was measured.
+    Measured {
+        width: f64,
+        height: f64,
+    },
+    /// The pointer was pressed on the history.
+    Grab {
+        x: f64,
+        y: f64,
+    },
+    /// The pointer was dragged to this x coordinate on the history.
     Drag(f64),
-    /// It is pointed at there, and not pressed.
-    Hover { x: f64, y: f64 },
-    /// It is let go.
+    /// The pointer moved over the history without a button pressed.
+    Hover {
+        x: f64,
+        y: f64,
+    },
+    /// The press on the history ended.
     LetGo,
-    /// The hand went elsewhere, as one that swipes does: it neither pressed nor dragged anything.
+    /// The press on the history was cancelled, for example by a vertical swipe.
     Leave,
-    /// See so many times as much of the history; what is at `x` stays there, or else the playhead.
-    Zoom { factor: f64, x: Option<f64> },
-    /// Two fingers on the history are so many pixels apart, and their middle is at `x`.
-    Pinch { apart: f64, x: f64 },
-    /// See what lies so many pixels farther to the right.
+    /// Multiplies the history's visible duration by `factor`, around `x` or the playhead.
+    Zoom {
+        factor: f64,
+        x: Option<f64>,
+    },
+    /// A pinch on the history, with the fingers' distance and midpoint in pixels.
+    Pinch {
+        apart: f64,
+        x: f64,
+    },
+    /// Scrolls the history to the right by this many pixels.
     Pan(f64),
-    /// See what lies around this part of the whole run.
+    /// Centres the history on this fraction of the run.
     LookAt(f64),
-    /// See the whole run, or what is near.
+    /// Toggles the history between the whole run and the default zoom.
     Whole,
-    /// Something is done with branches, or undone.
+    /// An action on branches, or undo or redo.
     Fork(Fork),
-    /// Something is done with two runs beside each other.
+    /// An action in the comparison of two runs.
     Beside(Beside),
-    /// The run is sent.
+    /// An action in the Share dialog.
     Share(Share),
-    /// The address was changed: what stands behind its `#` now.
+    /// The URL's fragment has changed to this.
     Linked(String),
-    /// A script goes on, or begins again.
+    /// An action on the open script.
     Lines(Lines),
-    /// Something happens to lessons in the making.
+    /// An update to the preview of draft lessons.
     Draft(Draft),
-    /// Open the notes in a window of their own.
+    /// Opens the speaker notes window.
     OpenNotes,
-    /// It cannot be opened, and why.
+    /// The notes window could not be opened, for this reason.
     NoNotes(String),
-    /// The window of notes wants something.
+    /// A request from the notes window.
     Notes(presenting::Wish),
-    /// Say what the assignment locks.
+    /// Shows what the assignment locks.
     Assignment,
-    /// Something is done with lessons.
+    /// An action in a lesson.
     Learn(Learn),
-    /// A page further or back: a step of the lesson, or without one a note or turning point.
+    /// Page Up or Page Down: moves by one lesson step, or else to a note or turning point.
     Page(Direction),
-    /// The notice was read.
+    /// Closes the notice.
     Dismiss,
-    /// The reader asked for less motion, or does not any more.
+    /// The system's preference for reduced motion has changed.
     Still(bool),
-    /// This key is to be read in four ways.
+    /// Sets the key for the comparison of read modes.
     ReadKey(String),
-    /// Read it so, from this moment on.
+    /// Compares the read modes, starting at the playhead.
     Compare,
-    /// Something is done with the list of events.
+    /// An action in the event list.
     List(Browse),
-    /// Something is pointed at, or has the focus: its attribute and what that names; none: nothing.
+    /// Sets the hovered item from a DOM attribute and its value, or clears it.
     PointAt(Option<(&'static str, String)>),
-    /// The same, once it is known what it is.
+    /// Sets or clears the hovered item.
     Point(Option<Selection>),
-    /// Why is something so?
+    /// A "Why?" question.
     Ask(Wish),
-    /// Something is done with runs.
+    /// Creates, opens, saves or exports a run.
     Runs(Change),
-    /// The open run is at this address too, in the release that made it.
+    /// The release that recorded the run can open it at this URL.
     Released(String),
-    /// The browser opens this address.
+    /// Opens a URL.
     Visit(String),
-    /// Something happens to the palette.
     Palette(palette::Move),
-    /// Something happens to the search.
     Search(searching::Step),
-    /// The figures as a file.
+    /// Downloads the figures as CSV.
     SaveFigures,
-    /// A view as a picture.
+    /// Downloads a view as a picture.
     SavePicture(View, Format),
     /// A picture could not be saved, and why.
     Unsaved(String),
@@ -229,74 +235,77 @@ pub enum Msg {
     SkipToNote,
     /// Shows the short answer to *Why?* for the whole cluster.
     Explain,
-    /// Carries out what helps against a trouble, and lets time run.
+    /// Runs the statements that fix a problem, and resumes playback.
     Remedy(Vec<Statement>),
     /// Opens a pane, or closes it.
     Toggle(Pane),
     /// Closes a pane.
     Close(Pane),
     /// A character was typed outside the command line, at this time of the page in milliseconds.
-    Key { press: Press, at: f64 },
+    Key {
+        press: Press,
+        at: f64,
+    },
 }
 
-/// What the page is to do that a model cannot.
+/// A side effect that the model asks the browser layer to run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Errand {
-    /// Have the command line show what stands on it: it was emptied when that was said.
+    /// Copies the model's input into the command line's element, which was cleared on Enter.
     FillLine,
-    /// Put the focus on the command line.
+    /// Focus the command line.
     FocusCommand,
-    /// Put the focus on the line for notes.
+    /// Focus the note field.
     FocusNote,
-    /// Put the focus on the tab that is open at the left.
+    /// Focus the left rail's open tab.
     FocusRail,
-    /// Take it away again, to where it was before.
+    /// Return the focus from the command line or note field to where it was.
     LeaveLine,
-    /// Paint the page light or dark, small or large.
+    /// Apply the theme and the presenter mode to the document.
     Paint,
-    /// Remember how it is to look.
+    /// Save the user's preferences.
     KeepLook,
-    /// Remember what was typed.
+    /// Save the console's input history.
     KeepHistory,
     /// Put a text on the clipboard.
     Copy(String),
-    /// Keep the open run.
+    /// Save the open run.
     KeepRun,
-    /// Keep a run that was just left under its name.
+    /// Save a run that has just been closed.
     KeepText { name: String, text: String },
-    /// Bring a run that is kept.
+    /// Load a saved run.
     FetchRun(String),
-    /// Keep a run no longer.
+    /// Delete a saved run.
     ForgetRun(String),
-    /// Keep the open run under its new name; then, and only then, no longer under this one, which was its own.
+    /// Save the open run under its new name and, if that succeeds, delete the copy with this old name.
     RenameRun(String),
-    /// Put the page's address with this fragment into the clipboard, or the element that shows it in a frame of this size.
+    /// Copy the page's URL with this fragment, or an `<iframe>` of it if `frame` gives a size.
     CopyAddress { fragment: String, frame: Option<(u32, u32)> },
-    /// Ask the reader which file is to be opened.
+    /// Ask the user for a file to open.
     Import,
-    /// Save the open run where the reader wants it.
+    /// Save the open run to a file that the user chooses.
     SaveAs,
-    /// Hand the open run over as a file.
+    /// Download the open run.
     Export,
-    /// Find out whether this release is kept beside the page; if so, the run behind this fragment can be opened there.
+    /// Check whether this release is deployed, so that it can open the run in `fragment`.
     FindRelease { name: &'static str, fragment: String },
-    /// Let a worker play these texts of lessons.
+    /// Check these draft lessons in a worker.
     Judge(String),
-    /// Read the folder of lessons no more.
+    /// Stop watching the folder of draft lessons.
     CloseDrafts,
-    /// Open the notes in a window of their own.
+    /// Open the speaker notes window.
     OpenNotes,
-    /// Let a worker search.
+    /// Start a search in a worker.
     Search(Order),
-    /// Let it go.
+    /// Terminate the search's worker.
     EndSearch,
-    /// Hand its clients' history over as a file.
+    /// Download the clients' history.
     ExportHistory,
-    /// Hand a text over as a file of this name.
+    /// Download a text file.
     HandOver { name: String, text: String },
-    /// Hand a view over as a picture.
+    /// Download a view as a picture.
     SavePicture(View, Format),
-    /// Something for a lesson.
+    /// A side effect of a lesson.
     Learn(Chore),
     /// Remember which panes are open.
     KeepPanes,

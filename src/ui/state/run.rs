@@ -1,4 +1,4 @@
-//! What is done to the cluster, and the runs that come of it: statements, branches, kept runs, links.
+//! Changing and managing runs: statements, branches, saving and links.
 
 pub(crate) mod acting;
 pub mod assigning;

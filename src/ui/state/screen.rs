@@ -1,4 +1,4 @@
-//! What is open and how it looks: tabs, panels, dialogs, the theme.
+//! Opens and closes panes, tabs and dialogs, and switches the theme.
 
 use std::rc::Rc;
 
@@ -99,7 +99,7 @@ pub(crate) fn open_panel(model: &mut Model, panel: Panel) {
 
 /// Opens a dialog.
 pub(crate) fn show(model: &mut Model, dialog: Dialog) {
-    // What was said before it is no word on what is done in it.
+    // Clear the old status message, which would be misleading in a new dialog.
     model.runs.said.clear();
     model.screen.dialog = Some(dialog);
     if dialog == Dialog::Palette {
@@ -125,7 +125,7 @@ pub(crate) fn change_theme(model: &mut Model) {
     look(model, Look { theme, ..model.screen.look });
 }
 
-/// Closes what is open, or selects nothing.
+/// Closes the dialog, or ends grouping, or else clears the selection.
 pub(crate) fn escape(model: &mut Model) {
     let screen = &mut model.screen;
     if screen.dialog.is_some() {
@@ -139,7 +139,7 @@ pub(crate) fn escape(model: &mut Model) {
     }
 }
 
-/// Sets how the page looks from now on.
+/// Applies and saves the user's preferences.
 pub(crate) fn look(model: &mut Model, look: Look) {
     model.screen.look = look;
     model.errands.extend([Errand::Paint, Errand::KeepLook]);
@@ -149,7 +149,7 @@ pub(crate) fn go_to_command(model: &mut Model) {
     if model.screen.embedded {
         return;
     }
-    // A task has the line beside it.
+    // A lesson's task has its own command line, so stay in the lesson.
     let is_here =
         model.screen.rail == Rail::Learn && model.learning.task().is_some() && model.learning.is_staged();
     model.screen.show_rail(if is_here { Rail::Learn } else { Rail::Console });

@@ -1,4 +1,4 @@
-//! The interface's logic, without a browser.
+//! Tests of the model, which run without a browser.
 
 pub(crate) mod asking;
 pub(crate) mod assigning;
@@ -37,7 +37,8 @@ use crate::ui::state::screen::{Dialog, Panel, Rail, Theme};
 use crate::ui::state::time::playback;
 use crate::ui::state::update::update;
 
-/// Frames of a sixtieth of a second, until something holds or ten seconds are over.
+/// Plays at 60 frames per second until `holds` is true, for at most ten seconds. Returns the real
+/// microseconds played.
 fn play_until(model: &mut Model, holds: impl Fn(&Model) -> bool) -> f64 {
     let frame = 1_000_000.0 / 60.0;
     let mut wall = 0.0;
@@ -48,7 +49,7 @@ fn play_until(model: &mut Model, holds: impl Fn(&Model) -> bool) -> f64 {
     wall
 }
 
-/// Plays for this many seconds of the wall's time.
+/// Plays for this many seconds of real time.
 fn watch(model: &mut Model, seconds: u32) {
     for _ in 0..seconds * 20 {
         update(model, Msg::Tick(50_000.0));
@@ -68,7 +69,7 @@ fn fresh() -> Model {
     Model::new(Remembered::default())
 }
 
-/// A fresh cluster with a leader, which is selected; time stands.
+/// Builds a paused model whose first leader is selected.
 fn with_a_leader() -> (Model, ServerId) {
     let mut model = fresh();
     play_until(&mut model, leads);

@@ -1,4 +1,4 @@
-//! Playing, travelling in time, and the history as a picture.
+//! Playback, seeking, and the layout of the history.
 
 pub mod lost;
 pub(crate) mod notes;

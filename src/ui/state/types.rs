@@ -1,4 +1,4 @@
-//! What the model and its messages are made of. No function here takes a model.
+//! The data types of the model and its messages. No function here takes a model.
 
 pub mod asking;
 pub mod branches;

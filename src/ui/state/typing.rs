@@ -59,7 +59,7 @@ fn restore(model: &mut Model, before: Model) {
     let after = std::mem::replace(model, before);
     model.reading.edition = after.reading.edition;
     model.runs.kept.clone_from(&after.runs.kept);
-    // Both models share the trails, so they hold what is taken back.
+    // Both models share the operation log, so it still contains the undone events. Rebuild it.
     model.trails = Default::default();
     model.trails.0.borrow_mut().follow(model.player.events());
     model.errands.extend([Errand::Paint, Errand::KeepLook]);

@@ -1,4 +1,4 @@
-//! The whole interface's logic: a message and a model give the next model. No browser in it.
+//! Applies messages to the model. Nothing here touches the browser.
 
 use std::rc::Rc;
 
@@ -29,8 +29,8 @@ use crate::ui::state::time::travel::{self, approach, arrived};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::{guide, typing};
 
-/// Changes the model as the message says. Whether anything is to be drawn anew: if only time passed, what
-/// moves is placed, and nothing is drawn.
+/// Applies a message and returns whether to re-render. If only time has passed, animations move without a
+/// render.
 pub fn update(model: &mut Model, msg: Msg) -> bool {
     let (frame, told) = (model.frame.clone(), model.reading.told.clone());
     let panes = model.screen.lasting_panes();
@@ -42,7 +42,7 @@ pub fn update(model: &mut Model, msg: Msg) -> bool {
     is_read || !Rc::ptr_eq(&frame, &model.frame) || !Rc::ptr_eq(&told, &model.reading.told)
 }
 
-/// Whether more is to be drawn anew than the ring and the caption.
+/// Applies a message and returns whether more than the ring and the caption must be re-rendered.
 fn change(model: &mut Model, msg: Msg) -> bool {
     if let Msg::PointAt(at) = msg {
         return point_at(model, at);
@@ -58,7 +58,8 @@ fn change(model: &mut Model, msg: Msg) -> bool {
     drawn.is_none_or(|drawn| drawn != Drawn::of(model))
 }
 
-/// How much of the wall's time passed while another moment came with each frame; none: somebody wants to read this one.
+/// Returns the real time to count towards the next text update while time is moving, or `None` to update text
+/// at once.
 fn passed(model: &Model, wall: Option<f64>) -> Option<f64> {
     match model.window.is_dragged() {
         true => Some(wall.unwrap_or(0.0)),
@@ -66,7 +67,7 @@ fn passed(model: &Model, wall: Option<f64>) -> Option<f64> {
     }
 }
 
-/// What is drawn around the stage and may change with time.
+/// The time-dependent inputs of the views around the stage. They re-render when this changes.
 struct Drawn {
     frame: Rc<Frame>,
     picture: Rc<Picture>,
@@ -124,7 +125,7 @@ fn obey(model: &mut Model, msg: Msg) {
     follow(model, wall);
 }
 
-/// Calls the function of a message: one row for each, so that none can be forgotten.
+/// Dispatches a message to its handler.
 fn carry_out(model: &mut Model, msg: Msg) {
     match msg {
         Msg::Tick(wall) => tick(model, wall),
@@ -227,14 +228,14 @@ fn obey_unless_locked(model: &mut Model, msg: Msg) {
     }
 }
 
-/// Lets the palette do its part, and then what was chosen in it.
+/// Applies input to the palette and then runs the chosen action, if any.
 fn take_from_palette(model: &mut Model, change: palette::Move) {
     let Some(Taken { msg, focus }) = palette::take(model, change) else { return };
     obey_unless_locked(model, msg);
     model.errands.extend(focus);
 }
 
-/// Has all that is read off the run follow it to where it is now.
+/// Updates all derived state for the current playhead.
 fn follow(model: &mut Model, wall: Option<f64>) {
     learning::follow::follow(model);
     guide::sync(model);
@@ -305,7 +306,7 @@ fn tick(model: &mut Model, wall: f64) {
     }
 }
 
-/// Whoever presents turns pages: of a lesson, while one is open.
+/// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's notes.
 fn page(model: &mut Model, direction: Direction) {
     match (model.learning.link.is_some(), direction) {
         (true, Direction::Onward) => learning::learn(model, Learn::Next),
@@ -314,7 +315,7 @@ fn page(model: &mut Model, direction: Direction) {
     }
 }
 
-/// The figures as a file, which says in its name if rules were off.
+/// Downloads the figures as CSV. The file name shows whether rules are switched off.
 fn save_figures(model: &mut Model) {
     let figures = model.frame.figures.up_to(model.now);
     let rows = figures::rows(&figures).map(|row| row + "\n");

@@ -1,5 +1,4 @@
-//! What a typed line does. Statements act; `run` and `step` go there at once; what begins a run begins a
-//! new one; what is expected is checked; `help` is answered.
+//! Runs a line from the console: a statement, a seek, a new setup, an expectation or `help`.
 
 pub mod own;
 
@@ -24,9 +23,9 @@ use crate::ui::state::time::travel::{arrived, head_for};
 pub use crate::ui::state::types::hearing::Heard;
 use crate::ui::state::types::hearing::MOST_EVENTS;
 
-/// Hears a line: does what it says, or tells what is wrong with it. Whether nothing was.
+/// Runs a line or prints its error. Returns whether it succeeded.
 pub fn hear(model: &mut Model, text: &str) -> bool {
-    // The key that opens the command line is easily typed into it.
+    // Users often type `/`, the shortcut that opens the command line, into it.
     let text = text.strip_prefix('/').filter(|rest| !rest.starts_with('/')).unwrap_or(text);
     if let Some(heard) = own::hear(model, text) {
         return heard;
@@ -141,7 +140,7 @@ fn expect(model: &mut Model, condition: &Condition) {
     say(model, words);
 }
 
-/// What a server holds at the start belongs to the start: the run begins anew with it.
+/// Restarts the run with the given initial state for one server.
 fn give(model: &mut Model, given: Given) {
     let mut setup = setup(model);
     setup.given.retain(|other| other.server != given.server);
@@ -153,7 +152,7 @@ fn setup(model: &Model) -> Setup {
     model.player.recording().setup.clone()
 }
 
-/// A new run. What was typed stays, and so does how the screen looks.
+/// Replaces the run with a new one, keeping the console and the layout.
 fn begin(model: &mut Model, setup: Setup) {
     if let Err(refused) = branches::instead(model, |model| model.begin(setup)) {
         say(model, Words::Refused(refused.to_string()));
@@ -170,7 +169,7 @@ fn help(model: &mut Model, topic: Option<&str>) {
     say(model, words);
 }
 
-/// Who can be named.
+/// Returns the servers and clients that a statement may name.
 pub fn names(cluster: &Cluster) -> Names {
     let mut names = Names::of_cluster(0);
     names.servers.extend(cluster.machines.keys());

@@ -1,4 +1,4 @@
-//! Why? What one asks about, the answer, the moments it leads to, and what would be without a rule.
+//! Answers "Why?" questions, seeks to their causes, and replays a run without a rule.
 
 use std::rc::Rc;
 
@@ -17,12 +17,12 @@ use crate::words;
 
 pub use crate::ui::state::types::asking::{Asked, Wish};
 
-/// Answers.
+/// Applies a user action to the "Why?" view.
 pub fn ask(model: &mut Model, wish: Wish) {
     match wish {
         Wish::Selected => match model.selection.and_then(subject).or(told(model)) {
             Some(subject) if !is_asked(model, subject) => answer(model, subject),
-            // Of an event there is nothing to see but the answer.
+            // The inspector shows nothing else for an event, so keep the answer open.
             Some(Subject::Event(_)) => {}
             Some(_) => close(model),
             None => {}
@@ -43,7 +43,7 @@ fn told(model: &Model) -> Option<Subject> {
     model.telling.event().map(Subject::Event)
 }
 
-/// What is asked of something that is selected.
+/// Returns the subject of "Why?" for a selected item.
 pub(crate) fn subject(selection: Selection) -> Option<Subject> {
     Some(match selection {
         Selection::Server(id) => Subject::Role(id),
@@ -55,7 +55,7 @@ pub(crate) fn subject(selection: Selection) -> Option<Subject> {
     })
 }
 
-/// Who asks wants to read: time stands, and the answer is in sight.
+/// Explains `subject`, pauses the run and brings the answer into view.
 fn answer(model: &mut Model, subject: Subject) {
     let events = match subject {
         Subject::Event(_) => model.player.known(),
@@ -84,7 +84,7 @@ fn close(model: &mut Model) {
     }
 }
 
-/// To the moment of an event; the answer stays, so that one can walk along it.
+/// Seeks to an event while keeping the answer open.
 fn go(model: &mut Model, event: EventId) {
     model.playback.playing = false;
     let asked = model.asked.clone();
@@ -93,7 +93,7 @@ fn go(model: &mut Model, event: EventId) {
     model.asked = asked;
 }
 
-/// The same run once more, from the moment before the event on without this rule. The run as it was is kept.
+/// Saves the run and opens a copy in which `rule` is switched off just before the explained event.
 fn what_if_not(model: &mut Model, rule: Rule) {
     let Some(event) = model.asked.as_ref().and_then(|asked| asked.why.event) else { return };
     if rule.info().breaks.is_none() {

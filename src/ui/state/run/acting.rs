@@ -1,4 +1,4 @@
-//! What is done to the cluster: a statement, however it was said.
+//! Applies statements to the cluster, whether they were typed or clicked.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::run::{assigning, branches, deeds, noting, runs};
 use crate::ui::state::time::travel::{arrive_at_goal, arrived};
 
-/// A click says a statement: it is done, and the console shows it as if typed.
+/// Applies a statement from a button or gesture, and echoes it in the console.
 pub(crate) fn say(model: &mut Model, statement: Statement) {
     let text = statement.to_string();
     model.heard = Heard { asker: model.heard.asker, ..Heard::since(&model.player) };
@@ -22,7 +22,7 @@ pub(crate) fn say(model: &mut Model, statement: Statement) {
     act(model, statement);
 }
 
-/// Does a statement now. The future that was recorded stays as a branch; a note leaves it as it is.
+/// Applies a statement at the playhead. In the past this creates a branch, unless the statement is a note.
 pub(crate) fn act(model: &mut Model, statement: Statement) {
     let allowed = assigning::allows(model, &statement);
     if let Err(why) = allowed.and_then(|()| learning::follow::before_acting(model, &statement)) {
@@ -75,13 +75,13 @@ pub(crate) fn act(model: &mut Model, statement: Statement) {
     learning::follow::acted(model, &name, before);
 }
 
-/// Whether of several things done at this moment one lies ahead, though the clock stands at the end.
+/// Returns whether the next event is a statement with the same timestamp as the playhead.
 fn is_before_its_like(model: &Model) -> bool {
     let next = model.player.known().get(model.player.events().len());
     next.is_some_and(|next| next.at == model.now && matches!(next.trigger, Trigger::Act(_)))
 }
 
-/// It was not done, and this is why.
+/// Shows why a statement was refused, in the console and the caption.
 fn refuse(model: &mut Model, why: &str) {
     model.heard.refused = Some(why.into());
     Rc::make_mut(&mut model.talk).say(model.now, Words::Refused(why.into()));

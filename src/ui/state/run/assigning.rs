@@ -1,4 +1,5 @@
-//! An assignment: a link that keeps things out of its reader's hands. The page says what is locked, and refuses it.
+//! Assignments: links that lock features such as settings or hints. The page announces the locks and enforces
+//! them.
 
 use crate::recording::link::locks::{Lock, Locks};
 use crate::sim::statement::Statement;
@@ -10,16 +11,16 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::Change;
 
-/// What stands before the names of what is locked, in a link to a lesson or a challenge.
+/// The fragment parameter that lists the locks in a link to a lesson or challenge.
 const KEY: &str = "locks=";
 
-/// What the fragment of a link to a lesson or a challenge locks.
+/// Parses the locks in a link to a lesson or challenge.
 pub fn of_fragment(fragment: &str) -> Locks {
     let names = fragment.split(['#', '&']).find_map(|pair| pair.strip_prefix(KEY));
     names.map_or_else(Locks::default, Locks::read)
 }
 
-/// The fragment with what is locked.
+/// Appends the locks to a fragment.
 pub fn locked(fragment: &str, locks: Locks) -> String {
     match locks.is_empty() {
         true => fragment.into(),
@@ -27,8 +28,7 @@ pub fn locked(fragment: &str, locks: Locks) -> String {
     }
 }
 
-/// Locks this, too, and says what is locked. What was locked stays so until the page is loaded anew: a link that stands
-/// in a lesson opens nothing.
+/// Adds locks and announces them. Locks last until a reload, so a link inside a lesson cannot remove them.
 pub fn lock(model: &mut Model, locks: Locks) {
     model.locks = Lock::ALL.into_iter().filter(|lock| locks.has(*lock)).fold(model.locks, Locks::with);
     if !locks.is_empty() {
@@ -40,21 +40,22 @@ pub fn lock(model: &mut Model, locks: Locks) {
     }
 }
 
-/// Says what is locked.
+/// Shows a notice that lists the locks.
 pub fn tell(model: &mut Model) {
     let text = model.locks.sentence();
     model.notice = text.map(|text| Notice { text, offer: None });
 }
 
-/// Whether a statement may be said.
+/// Checks that no lock forbids a statement.
 ///
 /// # Errors
-/// Why not.
+///
+/// A message that names the lock.
 pub fn allows(model: &Model, statement: &Statement) -> Result<(), String> {
     model.locks.against(statement).map_or(Ok(()), |lock| Err(refusal(lock)))
 }
 
-/// Whether something is locked that a message would need; then it is said, and nothing else is to happen.
+/// Returns whether a lock forbids `msg`, and shows a notice if so.
 pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
     let lock = against(msg).filter(|lock| model.locks.has(*lock));
     if let Some(lock) = lock {
@@ -63,7 +64,7 @@ pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
     lock.is_some()
 }
 
-/// What has to be open for a message to be followed.
+/// Returns the lock that would forbid a message.
 fn against(msg: &Msg) -> Option<Lock> {
     match msg {
         Msg::Runs(Change::Opened { text: Ok(text), .. }) if Progress::is_in(text) => None,

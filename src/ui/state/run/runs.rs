@@ -1,5 +1,5 @@
-//! Several runs: each has a name, all that was done to it is kept as it is done, and one of them is open.
-//! A run is left only if it is kept, or if nothing was done to it.
+//! Manages named runs. The open run is saved after every change, and cannot be closed while it has unsaved
+//! changes.
 
 pub(crate) mod keeping;
 pub(crate) mod opening;
@@ -21,7 +21,7 @@ use crate::ui::state::run::{branches, scenario};
 
 pub use crate::ui::state::types::runs::{Change, Mark, Runs, Shelved, mark};
 
-/// Does what is to be done with runs.
+/// Applies a user action or a storage result to the runs.
 pub fn change(model: &mut Model, change: Change) {
     match change {
         Change::Kept(kept) => take_note(model, kept),
@@ -58,7 +58,7 @@ pub fn change(model: &mut Model, change: Change) {
     }
 }
 
-/// What happened up to the farthest moment, in the words of another program.
+/// Downloads the whole run in another program's format.
 fn tell(model: &mut Model, form: Form) {
     match export::export(model.player.recording(), model.latest, form) {
         Ok(text) => {
@@ -118,7 +118,7 @@ fn forget(model: &mut Model, name: String) {
     }
     let had_no_room = model.runs.trouble.is_some();
     model.errands.push(Errand::ForgetRun(name));
-    // Perhaps there is room now for the open one, perhaps not yet.
+    // Try saving the open run again, because there may be space now.
     if had_no_room {
         touched(model);
     }
@@ -128,9 +128,8 @@ fn say(model: &mut Model, words: Words) {
     Rc::make_mut(&mut model.talk).say(model.now, words);
 }
 
-/// What a fresh run begins with.
 impl Model {
-    /// Five servers.
+    /// Returns the setup of a new run: five servers with default settings.
     pub fn first_setup() -> Setup {
         Setup { servers: 5, ..Setup::default() }
     }

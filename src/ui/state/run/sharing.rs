@@ -1,4 +1,4 @@
-//! Sending the run: as an address that holds all of it, or as a file; and opening what was sent.
+//! Creates and opens links that contain a whole run.
 
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, MARK, Options, View};
@@ -20,7 +20,7 @@ use crate::ui::state::time::playback::STOPS;
 
 pub use crate::ui::state::types::sharing::{Choice, Share, Sharing};
 
-/// Does what is to be done about the address.
+/// Applies a user action to the Share dialog.
 pub fn share(model: &mut Model, share: Share) {
     match share {
         Share::Show => show_dialog(model, Locks::default()),
@@ -85,7 +85,7 @@ fn write(model: &mut Model) {
     model.sharing.said.clear();
 }
 
-/// The digest of the moment at which the link opens.
+/// Returns the digest at the position where the link opens.
 fn digest(model: &Model) -> (Digest, Moment) {
     if model.sharing.here || model.now == model.latest {
         return (model.player.digest(), model.player.moment());
@@ -104,7 +104,7 @@ fn of_run(model: &Model) -> String {
     Link { recording, end: model.latest, now, options, view }.encode_with(&model.player.origin())
 }
 
-/// What is seen of the run now.
+/// Captures the current zoom, speed, caption and selection.
 fn seen(model: &Model) -> View {
     let (from, to) = model.window.seen();
     View {
@@ -115,7 +115,7 @@ fn seen(model: &Model) -> View {
     }
 }
 
-/// Shows what was seen when the link was made, as far as it is there.
+/// Restores the view stored in a link, ignoring items that do not exist.
 fn see(model: &mut Model, view: &View) {
     let stop = STOPS.iter().position(|stop| Some(*stop) == view.slowed);
     model.playback.stop = stop.unwrap_or(model.playback.stop);
@@ -132,10 +132,10 @@ fn see(model: &mut Model, view: &View) {
     }
 }
 
-/// The address of the list of lessons.
+/// The fragment of the list of lessons.
 pub(crate) const LESSONS: &str = "#lessons";
 
-/// Opens the run that an address holds; or a sentence says why not, and what was open stays.
+/// Opens the run, scenario or lesson in a fragment. On an error, shows a notice and keeps the current run.
 pub fn open(model: &mut Model, fragment: &str) {
     if fragment.split('&').next() == Some(LESSONS) {
         learning::learn(model, Learn::Show);
@@ -152,7 +152,7 @@ pub fn open(model: &mut Model, fragment: &str) {
         learning::open(model, link);
         return assigning::lock(model, assigning::of_fragment(fragment));
     }
-    // Places of the page have names too.
+    // Other fragments are ordinary anchors in the page.
     if !fragment.starts_with(MARK) {
         return;
     }
@@ -180,8 +180,8 @@ fn show(model: &mut Model, Link { recording, end, now, options, view }: Link, or
     }
 }
 
-/// The page is loaded anew at an address at which somebody went on with the run: that is open, and the address says
-/// only how.
+/// Handles a link after a reload. The user's saved run is already open, so only the link's options are
+/// applied.
 pub fn come_back(model: &mut Model, fragment: &str) {
     match Link::decode(fragment) {
         Ok(link) if fragment.starts_with(MARK) => open_so(model, link.options),
@@ -199,7 +199,7 @@ fn open_so(model: &mut Model, options: Options) {
 }
 
 fn tell(model: &mut Model, text: String) {
-    // A dialog may lie over the notice.
+    // Also set the dialog's status, because a dialog may cover the notice.
     model.runs.said.clone_from(&text);
     model.notice = Some(Notice { text, offer: None });
 }

@@ -1,4 +1,4 @@
-//! Runs that are kept, left, opened, refused.
+//! Tests of saving, closing and opening runs.
 
 use super::*;
 use crate::ui::state::console::stepping::Lines;
@@ -26,7 +26,7 @@ fn a_run_in_which_a_rule_was_off_is_kept_as_modified_for_good() {
     assert_eq!(kept::read(&text).map(|kept| kept.recording), Ok(model.player.recording().clone()));
 }
 
-/// A run in which something was done, as it is kept.
+/// Builds a changed run and its saved text.
 fn a_kept_run() -> (Model, String) {
     let (mut model, leader) = with_a_leader();
     for line in ["set loss=5%".to_string(), "SET x 1".into(), "run 300ms".into(), format!("kill {leader}")] {
@@ -131,7 +131,7 @@ fn a_run_that_is_not_kept_is_not_left() {
         assert!(model.runs.said.contains("is not kept: export it"), "{}", model.runs.said);
         assert_eq!(kept::write(&model), before);
     }
-    // Another one is forgotten: whether there is room now is tried at once, so that nothing is lost unsaid.
+    // Deleting another run retries the save at once.
     model.errands.clear();
     change(&mut model, Change::Forget("another".into()));
     assert_eq!(model.errands, [Errand::ForgetRun("another".into()), Errand::KeepRun]);
@@ -148,7 +148,7 @@ fn a_name_is_given_once() {
     model.errands.clear();
     change(&mut model, Change::Name("Mine".into()));
     assert_eq!(model.runs.name, "Mine 2");
-    // What is kept under the old name goes only when the new one is kept: it may not fit twice.
+    // The old copy is deleted only after the new one is saved, because that save may fail.
     assert_eq!(model.errands, [Errand::RenameRun("Run 1".into())]);
     change(&mut model, Change::Name("  ".into()));
     assert_eq!(model.runs.name, "Mine 2");

@@ -1,7 +1,7 @@
-//! How virtual time follows the wall's: slowed at a named stop, faster until the first leader stands
-//! and where nothing happens, never in jumps.
+//! Maps real time to simulated time. Playback uses the chosen speed, but is faster before the first leader
+//! and during quiet periods. It never jumps.
 //!
-//! The pace is decided anew from event to event and needs no memory: it is a function of the player.
+//! The pace is recomputed from the player's state after every event.
 
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
@@ -9,24 +9,24 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Trigger;
 use crate::sim::statement::Statement;
 
-/// How much slower than life virtual time can pass.
+/// The available speeds, as slowdown factors relative to real time.
 pub const STOPS: [u32; 6] = [1000, 300, 100, 30, 10, 1];
-/// From here on there are many frames between two events.
+/// From this slowdown on, there are many frames between two events.
 const SLOW: u32 = 100;
-/// The stop one begins with, 1/100.
+/// Index of the default speed, 1/100.
 pub const FIRST_STOP: usize = 2;
 
-/// A stretch with nothing in flight is over in this many microseconds of the wall's time.
+/// Maximum real time for a period with nothing in flight, in microseconds.
 const QUIET: f64 = 600_000.0;
-/// The first election begins after this many, and its leader stands soon after.
+/// Real time until the first election starts, in microseconds.
 const FIRST_ELECTION: f64 = 850_000.0;
-/// Where votes are split again and again, nobody waits for a leader any more once it took so many times as long.
+/// With repeated split votes, the initial speed-up ends after this multiple of the first election timeout.
 const ELECTIONS: u64 = 4;
-/// A frame moves time by no more than this many: a hidden tab that is seen again goes on where it was.
+/// Maximum real microseconds counted for one frame, so that a hidden tab resumes where it was.
 const LONGEST_FRAME: f64 = 100_000.0;
-/// No frame lets more events happen than this: where time stands still, the page does not.
+/// Keeps the page responsive even if very many events have the same timestamp.
 const BUSY: u32 = 2_000;
-/// Without flights, an event every so often.
+/// Real microseconds between events with reduced motion.
 const STILL_BEAT: f64 = 800_000.0;
 /// How long a scenario waits at a note, in microseconds for each character.
 const READING_TIME: f64 = 55_000.0;
@@ -36,19 +36,18 @@ const FAST_FORWARD: f64 = 4.0;
 /// Whether time moves, and how fast.
 #[derive(Clone, Debug)]
 pub struct Playback {
-    /// Whether it is played.
     pub playing: bool,
-    /// Whether something that moves is in somebody's hand: then it waits.
+    /// Whether time waits temporarily, for example while a message is dragged.
     pub held: bool,
     /// Which of [`STOPS`] is chosen.
     pub stop: usize,
-    /// Whether the reader asked for less motion: play is one event after the other.
+    /// Whether the user prefers reduced motion. Playback then steps from event to event.
     pub still: bool,
-    /// Until a leader stands, or this moment comes: virtual microseconds for each one of the wall.
+    /// The rate to use until the first leader is elected, and the time at which to give up.
     until_leader: Option<(f64, Time)>,
-    /// What is left over of a virtual microsecond.
+    /// The fraction of a simulated microsecond carried over from the last frame.
     rest: f64,
-    /// When still: how long the latest event has been seen.
+    /// With reduced motion, the real microseconds since the last step.
     seen: f64,
     /// Whether a scenario plays: time waits at each note, and doesn't stop at a broken invariant.
     pub(crate) narrates: bool,
@@ -61,20 +60,20 @@ pub struct Playback {
 /// How fast time passes at this moment, and why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
-    /// To a moment that one went to, as fast as can be.
+    /// Seeking to this time as fast as possible.
     Toward(Time),
-    /// As fast as gives a new cluster a leader in two seconds.
+    /// Fast enough to elect the first leader within two seconds.
     UntilLeader,
-    /// Over a stretch in which nothing is in flight, or nothing happens until a timer runs out.
+    /// Speeding through a period with nothing in flight, or until a timer fires.
     Quiet,
-    /// As chosen.
+    /// The speed that the user chose.
     Chosen,
-    /// Event by event, without flights.
+    /// Event by event, for reduced motion.
     Still,
 }
 
 impl Playback {
-    /// A playback of a run that begins so: playing, until a leader stands faster than it will be.
+    /// Starts playing a new run, sped up until it has a leader.
     pub fn new(player: &Player, still: bool) -> Playback {
         let until_leader = first_election(&player.watched().cluster)
             .map(|at| (at.0 as f64 / FIRST_ELECTION, Time(at.0.saturating_mul(ELECTIONS))));
@@ -92,44 +91,44 @@ impl Playback {
         }
     }
 
-    /// Whether time moves.
+    /// Returns whether time is advancing.
     pub fn moves(&self) -> bool {
         self.playing && !self.held
     }
 
-    /// How many microseconds of the run pass in each of the wall's, if a slow pace was chosen, until the next event.
+    /// Returns the rate until the next event if it is slow and steady enough for browser animations.
     pub fn glides(&self, player: &Player) -> Option<f64> {
         let is_even = matches!(self.pace(player), Pace::Chosen | Pace::Quiet) && self.reading <= 0.0;
         (self.moves() && self.slowed() >= SLOW && is_even).then(|| self.rate(player))
     }
 
-    /// Slower by one stop, if there is one.
+    /// Selects the next slower speed, if there is one.
     pub fn slower(&mut self) {
         self.stop = self.stop.saturating_sub(1);
     }
 
-    /// Faster by one stop, if there is one.
+    /// Selects the next faster speed, if there is one.
     pub fn faster(&mut self) {
         self.stop = (self.stop + 1).min(STOPS.len() - 1);
     }
 
-    /// How many times slower than life the chosen stop is.
+    /// Returns the chosen slowdown factor.
     pub fn slowed(&self) -> u32 {
         STOPS[self.stop]
     }
 
-    /// From now on nobody waits for a first leader: time passes as it was chosen.
+    /// Ends the speed-up before the first leader.
     pub fn keep_the_pace(&mut self) {
         self.until_leader = None;
     }
 
-    /// So many microseconds of the wall's time pass until the next event.
+    /// Returns the real microseconds until the next event.
     pub fn until_next(&self, player: &Player) -> f64 {
         let ahead = player.next_at().map_or(f64::INFINITY, |at| (at - player.now()).0 as f64 - self.rest);
         ahead / self.rate(player)
     }
 
-    /// Lets `wall` microseconds of the wall's time pass. It stops by itself when an invariant breaks.
+    /// Advances by `wall` real microseconds. Pauses when an invariant breaks, except in a scenario.
     pub fn advance(&mut self, player: &mut Player, wall: f64) {
         if self.reading > 0.0 {
             self.reading -= wall;
@@ -166,7 +165,7 @@ impl Playback {
         }
     }
 
-    /// From event to event, because each may change the pace.
+    /// Advances one event at a time, because each event may change the pace.
     fn flow(&mut self, player: &mut Player, wall: f64, violations: usize) {
         let mut left = wall;
         let mut events = 0;
@@ -191,20 +190,20 @@ impl Playback {
         }
     }
 
-    /// The first leader ends the hurry for good.
+    /// Ends the initial speed-up once there is a leader.
     fn look_for_a_leader(&mut self, player: &Player) {
         if self.until_leader.is_some() && player.watched().cluster.leader().is_some() {
             self.until_leader = None;
         }
     }
 
-    /// Whether the first leader is yet to come, and time passes faster than was chosen until then.
+    /// Returns whether the speed-up before the first leader applies.
     fn hurries(&self, player: &Player) -> bool {
         self.until_leader.is_some_and(|(rate, end)| rate > self.chosen() && player.now() < end)
             && player.watched().cluster.leader().is_none()
     }
 
-    /// Why time passes as fast as it does.
+    /// Returns the current pace.
     pub fn pace(&self, player: &Player) -> Pace {
         match quiet_stretch(player) {
             _ if self.hurries(player) => Pace::UntilLeader,
@@ -215,7 +214,7 @@ impl Playback {
         }
     }
 
-    /// Virtual microseconds for each one of the wall.
+    /// Returns the simulated microseconds per real microsecond.
     fn rate(&self, player: &Player) -> f64 {
         match self.pace(player) {
             Pace::UntilLeader => self.until_leader.map_or(1.0, |(rate, _)| rate),
@@ -232,12 +231,12 @@ impl Playback {
     }
 }
 
-/// How often an invariant broke so far.
+/// Returns the number of invariant violations so far.
 fn broken(player: &Player) -> usize {
     player.watched().witness.violations().len()
 }
 
-/// How long it is from the latest event to the next one, if nothing moves in between.
+/// Returns the time between the last event and the next, or `None` if a message or disk write is in progress.
 fn quiet_stretch(player: &Player) -> Option<f64> {
     let cluster = &player.watched().cluster;
     let flies = cluster.network.in_flight.values().any(|flight| !flight.held);
@@ -249,7 +248,7 @@ fn quiet_stretch(player: &Player) -> Option<f64> {
     Some((player.next_at()? - since).0 as f64)
 }
 
-/// When the first server stands for election, unless it hears from another.
+/// Returns the earliest election timeout, or `None` if timers are off.
 fn first_election(cluster: &Cluster) -> Option<Time> {
     let timers = cluster.settings.timers;
     cluster.machines.values().filter_map(|machine| Some(machine.election_due().filter(|_| timers)?.0)).min()

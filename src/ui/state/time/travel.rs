@@ -1,4 +1,4 @@
-//! Where in the run we are: by events, by turning points, to a moment, and what comes with arriving there.
+//! Seeks through a run by event, turning point or time, and syncs the model with the player afterwards.
 
 use std::rc::Rc;
 
@@ -15,24 +15,23 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::run::origins;
 use crate::ui::state::time::lost::{LostMark, lost_in};
 
-/// How far beyond the latest moment one looks for a turning point, and over how many events.
+/// How far past the end of the run to search for a turning point.
 const FAR: Micros = Micros(10_000_000);
 const MOST_LOOKED_AT: usize = 5_000;
 
-/// How many events happen again in one frame while the playhead is dragged: few while the hand moves, for it is elsewhere in
-/// the next one, and many where it rests. More yet where no hand is and one waits.
+/// Events replayed per frame during a seek: few while the pointer moves, because the target will change; more
+/// while it rests; and most after it is released.
 const WHILE_IT_MOVES: u32 = 50;
 const WHERE_IT_RESTS: u32 = 1_000;
 const WHERE_NONE_IS: u32 = 4_000;
 
-/// How many events happen at once on a long way; the rest of it is gone from frame to frame. Tests are not optimised.
+/// Events that a seek replays at once before it continues frame by frame. Lower in tests, which are not
+/// optimized.
 const AT_ONCE: u32 = if cfg!(test) { 10_000 } else { 100_000 };
 
-/// How many lost messages are shown at once.
 const LOSSES: usize = 12;
 
-/// Towards a moment to which the playhead was dragged: no more of it in one frame than a frame has time for. The
-/// playhead is under the hand already.
+/// Moves the player towards `goal` by one frame's budget of events.
 pub(crate) fn approach(model: &mut Model, goal: Time) {
     let most = match (std::mem::take(&mut model.hand_moved), model.window.held()) {
         (true, _) => WHILE_IT_MOVES,
@@ -44,7 +43,7 @@ pub(crate) fn approach(model: &mut Model, goal: Time) {
     arrived(model);
 }
 
-/// Goes towards a moment as far as can be gone at once. How long a run is that somebody sent, nobody knows.
+/// Starts a seek. A long one continues in later frames, because a shared run can have any length.
 pub(crate) fn head_for(model: &mut Model, to: Moment) {
     let there = model.player.approach(to.at, AT_ONCE);
     model.goal = (!there).then_some(to.at);
@@ -53,14 +52,14 @@ pub(crate) fn head_for(model: &mut Model, to: Moment) {
     }
 }
 
-/// Takes up a run where it was left: what was known of its future is known again, unless that is long.
+/// Restores a run's playhead, first replaying its future unless that is very long.
 pub(crate) fn take_up(model: &mut Model, now: Moment, latest: Time) {
     model.player.approach(latest, 2 * AT_ONCE);
     model.latest = latest.max(now.at);
     head_for(model, now);
 }
 
-/// What lies ahead is to be known again: it happens once more, unless that is long.
+/// Replays the future to rebuild the timeline, unless it is very long, and returns to `here`.
 pub(crate) fn know_again(model: &mut Model, here: Moment) {
     if here.at < model.latest {
         model.player.approach(model.latest, AT_ONCE);
@@ -68,8 +67,8 @@ pub(crate) fn know_again(model: &mut Model, here: Moment) {
     model.player.go_to(here);
 }
 
-/// Whoever does something while the run is on its way does it where the run is, or there, if the playhead was dragged
-/// there and that is near.
+/// Ends an unfinished seek before a user action. A nearby target in the known run is reached first; otherwise
+/// the player stops short.
 pub(crate) fn arrive_at_goal(model: &mut Model) {
     if let Some(goal) = model.dragged_to() {
         model.player.approach(goal, AT_ONCE);
@@ -78,7 +77,7 @@ pub(crate) fn arrive_at_goal(model: &mut Model) {
     model.goal = None;
 }
 
-/// Lets time run, or stops it.
+/// Toggles playback.
 pub(crate) fn play_or_pause(model: &mut Model) {
     model.goal = model.dragged_to();
     model.playback.playing = !model.playback.playing;
@@ -88,15 +87,15 @@ pub(crate) fn play_or_pause(model: &mut Model) {
     model.window.settle();
 }
 
-/// Stops time before somebody goes to another moment.
+/// Pauses and ends any unfinished seek.
 fn depart(model: &mut Model) {
     model.playback.playing = false;
-    // What lies under the pointer is something else then.
+    // After the seek, something else will be under the pointer.
     model.pointed = None;
     arrive_at_goal(model);
 }
 
-/// Goes to the next event, or to before the latest.
+/// Steps forward or back by one event.
 pub(crate) fn step(model: &mut Model, direction: Direction) {
     depart(model);
     // At either end of the run there is no further event, and nothing changes.
@@ -127,7 +126,7 @@ pub(crate) fn go_to_latest(model: &mut Model) {
     arrived(model);
 }
 
-/// Goes to the end of a moment.
+/// Seeks to `time`, after all events with that timestamp.
 pub(crate) fn seek(model: &mut Model, time: Time) {
     depart(model);
     head_for(model, Moment::end_of(time));
@@ -149,7 +148,7 @@ pub(crate) fn go_before_violation(model: &mut Model) {
     arrived(model);
 }
 
-/// To a place that was named, if there is one.
+/// Seeks to a named position, or reports that it does not exist.
 pub(crate) fn go_to(model: &mut Model, place: Place) {
     model.playback.playing = false;
     arrive_at_goal(model);
@@ -171,7 +170,7 @@ pub(crate) fn go_to(model: &mut Model, place: Place) {
     }
 }
 
-/// To a turning point; if there is none, that is told.
+/// Seeks to a turning point, or reports that there is none.
 fn turned(model: &mut Model, direction: Direction, wanted: Option<Sort>) {
     let gone = turn(model, direction, wanted);
     arrived(model);
@@ -181,7 +180,7 @@ fn turned(model: &mut Model, direction: Direction, wanted: Option<Sort>) {
     }
 }
 
-/// Who goes to an event is told of it, whatever else happened on the way.
+/// Shows the current event's caption, even if the seek passed more important events.
 fn tell_of_it(model: &mut Model) {
     let frame = model.frame.clone();
     if let Some(event) = frame.event.as_ref().filter(|event| model.telling.event() != Some(event.id)) {
@@ -189,12 +188,12 @@ fn tell_of_it(model: &mut Model) {
     }
 }
 
-/// One stays where one is, and this is why.
+/// Shows why a seek failed.
 fn stays(model: &mut Model, why: String) {
     model.telling.remark(model.now, why);
 }
 
-/// Back by events until nothing is broken any more.
+/// Seeks to the last event before the first violation.
 fn before_violation(player: &mut Player) {
     if let Some(first) = player.watched().witness.violations().first().map(|violation| violation.at) {
         player.seek(first);
@@ -202,11 +201,12 @@ fn before_violation(player: &mut Player) {
     }
 }
 
-/// To the next or previous turning point, of one kind or of any. Onward it is looked for beyond what is known too,
-/// but not for ever: where nothing turns, one stays where one was.
+/// Seeks to the next or previous turning point, optionally of one kind. A forward search may simulate a
+/// limited distance past the end of the run.
 ///
 /// # Errors
-/// If there is none, as a sentence.
+///
+/// A message for the user if there is none. The playhead then stays where it was.
 fn turn(model: &mut Model, direction: Direction, wanted: Option<Sort>) -> Result<(), String> {
     let player = &mut model.player;
     let (here, last) = (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
@@ -239,11 +239,11 @@ fn no_turn(direction: Direction, wanted: Option<Sort>) -> String {
     }
 }
 
-/// Takes over what the player shows now.
+/// Syncs the model with the player's position.
 pub(crate) fn arrived(model: &mut Model) {
     model.now = model.dragged_to().unwrap_or_else(|| model.player.now());
     model.latest = model.latest.max(model.now);
-    // Once a leader is known nobody waits for the first one, not even who goes back to before it.
+    // Once the run has had a leader, the initial speed-up stays off, even after seeking back.
     if model.player.chronicle().lanes.values().any(|lane| !lane.crowns.is_empty()) {
         model.playback.keep_the_pace();
     }
@@ -272,7 +272,7 @@ pub(crate) fn arrived(model: &mut Model) {
     forget_what_is_gone(model);
 }
 
-/// Keeps the latest losses; none of them while nothing new happens, as when one goes back.
+/// Adds newly lost messages, or clears the list if there are no new events, as after seeking back.
 fn see_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
     let new = lost_in(fresh);
     if !new.is_empty() {
@@ -284,7 +284,7 @@ fn see_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
     }
 }
 
-/// A message that arrived cannot stay selected.
+/// Clears the selection if its item no longer exists, such as a delivered message.
 fn forget_what_is_gone(model: &mut Model) {
     if model.selection.is_some_and(|thing| !thing.is_there(model)) {
         model.asked = None;

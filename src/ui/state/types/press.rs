@@ -1,9 +1,9 @@
 //! A key that was pressed, and what had the focus.
 
-/// A key that was pressed, as far as we care.
+/// The parts of a keyboard event that shortcuts depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Press {
-    /// The browser's name of it: `a`, `ArrowLeft`.
+    /// The DOM key name, such as `a` or `ArrowLeft`.
     pub key: String,
     /// Whether Shift was down.
     pub shift: bool,
@@ -11,11 +11,11 @@ pub struct Press {
     pub command: bool,
     /// What had the focus.
     pub on: Focus,
-    /// Whether single letters do something; they can be turned off.
+    /// Whether single-letter shortcuts are enabled.
     pub letters: bool,
 }
 
-/// What had the focus, as far as it takes keys for itself.
+/// The kind of the focused element, which determines the keys that it handles itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Focus {
     /// Nothing that takes keys.
@@ -28,8 +28,8 @@ pub enum Focus {
     Slider,
     /// A table that scrolls sideways: takes the arrows.
     Wide,
-    /// A line one types into: takes all but Escape.
+    /// A text field: takes all keys but Escape.
     Text,
-    /// Something in an open dialog: it is the dialog's.
+    /// An open dialog: takes all keys.
     Dialog,
 }

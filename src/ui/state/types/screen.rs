@@ -1,25 +1,24 @@
-//! What is open and how it looks.
+//! The state of the layout and the theme.
 
 use crate::ui::state::types::panes::{Pane, Panes};
 
-/// What is open and how it looks.
+/// Which panes and dialogs are open, and how the page looks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Screen {
-    /// What was chosen once and for all.
+    /// The user's preferences.
     pub look: Look,
-    /// Whether the reader's system is dark.
+    /// Whether the system uses a dark theme.
     pub dark_system: bool,
     /// The left rail's tab.
     pub rail: Rail,
-    /// Whether both sides are folded away.
+    /// Whether both side panes are hidden.
     pub folded: bool,
-    /// Whether a room looks on: larger, and without the sides.
+    /// Whether the presenter view is on.
     pub present: bool,
-    /// Whether it stands in another page.
+    /// Whether the page is embedded in another page.
     pub embedded: bool,
-    /// A phone shows one of these under the ring.
+    /// The panel under the ring on a phone.
     pub panel: Panel,
-    /// What lies over everything.
     pub dialog: Option<Dialog>,
     /// Whether servers are being put into groups, for a partition.
     pub parting: bool,
@@ -31,12 +30,12 @@ pub struct Screen {
     pub(crate) lesson_history: bool,
 }
 
-/// What a reader chooses for this and all later visits.
+/// The user's preferences, which are saved between visits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Look {
     /// Light or dark.
     pub theme: Theme,
-    /// Whether single letters do something: who speaks to the machine, or bumps keys, does without.
+    /// Whether single-letter shortcuts are enabled. They get in the way of speech input.
     pub letters: bool,
 }
 
@@ -49,12 +48,10 @@ impl Default for Look {
 /// Light or dark.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the reader's system has it.
+    /// Use the system's theme.
     #[default]
     System,
-    /// Ink on paper.
     Light,
-    /// Chalk on slate.
     Dark,
 }
 
@@ -63,15 +60,11 @@ pub enum Theme {
 pub enum Rail {
     /// Lessons and challenges.
     Learn,
-    /// What was said, and the line to say more.
     Console,
-    /// What happened.
     Events,
-    /// Which links work.
     Faults,
-    /// What the run is set to.
     Settings,
-    /// What the run measured.
+    /// Charts of the run's measurements.
     Figures,
     /// The rules, to switch off.
     Rules,
@@ -96,28 +89,23 @@ pub enum Panel {
     Legend,
 }
 
-/// What lies over everything.
+/// The modal dialogs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    /// All keys.
+    /// The list of shortcuts.
     Keys,
-    /// How the page looks.
+    /// The user's preferences.
     Look,
-    /// The runs that are kept.
+    /// The saved runs.
     Runs,
-    /// Everything that can be done.
     Palette,
-    /// What a new run begins with.
     NewRun,
-    /// Which view is to be saved as a picture.
+    /// Saves a view as a picture.
     Picture,
-    /// What this is.
     About,
-    /// What this run could have been.
     Branches,
-    /// Two runs, one above the other.
+    /// Compares two runs.
     Beside,
-    /// The address of the run.
     Share,
     /// All scenarios.
     Scenarios,
@@ -175,7 +163,8 @@ impl Screen {
         panes
     }
 
-    /// Whether it is dark now. A room is rarely dark: on a projector only who chose it has it so.
+    /// Returns whether the dark theme applies. The presenter view ignores the system's theme, because dark
+    /// pages project badly in a lit room.
     pub fn is_dark(&self) -> bool {
         match self.look.theme {
             Theme::System => self.dark_system && !self.present,
@@ -185,7 +174,7 @@ impl Screen {
 }
 
 impl Theme {
-    /// Its name on the page and in storage.
+    /// Returns the name used in the DOM and in storage.
     pub fn name(self) -> &'static str {
         match self {
             Theme::System => "system",
@@ -194,14 +183,14 @@ impl Theme {
         }
     }
 
-    /// The theme of this name; of any other, the system's.
+    /// Parses a theme's name. Unknown names give the system's theme.
     pub fn named(name: &str) -> Theme {
         [Theme::Light, Theme::Dark].into_iter().find(|theme| theme.name() == name).unwrap_or_default()
     }
 }
 
 impl Panel {
-    /// Its name on the page.
+    /// Returns the name used in the DOM.
     pub fn name(self) -> &'static str {
         match self {
             Panel::Logs => "logs",

@@ -1,56 +1,56 @@
-//! What is chosen in the dialog *Share*.
+//! The state and messages of the Share dialog.
 
 use crate::recording::link::locks::Lock;
 use crate::recording::link::{MOST, Options};
 use crate::recording::{Digest, Moment};
 
-/// What the dialog shows.
+/// The link being shared and its options.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sharing {
     /// The fragment of the address.
     pub fragment: String,
-    /// How it is to be shown.
+    /// How the linked page opens.
     pub options: Options,
-    /// Whether it opens at this moment, and not at the end.
+    /// Whether the link opens at the playhead rather than at the end.
     pub here: bool,
-    /// Whether it leads to the step of the lesson, or the challenge, that is open, and not to the run.
+    /// Whether the link opens the current lesson, challenge or scenario rather than the recorded run.
     pub of_lesson: bool,
-    /// How large the frame is in which another page shows it: its place among the sizes.
+    /// Index of the selected iframe size.
     pub size: usize,
-    /// What stands for the run at the moment at which it opens, and that moment: the same on every machine.
+    /// The run's digest and the position at which the link opens. The digest is the same on every machine.
     pub digest: Option<(Digest, Moment)>,
-    /// What came of copying it.
+    /// The status message after copying.
     pub said: String,
     /// Whether the dialog was opened to make an assignment.
     pub is_assignment: bool,
 }
 
-/// What can be done about it.
+/// A user action in the Share dialog.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Share {
-    /// Show the address.
+    /// Opens the dialog.
     Show,
-    /// Show the address, with this chosen.
+    /// Opens the dialog with this option toggled.
     ShowWith(Choice),
-    /// An option is switched, by its name.
+    /// Toggles an option.
     Switch(Choice),
-    /// Copy the address.
+    /// Copies the link.
     Copy,
-    /// Another size of the frame in another page, by its place among the sizes.
+    /// Selects an iframe size by its index.
     Size(usize),
-    /// Copy the element that shows it in another page.
+    /// Copies the `<iframe>` element.
     CopySnippet,
-    /// It leads to the lesson; or to the run.
+    /// Chooses between linking to the lesson and to the run.
     OfLesson(bool),
-    /// Show the address of an assignment.
+    /// Opens the dialog to create an assignment.
     Assign,
-    /// This is locked in the assignment, or is not.
+    /// Toggles one of the assignment's locks.
     Lock(Lock),
-    /// It was copied, or not.
+    /// Reports whether copying succeeded.
     Copied(bool),
 }
 
-/// What can be chosen about a link.
+/// An option of a shared link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Choice {
     /// At this moment, not at the end.
@@ -66,12 +66,12 @@ pub enum Choice {
 }
 
 impl Sharing {
-    /// Whether it is too long for an address.
+    /// Returns whether the link is too long to share reliably.
     pub fn is_long(&self) -> bool {
         self.fragment.len() > MOST
     }
 
-    /// The choices, what they say, and whether each is made.
+    /// Returns each option with its label and whether it is on.
     pub fn choices(&self) -> [(Choice, &'static str, bool); 5] {
         let Options { playing, embedded, presenting, without_console, .. } = self.options;
         [

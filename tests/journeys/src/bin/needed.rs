@@ -1,39 +1,39 @@
-//! What a page begins with, until a cluster moves, and what it needs soon after, while the rest is on its way: reads the
-//! marks that `split trace` has each stretch of it leave, and writes the numbers of the marked into the file that it is
-//! given, a line for each of the two.
+//! Finds the WebAssembly code that the page needs at startup, and the code that it needs soon after. It reads
+//! the coverage marks that `split trace` inserts and writes both sets of region numbers to the given file,
+//! one line each.
 //!
-//! Which stretches run depends on what chance has the cluster do, on how long a frame takes, on the screen, and on where
-//! the pointer rests. So the page is visited in one circumstance after the other, until visits show nothing new any more.
+//! Coverage depends on the run, the frame rate, the screen and the pointer, so the page is visited under
+//! varying conditions until no new regions appear.
 
 use std::collections::BTreeSet;
 
 use journeys::{Page, SCREENS, THEMES, long_journey};
 use serde_json::json;
 
-/// As many visits one after the other that show nothing new end the search, and so do as many in all. While there was
-/// something to be found, four were the longest such row.
+/// The search ends after this many consecutive visits without new coverage. The longest such streak observed
+/// before a further find was four.
 const QUIET: usize = 8;
 const MOST: usize = 60;
 
-/// The page begins as if it were in parts. What it does once all of it is there is nothing that it needs before.
+/// Makes the page start as if it were split, and suppresses what it does once fully loaded.
 const IN_PARTS: &str = "addEventListener('whole', event => event.stopImmediatePropagation(), true);
     document.addEventListener('readystatechange', () => {
         if (!location.search) document.documentElement.dataset.begins = '';
     }, { once: true });";
 
-/// Nothing more comes: the cluster moves, and waits for its first event.
+/// Withholds the second part, so that the cluster animates but waits for its first event.
 const BEGINS: &str = "addEventListener('more', event => event.stopImmediatePropagation(), true);";
 
-/// Milliseconds between the frames of a visit, by their own time, more or less: what happened last in a frame is told,
-/// and in the shortest nearly everything is the last.
+/// Approximate simulated frame intervals in milliseconds. Only a frame's last event gets a caption, so short
+/// frames cover more captions.
 const FRAMES: [u32; 5] = [16, 60, 250, 4, 100];
 
-/// Yew draws for 16 ms, then it pauses; what happens meanwhile is drawn in another order, and that runs other code: often
-/// on a slow processor, nearly never on a quick one. So many of ten looks at the clock show a visit that the time is over.
+/// How many of ten clock readings report an overrun. Yew yields after 16 ms and then renders in a different
+/// order, which runs code that a fast machine rarely reaches.
 const LATE: [u32; 4] = [0, 10, 2, 5];
 
-/// Frames for whoever asks for one, as soon as what was there before is done; a clock that is late at times; and a browser
-/// that keeps nothing, for a reader who was never there.
+/// Runs animation frames back to back, makes the clock jump at random, and disables saving so that every
+/// visit is a first one.
 const HASTE: &str = "Storage.prototype.setItem = () => {};
     const wanted = new Map(), { port1, port2 } = new MessageChannel(), clock = Date.now;
     let last = 0, now = 0, lost = 0;
@@ -50,12 +50,11 @@ const HASTE: &str = "Storage.prototype.setItem = () => {};
     cancelAnimationFrame = id => wanted.delete(id);
     Date.now = () => clock.call(Date) + (lost += Math.random() * 10 < late ? 20 : 0);";
 
-/// Goes on until a while after a leader was seen, or after the cluster began to move, and tells the marks. No glance from outside: while one waited for the
-/// next, the page would run on in haste.
+/// Runs until shortly after startup or the first leader, and returns the coverage marks, which are exports of
+/// the page's module. It waits inside the page, because polling from outside would let the page run too far.
 ///
-/// A pointer rests somewhere, and moves along; so does the focus, and the window. None of that is meant to do anything.
-/// Whoever leaves early cannot wait for more, so what is done then is needed too. The marks are exports of what runs; the
-/// module is the one that the page has started.
+/// It also sends harmless pointer, focus, resize and unload events, whose handlers cannot wait for the rest
+/// of the code.
 const VISIT: &str = "const [begins, frames, after, done] = arguments;
 (async () => {
     const time = () => Number(document.querySelector('[data-time]')?.dataset.time ?? 0);
@@ -91,7 +90,7 @@ fn main() {
     });
 }
 
-/// What runs in one visit after the other, until they show nothing new.
+/// Collects coverage over repeated visits until it stops growing.
 async fn look(page: &Page, begins: bool) -> BTreeSet<u32> {
     let mut needed = BTreeSet::new();
     let (mut quiet, mut visits) = (0, 0);
@@ -105,8 +104,8 @@ async fn look(page: &Page, begins: bool) -> BTreeSet<u32> {
     needed
 }
 
-/// The stretches that ran in the visit of that number, up to a while after a leader was seen: with heartbeats, their answers,
-/// and what is said of them. Or, if it only begins, in so many frames in which the cluster moves.
+/// Returns the regions covered by one visit: the first frames if `begins` is set, or else until shortly after
+/// the first leader.
 async fn visit(page: &Page, begins: bool, number: usize) -> Vec<u32> {
     let (screen, theme) = (&SCREENS[number % SCREENS.len()], THEMES[number / LATE.len() % THEMES.len()]);
     let (frame, late) = (FRAMES[number % FRAMES.len()], LATE[number % LATE.len()]);
@@ -114,7 +113,7 @@ async fn visit(page: &Page, begins: bool, number: usize) -> Vec<u32> {
     let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; {HASTE} {held} }}") });
     let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
     page.stand_on(screen, theme).await;
-    // In another page it begins with what comes soon.
+    // An embed starts with the second part already loaded.
     let within = if !begins && number % 4 == 3 { "?embed" } else { "" };
     page.go(&(page.address().await + within)).await;
     let after = 60_000.min(6_000 * frame); // six hundred frames are enough, for time is slow by then

@@ -1,4 +1,4 @@
-//! A run is kept as it goes, and left only if it is kept.
+//! Saves the open run automatically and prevents closing it unsaved.
 
 use crate::ui::state::console::stepping;
 use crate::ui::state::model::Model;
@@ -7,14 +7,15 @@ use crate::ui::state::run::kept;
 use crate::ui::state::run::runs::opening::open;
 use crate::ui::state::run::runs::{Shelved, mark};
 
-/// Something was done to the run: it is kept; of a script that is being said, what comes of it in the end.
+/// Schedules a save after a change. A running script is saved only when it stops.
 pub fn touched(model: &mut Model) {
     if !stepping::goes(model) && !model.errands.contains(&Errand::KeepRun) && is_to_be_kept(model) {
         model.errands.push(Errand::KeepRun);
     }
 }
 
-/// Whether the open run would be missed. That of a lesson is the lesson's, until somebody takes it over.
+/// Returns whether the run has changes worth saving. A lesson's run is not saved until the user takes it
+/// over.
 pub fn is_to_be_kept(model: &Model) -> bool {
     !model.learning.is_staged() && is_touched(model)
 }
@@ -26,7 +27,7 @@ fn is_touched(model: &Model) -> bool {
     is_changed && model.guide.watched().is_none()
 }
 
-/// A run that is not kept would be lost.
+/// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
 pub(crate) fn may_leave(model: &mut Model) -> bool {
     if model.runs.trouble.is_some() {
         model.runs.said = format!("{} is not kept: export it, or forget it, first.", model.runs.name);
@@ -34,7 +35,8 @@ pub(crate) fn may_leave(model: &mut Model) -> bool {
     model.runs.trouble.is_none()
 }
 
-/// What follows is another run; this one is kept as it is under its name. False if it cannot be left.
+/// Saves the run and continues with a copy whose name ends in `how`. Returns false if the run cannot be
+/// closed.
 pub fn branch_off(model: &mut Model, how: &str) -> bool {
     if !may_leave(model) {
         model.telling.refuse(model.now, &model.runs.said.clone());
@@ -49,7 +51,7 @@ pub fn branch_off(model: &mut Model, how: &str) -> bool {
     true
 }
 
-/// Keeps the run as it is under its name, if something was done to it: another one takes its place for a while.
+/// Sets the run aside while another one is shown, saving it if it has changed. Returns its name and text.
 pub(crate) fn put_away(model: &mut Model) -> (String, String) {
     let (name, text) = (model.runs.name.clone(), kept::write(model));
     if is_touched(model) {
@@ -58,9 +60,9 @@ pub(crate) fn put_away(model: &mut Model) -> (String, String) {
     (name, text)
 }
 
-/// Brings back what was put away.
+/// Reopens a run that [`put_away`] returned.
 pub(crate) fn bring_back(model: &mut Model, name: String, text: &str) {
-    // It was written here a moment ago.
+    // We serialized this text ourselves, so it should always open.
     if open(model, text).is_ok() {
         model.runs.name = name;
         model.runs.seen.set(Some(mark(text)));

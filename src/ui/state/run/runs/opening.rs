@@ -1,4 +1,4 @@
-//! A text is opened as the run that it is: one that was kept, or a script that is said line by line; or what was open stays.
+//! Opens a text as a saved run or as a script. On an error the current run stays open.
 
 use std::rc::Rc;
 
@@ -20,10 +20,10 @@ use crate::ui::state::run::runs::{Change, Shelved, mark, say};
 use crate::ui::state::run::{branches, sharing};
 use crate::ui::state::time::travel::{arrived, take_up};
 
-/// So many statements of a run are shown again when it is opened.
+/// Number of a run's last statements that are shown in the console when it opens.
 const SHOWN: usize = 30;
 
-/// Takes up the run that was left open, if one was.
+/// Reopens the run from the last visit, if there is one.
 pub fn resume(model: &mut Model, kept: Vec<Shelved>, left: Option<(String, String)>) {
     model.runs.kept = kept;
     model.runs.name = model.runs.fresh();
@@ -43,7 +43,7 @@ pub fn resume(model: &mut Model, kept: Vec<Shelved>, left: Option<(String, Strin
     }
 }
 
-/// Begins a run that was planned, or a situation, with a script of its own.
+/// Starts a new run from a script, such as an example's.
 pub(crate) fn begin_with(model: &mut Model, name: Option<String>, script: &str, play: bool) {
     if !may_leave(model) {
         return;
@@ -63,7 +63,7 @@ pub(crate) fn begin_with(model: &mut Model, name: Option<String>, script: &str, 
     }
 }
 
-/// A kept run or a file was read.
+/// Opens a text that was read from storage or a file: a run, a link or lesson progress.
 pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>) {
     if text.as_ref().is_ok_and(|text| Progress::is_in(text)) {
         return learning::take_up(model, text);
@@ -73,7 +73,7 @@ pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>
     }
     let kept = model.runs.kept.iter().any(|kept| kept.name == name);
     if !may_leave(model) {
-        // Whoever drops a file has no dialog open that says so.
+        // Use a notice, because no dialog is open when a file is dropped.
         model.notice = Some(Notice::new(model.runs.said.clone(), "Export", Msg::Runs(Change::Export)));
         return;
     }
@@ -96,14 +96,14 @@ pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>
     }
 }
 
-/// The link that a text is, and nothing else.
+/// Returns the fragment if the text consists of a single link to a run.
 fn link_in(text: &str) -> Option<&str> {
     let (before, _) = text.split_once(MARK)?;
     let is_one = before.starts_with("http") || before.trim().is_empty();
     text.trim().get(before.trim_start().len()..).filter(|link| is_one && !link.contains(char::is_whitespace))
 }
 
-/// Opens the run that a text is; with an error nothing changes.
+/// Opens a text as a run. On an error, the model is unchanged.
 pub(crate) fn open(model: &mut Model, text: &str) -> Result<(), String> {
     match kept::read(text) {
         Ok(kept) => {
@@ -120,7 +120,7 @@ pub(crate) fn open(model: &mut Model, text: &str) -> Result<(), String> {
     }
 }
 
-/// Opens a recording that this version made, or another.
+/// Opens a recording that was made by the version in `origin`.
 pub(crate) fn open_recording(model: &mut Model, kept: Kept, origin: Origin) -> Result<(), String> {
     let mut player = Player::open(kept.recording).map_err(|refused| refused.to_string())?;
     player.came_from(origin);
@@ -138,7 +138,7 @@ pub(crate) fn open_recording(model: &mut Model, kept: Kept, origin: Origin) -> R
         let said = |event: &&Event| matches!(&event.trigger, Trigger::Act(said) if **said == act.statement);
         let since = &known[known.partition_point(|event| event.at < act.at)..];
         talk.say(act.at, Words::Clicked(act.statement.to_string()));
-        // Of what is long past the moment says enough.
+        // If the event is no longer in memory, the line's time is precise enough.
         talk.happened(
             since
                 .iter()
@@ -162,7 +162,7 @@ pub(crate) fn open_recording(model: &mut Model, kept: Kept, origin: Origin) -> R
     Ok(())
 }
 
-/// A script that nobody recorded is said line by line; of several cases, the one at this place.
+/// Opens a script and runs its case number `place` line by line.
 pub(crate) fn act_out(model: &mut Model, text: &str, place: usize) -> Result<(), String> {
     let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
     let lines = script.cases.get(place).map_or(&[][..], |case| &case.lines);
