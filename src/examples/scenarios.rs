@@ -1,12 +1,10 @@
 //! Scenarios: short stories that play from their beginning. Each is a script, and its notes are its turning points: the
 //! page can stop at them, and a presenter can go from one to the next.
 
-/// A scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Scenario {
     /// Its name in links; it never changes.
     pub id: &'static str,
-    /// Its title.
     pub title: &'static str,
     /// What happens, in a sentence.
     pub text: &'static str,
@@ -18,7 +16,7 @@ pub struct Scenario {
     pub script: &'static str,
 }
 
-/// All scenarios, the best one to begin with first.
+/// All scenarios, starting with the best introduction.
 pub const SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "crash",
@@ -71,12 +69,12 @@ pub const SCENARIOS: &[Scenario] = &[
 ];
 
 impl Scenario {
-    /// Returns the end of the address that opens it.
+    /// Returns the URL fragment that opens the scenario.
     pub fn fragment(&self) -> String {
         format!("#scenario={}", self.id)
     }
 
-    /// The scenario with this id.
+    /// Looks up a scenario by its id.
     pub fn named(id: &str) -> Option<&'static Scenario> {
         SCENARIOS.iter().find(|scenario| scenario.id == id)
     }
@@ -92,7 +90,7 @@ mod tests {
     use crate::sim::event::{Event, Trigger};
     use crate::sim::statement::Statement;
 
-    /// Writes down who was elected and what was noted, in order.
+    /// Records the elected leaders and the notes, in order.
     #[derive(Default)]
     struct Diary {
         elected: Vec<String>,
@@ -123,7 +121,7 @@ mod tests {
         diary
     }
 
-    /// Each script expects what its notes say, right behind them.
+    /// In each script, a note's claim is checked by the expectations after it.
     #[test]
     fn every_scenario_plays_as_its_notes_say() {
         for scenario in SCENARIOS {

@@ -1,4 +1,4 @@
-//! Where runs are kept: the browser's local storage, one item for each, and the name of the open one.
+//! Saves runs in local storage, one item per run, and remembers which run is open.
 
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -12,26 +12,26 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::run::kept;
 use crate::ui::state::run::runs::{Change, Runs, Shelved, mark};
 
-/// What stands before a run's name.
+/// Prefix of a run's storage key.
 const RUN: &str = "run.";
 const OPEN: &str = "open";
-/// In a tab alone: the address, and the run that was open there.
+/// Session storage key for this tab's URL fragment and open run.
 const HERE: &str = "here";
 
-/// All runs that are kept.
+/// Lists the saved runs.
 pub fn all() -> Vec<Shelved> {
     let runs = storage::all(RUN).into_iter();
     runs.map(|(name, text)| Shelved { name, size: text.len(), modified: kept::is_modified(&text) }).collect()
 }
 
-/// The run that was open when the page was left.
+/// Returns the name and text of the run that was last open in any tab.
 pub fn left_open() -> Option<(String, String)> {
     let name = storage::get(OPEN)?;
     let text = fetch(&name)?;
     Some((name, text))
 }
 
-/// The run that was open when the page was left in this tab, at this address.
+/// Returns the name and text of the run that was last open in this tab, unless the URL fragment has changed.
 pub fn left_here() -> Option<(String, String)> {
     let left = storage::get_here(HERE)?;
     let (address, name) = left.split_once('\n')?;
@@ -53,18 +53,18 @@ fn fetch(name: &str) -> Option<String> {
     storage::get(&format!("{RUN}{name}")).filter(|text| !text.is_empty())
 }
 
-/// Keeps a run that was just left under its name.
+/// Saves a run that the user has just closed.
 pub(crate) fn keep_text(name: &str, text: &str, model: &Model, send: &Callback<Msg>) {
     send.emit(Msg::Runs(Change::Kept(put(name, text, model))));
 }
 
-/// Brings a run that is kept.
+/// Loads and opens a saved run.
 pub(crate) fn bring(name: String, send: &Callback<Msg>) {
     let text = fetch(&name).ok_or_else(|| "it is not there any more".to_string());
     send.emit(Msg::Runs(Change::Opened { name, text }));
 }
 
-/// Lets the reader choose a file, and opens it.
+/// Asks the user for a file and opens it.
 pub(crate) fn choose_and_open(send: Callback<Msg>) {
     spawn_local(async move {
         match picker::open().await {
@@ -74,7 +74,7 @@ pub(crate) fn choose_and_open(send: Callback<Msg>) {
     });
 }
 
-/// Saves the open run where the reader wants it.
+/// Saves the open run to a file that the user chooses.
 pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
     let (name, text) = (files::file_name(&format!("{}.raft", model.runs.name)), kept::write(model));
     spawn_local(async move {
@@ -87,21 +87,21 @@ pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
     });
 }
 
-/// Hands the clients' history of the open run over as a file.
+/// Downloads the open run's client history as JSON.
 pub(crate) fn export_history(model: &Model) {
     let history = model.player.watched().witness.history();
     let text = history::write([(Some(model.runs.name.as_str()), history)]);
     files::hand_over(&format!("{} history.json", model.runs.name), &text);
 }
 
-/// Keeps the open run under its new name, and then no longer under the old one.
+/// Saves the open run under its new name and, if that succeeds, deletes the old copy.
 pub(crate) fn rename(old: &str, model: &Model, send: &Callback<Msg>) {
     if keep_and_tell(model, send) {
         forget(old, send);
     }
 }
 
-/// Keeps a run no longer.
+/// Deletes a saved run.
 pub(crate) fn forget(name: &str, send: &Callback<Msg>) {
     if !may_remember() {
         return;
@@ -110,7 +110,7 @@ pub(crate) fn forget(name: &str, send: &Callback<Msg>) {
     send.emit(Msg::Runs(Change::Kept(Ok(all()))));
 }
 
-/// Keeps the open run, and tells the model; whether it could be kept.
+/// Saves the open run and sends the result to the model. Returns whether it succeeded.
 pub(crate) fn keep_and_tell(model: &Model, send: &Callback<Msg>) -> bool {
     let kept = keep(model);
     if let Ok((_, name)) = &kept
@@ -123,13 +123,13 @@ pub(crate) fn keep_and_tell(model: &Model, send: &Callback<Msg>) -> bool {
     could
 }
 
-/// Keeps the open run, and tells what is kept then and under which name it is.
+/// Saves the open run. Returns all saved runs and the name that was used.
 fn keep(model: &Model) -> Result<(Vec<Shelved>, String), String> {
     let runs = Runs { kept: all(), ..model.runs.clone() };
     let (name, text) = (runs.place(fetch(&runs.name).as_deref()), kept::write(model));
     let kept = put(&name, &text, model)?;
     model.runs.seen.set(Some(mark(&text)));
-    // It is a few bytes, and without it the page begins with a fresh run.
+    // A failure is harmless: the page then starts with a new run next time.
     storage::set(OPEN, &name);
     storage::set_here(HERE, &format!("{}\n{name}", fragment()));
     Ok((kept, name))
@@ -152,7 +152,7 @@ fn put(name: &str, text: &str, model: &Model) -> Result<Vec<Shelved>, String> {
     })
 }
 
-/// Reads a file, and tells what is in it.
+/// Reads a file and opens it as a run.
 pub fn import(file: File, send: Callback<Msg>) {
     let name = file.name();
     spawn_local(async move {

@@ -13,7 +13,6 @@ use crate::ui::view::button::button;
 /// A sentence with more characters is set in smaller type, so that it fits into the same space.
 const MAX_LARGE_LENGTH: usize = 66;
 
-/// What the caption shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The sentence about the latest event.
@@ -26,7 +25,6 @@ pub struct Props {
     pub troubled: bool,
     /// Whether time runs. Screen readers aren't told of every sentence then.
     pub playing: bool,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 

@@ -1,6 +1,6 @@
-//! The console: what was said, what came of it, and the line to say more.
+//! The console: the transcript and the command line.
 //!
-//! A click anywhere else prints the statement it said here, so that clicking and typing are one language.
+//! Every click that changes the cluster prints its statement here, so anything clicked can also be typed.
 
 pub mod line;
 
@@ -17,12 +17,9 @@ use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
 use crate::ui::view::console::line::CommandLine;
 
-/// What the console shows.
 #[derive(Properties)]
 pub struct Props {
-    /// What was said.
     pub talk: Rc<Talk>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
@@ -32,7 +29,6 @@ impl PartialEq for Props {
     }
 }
 
-/// The console.
 #[component]
 pub fn Console(props: &Props) -> Html {
     let Props { talk, send } = props;
@@ -51,7 +47,7 @@ pub fn Console(props: &Props) -> Html {
     }
 }
 
-/// What can be done with all that was said.
+/// Renders the console's toolbar.
 fn tools(talk: &Talk, send: &Callback<Msg>) -> Html {
     let tool = |word: &'static str, title: &'static str, edit: Edit, disabled: bool| {
         let press = send.reform(move |_: MouseEvent| Msg::Edit(edit.clone()));
@@ -95,7 +91,7 @@ fn shown(number: usize, line: &Line) -> Html {
             <p key={number} class={classes!("error", undone)} data-later={later}>{ sentence(text) }</p>
         },
         Words::Help(text) => {
-            // As long as it is, nobody wants to hear all of it at once.
+            // Help is long, so screen readers only announce that it has appeared.
             html! {
                 <key={number}>
                     <p class="out-of-sight">{ "Help stands in the console." }</p>
@@ -109,12 +105,12 @@ fn shown(number: usize, line: &Line) -> Html {
     }
 }
 
-/// A typed line, with carets under what was not understood.
+/// Renders a typed line, with carets under its error.
 fn typed(text: &str, fault: Option<Fault>) -> Html {
     let Some(Fault { column, length }) = fault else { return html! { <>{ text }</> } };
     let part = |from: usize, most: usize| text.chars().skip(from).take(most).collect::<String>();
     let wrong = part(column - 1, length);
-    // At the end of the line something is missing.
+    // If something is missing at the end of the line, mark a space.
     let wrong = if wrong.trim().is_empty() { "\u{a0}".into() } else { wrong };
     let carets = "^".repeat(wrong.chars().count());
     html! {
@@ -122,7 +118,7 @@ fn typed(text: &str, fault: Option<Fault>) -> Html {
     }
 }
 
-/// A sentence with `code` in it.
+/// Renders a sentence with the parts in backticks in bold.
 pub fn sentence(text: &str) -> Html {
     let part = |(place, part): (usize, &str)| match place % 2 {
         0 => html! { <>{ part }</> },
@@ -131,7 +127,7 @@ pub fn sentence(text: &str) -> Html {
     html! { <>{ for text.split('`').enumerate().map(part) }</> }
 }
 
-/// A line of help. What the terminal sets in two columns stands here one below the other, for want of room.
+/// Renders a line of help. The terminal's two columns are stacked, because the panel is narrow.
 fn help_line((number, line): (usize, &str)) -> Html {
     match line.trim().split_once("  ") {
         Some((term, rest)) => {

@@ -1,5 +1,4 @@
-//! What lies over everything: all keys, how the page looks, the runs, the palette. A native dialog: Escape closes it, the focus stays inside and
-//! comes back.
+//! The modal dialogs. They use a native `<dialog>`, which handles Escape and traps and restores the focus.
 
 use std::rc::Rc;
 
@@ -23,24 +22,20 @@ use crate::ui::view::{
     about, beside, branches, header, health, look, runs, save_picture, scenarios, share, why,
 };
 
-/// What is open.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Which dialog.
     pub open: Option<Dialog>,
-    /// The runs that are kept.
+    /// The saved runs.
     pub runs: Runs,
-    /// Everything that can be done.
     pub palette: Rc<Palette>,
-    /// How the page looks.
+    /// The user's preferences.
     pub look: Look,
-    /// What this run could have been.
     pub branches: Branches,
     /// Two runs that are compared.
     pub beside: Option<Rc<Beside>>,
     /// Why two runs could not be compared.
     pub said: String,
-    /// The address of the run.
+    /// The state of the Share dialog.
     pub sharing: Sharing,
     /// Whether a lesson, a challenge or a scenario is open.
     pub in_lesson: bool,
@@ -50,11 +45,10 @@ pub struct Props {
     /// The short answer to *Why?*; `None` in other dialogs.
     #[prop_or_default]
     pub reason: Option<Reason>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The dialogs, one at a time.
+/// Shows the open dialog, if there is one.
 #[component]
 pub fn Dialogs(props: &Props) -> Html {
     let node = use_node_ref();
@@ -65,7 +59,7 @@ pub fn Dialogs(props: &Props) -> Html {
         if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
             match open {
                 Some(_) if !dialog.open() => drop(dialog.show_modal()),
-                // One dialog led to another, and only opening moves the focus to its first field.
+                // Reopen when switching dialogs, because only opening focuses the first field.
                 Some(_) => {
                     dialog.close();
                     drop(dialog.show_modal());
@@ -75,7 +69,7 @@ pub fn Dialogs(props: &Props) -> Html {
             }
         }
     });
-    // The browser tells of it later: by then another dialog may be open, or about to be.
+    // The `close` event is asynchronous, so another dialog may be open by then.
     let (dialog, send) = (node.clone(), props.send.clone());
     let closed = Callback::from(move |_: Event| {
         if dialog.cast::<HtmlDialogElement>().is_some_and(|dialog| !dialog.open()) {
@@ -87,7 +81,7 @@ pub fn Dialogs(props: &Props) -> Html {
     }
 }
 
-/// A title, what the dialog is for, and the way out.
+/// Renders the open dialog's title, body and close button.
 fn content(props: &Props) -> Html {
     let send = &props.send;
     let Some(open) = props.open else { return html! { <div></div> } };
@@ -132,7 +126,7 @@ fn close(props: &Props, word: &'static str) -> Html {
 fn keys(props: &Props) -> Html {
     html! {
         <div key="keys">
-            // The way out stands at the end: with the focus there, one would begin to read there.
+            // Focus the heading. Otherwise the Close button would get the focus and scroll to the end.
             <h2 id="dialog-title" tabindex="-1" autofocus=true>{ "All keys" }</h2>
             <div class="all-keys">{ for Group::ALL.into_iter().map(keys_of) }</div>
             <div class="row last">

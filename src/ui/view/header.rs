@@ -12,10 +12,8 @@ use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::{button, icon_button, sends};
 use crate::words;
 
-/// What the header shows.
 #[derive(Properties)]
 pub struct Props {
-    /// The moment that is shown.
     pub moment: Moment,
     /// The name of the run.
     pub run: String,
@@ -26,7 +24,6 @@ pub struct Props {
     /// Whether the name of the run is hidden, because it would mean nothing to a newcomer.
     #[prop_or_default]
     pub plain: bool,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 

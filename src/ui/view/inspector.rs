@@ -1,4 +1,4 @@
-//! The inspector: everything about what is selected, under Figure 2's own headings.
+//! The inspector, which shows the details of the selected item under the headings of Figure 2.
 
 pub(crate) mod annotated;
 pub(crate) mod entry;
@@ -22,28 +22,23 @@ use crate::ui::state::types::panes::Pane;
 use crate::ui::view::clients::inspected;
 use crate::ui::view::why;
 
-/// What the inspector shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment.
     pub moment: Moment,
-    /// What clients' operations went through.
+    /// The steps of each client operation.
     pub trails: trail::Shared,
-    /// What is selected.
     pub selection: Option<Selection>,
-    /// What was asked about, and the answer.
+    /// The current "Why?" question and its answer.
     #[prop_or_default]
     pub asked: Option<Rc<Asked>>,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// The inspector.
 #[component]
 pub fn Inspector(props: &Props) -> Html {
     let close = props.send.reform(|_: MouseEvent| Msg::Close(Pane::Inspector));
     let node = use_node_ref();
-    // Of something else one reads the beginning.
+    // Scroll to the top when the selection changes.
     let scrolled = node.clone();
     use_effect_with(props.selection, move |_| {
         scrolled.cast::<Element>().iter().for_each(|scrolled| scrolled.set_scroll_top(0));

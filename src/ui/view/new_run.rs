@@ -1,4 +1,4 @@
-//! The dialog that begins a run: a cluster as one likes it, or a situation that was made ready.
+//! The New run dialog: a custom cluster or a prepared situation.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -12,14 +12,12 @@ use crate::ui::state::run::runs::Change;
 
 const CLIENTS: [u16; 5] = [0, 1, 2, 3, 5];
 
-/// What the dialog does.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// What is in the dialog.
+/// The dialog's content.
 #[component]
 pub fn NewRun(props: &Props) -> Html {
     let plan = use_state(Plan::default);

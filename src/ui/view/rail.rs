@@ -38,16 +38,14 @@ const GROUPS: [(&str, &[Tab]); 4] = [
     ("Measure", &[Tab::Figures, Tab::Clients]),
 ];
 
-/// What the rail shows.
 #[derive(Properties)]
 pub struct Props {
     /// The open tab.
     pub tab: Tab,
-    /// The moment.
     pub moment: Moment,
-    /// What clients' operations went through.
+    /// The steps of each client operation.
     pub trails: trail::Shared,
-    /// Four ways to read, compared.
+    /// The comparison of the four read modes.
     pub comparison: Rc<Comparison>,
     /// The search for a run that breaks a rule.
     pub searching: Rc<Searching>,
@@ -55,15 +53,14 @@ pub struct Props {
     pub listing: Rc<Listing>,
     /// Lessons and challenges.
     pub learning: Rc<Learning>,
-    /// Lessons in the making.
+    /// Draft lessons that are being previewed.
     pub drafts: Option<Rc<Drafts>>,
-    /// Whether a stretch of the run is being shown.
+    /// Whether a lesson is playing a part of the run.
     pub showing: bool,
-    /// What was said.
+    /// The console's state.
     pub talk: Rc<Talk>,
     /// What an assignment locks.
     pub locks: Locks,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
@@ -123,7 +120,7 @@ pub fn Rail(props: &Props) -> Html {
     }
 }
 
-/// What an assignment locks is seen, and takes no press.
+/// Disables a panel that an assignment locks, and shows why.
 fn locked(props: &Props, panel: Html) -> Html {
     let needs = match props.tab {
         Tab::Settings | Tab::Rules => Some(Lock::Settings),
@@ -175,7 +172,7 @@ fn name_of(tab: Tab) -> &'static str {
     }
 }
 
-/// Arrows walk from tab to tab, as tabs do everywhere; the one that gets the focus is opened.
+/// Moves between tabs with the arrow keys, Home and End, and opens the focused tab.
 fn walk(event: KeyboardEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let neighbour = target.and_then(|tab| match &*event.key() {

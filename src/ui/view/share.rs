@@ -1,4 +1,4 @@
-//! The dialog in which a run is sent: an address that holds all of it, how it opens, and a file for what is too long.
+//! The Share dialog: a link that contains the run, its options, and a file download for long runs.
 
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::ui::state::run::sharing::{Choice, Share, Sharing};
 use crate::ui::view::header::modified_tag;
 use crate::words;
 
-/// What is in the dialog.
+/// Renders the dialog's content.
 pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
     let whole = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     let page = embed::page_of(&whole);
@@ -54,7 +54,7 @@ fn what(sharing: &Sharing) -> &'static str {
     }
 }
 
-/// What to compare when two machines are to show the same.
+/// Renders the digest, with which users can check that two machines show the same state.
 fn digest(sharing: &Sharing) -> Html {
     let Some((digest, moment)) = sharing.digest else { return Html::default() };
     html! {
@@ -64,7 +64,7 @@ fn digest(sharing: &Sharing) -> Html {
     }
 }
 
-/// In a lesson there are two things to send.
+/// Renders the choice between linking to the lesson and to the run.
 fn leads_to(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let choice = |(of_lesson, word): (bool, &'static str)| {
         let choose = send.reform(move |_: Event| Msg::Share(Share::OfLesson(of_lesson)));
@@ -78,7 +78,7 @@ fn leads_to(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What the reader of the link is not to touch.
+/// Renders the checkboxes for an assignment's locks.
 fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let lock = |lock: Lock| {
         let switch = send.reform(move |_: Event| Msg::Share(Share::Lock(lock)));
@@ -93,7 +93,7 @@ fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The element with which another page, or a slide, shows the same.
+/// Renders the `<iframe>` snippet and its size options.
 fn snippet(sharing: &Sharing, page: &str, send: &Callback<Msg>) -> Html {
     let text = embed::snippet(page, &sharing.fragment, embed::SIZES[sharing.size]);
     let copy = send.reform(|_: MouseEvent| Msg::Share(Share::CopySnippet));

@@ -1,4 +1,4 @@
-//! The transport: to and fro in time, how fast, what time it is; and what one does to the whole cluster.
+//! The playback controls: play, step, speed and clock, and the buttons for branches and writing.
 
 pub mod reels;
 
@@ -17,12 +17,10 @@ use crate::ui::state::time::playback::{Pace, STOPS};
 use crate::ui::view::button::{button, icon_button, sends};
 use crate::ui::view::transport::reels::Clock;
 
-/// What the buttons for time show.
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// Whether time moves.
     pub playing: bool,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
@@ -47,7 +45,7 @@ pub fn Travel(props: &Props) -> Html {
     }
 }
 
-/// The button that goes to the nearest turning point on one side.
+/// Renders the button that seeks to the next or previous turning point.
 pub fn turn(direction: Direction, send: &Callback<Msg>) -> Html {
     let (icon, word) = match direction {
         Direction::Back => (icons::previous_turn(), "Previous turning point"),
@@ -77,7 +75,7 @@ fn slowed(times: u32) -> String {
     }
 }
 
-/// The clock: what time it is, and how fast it passes.
+/// Renders the clock, the speed slider and the current pace.
 pub fn passing(now: Time, pace: Pace, stop: usize, send: &Callback<Msg>) -> Html {
     html! {
         <>
@@ -98,14 +96,12 @@ fn describe_pace(pace: Pace, stop: usize) -> String {
     }
 }
 
-/// What the buttons for the whole cluster show.
 #[derive(Properties, PartialEq)]
 pub struct ActionProps {
-    /// What `SET x …` says.
+    /// The request that the `SET x …` button sends.
     pub next_set: NextSet,
     /// The branch that is open.
     pub branch: AttrValue,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 

@@ -1,5 +1,5 @@
-//! Why? On top of the inspector: what is asked about in one sentence, the events that led to it, each a way to its
-//! moment, the rule that decided it, and what would be without that rule.
+//! The answer to "Why?" at the top of the inspector: a summary, the events that caused it, and the rule that
+//! decided it.
 
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ use crate::ui::view::console;
 use crate::why::{Step, Subject, code};
 use crate::words;
 
-/// The answer, or the button that asks for it.
+/// Renders the answer, or the button that asks for it.
 pub fn view(asked: Option<&Asked>, selected: bool, cluster: &Cluster, send: &Callback<Msg>) -> Html {
     match asked {
         Some(asked) => answer(asked, cluster, send),
@@ -80,7 +80,7 @@ fn explained(Reason { cause, follows, helps, remedy }: &Reason, send: &Callback<
     }
 }
 
-/// Events, each a way to its moment.
+/// Renders a list of events, each with a button that seeks to it.
 fn list(
     heading: &'static str,
     steps: &[Step],
@@ -116,7 +116,7 @@ fn list(
     }
 }
 
-/// What else the event brought: one sentence is on top already.
+/// Renders all effects of the event, if there are more than the summary shows.
 fn at_once(news: &[String]) -> Html {
     if news.len() < 2 {
         return html! {};
@@ -158,7 +158,7 @@ fn sentence(text: &str) -> String {
     format!("{text}.")
 }
 
-/// What goes wrong without a rule.
+/// Describes what a rule protects, or what goes wrong without it.
 pub fn protects(rule: Rule) -> String {
     let Some(breaks) = rule.info().breaks else { return "It cannot be switched off.".into() };
     match Invariant::named(breaks) {
@@ -184,7 +184,7 @@ fn what_if_not(rule: Rule, cluster: &Cluster, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// A small button that asks about one value.
+/// Renders the small "?" button next to a value.
 pub fn small(subject: Subject, what: &str, send: &Callback<Msg>) -> Html {
     html! {
         <button class="why-small" aria-label={format!("Why is {what} so?")} title="Why?" onclick={wish(send, Wish::Of(subject))}>{ "?" }</button>

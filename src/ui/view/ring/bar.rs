@@ -1,5 +1,5 @@
-//! One row under the picture with what can be done to what is chosen: for a projector and an embedded page, which
-//! have no inspector beside the stage, and anywhere while servers are being put into groups.
+//! The action bar under the ring. It replaces the inspector in the presenter view and in embeds, and has the
+//! buttons for grouping servers.
 
 use yew::prelude::*;
 
@@ -14,18 +14,17 @@ use crate::ui::view::ring::Props;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::Scene;
 
-/// What the bar does.
+/// An action of one of the bar's controls.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Deed {
-    /// Say this.
+    /// Runs a statement.
     Say(Statement),
-    /// Choose this.
     Select(Selection),
-    /// Begin or stop to put servers into groups.
+    /// Starts or stops grouping servers for a partition.
     Part(bool),
 }
 
-/// The bar.
+/// Renders the bar.
 pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, deed: &Callback<Deed>) -> Html {
     let selection = props.selection;
     if let Some(groups) = groups {
@@ -43,7 +42,7 @@ pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, deed: &Callbac
     }
 }
 
-/// What can be done to what is chosen.
+/// Renders the buttons for the selected item.
 pub fn chosen(scene: &Scene, selection: Option<Selection>, deed: &Callback<Deed>) -> Html {
     match selection {
         Some(Selection::Server(id) | Selection::Entry(id, _)) => server(scene, id, deed),
@@ -96,7 +95,7 @@ fn server(scene: &Scene, id: ServerId, deed: &Callback<Deed>) -> Html {
     }
 }
 
-/// Its links, to be chosen without having to hit a line.
+/// Renders a drop-down list of a server's links, which is easier to use than clicking a line.
 fn links_of(scene: &Scene, id: ServerId, deed: &Callback<Deed>) -> Html {
     let ids: Vec<ServerId> = scene.server_ids().into_iter().filter(|other| *other != id).collect();
     let choices = ids.clone();
