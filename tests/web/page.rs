@@ -35,6 +35,10 @@ impl Page {
         let handle = yew::Renderer::<App>::with_root(root.clone().into()).render();
         let page = Page { root, handle };
         page.drawn().await;
+        for button in page.all(".dock [aria-pressed=false]") {
+            button.unchecked_ref::<HtmlElement>().click();
+            page.drawn().await;
+        }
         page.press("Escape").await;
         if page.text(".transport .play").contains("Pause") {
             page.press(" ").await;
@@ -166,7 +170,8 @@ async fn modified_raft_is_marked_on_the_page_and_in_the_window() {
     let page = Page::new().await;
     assert_eq!((document().title(), page.all(".is-modified").len()), ("Raftarium".to_string(), 0));
     page.type_in("break commit-own-term").await;
-    assert_eq!(page.text(".top .modified"), "Modified Raft without commit-own-term");
+    assert_eq!(page.text(".health .modified"), "Modified Raft without commit-own-term");
+    assert_eq!(page.text(".app").to_lowercase().matches("modified raft").count(), 1);
     assert_eq!(
         (document().title(), page.all(".is-modified").len()),
         ("Modified Raft · Raftarium".to_string(), 1)
@@ -220,11 +225,11 @@ async fn a_run_survives_a_reload() {
     page.type_in("run 2s").await;
     page.press("x").await;
     page.type_in("kill S2").await;
-    let (clock, state) = (page.text(".clock"), page.text(".scenario"));
+    let (clock, state) = (page.text(".clock"), page.text(".health"));
     page.leave();
 
     let page = Page::open().await;
-    assert_eq!((page.text(".clock"), page.text(".scenario")), (clock, state));
+    assert_eq!((page.text(".clock"), page.text(".health")), (clock, state));
     assert_eq!(page.text(".run-name span"), "Run 1");
     assert!(page.all(".output .clicked").len() >= 3);
     page.leave();
@@ -243,5 +248,14 @@ async fn a_kept_run_that_cannot_be_read_is_told_and_stays() {
     assert_eq!(kept.as_deref(), Some("\u{0}not a run"));
     let mut names = (0..LocalStorage::length()).filter_map(|place| storage.key(place).ok().flatten());
     assert!(names.any(|name| name.starts_with("raftarium:/") && name.ends_with(":run.Run 1")));
+    page.leave();
+}
+
+#[wasm_bindgen_test]
+async fn the_sentence_has_a_time_only_while_the_clock_stands() {
+    let page = Page::new().await;
+    assert_eq!(page.text(".caption time"), page.text(".clock"));
+    page.press(" ").await;
+    assert_eq!(page.text(".caption time"), "");
     page.leave();
 }

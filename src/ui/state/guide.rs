@@ -28,6 +28,7 @@ pub(crate) fn act(model: &mut Model, action: Action) {
     for statement in story::offer(&model.frame.cluster, action).statements {
         say(model, statement);
     }
+    model.guide.echo = None;
     // A lesson decides itself how time runs, and counts every statement.
     if model.learning.link.is_none() {
         (model.playback.playing, model.guide.shortens_waits) = (true, true);
@@ -42,6 +43,7 @@ pub(crate) fn act(model: &mut Model, action: Action) {
 pub(crate) fn note(model: &mut Model, statement: &Statement) {
     model.guide.tried.note(statement);
     model.guide.shortens_waits = false;
+    model.guide.echo = model.player.events().last().map(|event| event.id);
     model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
 }
 
@@ -137,8 +139,9 @@ pub(crate) fn sync(model: &mut Model) {
 pub(crate) fn shows_headline(model: &Model) -> bool {
     let told = &model.reading.told;
     let is_remark = told.at.is_some() && told.event.is_none();
+    let is_echo = told.event.is_some() && told.event == model.guide.echo;
     let is_alarm = told.broken && model.guide.watched().is_none();
     // The sentence about an event might answer a lesson's question.
     (model.learning.is_asking() && !is_remark)
-        || !(model.is_workbench() || model.guide.shows_events || is_remark || is_alarm)
+        || !(model.is_workbench() || model.guide.shows_events || is_remark || is_echo || is_alarm)
 }

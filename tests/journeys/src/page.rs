@@ -233,8 +233,30 @@ impl Page {
         }
     }
 
-    /// Types a line into the console.
+    /// Opens panes by the names on their buttons, unless they are open.
+    pub async fn open_panes(&self, names: &[&str]) {
+        let open = "const button = [...document.querySelectorAll('.dock button')].find(e => e.textContent === arguments[0]);
+            if (button?.ariaPressed === 'false') button.click();
+            return Boolean(button)";
+        for name in names {
+            self.see(name, async |page| page.ask::<bool>(open, vec![json!(name)]).await.then_some(())).await;
+            let is_open = format!(".has-{}", name.to_lowercase());
+            self.see(&is_open, async |page| (page.count(&is_open).await == 1).then_some(())).await;
+        }
+    }
+
+    /// Waits until the page shows this text.
+    pub async fn see_text(&self, text: &str) {
+        self.see(text, async |page| page.text().await.contains(text).then_some(())).await;
+    }
+
+    /// Types a line into the console, which is opened if no command line is there.
     pub async fn say(&self, line: &str) {
+        if self.count("#command").await == 0 {
+            self.key("/").await;
+            self.see("the command line", async |page| (page.count("#command").await == 1).then_some(()))
+                .await;
+        }
         let input = self.client.find(Locator::Css("[aria-label=Command]")).await;
         let typed = input.expect("there is a command line").send_keys(line).await;
         typed.expect("it takes keys");
@@ -264,7 +286,8 @@ impl Page {
 
     /// Clicks the button of that name.
     pub async fn press(&self, name: &str) {
-        let button = format!("//button[normalize-space(.)='{name}' or @aria-label='{name}']");
+        let button =
+            format!("//button[normalize-space(.)='{name}' or @aria-label='{name}' or .//b='{name}']");
         self.click(Locator::XPath(&button)).await;
     }
 

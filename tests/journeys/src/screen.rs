@@ -63,11 +63,14 @@ impl Page {
         self.go(beside.expect("an address").as_str()).await;
         let _: Value = self.ask("localStorage.clear()", vec![]).await;
         self.go(&address).await;
-        self.see("the page", async |page| (page.servers().await.len() == 5).then_some(())).await;
+        self.see("the page", async |page| (page.count(".run-name").await == 1).then_some(())).await;
     }
 
     /// Opens the recorded run, and waits until nothing moves any more.
     pub async fn open_run(&self, screen: &Screen) {
+        if !screen.phone {
+            self.open_panes(&["Console", "History", "Inspector", "Legend"]).await;
+        }
         self.open_file(&recorded(), screen).await;
     }
 

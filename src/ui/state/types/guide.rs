@@ -1,6 +1,7 @@
 //! What the page knows about a visitor's first steps.
 
 use crate::examples::scenarios::Scenario;
+use crate::sim::event::EventId;
 use crate::story::{Reason, Tried};
 
 /// The state behind the three buttons, the scenarios and the suggestions.
@@ -15,6 +16,8 @@ pub(crate) struct Guide {
     pub shortens_waits: bool,
     /// Whether the visitor steps through time, so that the sentence on top describes single events.
     pub shows_events: bool,
+    /// The event of the latest statement, unless one of the three buttons caused it. The sentence on top confirms it.
+    pub echo: Option<EventId>,
     /// The scenario that the address names.
     pub scenario: Option<OpenScenario>,
     /// The short answer to *Why?*, while it is shown.

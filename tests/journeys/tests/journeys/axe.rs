@@ -20,8 +20,12 @@ const SIDE: &str = ".side";
 const DIALOG: &str = "dialog[open]";
 
 /// How many tabs there are, and what the n-th is called once it is open.
-const TAB: &str = "const tab = [...document.querySelectorAll('[role=tab]')].filter(tab => tab.checkVisibility())[arguments[0]];
-    tab?.click(); return tab?.innerText ?? null";
+const TAB: &str = "window.opened ??= new Set();
+    const isNew = tab => tab.checkVisibility() && !opened.has(tab.textContent);
+    const first = selector => [...document.querySelectorAll(selector)].find(isNew);
+    const tab = first('.subtabs [aria-pressed=false]') ?? first('[role=tab]');
+    opened.add(tab?.textContent).add(document.querySelector('.subtabs [aria-pressed=true]')?.textContent);
+    tab?.click(); return tab?.textContent ?? null";
 const PHONE_TAB: &str = "const tab = document.querySelectorAll('.phone-tabs button')[arguments[0]];
     tab?.click(); return tab?.innerText ?? null";
 
@@ -53,9 +57,10 @@ fn none(against: Vec<String>) {
 
 async fn all_of(page: &Page, screen: &Screen) -> Vec<String> {
     page.open_on(screen, THEMES[0]).await;
-    page.open_run(screen).await;
     bring_axe(page).await;
-    let mut against = in_every_state(page, screen).await;
+    let mut against = on_the_first_screen(page, screen).await;
+    page.open_run(screen).await;
+    against.extend(in_every_state(page, screen).await);
     against.extend(with_two_futures(page, screen).await);
     against.extend(while_it_searches(page, screen).await);
     against.extend(in_a_lesson(page, screen).await);
@@ -63,9 +68,12 @@ async fn all_of(page: &Page, screen: &Screen) -> Vec<String> {
 }
 
 /// What lies over everything, by the words that find it in the palette.
-const DIALOGS: [&str; 7] = [
+const DIALOGS: [&str; 10] = [
+    "all scenarios",
+    "health term leader",
+    "why elections",
     "open a run or a file",
-    "look and keys",
+    "appearance and shortcuts",
     "new run of another size",
     "save a view as a picture",
     "branches of this run",
@@ -124,6 +132,19 @@ async fn for_other_eyes(page: &Page) -> Vec<String> {
     page.see("the marks", async |page| (page.count(".marks-page").await == 1).then_some(())).await;
     bring_axe(page).await;
     against.extend(look(page, "marks").await);
+    against
+}
+
+/// Checks the first screen, what to notice after an action, and a scenario.
+async fn on_the_first_screen(page: &Page, screen: &Screen) -> Vec<String> {
+    page.see_text("Healthy.").await;
+    page.press("Pause").await;
+    let mut against = look(page, &format!("{}, the first screen", screen.name)).await;
+    for button in ["One slow disk", "Split the network"] {
+        page.press(button).await;
+        page.press("Pause").await;
+        against.extend(look(page, &format!("{}, {button}", screen.name)).await);
+    }
     against
 }
 

@@ -37,6 +37,7 @@ fn what_an_earlier_release_stored_is_open_and_stays() {
         page.ask_and_wait::<bool>(STORE, vec![items.clone()]).await;
 
         page.go(&here).await;
+        page.open_panes(&["Console"]).await;
         page.see("the run that was left open", async |page| {
             page.console().await.contains("start S2").then_some(())
         })

@@ -6,6 +6,7 @@ mod broken;
 mod cluster;
 mod embed;
 mod files;
+mod first_visit;
 mod given;
 mod hands;
 mod hostile;

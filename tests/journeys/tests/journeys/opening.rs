@@ -32,6 +32,7 @@ const MEET: &str = "const box = element => element.getBoundingClientRect();
 fn a_run_goes_on_where_it_was_left() {
     journey("a run goes on", async |page: Page| {
         page.see("a leader", async |page| page.leader().await).await;
+        page.open_panes(&["History"]).await;
         page.say("SET x 1").await;
         // It is on its way for seconds, in which the page is busy.
         page.say("run 3600s").await;

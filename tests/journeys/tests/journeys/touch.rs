@@ -9,7 +9,7 @@ fn a_session_by_touch_on_a_phone() {
         let leader = page.see("a leader", async |page| page.leader().await).await;
         nothing_is_wider_than_the_phone(&page).await;
 
-        page.tap_button("SET x 1").await;
+        page.tap_button("Write x = 1").await;
         page.tap(&format!("document.querySelector('button[data-server={0}], [data-server={0}]')", leader.id))
             .await;
         page.see("the inspector", async |page| page.text().await.contains("currentTerm").then_some(())).await;
@@ -60,6 +60,7 @@ async fn a_command_is_tapped_together(page: &Page) {
 /// It is marked as such, and no server moves for that.
 async fn a_rule_is_switched_off(page: &Page) {
     const TOP: &str = "return document.querySelector('[data-server]').getBoundingClientRect().top";
+    page.tap_button("Change").await;
     page.tap_button("Rules").await;
     let before: f64 = page.ask(TOP, vec![]).await;
     page.tap("document.querySelector('#rule-one-vote-a-term')").await;
@@ -73,7 +74,8 @@ async fn a_rule_is_switched_off(page: &Page) {
 }
 
 async fn anything_is_found(page: &Page) {
-    page.tap_button("Do anything").await;
+    page.tap_button("Menu").await;
+    page.tap_button("Search").await;
     page.see("the palette", async |page| (page.focus().await == "Search all actions").then_some(())).await;
     page.type_text("isolate s2").await;
     page.tap_button("Isolate S2").await;

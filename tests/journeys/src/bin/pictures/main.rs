@@ -8,7 +8,7 @@ use std::path::Path;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use film::Film;
-use journeys::{Page, SCREENS, Screen, long_journey};
+use journeys::{Page, SCREENS, Screen, long_journey, recorded};
 use serde_json::{Value, json};
 
 /// The start, end and frame interval of each scene, in milliseconds of the run.
@@ -16,7 +16,7 @@ const SCENES: [(u32, u32, u32); 5] =
     [(151, 214, 3), (239, 312, 3), (320, 480, 20), (481, 572, 4), (580, 650, 5)];
 
 /// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
-const STAGE: Screen = Screen { name: "stage", size: (1100, 760), phone: false, present: false };
+const STAGE: Screen = Screen { name: "stage", size: (1100, 800), phone: false, present: false };
 const SMALLER: f64 = 0.75;
 
 /// Closes the script bar, which would only clutter the picture.
@@ -40,10 +40,14 @@ fn main() {
             let file = docs.join(format!("{}.png", screen.name));
             std::fs::write(file, page.picture().await).expect("docs/ can be written");
         }
+        page.open_on(&SCREENS[0], "light").await;
+        page.open_file(&recorded(), &SCREENS[0]).await;
+        std::fs::write(docs.join("stage.png"), page.picture().await).expect("docs/ can be written");
         page.open_on(&STAGE, "light").await;
         page.open_file(&docs.join("election.raft"), &STAGE).await;
         let _: Value = page.ask(CLOSE, vec![]).await;
-        page.key("\\").await; // both sides away
+        page.open_panes(&["History"]).await;
+        page.rest().await;
         let mut film = Film::default();
         for (from, to, step) in SCENES {
             for moment in (from..=to).step_by(step as usize) {
