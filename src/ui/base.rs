@@ -3,6 +3,7 @@
 pub mod clock;
 pub mod direction;
 pub mod ids;
+pub(crate) mod label;
 pub mod moment;
 pub(crate) mod seen;
 pub mod selection;

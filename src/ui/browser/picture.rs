@@ -8,10 +8,11 @@ use web_sys::{CssStyleDeclaration, Document, DomRect, Element, HtmlCanvasElement
 use crate::ui::state::picture::{Drawing, View, escaped};
 
 /// What paints a mark, and what it is if nobody says so.
-const PAINT: [(&str, &str); 11] = [
+const PAINT: [(&str, &str); 12] = [
     ("fill", "rgb(0, 0, 0)"),
     ("fill-opacity", "1"),
     ("stroke", "none"),
+    ("stroke-opacity", "1"),
     ("stroke-width", "1px"),
     ("stroke-dasharray", "none"),
     ("stroke-dashoffset", "0px"),

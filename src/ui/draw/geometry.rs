@@ -9,8 +9,11 @@
 pub mod bow;
 pub mod ellipse;
 pub mod lane;
+pub mod layout;
+pub mod rect;
 #[cfg(test)]
 mod tests;
+pub mod wall;
 
 use std::collections::BTreeMap;
 
@@ -118,7 +121,7 @@ const RADIUS: f64 = 31.0;
 /// have no words.
 const LOW: f64 = 230.0;
 /// How far the timer's ring lies outside of the disc, as a factor.
-pub const RING: f64 = 1.24;
+pub const RING: f64 = 1.2;
 /// A finger needs so much.
 pub const FINGER: f64 = 44.0;
 /// Narrower boxes have no room for names beside the discs, as a factor of the names' size.
@@ -127,7 +130,7 @@ const WIDE: f64 = 42.0;
 const BROAD: f64 = 1.4;
 /// Up to so many servers the roles are written out; of more than five, where discs shrink by no more than this for it.
 const FEW: usize = 7;
-const SMALLEST_WITH_ROLES: f64 = 0.75;
+const SMALLEST_WITH_ROLES: f64 = 0.65;
 /// A client's tag.
 pub const TAG: Size = Size { width: 34.0, height: 22.0 };
 
@@ -135,7 +138,7 @@ impl Scale {
     /// For this box and so many servers; a projector's is larger. Where many stand, discs shrink until all
     /// find room on the rim.
     pub fn of(size: Size, servers: usize, present: bool) -> Scale {
-        let sizes = || (0..=17).map(|step| 1.0 - f64::from(step) * 0.04);
+        let sizes = || (0..=19).map(|step| 1.0 - f64::from(step) * 0.04);
         let scale = |by: f64| Scale::shrunk(size, servers, present, by);
         let is_roomy = |scale: &Scale| ellipse::is_roomy(size, *scale, servers);
         let is_named =
@@ -143,20 +146,32 @@ impl Scale {
         let with_roles = sizes().take_while(|by| servers <= 5 || *by > SMALLEST_WITH_ROLES).map(scale);
         let without = || sizes().map(scale).map(|scale| Scale { roles: false, ..scale });
         let named = with_roles.filter(is_roomy).find(is_named);
-        named.or_else(|| without().find(is_roomy)).unwrap_or_else(|| scale(0.3))
+        named.or_else(|| without().find(is_roomy)).unwrap_or_else(|| Scale { roles: false, ..scale(0.2) })
     }
 
     fn shrunk(size: Size, servers: usize, present: bool, by: f64) -> Scale {
-        let (radius, font, small) = match (present, size.width < 500.0) {
-            (true, _) => (44.0, 19.0, 16.0),
-            (false, true) => (if size.height < LOW { 21.0 } else { 25.0 }, 13.0, 12.0),
-            (false, false) => (RADIUS, 15.0, 13.0),
+        let share = if present { 0.105 } else { 0.095 };
+        let radius = (size.height.min(size.width * 0.74) * share).clamp(21.0, 84.0) * by;
+        let min_font = match (present, size.width < 500.0) {
+            (_, true) => 13.0,
+            (true, false) => 20.0,
+            (false, false) => 14.0,
         };
+        let font = (radius * 0.36).max(min_font).round();
         let beside = size.width > (WIDE * font).max(BROAD * size.height);
         let roles = servers <= if beside { FEW } else { 5 };
-        let radius = radius * by;
-        let font = if by < 1.0 { small } else { font };
-        Scale { radius, font, k: radius / RADIUS, beside, roles }
+        Scale { radius, font, k: 1.0, beside, roles }.with_radius(radius)
+    }
+
+    /// Returns this scale for discs of another size. Lines grow more slowly than large discs do.
+    fn with_radius(self, radius: f64) -> Scale {
+        let ratio = radius / RADIUS;
+        Scale { radius, k: ratio.min(0.6 + 0.4 * ratio), ..self }
+    }
+
+    /// Returns how far the shaded floor of a group reaches from the centres of its servers.
+    pub(crate) fn floor_radius(self) -> f64 {
+        self.radius * RING + 8.0 * self.k
     }
 
     /// How far from its middle a message leaves somebody, or arrives.
@@ -178,7 +193,15 @@ impl Plan {
     pub fn new(size: Size, present: bool, servers: &[ServerId], clients: &[ClientId]) -> Plan {
         let scale = Scale::of(size, servers.len(), present);
         let places = ellipse::places(size, scale, servers.len());
-        let servers = servers.iter().copied().zip(places).collect();
+        Plan::with_places(size, scale, servers.iter().copied().zip(places).collect(), clients)
+    }
+
+    fn with_places(
+        size: Size,
+        scale: Scale,
+        servers: BTreeMap<ServerId, Place>,
+        clients: &[ClientId],
+    ) -> Plan {
         let worded = scale.beside || clients.len() <= 2 && size.height >= LOW;
         let client = |(i, id): (usize, &ClientId)| (*id, corner(size, scale, worded, i));
         let clients = clients.iter().enumerate().map(client).collect();

@@ -11,16 +11,13 @@ pub mod message;
 pub mod server;
 pub mod timer;
 pub mod votes;
+pub(crate) mod wall;
 
 use yew::prelude::*;
 
-use crate::raft::Term;
-use crate::ui::draw::geometry::{Anchor, Point};
+pub use crate::ui::base::term::hue;
 
-/// The class of a term's hue.
-pub fn hue(term: Term) -> &'static str {
-    ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5"][(term.0 % 6) as usize]
-}
+use crate::ui::draw::geometry::{Anchor, Point};
 
 /// A length for an attribute: two decimals are finer than any screen.
 pub fn px(length: f64) -> String {
@@ -84,6 +81,7 @@ pub const CROWN: &str = "M-9 0V-11L-4-6L0-13L4-6L9-11V0Z";
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::raft::Term;
 
     #[test]
     fn lengths_are_short() {

@@ -43,6 +43,8 @@ extern "C" {
     fn set_duration(this: &Times, milliseconds: f64);
     #[wasm_bindgen(method, setter)]
     fn set_iterations(this: &Times, times: f64);
+    #[wasm_bindgen(method, setter)]
+    fn set_fill(this: &Times, mode: &str);
 }
 
 /// The moment that is seen.
@@ -239,6 +241,8 @@ impl Mark {
         let frames = journey.frames(way / all);
         let times: Times = Object::new().unchecked_into();
         times.set_duration(all);
+        // The start may be a moment after this frame, which would otherwise show the end.
+        times.set_fill("backwards");
         times.set_iterations(if journey.again { f64::INFINITY } else { 1.0 });
         let animation = self.element.unchecked_ref::<Animatable>().animate(&frames, &times);
         animation.set_start_time(begin);

@@ -6,6 +6,8 @@ pub mod chart;
 pub mod charts;
 pub mod logs;
 pub mod palette;
+pub(crate) mod saved;
+pub mod sides;
 
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;

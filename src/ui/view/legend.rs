@@ -1,121 +1,153 @@
-//! What the marks in the ring mean, where the inspector has nothing else to show.
+//! The legend: the marks that are on the stage, in the colour of the latest term.
 //!
-//! The samples are no drawings of their own: in a small cluster one message of each kind is sent, and what
-//! was sent is drawn as it would be in flight.
+//! Messages come and go too fast to list them one by one, so a kind is listed while somebody is there who sends it.
 
-use std::rc::Rc;
-use std::sync::Arc;
-
-use gloo_events::EventListener;
-use web_sys::window;
 use yew::prelude::*;
 
+use crate::raft::log::Payload;
 use crate::raft::{ServerId, Term};
-use crate::recording::Player;
-use crate::script::{self, Line};
-use crate::sim::event::News;
-use crate::sim::packet::Packet;
-use crate::sim::statement::Setup;
+use crate::sim::cluster::Cluster;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::geometry::{Point, Scale};
-use crate::ui::draw::glyph::message::{hue_of, shape};
+use crate::ui::draw::glyph::hue;
+use crate::ui::draw::glyph::message::{heartbeat, parcel, receipt, reply, request};
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
-use crate::ui::draw::glyph::{hue, moved};
-use crate::ui::view::logs::legend_items;
-
-/// Each kind of message: the statement that sends one, and what it is called.
-const MESSAGES: &[(&str, &str)] = &[
-    ("send S1 -> S2 RequestVote term=1", "asks for a vote"),
-    ("send S2 -> S1 RequestVoteReply term=1 voteGranted=true", "gives its vote"),
-    ("send S1 -> S2 AppendEntries term=1 entries=1", "brings entries"),
-    ("send S2 -> S1 AppendEntriesReply term=1 success=true", "has stored them"),
-    ("send S1 -> S2 AppendEntries term=1", "heartbeat"),
-    ("send S2 -> S1 AppendEntriesReply term=1 success=false", "refuses"),
-    ("send S1 -> S2 InstallSnapshot term=1", "brings a snapshot"),
-    ("SET x 1", "a client's command"),
-];
+use crate::ui::state::picture::cells::{Sight, Stored, Table};
+use crate::ui::state::picture::sides::sides;
+use crate::ui::view::logs::row::crown;
+use crate::words;
 
 /// What the legend explains.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment on the stage.
+    /// The moment on the stage; `None` lists every mark.
     #[prop_or_default]
     pub moment: Option<Moment>,
+    /// Whether the stage uses everyday words.
+    #[prop_or_default]
+    pub plain: bool,
 }
 
-/// The legend of the ring, once the page is whole: it is a third of what is drawn, and a cluster moves earlier without.
+/// Something on the stage that needs explaining.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Topic {
+    Timer,
+    Leader,
+    Election,
+    Learner,
+    Paused,
+    Crashed,
+    Entries,
+    Noop,
+    Bookkeeping,
+    Conflict,
+    Snapshot,
+    Cut,
+    Wall,
+}
+
+/// Draws the legend.
 #[component]
-pub fn Legend(_props: &Props) -> Html {
-    let whole = use_state_eq(is_whole);
-    let set = whole.setter();
-    use_effect_with((), move |()| {
-        set.set(is_whole());
-        let hears = window().map(|window| EventListener::once(&window, "whole", move |_| set.set(true)));
-        move || drop(hears)
+pub fn Legend(Props { moment, plain }: &Props) -> Html {
+    let cluster = moment.as_ref().map(|moment| &moment.cluster);
+    let machines = cluster.iter().flat_map(|cluster| cluster.machines.values());
+    let term = machines.map(|machine| machine.disk.durable.current_term).max().unwrap_or(Term(1));
+    let list = use_memo((topics(cluster, *plain), *plain), |(topics, plain)| {
+        let items = topics.iter().flat_map(|topic| items(*topic, *plain));
+        items.map(|(sample, name)| html! { <li key={name}><span class="sample" aria-hidden="true">{ sample }</span>{ name }</li> }).collect::<Html>()
     });
-    if *whole {
-        html! { <Marks /> }
-    } else {
-        html! { <div></div> }
-    }
-}
-
-/// Whether all of the WebAssembly is there; `boot.js` notes and tells it.
-fn is_whole() -> bool {
-    let root = window().and_then(|window| window.document()?.document_element());
-    root.is_some_and(|root| root.has_attribute("data-whole"))
-}
-
-#[component]
-fn Marks() -> Html {
-    let samples = use_memo((), |()| samples());
     html! {
-        <>
-            <h3><span>{ "Servers, with their term" }</span></h3>
-            <ul class="marks">{ for servers().into_iter().map(server) }</ul>
-            <h3><span>{ "Messages: filled asks, hollow answers" }</span></h3>
-            <ul class="marks">{ for samples.iter().map(message) }</ul>
-            <h3><span>{ "Entries of the logs" }</span></h3>
-            <ul class="marks entries">{ legend_items() }</ul>
-            <p>{ "A colour is a term: of a server, of a message, of an entry." }</p>
-            <p><a href="#marks" target="_blank" rel="noopener">{ "All marks in all states" }</a></p>
-        </>
+        <section class={classes!("legend", hue(term))} aria-label="Legend">
+            <header><h2>{ "Legend" }</h2><a href="#marks" target="_blank" rel="noopener">{ "All marks" }</a></header>
+            <ul>{ (*list).clone() }</ul>
+            <p>{ format!("Each election starts a new term with its own colour. This is term {term}.") }</p>
+        </section>
     }
 }
 
-/// One packet for each kind of message, and its name.
-fn samples() -> Rc<Vec<(Arc<Packet>, &'static str)>> {
-    let setup = Setup { servers: 2, ..Setup::default() };
-    let sent = |(line, name): &(&str, &'static str)| {
-        let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { return None };
-        let mut player = Player::new(setup.clone()).ok()?;
-        player.act(statement).ok()?;
-        let frame = player.frame();
-        let sent = frame.event.as_ref()?.news.iter().find_map(|news| match news {
-            News::Sent(packet) => Some(packet.clone()),
-            _ => None,
-        });
-        Some((sent?, *name))
+fn topics(cluster: Option<&Cluster>, plain: bool) -> Vec<Topic> {
+    let has_role = |role| {
+        cluster.is_some_and(|cluster| cluster.machines.values().any(|machine| words::role(machine) == role))
     };
-    Rc::new(MESSAGES.iter().filter_map(sent).collect())
+    let rows = cluster.map(|cluster| Table::seen(cluster, Sight::end(8)).rows).unwrap_or_default();
+    let has_entry = |test: fn(&Stored) -> bool| {
+        rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.entry.as_ref()).any(test)
+    };
+    let is_split = cluster.is_some_and(|cluster| !sides(cluster).is_empty());
+    let all = [
+        (Topic::Timer, has_role("follower") || has_role("candidate")),
+        (Topic::Leader, has_role("leader")),
+        (Topic::Entries, has_entry(|_| true)),
+        (Topic::Noop, has_entry(|entry| entry.payload == Payload::Noop)),
+        (Topic::Bookkeeping, !plain && has_entry(|_| true)),
+        (Topic::Learner, has_role("learner")),
+        (Topic::Paused, has_role("paused")),
+        (Topic::Crashed, has_role("crashed")),
+        (Topic::Conflict, !plain && has_entry(|entry| entry.conflict)),
+        (Topic::Snapshot, rows.iter().any(|row| row.compacted.is_some())),
+        (Topic::Cut, !is_split && cluster.is_some_and(|cluster| cluster.network.any_cut())),
+        (Topic::Wall, is_split),
+        (Topic::Election, has_role("candidate") || has_role("pre-candidate")),
+    ];
+    all.into_iter().filter(|(_, is_shown)| *is_shown || cluster.is_none()).map(|(topic, _)| topic).collect()
 }
 
-fn message((packet, name): &(Arc<Packet>, &'static str)) -> Html {
-    html! {
-        <li key={*name}>
-            <svg class={classes!("ring", "mark-of", hue_of(packet))} width="34" height="30" aria-hidden="true">
-                <g transform="translate(17 15) scale(0.93)">{ shape(packet) }</g>
-            </svg>
-            { name }
-        </li>
+/// Returns a sample and a name for each mark of a topic.
+fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
+    let entry = |state: &'static str| html! { <span class={classes!("entry", state)}></span> };
+    let pointer = |class: &'static str| html! { <i {class}></i> };
+    let running = |role| server(role, StateMark::Running, None);
+    let votes = Votes { got: 1, needed: 2, voters: 3, pre: false };
+    match topic {
+        Topic::Timer => vec![
+            (running(RoleMark::Follower), "time until it asks for votes"),
+            (server(RoleMark::Follower, StateMark::Running, Some(0)), "writes to disk"),
+        ],
+        Topic::Leader => vec![
+            (running(RoleMark::Leader), "leader"),
+            (drawing(heartbeat()), "heartbeat"),
+            (drawing(parcel("x=1")), "sends data"),
+            (drawing(receipt(true)), "has it"),
+        ],
+        Topic::Election => vec![
+            (running(RoleMark::Candidate(votes)), "candidate"),
+            (drawing(request("vote?", None)), "asks for a vote"),
+            (drawing(reply("yes", None)), "gives its vote"),
+        ],
+        Topic::Learner => vec![(running(RoleMark::Learner), "learner, no vote")],
+        Topic::Paused => vec![(server(RoleMark::Follower, StateMark::Paused, None), "paused")],
+        Topic::Crashed => vec![(server(RoleMark::None, StateMark::Crashed, None), "crashed")],
+        Topic::Entries => {
+            vec![(entry("stored"), "stored, not saved yet"), (entry("committed"), "saved (committed)")]
+        }
+        Topic::Noop => vec![(
+            html! { <span class="entry">{ if plain { crown() } else { "∅".into() } }</span> },
+            "a leader’s first entry",
+        )],
+        Topic::Bookkeeping => vec![
+            (entry("applied"), "applied"),
+            (pointer("next"), "nextIndex"),
+            (pointer("match"), "matchIndex"),
+        ],
+        Topic::Conflict => vec![(entry("stored conflict"), "differs from the leader’s")],
+        Topic::Snapshot => vec![(entry("compacted"), "in a snapshot")],
+        Topic::Cut => vec![(
+            drawing(html! { <path class="ink-line" d="M-3-9V9M3-9V9" stroke-width="2.4" /> }),
+            "cut link",
+        )],
+        Topic::Wall => vec![(html! { <span class="bricks"></span> }, "no message gets through")],
     }
 }
 
-/// What a server can look like: the mark, how much of its timer is left, and what is said of it.
-fn servers() -> Vec<(ServerMark, Option<f64>, &'static str)> {
-    let mark = |role, state, writing| ServerMark {
+fn drawing(content: Html) -> Html {
+    html! { <svg class="ring mark-of" width="52" height="30"><g transform="translate(26 15) scale(0.93)">{ content }</g></svg> }
+}
+
+fn server(role: RoleMark, state: StateMark, writing: Option<usize>) -> Html {
+    let scale = Scale { radius: 11.5, font: 12.0, k: 0.55, beside: false, roles: false };
+    let mark = ServerMark {
         id: ServerId(1),
         term: Term(1),
         role,
@@ -126,37 +158,22 @@ fn servers() -> Vec<(ServerMark, Option<f64>, &'static str)> {
         writing,
         clock: None,
     };
-    let candidate = RoleMark::Candidate(Votes { got: 1, needed: 2, voters: 3, pre: false });
-    vec![
-        (mark(RoleMark::Leader, StateMark::Running, None), None, "leader"),
-        (mark(RoleMark::Follower, StateMark::Running, None), Some(0.6), "follower, its timer"),
-        (mark(candidate, StateMark::Running, None), Some(0.8), "candidate"),
-        (mark(RoleMark::Learner, StateMark::Running, None), None, "learner, no vote"),
-        (mark(RoleMark::Follower, StateMark::Running, Some(1)), Some(0.6), "waits for its disk"),
-        (mark(RoleMark::None, StateMark::Crashed, None), None, "crashed"),
-    ]
-}
-
-fn server((mark, left, name): (ServerMark, Option<f64>, &'static str)) -> Html {
-    let scale = Scale { radius: 12.0, font: 12.0, k: 12.0 / 26.0, beside: false, roles: false };
-    let at = Point { x: 17.0, y: 17.0 };
-    html! {
-        <li key={name}>
-            <svg class="ring mark-of" width="36" height="36" aria-hidden="true">
-                <g class="timers">{ left.map(|left| timer(at, scale, left, false)).unwrap_or_default() }</g>
-                <g class={classes!("server", hue(mark.term))} transform={moved(at)}>{ disc(&mark, scale, false) }</g>
-            </svg>
-            { name }
-        </li>
-    }
+    let timer = (role == RoleMark::Follower).then(|| timer(Point::default(), scale, 0.6, false));
+    drawing(
+        html! { <><g class="timers">{ for timer }</g><g class="server">{ disc(&mark, scale, false) }</g></> },
+    )
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ui::state::picture::cells::tests::cluster;
 
     #[test]
-    fn every_sample_can_be_sent() {
-        assert_eq!(samples().len(), MESSAGES.len());
+    fn only_marks_on_the_stage_are_listed() {
+        let listed = |lines| topics(Some(&cluster(lines)), true);
+        assert_eq!(listed("kill S1"), [Topic::Timer, Topic::Crashed]);
+        assert_eq!(listed("partition S1 | S2 S3"), [Topic::Timer, Topic::Wall]);
+        assert_eq!(listed("timeout S1\nsettle"), [Topic::Timer, Topic::Leader, Topic::Entries, Topic::Noop]);
     }
 }

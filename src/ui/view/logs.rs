@@ -16,14 +16,21 @@ use crate::sim::cluster::Cluster;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::follow::{Axis, use_follow};
+use crate::ui::draw::motion::Mark;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::cells::{Columns, Row, Sight, Table};
-use crate::ui::view::header::modified_tag;
+use crate::ui::state::picture::saved::Saved;
+use crate::ui::state::picture::sides::{Side, sides};
 use crate::ui::view::logs::row::LogRow;
 use crate::words;
 
-/// What to try first, where the console is not in sight.
-const TIPS: &str = "Try: SET x 1 · crash the leader · draw across links";
+/// The measured box of the table.
+#[derive(Clone, Copy, PartialEq)]
+struct Viewport {
+    sight: Sight,
+    /// The number of columns that fill it.
+    columns: u64,
+}
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -32,7 +39,7 @@ pub struct Props {
     pub moment: Moment,
     /// What is selected.
     pub selection: Option<Selection>,
-    /// Whether nobody said anything yet.
+    /// Has no effect; programs written for release 0.1.0 set it.
     #[prop_or_default]
     pub fresh: bool,
     /// Whether to use everyday words, and Raft's only where they help.
@@ -49,33 +56,98 @@ pub struct Props {
 #[component]
 pub fn Logs(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
-    let sight = use_state_eq(|| Sight::end(24));
-    let table = Table::seen(cluster, *sight);
-    let sees = sight.setter();
-    let looked = Callback::from(move |(scrolled, at_end)| sees.set(in_sight(&scrolled, at_end)));
-    let follow = use_follow(Axis::Right, (table.columns, table.end), looked);
-    let (head, foot) = (heading(&table, sight.width), if table.is_empty() { no_entries() } else { legend() });
+    let viewport = use_state_eq(|| Viewport { sight: Sight::end(12), columns: 4 });
+    // The column after the last entry is for nextIndex, which plain logs don't show.
+    let spare = u64::from(!props.plain);
+    let table = Table::padded(cluster, viewport.sight, viewport.columns, spare);
+    let set_viewport = viewport.setter();
+    let looked = Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));
+    let follow = use_follow(Axis::Right, (table.columns, table.end, viewport.sight.width), looked);
+    let saved = (props.plain && !props.quiz).then(|| Saved::of(cluster));
+    let sides = sides(cluster);
+    let class = classes!(
+        "logs",
+        props.plain.then_some("plain-logs"),
+        (table.rows.len() > 5).then_some("many"),
+        (table.rows.len() > 9).then_some("crowd"),
+        (table.columns.hidden != (0, 0)).then_some("long"),
+    );
+    let head = heading(&table, viewport.sight.width, spare);
+    let foot = saved.as_ref().filter(|_| sides.is_empty()).map(|saved| footer(table.columns, saved));
     html! {
-        <section class={classes!("logs", (table.rows.len() > 5).then_some("many"), (table.rows.len() > 7).then_some("crowd"))} aria-label="Logs">
+        <section {class} aria-label="Logs">
+            <h2 hidden={!props.plain}>{ "What each server has stored" }</h2>
             <div class="log-scroll" ref={follow.node} onscroll={follow.onscroll} tabindex="0" role="group" aria-label="Log table, scrolls">
+                <div class="cell-probe"></div>
                 <table>
                     <thead>{ head }</thead>
-                    <tbody onclick={choose(&props.send)}>{ for table.rows.into_iter().map(|row| log_row(props, table.columns, row)) }</tbody>
+                    <tbody onclick={choose(&props.send)}>{ rows(props, table, &sides, saved.as_ref()) }</tbody>
+                    <tfoot>{ for foot }</tfoot>
                 </table>
             </div>
-            { foot }
-            <p class="tips">{ if props.fresh { TIPS } else { "" } }</p>
         </section>
     }
 }
 
-/// The columns that are seen, and a few on either side: while one scrolls there is always something.
-fn in_sight(scrolled: &Element, at_end: bool) -> Sight {
-    let column = scrolled.query_selector("thead [scope=col]").ok().flatten();
-    let width = column.map_or(0, |column| column.client_width()).max(1);
-    let fours = |pixels: i32| (pixels / width) as u64 / 4 * 4;
-    let from = (!at_end).then(|| fours(scrolled.scroll_left()).saturating_sub(4));
-    Sight { from, columns: fours(scrolled.client_width()) + 12, width: width as u64 }
+/// Stretches the columns so that a whole number of them fills the box, and returns which ones to draw.
+fn fit_columns(scroller: &Element, at_end: bool) -> Viewport {
+    let width_of =
+        |selector| scroller.query_selector(selector).ok().flatten().map_or(0, |found| found.client_width());
+    let room = (scroller.client_width() - width_of("thead th")).max(1) as u64;
+    let columns = (room / width_of(".cell-probe").max(24) as u64).max(1);
+    let width = room / columns;
+    // While the reader scrolls, columns are drawn four at a time and beyond both edges.
+    let from = (!at_end).then(|| (scroller.scroll_left().max(0) as u64 / width / 4 * 4).saturating_sub(4));
+    Mark::new(scroller.clone(), "--column").set(format!("{width}px"));
+    Mark::new(scroller.clone(), "--room").set(format!("{}px", width * columns));
+    Viewport { sight: Sight { from, columns: columns + if at_end { 1 } else { 12 }, width }, columns }
+}
+
+/// Draws a row for each server. In a split the rows of each side stay together, with a wall between the sides.
+fn rows(
+    props: &Props,
+    Table { columns, mut rows, .. }: Table,
+    sides: &[Side],
+    saved: Option<&Saved>,
+) -> Html {
+    if let Some(saved) = saved {
+        rows.iter_mut().for_each(|row| saved.simplify(row));
+    }
+    let span = 1 + columns.drawn() + u64::from(columns.hidden.0 > 0) + u64::from(columns.hidden.1 > 0);
+    let across = |class: &'static str, nth: usize, content: Html| {
+        html! { <tr key={format!("{class}{nth}")} {class}><td colspan={span.to_string()}>{ content }</td></tr> }
+    };
+    let mut drawn = Vec::new();
+    for (nth, side) in sides.iter().enumerate() {
+        if nth > 0 {
+            drawn.push(across(
+                "log-wall",
+                nth,
+                html! { <div class="bricks" role="img" aria-label="The network is split here"></div> },
+            ));
+        }
+        drawn.extend(
+            rows.extract_if(.., |row| side.servers.contains(&row.server))
+                .map(|row| log_row(props, columns, row)),
+        );
+        if let Some((verdict, reason)) = saved.map(|saved| saved.describe_side(side)) {
+            drawn.push(across("log-verdict", nth, html! { <p><b>{ verdict }</b>{ " " }{ reason }</p> }));
+        }
+    }
+    drawn.into_iter().chain(rows.into_iter().map(|row| log_row(props, columns, row))).collect()
+}
+
+/// Draws `saved` or `2 of 3` under each column.
+fn footer(columns: Columns, saved: &Saved) -> Html {
+    let needed = saved.needed();
+    let skipped = (columns.hidden.0 > 0).then_some(None);
+    let cells = skipped.into_iter().chain(columns.indexes().map(|index| saved.describe_column(index)));
+    html! {
+        <tr>
+            <th scope="row">{ format!("Saved when {needed}\u{a0}{} it", if needed == 1 { "has" } else { "have" }) }</th>
+            { for cells.map(|words| html! { <td>{ words.unwrap_or_default() }</td> }) }
+        </tr>
+    }
 }
 
 /// A click on an entry selects it. One listener for all cells; the cell says whose it is.
@@ -100,7 +172,7 @@ fn read_place(place: &str) -> Option<(ServerId, Index)> {
 /// The table alone, for a cluster that nobody works with.
 pub fn bare(cluster: &Cluster) -> Html {
     let table = Table::of(cluster);
-    let head = heading(&table, 0);
+    let head = heading(&table, 0, 1);
     let row = |row: Row| {
         let (server, role) = (row.server, words::role_in(cluster, row.server));
         html! { <LogRow key={server.to_string()} columns={table.columns} {row} {role} selection={None} send={Callback::noop()} /> }
@@ -112,12 +184,11 @@ pub fn bare(cluster: &Cluster) -> Html {
     }
 }
 
-fn heading(table: &Table, width: u64) -> Html {
-    let corner =
-        html! { <th key="corner"><span class="out-of-sight">{ "Server" }</span>{ modified_tag() }</th> };
+fn heading(table: &Table, width: u64, spare: u64) -> Html {
+    let corner = html! { <th key="corner"><span class="out-of-sight">{ "Server" }</span></th> };
     let Columns { hidden, .. } = table.columns;
     let column = |index: Index| {
-        let end = (index == table.end.next()).then_some("");
+        let end = (index.0 == (table.end.0 + spare).max(1)).then_some("");
         let class = (index > table.columns.needed).then_some("beyond");
         html! { <th {class} key={table.columns.key(index).to_string()} scope="col" data-end={end}>{ index.to_string() }</th> }
     };
@@ -132,19 +203,14 @@ fn heading(table: &Table, width: u64) -> Html {
 
 fn log_row(props: &Props, columns: Columns, row: Row) -> Html {
     let server = row.server;
-    let role = words::role_in(&props.moment.cluster, server);
+    let role = match words::role_in(&props.moment.cluster, server) {
+        "follower" | "candidate" | "pre-candidate" if props.plain => "",
+        role => role,
+    };
     let of_this = |selection: &Selection| matches!(selection, Selection::Server(id) | Selection::Entry(id, _) if *id == server);
     html! {
-        <LogRow key={server.to_string()} {columns} {row} {role} selection={props.selection.filter(of_this)} send={props.send.clone()} />
+        <LogRow key={server.to_string()} {columns} {row} {role} plain={props.plain} selection={props.selection.filter(of_this)} send={props.send.clone()} />
     }
-}
-
-fn no_entries() -> Html {
-    html! { <p class="no-entries">{ "No entries yet. Say SET x 1." }</p> }
-}
-
-fn legend() -> Html {
-    html! { <ul class="legend">{ legend_items() }</ul> }
 }
 
 /// What the states of entries look like.

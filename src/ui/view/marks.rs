@@ -69,7 +69,7 @@ fn of_server(case: &Case) -> Option<Html> {
     let who = if case.name == "learner" { ServerId(4) } else { ServerId(1) };
     let mark: &ServerMark = scene.servers.iter().find(|mark| mark.id == who)?;
     // Of two servers side by side the second has its name at its right.
-    let plan = Plan::new(Size { width: 700.0, ..BOX }, false, &[ServerId(2), who], &[]);
+    let plan = Plan::new(Size { width: 700.0, height: 330.0 }, false, &[ServerId(2), who], &[]);
     let mut place = *plan.servers.get(&who)?;
     place.at = Point { x: 70.0, y: BOX.height / 2.0 };
     let due = scene.timers.iter().find(|timer| timer.server == mark.id);

@@ -16,8 +16,10 @@ pub mod messages;
 pub mod picture;
 pub(crate) mod pressed;
 pub mod scene;
+pub mod scenery;
 pub mod stroke;
 pub mod touch;
+pub mod wording;
 pub mod zones;
 
 use std::rc::Rc;
@@ -31,10 +33,13 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
 use crate::sim::event::{Event as Happened, EventId};
 use crate::sim::statement::Statement;
+use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
-use crate::ui::draw::geometry::{Plan, Point, Size};
+use crate::ui::draw::geometry::layout::Cast;
+use crate::ui::draw::geometry::{Point, Size};
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::msg;
+use crate::ui::state::picture::sides::sides;
 use crate::ui::state::run::next_set::NextSet;
 use crate::ui::state::time::lost::LostMark;
 use crate::ui::view::ring::bar::bar;
@@ -44,7 +49,9 @@ use crate::ui::view::ring::hand::Meaning;
 use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::pressed::{deed, keys, press, strike};
 use crate::ui::view::ring::scene::Scene;
+use crate::ui::view::ring::scenery::{Bubble, use_scenery};
 use crate::ui::view::ring::touch::{Field, use_touch};
+use crate::ui::view::ring::wording::Wording;
 
 /// What the ring is drawn from.
 #[derive(Properties)]
@@ -117,8 +124,23 @@ pub fn Ring(props: &Props) -> Html {
     let size = use_state(Size::default);
     let measured = size.setter();
     let field = use_size(Callback::from(move |(width, height)| measured.set(Size { width, height })));
-    let scene = use_scene(&props.frame);
-    let plan = use_plan(*size, props.present, &scene);
+    let wording = Wording { plain: props.plain, quiz: props.quiz };
+    let scene = use_scene(&props.frame, wording);
+    let sides = use_memo(Moment(props.frame.clone()), |moment| sides(&moment.cluster));
+    let cast = Cast {
+        size: *size,
+        present: props.present,
+        plain: props.plain,
+        servers: scene.server_ids(),
+        clients: scene.client_ids(),
+        groups: sides.iter().map(|side| side.servers.clone()).collect(),
+    };
+    let scenery = use_scenery(cast, &sides);
+    let plan = scenery.layout.plan.clone();
+    let bubble =
+        props.suggestion.clone().filter(|(server, _)| size.width > 0.0 && plan.servers.contains_key(server));
+    let bubble = bubble
+        .map(|(server, content)| html! { <Bubble scenery={scenery.clone()} {server}>{ content }</Bubble> });
     let groups = use_groups(props.parting, &scene);
     use_first_server(&field, groups.is_some());
     let shown = Field { node: field.clone(), scene: scene.clone(), plan: plan.clone(), now: props.now };
@@ -147,43 +169,36 @@ pub fn Ring(props: &Props) -> Html {
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse)} groups={(*groups).clone()}
-            carried={grip.and_then(|grip| grip.carried())}
+            scenery={scenery.clone()} {wording} carried={grip.and_then(|grip| grip.carried())}
             pulled={grip.and_then(|grip| grip.pulled())}
             stroke={Rc::new(grip.map_or_else(Vec::new, |grip| grip.stroke().to_vec()))}
             zones={touch.zones.clone()} hint={grip.and_then(|grip| Some((grip.at(), grip.hint(&stage)?)))}>
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
-                press={press(props, &groups)} strike={strike(props, &scene)} />
+                cards={scenery.layout.cards.clone()} press={press(props, &groups)} strike={strike(props, &scene)} />
         </Picture>
     };
     html! {
         <div class="ring">
-            <div class="field" ref={field} onpointerdown={down} oncontextmenu={context} onpointermove={touch.moved} onpointerup={touch.up}
+            <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"))} ref={field} onpointerdown={down} oncontextmenu={context} onpointermove={touch.moved} onpointerup={touch.up}
                 onpointercancel={touch.cancelled} onkeydown={keys(props, groups.as_ref())}>
                 { if size.width > 0.0 { picture } else { html! { <div></div> } } }
-                { for menu }
+                <div>{ for bubble }</div>
+                <div>{ for menu }</div>
             </div>
             { bar(&scene, props, groups.as_ref(), &deed(props)) }
         </div>
     }
 }
 
-/// The scene of a frame, made once for each.
+/// Returns the scene of a frame, which shares its unchanged parts with the previous one.
 #[hook]
-fn use_scene(frame: &Rc<Frame>) -> Rc<Scene> {
-    let kept = use_mut_ref(|| (None::<Rc<Frame>>, Rc::<Scene>::default()));
-    let mut kept = kept.borrow_mut();
-    if kept.0.as_ref().is_none_or(|old| !Rc::ptr_eq(old, frame)) {
-        let scene = Scene::of(&frame.cluster, &kept.1);
-        *kept = (Some(frame.clone()), Rc::new(scene));
-    }
-    kept.1.clone()
-}
-
-/// Where everything stands, made anew only if the box or who is there changed.
-#[hook]
-fn use_plan(size: Size, present: bool, scene: &Scene) -> Rc<Plan> {
-    let who = (size, present, scene.server_ids(), scene.client_ids());
-    use_memo(who, |(size, present, servers, clients)| Plan::new(*size, *present, servers, clients))
+fn use_scene(frame: &Rc<Frame>, wording: Wording) -> Rc<Scene> {
+    let previous = use_mut_ref(Scene::default);
+    use_memo((Moment(frame.clone()), wording), |(moment, wording)| {
+        let scene = Scene::worded(&moment.cluster, &previous.borrow(), *wording);
+        previous.replace(scene.clone());
+        scene
+    })
 }
 
 /// The groups while servers are being put into them; they begin as one.

@@ -7,8 +7,8 @@ use crate::ui::draw::geometry::{Anchor, Label, Place, Point, RING, Scale, Size};
 /// In how many pieces the rim is measured.
 const PIECES: usize = 180;
 
-/// How long the longest name with its role is, as a factor of the font's size: `S5 candidate`.
-const LONGEST: f64 = 6.4;
+/// How long the longest name with its role is, as a factor of the font's size: a crown and `new leader`.
+pub(super) const LONGEST: f64 = 6.8;
 
 /// An ellipse and where on it the servers stand, as angles.
 struct Ring {
@@ -20,7 +20,13 @@ struct Ring {
 
 /// The places of so many servers.
 pub fn places(size: Size, scale: Scale, servers: usize) -> Vec<Place> {
-    let ring = fitted(size, scale, servers);
+    let shares: Vec<f64> = (0..servers).map(|i| i as f64 / servers as f64).collect();
+    places_at(size, scale, &shares)
+}
+
+/// Returns the places at these shares of the rim's length, clockwise from the top.
+pub(super) fn places_at(size: Size, scale: Scale, shares: &[f64]) -> Vec<Place> {
+    let ring = fitted(size, scale, shares);
     let place = |&angle: &f64| {
         let (at, out) = (ring.point(angle), ring.outward(angle));
         let mut label = label(scale, angle, out);
@@ -32,8 +38,13 @@ pub fn places(size: Size, scale: Scale, servers: usize) -> Vec<Place> {
 
 /// Whether discs of this size leave a gap between any two.
 pub fn is_roomy(size: Size, scale: Scale, servers: usize) -> bool {
-    let places = places(size, scale, servers);
-    let apart = scale.radius * RING * 2.0 + 10.0;
+    // Large discs leave room for a message between them.
+    are_apart(&places(size, scale, servers), scale, (scale.radius - 16.0).clamp(4.0, 34.0) * 1.8)
+}
+
+/// Returns whether there is at least `gap` between any two timer rings.
+pub(super) fn are_apart(places: &[Place], scale: Scale, gap: f64) -> bool {
+    let apart = scale.radius * RING * 2.0 + gap;
     places
         .iter()
         .enumerate()
@@ -56,11 +67,11 @@ pub fn is_named(size: Size, scale: Scale, servers: usize) -> bool {
 }
 
 /// Even steps depend on the ellipse and the ellipse on where the lowest stand: twice is near enough.
-fn fitted(size: Size, scale: Scale, servers: usize) -> Ring {
-    let even = (0..servers).map(|i| i as f64 / servers as f64 * TAU - FRAC_PI_2).collect();
+fn fitted(size: Size, scale: Scale, shares: &[f64]) -> Ring {
+    let even = shares.iter().map(|share| share * TAU - FRAC_PI_2).collect();
     let mut ring = fit(size, scale, even);
     for _ in 0..2 {
-        let angles = spread(&ring, servers);
+        let angles = spread(&ring, shares);
         ring = fit(size, scale, angles);
     }
     ring
@@ -69,44 +80,43 @@ fn fitted(size: Size, scale: Scale, servers: usize) -> Ring {
 /// The largest ellipse on which servers at these angles and their names have room.
 fn fit(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     let outer = scale.radius * RING + 3.0;
-    let name = scale.font * scale.lines() + 9.0;
+    let name = scale.font + 11.0 * scale.k;
     let lowest = angles.iter().map(|angle| angle.sin()).fold(-1.0, f64::max);
     let named_below = angles.iter().any(|&angle| !scale.is_beside(angle) && angle.sin() > 0.1);
     let above = outer + name;
-    let below = outer + if named_below { name } else { 10.0 };
+    let below = outer + if named_below { name } else { 8.0 * scale.k };
     let ry = ((size.height - above - below) / (lowest + 1.0).max(1.0)).max(0.0);
     // Six or seven in a low box have more room for their names on a flat ring.
     let broadest = if (6..=7).contains(&angles.len()) { 1.3 } else { 0.8 };
     let rx = if scale.beside {
         (size.width / 2.0 - outer - 14.0 - scale.beside_width()).min(size.height * broadest)
     } else {
-        size.width / 2.0 - outer - scale.font * if scale.roles { 1.7 } else { 3.4 }
+        size.width / 2.0 - outer - scale.font * if scale.roles { 1.2 } else { 2.0 }
     };
     let free = size.height - above - below - ry * (lowest + 1.0).max(1.0);
     let (y, ry) = if angles.len() < 3 { (size.height / 2.0, 0.0) } else { (above + ry + free / 2.0, ry) };
     Ring { center: Point { x: size.width / 2.0, y }, rx: rx.max(0.0), ry, angles }
 }
 
-/// Angles at even distances along the rim, from the top; two servers stand side by side.
-fn spread(ring: &Ring, servers: usize) -> Vec<f64> {
-    if servers == 2 {
+/// Converts shares of the rim's length to angles. Two servers are side by side.
+fn spread(ring: &Ring, shares: &[f64]) -> Vec<f64> {
+    if shares.len() == 2 {
         return vec![PI, 0.0];
     }
-    let mut angles = Vec::with_capacity(servers);
     let step = TAU / PIECES as f64;
-    let lengths: Vec<f64> =
-        (0..PIECES).map(|i| ring.speed(i as f64 * step + step / 2.0 - FRAC_PI_2) * step).collect();
-    let each = lengths.iter().sum::<f64>() / servers.max(1) as f64;
-    let mut walked = 0.0;
-    for (i, length) in lengths.iter().enumerate() {
-        while angles.len() < servers && angles.len() as f64 * each <= walked + length {
-            let share = (angles.len() as f64 * each - walked) / length.max(f64::MIN_POSITIVE);
-            angles.push((i as f64 + share) * step - FRAC_PI_2);
+    let lengths: Vec<f64> = (0..PIECES).map(|i| ring.speed((i as f64 + 0.5) * step - FRAC_PI_2)).collect();
+    let rim: f64 = lengths.iter().sum();
+    let angle = |share: &f64| {
+        let mut left = (share - share.floor()) * rim;
+        for (i, length) in lengths.iter().enumerate() {
+            if left < *length {
+                return (i as f64 + left / length) * step - FRAC_PI_2;
+            }
+            left -= length;
         }
-        walked += length;
-    }
-    angles.resize(servers, -FRAC_PI_2);
-    angles
+        -FRAC_PI_2
+    };
+    shares.iter().map(angle).collect()
 }
 
 impl Ring {
@@ -135,12 +145,7 @@ impl Scale {
 
     /// The breadth of the longest name beside a disc.
     fn beside_width(self) -> f64 {
-        self.font * if self.roles { 8.2 } else { 3.0 }
-    }
-
-    /// How many lines of text stand above or below a disc: votes have one of their own where names are narrow.
-    fn lines(self) -> f64 {
-        if self.roles && !self.beside { 2.2 } else { 1.5 }
+        self.font * if self.roles { LONGEST + 0.2 } else { 3.0 }
     }
 }
 
@@ -158,7 +163,11 @@ fn label(scale: Scale, angle: f64, out: Point) -> Label {
     if !scale.roles {
         return short_label(ring, scale.font, out);
     }
-    let (y, line) = if angle.sin() > 0.1 { (ring + scale.font + 7.0, line) } else { (-(ring + 15.0), -line) };
+    let (y, line) = if angle.sin() > 0.1 {
+        (ring + scale.font * 0.8 + 9.0 * scale.k, line)
+    } else {
+        (-(ring + 12.0 * scale.k), -line)
+    };
     Label { at: Point { x: 0.0, y }, anchor: Anchor::Middle, line }
 }
 

@@ -4,8 +4,9 @@ use yew::prelude::*;
 
 use crate::sim::statement::ClientId;
 use crate::store::text;
+use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, TAG};
-use crate::ui::draw::glyph::{placed, px};
+use crate::ui::draw::glyph::{moved, placed, px};
 
 /// So many letters of each line find room on a phone.
 const NARROW: usize = 12;
@@ -39,6 +40,21 @@ pub fn client(mark: &ClientMark, at: Point, plan: &Plan, selected: bool) -> Html
                     text-anchor="middle">{ mark.id.to_string() }</text>
             </g>
             <g>{ if plan.worded { words(mark, at, plan) } else { Html::default() } }</g>
+        </g>
+    }
+}
+
+/// Draws a client as a card with a title and what it does: `A client`, `writes a = 5`.
+pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, selected: bool) -> Html {
+    let (width, height, x) = (rect.size.width, rect.size.height, font * 0.7);
+    let room = (width - 2.0 * x) / 0.5;
+    let size = (room / mark.told.chars().count() as f64).min(font * 0.95).max(12.0);
+    let class = classes!("client", mark.open.then_some("open"), selected.then_some("selected"));
+    html! {
+        <g key={mark.id.to_string()} {class} transform={moved(rect.corner())}>
+            <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
+            <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px(font * 0.95)}>{ title }</text>
+            <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ text::cut(&mark.told, (room / size).round() as usize) }</text>
         </g>
     }
 }

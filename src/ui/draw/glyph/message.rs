@@ -1,117 +1,141 @@
-//! A message: filled if it asks, hollow if it answers; its shape is its kind, its hue its own term.
+//! A message in the colour of its term. Requests are filled and show what they carry; replies are hollow.
 
 use yew::prelude::*;
 
 use crate::raft::Term;
-use crate::raft::log::Entry;
+use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
-use crate::sim::packet::{Body, Packet};
-use crate::ui::draw::glyph::{CHECK, CROSS, hue, px};
+use crate::sim::packet::{Answer, Body, Packet};
+use crate::store::text::cut;
+use crate::ui::base::label::{command_label, compact, entry_label};
+use crate::ui::draw::geometry::Point;
+use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, moved, px};
 
-/// At most so many cells are drawn in one AppendEntries; the rest is a number.
-const MOST_CELLS: usize = 4;
-/// The breadth of one.
-const CELL: f64 = 17.0;
+/// An AppendEntries with more entries shows the first one and the number of the others.
+const MAX_CELLS: usize = 2;
+const MAX_LETTERS: usize = 12;
+const LETTER_WIDTH: f64 = 7.8;
 
-const DIAMOND: &str = "M0-15.5L15.5 0L0 15.5L-15.5 0Z";
-const BOX: &str = "M-9-11H9A4 4 0 0 1 13-7V7A4 4 0 0 1 9 11H-9A4 4 0 0 1-13 7V-7A4 4 0 0 1-9-11Z";
-const TAG: &str = "M-13-9H5L14 0L5 9H-13Z";
-const SHEET: &str = "M-9-9H6L10-5V9H-9Z";
+const BOX: &str = "M-7-10H7A3 3 0 0 1 10-7V7A3 3 0 0 1 7 10H-7A3 3 0 0 1-10 7V-7A3 3 0 0 1-7-10Z";
 
 /// The class of the hue of a message's own term; clients' messages have none.
 pub fn hue_of(packet: &Packet) -> Option<&'static str> {
     packet.body.term().map(hue)
 }
 
-/// The shape of a message around its own middle, 24 to 30 pixels large.
+/// Draws a message around the origin, about 24 pixels high.
 pub fn shape(packet: &Packet) -> Html {
+    worded_shape(packet, false)
+}
+
+/// Like [`shape`]. If `plain`, a no-op is a crown, as in the plain logs.
+pub(crate) fn worded_shape(packet: &Packet, plain: bool) -> Html {
     match &packet.body {
-        Body::Server(message) => between_servers(message),
-        Body::Request(_) | Body::Watch(_) => html! { <path class="tag filled" d={TAG} /> },
-        Body::Reply(_) | Body::News(_) => html! { <path class="tag hollow" d={TAG} /> },
+        Body::Server(message) => between_servers(message, plain),
+        Body::Request(asked) => parcel(&compact(&command_label(&asked.operation.command))),
+        Body::Reply(answered) => reply(&answer_label(&answered.answer), None),
+        Body::Watch(_) => request("watch", None),
+        Body::News(_) => reply("news", None),
     }
 }
 
-fn between_servers(message: &Message) -> Html {
+fn between_servers(message: &Message, plain: bool) -> Html {
+    let vote = |granted| if granted { "yes" } else { "no" };
     match message {
-        Message::RequestVote(_) => lettered(DIAMOND, "V", None),
-        Message::PreVote(_) => lettered(DIAMOND, "V", Some("3 3")),
-        Message::RequestVoteReply(m) => answered(DIAMOND, m.vote_granted, None),
-        Message::PreVoteReply(m) => answered(DIAMOND, m.vote_granted, Some("5 3")),
-        Message::AppendEntries(m) if m.entries.is_empty() => {
-            html! { <circle class="filled" r="7.5" stroke-width="1.5" /> }
-        }
-        Message::AppendEntries(m) => entries(&m.entries),
-        Message::AppendEntriesReply(m) => answered(BOX, m.success, None),
-        Message::InstallSnapshot(_) => html! {
-            <g><path class="filled" d={SHEET} stroke-width="1.5" transform="translate(4 -4)" />{ lettered(SHEET, "S", None) }</g>
-        },
-        Message::InstallSnapshotReply(_) => html! {
-            <g><g transform="translate(4 -4)">{ hollow(SHEET, None) }</g>{ hollow(SHEET, None) }{ text("S", "ink") }</g>
-        },
-        Message::TimeoutNow(_) => lettered(BOX, "T", None),
-        Message::ReadIndex(_) => lettered(BOX, "R", None),
-        Message::ReadIndexReply(_) => html! { <g>{ hollow(BOX, None) }{ text("R", "ink") }</g> },
+        Message::RequestVote(_) => request("vote?", None),
+        Message::PreVote(_) => request("pre-vote?", Some("3 3")),
+        Message::RequestVoteReply(m) => reply(vote(m.vote_granted), None),
+        Message::PreVoteReply(m) => reply(vote(m.vote_granted), Some("5 3")),
+        Message::AppendEntries(m) if m.entries.is_empty() => heartbeat(),
+        Message::AppendEntries(m) => entries(&m.entries, m.term, plain),
+        Message::AppendEntriesReply(m) => receipt(m.success),
+        Message::InstallSnapshot(_) => request("snapshot", None),
+        Message::InstallSnapshotReply(_) => reply("snapshot", None),
+        Message::TimeoutNow(_) => request("take over", None),
+        Message::ReadIndex(_) => request("read?", None),
+        Message::ReadIndexReply(_) => reply("read", None),
     }
 }
 
-/// A filled shape with a letter.
-fn lettered(d: &'static str, letter: &'static str, dashes: Option<&'static str>) -> Html {
-    html! { <><path class="filled" {d} stroke-width="1.5" stroke-dasharray={dashes} />{ text(letter, "on") }</> }
+fn answer_label(answer: &Answer) -> String {
+    match answer {
+        Answer::Done(response) => cut(&response.to_string(), MAX_LETTERS),
+        Answer::NotLeader(Some(leader)) => format!("ask {leader}"),
+        Answer::NotLeader(None) => "not me".into(),
+        Answer::LeadershipLost(_) => "unsure".into(),
+        Answer::Busy => "busy".into(),
+    }
 }
 
-/// Paper with a band of the term's hue between two lines of ink.
-fn hollow(d: &'static str, dashes: Option<&'static str>) -> Html {
+pub(crate) fn heartbeat() -> Html {
+    html! { <circle class="filled" r="7.5" stroke-width="1.5" /> }
+}
+
+/// Draws a filled pill with a word.
+pub(crate) fn request(word: &str, dashes: Option<&'static str>) -> Html {
+    html! { <><path class="filled" d={pill(word, 12.0)} stroke-width="1.5" stroke-dasharray={dashes} />{ text(word, "on") }</> }
+}
+
+/// Draws a hollow pill with a word.
+pub(crate) fn reply(word: &str, dashes: Option<&'static str>) -> Html {
+    html! { <>{ hollow(pill(word, 10.5).into(), dashes) }{ text(word, "ink") }</> }
+}
+
+/// Draws the reply to an AppendEntries: a tick or a cross.
+pub(crate) fn receipt(success: bool) -> Html {
+    html! { <>{ hollow(BOX.into(), None) }<path class="ink-line" d={if success { CHECK } else { CROSS }} stroke-width="2.2" /></> }
+}
+
+/// Draws a filled box with a value.
+pub(crate) fn parcel(label: &str) -> Html {
+    html! { <>{ filled_box(parcel_width(label), 24.0) }{ text(&cut(label, MAX_LETTERS), "on mono") }</> }
+}
+
+fn parcel_width(label: &str) -> f64 {
+    label.chars().count().clamp(2, MAX_LETTERS) as f64 * LETTER_WIDTH + 16.0
+}
+
+fn filled_box(width: f64, height: f64) -> Html {
+    html! { <rect class="filled" x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx="5" stroke-width="1.5" /> }
+}
+
+fn pill(word: &str, radius: f64) -> String {
+    let (half, r) = (px(word.chars().count() as f64 * 3.2), px(radius));
+    format!("M-{half}-{r}H{half}A{r} {r} 0 0 1 {half} {r}H-{half}A{r} {r} 0 0 1-{half}-{r}Z")
+}
+
+/// Draws an outline as a band in the term's colour.
+fn hollow(d: AttrValue, dashes: Option<&'static str>) -> Html {
     html! {
         <>
-            <path class="rim" {d} stroke-width="5" />
+            <path class="rim" d={d.clone()} stroke-width="5" />
             <path class="band" {d} stroke-width="3" stroke-dasharray={dashes} />
         </>
     }
 }
 
-fn answered(d: &'static str, yes: bool, dashes: Option<&'static str>) -> Html {
-    let mark = if yes { CHECK } else { CROSS };
-    html! { <>{ hollow(d, dashes) }<path class="ink-line" d={mark} stroke-width="2.4" /></> }
+fn text(word: &str, class: &'static str) -> Html {
+    html! { <text {class} y="4.4" font-size="13" font-weight="620" text-anchor="middle">{ word }</text> }
 }
 
-fn text(letter: &'static str, class: &'static str) -> Html {
-    html! { <text {class} y="4.7" font-size="13" font-weight="720" text-anchor="middle">{ letter }</text> }
-}
-
-/// A box that holds the entries as they will stand in the log, each in the hue of its own term.
-fn entries(entries: &[Entry]) -> Html {
-    let shown = if entries.len() > MOST_CELLS { MOST_CELLS - 1 } else { entries.len() };
-    let more = entries.len() - shown;
-    let cells = shown + usize::from(more > 0);
-    let width = CELL * cells as f64 + 8.0;
-    let left = |i: usize| 4.0 - width / 2.0 + CELL * i as f64;
-    html! {
-        <>
-            <rect class="rim" x={px(-width / 2.0)} y="-11" width={px(width)} height="22" rx="4" stroke-width="5" />
-            <rect class="band" x={px(-width / 2.0)} y="-11" width={px(width)} height="22" rx="4" stroke-width="3" />
-            { for entries[..shown].iter().enumerate().map(|(i, entry)| cell(i, left(i), entry.term)) }
-            { if more > 0 { rest(left(shown), more) } else { Html::default() } }
-        </>
-    }
-}
-
-fn cell(key: usize, x: f64, term: Term) -> Html {
-    let squeezed = (term.0 > 99).then(|| px(CELL - 2.0));
-    html! {
-        <g {key} class={hue(term)}>
-            <rect class="filled" x={px(x)} y="-7" width={px(CELL)} height="14" stroke-width="1" />
-            <text class="on mono" x={px(x + CELL / 2.0)} y="4.5" font-size="13" font-weight="700"
-                text-anchor="middle" textLength={squeezed} lengthAdjust="spacingAndGlyphs">{ term.to_string() }</text>
-        </g>
-    }
-}
-
-fn rest(x: f64, more: usize) -> Html {
-    html! {
-        <text class="ink mono" x={px(x + CELL / 2.0)} y="4.5" font-size="13" font-weight="700"
-            text-anchor="middle">{ format!("+{more}") }</text>
-    }
+/// Draws entries in the colours of their own terms. Older ones get a frame in the colour of the message's term.
+fn entries(entries: &[Entry], term: Term, plain: bool) -> Html {
+    let (shown, others) = entries.split_at(if entries.len() > MAX_CELLS { 1 } else { entries.len() });
+    let cells = shown.iter().map(|entry| {
+        (compact(&entry_label(&entry.payload)), entry.term, plain && entry.payload == Payload::Noop)
+    });
+    let count = others.last().map(|last| (format!("+{}", others.len()), last.term, false));
+    let cells: Vec<_> = cells.chain(count).collect();
+    let width: f64 = cells.iter().map(|(label, ..)| parcel_width(label)).sum();
+    let frame = shown.iter().any(|entry| entry.term != term).then(|| filled_box(width + 8.0, 32.0));
+    let mut right = -width / 2.0;
+    let cells = cells.iter().map(|(label, term, crowned)| {
+        let width = parcel_width(label);
+        right += width;
+        let crown = || html! { <>{ filled_box(width, 24.0) }<path class="on" d={CROWN} transform="translate(0 5) scale(.85)" /></> };
+        html! { <g class={hue(*term)} transform={moved(Point { x: right - width / 2.0, y: 0.0 })}>{ if *crowned { crown() } else { parcel(label) } }</g> }
+    });
+    frame.into_iter().chain(cells).collect()
 }
 
 /// A second, thin outline: this is a copy that the network made.

@@ -1,12 +1,11 @@
-//! A server: its disc in the hue of its term with the term's number inside, and what shows its role,
-//! its faults, its votes and its disk.
+//! A server: a disc in the colour of its term with its name inside, and marks for its role, faults, votes and disk.
 
 use yew::prelude::*;
 
 use crate::raft::{ServerId, Term};
 use crate::ui::draw::geometry::{Anchor, Label, Place, Point, RING, Scale};
 use crate::ui::draw::glyph::votes::{Votes, pips};
-use crate::ui::draw::glyph::{CROSS, CROWN, hue, moved, placed, px};
+use crate::ui::draw::glyph::{CROWN, hue, moved, placed, px};
 
 /// What is to be seen of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,28 +79,52 @@ impl ServerMark {
     }
 }
 
-/// A server at its place.
+/// The smallest radii of discs with room for `S25`, for `t2` under the name, and for `term 2`.
+const MIN_RADIUS_FOR_NAME: f64 = 13.0;
+const MIN_RADIUS_FOR_TERM: f64 = 17.0;
+const MIN_RADIUS_FOR_WORD: f64 = 24.0;
+
+/// Draws a server with its name, term and role.
 pub fn server(mark: &ServerMark, place: Place, scale: Scale, selected: bool) -> Html {
-    let class = classes!("server", hue(mark.term), (!mark.member).then_some("outside"));
+    labelled_server(mark, place, scale, selected, true)
+}
+
+/// Draws a server, with or without its term.
+pub(crate) fn labelled_server(
+    mark: &ServerMark,
+    place: Place,
+    scale: Scale,
+    selected: bool,
+    with_term: bool,
+) -> Html {
+    let crashed = mark.state == StateMark::Crashed;
+    let class =
+        classes!("server", hue(mark.term), (!mark.member).then_some("outside"), crashed.then_some("crashed"));
+    let term = Some(mark.term).filter(|_| with_term && !crashed);
+    let fits = scale.radius >= MIN_RADIUS_FOR_TERM;
     html! {
         <g key={mark.id.to_string()} {class} transform={moved(place.at)}>
-            { disc(mark, scale, selected) }
-            { label(mark, place.label, scale) }
+            { body(mark, scale, selected) }
+            { name(mark.id, term.filter(|_| fits), scale.radius) }
+            { badges(mark, scale) }
+            { label(mark, term.filter(|_| !fits), place.label, scale) }
         </g>
     }
 }
 
-/// The disc and what hangs on it, around its own middle.
+/// Draws a disc and its badges around the origin, without text.
 pub fn disc(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
+    html! { <>{ body(mark, scale, selected) }{ badges(mark, scale) }</> }
+}
+
+fn body(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
     let crashed = mark.state == StateMark::Crashed;
     html! {
         <>
             <g class="halo">{ if selected { halo(scale) } else { Html::default() } }</g>
-            <circle class={if crashed { "disc down" } else { "disc" }} r={px(scale.radius)}
-                stroke-width={px(2.0 * scale.k)} stroke-dasharray={outline(mark)} />
-            { inside(mark, scale) }
             <g>{ second_ring(mark, scale) }</g>
-            { badges(mark, scale) }
+            <circle class={if crashed { "disc down" } else { "disc" }} r={px(scale.radius)}
+                stroke-width={px(1.8 * scale.k)} stroke-dasharray={outline(mark)} />
         </>
     }
 }
@@ -121,33 +144,24 @@ fn halo(scale: Scale) -> Html {
     html! { <circle r={px(scale.radius * RING + 7.0 * scale.k)} stroke-width={px(7.0 * scale.k)} /> }
 }
 
-/// The term, or that it is down.
-fn inside(mark: &ServerMark, scale: Scale) -> Html {
-    if mark.state == StateMark::Crashed {
-        return html! {
-            <g transform={format!("scale({})", px(1.9 * scale.k))}>
-                <path d={CROSS} class="paper-line" stroke-width="6" />
-                <path d={CROSS} class="ink-line" stroke-width="2.2" />
-            </g>
-        };
-    }
-    let text = mark.term.to_string();
-    let size = scale.k
-        * match text.len() {
-            0..=2 => 24.0,
-            3 => 20.0,
-            4 => 16.0,
-            _ => 12.0,
-        };
-    let size = size.max(12.0);
-    html! { <text class="term" y={px(size * 0.36)} font-size={px(size)} text-anchor="middle">{ text }</text> }
+/// Draws the name inside a disc, and the term under it.
+fn name(id: ServerId, term: Option<Term>, radius: f64) -> Html {
+    let (large, small) = ((radius * 0.57).max((radius * 0.7).min(17.0)).max(12.0), (radius * 0.34).max(12.0));
+    let name = if radius < MIN_RADIUS_FOR_NAME { id.0.to_string() } else { id.to_string() };
+    let y = large * 0.36 - if term.is_some() { small * 0.55 } else { 0.0 };
+    let term = term.map(|term| {
+        let digits = f64::from(term.0.max(1).ilog10());
+        let word = if digits < 3.0 && radius >= MIN_RADIUS_FOR_WORD + 4.0 * digits { "term " } else { "t" };
+        html! { <text class="term" y={px(y + small * 0.6 + large * 0.36)} font-size={px(small)}>{ format!("{word}{term}") }</text> }
+    });
+    html! { <g><text class="disc-name" y={px(y)} font-size={px(large)}>{ name }</text>{ for term }</g> }
 }
 
 /// A leader has a second, solid ring; the timer's ring of the others moves and is drawn elsewhere.
 fn second_ring(mark: &ServerMark, scale: Scale) -> Html {
     match mark.role {
         RoleMark::Leader => html! {
-            <circle class="second-ring" r={px(scale.radius * RING)} stroke-width={px(3.5 * scale.k)} />
+            <circle class="second-ring" r={px(scale.radius * RING)} stroke-width={px(3.0 * scale.k)} />
         },
         _ => Html::default(),
     }
@@ -209,29 +223,30 @@ fn clock(percent: u32, edge: f64, k: f64) -> Html {
     }
 }
 
-/// The name, the role, a leader's crown, a candidate's votes.
-fn label(mark: &ServerMark, label: Label, scale: Scale) -> Html {
-    let word = if scale.roles { mark.word } else { "" };
+/// Draws the role with a leader's crown or a candidate's votes. In a crowded ring `term` replaces the role.
+fn label(mark: &ServerMark, term: Option<Term>, label: Label, scale: Scale) -> Html {
     let crown = mark.role == RoleMark::Leader;
+    let votes = if let RoleMark::Candidate(votes) = mark.role { Some(votes) } else { None };
+    let word = match votes {
+        _ if !scale.roles => term.filter(|_| !crown).map(|term| format!("t{term}")).unwrap_or_default(),
+        Some(votes) if !scale.beside && mark.state == StateMark::Running => votes.describe(),
+        _ => mark.word.into(),
+    };
+    let is_quiet = !scale.roles || mark.role == RoleMark::Follower && mark.state == StateMark::Running;
     let x = label.at.x + if crown { room_for_crown(label.anchor, scale) } else { 0.0 };
     html! {
         <g>
-            <text x={px(x)} y={px(label.at.y)} font-size={px(scale.font)} text-anchor={label.anchor.attribute()}>
-                <tspan class="id">{ mark.id.to_string() }</tspan>
-                <tspan class="word" dx={px(scale.font * 0.3)}>{ word }</tspan>
-            </text>
-            <g>{ if crown { crowned(label, word, scale) } else { Html::default() } }</g>
-            <g>{ match mark.role {
-                RoleMark::Candidate(votes) if scale.roles => pips(votes, label, scale, word),
-                _ => Html::default(),
-            } }</g>
+            <text class={if is_quiet { "word" } else { "id" }} x={px(x)} y={px(label.at.y)} font-size={px(scale.font)}
+                text-anchor={label.anchor.attribute()}>{ &word }</text>
+            <g>{ if crown { crowned(label, &word, scale) } else { Html::default() } }</g>
+            <g>{ for votes.filter(|_| scale.roles && scale.beside).map(|votes| pips(votes, label, scale, &word)) }</g>
         </g>
     }
 }
 
 /// How far a name makes room for the crown, which stands before it, or between it and the disc.
 fn room_for_crown(anchor: Anchor, scale: Scale) -> f64 {
-    let room = scale.font * 1.5;
+    let room = scale.font * 1.6;
     match anchor {
         Anchor::Start => room,
         Anchor::Middle => room / 2.0,
@@ -241,8 +256,7 @@ fn room_for_crown(anchor: Anchor, scale: Scale) -> f64 {
 
 /// How broad a name with this role is, nearly.
 pub(crate) fn breadth(word: &str, font: f64) -> f64 {
-    let letters = if word.is_empty() { 3.2 } else { 3.0 + word.len() as f64 };
-    letters * font * 0.52
+    word.len() as f64 * font * 0.52
 }
 
 fn crowned(label: Label, word: &str, scale: Scale) -> Html {
@@ -253,7 +267,7 @@ fn crowned(label: Label, word: &str, scale: Scale) -> Html {
         Anchor::Middle => label.at.x - breadth(word, scale.font) / 2.0 - scale.font * 0.1,
     };
     let at = Point { x, y: label.at.y - 0.5 };
-    html! { <path class="crown" d={CROWN} transform={placed(at, scale.font * 0.056)} /> }
+    html! { <path class="crown" d={CROWN} transform={placed(at, scale.font * 0.066)} /> }
 }
 
 /// The letter of the group that a server is being put into, at two o'clock.

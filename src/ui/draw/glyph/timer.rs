@@ -7,7 +7,7 @@
 use yew::prelude::*;
 
 use crate::ui::draw::geometry::{Point, RING, Scale};
-use crate::ui::draw::glyph::px;
+use crate::ui::draw::glyph::{moved, px};
 
 /// A timer around the disc at this place, of which this share is left.
 pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
@@ -21,15 +21,14 @@ pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
 
 /// What stands still of a timer.
 pub fn track(at: Point, scale: Scale, stale: bool) -> Html {
-    let (x, y) = (px(at.x), px(at.y));
     let r = px(scale.radius * RING);
-    let width = px(5.0 * scale.k);
+    let width = px(4.2 * scale.k);
     let stale = stale.then(|| {
-        html! { <circle class="left stale" cx={x.clone()} cy={y.clone()} r={r.clone()} stroke-width={width.clone()} /> }
+        html! { <circle class="left stale" r={r.clone()} stroke-width={width.clone()} /> }
     });
     html! {
-        <g>
-            <circle class="track" cx={x.clone()} cy={y.clone()} r={r.clone()} stroke-width={width.clone()} />
+        <g transform={moved(at)}>
+            <circle class="track" r={r.clone()} stroke-width={width.clone()} />
             { for stale }
         </g>
     }
@@ -39,10 +38,10 @@ pub fn track(at: Point, scale: Scale, stale: bool) -> Html {
 pub fn hand(at: Point, scale: Scale, stale: bool) -> Html {
     let r = scale.radius * RING;
     let half = |down: f64| format!("a{0} {0} 0 0 1 0 {1}", px(r), px(down));
-    let d = format!("M{} {}{}{}", px(at.x), px(at.y - r), half(2.0 * r), half(-2.0 * r));
+    let d = format!("M0 {}{}{}", px(-r), half(2.0 * r), half(-2.0 * r));
     html! {
-        <path class={if stale { "track" } else { "left" }} {d}
-            stroke-width={px(5.0 * scale.k)} pathLength="1" stroke-dasharray="1 1" />
+        <path class={if stale { "track" } else { "left" }} {d} transform={moved(at)}
+            stroke-width={px(4.2 * scale.k)} pathLength="1" stroke-dasharray="1 1" />
     }
 }
 

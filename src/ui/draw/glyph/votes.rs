@@ -19,6 +19,13 @@ pub struct Votes {
     pub pre: bool,
 }
 
+impl Votes {
+    /// Returns `2 of 3 votes`.
+    pub(crate) fn describe(self) -> String {
+        format!("{} of {} {}", self.got, self.needed, if self.pre { "pre-votes" } else { "votes" })
+    }
+}
+
 /// The pips on the line after the name, or behind it where there is breadth but no height; beside a disc
 /// the count in words too.
 pub fn pips(votes: Votes, label: Label, scale: Scale, word: &str) -> Html {
@@ -48,11 +55,10 @@ pub fn pips(votes: Votes, label: Label, scale: Scale, word: &str) -> Html {
 }
 
 fn counted(votes: Votes, label: Label, scale: Scale) -> Html {
-    let kind = if votes.pre { "pre-votes" } else { "votes" };
     html! {
         <text class="word" x={px(label.at.x)} y={px(label.at.y + label.line * 2.0)}
             font-size={px((scale.font * 0.85).max(12.0))} text-anchor={label.anchor.attribute()}>
-            { format!("{} of {} {kind}", votes.got, votes.needed) }
+            { votes.describe() }
         </text>
     }
 }

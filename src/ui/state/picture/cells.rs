@@ -142,10 +142,15 @@ impl Table {
 
     /// What is in sight of the logs of all servers; short ones as a whole.
     pub fn seen(cluster: &Cluster, sight: Sight) -> Table {
+        Table::padded(cluster, sight, AT_LEAST, 1)
+    }
+
+    /// Like [`Table::seen`], with at least `min_columns` columns and `spare` empty ones after the last entry.
+    pub(crate) fn padded(cluster: &Cluster, sight: Sight, min_columns: u64, spare: u64) -> Table {
         let end = end(cluster).0;
         let compacted =
             cluster.machines.values().map(|machine| log(machine).prefix.index.0).min().unwrap_or(0);
-        let all = (end + 1 - compacted).max(AT_LEAST);
+        let all = (end + spare - compacted).max(min_columns);
         let drawn = if all <= WHOLE { all } else { sight.columns.min(all) };
         let before = sight.from.unwrap_or(all).min(all - drawn);
         let first = compacted + before + 1;
@@ -319,14 +324,14 @@ fn ranges(ids: impl Iterator<Item = ServerId>) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use super::*;
     use crate::recording::Player;
     use crate::script;
     use crate::sim::statement::Setup;
 
     /// The cluster after these lines were said.
-    fn cluster(lines: &str) -> Cluster {
+    pub(crate) fn cluster(lines: &str) -> Cluster {
         let mut setup = Setup::default();
         let mut player = None;
         for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {

@@ -6,12 +6,13 @@ use yew::prelude::*;
 
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
+use crate::ui::base::label::{compact, entry_label};
 use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
-use crate::ui::draw::icons;
+use crate::ui::draw::glyph::CROWN;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::cells::{Cell, Columns, Row, Stored, ids};
-use crate::{store, words};
+use crate::ui::state::picture::cells::{Cell, Columns, Row, Stored};
+use crate::words;
 
 /// What a row shows.
 #[derive(Properties, PartialEq)]
@@ -22,6 +23,9 @@ pub struct Props {
     pub row: Row,
     /// What the server is doing, in one word.
     pub role: &'static str,
+    /// Whether the stage uses everyday words.
+    #[prop_or_default]
+    pub plain: bool,
     /// What is selected, if it is this server or one of its entries.
     pub selection: Option<Selection>,
     /// Where messages go.
@@ -36,10 +40,14 @@ pub fn LogRow(props: &Props) -> Html {
         Some(to) => Some(compacted(*columns, to)),
         None => (columns.hidden.0 > 0).then(|| html! { <td key="before"></td> }),
     };
+    let mut last_term = None;
     let cells = row.cells.iter().map(|cell| {
+        // Scripts fill logs with no-ops. Only the first of a term is a leader's own.
+        let first_of_term = |entry: &Stored| last_term.replace(entry.term) != Some(entry.term) && entry.payload == Payload::Noop;
+        let crowned = props.plain && cell.entry.as_ref().is_some_and(first_of_term);
         let chosen = *selection == Some(Selection::Entry(row.server, cell.index));
         let beyond = cell.index > columns.needed;
-        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {beyond} /> }
+        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {beyond} {crowned} plain={props.plain} /> }
     });
     html! {
         <tr class={selection.is_some().then_some("chosen-row")}>
@@ -75,6 +83,8 @@ struct CellProps {
     cell: Cell,
     chosen: bool,
     beyond: bool,
+    crowned: bool,
+    plain: bool,
 }
 
 /// One entry. Of the hundreds in a row an event changes one or two.
@@ -91,7 +101,7 @@ fn LogCell(props: &CellProps) -> Html {
     }
 }
 
-fn stored(CellProps { server, cell, chosen, .. }: &CellProps, entry: &Stored) -> Html {
+fn stored(CellProps { server, cell, chosen, plain, crowned, .. }: &CellProps, entry: &Stored) -> Html {
     let place = format!("{server}:{}", cell.index);
     let said = AttrValue::from(said(cell.index, entry));
     let status = if entry.conflict { "conflict" } else { entry.status.name() };
@@ -106,7 +116,7 @@ fn stored(CellProps { server, cell, chosen, .. }: &CellProps, entry: &Stored) ->
     html! {
         <td data-entry={place} data-term={entry.term.to_string()} data-status={status}
             aria-label={said.clone()} title={said}>
-            <div {class}><small>{ entry.term.to_string() }</small>{ short(&entry.payload) }{ marks(cell) }</div>
+            <div {class}><small>{ entry.term.to_string() }</small>{ if *crowned { crown() } else { label(&entry.payload, *plain) } }{ marks(cell) }</div>
         </td>
     }
 }
@@ -120,18 +130,14 @@ fn marks(cell: &Cell) -> Html {
     }
 }
 
-/// What an entry carries, in the room of a cell.
-fn short(payload: &Payload) -> Html {
-    match payload {
-        Payload::Noop => html! { <b>{ "∅" }</b> },
-        Payload::Command(bytes) => match store::decode_command(bytes) {
-            Ok((request, _)) => html! { <b>{ request.command.short() }</b> },
-            Err(_) => html! { <b>{ "?" }</b> },
-        },
-        Payload::Configuration(configuration) => {
-            html! { <>{ icons::gear() }<b>{ ids(configuration) }</b></> }
-        }
-    }
+fn label(payload: &Payload, plain: bool) -> Html {
+    let label = entry_label(payload);
+    html! { <b>{ if plain { label } else { compact(&label) } }</b> }
+}
+
+/// Draws the mark of the empty entry with which a leader starts.
+pub fn crown() -> Html {
+    html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} /></svg> }
 }
 
 /// What a screen reader says of an entry: `index 4, term 3, SET z 9, stored, conflicts with the leader`.

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::selection::Selection;
+use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{FINGER, Plan, Point, Size, TAG};
 use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::glyph::px;
@@ -30,6 +31,9 @@ pub struct Props {
     pub selection: Option<Selection>,
     /// The groups of a partition that is being made.
     pub groups: Option<Groups>,
+    /// A card for each client; empty if they are drawn as tags.
+    #[prop_or_default]
+    pub cards: Vec<Rect>,
     /// A server or client was pressed.
     pub press: Callback<Selection>,
     /// A server was pressed twice, to kill or start it.
@@ -56,7 +60,7 @@ pub fn Buttons(props: &Props) -> Html {
         <svg class="hits">
             <g role="group" aria-label="Servers">{ for props.scene.servers.iter().filter_map(|mark| server(props, mark)) }</g>
             <g role="group" aria-label="Links">{ for link(props, &at) }</g>
-            <g role="group" aria-label="Clients">{ for props.scene.clients.iter().filter_map(|mark| client(props, mark)) }</g>
+            <g role="group" aria-label="Clients">{ for props.scene.clients.iter().enumerate().filter_map(|(nth, mark)| client(props, mark, props.cards.get(nth))) }</g>
         </svg>
     }
 }
@@ -109,7 +113,7 @@ fn link(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
     Some(spot("link".into(), middle, Size { width: 76.0, height: 30.0 }, button))
 }
 
-fn client(props: &Props, mark: &ClientMark) -> Option<Html> {
+fn client(props: &Props, mark: &ClientMark, card: Option<&Rect>) -> Option<Html> {
     let id: ClientId = mark.id;
     let at = *props.plan.clients.get(&id)?;
     let width = TAG.width * props.plan.scale.k.max(1.0) + 10.0;
@@ -121,6 +125,8 @@ fn client(props: &Props, mark: &ClientMark) -> Option<Html> {
     };
     // A mouse needs no more than the tag; a finger does.
     let height = if props.plan.scale.beside { TAG.height + 8.0 } else { FINGER };
+    let (at, width, height) =
+        card.map_or((at, width, height), |card| (card.at, card.size.width, card.size.height.max(height)));
     Some(spot(id.to_string(), at, Size { width, height }, button))
 }
 

@@ -10,21 +10,26 @@ use yew::prelude::*;
 use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Ends};
-use crate::ui::draw::geometry::{Plan, Point, RING, Scale};
-use crate::ui::draw::glyph::client::{ClientMark, client};
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::{Place, Plan, Point, RING, Scale};
+use crate::ui::draw::glyph::client::{ClientMark, card, client};
 use crate::ui::draw::glyph::link::{LinkMark, link};
-use crate::ui::draw::glyph::server::{ServerMark, group, server};
+use crate::ui::draw::glyph::server::{ServerMark, group, labelled_server};
 use crate::ui::draw::glyph::timer::{hand, pushed, track};
 use crate::ui::draw::glyph::{moved, px};
 use crate::ui::draw::motion::{At, Marks, children, use_motion};
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::TimerMark;
+use crate::ui::view::ring::scenery::Scenery;
 
 #[derive(Properties, PartialEq)]
 pub struct LinksProps {
     pub links: Rc<Vec<LinkMark>>,
     pub plan: Rc<Plan>,
     pub selected: Option<Ends>,
+    /// Walls and cards; `None` draws neither.
+    #[prop_or_default]
+    pub scenery: Option<Scenery>,
 }
 
 /// All links.
@@ -34,9 +39,17 @@ pub fn Links(props: &LinksProps) -> Html {
         props.selected.is_some_and(|s| s.cover(mark.ends.0, mark.ends.1) || s.cover(mark.ends.1, mark.ends.0))
     };
     let crowded = props.plan.servers.len() > 9;
+    let is_walled = |mark: &LinkMark| {
+        props.scenery.as_ref().is_some_and(|scenery| scenery.separates(mark.ends.0, mark.ends.1))
+    };
+    let links = |walled: bool| {
+        let marks = props.links.iter().filter(|mark| is_walled(mark) == walled);
+        marks.filter_map(|mark| link(mark, &props.plan, chosen(mark))).collect::<Html>()
+    };
     html! {
-        <g class={if crowded { "links crowded" } else { "links" }}>
-            { for props.links.iter().filter_map(|mark| link(mark, &props.plan, chosen(mark))) }
+        <g key={props.scenery.as_ref().map_or(0, |scenery| scenery.generation)} class={if crowded { "links crowded" } else { "links" }}>
+            <g class="walled">{ links(true) }</g>
+            <g>{ links(false) }</g>
         </g>
     }
 }
@@ -47,15 +60,23 @@ pub struct ServersProps {
     pub plan: Rc<Plan>,
     pub selected: Option<ServerId>,
     pub groups: Option<Groups>,
+    /// Whether the stage uses everyday words.
+    #[prop_or_default]
+    pub plain: bool,
 }
 
 /// All servers, and while they are put into groups, the groups' letters.
 #[component]
 pub fn Servers(props: &ServersProps) -> Html {
     let plan = &props.plan;
+    let with_term = !props.plain || props.servers.iter().any(|mark| mark.term.0 > 1);
     let one = |mark: &ServerMark| {
         let place = plan.servers.get(&mark.id)?;
-        Some(server(mark, *place, plan.scale, props.selected == Some(mark.id)))
+        // The screen reader's name changes with every entry, but is not drawn.
+        let (id, mark) = (mark.id, ServerMark { name: String::new(), ..*mark });
+        Some(
+            html! { <Disc key={id.0} {mark} place={*place} scale={plan.scale} selected={props.selected == Some(id)} {with_term} /> },
+        )
     };
     let letter = |mark: &ServerMark| {
         let (place, letter) = (plan.servers.get(&mark.id)?, props.groups.as_ref()?.letter(mark.id));
@@ -70,20 +91,44 @@ pub fn Servers(props: &ServersProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
+struct DiscProps {
+    mark: ServerMark,
+    place: Place,
+    scale: Scale,
+    selected: bool,
+    with_term: bool,
+}
+
+/// Draws one server, and only when it has changed.
+#[component]
+fn Disc(props: &DiscProps) -> Html {
+    labelled_server(&props.mark, props.place, props.scale, props.selected, props.with_term)
+}
+
+#[derive(Properties, PartialEq)]
 pub struct ClientsProps {
     pub clients: Rc<Vec<ClientMark>>,
     pub plan: Rc<Plan>,
     pub selected: Option<ClientId>,
+    /// A card for each client; empty if they are drawn as tags.
+    #[prop_or_default]
+    pub cards: Vec<Rect>,
 }
 
 /// All clients that asked for something.
 #[component]
 pub fn Clients(props: &ClientsProps) -> Html {
-    let one = |mark: &ClientMark| {
+    let one = |(nth, mark): (usize, &ClientMark)| {
+        let selected = props.selected == Some(mark.id);
+        if let Some(rect) = props.cards.get(nth) {
+            let title =
+                if props.clients.len() == 1 { "A client".into() } else { format!("Client {}", mark.id) };
+            return Some(card(mark, &title, *rect, props.plan.scale.font, selected));
+        }
         let at = props.plan.clients.get(&mark.id)?;
-        Some(client(mark, *at, &props.plan, props.selected == Some(mark.id)))
+        Some(client(mark, *at, &props.plan, selected))
     };
-    html! { <g>{ for props.clients.iter().filter_map(one) }</g> }
+    html! { <g>{ for props.clients.iter().enumerate().filter_map(one) }</g> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -125,12 +170,12 @@ struct DialsProps {
 #[component]
 fn Dials(props: &DialsProps) -> Html {
     let one = |(id, stale): &(ServerId, bool), draw: fn(Point, Scale, bool) -> Html| {
-        draw(props.plan.servers[id].at, props.plan.scale, *stale)
+        html! { <key={id.0}>{ draw(props.plan.servers[id].at, props.plan.scale, *stale) }</> }
     };
     html! {
         <g class="timers">
             <g>{ for props.dials.iter().map(|dial| one(dial, track)) }</g>
-            <g ref={props.hands.clone()}>{ for props.dials.iter().map(|dial| one(dial, hand)) }</g>
+            <g class="hands" ref={props.hands.clone()}>{ for props.dials.iter().map(|dial| one(dial, hand)) }</g>
         </g>
     }
 }

@@ -9,20 +9,21 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::raft::{Micros, Time};
-use crate::sim::packet::{Body, MessageId, Packet};
+use crate::sim::packet::MessageId;
 use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::ui::draw::geometry::{FINGER, Plan, Point};
-use crate::ui::draw::glyph::message::{burst, copied, held, hue_of, shape};
+use crate::ui::draw::glyph::message::{burst, copied, held, hue_of, worded_shape};
 use crate::ui::draw::glyph::{placed, px, shifted};
 use crate::ui::draw::motion::{At, Journey, Marks, children, use_motion};
 use crate::ui::state::time::lost::{CROWD, LostMark};
 use crate::ui::view::ring::crowd::Crowd;
 use crate::ui::view::ring::hand::Carried;
 use crate::ui::view::ring::scene::FlightMark;
+use crate::ui::view::ring::scenery::Scenery;
 use crate::words;
 
 /// How much of its way a message's tail is long.
-const TAIL: f64 = 0.12;
+const TAIL: f64 = 0.24;
 /// In so many straight steps a bow is gone.
 const STEPS: u32 = 16;
 
@@ -38,6 +39,9 @@ pub struct FlightsProps {
     pub selected: Option<MessageId>,
     /// The message that is in the hand.
     pub carried: Option<Carried>,
+    /// Whether the stage uses everyday words.
+    #[prop_or_default]
+    pub plain: bool,
 }
 
 /// All messages in flight, each where it is at this moment.
@@ -177,9 +181,9 @@ fn body(props: &FlightsProps, way: &Way) -> Html {
             { if way.is_tailed() { tail(lane, middle, &props.plan) } else { Html::default() } }
             <svg>
                 <title>{ name }</title>
-                <g transform={turned(packet, lane, middle, k)}>
+                <g transform={placed(middle, k)}>
                     <circle class="reach" r={px(FINGER / 2.0 / k)} />
-                    { shape(packet) }
+                    { worded_shape(packet, props.plain) }
                     { if packet.copy_of.is_some() { copied() } else { Html::default() } }
                     { if mark.held { held() } else { Html::default() } }
                 </g>
@@ -190,15 +194,7 @@ fn body(props: &FlightsProps, way: &Way) -> Html {
 
 /// How large messages are drawn: their letters stay readable where discs shrink.
 fn size(plan: &Plan) -> f64 {
-    plan.scale.k.max(0.95)
-}
-
-/// Only a client's tag points where it goes; letters stay upright.
-fn turned(packet: &Packet, lane: &Lane, at: Point, k: f64) -> String {
-    match packet.body {
-        Body::Server(_) => placed(at, k),
-        _ => format!("{} rotate({})", placed(at, k), px(lane.degrees())),
-    }
+    (plan.scale.font / 14.5).min(plan.scale.k * 1.2).max(0.93)
 }
 
 /// What a message draws behind it, to the left as long as nobody turns it.
@@ -206,7 +202,7 @@ fn tail(lane: &Lane, from: Point, plan: &Plan) -> Html {
     let long = TAIL * lane.start.distance(lane.end);
     let d = format!("M{} {}h{}", px(from.x), px(from.y), px(-long));
     html! {
-        <svg class="tail" aria-hidden="true"><path {d} stroke-width={px(3.0 * plan.scale.k)} /></svg>
+        <svg class="tail" aria-hidden="true"><path {d} stroke-width={px(4.2 * plan.scale.k)} /></svg>
     }
 }
 
@@ -233,27 +229,54 @@ pub struct LossesProps {
     pub plan: Rc<Plan>,
     /// The moment of the latest event: with less motion, what was lost then is seen until the next one.
     pub latest: Option<Time>,
+    /// Walls and cards; `None` draws neither.
+    #[prop_or_default]
+    pub scenery: Option<Scenery>,
+    /// Whether the stage uses everyday words.
+    #[prop_or_default]
+    pub plain: bool,
 }
 
-/// What was just lost bursts where it was, and fades by itself.
+/// Draws the messages that were just lost. The stylesheet fades them out.
 #[component]
 pub fn Losses(props: &LossesProps) -> Html {
-    let one = |mark: &LostMark| {
-        let packet = &mark.packet;
-        let lane = props.plan.lane(packet.from, packet.to)?;
-        let share = progress(packet.sent_at, packet.arrives_at, mark.at);
-        // One that is lost as it leaves is shown a little on its way, where its disc does not hide it.
-        let at = lane.at(share.max(TAIL / 2.0));
-        let place = turned(packet, &lane, at, size(&props.plan));
-        let class = classes!("lost", hue_of(packet), (props.latest == Some(mark.at)).then_some("latest"));
-        Some(html! {
-            <g key={packet.id.0} {class} transform={place}>
-                { shape(packet) }
-                { burst() }
-            </g>
-        })
+    // Each keeps its first drawing, so that a later split or heal doesn't replay its animation.
+    let cache = use_mut_ref(Vec::<(MessageId, Html)>::new);
+    let known = cache.take();
+    let draw = |mark: &LostMark| {
+        let id = mark.packet.id;
+        let drawing = known.iter().find(|(known, _)| *known == id).map(|(_, drawing)| drawing.clone());
+        let drawing = drawing.or_else(|| lost_message(props, mark))?;
+        cache.borrow_mut().push((id, drawing.clone()));
+        let class = classes!(hue_of(&mark.packet), (props.latest == Some(mark.at)).then_some("latest"));
+        Some(html! { <g key={id.0} {class}>{ drawing }</g> })
     };
-    html! { <g class="losses" aria-hidden="true">{ for props.lost.iter().filter_map(one) }</g> }
+    html! { <g class="losses" aria-hidden="true">{ for props.lost.iter().filter_map(draw) }</g> }
+}
+
+/// Draws a message that bursts where it was lost, or that flies on to the wall ahead and stops there.
+fn lost_message(props: &LossesProps, LostMark { packet, at }: &LostMark) -> Option<Html> {
+    let lane = props.plan.lane(packet.from, packet.to)?;
+    let (shape, k) = (worded_shape(packet, props.plain), size(&props.plan));
+    let share = progress(packet.sent_at, packet.arrives_at, *at);
+    let start = lane.at(share);
+    let split = props.scenery.iter().filter(|scenery| scenery.separates(packet.from, packet.to));
+    let crossings =
+        split.flat_map(|scenery| &scenery.layout.walls).filter_map(|wall| wall.crossing(start, lane.end));
+    let Some(crossing) = crossings.reduce(f64::min) else {
+        // A message that is lost as it leaves is drawn clear of its sender.
+        return Some(
+            html! { <g class="lost" transform={placed(lane.at(share.max(0.06)), k)}>{ shape }{ burst() }</g> },
+        );
+    };
+    let flight = Lane::new(start, start.toward(lane.end, crossing), 0.0, 18.0 * k, 0.0);
+    // The stylesheet moves it 100 units along x. The outer transform maps those to the flight; the inner one undoes that.
+    let (stretch, degrees) = ((start.distance(flight.end) / 100.0).max(0.1), flight.degrees());
+    Some(html! {
+        <g transform={format!("{} rotate({})", placed(flight.end, stretch), px(degrees))}>
+            <g class="lost stopped"><g transform={format!("rotate({}) scale({})", px(-degrees), px(k / stretch))}>{ shape }</g></g>
+        </g>
+    })
 }
 
 #[cfg(test)]
@@ -265,8 +288,8 @@ mod tests {
         let lane = Lane::new(Point { x: 0.0, y: 0.0 }, Point { x: 100.0, y: 0.0 }, 0.0, 0.0, 0.0);
         let check = |share, text| assert_eq!(grown(&lane, share), text);
         check(0.0, "rotate(0deg) scaleX(0.02)");
-        check(0.06, "rotate(0deg) scaleX(0.5)");
-        check(0.12, "rotate(0deg) scaleX(1)");
+        check(0.12, "rotate(0deg) scaleX(0.5)");
+        check(0.24, "rotate(0deg) scaleX(1)");
         check(0.8, "rotate(0deg) scaleX(1)");
     }
 }

@@ -18,6 +18,8 @@ use crate::ui::view::ring::hand::Carried;
 use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers};
 use crate::ui::view::ring::messages::{Flights, Losses};
 use crate::ui::view::ring::scene::Scene;
+use crate::ui::view::ring::scenery::{Scenery, Split};
+use crate::ui::view::ring::wording::Wording;
 use crate::ui::view::ring::zones::{self, Zones};
 
 /// What the picture is drawn from.
@@ -29,6 +31,12 @@ pub struct Props {
     pub plan: Rc<Plan>,
     /// The moment.
     pub now: Time,
+    /// Walls and cards; `None` draws neither.
+    #[prop_or_default]
+    pub scenery: Option<Scenery>,
+    /// Which words are used.
+    #[prop_or_default]
+    pub wording: Wording,
     /// Less motion.
     #[prop_or_default]
     pub still: bool,
@@ -73,7 +81,10 @@ pub struct Props {
 /// The picture of one moment.
 #[component]
 pub fn Picture(props: &Props) -> Html {
-    let Props { scene, plan, now, still, groups, pulse, carried, .. } = props;
+    let Props { scene, plan, now, still, groups, pulse, carried, scenery, .. } = props;
+    let Wording { plain, quiz } = props.wording;
+    let split = scenery.as_ref().map(|scenery| scenery.describe(quiz)).unwrap_or_default();
+    let cards = scenery.as_ref().map(|scenery| scenery.layout.cards.clone()).unwrap_or_default();
     let (mut server, mut message, mut link, mut client) = (None, None, None, None);
     match props.selection {
         Some(Selection::Server(id) | Selection::Entry(id, _)) => server = Some(id),
@@ -84,21 +95,24 @@ pub fn Picture(props: &Props) -> Html {
     }
     html! {
         <>
-            <svg class="picture" role="img" aria-label={scene.summary.clone()}>
-                <Links links={scene.links.clone()} plan={plan.clone()} selected={link} />
+            <svg class="picture" role="img" aria-label={scene.summary.clone() + &split}>
+                <g>{ for scenery.clone().filter(|scenery| scenery.previous.is_some() || !scenery.sides.is_empty()).map(|scenery| html! { <Split {scenery} {quiz} /> }) }</g>
+                <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} />
+            </svg>
+            <svg class="air" aria-hidden="true">
+                <Timers timers={scene.timers.clone()} plan={plan.clone()} now={*now} />
                 <PulseRing plan={plan.clone()} pulse={*pulse} />
             </svg>
-            <svg class="air" aria-hidden="true"><Timers timers={scene.timers.clone()} plan={plan.clone()} now={*now} /></svg>
             <svg class="air" aria-hidden="true">
-                <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} groups={groups.clone()} />
-                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} />
+                <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} {plain} groups={groups.clone()} />
+                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} {cards} />
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| places(scene, &props.zones, carried)).unwrap_or_default() }</svg>
             <Flights flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
-                selected={message} carried={*carried} />
+                selected={message} {plain} carried={*carried} />
             <svg class="air" aria-hidden="true">
-                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} />
+                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} />
                 <path class="stroke" d={path(&props.stroke)} />
                 <g>{ props.pulled.map(|(id, at)| ghost(id, at, plan)).unwrap_or_default() }</g>
                 <g>{ props.hint.as_ref().map(|(at, text)| hint(*at, text, plan, carried.map(|_| &*props.zones))).unwrap_or_default() }</g>

@@ -24,6 +24,7 @@ use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark};
 use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::state::find::fate::Fates;
+use crate::ui::view::ring::wording::{Wording, describe_call};
 use crate::words;
 
 /// How many letters of a command or an answer stand beside a client.
@@ -82,10 +83,18 @@ impl TimerMark {
 impl Scene {
     /// The scene of this moment, as much as possible of it taken from the one before.
     pub fn of(cluster: &Cluster, before: &Scene) -> Scene {
+        Scene::worded(cluster, before, Wording::default())
+    }
+
+    /// Like [`Scene::of`], in the given wording.
+    pub(crate) fn worded(cluster: &Cluster, before: &Scene, wording: Wording) -> Scene {
         let machines = || cluster.machines.iter();
         Scene {
-            servers: keep(&before.servers, machines().map(|(id, machine)| server(cluster, *id, machine))),
-            clients: keep(&before.clients, clients(cluster).into_iter()),
+            servers: keep(
+                &before.servers,
+                machines().map(|(id, machine)| server(cluster, *id, machine, wording)),
+            ),
+            clients: keep(&before.clients, clients(cluster, wording).into_iter()),
             links: keep(&before.links, links(cluster).into_iter()),
             flights: keep(&before.flights, cluster.network.in_flight.values().map(flight)),
             timers: keep(&before.timers, machines().filter_map(|(id, machine)| timer(cluster, *id, machine))),
@@ -115,8 +124,8 @@ fn keep<T: PartialEq>(before: &Rc<Vec<T>>, now: impl Iterator<Item = T>) -> Rc<V
     if **before == now { before.clone() } else { Rc::new(now) }
 }
 
-fn server(cluster: &Cluster, id: ServerId, machine: &Machine) -> ServerMark {
-    let (word, name) = (words::role_in(cluster, id), words::server(cluster, id));
+fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) -> ServerMark {
+    let (word, name) = (wording.role(cluster, id), words::server(cluster, id));
     let member = words::is_member(cluster, id);
     let clock = words::wrong_clock(cluster, machine);
     let Some(host) = &machine.host else {
@@ -186,13 +195,13 @@ fn is_slow(network: &Network, usual: &LinkSettings, (from, to): (Party, Party)) 
 }
 
 /// A client that never asked for anything is not there yet.
-fn clients(cluster: &Cluster) -> Vec<ClientMark> {
+fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
     // Looked for only where somebody wonders.
     let fates = LazyCell::new(|| Fates::of(cluster));
-    cluster.clients.values().filter_map(|asking| client(asking, || fates.clone())).collect()
+    cluster.clients.values().filter_map(|asking| client(asking, wording, || fates.clone())).collect()
 }
 
-fn client(client: &Client, fates: impl Fn() -> Fates) -> Option<ClientMark> {
+fn client(client: &Client, wording: Wording, fates: impl Fn() -> Fates) -> Option<ClientMark> {
     let call = client.latest()?;
     let fate = if call.is_unknown() { fates().find((client.id, call.sequence)) } else { None };
     let told = match fate {
@@ -204,6 +213,7 @@ fn client(client: &Client, fates: impl Fn() -> Fates) -> Option<ClientMark> {
         "{}, {}, {told}, takes {} for the leader",
         client.id, call.operation.command, client.believes
     );
+    let told = if wording.plain { text::cut(&describe_call(call), ANSWER) } else { told };
     Some(ClientMark { id: client.id, wants, told, open: call.end.is_none(), name })
 }
 

@@ -1,0 +1,231 @@
+//! Places what surrounds the servers: clients' cards, the walls and verdicts of a split, a speech bubble.
+
+use std::f64::consts::TAU;
+use std::rc::Rc;
+
+use crate::raft::ServerId;
+use crate::sim::statement::ClientId;
+use crate::ui::draw::geometry::ellipse::LONGEST;
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::wall::{self, THICKNESS, Wall};
+use crate::ui::draw::geometry::{Place, Plan, Point, RING, Scale, Size, bow};
+
+/// With more groups than this, only their floors show which one has a majority.
+const MAX_SIGNS: usize = 5;
+
+/// Everything that a layout depends on.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cast {
+    /// The box.
+    pub size: Size,
+    /// Whether it is shown on a projector.
+    pub present: bool,
+    /// Whether clients are cards, where those fit.
+    pub plain: bool,
+    /// All servers, in order.
+    pub servers: Vec<ServerId>,
+    /// All clients, in order.
+    pub clients: Vec<ClientId>,
+    /// The sides of a split, ordered by their first server; empty if there is no split.
+    pub groups: Vec<Vec<ServerId>>,
+}
+
+/// A plan and what surrounds it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Layout {
+    /// The places of servers and clients.
+    pub plan: Rc<Plan>,
+    /// A card for each client; empty if they are drawn as tags.
+    pub cards: Vec<Rect>,
+    /// The walls of a split.
+    pub walls: Vec<Wall>,
+    /// The centres of each group's servers, clockwise.
+    pub floors: Vec<Vec<Point>>,
+    /// The box of each group's verdict; empty if there are too many groups.
+    pub signs: Vec<Rect>,
+}
+
+impl Layout {
+    /// Lays out a stage.
+    pub fn new(Cast { size, present, plain, servers, clients, groups }: &Cast) -> Layout {
+        let (mut plan, walls, floors) = if groups.is_empty() {
+            (Plan::new(*size, *present, servers, clients), Vec::new(), Vec::new())
+        } else {
+            let split = wall::arrange(*size, Scale::of(*size, servers.len(), *present), servers, groups);
+            (Plan::with_places(*size, split.scale, split.places, clients), split.walls, split.floors)
+        };
+        let cards = if *plain && !clients.is_empty() { place_cards(&mut plan) } else { Vec::new() };
+        let mut layout = Layout { plan: Rc::new(plan), cards, walls, floors, signs: Vec::new() };
+        for group in (0..groups.len()).filter(|_| groups.len() <= MAX_SIGNS) {
+            let sign = layout.place_sign(&layout.floors[group]);
+            layout.signs.push(sign);
+        }
+        layout
+    }
+
+    /// Returns the box of a speech bubble next to a server.
+    pub fn place_bubble(&self, server: Point) -> Rect {
+        let Plan { scale, size: field, .. } = *self.plan;
+        let (width, height) = if scale.beside { (15.0, 3.0) } else { (10.2, 3.6) };
+        let size = Size { width: width * scale.font, height: height * scale.font };
+        let preferred = Point { x: server.x + scale.radius, y: server.y - scale.radius / 2.0 };
+        let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
+        let cost = |rect: Rect| {
+            10.0 * self.covered_by(rect)
+                + rect.circle_overlap(middle, field.height / 4.0)
+                + rect.nearest(preferred).distance(preferred) / 4.0
+                + (rect.at.y - preferred.y).abs() / 8.0
+        };
+        cheapest(self.around(server, size, scale.floor_radius() + 8.0), cost)
+    }
+
+    fn place_sign(&self, floor: &[Point]) -> Rect {
+        let scale = self.plan.scale;
+        let (width, height) = if scale.beside { (9.0, 2.9) } else { (8.0, 2.5) };
+        let size = Size { width: width * scale.font, height: height * scale.font };
+        let centre = wall::centre(floor);
+        let cost = |rect: Rect| {
+            let extended = self.walls.iter().map(|wall| {
+                let back = if self.walls.len() == 1 { -9.0 } else { 0.0 };
+                Wall { from: wall.from.toward(wall.to, back), to: wall.from.toward(wall.to, 9.0) }
+            });
+            let walls_between = extended.filter_map(|wall| wall.crossing(centre, rect.at)).count();
+            let edges = floor.iter().zip(floor.iter().cycle().skip(1));
+            let on_links = edges
+                .map(|(from, to)| line_overlap(rect, *from, *to, scale.floor_radius()))
+                .fold(0.0, f64::max);
+            2_000.0 * walls_between as f64
+                + 30.0 * self.covered_by(rect)
+                + 5.0 * on_links
+                + rect.at.distance(centre)
+        };
+        let near =
+            |at: &Point| [4.0, 24.0, 56.0].map(|far| self.around(*at, size, scale.floor_radius() + far));
+        cheapest(floor.iter().flat_map(near).flatten(), cost)
+    }
+
+    /// Returns boxes all around a point, at this distance from it where the stage allows.
+    fn around(&self, centre: Point, size: Size, distance: f64) -> impl Iterator<Item = Rect> + use<> {
+        let field = self.plan.size;
+        (0..32).map(move |step| {
+            let (sin, cos) = (f64::from(step) / 32.0 * TAU).sin_cos();
+            let offset =
+                |part: f64, length: f64| part * distance + (part * 1.5).clamp(-1.0, 1.0) * length / 2.0;
+            let at = Point { x: centre.x + offset(cos, size.width), y: centre.y + offset(sin, size.height) };
+            Rect { at, size }.inside(field)
+        })
+    }
+
+    /// Returns how deep a box reaches into servers, labels, clients, walls and verdicts, in pixels.
+    fn covered_by(&self, rect: Rect) -> f64 {
+        let scale = self.plan.scale;
+        let servers = self.plan.servers.values().map(|place| {
+            2.0 * rect.circle_overlap(place.at, scale.radius * RING + 4.0)
+                + rect.overlap(label_box(place, scale))
+        });
+        let tags = self.plan.clients.values().filter(|_| self.cards.is_empty());
+        let tags =
+            tags.map(|at| rect.circle_overlap(*at, scale.font * if self.plan.worded { 5.0 } else { 2.0 }));
+        let boxes = self.cards.iter().chain(&self.signs).map(|other| 2.0 * rect.overlap(*other));
+        let walls =
+            self.walls.iter().map(|wall| 2.0 * line_overlap(rect, wall.from, wall.to, THICKNESS * scale.k));
+        servers.chain(tags).chain(boxes).chain(walls).sum()
+    }
+}
+
+fn cheapest(candidates: impl Iterator<Item = Rect>, cost: impl Fn(Rect) -> f64) -> Rect {
+    candidates.min_by_key(|rect| cost(*rect) as u64).unwrap_or_default()
+}
+
+/// Returns how deep a thick line reaches into a box.
+fn line_overlap(rect: Rect, from: Point, to: Point, half_width: f64) -> f64 {
+    let points = (0..=24).map(|step| from.toward(to, f64::from(step) / 24.0));
+    points.map(|at| rect.circle_overlap(at, half_width)).fold(0.0, f64::max)
+}
+
+/// Returns the room that a server's longest label takes.
+fn label_box(Place { at, label }: &Place, scale: Scale) -> Rect {
+    let width = scale.font * if scale.roles { LONGEST } else { 2.0 };
+    let x = at.x + label.at.x + width * (0.5 - label.anchor.share());
+    Rect {
+        at: Point { x, y: at.y + label.at.y - scale.font * 0.3 },
+        size: Size { width, height: scale.font * 1.8 },
+    }
+}
+
+/// Puts a card for each client in a corner, and lets its messages start at the card's inner edge. Returns no cards,
+/// and leaves the plan alone, unless all fit.
+fn place_cards(plan: &mut Plan) -> Vec<Rect> {
+    let Plan { size: field, scale, .. } = *plan;
+    let (width, height) = if scale.beside { (9.6, 3.2) } else { (8.2, 2.8) };
+    let size = Size { width: width * scale.font, height: height * scale.font };
+    let inset = (field.width / 2.0 - field.height * 0.95).max(0.0) + size.width / 2.0;
+    let top = size.height / 2.0 + if scale.beside { scale.font } else { 0.0 };
+    let corners =
+        [top, field.height].into_iter().flat_map(|y| [inset, field.width - inset].map(|x| Point { x, y }));
+    let is_free = |card: &Rect| {
+        plan.servers.values().all(|place| card.circle_overlap(place.at, scale.radius * RING) == 0.0)
+    };
+    let cards: Vec<Rect> =
+        corners.map(|at| Rect { at, size }.inside(field)).filter(is_free).take(plan.clients.len()).collect();
+    if cards.len() < plan.clients.len() {
+        return Vec::new();
+    }
+    for (at, card) in plan.clients.values_mut().zip(&cards) {
+        *at = card.nearest(Point { x: field.width / 2.0, y: card.at.y });
+    }
+    plan.bows = bow::bows(&plan.servers, &plan.clients, scale, field);
+    cards
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Lays out servers that are grouped by one letter each.
+    fn split((width, height): (f64, f64), letters: &str) -> Layout {
+        let servers: Vec<ServerId> = (1..=letters.len() as u16).map(ServerId).collect();
+        let group = |letter| {
+            servers.iter().zip(letters.chars()).filter(|(_, own)| *own == letter).map(|(id, _)| *id).collect()
+        };
+        let groups = ('a'..='e').map(group).filter(|group: &Vec<_>| !group.is_empty()).collect();
+        Layout::new(&Cast { size: Size { width, height }, servers, groups, ..Cast::default() })
+    }
+
+    #[test]
+    fn walls_separate_exactly_the_groups_and_touch_no_server() {
+        let many = [format!("a{}", "b".repeat(24)), "ab".repeat(12), "abc".repeat(3)];
+        let few = ["ab", "abb", "aba", "abc", "abab", "aabbb", "abbba", "ababa", "abbbb", "abccc", "abcde"];
+        for size in [(896.0, 457.0), (768.0, 300.0), (362.0, 270.0)] {
+            for letters in few.into_iter().chain(many.iter().map(String::as_str)) {
+                let Layout { plan, walls, .. } = split(size, letters);
+                let servers = || plan.servers.values().map(|place| place.at).zip(letters.chars());
+                for (at, group) in servers() {
+                    assert!(
+                        walls.iter().all(|wall| wall.distance(at) > plan.scale.radius * RING),
+                        "{letters} in {size:?}"
+                    );
+                    for (other, other_group) in servers() {
+                        let is_walled = walls.iter().any(|wall| wall.crossing(at, other).is_some());
+                        assert_eq!(is_walled, group != other_group, "{letters} in {size:?}");
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_verdict_is_on_its_own_side_and_covers_no_server() {
+        for size in [(896.0, 457.0), (362.0, 280.0)] {
+            for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba"] {
+                let Layout { plan, walls, floors, signs, .. } = split(size, letters);
+                assert_eq!(signs.len(), 2);
+                for (sign, floor) in signs.iter().zip(&floors) {
+                    assert_eq!(walls[0].crossing(sign.at, floor[0]), None, "{letters} in {size:?}");
+                    let covers = |place: &Place| sign.circle_overlap(place.at, plan.scale.radius) > 0.0;
+                    assert!(!plan.servers.values().any(covers), "{letters} in {size:?}");
+                }
+            }
+        }
+    }
+}

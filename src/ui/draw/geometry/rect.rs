@@ -1,0 +1,47 @@
+//! Rectangles, for placing text where it covers nothing.
+
+use crate::ui::draw::geometry::{Point, Size};
+
+/// An upright rectangle.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Rect {
+    /// Its centre.
+    pub at: Point,
+    /// Its width and height.
+    pub size: Size,
+}
+
+impl Rect {
+    /// Returns the upper left corner.
+    pub fn corner(self) -> Point {
+        Point { x: self.at.x - self.size.width / 2.0, y: self.at.y - self.size.height / 2.0 }
+    }
+
+    /// Returns the point of the rectangle that is nearest to `to`.
+    pub fn nearest(self, to: Point) -> Point {
+        let Point { x, y } = self.corner();
+        Point { x: to.x.max(x).min(x + self.size.width), y: to.y.max(y).min(y + self.size.height) }
+    }
+
+    /// Returns how deep a circle reaches into it; zero if they don't touch.
+    pub fn circle_overlap(self, centre: Point, radius: f64) -> f64 {
+        (radius - self.nearest(centre).distance(centre)).max(0.0)
+    }
+
+    /// Returns how deep another rectangle reaches into it; zero if they don't touch.
+    pub fn overlap(self, other: Rect) -> f64 {
+        let across = (self.size.width + other.size.width) / 2.0 - (self.at.x - other.at.x).abs();
+        let down = (self.size.height + other.size.height) / 2.0 - (self.at.y - other.at.y).abs();
+        across.min(down).max(0.0)
+    }
+
+    /// Moves it as little as possible to lie inside a box.
+    pub fn inside(self, field: Size) -> Rect {
+        let size = Size {
+            width: field.width - self.size.width - 4.0,
+            height: field.height - self.size.height - 4.0,
+        };
+        let centres = Rect { at: Point { x: field.width / 2.0, y: field.height / 2.0 }, size };
+        Rect { at: centres.nearest(self.at), ..self }
+    }
+}

@@ -1,0 +1,128 @@
+//! Arranges the groups of a split network on the ring, with walls between them.
+//!
+//! Each group gets one arc of the ring, so servers swap places if a group's members aren't neighbours. The gaps between
+//! the arcs widen, and then the discs shrink, until the walls fit. Two groups have one straight wall; more have
+//! walls that meet at a hub.
+
+use std::collections::BTreeMap;
+
+use crate::raft::ServerId;
+use crate::ui::draw::geometry::{Place, Point, Scale, Size, ellipse};
+
+/// Extra room between two groups, as a multiple of the distance between neighbours, in the order tried.
+const GAPS: [f64; 9] = [0.12, 0.25, 0.45, 0.7, 1.0, 1.5, 2.2, 3.2, 4.5];
+/// Thickness of a wall at scale 1.
+pub const THICKNESS: f64 = 14.0;
+
+/// A straight piece of wall.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Wall {
+    /// The end at which building starts.
+    pub from: Point,
+    /// The other end.
+    pub to: Point,
+}
+
+impl Wall {
+    /// Returns the distance from its centre line to a point.
+    pub fn distance(self, point: Point) -> f64 {
+        let (x, y) = (self.to.x - self.from.x, self.to.y - self.from.y);
+        let share = ((point.x - self.from.x) * x + (point.y - self.from.y) * y) / (x * x + y * y).max(1.0);
+        self.from.toward(self.to, share.clamp(0.0, 1.0)).distance(point)
+    }
+
+    /// Returns after which share of the straight line from `start` to `end` it meets the wall, if it does.
+    pub fn crossing(self, start: Point, end: Point) -> Option<f64> {
+        let side = |a: Point, b: Point, of: Point| (b.x - a.x) * (of.y - a.y) - (b.y - a.y) * (of.x - a.x);
+        let (before, after) = (side(self.from, self.to, start), side(self.from, self.to, end));
+        let meets = before * after < 0.0 && side(start, end, self.from) * side(start, end, self.to) <= 1e-3;
+        meets.then(|| before / (before - after))
+    }
+}
+
+/// Servers and walls of a split network.
+pub(super) struct Split {
+    pub scale: Scale,
+    pub places: BTreeMap<ServerId, Place>,
+    /// The centres of each group's servers, clockwise. Groups are in the order given.
+    pub floors: Vec<Vec<Point>>,
+    pub walls: Vec<Wall>,
+}
+
+/// Arranges two or more groups, which together hold all `servers` and are ordered by their first server.
+pub(super) fn arrange(size: Size, scale: Scale, servers: &[ServerId], groups: &[Vec<ServerId>]) -> Split {
+    // The first group may reach back over the top of the ring, as S5 and S1 do.
+    let wrapped = servers.iter().rev().take_while(|id| groups[0].contains(id)).count();
+    let mut groups = groups.to_vec();
+    groups[0].rotate_right(wrapped);
+    let attempt = |shrink: f64, gap: f64| {
+        let scale = scale.with_radius(scale.radius * shrink);
+        let places = ellipse::places_at(size, scale, &rim_shares(&groups, wrapped, gap));
+        let are_apart = ellipse::are_apart(&places, scale, scale.radius * 0.3);
+        let places: BTreeMap<_, _> = groups.iter().flatten().copied().zip(places).collect();
+        let floors: Vec<Vec<Point>> =
+            groups.iter().map(|group| group.iter().map(|id| places[id].at).collect()).collect();
+        (are_apart, Split { walls: walls(&floors, size, scale), scale, places, floors })
+    };
+    let mut attempts = (0..12)
+        .flat_map(|step| GAPS.map(|gap| (1.0 - f64::from(step) * 0.05, gap)))
+        .map(|(shrink, gap)| attempt(shrink, gap));
+    attempts.find(|(are_apart, split)| *are_apart && split.has_room()).unwrap_or_else(|| attempt(0.5, 1.0)).1
+}
+
+impl Split {
+    /// Returns whether no wall touches a floor.
+    fn has_room(&self) -> bool {
+        let room = self.scale.floor_radius() + THICKNESS * self.scale.k * 0.7;
+        self.floors.iter().all(|floor| {
+            let inner_edge = Wall { from: floor[0], to: floor[floor.len() - 1] };
+            let is_clear = |wall: &Wall| {
+                inner_edge.distance(wall.from) > room && floor.iter().all(|at| wall.distance(*at) > room)
+            };
+            self.walls.iter().all(is_clear)
+        })
+    }
+}
+
+/// Returns each server's position on the rim, turned so that on average the servers stay where they were.
+fn rim_shares(groups: &[Vec<ServerId>], wrapped: usize, gap: f64) -> Vec<f64> {
+    let gaps_before =
+        groups.iter().enumerate().flat_map(|(nth, group)| group.iter().map(move |_| nth as f64 * gap));
+    let steps: Vec<f64> = gaps_before.enumerate().map(|(i, gaps)| i as f64 + gaps).collect();
+    let count = steps.len() as f64;
+    let rim = count + groups.len() as f64 * gap;
+    let turn = ((count - 1.0) / 2.0 - wrapped as f64 - steps.iter().sum::<f64>() / rim) / count;
+    steps.iter().map(|step| step / rim + turn).collect()
+}
+
+fn walls(floors: &[Vec<Point>], size: Size, scale: Scale) -> Vec<Wall> {
+    let neighbours = floors.iter().zip(floors.iter().cycle().skip(1));
+    let gaps: Vec<Point> = neighbours.map(|(one, next)| one[one.len() - 1].toward(next[0], 0.5)).collect();
+    let hub = centre(&gaps);
+    let margin = THICKNESS * scale.k * 0.6;
+    let is_inside = |at: &Point| {
+        (margin..size.width - margin).contains(&at.x) && (margin..size.height - margin).contains(&at.y)
+    };
+    let extend = |gap: Point| {
+        let beyond = |step: u8| {
+            hub.toward(gap, 1.0 + f64::from(step) * 0.2 * scale.radius.max(24.0) / hub.distance(gap).max(1.0))
+        };
+        (0..=11).rev().map(beyond).find(is_inside).unwrap_or(gap)
+    };
+    let straight = |from, to| vec![Wall { from: extend(from), to: extend(to) }];
+    match gaps[..] {
+        // Two servers, side by side.
+        [one, other] if one.distance(other) < 1.0 => {
+            straight(Point { y: hub.y - scale.radius, ..hub }, Point { y: hub.y + scale.radius, ..hub })
+        }
+        [one, other] if one.x < other.x => straight(one, other),
+        [one, other] => straight(other, one),
+        _ => gaps.iter().map(|gap| Wall { from: hub, to: extend(*gap) }).collect(),
+    }
+}
+
+/// Returns the mean of some points.
+pub(super) fn centre(points: &[Point]) -> Point {
+    let mean = |part: fn(&Point) -> f64| points.iter().map(part).sum::<f64>() / points.len() as f64;
+    Point { x: mean(|at| at.x), y: mean(|at| at.y) }
+}

@@ -1,0 +1,60 @@
+//! The marks of a split network: a brick wall, a floor under each group, and a sign with its verdict.
+
+use yew::prelude::*;
+
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::wall::{THICKNESS, Wall};
+use crate::ui::draw::geometry::{Lane, Point, Scale};
+use crate::ui::draw::glyph::{CHECK, CROSS, moved, placed, px};
+
+const HALF_BRICK: f64 = 12.0;
+
+/// Draws two courses of bricks, `k` times the usual size.
+pub fn wall(Wall { from, to }: Wall, k: f64) -> Html {
+    let (length, half) = (from.distance(to) / k, THICKNESS / 2.0);
+    let joint = |nth: u32| {
+        format!(
+            "M{} 0v{}",
+            px(f64::from(nth) * HALF_BRICK),
+            px(if nth.is_multiple_of(2) { half } else { -half })
+        )
+    };
+    let joints: String = (1..(length / HALF_BRICK).round() as u32).map(joint).collect();
+    let degrees = Lane::new(from, to, 0.0, 0.0, 0.0).degrees();
+    html! {
+        <g transform={format!("{} rotate({})", placed(from, k), px(degrees))}>
+            <g class="wall">
+                <rect y={px(-half)} width={px(length)} height={px(THICKNESS)} rx="2" />
+                <path d={format!("M0 0H{}{joints}", px(length))} />
+            </g>
+        </g>
+    }
+}
+
+/// Draws a rounded area around the servers at `corners`.
+pub fn floor(corners: &[Point], scale: Scale, shaded: bool) -> Html {
+    let points: Vec<String> = corners.iter().map(|at| format!("{} {}", px(at.x), px(at.y))).collect();
+    let (d, width) = (format!("M{}Z", points.join("L")), 2.0 * scale.floor_radius());
+    html! {
+        <g class={classes!("floor", shaded.then_some("shaded"))}>
+            <path class="floor-rim" d={d.clone()} stroke-width={px(width)} />
+            <path {d} stroke-width={px(width - 3.0)} />
+        </g>
+    }
+}
+
+/// Draws a tick or a cross, the verdict, and its reason below.
+pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reason: &str) -> Html {
+    let large = scale.font * if scale.beside { 1.28 } else { 1.08 };
+    let (small, x) = (scale.font * 0.94, large * 1.4);
+    html! {
+        <g class="sign" transform={moved(rect.corner())}>
+            <g transform={placed(Point { x: large * 0.58, y: large * 0.64 }, large / 21.0)}>
+                <circle class="ink" r="11.5" />
+                <path class="paper-line" d={if is_good { CHECK } else { CROSS }} stroke-width="2.3" />
+            </g>
+            <text class="id" x={px(x)} y={px(large)} font-size={px(large)}>{ verdict }</text>
+            <text class="word" x={px(x)} y={px(large + small * 1.3)} font-size={px(small)}>{ reason }</text>
+        </g>
+    }
+}
