@@ -48,7 +48,7 @@ use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::hand::Meaning;
 use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::pressed::{deed, keys, press, strike};
-use crate::ui::view::ring::scene::Scene;
+use crate::ui::view::ring::scene::{Scene, SceneCache};
 use crate::ui::view::ring::scenery::{Bubble, use_scenery};
 use crate::ui::view::ring::touch::{Field, use_touch};
 use crate::ui::view::ring::wording::Wording;
@@ -125,7 +125,7 @@ pub fn Ring(props: &Props) -> Html {
     let measured = size.setter();
     let field = use_size(Callback::from(move |(width, height)| measured.set(Size { width, height })));
     let wording = Wording { plain: props.plain, quiz: props.quiz };
-    let scene = use_scene(&props.frame, wording);
+    let scene = use_scene(props, wording);
     let sides = use_memo(Moment(props.frame.clone()), |moment| sides(&moment.cluster));
     let cast = Cast {
         size: *size,
@@ -190,14 +190,12 @@ pub fn Ring(props: &Props) -> Html {
     }
 }
 
-/// Returns the scene of a frame, which shares its unchanged parts with the previous one.
+/// Returns the scene of the current frame.
 #[hook]
-fn use_scene(frame: &Rc<Frame>, wording: Wording) -> Rc<Scene> {
-    let previous = use_mut_ref(Scene::default);
-    use_memo((Moment(frame.clone()), wording), |(moment, wording)| {
-        let scene = Scene::worded(&moment.cluster, &previous.borrow(), *wording);
-        previous.replace(scene.clone());
-        scene
+fn use_scene(props: &Props, wording: Wording) -> Rc<Scene> {
+    let cache = use_mut_ref(SceneCache::default);
+    use_memo((Moment(props.frame.clone()), wording, props.blink), |(moment, wording, blink)| {
+        cache.borrow_mut().update(&moment.cluster, *wording, *blink > Micros(0))
     })
 }
 

@@ -179,12 +179,12 @@ impl Cell {
 }
 
 impl Columns {
-    /// What a column is told apart by. Of long logs it is its place among as many as are drawn: the column that leaves
-    /// at one side comes back at the other, which costs less than a new one.
+    /// Returns the key of a column. In long logs it is the position, because new text in a cell costs less than
+    /// moving the cell.
     pub fn key(&self, index: Index) -> u64 {
         match self.hidden {
             (0, 0) => index.0,
-            _ => index.0 % self.drawn(),
+            _ => index.0.saturating_sub(self.first.0),
         }
     }
 

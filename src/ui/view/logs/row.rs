@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
+use crate::store::text;
 use crate::ui::base::label::{compact, entry_label};
 use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
@@ -13,6 +14,20 @@ use crate::ui::draw::glyph::CROWN;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::cells::{Cell, Columns, Row, Stored};
 use crate::words;
+
+/// The number of letters that fit into a column of a long log.
+const MAX_LETTERS: usize = 10;
+
+/// How much room a label gets.
+#[derive(Clone, Copy, PartialEq)]
+enum Fit {
+    /// `x = 1`
+    Spaced,
+    /// `x=1`
+    Compact,
+    /// At most [`MAX_LETTERS`].
+    Cut,
+}
 
 /// What a row shows.
 #[derive(Properties, PartialEq)]
@@ -40,6 +55,11 @@ pub fn LogRow(props: &Props) -> Html {
         Some(to) => Some(compacted(*columns, to)),
         None => (columns.hidden.0 > 0).then(|| html! { <td key="before"></td> }),
     };
+    let fit = match columns.hidden {
+        (0, 0) if props.plain => Fit::Spaced,
+        (0, 0) => Fit::Compact,
+        _ => Fit::Cut,
+    };
     let mut last_term = None;
     let cells = row.cells.iter().map(|cell| {
         // Scripts fill logs with no-ops. Only the first of a term is a leader's own.
@@ -47,7 +67,7 @@ pub fn LogRow(props: &Props) -> Html {
         let crowned = props.plain && cell.entry.as_ref().is_some_and(first_of_term);
         let chosen = *selection == Some(Selection::Entry(row.server, cell.index));
         let beyond = cell.index > columns.needed;
-        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {beyond} {crowned} plain={props.plain} /> }
+        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {beyond} {crowned} {fit} /> }
     });
     html! {
         <tr class={selection.is_some().then_some("chosen-row")}>
@@ -84,7 +104,7 @@ struct CellProps {
     chosen: bool,
     beyond: bool,
     crowned: bool,
-    plain: bool,
+    fit: Fit,
 }
 
 /// One entry. Of the hundreds in a row an event changes one or two.
@@ -95,13 +115,13 @@ fn LogCell(props: &CellProps) -> Html {
         Some(entry) => stored(props, entry),
         None => html! {
             <td class={props.beyond.then_some("beyond")} aria-label={format!("index {}, missing", cell.index)}>
-                <div class="entry missing">{ marks(cell) }</div>
+                <div class={classes!("entry", "missing", pointer_class(cell))}>{ marks(cell) }</div>
             </td>
         },
     }
 }
 
-fn stored(CellProps { server, cell, chosen, plain, crowned, .. }: &CellProps, entry: &Stored) -> Html {
+fn stored(CellProps { server, cell, chosen, fit, crowned, .. }: &CellProps, entry: &Stored) -> Html {
     let place = format!("{server}:{}", cell.index);
     let said = AttrValue::from(said(cell.index, entry));
     let status = if entry.conflict { "conflict" } else { entry.status.name() };
@@ -111,14 +131,19 @@ fn stored(CellProps { server, cell, chosen, plain, crowned, .. }: &CellProps, en
         entry.status.name(),
         entry.conflict.then_some("conflict"),
         entry.unsynced.then_some("unsynced"),
+        pointer_class(cell),
         chosen.then_some("chosen-entry"),
     );
     html! {
         <td data-entry={place} data-term={entry.term.to_string()} data-status={status}
             aria-label={said.clone()} title={said}>
-            <div {class}><small>{ entry.term.to_string() }</small>{ if *crowned { crown() } else { label(&entry.payload, *plain) } }{ marks(cell) }</div>
+            <div {class}><small>{ entry.term.to_string() }</small>{ if *crowned { crown() } else { label(&entry.payload, *fit) } }{ marks(cell) }</div>
         </td>
     }
+}
+
+fn pointer_class(cell: &Cell) -> Option<&'static str> {
+    (cell.next || cell.matched).then_some("with-pointer")
 }
 
 fn marks(cell: &Cell) -> Html {
@@ -130,9 +155,14 @@ fn marks(cell: &Cell) -> Html {
     }
 }
 
-fn label(payload: &Payload, plain: bool) -> Html {
+fn label(payload: &Payload, fit: Fit) -> Html {
     let label = entry_label(payload);
-    html! { <b>{ if plain { label } else { compact(&label) } }</b> }
+    let label = match fit {
+        Fit::Spaced => label,
+        Fit::Compact => compact(&label),
+        Fit::Cut => text::cut(&compact(&label), MAX_LETTERS),
+    };
+    html! { <b>{ label }</b> }
 }
 
 /// Draws the mark of the empty entry with which a leader starts.

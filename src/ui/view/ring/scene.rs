@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use crate::raft::quorum::majority;
 use crate::raft::server::{Effect, Role, Server};
-use crate::raft::{Micros, ServerId, Time};
+use crate::raft::{Micros, ServerId, Term, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
@@ -116,6 +116,42 @@ impl Scene {
     /// The clients' names, in their order.
     pub fn client_ids(&self) -> Vec<ClientId> {
         self.clients.iter().map(|mark| mark.id).collect()
+    }
+}
+
+/// In real time, labels and links are brought up to date this often. Nobody reads faster.
+const REFRESH: Micros = Micros(250_000);
+
+/// The latest scene. In real time most frames change only its messages and timers.
+#[derive(Default)]
+pub(crate) struct SceneCache {
+    scene: Scene,
+    /// The time of the last full update.
+    refreshed: Time,
+    /// The role and term of each server at that time.
+    roles: Vec<(&'static str, Option<Term>)>,
+}
+
+impl SceneCache {
+    /// Returns the scene of a cluster. A change of role or term always shows at once.
+    pub(crate) fn update(&mut self, cluster: &Cluster, wording: Wording, is_real_time: bool) -> Scene {
+        let role = |machine: &Machine| {
+            (words::role(machine), machine.host.as_ref().map(|host| host.server.current_term))
+        };
+        let roles: Vec<_> = cluster.machines.values().map(role).collect();
+        // With nothing in flight there may be no further frame to catch up in.
+        let is_busy = is_real_time && !cluster.network.in_flight.is_empty();
+        if is_busy && roles == self.roles && (self.refreshed..self.refreshed + REFRESH).contains(&cluster.now)
+        {
+            self.scene.flights = Rc::new(cluster.network.in_flight.values().map(flight).collect());
+            self.scene.timers = Rc::new(
+                cluster.machines.iter().filter_map(|(id, machine)| timer(cluster, *id, machine)).collect(),
+            );
+        } else {
+            self.scene = Scene::worded(cluster, &self.scene, wording);
+            (self.refreshed, self.roles) = (cluster.now, roles);
+        }
+        self.scene.clone()
     }
 }
 
@@ -258,6 +294,24 @@ mod tests {
         assert!(!Rc::ptr_eq(&before.links, &after.links));
         assert_eq!(after.links.iter().filter(|link| link.cut == (true, false)).count(), 1);
         assert_eq!(after.timers.len(), 2, "all but {leader} wait");
+    }
+
+    #[test]
+    fn in_real_time_only_labels_wait() {
+        let (mut cluster, mut cache) = (fresh(3), SceneCache::default());
+        let leader = until_leader(&mut cluster);
+        let mut show =
+            |cluster: &Cluster, is_real_time| cache.update(cluster, Wording::default(), is_real_time);
+        let exact = |cluster: &Cluster| Scene::of(cluster, &Scene::default());
+        let before = show(&cluster, true);
+        while cluster.network.in_flight.is_empty() || exact(&cluster).servers == before.servers {
+            cluster.step();
+        }
+        let after = show(&cluster, true);
+        assert_eq!((after.servers, after.flights), (before.servers, exact(&cluster).flights));
+        assert_eq!(show(&cluster, false), exact(&cluster));
+        cluster.act(&Statement::Pause(leader)).expect("it runs");
+        assert_eq!(show(&cluster, true), exact(&cluster));
     }
 
     #[test]
