@@ -70,16 +70,18 @@ pub struct App {
     _listeners: Vec<EventListener>,
 }
 
-/// So long do long logs stay while the playhead is dragged, in milliseconds. Where the hand rests they are drawn at once.
+/// How long a drawing of long logs stays while the playhead is dragged, in milliseconds.
 const LOGS_STAY: f64 = 1_000.0;
+/// How long a drawing of long logs or of the side panels stays in real time, in milliseconds.
+const STAYS_IN_REAL_TIME: f64 = 400.0;
 
 /// What stands around the ring, as it was drawn last.
 #[derive(Default)]
 struct Around {
     /// Which drawing each [`Part`] is.
     editions: [Option<u32>; 3],
-    /// When the logs were drawn, in the time of frames.
-    logs_at: f64,
+    /// When each [`Part`] was drawn, in the time of frames.
+    drawn_at: [f64; 3],
     /// The history's picture: what moves it along is reckoned from this one.
     picture: Rc<Picture>,
     story: Story,
@@ -294,10 +296,9 @@ impl App {
         let is_moved = !Rc::ptr_eq(&picture, &self.around.picture);
         let mut due = vec![Part::Below, Part::Time, Part::Sides];
         due.retain(|part| self.around.editions[*part as usize] != edition);
-        // Of long logs the playhead in hand shows other entries each time, and drawing them takes longer than a frame.
         let now = self.frames.reached();
-        if in_parts && self.model.window.is_dragged() && cells::are_long(&self.model.frame.cluster) {
-            due.retain(|part| *part != Part::Below || now >= self.around.logs_at + LOGS_STAY);
+        if in_parts {
+            due.retain(|part| (now - self.around.drawn_at[*part as usize]).abs() >= self.min_interval(*part));
         }
         // What stands longest, but a new picture first: by it the history is moved along from now on.
         due.sort_by_key(|part| (!(is_moved && *part == Part::Time), self.around.editions[*part as usize]));
@@ -313,7 +314,7 @@ impl App {
         });
         for part in &due {
             match part {
-                Part::Below => (self.around.logs_at, self.around.below) = (now, self.below_the_ring()),
+                Part::Below => self.around.below = self.below_the_ring(),
                 Part::Time => (self.around.picture, self.around.time) = (picture.clone(), self.time()),
                 Part::Sides => {
                     self.around.story = self.story();
@@ -322,7 +323,19 @@ impl App {
                 }
             }
             self.around.editions[*part as usize] = edition;
+            self.around.drawn_at[*part as usize] = now;
         }
         !due.is_empty()
+    }
+
+    /// Returns the minimum time between two drawings of a part while time moves, in milliseconds. Long logs and the
+    /// panels take longer than a frame to draw, and change faster than anybody can read.
+    fn min_interval(&self, part: Part) -> f64 {
+        match part {
+            Part::Below if !cells::are_long(&self.model.frame.cluster) => 0.0,
+            Part::Below if self.model.window.is_dragged() => LOGS_STAY,
+            Part::Below | Part::Sides if self.model.blink().0 > 0 => STAYS_IN_REAL_TIME,
+            Part::Below | Part::Sides | Part::Time => 0.0,
+        }
     }
 }

@@ -38,14 +38,6 @@ pub fn previous_turn() -> Html {
     icon("", "M11 1L6 6L11 11ZM6 1L1 6L6 11Z")
 }
 
-/// A configuration.
-pub fn gear() -> Html {
-    icon(
-        "",
-        "M5 0H7L7.4 1.6L8.6 2.1L10 1.3L11 2.7L10 3.9L10.4 5H12V7H10.4L9.9 8.3L10.8 9.6L9.5 10.8L8.3 10L7.2 10.4L7 12H5L4.7 10.4L3.6 10L2.3 10.8L1.1 9.5L2 8.2L1.6 7H0V5H1.6L2.1 3.7L1.2 2.4L2.5 1.2L3.7 2L4.7 1.6ZM6 4A2 2 0 1 0 6 8A2 2 0 1 0 6 4Z",
-    )
-}
-
 /// Away with it.
 pub fn close() -> Html {
     icon("line", "M2 2L10 10M10 2L2 10")

@@ -91,7 +91,7 @@ impl App {
                         <Inspector moment={self.moment()} trails={model.trails.clone()} selection={model.selection}
                             asked={model.asked.clone()} send={send.clone()} />
                     }
-                    if panes.has(Pane::Legend) { <Legend moment={self.moment()} /> }
+                    if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={!model.is_workbench()} /> }
                 </div>
                 <Dialogs {open} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look}
                     branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()}
