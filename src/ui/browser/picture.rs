@@ -1,4 +1,4 @@
-//! A drawing taken from the page: the marks that stand there, each with the paint that the stylesheet gives it.
+//! Exports the ring or the history from the live page as SVG, with computed styles written as attributes.
 
 use std::fmt::Write;
 
@@ -7,7 +7,7 @@ use web_sys::{CssStyleDeclaration, Document, DomRect, Element, HtmlCanvasElement
 
 use crate::ui::state::picture::{Drawing, View, escaped};
 
-/// What paints a mark, and what it is if nobody says so.
+/// Paint properties and their default values.
 const PAINT: [(&str, &str); 12] = [
     ("fill", "rgb(0, 0, 0)"),
     ("fill-opacity", "1"),
@@ -22,7 +22,7 @@ const PAINT: [(&str, &str); 12] = [
     ("paint-order", "normal"),
     ("vector-effect", "none"),
 ];
-/// The same of text.
+/// Text properties and their default values.
 const LETTERS: [(&str, &str); 6] = [
     ("font-family", ""),
     ("font-size", ""),
@@ -31,16 +31,16 @@ const LETTERS: [(&str, &str); 6] = [
     ("letter-spacing", "normal"),
     ("text-decoration-line", "none"),
 ];
-/// What holds others and paints nothing.
+/// Container elements, which paint nothing themselves.
 const HOLDERS: [&str; 4] = ["g", "svg", "defs", "pattern"];
 
-/// The ring or the history as they stand on the page; none if they do not.
+/// Returns the ring or the history as shown, or `None` if it is not on the page.
 pub fn drawing(document: &Document, view: View) -> Option<Drawing> {
     let root =
         document.query_selector(if view == View::Ring { ".ring .field" } else { ".history" }).ok()??;
     let size = root.get_bounding_client_rect();
     let mut marks = String::new();
-    // The hatch stands beside all pictures, and is none itself.
+    // The hatch pattern is defined outside the picture.
     if let Some(definitions) = document.query_selector(".definitions").ok().flatten() {
         children(&definitions, &mut marks);
     }
@@ -48,7 +48,7 @@ pub fn drawing(document: &Document, view: View) -> Option<Drawing> {
     Some(Drawing { marks, width: size.width(), height: size.height() })
 }
 
-/// The drawings that lie in an element, each where it stands; of those in a strip, what its window and its sash show.
+/// Writes every SVG and canvas inside an element, clipped as on the page.
 fn layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, to: &mut String) {
     let Some(style) = style(element).filter(|style| !is_hidden(style)) else { return };
     let rect = element.get_bounding_client_rect();
@@ -73,7 +73,7 @@ fn layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, to: &mu
     }
 }
 
-/// Where a drawing lies.
+/// The bounding box of a layer.
 struct Place {
     x: f64,
     y: f64,
@@ -81,7 +81,7 @@ struct Place {
     height: f64,
 }
 
-/// One drawing, and what a window of such a height shows of it.
+/// Writes one SVG layer, clipped to the range from `left` to `right`.
 fn picture(
     element: &Element,
     transform: &str,
@@ -93,7 +93,7 @@ fn picture(
     let (breadth, Place { x, y, width, height }) = ((right - left).max(0.0), place);
     let _ = write!(to, r#"<svg x="{left}" width="{breadth}" height="{whole}">"#);
     if let Some(form) = stretch_of(transform) {
-        // About its middle; it was drawn in another room than it takes.
+        // CSS transforms around the centre of the untransformed box.
         let (middle, across, down) =
             (x - left + width / 2.0, element.client_width(), element.client_height());
         let _ = write!(
@@ -116,7 +116,7 @@ fn picture(
     }
 }
 
-/// The left and the right edge of a window that is `inset(0px calc(100% - 900px) 0px 64px)` of its box.
+/// Returns the left and right edges of a clip path such as `inset(0px calc(100% - 900px) 0px 64px)`.
 fn window_of(clip: &str, width: f64) -> Option<(f64, f64)> {
     let inset = clip.strip_prefix("inset(")?;
     let numbers: Vec<f64> = inset
@@ -130,7 +130,7 @@ fn window_of(clip: &str, width: f64) -> Option<(f64, f64)> {
     }
 }
 
-/// What a transform that is `matrix(0.5, 0, 0, 1, 20, 0)` does but shift; `None` if it does no more.
+/// Returns a CSS matrix without its translation, or `None` if it only translates.
 fn stretch_of(transform: &str) -> Option<String> {
     let form = transform.strip_prefix("matrix(")?.rsplitn(3, ", ").last()?;
     (form != "1, 0, 0, 1").then(|| format!("matrix({form}, 0, 0)"))
@@ -190,7 +190,7 @@ fn is_nothing(paint: &str) -> bool {
     matches!(paint, "none" | "transparent" | "rgba(0, 0, 0, 0)")
 }
 
-/// Where it stands and what form it has; nothing of the page's own.
+/// Copies an element's geometry attributes.
 fn attributes(element: &Element, holds: bool, to: &mut String) {
     for name in element.get_attribute_names() {
         let name = name.as_string().unwrap_or_default();
@@ -202,13 +202,13 @@ fn attributes(element: &Element, holds: bool, to: &mut String) {
         let value = element.get_attribute(&name).unwrap_or_default();
         let _ = write!(to, r#" {name}="{}""#, escaped(&value));
     }
-    // A picture in the picture is as high as what it lies in, unless it says so.
+    // Without a height, a nested SVG would take its parent's.
     if holds && element.tag_name() == "svg" && !element.has_attribute("height") {
         let _ = write!(to, r#" height="{}""#, element.get_bounding_client_rect().height());
     }
 }
 
-/// Without units, quotation marks and the page's address, as other programs read it.
+/// Removes units, quotation marks and the page's address, which other programs can't read.
 fn plain(value: &str) -> String {
     if let Some((_, name)) = value.split_once('#').filter(|_| value.starts_with("url(")) {
         return format!("url(#{})", name.trim_end_matches([')', '"', '\'']));

@@ -1,4 +1,4 @@
-//! Boxes that follow their end: new lines and columns come into sight, unless the reader scrolled away.
+//! Auto-scrolling: keeps the end of a growing box in view unless the reader has scrolled away.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,31 +12,29 @@ use crate::ui::draw::measure::use_size;
 /// The direction in which a box grows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Axis {
-    /// Columns come at the right.
+    /// Columns are added at the right.
     Right,
-    /// Lines come below.
+    /// Lines are added at the bottom.
     Down,
 }
 
-/// What a box needs in order to follow its end.
+/// What to attach to an element to make it auto-scroll.
 pub struct Follow {
-    /// Its place in the page.
     pub node: NodeRef,
-    /// What it does when it is scrolled.
     pub onscroll: Callback<Event>,
 }
 
-/// Where the reader of a box is.
+/// The scroll state of a box.
 #[derive(Default)]
 struct Reader {
-    /// Scrolled away from its end.
+    /// Whether the reader has scrolled away from the end.
     away: bool,
-    /// Where the box was put when it last went to its end, in pixels; none while it is hidden.
+    /// The position after the last automatic scroll, in pixels; `None` while the box is hidden.
     put: Option<i32>,
 }
 
 impl Reader {
-    /// The box goes to its end, unless its reader is away.
+    /// Scrolls to the end unless the reader has scrolled away.
     fn follow(&mut self, axis: Axis, element: &Element) {
         if !self.away {
             go_to_end(axis, element);
@@ -44,8 +42,7 @@ impl Reader {
         self.put = Some(place(axis, element));
     }
 
-    /// The box was scrolled: by the reader, if it is not where it was put. It may have grown since it was put there, and while it
-    /// was hidden it lost its place, not its reader.
+    /// Handles a scroll event. Ignores those caused by auto-scrolling or by hiding the box.
     fn scrolled(&mut self, axis: Axis, element: &Element) {
         if self.put.is_some_and(|put| self.away || put != place(axis, element)) {
             self.away = !is_at_end(axis, element);
@@ -53,8 +50,8 @@ impl Reader {
     }
 }
 
-/// Keeps a box at its end whenever `content` changes, if it stood there before. Whenever another part of it comes into
-/// sight, because it is scrolled or gets wider, `looked` hears of the box, and whether it stands at its end.
+/// Scrolls a box to its end when `content` changes. After each scroll or resize, `looked` receives the box and
+/// whether it is at its end.
 #[hook]
 pub fn use_follow<T: PartialEq + 'static>(
     axis: Axis,
@@ -82,7 +79,7 @@ pub fn use_follow<T: PartialEq + 'static>(
     Follow { node, onscroll }
 }
 
-/// A box that another layout makes wider or narrower stays at its end, too.
+/// Keeps a box at its end when it is resized.
 #[hook]
 fn use_resized(axis: Axis, reader: Rc<RefCell<Reader>>, looked: Callback<(Element, bool)>) -> NodeRef {
     let own = use_mut_ref(NodeRef::default);
@@ -126,14 +123,14 @@ fn go_to_end(axis: Axis, element: &Element) {
     }
 }
 
-/// Where the content ends. Columns may go on empty behind the one that is marked as the end. Help that is longer than the
-/// box is read from its beginning.
+/// Returns the end of the content: the column marked `data-end`, or the bottom. Long help text is shown from its
+/// start.
 fn end_of(axis: Axis, element: &Element) -> i32 {
     let marked = || element.query_selector("[data-end]").ok()??.dyn_into::<HtmlElement>().ok();
     match axis {
         Axis::Right => {
             let whole = element.scroll_width();
-            // It is measured from another corner, and may seem to lie a little beyond the whole.
+            // Offsets are relative to another element and can exceed the scroll width.
             marked().map_or(whole, |end| whole.min(end.offset_left() + end.offset_width()))
         }
         Axis::Down => {
@@ -149,7 +146,7 @@ fn end_of(axis: Axis, element: &Element) -> i32 {
     }
 }
 
-/// Scrolls a list so far that this row of it is seen.
+/// Scrolls the row with this id into view.
 pub fn keep_in_sight(id: &str) {
     let row = web_sys::window().and_then(|window| window.document()?.get_element_by_id(id));
     let options = ScrollIntoViewOptions::new();

@@ -1,10 +1,8 @@
-//! Where things stand on the stage, in CSS pixels of the measured box.
+//! Positions on the stage, in CSS pixels of the measured box.
 //!
-//! Nothing is scaled by a `viewBox`: text keeps its size on a phone and grows on a projector because the
-//! [`Scale`] says so. The servers stand on an ellipse that fills the box, evenly along its rim, the first
-//! at the top; names stand outside of it, where no message flies; messages keep right of their link, so
-//! that a request and its reply never collide. All of it is a function of the box and of who is there, and
-//! a message's place is a function of virtual time.
+//! There is no `viewBox`: [`Scale`] chooses the sizes, so that text stays readable on a phone. Servers are evenly
+//! spaced on an ellipse, the first at the top. Labels are outside it, where no message flies. Messages keep to the
+//! right of their link, so a request and its reply never collide.
 
 pub mod bow;
 pub mod ellipse;
@@ -23,40 +21,40 @@ pub use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::raft::ServerId;
 use crate::sim::statement::{ClientId, Party};
 
-/// A place, from the box's upper left corner.
+/// A position relative to the upper left corner of the box.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// To the right.
+    /// Pixels from the left.
     pub x: f64,
-    /// Down.
+    /// Pixels from the top.
     pub y: f64,
 }
 
 /// A box's width and height.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Size {
-    /// From left to right.
+    /// Width in pixels.
     pub width: f64,
-    /// From top to bottom.
+    /// Height in pixels.
     pub height: f64,
 }
 
 /// How large marks are drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Scale {
-    /// A server's disc.
+    /// The radius of a server's disc.
     pub radius: f64,
-    /// The size of names.
+    /// The font size of labels.
     pub font: f64,
-    /// All else: 1 on a desktop.
+    /// The factor for lines and badges; about 1 on a desktop.
     pub k: f64,
-    /// Whether names stand beside the discs, and not only above and below.
+    /// Whether labels are beside the discs, rather than only above and below.
     pub beside: bool,
-    /// Whether there is room for a server's role beside its name.
+    /// Whether there is room to write out the roles.
     pub roles: bool,
 }
 
-/// Where everything stands.
+/// The positions of all servers and clients.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plan {
     /// The box.
@@ -67,9 +65,9 @@ pub struct Plan {
     pub servers: BTreeMap<ServerId, Place>,
     /// The clients' places.
     pub clients: BTreeMap<ClientId, Point>,
-    /// Whether there is room for what clients want and are told.
+    /// Whether there is room for the clients' commands and answers.
     pub worded: bool,
-    /// Links that are bent, so that they pass those who stand between.
+    /// The links that curve to avoid other servers.
     pub bows: Bows,
 }
 
@@ -78,34 +76,34 @@ pub struct Plan {
 pub struct Place {
     /// The middle of its disc.
     pub at: Point,
-    /// Where its name stands.
+    /// The position of its label.
     pub label: Label,
 }
 
-/// Where a name stands, and where what belongs to it goes.
+/// The position and alignment of a server's label.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Label {
     /// The first line's baseline, from the middle of the disc.
     pub at: Point,
-    /// Which end of the text stands there.
+    /// The alignment of the text.
     pub anchor: Anchor,
-    /// How far the next line is, downwards.
+    /// The offset of the next line; negative if it is above.
     pub line: f64,
 }
 
-/// Which part of a text stands at its point.
+/// Horizontal text alignment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
-    /// Its beginning.
+    /// Left-aligned.
     Start,
-    /// Its middle.
+    /// Centred.
     Middle,
-    /// Its end.
+    /// Right-aligned.
     End,
 }
 
 impl Anchor {
-    /// Which share of the text lies before its point.
+    /// Returns the fraction of the text that is left of its anchor.
     fn share(self) -> f64 {
         match self {
             Anchor::Start => 0.0,
@@ -115,28 +113,26 @@ impl Anchor {
     }
 }
 
-/// A desktop's disc has a diameter of 62.
+/// The radius of a disc at which [`Scale::k`] is 1.
 const RADIUS: f64 = 31.0;
-/// On a phone whose height the browser's own bars take, the ring is lower than this: discs are smaller, and clients
-/// have no words.
+/// Narrow boxes below this height show clients without text.
 const LOW: f64 = 230.0;
-/// How far the timer's ring lies outside of the disc, as a factor.
+/// The radius of the timer ring, relative to the disc's.
 pub const RING: f64 = 1.2;
-/// A finger needs so much.
+/// The minimum size of a touch target.
 pub const FINGER: f64 = 44.0;
-/// Narrower boxes have no room for names beside the discs, as a factor of the names' size.
+/// The minimum box width for labels beside the discs, in em.
 const WIDE: f64 = 42.0;
-/// In boxes of a like breadth and height the ring needs all of the breadth: names go above and below.
+/// The minimum ratio of width to height for labels beside the discs.
 const BROAD: f64 = 1.4;
-/// Up to so many servers the roles are written out; of more than five, where discs shrink by no more than this for it.
+/// The maximum number of servers with written roles, and how far discs may shrink to make room for them.
 const FEW: usize = 7;
 const SMALLEST_WITH_ROLES: f64 = 0.65;
-/// A client's tag.
+/// The size of a client's tag.
 pub const TAG: Size = Size { width: 34.0, height: 22.0 };
 
 impl Scale {
-    /// For this box and so many servers; a projector's is larger. Where many stand, discs shrink until all
-    /// find room on the rim.
+    /// Returns the largest scale at which this many servers fit into the box.
     pub fn of(size: Size, servers: usize, present: bool) -> Scale {
         let sizes = || (0..=19).map(|step| 1.0 - f64::from(step) * 0.04);
         let scale = |by: f64| Scale::shrunk(size, servers, present, by);
@@ -174,7 +170,7 @@ impl Scale {
         self.radius * RING + 8.0 * self.k
     }
 
-    /// How far from its middle a message leaves somebody, or arrives.
+    /// Returns the distance from a party's centre at which messages start and end.
     fn gap(self, party: Party) -> f64 {
         match party {
             Party::Server(_) => self.radius * 1.45,
@@ -182,14 +178,14 @@ impl Scale {
         }
     }
 
-    /// Half of what may be clicked: a finger's breadth at least.
+    /// Returns the radius of a server's clickable area.
     pub fn reach(self) -> f64 {
         (self.radius * RING + 2.0).max(FINGER / 2.0)
     }
 }
 
 impl Plan {
-    /// A plan for these servers and clients, in their order.
+    /// Places servers and clients in the given order.
     pub fn new(size: Size, present: bool, servers: &[ServerId], clients: &[ClientId]) -> Plan {
         let scale = Scale::of(size, servers.len(), present);
         let places = ellipse::places(size, scale, servers.len());
@@ -209,7 +205,7 @@ impl Plan {
         Plan { size, scale, servers, clients, worded, bows }
     }
 
-    /// Where a server or client stands.
+    /// Returns the position of a server or client.
     pub fn at(&self, party: Party) -> Option<Point> {
         match party {
             Party::Server(id) => self.servers.get(&id).map(|place| place.at),
@@ -217,14 +213,14 @@ impl Plan {
         }
     }
 
-    /// The way of a message, right of the link between the two.
+    /// Returns the path of a message, to the right of its link.
     pub fn lane(&self, from: Party, to: Party) -> Option<Lane> {
         let gap = |party| self.scale.gap(party);
         let lane = Lane::new(self.at(from)?, self.at(to)?, gap(from), gap(to), 12.0 * self.scale.k);
         Some(lane.bowed(self.bow(from, to)))
     }
 
-    /// The link between two, from middle to middle.
+    /// Returns the path of a link, from centre to centre.
     pub fn link(&self, from: Party, to: Party) -> Option<Lane> {
         let link = Lane::new(self.at(from)?, self.at(to)?, 0.0, 0.0, 0.0);
         Some(link.bowed(self.bow(from, to)))
@@ -235,9 +231,8 @@ impl Plan {
     }
 }
 
-/// Clients stand at the rim, in the corners: left and right above, then below, then further in. Their words
-/// stand towards the edge, out of the way of what they send; where there is no room for words, only tags do,
-/// and those below come last: there stand names. In a low box names stand above, and those below come first.
+/// Returns the position of the client with this number. Clients fill the corners first, then move inwards. The order
+/// of the corners keeps them clear of the servers' labels.
 fn corner(size: Size, scale: Scale, worded: bool, number: usize) -> Point {
     let k = scale.k.max(1.0);
     let right = number % 2 == 1;
@@ -251,19 +246,19 @@ fn corner(size: Size, scale: Scale, worded: bool, number: usize) -> Point {
     let (across, down) =
         if worded { (0.0, TAG.height * k + words + 8.0) } else { (TAG.width * k + 6.0, 0.0) };
     let x = TAG.width * k * 0.5 + margin + row * across;
-    // Where there is no breadth beside a tag's words, those above stand beside their tag.
+    // In a narrow box the upper clients have their text beside the tag.
     let words = if worded && !scale.beside && !below { 4.0 } else { words };
     let y = words + TAG.height * k * 0.5 + row * down;
     Point { x: if right { size.width - x } else { x }, y: if below { size.height - y } else { y } }
 }
 
 impl Point {
-    /// How far it is to another.
+    /// Returns the distance to another point.
     pub fn distance(self, other: Point) -> f64 {
         (other.x - self.x).hypot(other.y - self.y)
     }
 
-    /// The place at a share of the way to another.
+    /// Interpolates between this point and another.
     pub fn toward(self, other: Point, share: f64) -> Point {
         Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
     }

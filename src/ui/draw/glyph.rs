@@ -1,9 +1,8 @@
-//! The marks: how a server, a message, a link and a client are drawn.
+//! Functions that draw servers, messages, links and clients as SVG, in CSS pixels.
 //!
-//! Each is a function from what is to be seen to SVG, in CSS pixels around its own middle. Hue means
-//! term and nothing else, so the fill of a mark comes from the class of its own term (`hue-4` sets the
-//! custom properties `--c` and `--on`); role, kind, faults and selection use shape, stroke and pattern.
-//! Attributes carry geometry, classes carry paint: no `style` attribute, as the page's policy demands.
+//! Colour only ever means term: a class such as `hue-4` sets `--c` and `--on`. Role, faults and selection use shape,
+//! stroke and pattern. Geometry is in attributes and paint in classes, because the content security policy forbids
+//! `style` attributes.
 
 pub mod client;
 pub mod link;
@@ -19,9 +18,9 @@ pub use crate::ui::base::term::hue;
 
 use crate::ui::draw::geometry::{Anchor, Point};
 
-/// A length for an attribute: two decimals are finer than any screen.
+/// Formats a length with at most two decimals.
 pub fn px(length: f64) -> String {
-    // By whole numbers, which are written many times faster.
+    // Formatting integers is much faster than formatting floats.
     let hundredths = (length * 100.0).round() as i64;
     let (sign, whole, rest) =
         (if hundredths < 0 { "-" } else { "" }, hundredths.abs() / 100, hundredths.abs() % 100);
@@ -32,23 +31,23 @@ pub fn px(length: f64) -> String {
     }
 }
 
-/// Moves a mark to its place.
+/// Returns an SVG transform that moves a mark.
 pub fn moved(to: Point) -> String {
     format!("translate({} {})", px(to.x), px(to.y))
 }
 
-/// Moves a box to its place, by its style.
+/// Returns a CSS transform that moves a box.
 pub fn shifted(to: Point) -> String {
     format!("translate({}px,{}px)", px(to.x), px(to.y))
 }
 
-/// Moves a mark to its place and draws it `k` times as large.
+/// Returns an SVG transform that moves a mark and scales it by `k`.
 pub fn placed(to: Point, k: f64) -> String {
     format!("translate({} {}) scale({})", px(to.x), px(to.y), px(k))
 }
 
 impl Anchor {
-    /// As SVG says it.
+    /// Returns the value for `text-anchor`.
     pub fn attribute(self) -> &'static str {
         match self {
             Anchor::Start => "start",
@@ -58,8 +57,8 @@ impl Anchor {
     }
 }
 
-/// What cannot be drawn in place: the hatch of a crashed server. It stands once on the page, in a picture
-/// that is always there: of several with one name the browser takes the first, and none that is not displayed.
+/// Defines the hatch pattern of crashed servers. Its SVG must always be displayed, because browsers use the first
+/// pattern with an id and ignore hidden ones.
 pub fn definitions() -> Html {
     html! {
         <svg class="ring definitions" aria-hidden="true"><defs>
@@ -71,11 +70,11 @@ pub fn definitions() -> Html {
     }
 }
 
-/// Yes.
+/// Path data of a tick.
 pub const CHECK: &str = "M-5.5 .5L-1.8 4.5L5.5-5";
-/// No.
+/// Path data of a cross.
 pub const CROSS: &str = "M-4.5-4.5L4.5 4.5M4.5-4.5L-4.5 4.5";
-/// A leader's crown, 18 by 13, standing on its middle.
+/// Path data of a crown, 18 by 13, with the origin at its bottom centre.
 pub const CROWN: &str = "M-9 0V-11L-4-6L0-13L4-6L9-11V0Z";
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! How big a box is, in CSS pixels, now and whenever it changes.
+//! Observes the size of an element.
 
 use std::cell::Cell;
 
@@ -8,7 +8,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver, ResizeObserverEntry};
 use yew::prelude::*;
 
-/// Tells the width and height of the element that gets this reference.
+/// Reports the width and height of the referenced element, in CSS pixels, whenever they change.
 #[hook]
 pub fn use_size(told: Callback<(f64, f64)>) -> NodeRef {
     let node = use_node_ref();
@@ -27,7 +27,7 @@ struct Watch {
 }
 
 impl Watch {
-    /// Tells at once: the observer would do so a frame later, and until then nothing can be drawn into the box.
+    /// Reports the first size at once, because the observer would take a frame.
     fn new(element: &Element, told: Callback<(f64, f64)>) -> Watch {
         let size = element.get_bounding_client_rect();
         let last = Cell::new((size.width(), size.height()));

@@ -1,11 +1,10 @@
-//! What moves between two events, placed at each animation frame past the virtual DOM.
+//! Animates marks between events without the virtual DOM.
 //!
-//! That a mark is there, and what it looks like, Yew draws when something happens. Where it is at a moment is a
-//! function of the time, and one write to one element says it: a transform of a box of its own, or an offset
-//! of dashes. Neither makes the browser lay anything out, and what did not change is not written.
+//! Yew creates a mark when something happens. Its position is a function of time and is written directly to its
+//! style, as a transform or a dash offset. Neither causes a layout, and unchanged values aren't written.
 //!
-//! Where time passes slowly and evenly, the browser is told of the whole way of a message or of the history once and
-//! leads it along by itself: between two events the page has next to nothing to do.
+//! At a slow, steady speed the whole path goes to the Web Animations API, and the page is nearly idle between
+//! events.
 
 pub(crate) mod glide;
 
@@ -47,74 +46,73 @@ extern "C" {
     fn set_fill(this: &Times, mode: &str);
 }
 
-/// The moment that is seen.
+/// The moment to display.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct At {
     /// The time of the run.
     pub now: Time,
     /// What the history shows.
     pub seen: Seen,
-    /// How time passes, if that is so even that the browser can lead things along.
+    /// The playback clock, if the speed is steady enough for browser animations.
     pub course: Option<Course>,
-    /// When something happens next on that course, and what the history shows then.
+    /// The time of the next event, and what the history shows then.
     pub next: Option<(Time, Seen)>,
     /// The message that is being delivered by hand, and which share of its way it has gone.
     pub travelling: Option<(MessageId, f64)>,
 }
 
-/// An even course of time: when the page was at one moment, the run was at another.
+/// A linear mapping between the page's time and the run's.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Course {
     /// The page's moment, in milliseconds since it was opened.
     pub page: f64,
-    /// The run's.
+    /// The run's time at that moment.
     pub run: Time,
-    /// So many microseconds of the run pass in each millisecond of the page.
+    /// Microseconds of the run per millisecond of the page.
     pub rate: f64,
 }
 
-/// A course that is off by no more than this, in milliseconds of the page, is kept: a message is off by a pixel then.
+/// The drift, in milliseconds, above which animations restart. It is about one pixel of a message's flight.
 const SLACK: f64 = 4.0;
 
 impl Course {
-    /// When the page shows this moment of the run.
+    /// Returns the page time at which this time of the run is shown.
     pub fn shows(&self, run: Time) -> f64 {
         self.page + (run.0 as f64 - self.run.0 as f64) / self.rate
     }
 
-    /// Whether it leads to where the other one begins, and goes on like that.
+    /// Returns whether both have the same rate and nearly the same offset.
     pub fn leads_to(&self, other: &Course) -> bool {
         self.rate == other.rate && (self.shows(other.run) - other.page).abs() < SLACK
     }
 }
 
-/// A way that is gone evenly between two moments of the run: the values that a property has on it, each as long after
-/// the one before.
+/// An animation with evenly spaced keyframes between two times of the run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Journey {
     /// When it begins and ends.
     pub times: (Time, Time),
-    /// At least two.
+    /// The keyframes; at least two.
     pub values: Vec<String>,
-    /// What would come after its end, and is never seen. What the browser leads along it draws once, as finely as the
-    /// largest of the values asks for: so what flies stays sharp between two pixels.
+    /// An extra keyframe that is never shown. It makes the browser rasterise at a larger scale, which keeps marks
+    /// sharp.
     pub beyond: Option<String>,
-    /// In so many leaps, if it is not gone smoothly: what stands on whole pixels stays sharp.
+    /// The number of discrete steps, or `None` for smooth motion. Steps keep a mark on whole pixels.
     pub leaps: Option<u32>,
-    /// Whether it begins anew wherever it ends.
+    /// Whether it repeats.
     pub again: bool,
 }
 
-/// So long what the browser moves by itself stays where it arrived, in milliseconds. Nothing is led so long, and that is what
-/// it is for: shortly before it ends the browser would ask the page for frames.
+/// How long an animation holds its last position, in milliseconds. It is long because the browser wakes the main
+/// thread shortly before an animation ends.
 const STAYS: f64 = 60_000.0;
-/// The share of that at whose end [`Journey::beyond`] would begin.
+/// The keyframe offset after which [`Journey::beyond`] would show.
 const NEARLY_ALL: f64 = 0.9999;
 
-/// Places something as it is at a moment.
+/// A callback that positions marks for a moment.
 type Mover = Rc<dyn Fn(&At)>;
 
-/// Whoever places something, to be called at each frame. The app holds it and hands it down as a context.
+/// The callbacks to run in each frame. The app provides it as a context.
 #[derive(Clone, Default)]
 pub struct Motion(Rc<Inner>);
 
@@ -132,7 +130,7 @@ impl PartialEq for Motion {
 }
 
 impl Motion {
-    /// Places everything as it is at this moment.
+    /// Positions all marks for this moment.
     pub fn go(&self, at: At) {
         self.0.at.set(at);
         self.0.movers.borrow().values().for_each(|place| place(&at));
@@ -147,8 +145,8 @@ impl Motion {
     }
 }
 
-/// Once drawn, finds the elements and places them, now and at each frame until they are drawn again. Where there
-/// is no app around, they stand as they are at `otherwise`.
+/// Runs `find` after each render, and the callback that it returns in each frame. Without a [`Motion`] context the
+/// callback runs once, with `otherwise`.
 #[hook]
 pub fn use_motion<Find, Place>(otherwise: At, find: Find)
 where
@@ -175,7 +173,7 @@ pub struct Mark {
     led: RefCell<Option<Led>>,
 }
 
-/// What the browser does by itself, and as of what. It leaves off when this is dropped.
+/// A running browser animation and its inputs. Dropping it cancels the animation.
 struct Led {
     course: Course,
     journey: Journey,
@@ -189,34 +187,34 @@ impl Drop for Led {
 }
 
 impl Mark {
-    /// That property of that element.
+    /// Wraps a style property of an element.
     pub fn new(element: Element, property: &'static str) -> Mark {
-        // Elements of HTML and of SVG have a style alike.
+        // SVG elements have the same `style` property as HTML ones.
         let style = element.unchecked_ref::<HtmlElement>().style();
         Mark { element, style, property, written: RefCell::default(), led: RefCell::default() }
     }
 
-    /// The same of an element that Yew has drawn.
+    /// Like [`Mark::new`]; `None` if the node isn't rendered.
     pub fn of(node: &NodeRef, property: &'static str) -> Option<Mark> {
         node.cast().map(|element| Mark::new(element, property))
     }
 
-    /// Whether it is of the element that Yew has drawn there now.
+    /// Returns whether `node` still refers to this element.
     pub fn is_of(&self, node: &NodeRef) -> bool {
         node.cast().is_some_and(|element: Element| element == self.element)
     }
 
-    /// Writes it, if it is another value than before.
+    /// Stops any animation and writes the value if it has changed.
     pub fn set(&self, value: String) {
         self.led.take();
         if *self.written.borrow() != value {
-            // It fails for properties that are none, and these are.
+            // This fails only for read-only styles.
             let _ = self.style.set_property(self.property, &value);
             self.written.replace(value);
         }
     }
 
-    /// Slides it to the side, to the pixel that `x` says for what is seen, and from there on as the history glides.
+    /// Moves the element sideways to `x(seen)`, and animates it from there if the history is scrolling.
     pub fn slide(&self, seen: Seen, glide: Option<Glide>, x: impl Fn(Seen) -> f64) {
         let value = |seen| format!("translateX({}px)", px(x(seen)));
         match glide {
@@ -227,15 +225,14 @@ impl Mark {
         }
     }
 
-    /// Has the browser lead it along, if it does not do so already: a transform, which it can do without the page. At the end
-    /// it stays.
+    /// Starts a browser animation of the transform, unless the same one is running.
     pub fn lead(&self, course: Course, journey: Journey) {
         if self.led.borrow().as_ref().is_some_and(|led| (led.course, &led.journey) == (course, &journey)) {
             return;
         }
         self.set(journey.values.last().cloned().unwrap_or_default());
         let (begin, end) = (course.shows(journey.times.0), course.shows(journey.times.1));
-        // What arrives at the moment at which it was sent has a way, too, or there would be no shares of it.
+        // The duration must not be zero, even for an instant delivery.
         let way = (end - begin).max(1.0);
         let all = if journey.again { way } else { way + STAYS };
         let frames = journey.frames(way / all);
@@ -251,8 +248,7 @@ impl Mark {
 }
 
 impl Journey {
-    /// As the browser wants to be told of it: a list of values, and of the shares of the time at which they are reached.
-    /// What is not given lies evenly between the others. `share`: after how much of all the time it has arrived.
+    /// Returns the keyframes for `Element.animate`. The last value is reached at the offset `share`.
     fn frames(&self, share: f64) -> Object {
         let end = self.values.last();
         let after = end.into_iter().chain(self.beyond.as_ref().or(end));
@@ -260,7 +256,7 @@ impl Journey {
         let unsaid = std::iter::repeat_n(JsValue::NULL, self.values.len() - 1);
         let shares = [share, share.max(NEARLY_ALL), 1.0].map(JsValue::from);
         let frames = Object::new();
-        // It fails for objects that are frozen, and this one is new.
+        // This fails only for frozen objects.
         let set = |name: &str, list: &Array| drop(Reflect::set(&frames, &name.into(), list));
         set("transform", &values);
         set("offset", &unsaid.chain(shares).collect());
@@ -271,7 +267,7 @@ impl Journey {
     }
 }
 
-/// The elements in an element that Yew has drawn, in their order.
+/// Returns the child elements of a rendered node.
 pub fn children(parent: &NodeRef) -> impl Iterator<Item = Element> + use<> {
     let all = parent.cast::<Element>().map(|parent| parent.children());
     all.into_iter().flat_map(|all| (0..all.length()).filter_map(move |place| all.item(place)))
@@ -282,7 +278,7 @@ pub fn children(parent: &NodeRef) -> impl Iterator<Item = Element> + use<> {
 pub struct Marks(Vec<Mark>);
 
 impl Marks {
-    /// Takes over the elements there are now; what was known of those that were there before is kept.
+    /// Updates the list of elements and keeps the state of those that remain.
     pub fn follow(&mut self, elements: impl Iterator<Item = Element>, property: &'static str) {
         let mut before = std::mem::take(&mut self.0).into_iter();
         let known = |element: Element| {
@@ -297,12 +293,12 @@ impl Marks {
         self.0.iter().zip(values).for_each(|(mark, value)| mark.set(value));
     }
 
-    /// Slides each to the side alike: see [`Mark::slide`].
+    /// Calls [`Mark::slide`] on each.
     pub fn slide(&self, seen: Seen, glide: Option<Glide>, x: impl Fn(Seen) -> f64) {
         self.0.iter().for_each(|mark| mark.slide(seen, glide, &x));
     }
 
-    /// Has the browser lead each along.
+    /// Starts a browser animation for each.
     pub fn lead(&self, course: Course, journeys: impl Iterator<Item = Journey>) {
         self.0.iter().zip(journeys).for_each(|(mark, journey)| mark.lead(course, journey));
     }

@@ -1,7 +1,7 @@
-//! A part of the history that is drawn once, moved as a whole, and seen between two ends, of which one may move, too.
+//! A layer of the history that is drawn once, scrolled as a whole and clipped at a moving edge.
 //!
-//! The moving end is that of a box which is moved, with what is in it moved back by as much: the browser can lead
-//! that along by itself, which it cannot with a clip.
+//! The moving edge belongs to a box that slides while its content slides back. The browser can animate that off the
+//! main thread, unlike a clip path.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,7 +13,7 @@ use crate::ui::draw::glyph::px;
 use crate::ui::draw::motion::Mark;
 use crate::ui::draw::motion::glide::Glide;
 
-/// The window, the box with the moving end, and the reel in it.
+/// Three nested elements: the fixed window, the sliding box (`sash`) and the drawing (`reel`).
 #[derive(Clone)]
 pub struct Strip {
     window: NodeRef,
@@ -22,14 +22,14 @@ pub struct Strip {
     marks: Rc<RefCell<Option<Rc<Marks>>>>,
 }
 
-/// What is written to in each frame.
+/// The style properties that change in each frame.
 pub struct Marks {
     window: Mark,
     sash: Mark,
     reel: Mark,
 }
 
-/// A strip of the component that draws it.
+/// Returns a strip that lives as long as the component.
 #[hook]
 pub fn use_strip() -> Strip {
     let (window, sash, reel) = (use_node_ref(), use_node_ref(), use_node_ref());
@@ -37,7 +37,7 @@ pub fn use_strip() -> Strip {
 }
 
 impl Strip {
-    /// Draws it.
+    /// Wraps SVG content in the strip.
     pub fn view(&self, content: Html) -> Html {
         html! {
             <div class="strip" ref={self.window.clone()}>
@@ -48,7 +48,7 @@ impl Strip {
         }
     }
 
-    /// Where to write, once it is drawn. Yew may have drawn it with other elements than before.
+    /// Returns the style properties of the current elements, or `None` before the first render.
     pub fn marks(&self) -> Option<Rc<Marks>> {
         let find = || {
             let window = Mark::of(&self.window, "clip-path")?;
@@ -62,8 +62,8 @@ impl Strip {
 }
 
 impl Marks {
-    /// Shows it between these ends, and of that only what is in the sash, which is as wide as the history: `sash` says
-    /// where its left edge is.
+    /// Clips the strip to `left..right` and scrolls it. `sash` gives the left edge of the sliding box, which is as
+    /// wide as the history.
     pub fn place(
         &self,
         (left, right): (f64, f64),

@@ -1,7 +1,7 @@
-//! When the run goes on: with each animation frame while time moves, and not at all while it stands.
+//! Schedules animation frames: continuously while time moves, and none while it is paused.
 //!
-//! Where time passes slowly and evenly the browser leads along what moves ([`crate::ui::draw::motion`]). Then the run goes on
-//! only when something happens, for the timers some ten times a second, and whenever somebody does something.
+//! At a slow, steady speed the browser runs the animations ([`crate::ui::draw::motion`]). Frames are then needed
+//! only for events, for input, and about ten times a second for the timers.
 
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Timeout;
@@ -15,18 +15,18 @@ use crate::ui::state::model::Model;
 
 /// How long a frame is, in milliseconds.
 const FRAME: f64 = 1_000.0 / 60.0;
-/// The clock shows a thousandth of a second, and in that time an election timer comes about a pixel farther.
+/// Microseconds of the run between updates of clock and timers: one digit, or about one pixel.
 const CREEP: u64 = 1_000;
-/// Where time hurries between two messages, timers and the clock go on so often, in milliseconds.
+/// The shortest interval between such updates, in milliseconds.
 const HURRY: f64 = 2.0 * FRAME;
 
-/// The frames of the page.
+/// The frame scheduler.
 #[derive(Default)]
 pub struct Frames {
     next: Option<Next>,
-    /// Up to when the run went on, in milliseconds of the page.
+    /// The page time, in milliseconds, up to which the run has advanced; `None` while paused.
     reached: Option<f64>,
-    /// How time passes, while the browser leads along what flies.
+    /// The playback clock while the browser runs the animations.
     pub course: Option<Course>,
 }
 
@@ -39,53 +39,52 @@ enum Next {
 }
 
 impl Frames {
-    /// The animation frame that was asked for is here, at this moment of the page: how many microseconds of the wall's
-    /// time passed.
+    /// Handles an animation frame and returns the real time elapsed, in microseconds.
     pub fn come(&mut self, at: f64) -> f64 {
         self.next = None;
         self.pass(at)
     }
 
-    /// Somebody does something. What flies is farther than at the last frame, if the browser leads it: how many microseconds
-    /// are to pass first.
+    /// Returns how many microseconds the browser's animations are ahead of the run, so that input applies to what is
+    /// on screen.
     pub fn catch_up(&mut self) -> Option<f64> {
         self.course.is_some().then(|| self.pass(browser::now()))
     }
 
     fn pass(&mut self, at: f64) -> f64 {
         let since = at - self.reached.unwrap_or(at);
-        // A frame is told the moment at which it began: what was done since then may have come before it.
+        // A frame's timestamp can be earlier than input that was already handled.
         if since >= 0.0 {
             self.reached = Some(at);
         }
         since.max(0.0) * 1_000.0
     }
 
-    /// The moment of the page up to which the run went on, in milliseconds; 0 where time stands.
+    /// Returns the page time up to which the run has advanced, in milliseconds; 0 while paused.
     pub fn reached(&self) -> f64 {
         self.reached.unwrap_or_default()
     }
 
-    /// Asks for what the run waits for now. `glides`: how much of it passes in each microsecond of the wall's, slowly and
-    /// evenly. `is_drawn`: nothing waits to be drawn with the next frame.
+    /// Schedules the next frame. `glides` is the playback rate if it is slow and steady; `is_drawn` is false if a
+    /// redraw is pending.
     pub fn ask(&mut self, ctx: &Context<App>, model: &Model, glides: Option<f64>, is_drawn: bool) {
         self.keep_the_course(model.now, glides);
         if !model.moves() {
             (self.next, self.reached) = (None, None);
         } else if self.next.is_none() {
-            // The frame of the change is asked for once the one before it has begun.
+            // Wake up one frame before the change.
             let frames = if is_drawn { (self.until_change(model) / FRAME).ceil() - 1.0 } else { 0.0 };
             let wait = frames * FRAME;
             self.next = Some(if wait > 0.0 { Next::change(ctx, wait) } else { Next::frame(ctx) });
         }
     }
 
-    /// Something is about to change: from here on it goes frame by frame.
+    /// Requests a frame because something is about to change.
     pub fn wake(&mut self, ctx: &Context<App>) {
         self.next = Some(Next::frame(ctx));
     }
 
-    /// The browser is told of another course only if time takes one.
+    /// Replaces the playback clock only if it has drifted, because that restarts all animations.
     fn keep_the_course(&mut self, run: Time, glides: Option<f64>) {
         let known = self.course.take();
         self.course = glides.zip(self.reached).map(|(rate, page)| {
@@ -94,7 +93,7 @@ impl Frames {
         });
     }
 
-    /// How many milliseconds pass until something happens, or the clock and the timers are to go on.
+    /// Returns the milliseconds until the next event or update of the timers.
     fn until_change(&self, model: &Model) -> f64 {
         self.course.map_or(0.0, |course| {
             let creep = (CREEP - model.now.0 % CREEP) as f64 / course.rate;

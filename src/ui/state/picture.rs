@@ -1,5 +1,4 @@
-//! Any view as a file: a picture with a title, that looks the same in another program. Paint stands in the
-//! marks themselves, since a file has no stylesheet; letters come with it.
+//! Exports a view as a standalone SVG with a title, inline paint and embedded fonts.
 
 pub mod cells;
 pub mod chart;
@@ -19,7 +18,7 @@ pub use crate::ui::state::types::picture::{Format, View};
 /// A drawing without a title, and its size.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawing {
-    /// Its marks.
+    /// The SVG elements.
     pub marks: String,
     /// Its width.
     pub width: f64,
@@ -27,18 +26,18 @@ pub struct Drawing {
     pub height: f64,
 }
 
-/// What stands around a drawing.
+/// The text above and below a drawing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Title {
     /// The run and its moment.
     pub text: String,
     /// Which rules are off, if any.
     pub modified: Option<String>,
-    /// Where the run is to be found, if anywhere.
+    /// The link to the run, if there is one.
     pub link: Option<String>,
 }
 
-/// All that can be saved, with what it is called.
+/// The views that can be exported, and their names.
 pub const VIEWS: [(View, &str); 9] = [
     (View::Ring, "Ring"),
     (View::Logs, "Logs"),
@@ -54,11 +53,11 @@ pub const VIEWS: [(View, &str); 9] = [
 /// The height of the title and of the line below the drawing.
 const HEAD: f64 = 56.0;
 const FOOT: f64 = 28.0;
-/// A picture is at least as wide as its title.
+/// The minimum width, which leaves room for the title.
 const NARROWEST: f64 = 480.0;
 
 impl Title {
-    /// The title of a picture of this moment.
+    /// Returns the title for the current moment.
     pub fn of(model: &Model, link: Option<String>) -> Title {
         let cluster = &model.frame.cluster;
         let text = format!("{} · {} · {}", model.runs.name, clock::seconds(model.now), words::state(cluster));
@@ -66,7 +65,7 @@ impl Title {
     }
 }
 
-/// What is drawn from the model alone; none for what is taken from the page.
+/// Draws a view from the model. Returns `None` for views that are copied from the page.
 pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
         View::Logs => Some(logs::drawing(&model.frame.cluster, palette)),
@@ -78,7 +77,7 @@ pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> 
     }
 }
 
-/// The whole picture, with the fonts' faces if there are any.
+/// Returns the SVG file. `faces` holds its `@font-face` rules.
 pub fn file(title: &Title, drawing: &Drawing, palette: &Palette, faces: &str) -> String {
     let (width, height) = (drawing.width.max(NARROWEST).ceil(), (drawing.height + HEAD + FOOT).ceil());
     let Palette { surface, ink, ink_2, ink_3, .. } = palette;
@@ -102,7 +101,7 @@ pub fn file(title: &Title, drawing: &Drawing, palette: &Palette, faces: &str) ->
     )
 }
 
-/// Text as it stands in a picture.
+/// Escapes text for XML.
 pub fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -111,7 +110,7 @@ pub fn escaped(text: &str) -> String {
             '<' => escaped.push_str("&lt;"),
             '>' => escaped.push_str("&gt;"),
             '"' => escaped.push_str("&quot;"),
-            // What XML has no place for.
+            // XML doesn't allow control characters.
             letter if letter.is_control() => escaped.push('\u{fffd}'),
             letter => escaped.push(letter),
         }
@@ -134,7 +133,7 @@ mod tests {
         model
     }
 
-    /// Each element that is opened is closed, and nothing is left to a stylesheet.
+    /// Asserts that all tags are balanced and nothing needs a stylesheet.
     #[track_caller]
     fn check(picture: &str) {
         let mut open: Vec<&str> = Vec::new();

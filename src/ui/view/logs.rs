@@ -1,7 +1,6 @@
-//! The logs: a table with one row for each server and one column for each index.
+//! The logs: a table with a row for each server and a column for each index.
 //!
-//! How far an entry has come is its pattern, so `commitIndex` and `lastApplied` need no marks of their
-//! own: they are where the pattern changes.
+//! An entry's pattern shows its state, so `commitIndex` and `lastApplied` are where the pattern changes.
 
 pub(crate) mod row;
 
@@ -52,7 +51,7 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// The log table.
+/// Draws the log table.
 #[component]
 pub fn Logs(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
@@ -150,7 +149,7 @@ fn footer(columns: Columns, saved: &Saved) -> Html {
     }
 }
 
-/// A click on an entry selects it. One listener for all cells; the cell says whose it is.
+/// Returns the one click handler for all cells, which selects the clicked entry.
 fn choose(send: &Callback<Msg>) -> Callback<MouseEvent> {
     let send = send.clone();
     Callback::from(move |event: MouseEvent| {
@@ -163,13 +162,13 @@ fn choose(send: &Callback<Msg>) -> Callback<MouseEvent> {
     })
 }
 
-/// `S1:5` read back.
+/// Parses `S1:5`.
 fn read_place(place: &str) -> Option<(ServerId, Index)> {
     let (server, index) = place.strip_prefix('S')?.split_once(':')?;
     Some((ServerId(server.parse().ok()?), Index(index.parse().ok()?)))
 }
 
-/// The table alone, for a cluster that nobody works with.
+/// Draws a static table without selection or scrolling.
 pub fn bare(cluster: &Cluster) -> Html {
     let table = Table::of(cluster);
     let head = heading(&table, 0, 1);
@@ -192,7 +191,7 @@ fn heading(table: &Table, width: u64, spare: u64) -> Html {
         let class = (index > table.columns.needed).then_some("beyond");
         html! { <th {class} key={table.columns.key(index).to_string()} scope="col" data-end={end}>{ index.to_string() }</th> }
     };
-    // What is not drawn has its room, so that one can scroll there.
+    // Spacers replace the undrawn columns, so that one can scroll to them.
     let room = |key: &'static str, columns: u64| {
         (columns > 0).then(|| html! { <td {key} width={(columns * width).to_string()}></td> })
     };
@@ -213,7 +212,7 @@ fn log_row(props: &Props, columns: Columns, row: Row) -> Html {
     }
 }
 
-/// What the states of entries look like.
+/// Draws a list item for each state of an entry.
 pub fn legend_items() -> Html {
     html! {
         <>

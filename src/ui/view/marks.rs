@@ -1,7 +1,6 @@
-//! `#marks`: each mark in each state on one page, for looking at and for tests.
+//! The `#marks` page, which shows every mark in every state.
 //!
-//! Nothing here is a drawing of its own. Small scripts are said to real clusters, and what comes of them is drawn
-//! by the functions that draw it on the stage and in the logs.
+//! Each sample is a real cluster after a short script, drawn by the same functions as the stage.
 
 pub mod cases;
 pub(crate) mod past;
@@ -22,11 +21,11 @@ use crate::ui::view::logs::bare;
 use crate::ui::view::marks::cases::{Case, LINKS, LOGS, MESSAGES, SERVERS};
 use crate::ui::view::ring::scene::Scene;
 
-/// The box of a server and its name.
+/// The size of a server's sample.
 const BOX: Size = Size { width: 300.0, height: 150.0 };
-/// That of a link.
+/// The size of a link's sample.
 const LONG: Size = Size { width: 300.0, height: 110.0 };
-/// That of a client.
+/// The size of a client's sample.
 const CORNER: Size = Size { width: 300.0, height: 60.0 };
 
 /// The page.
@@ -62,13 +61,13 @@ fn field(size: Size, content: Html) -> Html {
     html! { <svg class="ring mark-of" width={size.width.to_string()} height={size.height.to_string()} aria-hidden="true">{ content }</svg> }
 }
 
-/// S1, or the learner S4, as it is at the end of the case, in the middle of a box, its name to the right.
+/// Draws S1, or the learner S4, at the end of a case.
 fn of_server(case: &Case) -> Option<Html> {
     let cluster = case.end()?;
     let scene = Scene::of(&cluster, &Scene::default());
     let who = if case.name == "learner" { ServerId(4) } else { ServerId(1) };
     let mark: &ServerMark = scene.servers.iter().find(|mark| mark.id == who)?;
-    // Of two servers side by side the second has its name at its right.
+    // The second of two servers has its label on the right.
     let plan = Plan::new(Size { width: 700.0, height: 330.0 }, false, &[ServerId(2), who], &[]);
     let mut place = *plan.servers.get(&who)?;
     place.at = Point { x: 70.0, y: BOX.height / 2.0 };
@@ -86,7 +85,7 @@ fn of_server(case: &Case) -> Option<Html> {
     Some(figure(case.name, case.says, field(BOX, drawn)))
 }
 
-/// The message that the case's last line sends.
+/// Draws the message that the case's last line sends.
 fn of_message(case: &Case) -> Option<Html> {
     let packet = case.message()?;
     let more = match case.name {
@@ -106,7 +105,7 @@ fn of_message(case: &Case) -> Option<Html> {
     Some(figure(case.name, case.says, field(Size { width: 96.0, height: 60.0 }, drawn)))
 }
 
-/// The link between S1 and S2.
+/// Draws the link between S1 and S2.
 fn of_link(case: &Case) -> Option<Html> {
     let scene = Scene::of(&case.end()?, &Scene::default());
     let mark: &LinkMark = scene.links.first()?;
@@ -121,7 +120,7 @@ fn of_link(case: &Case) -> Option<Html> {
     Some(figure(case.name, case.says, field(LONG, drawn)))
 }
 
-/// Client c1, its words beside it.
+/// Draws client c1.
 fn of_client(case: &Case) -> Option<Html> {
     let scene = Scene::of(&case.end()?, &Scene::default());
     let mark = scene.clients.first()?;

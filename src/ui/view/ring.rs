@@ -1,8 +1,7 @@
-//! The ring: servers, links and messages at this moment, and the hand that changes them.
+//! The ring: servers, links and messages, and the gestures that change them.
 //!
-//! It takes the two kinds of now. A [`Scene`] is made anew only when the frame is another; between two
-//! frames only what takes `now` is drawn again. Everything that a hand does here is a statement or a
-//! selection in the end, and the ring itself remembers nothing of the cluster.
+//! A [`Scene`] is built when the frame changes; in between only positions are updated. Every gesture ends in a
+//! statement or a selection.
 
 pub mod bar;
 pub mod buttons;
@@ -56,16 +55,16 @@ use crate::ui::view::ring::wording::Wording;
 /// What the ring is drawn from.
 #[derive(Properties)]
 pub struct Props {
-    /// The moment's cluster; another only when something happened.
+    /// The current frame. It changes only with an event.
     pub frame: Rc<Frame>,
     /// The moment.
     pub now: Time,
-    /// What is chosen.
+    /// The selection.
     pub selection: Option<Selection>,
-    /// What was just lost.
+    /// The messages that were just lost.
     #[prop_or_default]
     pub lost: Rc<Vec<LostMark>>,
-    /// Less motion.
+    /// Whether the reader prefers reduced motion.
     #[prop_or_default]
     pub still: bool,
     /// Messages that fly for less than this are dots.
@@ -80,26 +79,26 @@ pub struct Props {
     /// What to show in a bubble beside a server.
     #[prop_or_default]
     pub suggestion: Option<(ServerId, Html)>,
-    /// On a projector.
+    /// Whether it is shown on a projector.
     #[prop_or_default]
     pub present: bool,
     /// Whether servers are being put into groups.
     #[prop_or_default]
     pub parting: bool,
-    /// Choose something, or nothing.
+    /// Sets or clears the selection.
     pub select: Callback<Option<Selection>>,
-    /// A hand says a statement.
+    /// Runs the statement of a gesture.
     pub say: Callback<Statement>,
-    /// Begin or stop to put servers into groups.
+    /// Starts or stops editing a partition.
     #[prop_or_default]
     pub part: Callback<bool>,
-    /// A hand takes a message, or lets it go.
+    /// Reports that a message was picked up or released.
     #[prop_or_default]
     pub grasp: Callback<bool>,
-    /// What the button that sets x says.
+    /// The command of the button that sets x.
     #[prop_or(NextSet::FIRST)]
     pub next_set: NextSet,
-    /// What buttons do that is said elsewhere on larger screens.
+    /// Runs the action of a button in the stage bar.
     #[prop_or_default]
     pub deed: Callback<msg::Deed>,
 }
@@ -118,7 +117,7 @@ impl PartialEq for Props {
     }
 }
 
-/// The ring.
+/// Draws the ring.
 #[component]
 pub fn Ring(props: &Props) -> Html {
     let size = use_state(Size::default);
@@ -199,7 +198,7 @@ fn use_scene(props: &Props, wording: Wording) -> Rc<Scene> {
     })
 }
 
-/// The groups while servers are being put into them; they begin as one.
+/// Returns the groups while a partition is edited. All servers start in one.
 #[hook]
 fn use_groups(parting: bool, scene: &Scene) -> UseStateHandle<Option<Groups>> {
     let groups = use_state(|| None::<Groups>);
@@ -211,7 +210,7 @@ fn use_groups(parting: bool, scene: &Scene) -> UseStateHandle<Option<Groups>> {
     groups
 }
 
-/// Who puts servers into groups begins with the first of them, and Tab goes on from there.
+/// Focuses the first server when grouping starts.
 #[hook]
 fn use_first_server(field: &NodeRef, parting: bool) {
     let field = field.clone();
@@ -219,7 +218,7 @@ fn use_first_server(field: &NodeRef, parting: bool) {
         let first = field
             .cast::<Element>()
             .and_then(|field| field.query_selector(".hit[data-server]").ok().flatten());
-        // It fails for what cannot have the focus, and a button can.
+        // Focusing a button can't fail.
         let _ = first.filter(|_| *parting).map(|first| first.unchecked_into::<HtmlElement>().focus());
     });
 }
@@ -232,7 +231,7 @@ fn mean(props: &Props) -> Callback<Meaning> {
     })
 }
 
-/// Where a leader was just elected or deposed, or something committed: at most one ring widens there.
+/// Returns the server that this event elected, deposed or let commit.
 fn pulse(event: &Happened) -> Option<(ServerId, EventId)> {
     let turns = |note: &Note| {
         matches!(

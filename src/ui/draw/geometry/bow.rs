@@ -1,5 +1,4 @@
-//! Where servers stand close, the straight way between two leads over others: it is bent inwards until it
-//! passes them, and a client's way to either side.
+//! Curves links that would otherwise cross a server: inwards between servers, to either side for clients.
 
 use std::collections::BTreeMap;
 
@@ -8,16 +7,15 @@ use crate::sim::statement::{ClientId, Party};
 use crate::ui::draw::geometry::lane::Lane;
 use crate::ui::draw::geometry::{Place, Point, RING, Scale, Size};
 
-/// How far each way passes from the middle of the straight one, by its ends in their order; ways that need no bow are left
-/// out.
+/// The offset of each curved link's midpoint, keyed by its sorted ends. Straight links are left out.
 pub type Bows = BTreeMap<(Party, Party), Point>;
 
-/// So many places of a way are looked at.
+/// The number of points on a curve that are checked for collisions.
 const SAMPLES: usize = 16;
-/// A bow is deepened so often at most.
+/// The maximum number of times a curve is deepened.
 const TRIES: usize = 12;
 
-/// The bows that the links of these servers and clients need in a box.
+/// Returns the curves for all links that need one.
 pub fn bows(
     servers: &BTreeMap<ServerId, Place>,
     clients: &BTreeMap<ClientId, Point>,
@@ -35,7 +33,7 @@ pub fn bows(
     inner.chain(outer).filter_map(|(a, b)| Some(((a.0, b.0), field.bow(a, b)?))).collect()
 }
 
-/// Who stands where.
+/// The servers that a curve must avoid.
 struct Field<'a> {
     middle: Point,
     places: &'a [(Party, Point)],
@@ -44,8 +42,8 @@ struct Field<'a> {
 }
 
 impl Field<'_> {
-    /// The flattest bow that passes all others. If there is none, a link between servers has the deepest one tried, and a
-    /// client's the one that comes nobody too near.
+    /// Returns the flattest curve that avoids all other servers, or `None` if a straight line does. If no curve
+    /// does, servers get the deepest one and clients the one with most clearance.
     fn bow(&self, (a, from): (Party, Point), (b, to): (Party, Point)) -> Option<Point> {
         let Field { middle, scale, .. } = *self;
         let others: Vec<Point> =
@@ -81,7 +79,7 @@ impl Field<'_> {
     }
 }
 
-/// How near the way comes to the middle of any of these.
+/// Returns the smallest distance between a lane and any of these points.
 fn room(lane: &Lane, others: &[Point]) -> f64 {
     let places = (0..=SAMPLES).map(|i| lane.at(i as f64 / SAMPLES as f64));
     places

@@ -1,16 +1,16 @@
-//! Servers on an ellipse, evenly along its rim, fitted into the box with room for their names.
+//! Places servers evenly on an ellipse that fits the box and leaves room for their labels.
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
 use crate::ui::draw::geometry::{Anchor, Label, Place, Point, RING, Scale, Size};
 
-/// In how many pieces the rim is measured.
+/// The number of segments that approximate the rim.
 const PIECES: usize = 180;
 
 /// How long the longest name with its role is, as a factor of the font's size: a crown and `new leader`.
 pub(super) const LONGEST: f64 = 6.8;
 
-/// An ellipse and where on it the servers stand, as angles.
+/// An ellipse and the angles of the servers on it.
 struct Ring {
     center: Point,
     rx: f64,
@@ -18,7 +18,7 @@ struct Ring {
     angles: Vec<f64>,
 }
 
-/// The places of so many servers.
+/// Returns evenly spaced places for this many servers.
 pub fn places(size: Size, scale: Scale, servers: usize) -> Vec<Place> {
     let shares: Vec<f64> = (0..servers).map(|i| i as f64 / servers as f64).collect();
     places_at(size, scale, &shares)
@@ -36,7 +36,7 @@ pub(super) fn places_at(size: Size, scale: Scale, shares: &[f64]) -> Vec<Place> 
     ring.angles.iter().map(place).collect()
 }
 
-/// Whether discs of this size leave a gap between any two.
+/// Returns whether discs of this size leave enough room between them.
 pub fn is_roomy(size: Size, scale: Scale, servers: usize) -> bool {
     // Large discs leave room for a message between them.
     are_apart(&places(size, scale, servers), scale, (scale.radius - 16.0).clamp(4.0, 34.0) * 1.8)
@@ -51,7 +51,7 @@ pub(super) fn are_apart(places: &[Place], scale: Scale, gap: f64) -> bool {
         .all(|(i, one)| places[i + 1..].iter().all(|other| one.at.distance(other.at) > apart))
 }
 
-/// Whether every name, with its role and with the votes that a candidate has below, stands clear of the others' discs.
+/// Returns whether all labels, including a candidate's votes, are clear of the other discs.
 pub fn is_named(size: Size, scale: Scale, servers: usize) -> bool {
     let places = places(size, scale, servers);
     let (outer, length) = (scale.radius * RING + 3.0, scale.font * LONGEST);
@@ -66,7 +66,7 @@ pub fn is_named(size: Size, scale: Scale, servers: usize) -> bool {
     places.iter().enumerate().all(|(i, named)| others(i).all(|(_, other)| is_clear(named, other.at)))
 }
 
-/// Even steps depend on the ellipse and the ellipse on where the lowest stand: twice is near enough.
+/// Fits the ellipse and spaces the servers. Each depends on the other; two rounds are close enough.
 fn fitted(size: Size, scale: Scale, shares: &[f64]) -> Ring {
     let even = shares.iter().map(|share| share * TAU - FRAC_PI_2).collect();
     let mut ring = fit(size, scale, even);
@@ -77,7 +77,7 @@ fn fitted(size: Size, scale: Scale, shares: &[f64]) -> Ring {
     ring
 }
 
-/// The largest ellipse on which servers at these angles and their names have room.
+/// Returns the largest ellipse that has room for servers at these angles and their labels.
 fn fit(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     let outer = scale.radius * RING + 3.0;
     let name = scale.font + 11.0 * scale.k;
@@ -86,7 +86,7 @@ fn fit(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     let above = outer + name;
     let below = outer + if named_below { name } else { 8.0 * scale.k };
     let ry = ((size.height - above - below) / (lowest + 1.0).max(1.0)).max(0.0);
-    // Six or seven in a low box have more room for their names on a flat ring.
+    // A flatter ring gives six or seven labels more room in a low box.
     let broadest = if (6..=7).contains(&angles.len()) { 1.3 } else { 0.8 };
     let rx = if scale.beside {
         (size.width / 2.0 - outer - 14.0 - scale.beside_width()).min(size.height * broadest)
@@ -124,12 +124,12 @@ impl Ring {
         Point { x: self.center.x + self.rx * angle.cos(), y: self.center.y + self.ry * angle.sin() }
     }
 
-    /// How fast the rim passes as the angle grows.
+    /// Returns the arc length per radian at an angle.
     fn speed(&self, angle: f64) -> f64 {
         (self.rx * angle.sin()).hypot(self.ry * angle.cos())
     }
 
-    /// Away from the rim, one pixel long.
+    /// Returns the outward unit normal at an angle.
     fn outward(&self, angle: f64) -> Point {
         let (x, y) = (angle.cos() * self.ry.max(1.0), angle.sin() * self.rx.max(1.0));
         let length = x.hypot(y).max(f64::MIN_POSITIVE);
@@ -138,25 +138,25 @@ impl Ring {
 }
 
 impl Scale {
-    /// Whether the name of a server at this angle stands beside its disc.
+    /// Returns whether the label at this angle is beside its disc.
     fn is_beside(self, angle: f64) -> bool {
         self.beside && self.roles && angle.cos().abs() > 0.3
     }
 
-    /// The breadth of the longest name beside a disc.
+    /// Returns the width of the longest label beside a disc.
     fn beside_width(self) -> f64 {
         self.font * if self.roles { LONGEST + 0.2 } else { 3.0 }
     }
 }
 
-/// The name of a server at this angle, from whose disc `out` leads away.
+/// Places the label of a server. `out` points away from the ring.
 fn label(scale: Scale, angle: f64, out: Point) -> Label {
     let ring = scale.radius * RING;
     let line = scale.font * 1.2;
     let middle = scale.font * 0.36;
     if scale.is_beside(angle) {
         let (side, anchor) = if angle.cos() > 0.0 { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
-        // What leaves a lower one upwards passes over its name.
+        // Lower labels move down, clear of messages that leave upwards.
         let y = middle + 7.0 * out.y.max(0.0);
         return Label { at: Point { x: side * (ring + 16.0), y }, anchor, line };
     }
@@ -171,7 +171,7 @@ fn label(scale: Scale, angle: f64, out: Point) -> Label {
     Label { at: Point { x: 0.0, y }, anchor: Anchor::Middle, line }
 }
 
-/// A name above its disc moves outwards a little, out of the way of what arrives, as far as the box goes.
+/// Returns how far a label above its disc shifts outwards to avoid arriving messages.
 fn aside(size: Size, scale: Scale, at: Point, label: Label, out: Point) -> f64 {
     if label.anchor != Anchor::Middle || !scale.roles || out.y > 0.0 {
         return 0.0;
@@ -181,7 +181,7 @@ fn aside(size: Size, scale: Scale, at: Point, label: Label, out: Point) -> f64 {
     (out.x * scale.font * 1.5).clamp(-room, room)
 }
 
-/// Where many stand, the name alone, straight outwards.
+/// Places a short label straight outwards, for crowded rings.
 fn short_label(ring: f64, font: f64, out: Point) -> Label {
     let anchor = match out.x {
         x if x > 0.5 => Anchor::Start,

@@ -1,24 +1,24 @@
-//! The way of a message from one disc's edge to the other's, and how far on it a message is.
+//! The path of a message between two discs, and its progress along it.
 
 use crate::raft::Time;
 use crate::ui::draw::geometry::Point;
 use crate::ui::draw::glyph::px;
 
-/// A way with a direction.
+/// A directed path: a line or a quadratic curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lane {
     /// Where messages leave.
     pub start: Point,
     /// Where they arrive.
     pub end: Point,
-    /// Which way it goes: a step of one pixel.
+    /// The unit vector from start to end.
     pub along: Point,
-    /// What draws it aside, half as far as this: the middle, if it is straight.
+    /// The control point of the curve; the midpoint if it is straight.
     via: Point,
 }
 
 impl Lane {
-    /// From one place to another, leaving a gap at either, `aside` to the right of the straight line.
+    /// Returns a straight lane with a gap at each end, shifted right by `aside`.
     pub fn new(from: Point, to: Point, gap_from: f64, gap_to: f64, aside: f64) -> Lane {
         let length = from.distance(to).max(1.0);
         let along = Point { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
@@ -26,29 +26,29 @@ impl Lane {
             x: p.x + along.x * by - along.y * aside,
             y: p.y + along.y * by + along.x * aside,
         };
-        // Two that stand very close still leave the message a step to go.
+        // Keep at least one pixel of path between close discs.
         let gap_to = gap_to.min((length - gap_from - 1.0).max(0.0));
         let (start, end) = (shift(from, gap_from), shift(to, -gap_to));
         Lane { start, end, along, via: start.toward(end, 0.5) }
     }
 
-    /// The same way in a bow that passes so far from the straight one's middle.
+    /// Returns the lane curved so that its midpoint moves by `by`.
     pub fn bowed(self, by: Point) -> Lane {
         Lane { via: Point { x: self.via.x + 2.0 * by.x, y: self.via.y + 2.0 * by.y }, ..self }
     }
 
-    /// Whether it is bent nowhere.
+    /// Returns whether it has no curve.
     pub fn is_straight(&self) -> bool {
         self.via == self.start.toward(self.end, 0.5)
     }
 
-    /// The place after this share of the way.
+    /// Returns the point at this fraction of the path.
     pub fn at(&self, share: f64) -> Point {
         let (onward, homeward) = (self.start.toward(self.via, share), self.via.toward(self.end, share));
         onward.toward(homeward, share)
     }
 
-    /// The way as a path from its beginning to this share of it.
+    /// Returns SVG path data for the part between two fractions.
     pub fn path(&self, from: f64, to: f64) -> String {
         let (a, b, middle) = (self.at(from), self.at(to), self.at((from + to) / 2.0));
         let via = |a: f64, b: f64, middle: f64| 2.0 * middle - (a + b) / 2.0;
@@ -56,7 +56,7 @@ impl Lane {
         format!("M{} {}Q{} {} {} {}", px(a.x), px(a.y), px(via.x), px(via.y), px(b.x), px(b.y))
     }
 
-    /// The direction in which one goes after this share of the way, in degrees. It changes evenly, past 180 too.
+    /// Returns the direction at this fraction of the path, in degrees. It doesn't wrap around at 180.
     pub fn degrees_at(&self, share: f64) -> f64 {
         let (onward, homeward) = (self.start.toward(self.via, share), self.via.toward(self.end, share));
         let (x, y) = (homeward.x - onward.x, homeward.y - onward.y);
@@ -64,13 +64,13 @@ impl Lane {
         self.degrees() + aside.to_degrees()
     }
 
-    /// Its direction in degrees, clockwise from the right, as SVG turns.
+    /// Returns the overall direction in degrees, clockwise from the x axis.
     pub fn degrees(&self) -> f64 {
         self.along.y.atan2(self.along.x).to_degrees()
     }
 }
 
-/// How far a message is on its way at this moment, from 0 to 1: a function of virtual time and of nothing else.
+/// Returns a message's progress from 0 to 1 at a virtual time.
 pub fn progress(sent_at: Time, arrives_at: Time, now: Time) -> f64 {
     let whole = (arrives_at - sent_at).0;
     match whole {

@@ -1,4 +1,4 @@
-//! What must hold of every plan: nothing is cut off and nothing overlaps.
+//! Checks that no plan cuts anything off or lets marks overlap.
 
 use std::sync::LazyLock;
 
@@ -7,7 +7,7 @@ use crate::raft::Time;
 
 const DESKTOP: Size = Size { width: 808.0, height: 360.0 };
 const PHONE: Size = Size { width: 390.0, height: 300.0 };
-/// What the bars of a phone's browser leave of it.
+/// A phone with the browser's toolbars shown.
 const LOW_PHONE: Size = Size { width: 390.0, height: 180.0 };
 const PROJECTOR: Size = Size { width: 560.0, height: 420.0 };
 
@@ -16,7 +16,7 @@ fn plan(size: Size, present: bool, servers: u16) -> Plan {
     Plan::new(size, present, &ids, &[ClientId(1), ClientId(2)])
 }
 
-/// Every size of every box.
+/// Plans for 1 to 25 servers in each box.
 static PLANS: LazyLock<Vec<Plan>> = LazyLock::new(|| {
     let boxes = [(DESKTOP, false), (PHONE, false), (LOW_PHONE, false), (PROJECTOR, true)];
     boxes.into_iter().flat_map(|(size, present)| (1..=25).map(move |n| plan(size, present, n))).collect()
@@ -142,7 +142,7 @@ fn everything_is_large_enough_for_a_finger() {
     assert!(PLANS.iter().all(|plan| plan.scale.reach() * 2.0 >= FINGER));
 }
 
-/// Where a name stands: left, top, right, bottom.
+/// Returns the left, top, right and bottom of a label.
 fn name_box(plan: &Plan, place: &Place) -> [f64; 4] {
     let (font, at) =
         (plan.scale.font, Point { x: place.at.x + place.label.at.x, y: place.at.y + place.label.at.y });
@@ -155,7 +155,7 @@ fn name_box(plan: &Plan, place: &Place) -> [f64; 4] {
     [left, at.y - font * 0.75, left + breadth, at.y]
 }
 
-/// How far a round thing reaches into a box.
+/// Returns how deep a circle reaches into a box.
 fn overlap(at: Point, radius: f64, [left, top, right, bottom]: [f64; 4]) -> f64 {
     let near = Point { x: at.x.clamp(left, right), y: at.y.clamp(top, bottom) };
     radius - at.distance(near)

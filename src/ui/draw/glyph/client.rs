@@ -1,4 +1,4 @@
-//! A client: a tag at the rim with its name, what it wants and what it was told.
+//! A client: a tag or card with its name, its command and the answer.
 
 use yew::prelude::*;
 
@@ -8,17 +8,17 @@ use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, TAG};
 use crate::ui::draw::glyph::{moved, placed, px};
 
-/// So many letters of each line find room on a phone.
+/// The maximum number of letters per line on a phone.
 const NARROW: usize = 12;
 
-/// What is to be seen of a client.
+/// The visible state of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientMark {
-    /// Who it is.
+    /// Its id.
     pub id: ClientId,
-    /// Its latest operation, shortly.
+    /// Its latest command, shortened.
     pub wants: String,
-    /// What it was told, or whom it waits for.
+    /// The answer, or the server it waits for.
     pub told: String,
     /// Whether the operation is under way.
     pub open: bool,
@@ -26,7 +26,7 @@ pub struct ClientMark {
     pub name: String,
 }
 
-/// A client at its place; its words stand between it and the edge.
+/// Draws a client as a tag, with its text towards the edge.
 pub fn client(mark: &ClientMark, at: Point, plan: &Plan, selected: bool) -> Html {
     let k = plan.scale.k.max(1.0);
     let right = at.x > plan.size.width / 2.0;
@@ -59,7 +59,7 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, select
     }
 }
 
-/// What it wants and what it was told.
+/// Draws the command and the answer.
 fn words(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
     let k = plan.scale.k.max(1.0);
     let (right, below) = (at.x > plan.size.width / 2.0, at.y > plan.size.height / 2.0);
@@ -67,7 +67,7 @@ fn words(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
     let size = (plan.scale.font * 0.87).max(12.0);
     let edge = TAG.height * k / 2.0;
     let narrow = !plan.scale.beside;
-    // On a phone those above have their words beside them, and all have few.
+    // In a narrow box the upper clients have their text beside the tag.
     let (x, anchor, first) = match (below, narrow) {
         (true, _) => (at.x + side * TAG.width * k / 2.0, anchor, at.y + edge + size * 1.15),
         (false, false) => (at.x + side * TAG.width * k / 2.0, anchor, at.y - edge - size * 1.55),
@@ -82,8 +82,7 @@ fn words(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
     }
 }
 
-/// As many letters as there is room for: if not all of it, what stands before a colon or a comma, for what stands there
-/// is whole.
+/// Shortens a text to `room` letters, preferably at a colon or comma.
 fn brief(text: &str, room: usize) -> String {
     let head = text.split([':', ',']).next().unwrap_or_default();
     let is_long = text.chars().count() > room;

@@ -1,5 +1,4 @@
-//! A link: a hairline at rest; dotted where it is cut, with two bars across the lane that is; in longer
-//! dashes where it is slow.
+//! A link: a thin line, dashed if slow, dotted with two bars if cut.
 
 use yew::prelude::*;
 
@@ -7,7 +6,7 @@ use crate::sim::statement::{Ends, Party};
 use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::px;
 
-/// What is to be seen of a link, both ways.
+/// The visible state of a link in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkMark {
     /// Its two ends.
@@ -19,17 +18,17 @@ pub struct LinkMark {
 }
 
 impl LinkMark {
-    /// Both directions.
+    /// Returns its ends as a two-way link.
     pub fn both(&self) -> Ends {
         Ends { from: self.ends.0, to: self.ends.1, both: true }
     }
 
-    /// `S1-S2`: what it is found by on the page.
+    /// Returns the value of `data-link`: `S1-S2`.
     pub fn name(&self) -> String {
         format!("{}-{}", self.ends.0, self.ends.1)
     }
 
-    /// Its name for a screen reader: `Link S1 – S2, cut from S1 to S2`.
+    /// Returns its name for a screen reader: `Link S1 – S2, cut from S1 to S2`.
     pub fn said(&self) -> String {
         let (a, b) = self.ends;
         let state = match self.cut {
@@ -51,7 +50,7 @@ impl LinkMark {
     }
 }
 
-/// The line, and a broader one that fingers find.
+/// Draws a link, and a wider invisible line as its touch target.
 pub fn link(mark: &LinkMark, plan: &Plan, selected: bool) -> Option<Html> {
     let cut = mark.cut.0 || mark.cut.1;
     let class = classes!(
@@ -72,7 +71,7 @@ pub fn link(mark: &LinkMark, plan: &Plan, selected: bool) -> Option<Html> {
     })
 }
 
-/// Two bars where a message would set out in vain; across the whole link if both ways are cut.
+/// Draws two bars near the sender of a cut direction.
 fn bars(plan: &Plan, mark: &LinkMark, onward: bool) -> Html {
     let (from, to) = if onward { mark.ends } else { (mark.ends.1, mark.ends.0) };
     let Some(lane) = plan.lane(from, to) else { return Html::default() };

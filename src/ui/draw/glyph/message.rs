@@ -18,7 +18,7 @@ const LETTER_WIDTH: f64 = 7.8;
 
 const BOX: &str = "M-7-10H7A3 3 0 0 1 10-7V7A3 3 0 0 1 7 10H-7A3 3 0 0 1-10 7V-7A3 3 0 0 1-7-10Z";
 
-/// The class of the hue of a message's own term; clients' messages have none.
+/// Returns the colour class of a message's term, or `None` for a client's message.
 pub fn hue_of(packet: &Packet) -> Option<&'static str> {
     packet.body.term().map(hue)
 }
@@ -138,12 +138,12 @@ fn entries(entries: &[Entry], term: Term, plain: bool) -> Html {
     frame.into_iter().chain(cells).collect()
 }
 
-/// A second, thin outline: this is a copy that the network made.
+/// Draws the extra outline of a duplicated message.
 pub fn copied() -> Html {
     html! { <circle class="copied" r="20" stroke-width="1.2" /> }
 }
 
-/// It is held in flight, by hand.
+/// Draws the pause sign of a held message.
 pub fn held() -> Html {
     html! {
         <g transform="translate(0 -22)">
@@ -153,7 +153,7 @@ pub fn held() -> Html {
     }
 }
 
-/// It is lost here.
+/// Draws the cross over a lost message.
 pub fn burst() -> Html {
     html! {
         <g transform="scale(2.1)">

@@ -7,30 +7,30 @@ use crate::ui::draw::geometry::{Anchor, Label, Place, Point, RING, Scale};
 use crate::ui::draw::glyph::votes::{Votes, pips};
 use crate::ui::draw::glyph::{CROWN, hue, moved, placed, px};
 
-/// What is to be seen of a server.
+/// The visible state of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerMark {
-    /// Who it is.
+    /// Its id.
     pub id: ServerId,
-    /// Its current term; of a crashed server, the one on its disk.
+    /// Its current term, or the term on its disk if it has crashed.
     pub term: Term,
-    /// What it does.
+    /// Its role.
     pub role: RoleMark,
     /// Whether it runs.
     pub state: StateMark,
     /// Whether the cluster counts it among its servers.
     pub member: bool,
-    /// The word beside its name.
+    /// The word beside its disc.
     pub word: &'static str,
     /// Its name for a screen reader.
     pub name: String,
-    /// A write is under way, and so many messages wait for it.
+    /// The number of messages that wait for a disk write, or `None` if the disk is idle.
     pub writing: Option<usize>,
-    /// How fast its clock runs, in per cent, if that is more than drift.
+    /// The speed of its clock in per cent, or `None` if it is within the allowed drift.
     pub clock: Option<u32>,
 }
 
-/// What a server does.
+/// The role of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RoleMark {
     /// It follows.
@@ -50,14 +50,14 @@ pub enum RoleMark {
 pub enum StateMark {
     /// It runs.
     Running,
-    /// It stalls.
+    /// It is paused.
     Paused,
     /// It is down.
     Crashed,
 }
 
 impl ServerMark {
-    /// `data-role`
+    /// Returns the value of `data-role`.
     pub fn role_name(&self) -> &'static str {
         match &self.role {
             RoleMark::Follower => "follower",
@@ -69,7 +69,7 @@ impl ServerMark {
         }
     }
 
-    /// `data-state`
+    /// Returns the value of `data-state`.
     pub fn state_name(&self) -> &'static str {
         match self.state {
             StateMark::Running => "running",
@@ -129,7 +129,7 @@ fn body(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
     }
 }
 
-/// A solid outline is a voter that does its work.
+/// Returns the dash pattern of the outline; `None` for a voting follower or a leader.
 fn outline(mark: &ServerMark) -> Option<&'static str> {
     match (&mark.role, mark.state) {
         (_, StateMark::Crashed) => Some("4 4"),
@@ -157,7 +157,7 @@ fn name(id: ServerId, term: Option<Term>, radius: f64) -> Html {
     html! { <g><text class="disc-name" y={px(y)} font-size={px(large)}>{ name }</text>{ for term }</g> }
 }
 
-/// A leader has a second, solid ring; the timer's ring of the others moves and is drawn elsewhere.
+/// Draws a leader's solid ring. Other servers have their timer there.
 fn second_ring(mark: &ServerMark, scale: Scale) -> Html {
     match mark.role {
         RoleMark::Leader => html! {
@@ -167,7 +167,7 @@ fn second_ring(mark: &ServerMark, scale: Scale) -> Html {
     }
 }
 
-/// What hangs at the edge: that it stalls, that its disk is busy, that its clock is wrong.
+/// Draws the status badges on the rim: paused, disk busy, clock off.
 fn badges(mark: &ServerMark, scale: Scale) -> Html {
     let edge = scale.radius * RING;
     html! {
@@ -179,7 +179,7 @@ fn badges(mark: &ServerMark, scale: Scale) -> Html {
     }
 }
 
-/// Two bars at ten o'clock.
+/// Draws a pause sign at the upper left.
 fn paused(edge: f64, k: f64) -> Html {
     let at = Point { x: -0.72 * edge, y: -0.72 * edge };
     html! {
@@ -190,7 +190,7 @@ fn paused(edge: f64, k: f64) -> Html {
     }
 }
 
-/// A half full cylinder at four o'clock, and behind and below it, where no word stands, what waits until the write is done.
+/// Draws a disk at the lower right, with a sheet for each waiting message.
 fn disk(held_back: usize, edge: f64, k: f64) -> Html {
     let at = Point { x: 0.87 * edge, y: 0.55 * edge };
     let sheets = (0..held_back.min(3)).rev().map(|i| {
@@ -207,7 +207,7 @@ fn disk(held_back: usize, edge: f64, k: f64) -> Html {
     }
 }
 
-/// A clock at six o'clock, and how fast it runs: there it hides no votes and no name.
+/// Draws a clock and its speed at the bottom.
 fn clock(percent: u32, edge: f64, k: f64) -> Html {
     let text = format!("{percent}%");
     let half = 14.0 + 3.6 * text.len() as f64;
@@ -244,7 +244,7 @@ fn label(mark: &ServerMark, term: Option<Term>, label: Label, scale: Scale) -> H
     }
 }
 
-/// How far a name makes room for the crown, which stands before it, or between it and the disc.
+/// Returns how far a label shifts to make room for the crown.
 fn room_for_crown(anchor: Anchor, scale: Scale) -> f64 {
     let room = scale.font * 1.6;
     match anchor {
@@ -254,7 +254,7 @@ fn room_for_crown(anchor: Anchor, scale: Scale) -> f64 {
     }
 }
 
-/// How broad a name with this role is, nearly.
+/// Estimates the width of a label.
 pub(crate) fn breadth(word: &str, font: f64) -> f64 {
     word.len() as f64 * font * 0.52
 }
@@ -270,7 +270,7 @@ fn crowned(label: Label, word: &str, scale: Scale) -> Html {
     html! { <path class="crown" d={CROWN} transform={placed(at, scale.font * 0.066)} /> }
 }
 
-/// The letter of the group that a server is being put into, at two o'clock.
+/// Draws the letter of a server's group while a partition is edited.
 pub fn group(place: Place, scale: Scale, letter: char) -> Html {
     let edge = scale.radius * RING;
     let at = Point { x: place.at.x + 0.72 * edge, y: place.at.y - 0.72 * edge };

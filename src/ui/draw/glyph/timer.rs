@@ -1,15 +1,14 @@
-//! The ring of an election timer: the track is the longest timeout there is, the arc what is left until
-//! this server's own deadline. Each deadline is drawn at random, so each arc begins at another length.
+//! The ring of an election timer. The full circle is the longest timeout; the arc is the time left.
 //!
-//! Each arc is one dash, as long as the whole circle, which is pushed along it: so it moves without a new path.
-//! A stalled server's timer is stale: its arc is dotted all round, and what moves is the track over it.
+//! The arc is one dash whose offset changes, so it needs no new path. A stopped timer is dotted all round, and the
+//! track moves over it.
 
 use yew::prelude::*;
 
 use crate::ui::draw::geometry::{Point, RING, Scale};
 use crate::ui::draw::glyph::{moved, px};
 
-/// A timer around the disc at this place, of which this share is left.
+/// Draws a timer with the fraction `left` remaining.
 pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
     html! {
         <>
@@ -19,7 +18,7 @@ pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
     }
 }
 
-/// What stands still of a timer.
+/// Draws the static part of a timer.
 pub fn track(at: Point, scale: Scale, stale: bool) -> Html {
     let r = px(scale.radius * RING);
     let width = px(4.2 * scale.k);
@@ -34,7 +33,7 @@ pub fn track(at: Point, scale: Scale, stale: bool) -> Html {
     }
 }
 
-/// What moves of it: an arc from the top, clockwise, once its dash is pushed.
+/// Draws the moving arc, clockwise from the top.
 pub fn hand(at: Point, scale: Scale, stale: bool) -> Html {
     let r = scale.radius * RING;
     let half = |down: f64| format!("a{0} {0} 0 0 1 0 {1}", px(r), px(down));
@@ -45,9 +44,9 @@ pub fn hand(at: Point, scale: Scale, stale: bool) -> Html {
     }
 }
 
-/// How far the dash of a timer's hand is pushed, when this share of the longest timeout is left.
+/// Returns the arc's dash offset for the fraction `left`.
 pub fn pushed(left: f64, stale: bool) -> String {
-    // A 400th of the way round is half a pixel or little more, and all four timers are seldom written in one frame.
+    // Round to about half a pixel, so that most frames write nothing.
     let left = (left.clamp(0.0, 1.0) * 400.0).round() / 400.0;
     format!("{:.4}", if stale { -left } else { 1.0 - left })
 }

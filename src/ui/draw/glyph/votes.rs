@@ -9,13 +9,13 @@ use crate::ui::draw::glyph::server::breadth;
 /// The votes of a candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Votes {
-    /// So many it has.
+    /// The number of votes received.
     pub got: usize,
-    /// So many it needs.
+    /// The size of a majority.
     pub needed: usize,
-    /// So many there are.
+    /// The number of voters.
     pub voters: usize,
-    /// Whether they only say that they would vote for it.
+    /// Whether these are pre-votes.
     pub pre: bool,
 }
 
@@ -26,8 +26,7 @@ impl Votes {
     }
 }
 
-/// The pips on the line after the name, or behind it where there is breadth but no height; beside a disc
-/// the count in words too.
+/// Draws the pips next to a label. Beside a disc it adds the count in words.
 pub fn pips(votes: Votes, label: Label, scale: Scale, word: &str) -> Html {
     let step = scale.font * 0.86;
     let row = step * votes.voters as f64;

@@ -1,10 +1,10 @@
-//! How the history moves at a slow pace: from pixel to pixel, as the browser is told once and for long.
+//! Scrolls the history at slow speeds with one long browser animation, in whole pixels.
 
 use crate::raft::Time;
 use crate::ui::base::seen::Seen;
 use crate::ui::draw::motion::{At, Course, Journey};
 
-/// How the history glides on, from pixel to pixel: what is seen at one moment, and at another one far ahead.
+/// A scroll animation, given by the view now and at a much later time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Glide {
     pub(crate) course: Course,
@@ -12,13 +12,13 @@ pub struct Glide {
     pub(crate) ends: (Seen, Seen),
 }
 
-/// So many pixels ahead it is known how the history glides on.
+/// The length of the animation in pixels.
 const KNOWN: f64 = 1_000.0;
-/// A history that is off by no more than this, in pixels, glides on.
+/// The error, in pixels, above which the animation restarts.
 const OFF: f64 = 1.5;
 
 impl Glide {
-    /// How it glides from here to what is seen next, and on like that; `None` if it stands.
+    /// Extrapolates the scrolling up to the next event. Returns `None` if the history doesn't move.
     pub fn of(at: &At) -> Option<Glide> {
         let (course, (next, then)) = at.course.zip(at.next)?;
         let way = then.plus(-1.0, at.seen);
@@ -32,7 +32,7 @@ impl Glide {
         })
     }
 
-    /// Whether it leads from here to what is seen next.
+    /// Returns whether it still matches the view now and at the next event.
     pub fn leads(&self, at: &At) -> bool {
         let is_there = |now: Time, seen: Seen| {
             let share = (now.0 as f64 - self.times.0.0 as f64) / (self.times.1 - self.times.0).0 as f64;
@@ -44,7 +44,7 @@ impl Glide {
             && at.next.is_some_and(|(next, then)| is_there(next, then))
     }
 
-    /// The way of something that has such a value where this is seen.
+    /// Returns the animation of a property that depends on the view.
     pub(crate) fn journey(&self, value: impl Fn(Seen) -> String) -> Journey {
         let values = vec![value(self.ends.0), value(self.ends.1)];
         Journey { times: self.times, values, beyond: None, leaps: Some(KNOWN as u32), again: false }
@@ -55,7 +55,7 @@ impl Glide {
 mod tests {
     use super::*;
 
-    /// A pixel a millisecond of the run, from here to what happens next.
+    /// Returns a moment that scrolls one pixel per millisecond.
     fn at(now: u64, playhead: f64, next: u64) -> At {
         let course = Course { page: 0.0, run: Time(0), rate: 10.0 };
         let seen = |playhead| Seen { playhead, shift: 64.0 };

@@ -1,7 +1,7 @@
-//! What stands in the log table: a row for each server, a cell for each index, and what is to be said of it.
+//! The content of the log table: a row for each server and a cell for each index.
 //!
-//! Whether an entry is committed is what its server knows, its commitIndex; of a crashed server, whose
-//! commitIndex is lost, what any running server knows.
+//! An entry counts as committed by its own server's commitIndex. A crashed server has lost that, so the running
+//! servers' is used.
 
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
@@ -10,11 +10,11 @@ use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 
-/// How many columns there are at least, so that a short log is seen to be short.
+/// The default minimum number of columns.
 const AT_LEAST: u64 = 8;
-/// Up to so many columns are all drawn. Of longer logs it is those in sight: thousands would take longer than a frame.
+/// Logs up to this length are drawn in full. Of longer ones only the visible part is drawn.
 const WHOLE: u64 = 60;
-/// How many columns a picture has at most.
+/// The maximum number of columns in an exported picture.
 const PICTURE: u64 = 100;
 
 /// The table.
@@ -28,32 +28,32 @@ pub struct Table {
     pub rows: Vec<Row>,
 }
 
-/// One column an index.
+/// The range of indexes that is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Columns {
     /// The first index.
     pub first: Index,
     /// The last one.
     pub last: Index,
-    /// How many there is room for before the first and behind the last, which are not drawn.
+    /// The number of undrawn columns before the first and after the last.
     pub hidden: (u64, u64),
-    /// The last that is needed: the next one behind all entries, or the second.
+    /// The index after the last entry, but at least 2.
     pub needed: Index,
 }
 
 /// Which columns of long logs are in sight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sight {
-    /// How many columns were scrolled away at the left; none: the end is in sight, wherever it is.
+    /// The number of columns scrolled out at the left, or `None` to show the end.
     pub from: Option<u64>,
-    /// How many there are to be seen.
+    /// The number of columns to draw.
     pub columns: u64,
     /// How wide each is, in CSS pixels.
     pub width: u64,
 }
 
 impl Sight {
-    /// The last so many columns.
+    /// Returns a view of the last `columns` columns.
     pub fn end(columns: u64) -> Sight {
         Sight { from: None, columns, width: 61 }
     }
@@ -62,7 +62,7 @@ impl Sight {
 /// One server's log.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// Whose.
+    /// The server that holds the log.
     pub server: ServerId,
     /// How many entries it has, with those in its snapshot.
     pub stored: u64,
@@ -70,7 +70,7 @@ pub struct Row {
     pub committed: u64,
     /// Its last compacted index, if that is not before all columns.
     pub compacted: Option<Index>,
-    /// Its cells behind that.
+    /// The cells after the compacted part.
     pub cells: Vec<Cell>,
 }
 
@@ -79,7 +79,7 @@ pub struct Row {
 pub struct Cell {
     /// Its index.
     pub index: Index,
-    /// The entry there; none: missing.
+    /// The entry, or `None` if the log is shorter.
     pub entry: Option<Stored>,
     /// The leader will send from here next.
     pub next: bool,
@@ -87,22 +87,22 @@ pub struct Cell {
     pub matched: bool,
 }
 
-/// An entry that is there.
+/// An entry in a cell.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stored {
     /// Its term.
     pub term: Term,
     /// What it carries.
     pub payload: Payload,
-    /// How far it has come.
+    /// Whether it is committed or applied.
     pub status: Status,
-    /// It, or one before it, is not what the leader has at this index.
+    /// Whether it or an earlier entry differs from the leader's.
     pub conflict: bool,
     /// It is in memory only; its write is under way.
     pub unsynced: bool,
 }
 
-/// How far an entry has come.
+/// The progress of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     /// It is in the log.
@@ -114,7 +114,7 @@ pub enum Status {
 }
 
 impl Status {
-    /// The name of it, for classes, tests and screen readers.
+    /// Returns the name used in classes and for screen readers.
     pub fn name(self) -> &'static str {
         match self {
             Status::Stored => "stored",
@@ -124,23 +124,23 @@ impl Status {
     }
 }
 
-/// The last index at which any server holds an entry.
+/// Returns the last index at which any server holds an entry.
 pub fn end(cluster: &Cluster) -> Index {
     cluster.machines.values().map(|machine| log(machine).last_index()).max().unwrap_or_default()
 }
 
-/// Whether only a part of the logs is drawn.
+/// Returns whether the logs are too long to draw in full.
 pub fn are_long(cluster: &Cluster) -> bool {
     end(cluster).0 > WHOLE
 }
 
 impl Table {
-    /// The end of all logs, as far as a picture has room.
+    /// Returns as much of the end of the logs as fits into a picture.
     pub fn of(cluster: &Cluster) -> Table {
         Table::seen(cluster, Sight::end(PICTURE))
     }
 
-    /// What is in sight of the logs of all servers; short ones as a whole.
+    /// Returns the visible part of long logs, or all of short ones.
     pub fn seen(cluster: &Cluster, sight: Sight) -> Table {
         Table::padded(cluster, sight, AT_LEAST, 1)
     }
@@ -162,7 +162,7 @@ impl Table {
         Table { columns, end: Index(end), rows }
     }
 
-    /// Whether no server holds anything.
+    /// Returns whether all logs are empty.
     pub fn is_empty(&self) -> bool {
         self.rows
             .iter()
@@ -171,7 +171,7 @@ impl Table {
 }
 
 impl Cell {
-    /// The one of this server at this index.
+    /// Returns the cell of a server at an index.
     pub fn of(cluster: &Cluster, server: ServerId, index: Index) -> Option<Cell> {
         let alone = Columns { first: index, last: index, hidden: (0, 0), needed: index };
         View::new(cluster, alone).row(server, cluster.machines.get(&server)?).cells.pop()
@@ -188,23 +188,23 @@ impl Columns {
         }
     }
 
-    /// The indexes.
+    /// Returns the indexes that are drawn.
     pub fn indexes(&self) -> impl Iterator<Item = Index> + use<> {
         (self.first.0..=self.last.0).map(Index)
     }
 
-    /// How many are drawn.
+    /// Returns the number of columns that are drawn.
     pub fn drawn(&self) -> u64 {
         self.last.0 + 1 - self.first.0
     }
 }
 
-/// A server's log: in memory if it runs, else what is on its disk.
+/// Returns a server's log: from memory if it runs, otherwise from its disk.
 pub fn log(machine: &Machine) -> &Log {
     machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
 }
 
-/// What is needed to judge any cell.
+/// The cluster-wide facts that a cell's state depends on.
 struct View<'a> {
     leader: Option<&'a Machine>,
     leader_id: Option<ServerId>,
@@ -245,7 +245,7 @@ impl<'a> View<'a> {
         Row { server, stored, committed, compacted, cells: cells.collect() }
     }
 
-    /// Where the leader will try next with this server, and how far it knows them to agree.
+    /// Returns the leader's nextIndex and matchIndex for a server.
     fn marks(&self, server: ServerId) -> Option<(Index, Index)> {
         if self.leader_id == Some(server) {
             return None;
@@ -267,7 +267,7 @@ impl<'a> View<'a> {
         }
     }
 
-    /// Up to where the server knows its entries to be committed; of a crashed one, up to where the others do.
+    /// Returns the last index known to be committed. For a crashed server it uses what the others know.
     fn committed(&self, machine: &Machine) -> u64 {
         let own = log(machine);
         match (&machine.host, self.known) {
@@ -284,7 +284,7 @@ impl<'a> View<'a> {
         self.known.is_some_and(|(commit, log)| index <= commit && log.term(index) == Some(entry.term))
     }
 
-    /// The first entry in sight that the leader has otherwise: all behind it will go with it.
+    /// Returns the first visible index at which the leader has another entry.
     fn first_conflict(&self, log: &Log) -> Option<Index> {
         let leaders = crate::ui::state::picture::cells::log(self.leader?);
         let differs = |index: &Index| match (leaders.get(*index), log.get(*index)) {
@@ -296,13 +296,13 @@ impl<'a> View<'a> {
 }
 
 impl Row {
-    /// What is announced of the row: `committed 5 of 6 entries`.
+    /// Describes the row: `committed 5 of 6 entries`.
     pub fn summary(&self) -> String {
         format!("committed {} of {} entries", self.committed, self.stored)
     }
 }
 
-/// The servers of a configuration in short: `1–5`, or who learns: `+6`.
+/// Abbreviates a configuration to its voters, `1–5`, or its learners, `+6`.
 pub fn ids(configuration: &Configuration) -> String {
     match configuration.learners.is_empty() {
         true => ranges(configuration.voters.iter().copied()),
@@ -330,7 +330,7 @@ pub(crate) mod tests {
     use crate::script;
     use crate::sim::statement::Setup;
 
-    /// The cluster after these lines were said.
+    /// Returns the cluster after running these lines.
     pub(crate) fn cluster(lines: &str) -> Cluster {
         let mut setup = Setup::default();
         let mut player = None;

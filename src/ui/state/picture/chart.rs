@@ -1,5 +1,4 @@
-//! A chart: paths in a box, what they mean, and the same in a sentence. The page and the files of pictures
-//! draw the same ones.
+//! Charts as SVG paths with a text description, for both the page and exported pictures.
 
 use std::fmt::Write;
 
@@ -8,11 +7,11 @@ use crate::raft::{Micros, Term};
 use crate::ui::base::term::hue;
 use crate::words::span;
 
-/// The box of a chart.
+/// The width of a chart.
 pub const WIDTH: f64 = 240.0;
 /// Its height.
 pub const HEIGHT: f64 = 48.0;
-/// What is left free above the highest value.
+/// The margin above the highest value.
 const AIR: f64 = 3.0;
 
 /// One chart.
@@ -22,19 +21,19 @@ pub struct Chart {
     pub name: &'static str,
     /// What it shows.
     pub title: &'static str,
-    /// What it comes to over the whole run.
+    /// The total for the whole run.
     pub value: String,
-    /// What its upper edge is.
+    /// The value at the upper edge.
     pub top: String,
     /// What its marks mean.
     pub key: &'static str,
-    /// All of it in a sentence.
+    /// The description for screen readers.
     pub said: String,
-    /// What is drawn, from the ground up.
+    /// The paths, bottom layer first.
     pub marks: Vec<Mark>,
 }
 
-/// A path, and what it is.
+/// A path and its style.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
     /// `line`, `line dashed`, `fine`, `full`, `hatched`, `tick`, `tick won`, or `area` with the hue of a term.
@@ -43,7 +42,7 @@ pub struct Mark {
     pub d: String,
 }
 
-/// All charts of a run.
+/// Returns all charts of a run.
 pub fn all(figures: &Figures) -> Vec<Chart> {
     let total = figures.total();
     vec![
@@ -55,14 +54,14 @@ pub fn all(figures: &Figures) -> Vec<Chart> {
     ]
 }
 
-/// Where the buckets stand: each with its left edge and the breadth of all.
+/// Returns each bucket with its left edge and width.
 fn placed(figures: &Figures) -> impl Iterator<Item = (f64, f64, &Bucket)> {
     let end = figures.until().0.max(figures.width().0) as f64;
     let breadth = figures.width().0 as f64 / end * WIDTH;
     figures.buckets().map(move |(from, bucket)| (from.0 as f64 / end * WIDTH, breadth, bucket))
 }
 
-/// Terms as steps in their own hues, and a tick for each election.
+/// Charts the terms as coloured steps, with a tick for each election.
 fn terms(figures: &Figures, total: &Bucket) -> Chart {
     let highest = total.term.0.max(1);
     let y = |term: Term| HEIGHT - (HEIGHT - 10.0) * term.0 as f64 / highest as f64;
@@ -102,7 +101,7 @@ fn terms(figures: &Figures, total: &Bucket) -> Chart {
     }
 }
 
-/// From 1, 10 or 100 ms on, on a scale where each of these is a step: one slow command would press all others to the ground.
+/// Charts latency on a logarithmic scale, so that one slow command doesn't flatten the rest.
 fn latency(figures: &Figures, total: &Bucket) -> Chart {
     let of = |bucket: &Bucket, percent| bucket.latency.percentile(percent);
     let least = figures.buckets().filter_map(|(_, bucket)| of(bucket, 50)).min().unwrap_or(1).max(1);
@@ -150,8 +149,8 @@ fn bytes(figures: &Figures, total: &Bucket) -> Chart {
     per_command(figures, name, Bucket::bytes_per_command, |bytes| bytes.to_string(), total)
 }
 
-/// What a command costs, where any was committed, and over the whole run. That may be more than it cost anywhere:
-/// what was sent since the last commit belongs to it alone.
+/// Charts the cost per committed command. The total can exceed every step, because it includes what was sent after
+/// the last commit.
 fn per_command(
     figures: &Figures,
     [name, title]: [&'static str; 2],
@@ -182,7 +181,7 @@ fn per_command(
     }
 }
 
-/// From commit to commit: what was sent while nothing was committed belongs to the next that was.
+/// Merges each bucket without a commit into the next one that has one.
 fn stretches(figures: &Figures) -> Vec<(f64, f64, Bucket)> {
     let mut open: Option<(f64, Bucket)> = None;
     let mut all = Vec::new();
@@ -197,7 +196,7 @@ fn stretches(figures: &Figures) -> Vec<(f64, f64, Bucket)> {
     all
 }
 
-/// For how much of each bucket there were a leader and a quorum, or a leader alone.
+/// Charts how long there was a leader with a quorum, and one without.
 fn availability(figures: &Figures, total: &Bucket) -> Chart {
     let mut parts = [String::new(), String::new()];
     let mut open: Option<(f64, f64, [f64; 2])> = None;
@@ -234,7 +233,7 @@ fn availability(figures: &Figures, total: &Bucket) -> Chart {
     }
 }
 
-/// For how much of its time there were a leader and a quorum.
+/// Returns the share of the time with a leader and a quorum.
 pub fn share_available(bucket: &Bucket) -> String {
     share(bucket, Availability::Available)
 }
@@ -245,7 +244,7 @@ fn share(bucket: &Bucket, of: Availability) -> String {
     format!("{} %", tenths / 10.0)
 }
 
-/// A line that is level over each stretch which has a value.
+/// Returns a step line with gaps where there is no value.
 fn steps(levels: impl Iterator<Item = (f64, f64, Option<u64>)>, top: u64) -> String {
     let mut path = String::new();
     let mut drawn = false;
@@ -268,14 +267,14 @@ fn mark(class: &str, d: String) -> Mark {
     Mark { class: class.into(), d }
 }
 
-/// The next number that is 1, 2 or 5 with zeros behind it.
+/// Rounds up to 1, 2 or 5 times a power of ten.
 fn round_up(value: u64) -> u64 {
     let power = 10_u64.pow(value.max(1).ilog10());
     [1, 2, 5, 10].into_iter().map(|digit| digit * power).find(|round| *round >= value).unwrap_or(value)
 }
 
 fn hundredths(value: u64) -> String {
-    // Of many, the fraction is nothing to read.
+    // Large values need no decimals.
     if value < 10_000 { (value as f64 / 100.0).to_string() } else { (value / 100).to_string() }
 }
 

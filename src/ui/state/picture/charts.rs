@@ -9,13 +9,13 @@ use crate::ui::state::picture::chart::{self, Chart, HEIGHT, WIDTH};
 use crate::ui::state::picture::palette::{self, Palette};
 use crate::ui::state::picture::{Drawing, escaped};
 
-/// So much larger than in its box a chart is drawn.
+/// The horizontal and vertical scale of an exported chart.
 const LARGER: (f64, f64) = (2.6, 1.8);
 /// The height of a chart with its words.
 const EACH: f64 = HEIGHT * LARGER.1 + 56.0;
 const LEFT: f64 = 16.0;
 
-/// All charts, or the one of this name.
+/// Draws all charts, or only the named one.
 pub fn drawing(figures: &Figures, name: Option<&str>, palette: &Palette) -> Drawing {
     let charts = chart::all(figures).into_iter().filter(|chart| name.is_none_or(|name| chart.name == name));
     let (mut marks, mut y) = (hatching(palette), 0.0);
@@ -74,7 +74,7 @@ fn draw(to: &mut String, chart: &Chart, y: f64, palette: &Palette) {
     );
 }
 
-/// What the stylesheet says of a mark.
+/// Returns the paint attributes for a class.
 fn paint(class: &str, palette: &Palette) -> String {
     let Palette { ink, ink_2, edge, .. } = palette;
     let line = |colour: &str, width: f64| format!(r#"fill="none" stroke="{colour}" stroke-width="{width}""#);

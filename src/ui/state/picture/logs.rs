@@ -1,4 +1,4 @@
-//! The logs as a drawing: one column an index for all servers, and an entry's state in its pattern.
+//! Draws the logs for export.
 
 pub(crate) mod legend;
 
@@ -18,7 +18,7 @@ const LINE: f64 = 36.0;
 const LEFT: f64 = 132.0;
 const TOP: f64 = 26.0;
 
-/// The logs of all servers.
+/// Draws the logs of all servers with a legend.
 pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
     let table = Table::of(cluster);
     let mut marks = stripes(palette);
@@ -51,7 +51,7 @@ fn left(table: &Table, index: u64) -> f64 {
     LEFT + COLUMN * (index - table.columns.first.0) as f64
 }
 
-/// A pattern of stripes for each hue.
+/// Defines a stripe pattern for each colour.
 fn stripes(palette: &Palette) -> String {
     let one = |n: u64| {
         let hue = palette::term(crate::raft::Term(n)).0;
@@ -112,8 +112,7 @@ fn draw_cell(to: &mut String, cell: &Cell, x: f64, y: f64, palette: &Palette) {
     draw_marks(to, cell, x, y, palette);
 }
 
-/// The leader's two numbers for a follower, where the page has them: on the edge behind what matches, and on the
-/// edge before what comes next, or in the empty cell.
+/// Draws the nextIndex and matchIndex marks of a cell.
 fn draw_marks(to: &mut String, cell: &Cell, x: f64, y: f64, palette: &Palette) {
     let Palette { ink, ink_2, surface, .. } = palette;
     let (foot, middle) = (y + CELL.1, y + CELL.1 / 2.0);
@@ -137,7 +136,7 @@ fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, palette: &Palette
     let (text, middle) = (short(&entry.payload), y + CELL.1 / 2.0 + 4.5);
     let ink = match entry.status {
         Status::Stored => {
-            // Words on stripes stand on paper.
+            // Text on stripes needs a plain background.
             let breadth = (text.chars().count() as f64 * 7.3 + 5.0).min(40.0);
             let raised = palette.raised;
             let _ = write!(

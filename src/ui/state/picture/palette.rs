@@ -1,4 +1,4 @@
-//! The colours of the page, for files: the tokens of `styles/tokens.css`, as a test keeps them.
+//! The colours of exported pictures. A test keeps them equal to `styles/tokens.css`.
 
 use crate::raft::Term;
 
@@ -7,9 +7,9 @@ use crate::raft::Term;
 pub struct Palette {
     /// The page.
     pub surface: &'static str,
-    /// What lies on it.
+    /// The background of cards.
     pub raised: &'static str,
-    /// What is past the end.
+    /// The background of recessed areas.
     pub sunk: &'static str,
     /// Text and outlines.
     pub ink: &'static str,
@@ -23,7 +23,7 @@ pub struct Palette {
     pub rule: &'static str,
 }
 
-/// Ink on paper.
+/// The light theme.
 pub const LIGHT: Palette = Palette {
     surface: "#fbfaf7",
     raised: "#ffffff",
@@ -35,7 +35,7 @@ pub const LIGHT: Palette = Palette {
     rule: "#dcd9d2",
 };
 
-/// Chalk on slate.
+/// The dark theme.
 pub const DARK: Palette = Palette {
     surface: "#0f1215",
     raised: "#171b20",
@@ -47,7 +47,7 @@ pub const DARK: Palette = Palette {
     rule: "#2a2f36",
 };
 
-/// The hue of each term modulo six, and what is readable on it.
+/// The fill and text colour for each term modulo six.
 const TERMS: [(&str, &str); 6] = [
     ("#e69f00", "#15181d"),
     ("#0072b2", "#ffffff"),
@@ -57,12 +57,12 @@ const TERMS: [(&str, &str); 6] = [
     ("#009e73", "#15181d"),
 ];
 
-/// The colours of light or dark.
+/// Returns the light or the dark theme.
 pub fn of(dark: bool) -> &'static Palette {
     if dark { &DARK } else { &LIGHT }
 }
 
-/// The hue of a term, and the colour of what stands on it.
+/// Returns the fill and text colour of a term.
 pub fn term(term: Term) -> (&'static str, &'static str) {
     TERMS[(term.0 % 6) as usize]
 }

@@ -6,9 +6,9 @@ use crate::raft::Time;
 use crate::sim::event::{Event, News};
 use crate::sim::packet::Packet;
 
-/// More than these are drawn as dots.
+/// With more messages in flight than this, all are drawn as dots.
 pub const CROWD: usize = 200;
-/// So many lost messages are remembered; each fades within a third of a second.
+/// The maximum number of lost messages on the stage.
 const REMEMBERED: usize = 12;
 
 /// A message that was lost, and when.
@@ -20,7 +20,7 @@ pub struct LostMark {
     pub at: Time,
 }
 
-/// The messages that were lost in these events, the latest dozen.
+/// Returns the last dozen messages that were lost in these events.
 pub fn lost_in(events: &[Event]) -> Vec<LostMark> {
     let lost = events.iter().rev().flat_map(|event| {
         event.news.iter().rev().filter_map(move |news| match news {

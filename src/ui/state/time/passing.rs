@@ -1,4 +1,4 @@
-//! Whether and how fast time passes, as the page and its frames need to know.
+//! Tells the frame scheduler whether and how fast time passes.
 
 use crate::raft::Micros;
 use crate::ui::state::console::stepping;
@@ -12,20 +12,20 @@ use crate::ui::state::time::playback::Pace;
 const BLINK: Micros = Micros(50_000);
 
 impl Model {
-    /// Whether something changes by itself from frame to frame.
+    /// Returns whether the page needs further frames.
     pub fn moves(&self) -> bool {
         self.playback.moves() || self.is_busy() || !self.reading.is_at(&self.frame)
     }
 
-    /// Whether there is something to do in each frame, even if time stands.
+    /// Returns whether there is work for each frame even while paused.
     fn is_busy(&self) -> bool {
         self.goal.is_some() || stepping::goes(self) || listing::looks(self)
     }
 
-    /// How many microseconds of the run pass in each of the wall's, if nothing but time moves, slowly and evenly.
+    /// Returns the playback rate if it is slow and steady enough for browser animations.
     pub fn glides(&self) -> Option<f64> {
         let flights = self.frame.cluster.network.in_flight.len();
-        // What a lesson shows has a pace of its own.
+        // A lesson's demonstration has its own speed.
         let glides = !learning::show::is_under_way(self)
             && !self.is_busy()
             && !self.playback.still
@@ -33,19 +33,19 @@ impl Model {
         self.playback.glides(&self.player).filter(|_| glides)
     }
 
-    /// How many microseconds of the wall's time pass until something happens or is to be read.
+    /// Returns the real microseconds until the next event or text update.
     pub fn until_next(&self) -> f64 {
         let read = if self.reading.is_at(&self.frame) { f64::INFINITY } else { self.reading.stays() };
         self.playback.until_next(&self.player).min(read)
     }
 
-    /// Messages that fly for less than this are gone in the blink of an eye: some at real time, and none otherwise.
+    /// Returns the flight time below which a message is drawn as a dot; zero unless playing in real time.
     pub fn blink(&self) -> Micros {
         let plays = self.playback.moves() && !self.playback.still && !learning::show::is_under_way(self);
         if plays && self.playback.slowed() == 1 { BLINK } else { Micros(0) }
     }
 
-    /// How fast time passes at this moment, and why.
+    /// Returns the current pace.
     pub fn pace(&self) -> Pace {
         match self.goal {
             Some(goal) if self.dragged_to().is_none() => Pace::Toward(goal),

@@ -1,4 +1,4 @@
-//! One row of the log table. It is drawn anew only when something in it changed.
+//! One row of the log table. It is redrawn only when it changes.
 
 use std::iter::once;
 
@@ -47,7 +47,7 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// One server's log. All its cells are one list with keys, so that none is made anew when another comes.
+/// Draws one server's log. Cells have keys, so adding one doesn't recreate the others.
 #[component]
 pub fn LogRow(props: &Props) -> Html {
     let Props { columns, row, selection, .. } = props;
@@ -87,7 +87,7 @@ fn head(props: &Props) -> Html {
     }
 }
 
-/// One wide cell for all that a snapshot stands for, with the room of what is not drawn.
+/// Draws one wide cell for the entries in a snapshot.
 fn compacted(Columns { first, last, hidden, .. }: Columns, to: Index) -> Html {
     let columns = to.min(last).0 - first.0 + 1 + u64::from(hidden.0 > 0);
     html! {
@@ -107,7 +107,7 @@ struct CellProps {
     fit: Fit,
 }
 
-/// One entry. Of the hundreds in a row an event changes one or two.
+/// Draws one cell. It is a component so that unchanged cells are skipped.
 #[component]
 fn LogCell(props: &CellProps) -> Html {
     let cell = &props.cell;
@@ -170,7 +170,7 @@ pub fn crown() -> Html {
     html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} /></svg> }
 }
 
-/// What a screen reader says of an entry: `index 4, term 3, SET z 9, stored, conflicts with the leader`.
+/// Describes an entry for a screen reader: `index 4, term 3, SET z 9, stored`.
 fn said(index: Index, entry: &Stored) -> String {
     let mut said = format!(
         "index {index}, term {}, {}, {}",

@@ -1,4 +1,4 @@
-//! What is said to a cluster so that a mark is seen in a state.
+//! Scripts that bring about each state of each mark.
 
 use std::sync::Arc;
 
@@ -12,11 +12,11 @@ use crate::sim::statement::{Setup, Statement};
 /// A state of a mark.
 #[derive(Clone, Copy, Debug)]
 pub struct Case {
-    /// What it is found by on the page.
+    /// The value of `data-mark`.
     pub name: &'static str,
-    /// What it is.
+    /// The caption.
     pub says: &'static str,
-    /// What is said to a cluster, in lines.
+    /// The script that brings it about.
     pub script: &'static str,
 }
 
@@ -60,7 +60,7 @@ pub const SERVERS: &[Case] = &[
     case("selected", "Selected", "cluster 3"),
 ];
 
-/// What is sent last is drawn.
+/// Messages; the last one sent is drawn.
 pub const MESSAGES: &[Case] = &[
     case("request-vote", "asks for a vote", "send S1 -> S2 RequestVote term=1"),
     case("vote-granted", "gives its vote", "send S2 -> S1 RequestVoteReply term=1 voteGranted=true"),
@@ -155,12 +155,12 @@ pub const LOGS: &[Case] = &[
 ];
 
 impl Case {
-    /// The cluster after everything was said.
+    /// Returns the cluster after the script.
     pub fn end(&self) -> Option<Cluster> {
         Some(self.played()?.frame().cluster.clone())
     }
 
-    /// The message that its last line sent, or the latest one sent at all.
+    /// Returns the last message that the script sent.
     pub fn message(&self) -> Option<Arc<Packet>> {
         let player = self.played()?;
         let sent =
@@ -176,7 +176,7 @@ impl Case {
         (!sent.is_empty()).then(|| sent.swap_remove(answer.or(named).unwrap_or(0)))
     }
 
-    /// A player to which everything was said; none if something is refused.
+    /// Runs the script. Returns `None` if a line is refused.
     fn played(&self) -> Option<Player> {
         let mut setup = Setup { servers: 3, ..Setup::default() };
         let mut acts: Vec<Statement> = Vec::new();

@@ -1,4 +1,4 @@
-//! The history's marks, in the picture of a short run in which all of them come about.
+//! The history of a short run that contains all its marks.
 
 use std::cell::RefCell;
 
@@ -9,7 +9,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::update::update;
 use crate::ui::view::history;
 
-/// What happens in it.
+/// The script of the run.
 const LIFE: [&str; 17] = [
     "run 260ms",
     "SET x 1",
@@ -30,14 +30,13 @@ const LIFE: [&str; 17] = [
     "run 5ms",
 ];
 
-/// How much of it.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// All that was; else its end, and what is due.
+    /// Whether to show the whole run, or only its end and the pending timers.
     pub whole: bool,
 }
 
-/// The history as the page has it. No hand moves it, and it takes note of its size.
+/// Draws a history that resizes but takes no input.
 #[component]
 pub fn Past(props: &Props) -> Html {
     let whole = props.whole;

@@ -1,7 +1,7 @@
-//! Real buttons over the discs and tags: what the picture shows can be reached by key and is read aloud.
+//! Invisible buttons over servers and clients, for keyboards and screen readers.
 //!
-//! The page's policy allows no `style` attributes, so each button stands in a foreign object of a picture above
-//! the picture. What is in there is named HTML, since Yew takes all that is in a picture for SVG.
+//! Each is positioned by a `foreignObject`, because the content security policy forbids `style` attributes. It needs
+//! an explicit namespace, or Yew would create it as SVG.
 
 use std::rc::Rc;
 
@@ -23,11 +23,11 @@ const HTML: &str = "http://www.w3.org/1999/xhtml";
 /// What the buttons are made from.
 #[derive(Properties)]
 pub struct Props {
-    /// What is to be seen.
+    /// The marks to show.
     pub scene: Rc<Scene>,
-    /// Where it stands.
+    /// Their positions.
     pub plan: Rc<Plan>,
-    /// What is chosen.
+    /// The selection.
     pub selection: Option<Selection>,
     /// The groups of a partition that is being made.
     pub groups: Option<Groups>,
@@ -40,7 +40,7 @@ pub struct Props {
     pub strike: Callback<ServerId>,
 }
 
-/// What pressing them does depends on nothing else.
+/// Ignores the callbacks, which depend only on the compared properties.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         let (scene, before) = (&self.scene, &other.scene);
@@ -52,7 +52,7 @@ impl PartialEq for Props {
     }
 }
 
-/// A button for each server and each client, and one that goes from link to link.
+/// Draws a button for each server and client, and one for the links.
 #[component]
 pub fn Buttons(props: &Props) -> Html {
     let at = use_state(|| 0);
@@ -84,8 +84,7 @@ fn server(props: &Props, mark: &ServerMark) -> Option<Html> {
     Some(spot(id.to_string(), at, Size { width: across, height: across }, button))
 }
 
-/// Of the many links one has a button at a time, in the middle of it; the arrows up and down move it to the next.
-/// It is for keys only: to a pointer the links themselves are there.
+/// Draws the one keyboard button for links. The up and down arrows move it from link to link.
 fn link(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
     let links = &props.scene.links;
     let place = **at % links.len().max(1);
@@ -123,14 +122,14 @@ fn client(props: &Props, mark: &ClientMark, card: Option<&Rect>) -> Option<Html>
         <button xmlns={HTML} class="hit tag" aria-label={mark.name.clone()} aria-pressed={pressed.to_string()} onclick={press}
             data-client={id.to_string()}></button>
     };
-    // A mouse needs no more than the tag; a finger does.
+    // Narrow boxes are probably touch screens and need a larger target.
     let height = if props.plan.scale.beside { TAG.height + 8.0 } else { FINGER };
     let (at, width, height) =
         card.map_or((at, width, height), |card| (card.at, card.size.width, card.size.height.max(height)));
     Some(spot(id.to_string(), at, Size { width, height }, button))
 }
 
-/// Holds what is in it at a place on the field.
+/// Centres HTML content at a point.
 fn spot(key: String, at: Point, size: Size, content: Html) -> Html {
     html! {
         <foreignObject {key} x={px(at.x - size.width / 2.0)} y={px(at.y - size.height / 2.0)}

@@ -1,8 +1,8 @@
-//! A message in the hand: what it says to let it go somewhere.
+//! Turns the drag of a message into a statement.
 //!
-//! Pulled back on its way, it arrives later: it goes on from where it is put, as slowly as if it had come only so far
-//! since it was sent. On its receiver it arrives now, on one of the [`Zones`](crate::ui::view::ring::zones::Zones) happens what stands
-//! there, and away from all that it falls.
+//! Dragged back along its path, it is delayed as if it had only come that far. Dropped on its receiver, it is
+//! delivered. Dropped on one of the [`Zones`](crate::ui::view::ring::zones::Zones), it gets that action. Anywhere
+//! else it is lost.
 
 use crate::raft::Micros;
 use crate::sim::packet::Pattern;
@@ -15,16 +15,16 @@ use crate::ui::view::ring::hand::Stage;
 use crate::ui::view::ring::scene::FlightMark;
 use crate::words;
 
-/// A message that is carried farther than this from its way is let fall.
+/// A message released farther than this from its path is lost.
 const FAR: f64 = FINGER;
-/// Its way is looked at in so many pieces.
+/// The number of points sampled on a path.
 const PIECES: usize = 100;
-/// As slow as this many times the time that has passed, and no slower.
+/// The maximum flight time, as a multiple of the time already flown.
 const SLOWEST: f64 = 20.0;
-/// A delay is told in steps of this.
+/// Delays are rounded to this many microseconds.
 const STEP: f64 = 100.0;
 
-/// What it says to let a message go at `to` that was taken up at `from`; none: it flies on.
+/// Returns the statement for dragging a message from `from` to `to`, or `None` if it flies on unchanged.
 pub fn said(mark: &FlightMark, from: Point, to: Point, stage: &Stage) -> Option<Statement> {
     let packet = &mark.packet;
     if let Some(zone) = stage.zones.at(to) {
@@ -36,7 +36,7 @@ pub fn said(mark: &FlightMark, from: Point, to: Point, stage: &Stage) -> Option<
     let share = progress(packet.sent_at, packet.arrives_at, stage.now);
     let lane = stage.plan.lane(packet.from, packet.to)?;
     let held_at = lane.at(share);
-    // A message is not taken up in its very middle.
+    // The pointer is usually off the message's centre.
     let put = Point { x: to.x + held_at.x - from.x, y: to.y + held_at.y - from.y };
     let (nearest, beside) = nearest(&lane, put);
     if beside > FAR {
@@ -47,7 +47,7 @@ pub fn said(mark: &FlightMark, from: Point, to: Point, stage: &Stage) -> Option<
     Some(Statement::Delay(Pattern::Number(packet.id), by))
 }
 
-/// The same of what is in the hand, for the moment before; `to` is how its receiver stands, if that is a server.
+/// Describes what releasing the message would do. `to` is the state of the receiving server.
 pub fn told(statement: &Statement, to: Option<StateMark>) -> String {
     match statement {
         Statement::Deliver(_) if to == Some(StateMark::Crashed) => {
@@ -65,7 +65,7 @@ pub fn told(statement: &Statement, to: Option<StateMark>) -> String {
     }
 }
 
-/// How much later it arrives if it has come only this far by now.
+/// Returns the delay of a message that has covered only `share` of its path by now.
 fn later(mark: &FlightMark, share: f64, stage: &Stage) -> Micros {
     let passed = (stage.now - mark.packet.sent_at).0 as f64;
     let whole = (mark.packet.arrives_at - mark.packet.sent_at).0 as f64;
@@ -73,7 +73,7 @@ fn later(mark: &FlightMark, share: f64, stage: &Stage) -> Micros {
     Micros(((by / STEP).ceil() * STEP).max(STEP) as u64)
 }
 
-/// The share of a way that lies nearest to a place, and how far that is from it.
+/// Returns the fraction of the path nearest to a point, and the distance to it.
 fn nearest(lane: &Lane, to: Point) -> (f64, f64) {
     let shares = (0..=PIECES).map(|piece| piece as f64 / PIECES as f64);
     let all = shares.map(|share| (share, lane.at(share).distance(to)));
@@ -90,7 +90,7 @@ mod tests {
     use crate::ui::view::ring::scene::Scene;
     use crate::ui::view::ring::zones::Zones;
 
-    /// What is said when a message that is half on its way is let go where `put` says.
+    /// Returns the statement for releasing a half-flown message where `put` says.
     fn let_go(put: impl Fn(&Lane, &Plan, &FlightMark) -> Point) -> Option<String> {
         let mut cluster = Cluster::new(&Setup::default()).expect("it begins");
         while cluster.network.in_flight.is_empty() {
@@ -110,7 +110,7 @@ mod tests {
         })
     }
 
-    /// At a share of its way, and so far beside it.
+    /// Releases it `far` pixels beside a point on its path.
     fn beside(share: f64, far: f64) -> Option<String> {
         let_go(|lane, _, _| {
             let on = lane.at(share);

@@ -1,6 +1,5 @@
-//! Very many messages at once: dots on a canvas. A crowd has no single messages to click, and a thousand elements
-//! that come and go with every event would cost more than the run itself. So it is at real time, at which most messages
-//! are seen in one frame.
+//! Draws messages as dots on a canvas when there are very many, or in real time. Creating an element for each would
+//! cost more than the simulation.
 
 use std::cell::{Cell, RefCell};
 use std::f64::consts::TAU;
@@ -16,11 +15,11 @@ use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::motion::{At, use_motion};
 use crate::ui::view::ring::scene::FlightMark;
 
-/// The radius of a dot, and from how many of them on they are small.
+/// The radius of a dot, and the smaller one used from `MANY` dots on.
 const DOT: f64 = 7.0;
 const SMALL_DOT: f64 = 4.0;
 const MANY: usize = 100;
-/// The hues of terms, and behind them that of messages without a term.
+/// Six colours for terms, and one for messages without a term.
 const HUES: usize = 7;
 
 #[derive(Properties, PartialEq)]
@@ -37,7 +36,7 @@ struct Dot {
     arrives_at: Time,
 }
 
-/// All messages in flight as dots.
+/// Draws the messages as dots.
 #[component]
 pub fn Crowd(props: &Props) -> Html {
     let canvas = use_node_ref();
@@ -80,26 +79,26 @@ fn by_hue(props: &Props) -> [Vec<Dot>; HUES] {
     crowd
 }
 
-/// The canvas and what says its colours: an element for each hue, styled as all else.
+/// The canvas, with a hidden element for each colour to read it from the stylesheet.
 struct Sheet {
     canvas: HtmlCanvasElement,
     pen: CanvasRenderingContext2d,
     swatches: Vec<Element>,
     window: Window,
-    /// What asks for other colours: who changes the theme, and the reader's system.
+    /// The media queries in [`LOOKS`].
     looks: Vec<MediaQueryList>,
     colours: RefCell<Option<Colours>>,
     is_empty: Cell<bool>,
 }
 
-/// The colours, and how the page looked when they were read: to read them, the browser matches styles.
+/// Cached colours and the theme they belong to. Reading them forces a style recalculation.
 struct Colours {
     look: (Option<String>, Vec<bool>),
     ink: String,
     hues: Vec<String>,
 }
 
-/// What changes colours.
+/// Media queries that can change the colours.
 const LOOKS: [&str; 3] =
     ["(prefers-color-scheme: dark)", "(prefers-contrast: more)", "(forced-colors: active)"];
 
@@ -127,7 +126,7 @@ impl Sheet {
             return;
         }
         let dense = self.window.device_pixel_ratio();
-        // None of these fails but for numbers that are none.
+        // This fails only for invalid numbers.
         let _ = self.pen.set_transform(dense, 0.0, 0.0, dense, 0.0, 0.0);
         let (width, height) = (f64::from(self.canvas.width()), f64::from(self.canvas.height()));
         self.pen.clear_rect(0.0, 0.0, width, height);
@@ -156,7 +155,7 @@ impl Sheet {
         let _ = self.pen.arc(at.x, at.y, radius, 0.0, TAU);
     }
 
-    /// How the page looks now, as far as colours go by it.
+    /// Returns everything that the colours depend on.
     fn look(&self) -> (Option<String>, Vec<bool>) {
         let root = self.window.document().and_then(|page| page.document_element());
         let attribute = |name| root.as_ref().and_then(|root| root.get_attribute(name)).unwrap_or_default();

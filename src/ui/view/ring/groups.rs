@@ -1,4 +1,4 @@
-//! A partition that is being made: each server stands in a group, and a click puts it into the next.
+//! A partition being edited. A click moves a server to the next group.
 
 use std::collections::BTreeMap;
 
@@ -12,18 +12,18 @@ pub struct Groups {
 }
 
 impl Groups {
-    /// All in one group.
+    /// Puts all servers into one group.
     pub fn new(servers: &[ServerId]) -> Groups {
         Groups { of: servers.iter().map(|id| (*id, 0)).collect() }
     }
 
-    /// The letter of a server's group.
+    /// Returns the letter of a server's group.
     pub fn letter(&self, id: ServerId) -> char {
         let group = self.of.get(&id).copied().unwrap_or(0);
         char::from(b'A' + group as u8)
     }
 
-    /// Puts a server into the next group: at most one group more than there are, and then the first again.
+    /// Moves a server to the next group, then to a new one, then back to the first.
     pub fn cycle(&mut self, id: ServerId) {
         let others = self.of.iter().filter(|(other, _)| **other != id).map(|(_, group)| *group);
         let most = others.max().map_or(0, |group| group + 1);
@@ -32,7 +32,7 @@ impl Groups {
         }
     }
 
-    /// The statement that makes it so; none as long as all are in one group.
+    /// Returns the partition, or `None` while there is only one group.
     pub fn statement(&self) -> Option<Statement> {
         let mut groups: BTreeMap<usize, Vec<ServerId>> = BTreeMap::new();
         for (id, group) in &self.of {

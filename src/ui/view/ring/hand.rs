@@ -1,7 +1,7 @@
-//! What a hand does on the stage: it presses something, draws a stroke, or carries a message away.
+//! Gestures on the stage: a press, a stroke, or a drag of a message or server.
 //!
-//! One grip lasts from the moment a pointer goes down until it goes up; what it meant is decided at its end.
-//! Mouse, pen and finger are the same.
+//! A [`Grip`] lasts from pointer down to pointer up and is interpreted at its end. Mouse, pen and touch behave
+//! alike.
 
 use crate::raft::{ServerId, Time};
 use crate::sim::packet::MessageId;
@@ -13,39 +13,39 @@ use crate::ui::view::ring::zones::Zones;
 use crate::ui::view::ring::{carry, stroke};
 use crate::words;
 
-/// A hand that trembles less than this has not moved.
+/// Movement below this many pixels counts as a press.
 const TREMBLE: f64 = 6.0;
-/// A server that is pulled farther than this is parted from the others.
+/// A server dragged farther than this is cut off from the others.
 const FAR: f64 = 44.0;
 
-/// Where a hand does something: what stands there, and when.
+/// The context in which a gesture is interpreted.
 #[derive(Clone, Copy)]
 pub struct Stage<'a> {
-    /// What is to be seen.
+    /// The marks to show.
     pub scene: &'a Scene,
-    /// Where it stands.
+    /// Their positions.
     pub plan: &'a Plan,
     /// The moment.
     pub now: Time,
-    /// Where a message that is carried can be let go.
+    /// The drop zones for a dragged message.
     pub zones: &'a Zones,
 }
 
-/// A hand's hold on something.
+/// A gesture in progress.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Grip {
     on: Grabbed,
     path: Vec<Point>,
 }
 
-/// A message in the hand.
+/// A message being dragged.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Carried {
     /// The message.
     pub id: MessageId,
-    /// Where it was taken up.
+    /// The start of the drag.
     pub from: Point,
-    /// Where it is.
+    /// The current position.
     pub to: Point,
 }
 
@@ -62,39 +62,39 @@ pub enum Grabbed {
     Server(ServerId),
 }
 
-/// What the hand meant.
+/// The result of a gesture.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Meaning {
-    /// Choose this, or nothing.
+    /// Set or clear the selection.
     Select(Option<Selection>),
-    /// Do all this.
+    /// Run these statements.
     Say(Vec<Statement>),
 }
 
 impl Grip {
-    /// The pointer went down.
+    /// Starts a gesture.
     pub fn new(on: Grabbed, at: Point) -> Grip {
         Grip { on, path: vec![at] }
     }
 
-    /// The pointer moved.
+    /// Returns the gesture extended to a new point.
     pub fn moved(&self, to: Point) -> Grip {
         let mut grip = self.clone();
         grip.path.push(to);
         grip
     }
 
-    /// Where the pointer is.
+    /// Returns the pointer's position.
     pub fn at(&self) -> Point {
         self.path[self.path.len() - 1]
     }
 
-    /// Whether a message is in the hand, be it moving or not.
+    /// Returns whether the gesture started on a message.
     pub fn holds_message(&self) -> bool {
         matches!(self.on, Grabbed::Message(_))
     }
 
-    /// The message that is being carried.
+    /// Returns the message being dragged.
     pub fn carried(&self) -> Option<Carried> {
         match self.on {
             Grabbed::Message(id) if self.is_moving() => {
@@ -104,7 +104,7 @@ impl Grip {
         }
     }
 
-    /// The server that is being pulled, and where to.
+    /// Returns the server being dragged and its position.
     pub fn pulled(&self) -> Option<(ServerId, Point)> {
         match self.on {
             Grabbed::Server(id) if self.is_moving() => Some((id, self.at())),
@@ -112,7 +112,7 @@ impl Grip {
         }
     }
 
-    /// The stroke that is being drawn; empty if there is none.
+    /// Returns the stroke being drawn; empty if there is none.
     pub fn stroke(&self) -> &[Point] {
         match self.on {
             Grabbed::Stage | Grabbed::Link(_) | Grabbed::Server(_) if self.is_moving() => &self.path,
@@ -120,12 +120,12 @@ impl Grip {
         }
     }
 
-    /// What is held, and where it was taken up.
+    /// Returns the target and the starting point.
     pub fn hold(&self) -> (Grabbed, Point) {
         (self.on, self.path[0])
     }
 
-    /// What it would mean to let go now.
+    /// Returns the result of releasing the pointer now.
     pub fn meaning(&self, stage: &Stage) -> Meaning {
         match self.on {
             Grabbed::Message(id) if self.is_moving() => {
@@ -133,7 +133,7 @@ impl Grip {
                 let said = mark.and_then(|mark| carry::said(mark, self.path[0], self.at(), stage));
                 Meaning::Say(said.into_iter().collect())
             }
-            // Pressing it is its button's business.
+            // The server's button handles plain presses.
             Grabbed::Server(id) => {
                 let said = Some(id).filter(|_| self.is_moving());
                 let said = said.and_then(|id| self.parted(id, stage.scene, stage.plan));
@@ -146,7 +146,7 @@ impl Grip {
         }
     }
 
-    /// The same in a sentence, for the moment before; none for a mere press.
+    /// Describes that result, or returns `None` for a plain press.
     pub fn hint(&self, stage: &Stage) -> Option<String> {
         let Meaning::Say(statements) = self.meaning(stage) else { return None };
         if !self.is_moving() {
@@ -187,7 +187,8 @@ impl Grip {
         Some(hint)
     }
 
-    /// A server that is let go on another one joins its group; far from all it is alone.
+    /// Returns the partition for a dragged server. On another server it joins that group; far from all it is
+    /// isolated.
     fn parted(&self, id: ServerId, scene: &Scene, plan: &Plan) -> Option<Statement> {
         let reach = plan.scale.reach();
         let is_under = |at: Point| at.distance(self.at()) < reach;
@@ -213,12 +214,12 @@ impl Grip {
         }
     }
 
-    /// Whether it has moved at all.
+    /// Returns whether it is a drag rather than a press.
     pub fn is_moving(&self) -> bool {
         self.reach() > TREMBLE
     }
 
-    /// How far from its beginning the pointer has been.
+    /// Returns the pointer's greatest distance from the start.
     fn reach(&self) -> f64 {
         let start = self.path[0];
         self.path.iter().map(|at| start.distance(*at)).fold(0.0, f64::max)

@@ -1,7 +1,6 @@
-//! The picture in layers, from the ground up: links, discs and their timers, messages, what is lost.
+//! The layers of the ring: links, servers, clients and timers.
 //!
-//! Layers that stand still are components of their own, so that a frame in which only time passed skips
-//! them by comparing pointers. Timers and messages are placed in between, as a function of the time.
+//! Each is a component, so that unchanged layers are skipped.
 
 use std::rc::Rc;
 
@@ -32,7 +31,7 @@ pub struct LinksProps {
     pub scenery: Option<Scenery>,
 }
 
-/// All links.
+/// Draws all links.
 #[component]
 pub fn Links(props: &LinksProps) -> Html {
     let chosen = |mark: &LinkMark| {
@@ -65,7 +64,7 @@ pub struct ServersProps {
     pub plain: bool,
 }
 
-/// All servers, and while they are put into groups, the groups' letters.
+/// Draws all servers, and their groups' letters while a partition is edited.
 #[component]
 pub fn Servers(props: &ServersProps) -> Html {
     let plan = &props.plan;
@@ -115,7 +114,7 @@ pub struct ClientsProps {
     pub cards: Vec<Rect>,
 }
 
-/// All clients that asked for something.
+/// Draws the clients.
 #[component]
 pub fn Clients(props: &ClientsProps) -> Html {
     let one = |(nth, mark): (usize, &ClientMark)| {
@@ -138,7 +137,7 @@ pub struct TimersProps {
     pub now: Time,
 }
 
-/// All election timers, each as far as it is at this moment.
+/// Draws and animates the election timers.
 #[component]
 pub fn Timers(props: &TimersProps) -> Html {
     let hands = use_node_ref();
@@ -160,13 +159,13 @@ pub fn Timers(props: &TimersProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct DialsProps {
-    /// Whose timers, and whether they are stale.
+    /// Each timer's server, and whether the timer is stopped.
     dials: Vec<(ServerId, bool)>,
     plan: Rc<Plan>,
     hands: NodeRef,
 }
 
-/// What stays of the timers when they are set anew, as happens with every message of a leader.
+/// Draws the timers' elements, which don't change when a timer is reset.
 #[component]
 fn Dials(props: &DialsProps) -> Html {
     let one = |(id, stale): &(ServerId, bool), draw: fn(Point, Scale, bool) -> Html| {
@@ -183,11 +182,11 @@ fn Dials(props: &DialsProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct PulseProps {
     pub plan: Rc<Plan>,
-    /// Where, and for what: another event is another pulse.
+    /// The server and the event. A new event restarts the animation.
     pub pulse: Option<(ServerId, EventId)>,
 }
 
-/// One ring that widens once where a leader was elected or an entry committed.
+/// Draws a ring that widens once after an election or a commit.
 #[component]
 pub fn PulseRing(props: &PulseProps) -> Html {
     let place = props.pulse.and_then(|(id, event)| Some((props.plan.servers.get(&id)?.at, event)));

@@ -1,5 +1,4 @@
-//! What a right click or a long press shows beside the pointer: the deeds for what is under it. Nothing is
-//! here that has no button elsewhere.
+//! The context menu of the stage. Each of its actions also has a button elsewhere.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -15,7 +14,7 @@ use crate::ui::view::ring::touch::under;
 
 const HTML: &str = "http://www.w3.org/1999/xhtml";
 const BREADTH: f64 = 200.0;
-/// It keeps so far from the lower edge, if there is room.
+/// The height reserved for the menu.
 const HEIGHT: f64 = 260.0;
 
 /// Opens the menu for what is under the pointer, and selects that.
@@ -37,7 +36,7 @@ pub fn opens(props: &Props, scene: &Scene, set: Callback<Option<Point>>) -> Call
     })
 }
 
-/// The menu at a place.
+/// Draws the menu at a point.
 pub fn menu(
     at: Point,
     size: Size,

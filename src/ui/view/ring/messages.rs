@@ -1,7 +1,7 @@
 //! Messages in flight and those that were just lost.
 //!
-//! A message stands where virtual time puts it, on the lane right of its link. Above two hundred all of them are
-//! dots ([`crate::ui::view::ring::crowd`]), and at real time those that are gone in a blink.
+//! A message's position follows from virtual time. Very many or very fast messages are drawn as dots
+//! ([`crate::ui::view::ring::crowd`]).
 
 use std::rc::Rc;
 
@@ -22,9 +22,9 @@ use crate::ui::view::ring::scene::FlightMark;
 use crate::ui::view::ring::scenery::Scenery;
 use crate::words;
 
-/// How much of its way a message's tail is long.
+/// The length of a tail, as a fraction of the path.
 const TAIL: f64 = 0.24;
-/// In so many straight steps a bow is gone.
+/// The number of straight segments that animate a message along a curved link.
 const STEPS: u32 = 16;
 
 #[derive(Properties, PartialEq)]
@@ -32,19 +32,19 @@ pub struct FlightsProps {
     pub flights: Rc<Vec<FlightMark>>,
     pub plan: Rc<Plan>,
     pub now: Time,
-    /// Less motion: an arrow shows the way, and the message its progress.
+    /// Reduced motion: an arrow replaces the tail.
     pub still: bool,
     /// Messages that fly for less than this are dots.
     pub blink: Micros,
     pub selected: Option<MessageId>,
-    /// The message that is in the hand.
+    /// The message being dragged.
     pub carried: Option<Carried>,
     /// Whether the stage uses everyday words.
     #[prop_or_default]
     pub plain: bool,
 }
 
-/// All messages in flight, each where it is at this moment.
+/// Draws and animates the messages in flight.
 #[component]
 pub fn Flights(props: &FlightsProps) -> Html {
     let bodies = use_node_ref();
@@ -92,28 +92,28 @@ fn is_crowded(props: &FlightsProps) -> bool {
     props.flights.len() > CROWD
 }
 
-/// Whether it is one of too many, or gone before anybody sees what it is.
+/// Returns whether a message is drawn as a dot.
 fn is_dot(props: &FlightsProps, mark: &FlightMark) -> bool {
     let packet = &mark.packet;
     is_crowded(props) || (!mark.held && packet.arrives_at - packet.sent_at < props.blink)
 }
 
-/// A message and the way it goes.
+/// A message and its path.
 struct Way {
     mark: FlightMark,
     lane: Lane,
-    /// Where a hand holds it.
+    /// Its position while it is dragged.
     carried: Option<Point>,
     still: bool,
 }
 
 impl Way {
-    /// Whether it flies, with its tail behind it.
+    /// Returns whether it has a tail.
     fn is_tailed(&self) -> bool {
         self.carried.is_none() && !self.still
     }
 
-    /// Returns which share of its way it has gone. What is delivered by hand goes the rest of it while the run stands.
+    /// Returns its progress. A message delivered by hand finishes its path while time is stopped.
     fn share(&self, at: &At) -> f64 {
         let packet = &self.mark.packet;
         let gone = progress(packet.sent_at, packet.arrives_at, at.now);
@@ -125,19 +125,19 @@ impl Way {
         self.carried.unwrap_or_else(|| self.lane.at(self.share(at)))
     }
 
-    /// The whole way.
+    /// Returns the animation of the flight.
     fn journey(&self) -> Journey {
         let at = |share| shifted(self.lane.at(share));
         let beyond = Some(format!("{} scale(2)", at(1.0)));
         Journey { beyond, ..self.gone(1.0, at) }
     }
 
-    /// How the tail grows as it leaves, and in a bow turns.
+    /// Returns the animation of the tail, which grows at first and turns in a curve.
     fn growth(&self) -> Journey {
         self.gone(if self.lane.is_straight() { TAIL } else { 1.0 }, |share| grown(&self.lane, share))
     }
 
-    /// What has such a value after each share of the way, up to this share; a bow is gone in short straight steps.
+    /// Returns an animation of `value` up to the fraction `to` of the path.
     fn gone(&self, to: f64, value: impl Fn(f64) -> String) -> Journey {
         let (sent_at, arrives_at) = (self.mark.packet.sent_at, self.mark.packet.arrives_at);
         let end = sent_at + Micros(((arrives_at - sent_at).0 as f64 * to) as u64);
@@ -147,8 +147,7 @@ impl Way {
     }
 }
 
-/// How much of its tail a message draws behind it after this share of the way, and from where. Soon it is all of it, and where
-/// the way is straight no more is written.
+/// Returns the tail's transform. On a straight path it stops changing once the tail has its full length.
 fn grown(lane: &Lane, share: f64) -> String {
     let turned = px(lane.degrees_at((share - TAIL / 2.0).max(0.0)));
     format!("rotate({turned}deg) scaleX({})", px((share / TAIL).clamp(0.02, 1.0)))
@@ -163,7 +162,7 @@ fn ways(props: &FlightsProps) -> Vec<Way> {
     props.flights.iter().filter(|mark| !is_dot(props, mark)).filter_map(way).collect()
 }
 
-/// A message around its own middle, in a box of its own, which is moved.
+/// Draws a message in its own movable box.
 fn body(props: &FlightsProps, way: &Way) -> Html {
     let Way { mark, lane, carried, .. } = way;
     let packet = &mark.packet;
@@ -173,7 +172,7 @@ fn body(props: &FlightsProps, way: &Way) -> Html {
         classes!("message", hue_of(packet), selected.then_some("selected"), carried.map(|_| "carried"));
     let middle = Point { x: FINGER / 2.0, y: FINGER / 2.0 };
     let k = size(&props.plan);
-    // A box of HTML is moved for half of what one of SVG takes.
+    // Moving an HTML box costs half as much as moving an SVG group.
     html! {
         <div key={packet.id.0} {class} data-message={packet.id.to_string()} data-kind={packet.kind()}
             data-from={packet.from.to_string()} data-to={packet.to.to_string()} role="button" tabindex="0"
@@ -192,12 +191,12 @@ fn body(props: &FlightsProps, way: &Way) -> Html {
     }
 }
 
-/// How large messages are drawn: their letters stay readable where discs shrink.
+/// Returns the scale of messages, which keeps their text readable when discs shrink.
 fn size(plan: &Plan) -> f64 {
     (plan.scale.font / 14.5).min(plan.scale.k * 1.2).max(0.93)
 }
 
-/// What a message draws behind it, to the left as long as nobody turns it.
+/// Draws a message's tail, pointing left; the caller rotates it.
 fn tail(lane: &Lane, from: Point, plan: &Plan) -> Html {
     let long = TAIL * lane.start.distance(lane.end);
     let d = format!("M{} {}h{}", px(from.x), px(from.y), px(-long));
@@ -206,7 +205,7 @@ fn tail(lane: &Lane, from: Point, plan: &Plan) -> Html {
     }
 }
 
-/// Where nothing moves an arrow shows the way.
+/// Draws a message's path as an arrow, for reduced motion.
 fn arrow(Way { mark, lane, .. }: &Way, plan: &Plan) -> Html {
     let head = format!(
         "translate({} {}) rotate({}) scale({})",
@@ -227,7 +226,7 @@ fn arrow(Way { mark, lane, .. }: &Way, plan: &Plan) -> Html {
 pub struct LossesProps {
     pub lost: Rc<Vec<LostMark>>,
     pub plan: Rc<Plan>,
-    /// The moment of the latest event: with less motion, what was lost then is seen until the next one.
+    /// The time of the latest event. With reduced motion its losses stay visible until the next one.
     pub latest: Option<Time>,
     /// Walls and cards; `None` draws neither.
     #[prop_or_default]

@@ -1,7 +1,7 @@
-//! The picture: what stands, and over it what flies.
+//! Stacks the layers of the ring.
 //!
-//! Drawings lie one over the other. The lowest is an image with one sentence that says what is to be seen; in the
-//! uppermost each message is something to press. What moves has drawings of its own, for a drawing is painted whole.
+//! The lowest is an image with a description for screen readers. Moving marks have their own SVG elements, because
+//! the browser repaints an SVG as a whole.
 
 use std::rc::Rc;
 
@@ -25,9 +25,9 @@ use crate::ui::view::ring::zones::{self, Zones};
 /// What the picture is drawn from.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// What is to be seen.
+    /// The marks to show.
     pub scene: Rc<Scene>,
-    /// Where it stands.
+    /// Their positions.
     pub plan: Rc<Plan>,
     /// The moment.
     pub now: Time,
@@ -37,16 +37,16 @@ pub struct Props {
     /// Which words are used.
     #[prop_or_default]
     pub wording: Wording,
-    /// Less motion.
+    /// Whether the reader prefers reduced motion.
     #[prop_or_default]
     pub still: bool,
     /// Messages that fly for less than this are dots.
     #[prop_or_default]
     pub blink: Micros,
-    /// What is chosen.
+    /// The selection.
     #[prop_or_default]
     pub selection: Option<Selection>,
-    /// What was just lost.
+    /// The messages that were just lost.
     #[prop_or_default]
     pub lost: Rc<Vec<LostMark>>,
     /// When the latest event happened.
@@ -58,27 +58,27 @@ pub struct Props {
     /// The groups of a partition that is being made.
     #[prop_or_default]
     pub groups: Option<Groups>,
-    /// A message that is in the hand.
+    /// The message being dragged.
     #[prop_or_default]
     pub carried: Option<Carried>,
-    /// Where it can be let go.
+    /// Its drop zones.
     #[prop_or_default]
     pub zones: Rc<Zones>,
-    /// A server that is pulled, and where to.
+    /// The server being dragged, and its position.
     #[prop_or_default]
     pub pulled: Option<(ServerId, Point)>,
     /// A stroke that is being drawn.
     #[prop_or_default]
     pub stroke: Rc<Vec<Point>>,
-    /// What it would do to let go, and where the pointer is.
+    /// The pointer's position, and what releasing it would do.
     #[prop_or_default]
     pub hint: Option<(Point, String)>,
-    /// What stands between the two drawings.
+    /// Content between the servers and the messages.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// The picture of one moment.
+/// Draws one moment.
 #[component]
 pub fn Picture(props: &Props) -> Html {
     let Props { scene, plan, now, still, groups, pulse, carried, scenery, .. } = props;
@@ -121,13 +121,13 @@ pub fn Picture(props: &Props) -> Html {
     }
 }
 
-/// Where a carried message can be let go.
+/// Draws the drop zones.
 fn places(scene: &Scene, zones: &Zones, carried: Carried) -> Html {
     let held = scene.flights.iter().any(|mark| mark.packet.id == carried.id && mark.held);
     zones::view(zones, carried.to, held)
 }
 
-/// A server in the hand: it stands where it stood until it is let go.
+/// Draws the outline that follows the pointer while a server is dragged.
 fn ghost(id: ServerId, at: Point, plan: &Plan) -> Html {
     let font = plan.scale.font;
     html! {
@@ -138,12 +138,11 @@ fn ghost(id: ServerId, at: Point, plan: &Plan) -> Html {
     }
 }
 
-/// The breadth of a letter, and the height of a line, of those of the font.
+/// The width of a letter and the height of a line, in em.
 const LETTER: f64 = 0.56;
 const LINE: f64 = 1.3;
 
-/// Over the pointer or under it, or at an edge of the stage: where it covers the fewest servers and none of the places for a
-/// message, and nowhere beyond the edge.
+/// Draws a hint near the pointer or at an edge, wherever it covers the fewest servers and drop zones.
 fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
     let font = plan.scale.font;
     let room = ((plan.size.width - 16.0) / (font * LETTER)).max(8.0) as usize;
@@ -178,7 +177,7 @@ fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
     }
 }
 
-/// A sentence in lines of so many letters at most, as long as no word is longer.
+/// Wraps text into lines of at most `room` letters, without breaking words.
 fn broken(text: &str, room: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for word in text.split(' ') {

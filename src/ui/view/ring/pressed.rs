@@ -1,4 +1,4 @@
-//! What is pressed on the stage, and struck while it has the focus.
+//! Click and key handlers of the stage.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::touch::message_under;
 
-/// A server is pressed: it is chosen, or put into the next group.
+/// Handles a click: selects, or moves a server to the next group.
 pub(crate) fn press(props: &Props, groups: &UseStateHandle<Option<Groups>>) -> Callback<Selection> {
     let (select, groups) = (props.select.clone(), groups.clone());
     Callback::from(move |pressed| match (pressed, &*groups) {
@@ -28,7 +28,7 @@ pub(crate) fn press(props: &Props, groups: &UseStateHandle<Option<Groups>>) -> C
     })
 }
 
-/// A server is pressed twice: it crashes, or starts again.
+/// Handles a double click: crashes or restarts a server.
 pub(crate) fn strike(props: &Props, scene: &Rc<Scene>) -> Callback<ServerId> {
     let (say, scene, parting) = (props.say.clone(), scene.clone(), props.parting);
     Callback::from(move |id| {
@@ -40,8 +40,7 @@ pub(crate) fn strike(props: &Props, scene: &Rc<Scene>) -> Callback<ServerId> {
     })
 }
 
-/// Enter and Space choose a message that has the focus; what else is done to one by key is done to that one. The key
-/// that began to put servers into groups cuts between them, too.
+/// Handles the keys for the focused message, and G, which applies the partition being edited.
 pub(crate) fn keys(props: &Props, groups: Option<&Groups>) -> Callback<KeyboardEvent> {
     let (select, say, frame) = (props.select.clone(), props.say.clone(), props.frame.clone());
     let (deed, partition) = (deed(props), groups.and_then(Groups::statement));
@@ -73,7 +72,7 @@ pub(crate) fn keys(props: &Props, groups: Option<&Groups>) -> Callback<KeyboardE
     })
 }
 
-/// What a button of the bar or the menu does.
+/// Handles the buttons of the stage bar and the context menu.
 pub(crate) fn deed(props: &Props) -> Callback<Deed> {
     let (select, say, part) = (props.select.clone(), props.say.clone(), props.part.clone());
     let parting = props.parting;

@@ -1,7 +1,6 @@
-//! What is to be seen of a cluster at one moment, in marks.
+//! Turns a cluster into the marks that show it.
 //!
-//! A frame changes with every event, but most events change little of what is seen: the parts of the scene
-//! that stayed the same are kept as they are, so that what draws them is skipped.
+//! Most events change little. Unchanged parts keep their `Rc`, so their components are skipped.
 
 use std::cell::LazyCell;
 use std::rc::Rc;
@@ -27,7 +26,7 @@ use crate::ui::state::find::fate::Fates;
 use crate::ui::view::ring::wording::{Wording, describe_call};
 use crate::words;
 
-/// How many letters of a command or an answer stand beside a client.
+/// The maximum length of a command or an answer beside a client.
 const ANSWER: usize = 24;
 
 /// Everything on the stage.
@@ -43,7 +42,7 @@ pub struct Scene {
     pub flights: Rc<Vec<FlightMark>>,
     /// The election timers.
     pub timers: Rc<Vec<TimerMark>>,
-    /// All of it in words.
+    /// The description for screen readers.
     pub summary: String,
 }
 
@@ -59,21 +58,22 @@ pub struct FlightMark {
 /// An election timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerMark {
-    /// Whose it is.
+    /// The server it belongs to.
     pub server: ServerId,
     /// When it fires, unless a message comes first.
     pub due: Time,
     /// The longest that any timer is set to.
     pub longest: Micros,
-    /// Whether it fires by itself: its process does not stall, and timers are on.
+    /// Whether it can fire: the server isn't paused and timers are on.
     pub runs: bool,
 }
 
-/// So many steps a timer's hand takes around: half a pixel each.
+/// The number of steps in a full circle, about half a pixel each.
 const STEPS: u64 = 500;
 
 impl TimerMark {
-    /// Which share of the longest timeout is left. All hands step at the same moments, so that one painting does for all.
+    /// Returns the fraction of the longest timeout that is left. All timers step together, so one repaint serves
+    /// them all.
     pub fn left(&self, now: Time) -> f64 {
         let step = (self.longest.0 / STEPS).max(1);
         (self.due - Time(now.0 - now.0 % step)).0 as f64 / self.longest.0.max(1) as f64
@@ -81,7 +81,7 @@ impl TimerMark {
 }
 
 impl Scene {
-    /// The scene of this moment, as much as possible of it taken from the one before.
+    /// Returns the scene of a cluster, sharing unchanged parts with `before`.
     pub fn of(cluster: &Cluster, before: &Scene) -> Scene {
         Scene::worded(cluster, before, Wording::default())
     }
@@ -102,18 +102,18 @@ impl Scene {
         }
     }
 
-    /// The servers' names, in their order.
+    /// Returns the servers' ids in order.
     pub fn server_ids(&self) -> Vec<ServerId> {
         self.servers.iter().map(|mark| mark.id).collect()
     }
 
-    /// How the server stands that a message in flight goes to; none if that is a client.
+    /// Returns the state of a message's receiver, or `None` if that is a client.
     pub fn receiver(&self, message: MessageId) -> Option<StateMark> {
         let flight = self.flights.iter().find(|flight| flight.packet.id == message)?;
         self.servers.iter().find(|server| flight.packet.to == server.id.into()).map(|server| server.state)
     }
 
-    /// The clients' names, in their order.
+    /// Returns the clients' ids in order.
     pub fn client_ids(&self) -> Vec<ClientId> {
         self.clients.iter().map(|mark| mark.id).collect()
     }
@@ -190,7 +190,7 @@ fn counted(server: &Server, votes: &[ServerId], pre: bool) -> Votes {
     Votes { got: votes.len(), needed: majority(voters), voters, pre }
 }
 
-/// How many messages and answers wait for the disk.
+/// Counts the messages and answers that wait for the disk.
 fn held_back(machine: &Machine) -> usize {
     let effects = machine.host.iter().flat_map(|host| host.held_back());
     effects.filter(|effect| matches!(effect, Effect::Send { .. } | Effect::Reject { .. })).count()
@@ -206,7 +206,7 @@ fn flight(flight: &Flight) -> FlightMark {
     FlightMark { packet: flight.packet.clone(), held: flight.held }
 }
 
-/// Each pair of members once; a client's link is seen only where it is cut.
+/// Returns a link for each pair of members, and the clients' links that are cut.
 fn links(cluster: &Cluster) -> Vec<LinkMark> {
     let configuration = words::configuration(cluster);
     let members = cluster.machines.keys().filter(|id| configuration.is_none_or(|c| c.contains(**id)));
@@ -230,9 +230,9 @@ fn is_slow(network: &Network, usual: &LinkSettings, (from, to): (Party, Party)) 
     network.link_settings(from, to).is_some_and(|own| own.latency.1 > usual.latency.1)
 }
 
-/// A client that never asked for anything is not there yet.
+/// Returns the clients that have sent a command.
 fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
-    // Looked for only where somebody wonders.
+    // Only needed if an outcome is unknown.
     let fates = LazyCell::new(|| Fates::of(cluster));
     cluster.clients.values().filter_map(|asking| client(asking, wording, || fates.clone())).collect()
 }

@@ -1,4 +1,4 @@
-//! A stroke drawn across links cuts them; one that parts the servers says so as one partition.
+//! Turns a stroke across links into cuts or a partition.
 
 use std::collections::BTreeSet;
 
@@ -7,14 +7,13 @@ use crate::sim::statement::{Party, Statement};
 use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::link::LinkMark;
 
-/// A bent link is looked at in so many straight pieces.
+/// The number of segments that approximate a curved link.
 const PIECES: usize = 8;
 
-/// What a stroke says: `partition S1 | S2 S3` if it leaves the servers in parts that no longer hear each
-/// other and cuts nothing within a part, else a `cut` for each link it crosses.
+/// Returns one `partition` if the stroke cleanly separates groups, otherwise a `cut` for each link it crosses.
 pub fn said(stroke: &[Point], plan: &Plan, links: &[LinkMark]) -> Vec<Statement> {
     let times = |link: &LinkMark| crossings(stroke, plan, link);
-    // What goes over a link and back again leaves both ends on one side.
+    // Crossing a link twice leaves both ends on the same side.
     let parting: Vec<&LinkMark> = links.iter().filter(|link| times(link) % 2 == 1 && !is_cut(link)).collect();
     if let Some(parts) = parted(&parting, plan, links) {
         return vec![Statement::Partition(parts)];
@@ -36,14 +35,14 @@ fn crossings(stroke: &[Point], plan: &Plan, link: &LinkMark) -> usize {
     stroke.windows(2).map(crosses).sum()
 }
 
-/// Whether two straight lines cross.
+/// Returns whether two line segments cross.
 fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
-    // A place on the line counts for one side, so that a way in pieces is not passed through where two meet.
+    // A point on the line counts for one side, so a stroke can't slip through between two segments.
     let left = |p: Point, q: Point, r: Point| (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x) > 0.0;
     left(a, b, c) != left(a, b, d) && left(c, d, a) != left(c, d, b)
 }
 
-/// The parts that are left, if a partition into them is just what the stroke and earlier cuts make.
+/// Returns the groups if the stroke and the earlier cuts amount to exactly a partition.
 fn parted(crossed: &[&LinkMark], plan: &Plan, links: &[LinkMark]) -> Option<Vec<Vec<ServerId>>> {
     if crossed.is_empty() {
         return None;
@@ -52,7 +51,7 @@ fn parted(crossed: &[&LinkMark], plan: &Plan, links: &[LinkMark]) -> Option<Vec<
         (Party::Server(a), Party::Server(b)) => Some((a, b)),
         _ => None,
     };
-    // A partition would cut off those who are no members, too.
+    // A partition would also cut off servers that aren't members.
     let linked: BTreeSet<ServerId> = links.iter().filter_map(between).flat_map(|(a, b)| [a, b]).collect();
     if linked.len() < plan.servers.len() {
         return None;
@@ -69,8 +68,7 @@ fn parted(crossed: &[&LinkMark], plan: &Plan, links: &[LinkMark]) -> Option<Vec<
     (parts.len() > 1 && exact).then_some(parts)
 }
 
-/// The groups that servers stand in now: those that hear each other, directly or over others. Who is no member
-/// has no links, and goes with the first.
+/// Returns the groups of connected servers. Non-members have no links and join the first group.
 pub fn groups(plan: &Plan, links: &[LinkMark]) -> Vec<Vec<ServerId>> {
     let between = |link: &&LinkMark| match link.ends {
         (Party::Server(a), Party::Server(b)) => Some((a, b)),
@@ -89,7 +87,7 @@ pub fn groups(plan: &Plan, links: &[LinkMark]) -> Vec<Vec<ServerId>> {
     groups
 }
 
-/// Servers that are still linked, directly or over others, stay in one part.
+/// Returns the connected components.
 fn parts(mut left: Vec<ServerId>, whole: &BTreeSet<(ServerId, ServerId)>) -> Vec<Vec<ServerId>> {
     let mut parts = Vec::new();
     while !left.is_empty() {

@@ -1,4 +1,4 @@
-//! Pointers on the field, as grips of a hand.
+//! Turns pointer events into gestures.
 
 use std::rc::Rc;
 
@@ -16,47 +16,47 @@ use crate::ui::view::ring::hand::{Grabbed, Grip, Meaning, Stage};
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::zones::Zones;
 
-/// The grip there is, and what to do when pointers do something.
+/// The current gesture and the pointer event handlers.
 pub struct Touch {
-    /// What the hand holds.
+    /// The gesture in progress.
     pub grip: Option<Rc<Grip>>,
-    /// A pointer went down.
+    /// Handles `pointerdown`.
     pub down: Callback<PointerEvent>,
-    /// It moved.
+    /// Handles `pointermove`.
     pub moved: Callback<PointerEvent>,
-    /// It went up.
+    /// Handles `pointerup`.
     pub up: Callback<PointerEvent>,
-    /// It was taken away, to scroll for example.
+    /// Handles `pointercancel`.
     pub cancelled: Callback<PointerEvent>,
-    /// Where a message that is held can be let go.
+    /// The drop zones for a dragged message.
     pub zones: Rc<Zones>,
 }
 
-/// What the field shows, as [`Stage`], for whoever comes back to it later.
+/// An owned [`Stage`], for use in callbacks.
 #[derive(Clone)]
 pub struct Field {
     /// Its element.
     pub node: NodeRef,
-    /// What is to be seen.
+    /// The marks to show.
     pub scene: Rc<Scene>,
-    /// Where it stands.
+    /// Their positions.
     pub plan: Rc<Plan>,
     /// The moment.
     pub now: Time,
 }
 
 impl Field {
-    /// As it is while a message can be let go at these places.
+    /// Borrows it as a [`Stage`] with these drop zones.
     pub fn stage<'a>(&'a self, zones: &'a Zones) -> Stage<'a> {
         Stage { scene: &self.scene, plan: &self.plan, now: self.now, zones }
     }
 }
 
-/// Follows the pointer over a field and tells what the hand meant.
+/// Tracks the pointer and reports each finished gesture.
 #[hook]
 pub fn use_touch(field: &Field, mean: &Callback<Meaning>, grasp: &Callback<bool>) -> Touch {
     let grip = use_state(|| None::<Rc<Grip>>);
-    // While a message is in the hand, time stands: it shall not arrive meanwhile.
+    // Time stops during the drag, so that the message doesn't arrive.
     let grasped = grip.as_ref().is_some_and(|grip| grip.holds_message());
     let grasp = grasp.clone();
     use_effect_with(grasped, move |grasped| grasp.emit(*grasped));
@@ -72,7 +72,7 @@ pub fn use_touch(field: &Field, mean: &Callback<Meaning>, grasp: &Callback<bool>
     }
 }
 
-/// Escape lets go of what is in the hand, and nothing else happens.
+/// Lets Escape cancel the gesture.
 #[hook]
 fn use_way_out(grip: &UseStateHandle<Option<Rc<Grip>>>) {
     let let_go = grip.setter();
@@ -92,7 +92,7 @@ fn use_way_out(grip: &UseStateHandle<Option<Rc<Grip>>>) {
     });
 }
 
-/// Where the message that is held can be let go: looked for once.
+/// Returns the drop zones, placed once per drag.
 #[hook]
 fn use_zones(grip: Option<&Grip>, field: &Field) -> Rc<Zones> {
     let hold = grip.map(Grip::hold);
@@ -111,14 +111,14 @@ fn down(field: NodeRef, scene: Rc<Scene>, grip: UseStateHandle<Option<Rc<Grip>>>
         if event.button() != 0 || !event.is_primary() {
             return;
         }
-        // A button is pressed or dragged: which of the two, its first way tells.
+        // Don't capture the pointer yet: this may be a click on the button.
         if let Some(button) = closest(&target, "button") {
             if let Some(id) = server(&button) {
                 grip.set(Some(Rc::new(Grip::new(Grabbed::Server(id), place(&event, &field)))));
             }
             return;
         }
-        // The rest of the grip comes to the field, wherever the pointer goes.
+        // Keep receiving events when the pointer leaves the field.
         let _ = field.set_pointer_capture(event.pointer_id());
         grip.set(Some(Rc::new(Grip::new(grabbed(&target, &scene), place(&event, &field)))));
     })
@@ -150,7 +150,7 @@ fn up(
     })
 }
 
-/// The message that a key was pressed on.
+/// Returns the message on which a key was pressed.
 pub fn message_under(event: &KeyboardEvent) -> Option<MessageId> {
     message(&target(event)?)
 }
@@ -177,7 +177,7 @@ fn server(target: &Element) -> Option<ServerId> {
     name.strip_prefix('S')?.parse().ok().map(ServerId)
 }
 
-/// What there is to select under a pointer.
+/// Returns what a press on this element selects.
 pub fn under(target: &Element, links: &[LinkMark]) -> Option<Selection> {
     let link = || {
         let name = closest(target, "[data-link]")?.get_attribute("data-link")?;
@@ -191,7 +191,7 @@ fn message(target: &Element) -> Option<MessageId> {
     name.strip_prefix('m')?.parse().ok().map(MessageId)
 }
 
-/// Where on the field it happened.
+/// Returns the pointer's position relative to the field.
 fn place(event: &PointerEvent, field: &Element) -> Point {
     let corner = field.get_bounding_client_rect();
     Point { x: f64::from(event.client_x()) - corner.left(), y: f64::from(event.client_y()) - corner.top() }

@@ -1,7 +1,6 @@
-//! Where a carried message can be let go: five places that appear while it is in the hand.
+//! Five drop zones that appear while a message is dragged.
 //!
-//! They lie together where nobody stands, off the way of the message, and not where it was taken up: none is entered
-//! by accident, and none hides a server.
+//! They are placed away from the servers, the message's path and the pointer, so none is entered by accident.
 
 use yew::prelude::*;
 
@@ -10,19 +9,19 @@ use crate::ui::draw::geometry::{FINGER, Plan, Point};
 use crate::ui::draw::glyph::px;
 use crate::ui::state::run::zone::Zone;
 
-/// So broad is a zone; on a phone, as broad as its word.
+/// The width of a zone, and its width on a phone.
 const BREADTH: f64 = 96.0;
 const NARROW: f64 = 62.0;
-/// What is left between two of them and the edge.
+/// The gap around each zone.
 const GAP: f64 = 6.0;
-/// So many stand beside each other, whichever finds room.
+/// The numbers of columns to try.
 const COLUMNS: [usize; 4] = [5, 3, 2, 1];
-/// Room is looked for in steps of this.
+/// The grid on which positions are tried, in pixels.
 const STEP: f64 = 8.0;
-/// What is half as broad as this lies on a message's way.
+/// The clearance around a message's path.
 const WAY: f64 = FINGER / 2.0;
 
-/// The places for one message.
+/// The drop zones for one message.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Zones {
     corner: Point,
@@ -31,7 +30,7 @@ pub struct Zones {
 }
 
 impl Zones {
-    /// Those for a message that was taken up at `start` on its way `lane`.
+    /// Places the zones for a message that was picked up at `start`.
     pub fn new(start: Point, lane: Option<&Lane>, plan: &Plan) -> Zones {
         let breadth = if plan.scale.beside { BREADTH } else { NARROW };
         let way: Vec<Point> =
@@ -51,7 +50,7 @@ impl Zones {
             .map_or_else(Zones::default, |(_, zones)| zones)
     }
 
-    /// The one under the pointer.
+    /// Returns the zone under the pointer.
     pub fn at(&self, pointer: Point) -> Option<Zone> {
         let within = |place: &usize| {
             let Point { x, y } = self.place(*place);
@@ -60,13 +59,13 @@ impl Zones {
         (0..Zone::ALL.len()).find(within).map(|place| Zone::ALL[place])
     }
 
-    /// Whether something between these corners would hide any of them.
+    /// Returns whether a rectangle with these corners covers any zone.
     pub fn lie_under(&self, (from, to): (Point, Point)) -> bool {
         let ((width, height), Point { x, y }) = (self.size(), self.corner);
         from.x < x + width && x < to.x && from.y < y + height && y < to.y
     }
 
-    /// Their width and height together, with what is left around them.
+    /// Returns the total width and height, including gaps.
     fn size(&self) -> (f64, f64) {
         let rows = Zone::ALL.len().div_ceil(self.columns);
         (self.columns as f64 * (self.breadth + GAP) + GAP, rows as f64 * (FINGER + GAP) + GAP)
@@ -80,14 +79,15 @@ impl Zones {
         }
     }
 
-    /// How far a place is from all of them together.
+    /// Returns the distance from a point to the block of zones.
     fn distance(&self, to: Point) -> f64 {
         let (width, height) = self.size();
         let outside = |at: f64, from: f64, long: f64| (from - at).max(at - from - long).max(0.0);
         outside(to.x, self.corner.x, width).hypot(outside(to.y, self.corner.y, height))
     }
 
-    /// What is in their way here: servers more than the message's own way, that more than clients and names.
+    /// Rates this position by what it covers. Servers and the pointer count most, then clients, then the path and
+    /// labels.
     fn cost(&self, start: Point, way: &[Point], plan: &Plan) -> f64 {
         let hidden = |at: Point, reach: f64, weight: f64| {
             let depth = (1.0 - self.distance(at) / reach).max(0.0);
@@ -105,7 +105,7 @@ impl Zones {
     }
 }
 
-/// The places, the one under the pointer in ink.
+/// Draws the zones and highlights the one under the pointer.
 pub fn view(zones: &Zones, pointer: Point, held: bool) -> Html {
     let chosen = zones.at(pointer);
     let one = |(nth, zone): (usize, &Zone)| {
@@ -135,7 +135,7 @@ mod tests {
         Plan::new(Size { width, height }, false, &ids, &[])
     }
 
-    /// The places for a message half on its way from S1 to another, and where it is.
+    /// Returns the zones and the position of a message halfway from S1 to another server.
     fn placed(plan: &Plan, to: u16) -> (Zones, Point) {
         let lane = plan.lane(ServerId(1).into(), ServerId(to).into()).expect("both stand");
         let start = lane.at(0.5);
@@ -164,7 +164,7 @@ mod tests {
         }
     }
 
-    /// A hand that trembles enters none.
+    /// The distance of an accidental movement.
     const TREMBLE: f64 = 6.0;
 
     #[test]

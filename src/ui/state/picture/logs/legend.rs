@@ -1,11 +1,11 @@
-//! What the marks of the logs mean, each beside one of its kind.
+//! The legend of exported logs.
 
 use std::fmt::Write;
 
 use crate::raft::Term;
 use crate::ui::state::picture::palette::{self, Palette};
 
-/// One mark: where it stands in the legend, and what it is.
+/// The name, x position and line of each mark.
 const MARKS: [(&str, f64, f64); 8] = [
     ("stored", 0.0, 0.0),
     ("committed", 100.0, 0.0),
@@ -16,12 +16,12 @@ const MARKS: [(&str, f64, f64); 8] = [
     ("matchIndex", 220.0, 1.0),
     ("small number: term", 340.0, 1.0),
 ];
-/// The breadth of all, and the height of its two lines.
+/// The width and height of the legend.
 pub const SIZE: (f64, f64) = (540.0, 52.0);
-/// A small entry.
+/// The size of a sample entry.
 const ENTRY: (f64, f64) = (20.0, 14.0);
 
-/// Draws it with its upper left corner there.
+/// Draws the legend with its upper left corner at `x`, `y`.
 pub fn draw(to: &mut String, x: f64, y: f64, palette: &Palette) {
     for (name, right, line) in MARKS {
         let (x, y) = (x + right, y + 24.0 * line);
