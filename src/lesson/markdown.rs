@@ -273,6 +273,8 @@ pub fn html(text: &str, to: &dyn Fn(&str) -> String) -> String {
             let dest_url = to(&dest_url).into();
             Event::Start(Tag::Link { link_type, dest_url, title, id })
         }
+        // It is reported as a fault, but a draft is shown despite its faults.
+        Event::Html(raw) | Event::InlineHtml(raw) => Event::Text(raw),
         event => event,
     });
     let mut html = String::new();

@@ -4,8 +4,10 @@ use super::code::{Code, MOST};
 
 /// A code has at least this many letters after its dot.
 const MIN_LETTERS: usize = 12;
-/// A line with a single word is no name from this length on.
-const MAX_NAME_LETTERS: usize = 30;
+/// The maximum number of pieces into which line breaks may have cut a code.
+const MAX_PIECES: usize = 1_000;
+/// A longer word is the rest of a damaged code, and no name.
+const MAX_WORD_CHARS: usize = 40;
 const MAX_LABEL_CHARS: usize = 80;
 
 /// A code in a pasted text.
@@ -23,49 +25,66 @@ pub fn codes(text: &str) -> Vec<String> {
 
 /// Returns the codes in a text, each with its label.
 pub fn submissions(text: &str) -> Vec<Submission> {
-    let mut found: Vec<Submission> = Vec::new();
-    let mut heading = String::new();
-    // Whether the last code may continue on the next line.
-    let mut is_open = false;
-    for line in text.lines() {
-        let line = line.trim_start_matches(|c: char| c.is_whitespace() || c == '>').trim_end();
-        let bare = line.trim_end_matches(|c| !is_letter(c));
-        let may_continue = is_open && bare.chars().all(is_letter);
-        let is_unfinished = |code: &str| may_continue && code.len() < MOST && Code::read_bare(code).is_err();
-        if let Some(last) = found.last_mut().filter(|last| is_unfinished(&last.code)) {
-            last.code += bare;
-            is_open = bare == line;
-            // After a damaged code, what looked like its rest is the next student's name.
-            if !bare.is_empty() && Code::read_bare(&last.code).is_err() && bare.len() < MAX_NAME_LETTERS {
-                heading = bare.into();
-            }
-            continue;
-        }
-        let (label, codes) = split_line(line);
-        is_open = codes.last().is_some_and(|code| line.ends_with(code));
-        if !label.is_empty() {
+    // Mail programs and chats insert invisible break points, and Markdown escapes `_` and `-`.
+    let text = text.replace(['\u{200b}', '\u{ad}', '\\'], "").replace("%20", " ");
+    let is_separator = |c: char| c.is_whitespace() || ",;:|=&\"<>()[]".contains(c);
+    let lines = text.split(['\n', '\r']).enumerate();
+    let words = lines.flat_map(|(line, text)| text.split(is_separator).map(move |word| (line, word)));
+    let words: Vec<Word> = words.filter(|(_, word)| !word.is_empty()).collect();
+    let (mut found, mut heading, mut rest) = (Vec::new(), String::new(), &words[..]);
+    while !rest.is_empty() {
+        let (mut label, codes) = take_row(&mut rest);
+        if label.is_empty() {
+            label.clone_from(&heading);
+        } else {
             heading = if codes.is_empty() { label.clone() } else { String::new() };
         }
-        let label = if label.is_empty() { &heading } else { &label };
-        found.extend(codes.into_iter().map(|code| Submission { label: label.clone(), code: code.into() }));
+        found.extend(codes.into_iter().map(|code| Submission { label: label.clone(), code }));
     }
     found
 }
 
-/// Splits a line of text or a spreadsheet's row into its words and its codes.
-fn split_line(line: &str) -> (String, Vec<&str>) {
-    let (mut words, mut codes) = (Vec::new(), Vec::new());
-    for word in
-        line.split(|c: char| c.is_whitespace() || ",;:|=\"".contains(c)).filter(|word| !word.is_empty())
-    {
-        let bare = word.trim_matches(|c| !is_letter(c));
-        if is_code(bare) {
-            codes.push(bare);
-        } else {
-            words.push(word);
+/// A word with the number of its line.
+type Word<'a> = (usize, &'a str);
+
+/// Removes the first line from `words`, and any lines onto which its codes wrap. Returns its label and its codes.
+fn take_row(words: &mut &[Word]) -> (String, Vec<String>) {
+    let (mut label, mut codes, mut line) = (Vec::new(), Vec::new(), words[0].0);
+    while let Some(&(_, word)) = words.first().filter(|(next, _)| *next == line) {
+        let mut pieces = 1;
+        if let Some((code, count)) = leading_code(words) {
+            codes.push(code);
+            pieces = count;
+        } else if word.chars().count() <= MAX_WORD_CHARS {
+            label.push(word);
+        }
+        line = words[pieces - 1].0;
+        *words = &words[pieces..];
+    }
+    (label.join(" ").chars().take(MAX_LABEL_CHARS).collect(), codes)
+}
+
+/// Returns the code that `words` begin with, and how many words it spans. Words are joined until the checksum fits. If it
+/// never does, the first word counts as a damaged code.
+fn leading_code(words: &[Word]) -> Option<(String, usize)> {
+    let first = words[0].1.trim_matches(|c| !is_letter(c));
+    let first = first.strip_prefix('_').map_or(first, |italic| italic.strip_suffix('_').unwrap_or(italic));
+    if !first.contains(".A") {
+        return None;
+    }
+    let rest = words[1..].iter().map(|(_, word)| word.trim_end_matches(|c| !is_letter(c)));
+    let pieces = std::iter::once(first).chain(rest.take_while(|word| word.chars().all(is_letter)));
+    let mut code = String::new();
+    for (piece, count) in pieces.zip(1..=MAX_PIECES) {
+        code += piece;
+        if code.len() > MOST {
+            break;
+        }
+        if is_code(&code) && Code::read_bare(&code).is_ok() {
+            return Some((code, count));
         }
     }
-    (words.join(" ").chars().take(MAX_LABEL_CHARS).collect(), codes)
+    is_code(first).then(|| (first.to_owned(), 1))
 }
 
 /// Returns whether this looks like the name of a challenge, a dot, and the letters of a recording.

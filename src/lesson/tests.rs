@@ -128,3 +128,17 @@ fn a_code_of_another_version_is_no_failure() {
     code.origin.core = CORE + 1;
     assert!(matches!(code.confirm(&challenge), Err(Unconfirmed::Failed(_))), "no version allows that");
 }
+
+#[test]
+fn a_code_survives_what_mails_and_chats_do_to_it() {
+    let lines = ["timeout S2", "settle"];
+    let code = Code::new(&elect_s2(), &acts(&lines), end(&lines)).print();
+    let (head, tail) = code.split_at(15);
+    let broken =
+        [" ", "%20", "\u{200b}", "\u{ad}", "=\r\n", "\n> > "].map(|gap| format!("{head}{gap}{tail}. Bye"));
+    let wrapped = ["[mine](#)", "<a href=\"#\">", "_#_", "#&amp;from=x", "\"B, b\";\"#\""]
+        .map(|form| form.replace('#', &code));
+    for text in broken.into_iter().chain(wrapped).chain([code.replace('-', "\\-")]) {
+        assert_eq!(super::pasted::codes(&text), [code.as_str()], "{text}");
+    }
+}

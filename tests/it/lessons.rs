@@ -316,3 +316,9 @@ fn the_command_line_checks_and_builds() {
     assert_eq!(index["lessons"].as_array().unwrap().len(), Course::read(&files(), &lists()).0.lessons.len());
     fs::remove_dir_all(out).unwrap();
 }
+
+#[test]
+fn html_in_a_draft_stays_text() {
+    let html = raftarium::lesson::markdown::html("a <b>c", &str::to_owned);
+    assert_eq!(html, "<p>a &lt;b&gt;c</p>\n");
+}

@@ -26,6 +26,8 @@ impl Link {
     /// Parses an address's fragment. `None` if it names no lesson or challenge.
     pub fn read(fragment: &str) -> Option<Link> {
         let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
+        // Punctuation after a link in a mail often ends up in the link.
+        let fragment = fragment.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '>']);
         let of = |key: &str| {
             let mut pairs = fragment.split('&').filter_map(|pair| pair.split_once('='));
             pairs.find(|(name, value)| *name == key && is_name(value)).map(|(_, value)| value)
@@ -70,6 +72,7 @@ mod tests {
             Link::challenge("elect-s3"),
         ];
         for link in links {
+            assert_eq!(Link::read(&format!("{}).", link.fragment())).as_ref(), Some(&link));
             assert_eq!(Link::read(&link.fragment()), Some(link));
         }
         for other in ["", "#run=abc", "#play", "#lesson=", "#lesson=../x", "#lesson=a/b", "#challenge=a.b"] {

@@ -70,7 +70,7 @@ fn the_first_task_is_in_sight_and_is_answered_without_play() {
         page.see("the list", async |page| (page.count(".lesson-list").await == 1).then_some(())).await;
         page.follow("#lesson=01-one-server").await;
         heading(&page, "Sell a seat").await;
-        let script = "const field = document.querySelector('.task-line input'), box = field.getBoundingClientRect();
+        let script = "const field = document.querySelector('.task-line textarea'), box = field.getBoundingClientRect();
             const seen = document.elementFromPoint(box.x + 5, box.bottom - 2) === field; field.focus(); return seen";
         assert!(page.ask::<bool>(script, vec![]).await, "the command line is below the fold");
         page.type_text("SET x 1").await;
