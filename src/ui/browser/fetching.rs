@@ -16,7 +16,7 @@ pub async fn fetch(address: &str) -> Result<Response, String> {
     let window = web_sys::window().ok_or("there is no page")?;
     let answer = JsFuture::from(window.fetch_with_str(address)).await.map_err(no_answer)?;
     let response: Response = answer.unchecked_into();
-    if response.ok() { Ok(response) } else { Err(format!("the server answers {}", response.status())) }
+    if response.ok() { Ok(response) } else { Err(format!("the server returned {}", response.status())) }
 }
 
 /// Fetches a URL as text.
@@ -26,11 +26,11 @@ pub async fn fetch(address: &str) -> Result<Response, String> {
 /// As for [`fetch`], or if the connection is lost.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
     let text = fetch(address).await?.text().map_err(no_answer)?;
-    JsFuture::from(text).await.map_err(no_answer)?.as_string().ok_or_else(|| "it is no text".into())
+    JsFuture::from(text).await.map_err(no_answer)?.as_string().ok_or_else(|| "it is not text".into())
 }
 
 fn no_answer(_: JsValue) -> String {
-    "the network does not answer".into()
+    "the server can't be reached".into()
 }
 
 /// Reads a file as text, replacing invalid bytes with `U+FFFD`.

@@ -52,7 +52,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
     let palette = palette::of(model.screen.is_dark());
     let drawing = picture::drawing(model, view, palette).or_else(|| page::drawing(&document(), view));
     let Some(drawing) = drawing else {
-        send.emit(Msg::Unsaved("it does not stand on the page".into()));
+        send.emit(Msg::Unsaved("it is not on the screen".into()));
         return;
     };
     let title = Title::of(model, link());

@@ -68,8 +68,7 @@ impl Prompter {
     pub fn start(send: &Callback<Msg>) -> Result<Prompter, String> {
         let window = web_sys::window().ok_or("There is no page.")?;
         let name = format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
-        let refused =
-            "The browser does not let the page open a window for the notes: allow it to, and try again.";
+        let refused = "The browser blocked the notes window. Allow pop-ups for this page and try again.";
         let prompter = Prompter::on(&name, send).ok_or(refused)?;
         let address = window.location().href().unwrap_or_default();
         let page = address.split('#').next().unwrap_or_default();

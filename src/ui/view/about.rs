@@ -12,14 +12,14 @@ pub fn view() -> Html {
     };
     html! {
         <div class="about">
-            <p>{ "Real Raft servers and a key-value store on a simulated network, to see and to understand." }</p>
+            <p>{ "Real Raft servers and a key-value store on a simulated network, so that you can see how Raft works." }</p>
             <dl>
                 <dt>{ "Version" }</dt><dd>{ version::VERSION }</dd>
                 <dt>{ "Date" }</dt><dd>{ date }</dd>
                 <dt>{ "Licence" }</dt><dd>{ "MIT or Apache-2.0, at your choice" }</dd>
                 <dt>{ "Typefaces" }</dt><dd>{ "Inter and JetBrains Mono, SIL Open Font License 1.1" }</dd>
             </dl>
-            <p>{ "All of it runs in this page. Nothing that you do leaves it, but for a link that you share yourself." }</p>
+            <p>{ "Everything runs in your browser. Nothing you do leaves it unless you share a link." }</p>
         </div>
     }
 }

@@ -19,7 +19,7 @@ pub fn view(branches: &Branches, send: &Callback<Msg>) -> Html {
                 <button class="btn" disabled={!can_redo} onclick={fork(Fork::Redo)}>{ "Redo" }</button>
             </div>
             if branches.all.len() < 2 {
-                <p>{ "One future so far. Go back and change something: what came later stays here as a branch." }</p>
+                <p>{ "No other branches yet. Go back in time and change something: the original future is kept here as a branch." }</p>
             }
             <ul>{ for branches.tree().into_iter().map(|(depth, branch)| one(depth, branch, branches, send)) }</ul>
             { other_setup(send) }
@@ -36,13 +36,13 @@ fn one(depth: usize, branch: &Branch, branches: &Branches, send: &Callback<Msg>)
     });
     let compare = send.reform(move |_: MouseEvent| Msg::Beside(Wish::Branch(id)));
     let left =
-        branch.left.map_or("from the start".into(), |(_, at)| format!("left at {}", clock::seconds(at)));
+        branch.left.map_or("from the start".into(), |(_, at)| format!("branched at {}", clock::seconds(at)));
     let name = &branch.name;
     html! {
         <li key={id} class={format!("depth-{}", depth.min(5))}>
             <input type="text" value={name.clone()} aria-label={format!("Name of {name}")} onchange={rename} maxlength="60" autocomplete="off" />
             <small>{ left }</small>
-            <button class="btn" disabled={is_open} aria-label={format!("Open {name}")} onclick={fork(Fork::Open(id))}>{ if is_open { "Is open" } else { "Open" } }</button>
+            <button class="btn" disabled={is_open} aria-label={format!("Open {name}")} onclick={fork(Fork::Open(id))}>{ if is_open { "Open now" } else { "Open" } }</button>
             <button class="btn" disabled={is_open} aria-label={format!("Compare with {name}")} onclick={compare}>{ "Compare" }</button>
             <button class="btn" disabled={is_open} aria-label={format!("Delete {name}")} onclick={fork(Fork::Delete(id))}>{ "Delete" }</button>
         </li>

@@ -58,10 +58,10 @@ pub fn Clients(props: &Props) -> Html {
     let idle = cluster.clients.is_empty();
     html! {
         <div class="panel">
-            <p>{ if idle { "Nobody has asked anything yet. A client is there as soon as it asks." } else { "" } }</p>
+            <p>{ if idle { "No requests yet. A client appears here when it sends its first one." } else { "" } }</p>
             <div>{ for cluster.clients.values().map(client) }</div>
             <p><button class="btn" onclick={ask}>{ format!("Another client: c{another}") }</button>{ " " }
-            <button class="btn" disabled={idle} title="All calls up to this moment as JSON, which raftarium linearize judges" onclick={export}>{ "Save the history" }</button></p>
+            <button class="btn" disabled={idle} title="All calls so far as JSON, to check with raftarium linearize" onclick={export}>{ "Save the history" }</button></p>
             <SideBySide comparison={props.comparison.clone()} moment={props.moment.clone()} send={props.send.clone()} />
         </div>
     }
@@ -70,9 +70,9 @@ pub fn Clients(props: &Props) -> Html {
 fn believes(client: &Client) -> String {
     let waiting = match client.waiting.len() {
         0 => String::new(),
-        waiting => format!(", {waiting} more to ask"),
+        waiting => format!(", {waiting} more queued"),
     };
-    format!("takes {} for the leader{waiting}", client.believes)
+    format!("thinks {} is the leader{waiting}", client.believes)
 }
 
 /// Renders the keys that a client watches and its latest watch events, oldest first.
@@ -81,7 +81,7 @@ fn heard(client: &Client) -> Html {
     let before = client.heard.len().saturating_sub(HEARD);
     let heard = client.heard.from(before).map(|heard| match &**heard {
         Heard::Change(told) => format!("{told} (revision {})", told.revision),
-        Heard::Missed { upto } => format!("missed what is compacted, up to revision {upto}"),
+        Heard::Missed { upto } => format!("missed compacted changes up to revision {upto}"),
     });
     let told = (before > 0)
         .then(|| format!("{before} more"))
@@ -92,7 +92,7 @@ fn heard(client: &Client) -> Html {
     let told = if told.is_empty() { "nothing yet".into() } else { told };
     html! {
         if !watched.is_empty() || !client.heard.is_empty() {
-            <p class="fate">{ format!("Watches {}. Told: {told}.", if watched.is_empty() { "nothing any more".into() } else { watched.join(", ") }) }</p>
+            <p class="fate">{ format!("Watches {}. Received: {told}.", if watched.is_empty() { "nothing any more".into() } else { watched.join(", ") }) }</p>
         }
     }
 }
@@ -130,7 +130,7 @@ fn became(client: &Client, call: &Call, fates: &Fates, trails: &Trails) -> Optio
         Some(Outcome::Answered(Response::Error(_))) if !call.is_unknown() => None,
         Some(_) if call.is_unknown() => Some((fate.told(), false)),
         None if fate == Fate::Lost => {
-            Some(("No log has it, and no message carries it: it is asked again.".into(), false))
+            Some(("It is in no log and no message, so the client will retry.".into(), false))
         }
         Some(Outcome::Answered(_)) => match fate {
             Fate::Happened(_) | Fate::Applied => Some((fate.told(), false)),
@@ -138,7 +138,7 @@ fn became(client: &Client, call: &Call, fates: &Fates, trails: &Trails) -> Optio
         },
         Some(Outcome::NotLeader | Outcome::Busy) => match fate {
             Fate::Lost | Fate::Overruled { .. } => None,
-            _ => Some((format!("✕ Told as not done. {}", fate.told()), true)),
+            _ => Some((format!("✕ The client was told that it failed. {}", fate.told()), true)),
         },
         Some(Outcome::Unknown) | None => Some((fate.told(), false)),
     }
@@ -152,7 +152,7 @@ pub fn inspected(client: &Client, moment: &Moment, trails: &Shared, send: &Callb
     let under_way = client.open.as_ref().map_or("none".into(), |call| call.operation.to_string());
     let tries = client.open.as_ref().map_or("–".into(), |call| match call.attempts {
         1 => format!("{}, once", call.asked),
-        n => format!("{}, at the {n}. attempt", call.asked),
+        n => format!("{}, attempt {n}", call.asked),
     });
     let unknown = client.closed.iter().filter(|call| call.is_unknown()).count();
     let fields = [
@@ -160,9 +160,9 @@ pub fn inspected(client: &Client, moment: &Moment, trails: &Shared, send: &Callb
         ("asks", tries),
         ("session", session(client, moment)),
         ("ended", format!("{}, {unknown} unknown", client.closed.len())),
-        ("takes for the leader", client.believes.to_string()),
-        ("gives up waiting at", patience),
-        ("more to ask", client.waiting.len().to_string()),
+        ("presumed leader", client.believes.to_string()),
+        ("times out at", patience),
+        ("queued", client.waiting.len().to_string()),
     ];
     let field =
         |(name, value): (&'static str, String)| html! { <><dt key={name}>{ name }</dt><dd>{ value }</dd></> };
@@ -177,17 +177,17 @@ pub fn inspected(client: &Client, moment: &Moment, trails: &Shared, send: &Callb
             <div class="inspector">
                 <h2>{ id.to_string() }{ " " }<span>{ "client" }</span></h2>
                 <dl class="fields">{ for fields.into_iter().map(field) }</dl>
-                <h3><span>{ "What its latest operation went through" }</span></h3>
+                <h3><span>{ "Steps of its latest operation" }</span></h3>
                 <ol class="trail">{ for steps.iter().map(|step| walked(step, send)) }</ol>
                 { heard(client) }
-                <h3><span>{ "Operations, and what became of them" }</span></h3>
+                <h3><span>{ "Operations and their outcomes" }</span></h3>
                 { operations(client, &fates, &trails) }
             </div>
             <div class="actions">
                 { say("SET x", format!("{id}: SET x {}", client.closed.len() + client.waiting.len() + 1)) }
                 { say("GET x", format!("{id}: GET x")) }
                 { say("INCR n", format!("{id}: INCR n")) }
-                { if client.deadline.is_some() { say("Wait no longer", format!("timeout {id}")) } else { html! {} } }
+                { if client.deadline.is_some() { say("Stop waiting", format!("timeout {id}")) } else { html! {} } }
             </div>
         </>
     }
@@ -197,7 +197,7 @@ pub fn inspected(client: &Client, moment: &Moment, trails: &Shared, send: &Callb
 fn session(client: &Client, moment: &Moment) -> String {
     let cluster = &moment.cluster;
     let leader = cluster.leader().and_then(|id| cluster.machines.get(&id));
-    let Some(host) = leader.and_then(|machine| machine.host.as_ref()) else { return "nobody leads".into() };
+    let Some(host) = leader.and_then(|machine| machine.host.as_ref()) else { return "no leader".into() };
     match host.store.sessions().any(|(id, _)| id == client.id.0) {
         true => format!("known to {}", host.server.id),
         false => format!("not known to {} yet", host.server.id),

@@ -89,7 +89,7 @@ fn use_in_sight(here: Option<EventId>, ends: [Option<EventId>; 2]) -> NodeRef {
 fn counted(found: usize, within: (Option<Time>, Option<Time>), farther: Farther) -> String {
     let found = match found {
         0 if farther != Farther::Enough => "None yet".into(),
-        0 => "No event fits".into(),
+        0 => "No matching events".into(),
         1 => "1 event".into(),
         n => format!("{n} events"),
     };
@@ -101,8 +101,8 @@ fn counted(found: usize, within: (Option<Time>, Option<Time>), farther: Farther)
     };
     let farther = match farther {
         Farther::Enough => "",
-        Farther::Looks => "; looking farther",
-        Farther::Waits => "; pause to look farther",
+        Farther::Looks => "; still searching",
+        Farther::Waits => "; pause to search further",
     };
     format!("{found}{within}{farther}")
 }
@@ -128,7 +128,7 @@ fn listed(row: &ListedRow, send: &Callback<Msg>) -> Html {
 fn forget(row: &ListedRow, send: &Callback<Msg>) -> Html {
     let event = row.event;
     let forget = send.reform(move |_: MouseEvent| Msg::List(Browse::Forget(event)));
-    html! { <button class="forget" aria-label={format!("Take this note away: {}", row.text)} title="Take this note away" onclick={forget}>{ icons::close() }</button> }
+    html! { <button class="forget" aria-label={format!("Delete this note: {}", row.text)} title="Delete this note" onclick={forget}>{ icons::close() }</button> }
 }
 
 /// Returns a callback that writes a control's value into the filter.
@@ -223,7 +223,7 @@ fn note(send: &Callback<Msg>) -> Html {
     html! {
         <form class="note-line" {onsubmit}>
             <input id={NOTE} type="text" aria-label="A note on this moment" placeholder="A note on this moment" maxlength="300" autocomplete="off" />
-            <button class="btn">{ "Mark" }</button>
+            <button class="btn">{ "Add note" }</button>
         </form>
     }
 }

@@ -11,7 +11,6 @@ use crate::ui::base::moment::Moment;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::chart::{self, Chart, HEIGHT, WIDTH};
 use crate::ui::state::screen::Dialog;
-use crate::ui::view::header::modified_tag;
 use crate::words::span;
 
 const ROWS: usize = 24;
@@ -34,9 +33,8 @@ pub fn Figures(props: &Props) -> Html {
     };
     html! {
         <div class="panel figures">
-            { modified_tag() }
             <div class="figure-deeds">
-                <button class="btn" title="All buckets as comma-separated values" onclick={send(Msg::SaveFigures)}>{ "Save CSV" }</button>
+                <button class="btn" title="All measurements as comma-separated values" onclick={send(Msg::SaveFigures)}>{ "Save CSV" }</button>
                 <button class="btn" onclick={send(Msg::Show(Dialog::Picture))}>{ "Save picture…" }</button>
                 <button class="btn" aria-expanded={table_is_open.to_string()} onclick={toggle}>{ "Table" }</button>
             </div>
@@ -49,7 +47,7 @@ fn charts(figures: &Measured) -> Html {
     html! {
         <div key="charts">
             { for chart::all(figures).iter().map(drawn) }
-            <p class="axis"><span>{ clock::seconds(Time(0)) }</span><span>{ format!("{} a point", span(figures.width())) }</span><span>{ clock::seconds(figures.until()) }</span></p>
+            <p class="axis"><span>{ clock::seconds(Time(0)) }</span><span>{ format!("{} per point", span(figures.width())) }</span><span>{ clock::seconds(figures.until()) }</span></p>
         </div>
     }
 }
@@ -87,7 +85,7 @@ fn row(from: Time, bucket: &Bucket) -> Html {
     let latencies = [50, 99].map(|percent| latency(percent).map(|latency| format!("p{percent} {latency}")));
     let elections = match bucket.elections {
         0 => "no election".into(),
-        begun => format!("{begun} begun, {} won", bucket.won),
+        begun => format!("{begun} started, {} won", bucket.won),
     };
     let lines = |lines: &[String]| lines.iter().map(|line| html! { <div>{ line }</div> }).collect::<Html>();
     html! {

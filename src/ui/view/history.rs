@@ -35,7 +35,7 @@ use crate::ui::view::history::linked::Linked;
 /// How far the ruler's labels may extend beyond the lanes, in pixels.
 const RULER: f64 = 40.0;
 /// Width of the hint about election timeouts, in characters.
-const HINT: f64 = 38.0;
+const HINT: f64 = 22.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -117,8 +117,7 @@ pub fn History(props: &Props) -> Html {
             <svg class="reel" aria-hidden="true">
                 <Names picture={picture.clone()} />
                 <text class="ahead-hint" x={right.to_string()} y="12" text-anchor="end">
-                    <tspan class="modified-tag">{ "modified Raft" }{ if is_due { " · " } else { "" } }</tspan>
-                    { if is_due { "timers due, unless a message comes first" } else { "" } }
+                    { if is_due { "Next election timeouts" } else { "" } }
                 </text>
                 <g transform={format!("translate({left} 0)")}>{ stuck }</g>
             </svg>

@@ -59,7 +59,7 @@ pub fn List(props: &Props) -> Html {
 /// Describes the best match for screen readers, or says that there is none.
 fn found(palette: &Palette) -> String {
     match &palette.shown[..] {
-        [] => "Nothing is called that.".into(),
+        [] => "No results".into(),
         [first, ..] if !palette.query.is_empty() => {
             format!("{}, first of {}", first.name, palette.shown.len())
         }

@@ -83,17 +83,18 @@ fn filter(props: &Props, shown: usize) -> Html {
 /// Lists the rules that are off, with a button to switch them on. If all are on, suggests some to try.
 fn off(props: &Props) -> Html {
     let broken: Vec<Rule> = props.rules.broken().collect();
-    let Some(modified) = words::modified(props.rules) else {
+    if broken.is_empty() {
         return html! {
             <p class="off">
-                { "All rules are in force. Switch one off, or let the search find a run that shows what it is for. Begin with " }
+                { "All rules are on. Switch one off, or search for a run that shows why it is needed. Start with " }
                 { for BEGIN_WITH.iter().map(|(rule, then)| html! { <>{ named(props, *rule) }{ *then }</> }) }
             </p>
         };
-    };
+    }
+    let ids = broken.iter().map(|rule| rule.id()).collect::<Vec<_>>().join(", ");
     let mend = props.send.reform(move |_: MouseEvent| Msg::Say(Statement::Mend(broken.clone())));
     html! {
-        <p class="off modified">{ format!("{modified}. ") }<button class="try" onclick={mend}>{ "Switch all on" }</button></p>
+        <p class="off modified">{ format!("Switched off: {ids}. ") }<button class="try" onclick={mend}>{ "Switch all on" }</button></p>
     }
 }
 
@@ -164,7 +165,7 @@ fn without(info: &RuleInfo) -> String {
     match (info.breaks, guarded(info.rule)) {
         (_, Some(invariant)) => format!("protects {}", invariant.name()),
         (None, _) => "cannot be switched off".into(),
-        (Some("disrupted"), _) => "without it leaders fall for no reason".into(),
+        (Some("disrupted"), _) => "without it healthy leaders are replaced".into(),
         (Some("stuck"), _) => "without it nothing gets done".into(),
         (Some(other), _) => format!("without it {other}"),
     }
@@ -200,7 +201,7 @@ mod tests {
         let check = |rule: Rule, expected: &str| assert_eq!(without(rule.info()), expected);
         check(Rule::PersistVote, "protects Election Safety");
         check(Rule::AdoptHigherTerm, "cannot be switched off");
-        check(Rule::PreVote, "without it leaders fall for no reason");
+        check(Rule::PreVote, "without it healthy leaders are replaced");
         check(Rule::NoOpFirst, "without it nothing gets done");
     }
 }

@@ -22,7 +22,7 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
     html! {
         // Focus the container first, because focusing the name field would open a phone's keyboard.
         <div class="runs" tabindex="-1" autofocus=true>
-            <label for="run-name">{ "Open now" }</label>
+            <label for="run-name">{ "Current run" }</label>
             <input id="run-name" type="text" value={runs.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
             <p role="status">{ state(runs, is_kept) }</p>
             <ul>{ for runs.kept.iter().map(|run| kept(run, runs, send)) }</ul>
@@ -75,8 +75,8 @@ fn import_button(send: &Callback<Msg>) -> Html {
 fn state(runs: &Runs, is_kept: bool) -> String {
     match &runs.trouble {
         Some(trouble) => trouble.clone(),
-        None if is_kept => "Everything done to it is kept in this browser as it is done.".into(),
-        None => "Nothing was done to it yet; from then on it is kept in this browser.".into(),
+        None if is_kept => "Your changes are saved in this browser automatically.".into(),
+        None => "This run will be saved in this browser as soon as you change it.".into(),
     }
 }
 
@@ -90,12 +90,12 @@ fn kept(Shelved { name, size, modified }: &Shelved, runs: &Runs, send: &Callback
         move |_: MouseEvent| Msg::Runs(Change::Forget(name.clone()))
     });
     let is_open = *name == runs.name;
-    let word = if is_open { "Is open" } else { "Open" };
+    let word = if is_open { "Open now" } else { "Open" };
     html! {
         <li key={name.clone()}>
             <b>{ name }</b>{ modified.then(|| html! { <span class="modified modified-run-tag">{ "modified Raft" }</span> }) }<small>{ format!("{} kB", size / 1_000 + 1) }</small>
             <button class="btn" disabled={is_open} aria-label={format!("{word} {name}")} onclick={open}>{ word }</button>
-            <button class="btn" aria-label={format!("Forget {name}")} onclick={forget}>{ "Forget" }</button>
+            <button class="btn" aria-label={format!("Delete {name}")} onclick={forget}>{ "Delete" }</button>
         </li>
     }
 }

@@ -9,7 +9,7 @@ use crate::ui::state::picture::{Format, VIEWS, View};
 pub fn view(send: &Callback<Msg>) -> Html {
     html! {
         <div class="pictures">
-            <p>{ "With the run's name and moment as its title. It looks the same in other programs; a PNG has two pixels for each one of the screen." }</p>
+            <p>{ "The picture is titled with the run's name and time, and looks the same in other programs. A PNG has twice the screen's resolution." }</p>
             <ul>{ for VIEWS.iter().map(|(view, name)| row(*view, name, send)) }</ul>
         </div>
     }

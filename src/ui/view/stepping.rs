@@ -14,14 +14,14 @@ pub fn view(stepping: Option<&Stepping>, send: &Callback<Msg>) -> Html {
     let lines = |lines: Lines| send.reform(move |_: MouseEvent| Msg::Lines(lines));
     let (said, all) = (stepping.said, stepping.lines.len());
     let next = stepping.next();
-    let (word, way) = if stepping.goes { ("Stop", Lines::Stop) } else { ("The rest", Lines::Rest) };
+    let (word, way) = if stepping.goes { ("Stop", Lines::Stop) } else { ("Run the rest", Lines::Rest) };
     let live = if stepping.goes { "off" } else { "polite" };
     html! {
         <div class="stepping" role="group" aria-label="Script">
             { for stepping.cases.iter().map(|(cases, place)| choice(&cases.names, *place, send)) }
             <div class="next-line">
-                <span class="fact">{ format!("{} of {} said", grouped(said as u64), grouped(all as u64)) }</span>
-                <code aria-live={live}>{ next.map_or("The end.".into(), |(number, line)| format!("line {number}: {line}")) }</code>
+                <span class="fact">{ format!("Step {} of {}", grouped(said as u64), grouped(all as u64)) }</span>
+                <code aria-live={live}>{ next.map_or("End".into(), |(number, line)| format!("line {number}: {line}")) }</code>
             </div>
             if let Some((number, why)) = &stepping.failed {
                 <span class="failed-line" role="status">{ format!("✕ line {number}: ") }{ sentence(why) }</span>

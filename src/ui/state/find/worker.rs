@@ -137,7 +137,7 @@ mod by_id {
 
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Rule, D::Error> {
         let id = String::deserialize(deserializer)?;
-        Rule::named(&id).ok_or_else(|| de::Error::custom("no rule is called that"))
+        Rule::named(&id).ok_or_else(|| de::Error::custom("unknown rule"))
     }
 }
 

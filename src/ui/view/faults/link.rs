@@ -14,7 +14,7 @@ use crate::ui::state::msg::Msg;
 const MADE: [(&str, &str, &str); 3] = [
     ("Slow", "latency=100..200ms", "Messages take 100 to 200 ms"),
     ("Lossy", "loss=50%", "Half of the messages are lost"),
-    ("Doubling", "duplicate=50%", "Half of the messages arrive twice"),
+    ("Duplicates", "duplicate=50%", "Half of the messages arrive twice"),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -37,7 +37,7 @@ pub fn LinkEditor(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let parties = parties(cluster);
     let (Some(from), Some(to)) = (parties.get(which.from), parties.get(which.to)) else {
-        return html! { <p>{ "There is one server only: it has no links." }</p> };
+        return html! { <p>{ "A single server has no links." }</p> };
     };
     let ends = Ends { from: *from, to: *to, both: which.both };
     let choose = |label: &'static str, at: usize, put: fn(&mut Which, usize)| {
@@ -65,7 +65,7 @@ pub fn LinkEditor(props: &Props) -> Html {
                 { choose("To", which.to, |which, place| which.to = place) }
             </div>
             <p class="link-state">{ state(cluster, ends) }</p>
-            { if ends.from == ends.to { html! { <p>{ "Choose two ends." }</p> } } else { deeds(cluster, ends, &props.send) } }
+            { if ends.from == ends.to { html! { <p>{ "Choose two different ends." }</p> } } else { deeds(cluster, ends, &props.send) } }
         </div>
     }
 }
@@ -115,7 +115,7 @@ fn deeds(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
             <div class="link-deeds">
                 { cut }
                 { for MADE.iter().filter_map(made) }
-                { say("As others", "Settings as all other links have", usual) }
+                { say("Reset to default", "Use the same settings as the other links", usual) }
             </div>
             <label class="link-set">{ "Set" }
                 <input type="text" placeholder="latency=50..80ms loss=5%" onchange={typed} autocomplete="off" spellcheck="false" />

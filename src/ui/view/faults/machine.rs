@@ -11,11 +11,12 @@ use crate::ui::state::msg::Msg;
 
 const CLOCKS: [&str; 5] = ["25%", "50%", "100%", "150%", "200%"];
 /// The arguments of the `disk` statement that are offered, with their labels.
-const DISKS: [(&str, &str); 7] = [
-    ("usual", "as set"),
+const DISKS: [(&str, &str); 8] = [
+    ("usual", "default"),
     ("20..50ms", "slow"),
     ("100..200ms", "very slow"),
     ("3600s", "stuck"),
+    ("blocks 500ms", "blocks server"),
     ("full", "full"),
     ("fails", "fails"),
     ("forgets", "forgets"),
@@ -70,7 +71,7 @@ pub fn clock_and_disk(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> 
 
 /// Returns the text after the server's name, such as `50%` for `clock S1 50%`.
 fn printed(statement: Statement) -> String {
-    statement.to_string().split_whitespace().nth(2).unwrap_or_default().into()
+    statement.to_string().splitn(3, ' ').nth(2).unwrap_or_default().into()
 }
 
 fn choice(line: String, values: &[(&str, &str)], now: String, send: &Callback<Msg>) -> Html {
@@ -106,7 +107,7 @@ mod tests {
         let lines = lines.chain(DISKS.iter().map(|(time, _)| format!("disk S1 {time}")));
         for line in lines.chain(JUMPS.iter().map(|(by, _)| format!("clock S1 {by}"))) {
             let Some(Msg::Say(statement)) = said(&line) else { panic!("{line}") };
-            assert_eq!(Some(printed(statement).as_str()), line.split(' ').nth(2));
+            assert_eq!(Some(printed(statement).as_str()), line.splitn(3, ' ').nth(2));
         }
     }
 }

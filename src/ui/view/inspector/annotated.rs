@@ -23,10 +23,11 @@ type Marked = UseStateHandle<Option<String>>;
 pub fn Annotated(props: &Props) -> Html {
     let marked: Marked = use_state(|| None);
     let packet = &*props.packet;
-    let what = if matches!(packet.body, Body::Request(_)) { "The same" } else { "The new server's JOIN" };
+    let what =
+        if matches!(packet.body, Body::Request(_)) { "The same command" } else { "The new server's JOIN" };
     let fixed = fixed_parts(packet).map(|parts| html! {
         <>
-            <p>{ format!("{what} in the fixed layout of a small cache: lengths in four bytes, the lowest first.") }</p>
+            <p>{ format!("{what} in the fixed-width format, where each length is four bytes, little-endian.") }</p>
             { octets(&parts, &marked) }
         </>
     });

@@ -22,7 +22,7 @@ pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
             <p class="stands">{ stands(&standing) }</p>
             <h3><span>{ "Entry" }</span></h3>
             <dl class="fields">{ for fields(cluster, server, index, entry).into_iter().map(field) }</dl>
-            <h3><span>{ "Where this very entry is" }</span></h3>
+            <h3><span>{ "Copies of this entry" }</span></h3>
             <dl class="fields">{ for copies.map(field) }</dl>
         </div>
     })
@@ -33,9 +33,9 @@ fn stands(standing: &Standing) -> String {
     let stored: Vec<String> = standing.stored.iter().map(ServerId::to_string).collect();
     let stored = if stored.is_empty() { "no voter's disk".into() } else { stored.join(" ") };
     let term = match standing.leader {
-        Some((_, term)) if term == standing.term => "own term".into(),
-        Some((leader, term)) => format!("of term {}, {leader} leads term {term}", standing.term),
-        None => "nobody leads".into(),
+        Some((_, term)) if term == standing.term => "from the leader's term".into(),
+        Some((leader, term)) => format!("from term {}, but {leader} leads term {term}", standing.term),
+        None => "no leader".into(),
     };
     format!("Stored on {stored}; {} of {} needed; {term}", standing.needed, standing.voters)
 }
@@ -59,8 +59,8 @@ fn fields(cluster: &Cluster, server: ServerId, index: Index, entry: &Entry) -> V
 /// Describes where a server stores the entry and whether it knows that it is committed.
 fn held(cluster: &Cluster, server: ServerId, index: Index, copy: Copy) -> String {
     let has = match copy {
-        Copy::Missing => return "not there".into(),
-        Copy::Other(term) => return format!("another one, of term {term}"),
+        Copy::Missing => return "missing".into(),
+        Copy::Other(term) => return format!("a different entry, from term {term}"),
         Copy::Memory => "in memory only",
         Copy::Disk => "on disk",
         Copy::Snapshot => "in its snapshot",
@@ -101,10 +101,10 @@ mod tests {
         }
         let cluster = &player.watched().cluster;
         let standing = standing(cluster, ServerId(3), Index(2)).unwrap();
-        assert_eq!(stands(&standing), "Stored on S1 S3; 3 of 5 needed; own term");
+        assert_eq!(stands(&standing), "Stored on S1 S3; 3 of 5 needed; from the leader's term");
         let held: Vec<String> =
             standing.copies.iter().map(|(id, copy)| held(cluster, *id, Index(2), *copy)).collect();
         let there = "on disk, not known to be committed";
-        assert_eq!(held, [there, "not there", there, "not there", "not there"]);
+        assert_eq!(held, [there, "missing", there, "missing", "missing"]);
     }
 }

@@ -23,9 +23,9 @@ pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
                 <h2>{ format!("{a} – {b} ") }<span>{ "link" }</span></h2>
                 { direction(cluster, a, b) }
                 { direction(cluster, b, a) }
-                <h3><span>{ "To change it, say" }</span></h3>
+                <h3><span>{ "Change this link" }</span></h3>
                 <ul class="sayings">{ for sayings(cluster, a, b).into_iter().map(|line| saying(line, send)) }</ul>
-                <p>{ "C cuts it one way, then both, then the other way, and heals it. L goes on to the next link." }</p>
+                <p>{ "Press C repeatedly to cut it one way, both ways or the other way, and to heal it. L selects the next link." }</p>
             </div>
             <div class="actions">
                 { switch(send, cut_there && cut_back, both, "both ways") }
@@ -42,7 +42,7 @@ fn direction(cluster: &Cluster, from: Party, to: Party) -> Html {
     let own = cluster.network.link_settings(from, to).is_some();
     html! {
         <>
-            <h3><span>{ format!("{from} → {to}") }</span><span>{ if own { "settings of its own" } else { "as all links" } }</span></h3>
+            <h3><span>{ format!("{from} → {to}") }</span><span>{ if own { "custom settings" } else { "default settings" } }</span></h3>
             <dl class="fields">{ for fields(cluster, from, to).into_iter().map(field) }</dl>
         </>
     }
@@ -61,7 +61,7 @@ fn fields(cluster: &Cluster, from: Party, to: Party) -> Vec<(&'static str, Strin
         ("duplicate", share(settings.duplicate)),
         ("sent", counts.sent.to_string()),
         ("lost", counts.lost.to_string()),
-        ("doubled", counts.doubled.to_string()),
+        ("duplicated", counts.doubled.to_string()),
         ("in flight", flights.count().to_string()),
     ]
 }
@@ -136,8 +136,9 @@ mod tests {
         for line in ["set timers=off fsync=0ms", "timeout S1", "duplicate m1", "cut S2 -> S1", "settle"] {
             say(&mut player, line);
         }
-        let counted =
-            |player: &Player, from, to| ["sent", "lost", "doubled"].map(|name| value(player, from, to, name));
+        let counted = |player: &Player, from, to| {
+            ["sent", "lost", "duplicated"].map(|name| value(player, from, to, name))
+        };
         assert_eq!(counted(&player, S1, S2)[2], "1");
         assert_eq!(value(&player, S2, S1, "state"), "cut");
         assert_ne!(value(&player, S2, S1, "lost"), "0");

@@ -144,7 +144,7 @@ impl Walk<'_> {
     /// Reads the flag before an optional value and returns whether the value is present.
     fn present(&mut self, name: &str) -> bool {
         let there = self.bytes.first() == Some(&1);
-        self.byte(&format!("{name}?"), if there { "there" } else { "absent" });
+        self.byte(&format!("{name}?"), if there { "present" } else { "absent" });
         there
     }
 
@@ -186,11 +186,11 @@ impl Walk<'_> {
     fn request(&mut self, command: &Command) {
         self.numbers(&["clientId", "sequenceNum"]);
         self.within("command", |walk| {
-            if walk.present("server asked alone") {
-                walk.number("server asked alone");
+            if walk.present("target server") {
+                walk.number("target server");
             }
-            let hows = ["as set", "local", "follower"];
-            walk.byte("how it is read", hows[usize::from(walk.bytes.first().copied().unwrap_or(0)).min(2)]);
+            let hows = ["default", "local", "follower"];
+            walk.byte("read mode", hows[usize::from(walk.bytes.first().copied().unwrap_or(0)).min(2)]);
             if walk.present("revision") {
                 walk.number("revision");
             }
@@ -224,8 +224,8 @@ impl Walk<'_> {
 
     fn hint(&mut self, answer: &str) {
         self.byte("answer", answer);
-        if self.present("who leads") {
-            self.number("who leads");
+        if self.present("leader hint") {
+            self.number("leader hint");
         }
     }
 
@@ -239,8 +239,8 @@ impl Walk<'_> {
             Response::Count(_) => "a number",
             Response::List(_) => "a list",
             Response::Error(_) => "an error",
-            Response::Lasts(None) => "no end",
-            Response::Lasts(_) => "how much longer",
+            Response::Lasts(None) => "no expiry",
+            Response::Lasts(_) => "time to live",
             Response::Each(_) => "several",
         };
         self.byte("response", kind);
@@ -250,7 +250,7 @@ impl Walk<'_> {
             Response::List(_) => (0..self.number("values")).for_each(|_| self.framed("value")),
             Response::Error(error) => {
                 self.byte("error", error.code.to_string());
-                self.framed("sentence");
+                self.framed("message");
             }
             Response::Lasts(Some(_)) => drop(self.number("in µs")),
             Response::Each(each) => {
@@ -271,7 +271,7 @@ impl Walk<'_> {
 
     fn news(&mut self, report: &Report) {
         self.numbers(&["watch", "after", "upto"]);
-        self.within("told", |walk| {
+        self.within("changes", |walk| {
             if walk.present("compacted") {
                 walk.number("compacted up to");
             }

@@ -21,10 +21,10 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
             <div class="inspector" key={packet.id.to_string()}>
                 <h2>{ packet.kind() }{ " " }<span>{ packet.id.to_string() }</span></h2>
                 <p>{ format!("{} → {}, {}", packet.from, packet.to, words::contents(packet)) }</p>
-                <Annotated packet={flight.packet.clone()} />
-                <h3><span>{ "Journey" }</span></h3>
+                <h3><span>{ "Timing" }</span></h3>
                 <dl class="fields">{ for journey(flight).into_iter().map(field) }</dl>
-                <p>{ "Time stands while you look. Space lets it go on, M goes to the next message." }</p>
+                <Annotated packet={flight.packet.clone()} />
+                <p>{ "Selecting a message pauses the run. Press Space to continue, or M for the next message." }</p>
             </div>
             { actions(flight, send) }
         </>
@@ -43,7 +43,7 @@ pub fn fields(packet: &Packet) -> Vec<(&'static str, String)> {
             fields.push(("answer", words::answer(&reply.answer)));
         }
         Body::Watch(request) => fields.push(("watched", request.watched.to_string())),
-        Body::News(_) => fields.push(("told", crate::words::contents(packet))),
+        Body::News(_) => fields.push(("changes", crate::words::contents(packet))),
         Body::Server(_) => {}
     }
     fields

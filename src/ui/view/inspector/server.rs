@@ -1,5 +1,7 @@
 //! Inspects a server: its persistent and volatile state, pending writes, links, store and actions.
 
+mod one_way;
+
 use yew::prelude::*;
 
 use crate::raft::log::Log;
@@ -13,6 +15,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::msg::{Deed, Msg};
 use crate::ui::state::run::deeds::is_slow;
 use crate::ui::view::faults::machine::clock_and_disk;
+use crate::ui::view::inspector::server::one_way::OneWay;
 use crate::ui::view::why;
 use crate::why::Subject;
 use crate::words;
@@ -34,7 +37,7 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
                 <h3><span>{ "Clock and disk" }</span></h3>
                 { clock_and_disk(id, machine, send) }
                 <div>{ for running.map(|host| holdings(&host.store)) }</div>
-                <p>{ if running.is_none() { "It is down. Only what is on its disk is left." } else { "" } }</p>
+                <p>{ if running.is_none() { "This server is down. Only the data on its disk is left." } else { "" } }</p>
             </div>
             { actions(cluster, id, machine, send) }
         </>
@@ -88,7 +91,7 @@ fn writes(cluster: &Cluster, machine: &Machine) -> Html {
             </>
         },
     };
-    html! { <>{ list("Writes under way", pending.collect()) }{ list("Held back until they are done", held) }</> }
+    html! { <>{ list("Disk writes in progress", pending.collect()) }{ list("Waiting for these writes", held) }</> }
 }
 
 /// Returns a summary such as `term 3, vote S1, 2 entries from 5`.
@@ -277,7 +280,7 @@ fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
     let others = cluster.machines.keys().filter(|other| **other != id);
     html! {
         <>
-            <h3><span>{ "Links, to cut and heal" }</span><span>{ "L" }</span></h3>
+            <h3><span>{ "Links" }</span></h3>
             <div class="links-of">{ for others.map(link) }</div>
         </>
     }
@@ -286,7 +289,7 @@ fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
 /// Renders the button that wipes a crashed server's disk.
 fn wipe(id: ServerId, send: &Callback<Msg>) -> Html {
     let press = send.reform(move |_: MouseEvent| Msg::Say(Statement::Wipe(id)));
-    html! { <button class="btn" title="All that it had stored is lost" onclick={press}>{ "Wipe disk" }</button> }
+    html! { <button class="btn" title="Erase everything on its disk" onclick={press}>{ "Wipe disk" }</button> }
 }
 
 /// Renders the action buttons. Unavailable ones are disabled rather than hidden, so that the others do not
@@ -304,15 +307,17 @@ fn actions(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<M
     };
     html! {
         <div class="actions nine">
-            { button(Deed::CrashOrStart, if running { "Crash" } else { "Start" }, "Its process ends, or starts from its disk (X)", true) }
-            { button(Deed::TimeOut, if leads { "Heartbeat" } else { "Time out" }, "Its timer fires now (T)", running) }
-            { button(Deed::Isolate, "Isolate", "It hears nobody, nobody hears it (I)", true) }
-            { button(Deed::PauseOrResume, if machine.paused { "Resume" } else { "Pause" }, "It stalls, or goes on", running) }
-            { button(Deed::SlowClock, if is_slow(machine) { "True clock" } else { "Slow clock" }, "Its clock runs at half the speed", true) }
-            { if running { button(Deed::Snapshot, "Snapshot", "It compacts its log", true) } else { wipe(id, send) } }
-            { button(Deed::MakeLeader, "Make leader", "The leader hands over to it", running && has_leader && !leads) }
-            { if learns { button(Deed::Promote, "Promote", "A learner becomes a voter", true) } else { button(Deed::Promote, "Demote", "A voter becomes a learner", has_leader) } }
-            { button(Deed::Remove, "Remove", "It leaves the cluster", has_leader) }
+            { button(Deed::CrashOrStart, if running { "Crash" } else { "Start" }, "Crash the server, or restart it from its disk (X)", true) }
+            { button(Deed::TimeOut, if leads { "Heartbeat" } else { "Time out" }, "Fire its timer now (T)", running) }
+            { button(Deed::PauseOrResume, if machine.paused { "Resume" } else { "Pause" }, "Freeze its process, or let it continue", running) }
+            { button(Deed::Isolate, "Isolate", "Cut it off from the other servers (I)", true) }
+            { one_way::button(cluster, id, OneWay::CannotHear, send) }
+            { one_way::button(cluster, id, OneWay::CannotSend, send) }
+            { button(Deed::SlowClock, if is_slow(machine) { "Reset clock" } else { "Slow clock" }, "Switch its clock between half and normal speed", true) }
+            { if running { button(Deed::Snapshot, "Snapshot", "Compact its log into a snapshot", true) } else { wipe(id, send) } }
+            { button(Deed::MakeLeader, "Make leader", "Transfer leadership to this server", running && has_leader && !leads) }
+            { if learns { button(Deed::Promote, "Promote", "Make this learner a voter", true) } else { button(Deed::Promote, "Demote", "Make this voter a learner", has_leader) } }
+            { button(Deed::Remove, "Remove", "Remove it from the cluster", has_leader) }
         </div>
     }
 }

@@ -13,6 +13,7 @@ pub fn view(searching: &Searching, send: &Callback<Msg>) -> Html {
     html! {
         <section class={classes!("finder", searching.latest.is_some().then_some("begun"))} aria-label="Search">
             <div class="choices">
+                <h3>{ "Limits for “Find a run that breaks it”" }</h3>
                 { choice("Servers", &SERVERS, searching.servers, on, send.reform(|n| Msg::Search(Step::Servers(n)))) }
                 { choice("Events", &EVENTS, searching.events, on, send.reform(|n| Msg::Search(Step::Events(n)))) }
                 { choice("Runs", &RUNS, searching.runs, on, send.reform(|n| Msg::Search(Step::Runs(n)))) }

@@ -86,8 +86,7 @@ const SAID: &str =
     return said.map(Number)";
 
 /// Says whether it was stopped.
-const STANDS: &str =
-    "return [...document.querySelectorAll('.stepping button')].some(one => one.textContent === 'The rest')";
+const STANDS: &str = "return [...document.querySelectorAll('.stepping button')].some(one => one.textContent === 'Run the rest')";
 
 #[test]
 fn a_hundred_thousand_statements_are_opened_while_the_page_answers() {
@@ -103,7 +102,7 @@ fn a_hundred_thousand_statements_are_opened_while_the_page_answers() {
         assert!(said < all && all == 200_000, "{said} of {all}");
         page.see("that it has stopped", async |page| page.ask::<bool>(STANDS, vec![]).await.then_some(()))
             .await;
-        page.press("The rest").await;
+        page.press("Run the rest").await;
         let far = async |page: Page| (how_far(&page).await[0] > said).then_some(());
         page.see("that it goes on", far).await;
         page.press("Close the script").await;
