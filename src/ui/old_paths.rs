@@ -264,7 +264,7 @@ pub mod history {
         pub use crate::ui::state::time::picture::parts::{
             CallBar, CallEnd, ClientRow, Flights, Hit, Picture, Row, Stretches,
         };
-        pub use crate::ui::state::time::picture::{Canvas, MOST_LINES, is_distant};
+        pub use crate::ui::state::time::picture::{Canvas, MAX_MESSAGE_LINES as MOST_LINES, is_distant};
         pub mod ruler {
             pub use crate::ui::state::time::picture::ruler::ends;
         }

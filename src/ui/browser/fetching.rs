@@ -14,7 +14,7 @@ use crate::script::decode::decode;
 /// If the request fails or the response has an error status.
 pub async fn fetch(address: &str) -> Result<Response, String> {
     let window = web_sys::window().ok_or("there is no page")?;
-    let answer = JsFuture::from(window.fetch_with_str(address)).await.map_err(no_answer)?;
+    let answer = JsFuture::from(window.fetch_with_str(address)).await.map_err(network_error)?;
     let response: Response = answer.unchecked_into();
     if response.ok() { Ok(response) } else { Err(format!("the server returned {}", response.status())) }
 }
@@ -25,11 +25,11 @@ pub async fn fetch(address: &str) -> Result<Response, String> {
 ///
 /// As for [`fetch`], or if the connection is lost.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
-    let text = fetch(address).await?.text().map_err(no_answer)?;
-    JsFuture::from(text).await.map_err(no_answer)?.as_string().ok_or_else(|| "it is not text".into())
+    let text = fetch(address).await?.text().map_err(network_error)?;
+    JsFuture::from(text).await.map_err(network_error)?.as_string().ok_or_else(|| "it is not text".into())
 }
 
-fn no_answer(_: JsValue) -> String {
+fn network_error(_: JsValue) -> String {
     "the server can't be reached".into()
 }
 

@@ -12,15 +12,15 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::{self, Format, Title, View, palette};
 
 /// The family and path of each of the page's fonts.
-const FACES: [(&str, &str); 2] =
+const FONTS: [(&str, &str); 2] =
     [("Inter", "fonts/inter.woff2"), ("JetBrains Mono", "fonts/jetbrains-mono.woff2")];
 /// PNG pixels per CSS pixel.
-const FINER: f64 = 2.0;
+const PNG_SCALE: f64 = 2.0;
 
 /// Downloads `text` as a file called `name`.
 pub fn hand_over(name: &str, text: &str) {
     if let Some(url) = url_of(text) {
-        follow(name, &url);
+        download(name, &url);
         // This fails only for an invalid URL.
         let _ = Url::revoke_object_url(&url);
     }
@@ -38,7 +38,7 @@ pub(crate) fn file_name(name: &str) -> String {
 }
 
 /// Downloads `url` as a file called `name` by clicking a temporary link.
-fn follow(name: &str, url: &str) {
+fn download(name: &str, url: &str) {
     let link = document().create_element("a").ok().and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok());
     if let Some(link) = link {
         link.set_href(url);
@@ -55,15 +55,15 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
         send.emit(Msg::Unsaved("it is not on the screen".into()));
         return;
     };
-    let title = Title::of(model, link());
+    let title = Title::of(model, run_link());
     let name = format!("{} {}", model.runs.name, view.word());
     let send = send.clone();
     spawn_local(async move {
-        let file = picture::file(&title, &drawing, palette, &faces().await);
+        let file = picture::file(&title, &drawing, palette, &font_face_rules().await);
         match format {
             Format::Svg => hand_over(&format!("{name}.svg"), &file),
-            Format::Png => match png(&file).await {
-                Ok(url) => follow(&format!("{name}.png"), &url),
+            Format::Png => match render_png(&file).await {
+                Ok(url) => download(&format!("{name}.png"), &url),
                 Err(_) => send.emit(Msg::Unsaved("the browser cannot draw it; save it as SVG".into())),
             },
         }
@@ -71,27 +71,27 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
 }
 
 /// Returns the page's URL if it has a fragment, which is where a shared run is stored.
-fn link() -> Option<String> {
+fn run_link() -> Option<String> {
     let location = web_sys::window()?.location();
     location.hash().ok().filter(|hash| hash.len() > 1)?;
     location.href().ok()
 }
 
 /// Returns CSS that embeds the fonts. A font that cannot be fetched falls back to a system font.
-async fn faces() -> String {
-    let mut faces = String::new();
-    for (family, path) in FACES {
-        if let Some(data) = fetched(path).await {
-            faces += &format!(
+async fn font_face_rules() -> String {
+    let mut rules = String::new();
+    for (family, path) in FONTS {
+        if let Some(data) = fetch_base64(path).await {
+            rules += &format!(
                 "@font-face{{font-family:\"{family}\";font-weight:100 900;src:url(data:font/woff2;base64,{data})}}"
             );
         }
     }
-    faces
+    rules
 }
 
 /// Fetches a file and encodes it as base64.
-async fn fetched(path: &str) -> Option<String> {
+async fn fetch_base64(path: &str) -> Option<String> {
     let window = web_sys::window()?;
     let response = fetching::fetch(path).await.ok()?;
     let buffer = JsFuture::from(response.array_buffer().ok()?).await.ok()?;
@@ -100,12 +100,12 @@ async fn fetched(path: &str) -> Option<String> {
 }
 
 /// Rasterizes an SVG and returns it as a data URL.
-async fn png(svg: &str) -> Result<String, JsValue> {
+async fn render_png(svg: &str) -> Result<String, JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg)));
     JsFuture::from(image.decode()).await?;
     let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
-    let (width, height) = (f64::from(image.width()) * FINER, f64::from(image.height()) * FINER);
+    let (width, height) = (f64::from(image.width()) * PNG_SCALE, f64::from(image.height()) * PNG_SCALE);
     canvas.set_width(width as u32);
     canvas.set_height(height as u32);
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;

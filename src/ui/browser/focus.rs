@@ -17,62 +17,62 @@ use crate::ui::browser::document;
 const FOCUSABLE: &str = "button:not(:disabled), a[href], input:not(:disabled), select:not(:disabled), \
                          textarea:not(:disabled), summary, [tabindex='0']";
 /// Id of the element that gets the focus if no nearby one is left.
-const LAST_RESORT: &str = "play";
+const FALLBACK_ID: &str = "play";
 
 /// The last focused element and its position in the DOM.
 #[derive(Clone)]
-struct Held {
+struct Focused {
     element: HtmlElement,
     name: String,
     /// Innermost first.
-    around: Vec<Element>,
+    ancestors: Vec<Element>,
 }
 
 #[derive(Default)]
-struct Known {
-    held: Option<Held>,
+struct FocusState {
+    focused: Option<Focused>,
     /// The element that was focused before a dialog, the command line or the note field.
-    outside: Option<Held>,
+    return_to: Option<Focused>,
     /// Whether `focusout` has fired, because the user left the element or it was removed.
-    is_left: bool,
+    lost_focus: bool,
 }
 
 /// Tracks the focus so that it can be restored.
 pub struct Keeper {
-    known: Rc<RefCell<Known>>,
+    state: Rc<RefCell<FocusState>>,
     _listeners: [EventListener; 3],
 }
 
 impl Keeper {
     /// Starts listening for focus changes.
     pub fn new() -> Keeper {
-        let known = Rc::<RefCell<Known>>::default();
+        let state = Rc::<RefCell<FocusState>>::default();
         let window = web_sys::window().expect("the page has a window");
-        let hear = |name: &'static str, deed: fn(&mut Known, &Event)| {
-            let known = known.clone();
+        let listen = |name: &'static str, handler: fn(&mut FocusState, &Event)| {
+            let state = state.clone();
             EventListener::new(&window, name, move |event| {
                 // Ignore the focus events that we cause while restoring the focus.
-                if let Ok(mut known) = known.try_borrow_mut() {
-                    deed(&mut known, event);
+                if let Ok(mut state) = state.try_borrow_mut() {
+                    handler(&mut state, event);
                 }
             })
         };
         let listeners = [
-            hear("focusin", |known, event| known.enter(event)),
-            hear("focusout", |known, _| known.is_left = true),
+            listen("focusin", |state, event| state.on_focus_in(event)),
+            listen("focusout", |state, _| state.lost_focus = true),
             // A click moves the focus on purpose, so do not restore it.
-            hear("pointerdown", |known, _| known.held = None),
+            listen("pointerdown", |state, _| state.focused = None),
         ];
-        Keeper { known, _listeners: listeners }
+        Keeper { state, _listeners: listeners }
     }
 
     /// Returns the focus from the command line or the note field to where it was before.
     pub fn leave_line(&self) {
-        let line = document().active_element().filter(is_line);
+        let line = document().active_element().filter(is_command_or_note_input);
         let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) else { return };
-        let before = self.known.borrow_mut().outside.take();
+        let before = self.state.borrow_mut().return_to.take();
         // Neither call fails for an element in the document.
-        let _ = match before.and_then(Held::itself_or_successor) {
+        let _ = match before.and_then(Focused::itself_or_successor) {
             Some(before) => before.focus(),
             None => line.blur(),
         };
@@ -84,88 +84,90 @@ impl Keeper {
         if page.active_element().is_some_and(|active| active.tag_name() != "BODY") {
             return;
         }
-        let mut known = self.known.borrow_mut();
-        let is_left = std::mem::take(&mut known.is_left);
-        let Some(held) = known.held.clone() else { return };
-        let is_gone = !held.element.is_connected() || held.element.has_attribute("disabled");
-        if is_gone || (is_left && !is_seen(&held.element)) {
-            known.held = None;
-            let outside = known.outside.take();
-            drop(known);
-            let next = held.successor().or_else(|| outside.and_then(Held::itself_or_successor));
-            let last = || page.get_element_by_id(LAST_RESORT)?.dyn_into::<HtmlElement>().ok();
+        let mut state = self.state.borrow_mut();
+        let lost_focus = std::mem::take(&mut state.lost_focus);
+        let Some(focused) = state.focused.clone() else { return };
+        let is_gone = !focused.element.is_connected() || focused.element.has_attribute("disabled");
+        if is_gone || (lost_focus && !is_visible(&focused.element)) {
+            state.focused = None;
+            let return_to = state.return_to.take();
+            drop(state);
+            let next = focused.successor().or_else(|| return_to.and_then(Focused::itself_or_successor));
+            let last = || page.get_element_by_id(FALLBACK_ID)?.dyn_into::<HtmlElement>().ok();
             // This cannot fail, because the element is focusable.
             let _ = next.or_else(last).map(|next| next.focus());
-        } else if is_left {
-            known.held = None;
+        } else if lost_focus {
+            state.focused = None;
         }
     }
 }
 
-impl Known {
-    fn enter(&mut self, event: &Event) {
+impl FocusState {
+    fn on_focus_in(&mut self, event: &Event) {
         let Some(element) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else {
             return;
         };
-        let (now, before) = (Held::new(element), self.held.take());
-        match (now.is_aside(), before) {
-            (true, Some(before)) if !before.is_aside() => self.outside = Some(before),
-            (false, _) => self.outside = None,
+        let (now, before) = (Focused::new(element), self.focused.take());
+        match (now.is_temporary(), before) {
+            (true, Some(before)) if !before.is_temporary() => self.return_to = Some(before),
+            (false, _) => self.return_to = None,
             _ => {}
         }
-        (self.held, self.is_left) = (Some(now), false);
+        (self.focused, self.lost_focus) = (Some(now), false);
     }
 }
 
-impl Held {
-    fn new(element: HtmlElement) -> Held {
-        let mut around = Vec::new();
+impl Focused {
+    fn new(element: HtmlElement) -> Focused {
+        let mut ancestors = Vec::new();
         let mut next = element.parent_element();
-        while let Some(one) = next.filter(|one| !one.class_list().contains("app") && one.tag_name() != "BODY")
+        while let Some(ancestor) =
+            next.filter(|ancestor| !ancestor.class_list().contains("app") && ancestor.tag_name() != "BODY")
         {
-            next = one.parent_element();
-            around.push(one);
+            next = ancestor.parent_element();
+            ancestors.push(ancestor);
         }
-        Held { name: name(&element), element, around }
+        Focused { name: label_of(&element), element, ancestors }
     }
 
     /// Returns whether the focus should go back afterwards, as from a dialog or the command line.
-    fn is_aside(&self) -> bool {
-        is_line(&self.element) || self.around.iter().any(|one| one.tag_name() == "DIALOG")
+    fn is_temporary(&self) -> bool {
+        is_command_or_note_input(&self.element)
+            || self.ancestors.iter().any(|ancestor| ancestor.tag_name() == "DIALOG")
     }
 
     fn itself_or_successor(self) -> Option<HtmlElement> {
-        if is_seen(&self.element) { Some(self.element) } else { self.successor() }
+        if is_visible(&self.element) { Some(self.element) } else { self.successor() }
     }
 
     /// Finds a replacement in the nearest remaining ancestor: an element with the same label, or else the
     /// first focusable one.
     fn successor(&self) -> Option<HtmlElement> {
-        let there = self.around.iter().filter(|one| one.is_connected());
-        there
-            .filter_map(|one| {
-                let all = focusable(one);
-                let same = all.iter().find(|other| name(other) == self.name);
+        let connected = self.ancestors.iter().filter(|ancestor| ancestor.is_connected());
+        connected
+            .filter_map(|ancestor| {
+                let all = focusable(ancestor);
+                let same = all.iter().find(|other| label_of(other) == self.name);
                 same.or(all.first()).cloned()
             })
             .next()
     }
 }
 
-fn is_line(element: &Element) -> bool {
+fn is_command_or_note_input(element: &Element) -> bool {
     [COMMAND, NOTE].contains(&element.id().as_str())
 }
 
 fn focusable(within: &Element) -> Vec<HtmlElement> {
     let Ok(all) = within.query_selector_all(FOCUSABLE) else { return Vec::new() };
     let all = (0..all.length()).filter_map(|place| all.item(place)?.dyn_into::<HtmlElement>().ok());
-    all.filter(is_seen).collect()
+    all.filter(is_visible).collect()
 }
 
-fn is_seen(element: &HtmlElement) -> bool {
+fn is_visible(element: &HtmlElement) -> bool {
     element.is_connected() && element.get_bounding_client_rect().width() > 0.0
 }
 
-fn name(element: &Element) -> String {
+fn label_of(element: &Element) -> String {
     element.get_attribute("aria-label").or_else(|| element.text_content()).unwrap_or_default()
 }

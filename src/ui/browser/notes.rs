@@ -19,25 +19,25 @@ pub const MARK: &str = "#notes=";
 /// The message sent when the presentation's page closes.
 pub const GONE: &str = "gone";
 /// Session storage key of the channel's name, used to reconnect after a reload.
-const KEPT: &str = "notes";
+const STORAGE_KEY: &str = "notes";
 /// Makes the browser open a separate window instead of a tab.
-const SHAPE: &str = "popup,width=760,height=860";
+const WINDOW_FEATURES: &str = "popup,width=760,height=860";
 
 /// One end of the channel.
 pub struct Line {
     channel: BroadcastChannel,
-    _hears: EventListener,
+    _listener: EventListener,
 }
 
 impl Line {
     /// Opens the channel `name`, or returns `None` if the browser has no `BroadcastChannel`.
-    pub fn open(name: &str, heard: Callback<String>) -> Option<Line> {
+    pub fn open(name: &str, on_message: Callback<String>) -> Option<Line> {
         let channel = BroadcastChannel::new(&format!("raftarium notes {name}")).ok()?;
-        let hears = EventListener::new(&channel, "message", move |event| {
+        let listener = EventListener::new(&channel, "message", move |event| {
             let event: &MessageEvent = event.unchecked_ref();
-            event.data().as_string().into_iter().for_each(|text| heard.emit(text));
+            event.data().as_string().into_iter().for_each(|text| on_message.emit(text));
         });
-        Some(Line { channel, _hears: hears })
+        Some(Line { channel, _listener: listener })
     }
 
     /// Sends a message to the other end.
@@ -56,7 +56,7 @@ impl Drop for Line {
 /// The presentation's end of the channel, which keeps the notes window up to date.
 pub struct Prompter {
     line: Line,
-    told: Option<(Rc<Learning>, bool)>,
+    last_sent: Option<(Rc<Learning>, bool)>,
 }
 
 impl Prompter {
@@ -69,39 +69,42 @@ impl Prompter {
         let window = web_sys::window().ok_or("There is no page.")?;
         let name = format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
         let refused = "The browser blocked the notes window. Allow pop-ups for this page and try again.";
-        let prompter = Prompter::on(&name, send).ok_or(refused)?;
+        let prompter = Prompter::connect(&name, send).ok_or(refused)?;
         let address = window.location().href().unwrap_or_default();
         let page = address.split('#').next().unwrap_or_default();
-        let opened =
-            window.open_with_url_and_target_and_features(&format!("{page}{MARK}{name}"), &name, SHAPE);
+        let opened = window.open_with_url_and_target_and_features(
+            &format!("{page}{MARK}{name}"),
+            &name,
+            WINDOW_FEATURES,
+        );
         opened.ok().flatten().ok_or(refused)?;
-        storage::set_here(KEPT, &name);
+        storage::set_here(STORAGE_KEY, &name);
         Ok(prompter)
     }
 
     /// Reconnects after a reload, if this tab had opened a notes window.
     pub fn again(send: &Callback<Msg>) -> Option<Prompter> {
-        let name = storage::get_here(KEPT)?;
+        let name = storage::get_here(STORAGE_KEY)?;
         // Release 0.1.0 stored the name in quotation marks.
-        Prompter::on(name.trim_matches('"'), send)
+        Prompter::connect(name.trim_matches('"'), send)
     }
 
-    fn on(name: &str, send: &Callback<Msg>) -> Option<Prompter> {
+    fn connect(name: &str, send: &Callback<Msg>) -> Option<Prompter> {
         let send = send.clone();
-        let heard = Callback::from(move |text: String| {
+        let on_message = Callback::from(move |text: String| {
             Wish::read(&text).into_iter().for_each(|wish| send.emit(Msg::Notes(wish)));
         });
-        Some(Prompter { line: Line::open(name, heard)?, told: None })
+        Some(Prompter { line: Line::open(name, on_message)?, last_sent: None })
     }
 
-    /// Sends the presentation's state if it has changed or `is_asked` is set.
-    pub fn tell(&mut self, model: &Model, is_asked: bool) {
+    /// Sends the presentation's state if it has changed or `force` is set.
+    pub fn tell(&mut self, model: &Model, force: bool) {
         let same = |(learning, playing): &(Rc<Learning>, bool)| {
             Rc::ptr_eq(learning, &model.learning) && *playing == model.playback.playing
         };
-        if is_asked || !self.told.as_ref().is_some_and(same) {
+        if force || !self.last_sent.as_ref().is_some_and(same) {
             self.line.say(&Desk::of(model).write());
-            self.told = Some((model.learning.clone(), model.playback.playing));
+            self.last_sent = Some((model.learning.clone(), model.playback.playing));
         }
     }
 

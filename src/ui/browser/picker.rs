@@ -14,11 +14,11 @@ const OPEN: &str = "showOpenFilePicker";
 pub fn is_there() -> bool {
     let Some(window) = web_sys::window() else { return false };
     let is_framed = window.top().ok().flatten().is_none_or(|top| top != window);
-    !is_framed && [SAVE, OPEN].iter().all(|name| function(&window, name).is_some())
+    !is_framed && [SAVE, OPEN].iter().all(|name| method(&window, name).is_some())
 }
 
-fn function(of: &JsValue, name: &str) -> Option<Function> {
-    Reflect::get(of, &name.into()).ok()?.dyn_into().ok()
+fn method(object: &JsValue, name: &str) -> Option<Function> {
+    Reflect::get(object, &name.into()).ok()?.dyn_into().ok()
 }
 
 /// Asks where to save `text` and writes it. Returns false if the user cancels.
@@ -27,7 +27,7 @@ fn function(of: &JsValue, name: &str) -> Option<Function> {
 ///
 /// The browser's message, if saving fails.
 pub async fn save(name: &str, text: String) -> Result<bool, String> {
-    let done = async {
+    let result = async {
         let window: JsValue = web_sys::window().into();
         let options = Object::new();
         Reflect::set(&options, &"suggestedName".into(), &name.into())?;
@@ -36,7 +36,7 @@ pub async fn save(name: &str, text: String) -> Result<bool, String> {
         call(&stream, "write", &text.into()).await?;
         call(&stream, "close", &JsValue::UNDEFINED).await
     };
-    unless_closed(done.await).map(|saved| saved.is_some())
+    ignore_cancel(result.await).map(|saved| saved.is_some())
 }
 
 /// Asks for a file to open. Returns `None` if the user cancels.
@@ -45,27 +45,28 @@ pub async fn save(name: &str, text: String) -> Result<bool, String> {
 ///
 /// The browser's message, if opening fails.
 pub async fn open() -> Result<Option<File>, String> {
-    let done = async {
+    let result = async {
         let window: JsValue = web_sys::window().into();
         let handles: Array = call(&window, OPEN, &JsValue::UNDEFINED).await?.dyn_into()?;
         call(&handles.get(0), "getFile", &JsValue::UNDEFINED).await
     };
-    Ok(unless_closed(done.await)?.and_then(|file| file.dyn_into().ok()))
+    Ok(ignore_cancel(result.await)?.and_then(|file| file.dyn_into().ok()))
 }
 
 /// Maps a cancelled dialog to `Ok(None)` and any other error to its message.
-fn unless_closed(done: Result<JsValue, JsValue>) -> Result<Option<JsValue>, String> {
-    done.map(Some).or_else(|why| {
-        let said = |name: &str| Reflect::get(&why, &name.into()).ok().and_then(|said| said.as_string());
-        if said("name").as_deref() == Some("AbortError") {
+fn ignore_cancel(result: Result<JsValue, JsValue>) -> Result<Option<JsValue>, String> {
+    result.map(Some).or_else(|error| {
+        let property =
+            |name: &str| Reflect::get(&error, &name.into()).ok().and_then(|property| property.as_string());
+        if property("name").as_deref() == Some("AbortError") {
             Ok(None)
         } else {
-            Err(said("message").unwrap_or_default())
+            Err(property("message").unwrap_or_default())
         }
     })
 }
 
-async fn call(of: &JsValue, name: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
-    let function = function(of, name).ok_or(JsValue::UNDEFINED)?;
-    JsFuture::from(Promise::from(function.call1(of, argument)?)).await
+async fn call(object: &JsValue, name: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
+    let function = method(object, name).ok_or(JsValue::UNDEFINED)?;
+    JsFuture::from(Promise::from(function.call1(object, argument)?)).await
 }

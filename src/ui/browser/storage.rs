@@ -12,10 +12,10 @@ use web_sys::Storage;
 use crate::ui::browser::may_remember;
 
 /// Key prefix of release 0.1.0.
-const OLD: &str = "raftarium.";
+const LEGACY_PREFIX: &str = "raftarium.";
 
 /// Returns this page's storage key for `name`.
-fn own(name: &str) -> String {
+fn key_for(name: &str) -> String {
     let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();
     let folder = path.rfind('/').map_or("/", |end| &path[..=end]);
     format!("raftarium:{folder}:{name}")
@@ -23,7 +23,7 @@ fn own(name: &str) -> String {
 
 fn read(storage: &Storage, name: &str) -> Option<String> {
     let item = |name: String| storage.get_item(&name).ok().flatten();
-    item(own(name)).or_else(|| item(format!("{OLD}{name}")))
+    item(key_for(name)).or_else(|| item(format!("{LEGACY_PREFIX}{name}")))
 }
 
 /// Reads an item from local storage.
@@ -38,34 +38,34 @@ pub fn get_here(name: &str) -> Option<String> {
 
 /// Writes an item to local storage. Returns false if storage is full or unavailable.
 pub fn set(name: &str, text: &str) -> bool {
-    may_remember() && LocalStorage::raw().set_item(&own(name), text).is_ok()
+    may_remember() && LocalStorage::raw().set_item(&key_for(name), text).is_ok()
 }
 
 /// Writes an item to this tab's session storage, ignoring failures.
 pub fn set_here(name: &str, text: &str) {
     if may_remember() {
-        let _ = SessionStorage::raw().set_item(&own(name), text);
+        let _ = SessionStorage::raw().set_item(&key_for(name), text);
     }
 }
 
 /// Removes an item. If release 0.1.0 has one of the same name, an empty value is stored to hide it.
 pub fn remove(name: &str) {
-    LocalStorage::delete(own(name));
+    LocalStorage::delete(key_for(name));
     if get(name).is_some() {
         set(name, "");
     }
 }
 
-/// Returns the non-empty items whose names start with `beginning`, keyed by the rest of the name.
-pub fn all(beginning: &str) -> BTreeMap<String, String> {
+/// Returns the non-empty items whose names start with `name_prefix`, keyed by the rest of the name.
+pub fn all(name_prefix: &str) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     if !may_remember() {
         return found;
     }
     let storage = LocalStorage::raw();
     let keys: Vec<String> =
-        (0..LocalStorage::length()).filter_map(|place| storage.key(place).ok().flatten()).collect();
-    for prefix in [format!("{OLD}{beginning}"), own(beginning)] {
+        (0..LocalStorage::length()).filter_map(|index| storage.key(index).ok().flatten()).collect();
+    for prefix in [format!("{LEGACY_PREFIX}{name_prefix}"), key_for(name_prefix)] {
         let named = keys.iter().filter_map(|key| Some((key, key.strip_prefix(&prefix)?)));
         found.extend(named.filter_map(|(key, name)| Some((name.to_string(), storage.get_item(key).ok()??))));
     }

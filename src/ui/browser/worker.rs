@@ -14,38 +14,38 @@ pub struct Seeker {
 }
 
 impl Seeker {
-    /// Starts a search. `told` receives each report, or `None` if the worker fails.
-    pub fn start(order: Order, told: &Callback<Option<News>>) -> Option<Seeker> {
-        let read = told.reform(|said: Option<String>| said.as_deref().and_then(News::read));
-        Seeker::ask(order.to_string(), &read)
+    /// Starts a search. `on_report` receives each report, or `None` if the worker fails.
+    pub fn start(order: Order, on_report: &Callback<Option<News>>) -> Option<Seeker> {
+        let read = on_report.reform(|text: Option<String>| text.as_deref().and_then(News::read));
+        Seeker::spawn(order.to_string(), &read)
     }
 
     /// Starts checking draft lessons. `texts` is the JSON `[{path: text}, {path: text}]`: the draft's files,
     /// then the course files it falls back on.
-    pub fn judge(texts: &str, told: &Callback<Option<String>>) -> Option<Seeker> {
-        Seeker::ask(format!("{DRAFTS}{texts}"), told)
+    pub fn judge(texts: &str, on_report: &Callback<Option<String>>) -> Option<Seeker> {
+        Seeker::spawn(format!("{DRAFTS}{texts}"), on_report)
     }
 
-    fn ask(order: String, told: &Callback<Option<String>>) -> Option<Seeker> {
-        let worker = worker().ok()?;
-        let hears = {
-            let (worker, told) = (worker.clone(), told.clone());
+    fn spawn(order: String, on_report: &Callback<Option<String>>) -> Option<Seeker> {
+        let worker = create_worker().ok()?;
+        let on_message = {
+            let (worker, on_report) = (worker.clone(), on_report.clone());
             EventListener::new(&worker.clone(), "message", move |event| {
                 let event: &MessageEvent = event.unchecked_ref();
-                let said = event.data().as_string();
-                match said.as_deref().and_then(News::read) {
+                let text = event.data().as_string();
+                match text.as_deref().and_then(News::read) {
                     // A request posted before the worker is ready would be lost.
                     Some(News::Ready) if worker.post_message(&order.as_str().into()).is_ok() => {}
-                    Some(News::Ready) => told.emit(None),
-                    _ => told.emit(said.filter(|said| said != FAILED)),
+                    Some(News::Ready) => on_report.emit(None),
+                    _ => on_report.emit(text.filter(|text| text != FAILED)),
                 }
             })
         };
-        let fails = {
-            let told = told.clone();
-            EventListener::new(&worker, "error", move |_| told.emit(None))
+        let on_error = {
+            let on_report = on_report.clone();
+            EventListener::new(&worker, "error", move |_| on_report.emit(None))
         };
-        Some(Seeker { worker, _listeners: [hears, fails] })
+        Some(Seeker { worker, _listeners: [on_message, on_error] })
     }
 }
 
@@ -57,7 +57,7 @@ impl Drop for Seeker {
 
 /// Creates a worker from the page's own JavaScript and WebAssembly. The build writes their file names into
 /// the boot script's attributes.
-fn worker() -> Result<Worker, JsValue> {
+fn create_worker() -> Result<Worker, JsValue> {
     let page = web_sys::window().and_then(|window| window.document()).ok_or("no page")?;
     let boot = page.query_selector("script[data-wasm]")?.ok_or("no boot script")?;
     let base = page.base_uri()?.ok_or("no address")?;

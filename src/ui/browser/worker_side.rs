@@ -9,36 +9,36 @@ use crate::lesson::json;
 use crate::ui::state::find::worker::{DRAFTS, News, Order};
 
 /// Minimum time between progress reports, in milliseconds.
-const BETWEEN_NEWS: f64 = 100.0;
+const REPORT_INTERVAL: f64 = 100.0;
 
 /// Installs the request handler and reports that the worker is ready.
 pub fn serve() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let answers = scope.clone();
-    let tell = {
+    let report = {
         let scope = scope.clone();
         // This cannot fail, because strings can always be cloned.
         move |news: News| drop(scope.post_message(&news.to_string().into()))
     };
-    let ready = tell.clone();
-    let hear = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-        let said = event.data().as_string().unwrap_or_default();
-        match (said.strip_prefix(DRAFTS), Order::read(&said)) {
+    let ready = report.clone();
+    let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+        let request = event.data().as_string().unwrap_or_default();
+        match (request.strip_prefix(DRAFTS), Order::read(&request)) {
             (Some(texts), _) => drop(answers.post_message(&json::preview(texts).into())),
-            (None, Some(order)) => order.carry_out(pacer(), &tell),
+            (None, Some(order)) => order.carry_out(report_throttle(), &report),
             (None, None) => {}
         }
     });
-    scope.set_onmessage(Some(hear.as_ref().unchecked_ref()));
+    scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
     // The handler must live as long as the worker.
-    hear.forget();
+    on_message.forget();
     ready(News::Ready);
 }
 
-fn pacer() -> impl FnMut() -> bool {
+fn report_throttle() -> impl FnMut() -> bool {
     let mut last = Date::now();
     move || {
-        let due = Date::now() - last >= BETWEEN_NEWS;
+        let due = Date::now() - last >= REPORT_INTERVAL;
         if due {
             last = Date::now();
         }

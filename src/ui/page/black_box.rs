@@ -18,7 +18,7 @@ use crate::ui::state::run::kept;
 
 /// The last known state of the run.
 #[derive(Clone, Debug, Default)]
-struct Last {
+struct Backup {
     name: String,
     recording: Recording,
     branches: Branches,
@@ -28,8 +28,8 @@ struct Last {
 }
 
 thread_local! {
-    static LAST: RefCell<Last> = RefCell::default();
-    static BROKEN: Cell<bool> = const { Cell::new(false) };
+    static BACKUP: RefCell<Backup> = RefCell::default();
+    static HAS_PANICKED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Installs the panic hook. It is set through Yew, which would otherwise replace it with its own.
@@ -37,15 +37,15 @@ pub fn watch() {
     yew::set_custom_panic_hook(Box::new(|info| {
         console_error_panic_hook::hook(info);
         // Later input may panic again. Show only the first panic.
-        if !BROKEN.replace(true) {
-            show(info);
+        if !HAS_PANICKED.replace(true) {
+            show_panic_screen(info);
         }
     }));
 }
 
 /// Updates the backup from the model.
 pub fn note(model: &Model) {
-    LAST.with_borrow_mut(|last| {
+    BACKUP.with_borrow_mut(|last| {
         (last.end, last.now, last.speed) = (model.latest, model.moment(), model.playback.stop);
         let recording = model.player.recording();
         if last.name != model.runs.name || !is_same(&last.recording, recording) {
@@ -66,14 +66,14 @@ fn is_same(one: &Recording, other: &Recording) -> bool {
 
 /// Returns the name and text of the backed-up run.
 pub fn last_run() -> (String, String) {
-    LAST.with_borrow(|last| {
+    BACKUP.with_borrow(|last| {
         let text = kept::text(&last.recording, &last.branches, last.end, last.now, last.speed);
         (last.name.clone(), text)
     })
 }
 
 /// Shows the error screen. Each step is attempted even if an earlier one fails.
-fn show(info: &PanicHookInfo) {
+fn show_panic_screen(info: &PanicHookInfo) {
     let Some(page) = web_sys::window().and_then(|window| window.document()) else { return };
     let set = |id: &str, name: &str, value: &str| {
         page.get_element_by_id(id).map(|element| element.set_attribute(name, value))
@@ -85,7 +85,7 @@ fn show(info: &PanicHookInfo) {
     }
     // With this attribute set, the boot script stops passing input to the app.
     page.document_element().map(|root| root.set_attribute("data-broken", ""));
-    fill(&page, "broken-why", &info.to_string());
+    set_text(&page, "broken-why", &info.to_string());
     let (name, text) = last_run();
     if let Some(url) = files::url_of(&text) {
         set("broken-run", "href", &url);
@@ -93,7 +93,7 @@ fn show(info: &PanicHookInfo) {
     }
 }
 
-fn fill(page: &Document, id: &str, text: &str) {
+fn set_text(page: &Document, id: &str, text: &str) {
     let element: Option<Element> = page.get_element_by_id(id);
     if let Some(element) = element {
         element.set_text_content(Some(text));
@@ -109,7 +109,7 @@ mod tests {
     use crate::ui::state::update::update;
 
     #[test]
-    fn the_run_is_offered_as_it_was() {
+    fn backup_matches_the_current_run() {
         let mut model = Model::new(Remembered::default());
         let kept = |model: &Model| {
             note(model);

@@ -17,7 +17,7 @@ use crate::ui::view::history::{Shared, still};
 /// Renders the dialog's content.
 pub fn view(beside: Option<&Beside>, send: &Callback<Msg>) -> Html {
     let Some(beside) = beside else { return html! {} };
-    let wish = |wish: Wish| send.reform(move |_: MouseEvent| Msg::Beside(wish.clone()));
+    let on_click = |on_click: Wish| send.reform(move |_: MouseEvent| Msg::Beside(on_click.clone()));
     let seek = send.reform(|event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         Msg::Beside(Wish::Seek(Time(slider.value_as_number() as u64 * 1_000)))
@@ -28,12 +28,12 @@ pub fn view(beside: Option<&Beside>, send: &Callback<Msg>) -> Html {
         <div class="beside">
             <p role="status">{ beside.comparison.sentence([left, right]) }</p>
             <div class="both">
-                { run(beside, 0) }
-                { run(beside, 1) }
+                { run_history(beside, 0) }
+                { run_history(beside, 1) }
                 <div class="row">
-                    <button class="btn" onclick={wish(Wish::Step(Direction::Back))}>{ "Previous event" }</button>
-                    <button class="btn" onclick={wish(Wish::Step(Direction::Onward))}>{ "Next event" }</button>
-                    <button class="btn" disabled={!differs} onclick={wish(Wish::First)}>{ "First difference" }</button>
+                    <button class="btn" onclick={on_click(Wish::Step(Direction::Back))}>{ "Previous event" }</button>
+                    <button class="btn" onclick={on_click(Wish::Step(Direction::Onward))}>{ "Next event" }</button>
+                    <button class="btn" disabled={!differs} onclick={on_click(Wish::First)}>{ "First difference" }</button>
                     <output class="clock">{ clock::seconds(beside.at) }</output>
                     <input type="range" aria-label="Moment of both runs" min="0" max={(beside.end.0 / 1_000).to_string()}
                         value={(beside.at.0 / 1_000).to_string()} aria-valuetext={clock::seconds(beside.at)} oninput={seek} />
@@ -45,21 +45,21 @@ pub fn view(beside: Option<&Beside>, send: &Callback<Msg>) -> Html {
 }
 
 /// Renders one run's history at a fixed scale. A narrow screen crops it around the playhead.
-fn run(beside: &Beside, place: usize) -> Html {
-    let picture = &beside.pictures[place];
-    let name = &beside.names[place];
+fn run_history(beside: &Beside, index: usize) -> Html {
+    let picture = &beside.pictures[index];
+    let name = &beside.names[index];
     let now = BOX.0 / 2.0;
     let (names, lanes) = (format!("0 0 34 {}", BOX.1), format!("0 0 {} {}", BOX.0, BOX.1));
     html! {
-        <figure key={place}>
+        <figure key={index}>
             <figcaption>
                 <b>{ name }</b>{ " " }
-                { for beside.modified[place].iter().map(|mark| html! { <span class="modified">{ mark }</span> }) }
-                { " " }{ &beside.told[place] }
+                { for beside.modified[index].iter().map(|mark| html! { <span class="modified">{ mark }</span> }) }
+                { " " }{ &beside.told[index] }
             </figcaption>
             <div class="beside-lanes">
                 <svg class="beside-names" viewBox={names} aria-hidden="true">{ lane_names(picture) }</svg>
-                <svg class="history" viewBox={lanes} preserveAspectRatio="xMidYMid slice" role="img" aria-label={format!("{name}: {}", beside.told[place])}>
+                <svg class="history" viewBox={lanes} preserveAspectRatio="xMidYMid slice" role="img" aria-label={format!("{name}: {}", beside.told[index])}>
                     { still(&Shared(Rc::clone(picture))) }
                     <line class="playhead" x1={now.to_string()} x2={now.to_string()} y1="0" y2={picture.floor.to_string()} />
                 </svg>

@@ -21,13 +21,13 @@ pub fn view(branches: &Branches, send: &Callback<Msg>) -> Html {
             if branches.all.len() < 2 {
                 <p>{ "No other branches yet. Go back in time and change something: the original future is kept here as a branch." }</p>
             }
-            <ul>{ for branches.tree().into_iter().map(|(depth, branch)| one(depth, branch, branches, send)) }</ul>
-            { other_setup(send) }
+            <ul>{ for branches.tree().into_iter().map(|(depth, branch)| branch_row(depth, branch, branches, send)) }</ul>
+            { compare_with_field(send) }
         </div>
     }
 }
 
-fn one(depth: usize, branch: &Branch, branches: &Branches, send: &Callback<Msg>) -> Html {
+fn branch_row(depth: usize, branch: &Branch, branches: &Branches, send: &Callback<Msg>) -> Html {
     let (id, is_open) = (branch.id, branch.id == branches.open);
     let fork = |fork: Fork| send.reform(move |_: MouseEvent| Msg::Fork(fork.clone()));
     let rename = send.reform(move |event: Event| {
@@ -50,7 +50,7 @@ fn one(depth: usize, branch: &Branch, branches: &Branches, send: &Callback<Msg>)
 }
 
 /// Renders the field that compares the run with a copy that has one setting or rule changed.
-fn other_setup(send: &Callback<Msg>) -> Html {
+fn compare_with_field(send: &Callback<Msg>) -> Html {
     let compare = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         Msg::Beside(Wish::With(field.value()))

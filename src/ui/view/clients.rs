@@ -21,10 +21,10 @@ use crate::ui::state::run::runs::Change;
 use crate::ui::view::reads::SideBySide;
 
 /// Maximum number of finished operations listed per client.
-const ANSWERED: usize = 20;
+const MAX_LISTED_OPERATIONS: usize = 20;
 
 /// Maximum number of watch events listed per client.
-const HEARD: usize = 12;
+const MAX_LISTED_WATCH_EVENTS: usize = 12;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -49,8 +49,8 @@ pub fn Clients(props: &Props) -> Html {
         let select = props.send.reform(move |_: MouseEvent| Msg::Select(Some(select)));
         html! {
             <section key={client.id.to_string()}>
-                <h3 class="client-head"><button class="btn small" onclick={select}>{ client.id.to_string() }</button><span>{ believes(client) }</span></h3>
-                { heard(client) }
+                <h3 class="client-head"><button class="btn small" onclick={select}>{ client.id.to_string() }</button><span>{ client_status(client) }</span></h3>
+                { watch_summary(client) }
                 { operations(client, &fates, &trails) }
             </section>
         }
@@ -67,7 +67,7 @@ pub fn Clients(props: &Props) -> Html {
     }
 }
 
-fn believes(client: &Client) -> String {
+fn client_status(client: &Client) -> String {
     let waiting = match client.waiting.len() {
         0 => String::new(),
         waiting => format!(", {waiting} more queued"),
@@ -76,9 +76,9 @@ fn believes(client: &Client) -> String {
 }
 
 /// Renders the keys that a client watches and its latest watch events, oldest first.
-fn heard(client: &Client) -> Html {
+fn watch_summary(client: &Client) -> Html {
     let watched: Vec<String> = client.watches.iter().map(|watch| watch.watched.to_string()).collect();
-    let before = client.heard.len().saturating_sub(HEARD);
+    let before = client.heard.len().saturating_sub(MAX_LISTED_WATCH_EVENTS);
     let heard = client.heard.from(before).map(|heard| match &**heard {
         Heard::Change(told) => format!("{told} (revision {})", told.revision),
         Heard::Missed { upto } => format!("missed compacted changes up to revision {upto}"),
@@ -99,10 +99,11 @@ fn heard(client: &Client) -> Html {
 
 /// Renders a client's operations, newest first.
 fn operations(client: &Client, fates: &Fates, trails: &Trails) -> Html {
-    let calls = client.open.iter().chain(client.closed.iter().rev().map(Arc::as_ref).take(ANSWERED));
+    let calls =
+        client.open.iter().chain(client.closed.iter().rev().map(Arc::as_ref).take(MAX_LISTED_OPERATIONS));
     let operation = |call: &Call| {
         let (answer, more) = answer::told(call, None);
-        let found = became(client, call, fates, trails);
+        let found = describe_outcome(client, call, fates, trails);
         let alarm = found.as_ref().is_some_and(|(_, alarm)| *alarm);
         let again =
             if call.attempts > 1 { format!(" · asked {} times", call.attempts) } else { String::new() };
@@ -118,7 +119,7 @@ fn operations(client: &Client, fates: &Fates, trails: &Trails) -> Html {
 }
 
 /// Describes what really happened to an operation. The flag is true if that contradicts the client's answer.
-fn became(client: &Client, call: &Call, fates: &Fates, trails: &Trails) -> Option<(String, bool)> {
+fn describe_outcome(client: &Client, call: &Call, fates: &Fates, trails: &Trails) -> Option<(String, bool)> {
     let operation = (client.id, call.sequence);
     if call.operation.command.reads_only() {
         let behind = trails.behind(operation).filter(|behind| *behind > 0)?;
@@ -148,27 +149,27 @@ fn became(client: &Client, call: &Call, fates: &Fates, trails: &Trails) -> Optio
 /// operations.
 pub fn inspected(client: &Client, moment: &Moment, trails: &Shared, send: &Callback<Msg>) -> Html {
     let (fates, trails) = (Fates::of(&moment.cluster), trails.0.borrow());
-    let patience = client.deadline.map_or("–".into(), |deadline| clock::seconds(deadline.at));
-    let under_way = client.open.as_ref().map_or("none".into(), |call| call.operation.to_string());
+    let timeout = client.deadline.map_or("–".into(), |deadline| clock::seconds(deadline.at));
+    let open_call = client.open.as_ref().map_or("none".into(), |call| call.operation.to_string());
     let tries = client.open.as_ref().map_or("–".into(), |call| match call.attempts {
         1 => format!("{}, once", call.asked),
         n => format!("{}, attempt {n}", call.asked),
     });
     let unknown = client.closed.iter().filter(|call| call.is_unknown()).count();
     let fields = [
-        ("open call", under_way),
+        ("open call", open_call),
         ("asks", tries),
         ("session", session(client, moment)),
         ("ended", format!("{}, {unknown} unknown", client.closed.len())),
         ("presumed leader", client.believes.to_string()),
-        ("times out at", patience),
+        ("times out at", timeout),
         ("queued", client.waiting.len().to_string()),
     ];
     let field =
         |(name, value): (&'static str, String)| html! { <><dt key={name}>{ name }</dt><dd>{ value }</dd></> };
-    let say = |word: &'static str, line: String| {
+    let button = |label: &'static str, line: String| {
         let press = send.reform(move |_: MouseEvent| Msg::Try(line.clone()));
-        html! { <button class="btn" onclick={press}>{ word }</button> }
+        html! { <button class="btn" onclick={press}>{ label }</button> }
     };
     let id = client.id;
     let steps = client.latest().map_or(&[][..], |call| trails.of((id, call.sequence)));
@@ -178,16 +179,16 @@ pub fn inspected(client: &Client, moment: &Moment, trails: &Shared, send: &Callb
                 <h2>{ id.to_string() }{ " " }<span>{ "client" }</span></h2>
                 <dl class="fields">{ for fields.into_iter().map(field) }</dl>
                 <h3><span>{ "Steps of its latest operation" }</span></h3>
-                <ol class="trail">{ for steps.iter().map(|step| walked(step, send)) }</ol>
-                { heard(client) }
+                <ol class="trail">{ for steps.iter().map(|step| step_row(step, send)) }</ol>
+                { watch_summary(client) }
                 <h3><span>{ "Operations and their outcomes" }</span></h3>
                 { operations(client, &fates, &trails) }
             </div>
             <div class="actions">
-                { say("SET x", format!("{id}: SET x {}", client.closed.len() + client.waiting.len() + 1)) }
-                { say("GET x", format!("{id}: GET x")) }
-                { say("INCR n", format!("{id}: INCR n")) }
-                { if client.deadline.is_some() { say("Stop waiting", format!("timeout {id}")) } else { html! {} } }
+                { button("SET x", format!("{id}: SET x {}", client.closed.len() + client.waiting.len() + 1)) }
+                { button("GET x", format!("{id}: GET x")) }
+                { button("INCR n", format!("{id}: INCR n")) }
+                { if client.deadline.is_some() { button("Stop waiting", format!("timeout {id}")) } else { html! {} } }
             </div>
         </>
     }
@@ -204,7 +205,7 @@ fn session(client: &Client, moment: &Moment) -> String {
     }
 }
 
-fn walked(step: &trail::Step, send: &Callback<Msg>) -> Html {
+fn step_row(step: &trail::Step, send: &Callback<Msg>) -> Html {
     let at = step.at;
     let go = send.reform(move |_: MouseEvent| Msg::Seek(at));
     let what = match &step.what {

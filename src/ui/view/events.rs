@@ -40,20 +40,20 @@ pub fn Events(props: &Props) -> Html {
     let after = found.saturating_sub(before + rows.len());
     let here = rows.iter().find(|row| row.place == Place::Here).map(|row| row.event);
     let ends = [rows.first(), rows.last()].map(|row| row.map(|row| row.event));
-    let scroll = use_in_sight(here, ends);
+    let scroll = use_scroll_to_current(here, ends);
     let browse = |browse: Browse| props.send.reform(move |_: MouseEvent| Msg::List(browse.clone()));
     html! {
         <div class="events">
             <div class="above-the-note">
                 { filters(props) }
-                <p class="found" role="status">{ counted(*found, *within, *farther) }</p>
+                <p class="found" role="status">{ describe_count(*found, *within, *farther) }</p>
                 <div class="event-scroll" ref={scroll}>
                     <button class="btn small" disabled={*before == 0} onclick={browse(Browse::Earlier)}>{ format!("{before} earlier") }</button>
-                    <ol class="event-list">{ for rows.iter().map(|row| listed(row, &props.send)) }</ol>
+                    <ol class="event-list">{ for rows.iter().map(|row| event_row(row, &props.send)) }</ol>
                     <button class="btn small" disabled={after == 0} onclick={browse(Browse::Later)}>{ format!("{after} later") }</button>
                 </div>
             </div>
-            { note(&props.send) }
+            { note_form(&props.send) }
         </div>
     }
 }
@@ -61,7 +61,7 @@ pub fn Events(props: &Props) -> Html {
 /// Scrolls the current event's row into view when it changes. Otherwise it keeps the visible rows in place
 /// while rows are added or removed at either end.
 #[hook]
-fn use_in_sight(here: Option<EventId>, ends: [Option<EventId>; 2]) -> NodeRef {
+fn use_scroll_to_current(here: Option<EventId>, ends: [Option<EventId>; 2]) -> NodeRef {
     let node = use_node_ref();
     let scroll = node.clone();
     let before = use_mut_ref(|| (None, Vec::new()));
@@ -70,9 +70,9 @@ fn use_in_sight(here: Option<EventId>, ends: [Option<EventId>; 2]) -> NodeRef {
         let find = |what: &str| element.query_selector(what).ok()??.dyn_into::<HtmlElement>().ok();
         let top = |event: &EventId| Some(find(&format!("[data-event='{}']", event.0))?.offset_top());
         let tops = ends.iter().flatten().filter_map(|event| Some((*event, top(event)?))).collect();
-        let (was_here, were) = before.replace((*here, tops));
+        let (was_here, old_tops) = before.replace((*here, tops));
         if was_here == *here {
-            let moved = were.iter().find_map(|(event, was)| Some(top(event)? - was));
+            let moved = old_tops.iter().find_map(|(event, old_top)| Some(top(event)? - old_top));
             return element.set_scroll_top(element.scroll_top() + moved.unwrap_or_default());
         }
         // The playhead is before the first row, so scroll to the top.
@@ -86,7 +86,7 @@ fn use_in_sight(here: Option<EventId>, ends: [Option<EventId>; 2]) -> NodeRef {
 }
 
 /// Describes the number of matches and, for a long run, the time range searched so far.
-fn counted(found: usize, within: (Option<Time>, Option<Time>), farther: Farther) -> String {
+fn describe_count(found: usize, within: (Option<Time>, Option<Time>), farther: Farther) -> String {
     let found = match found {
         0 if farther != Farther::Enough => "None yet".into(),
         0 => "No matching events".into(),
@@ -107,7 +107,7 @@ fn counted(found: usize, within: (Option<Time>, Option<Time>), farther: Farther)
     format!("{found}{within}{farther}")
 }
 
-fn listed(row: &ListedRow, send: &Callback<Msg>) -> Html {
+fn event_row(row: &ListedRow, send: &Callback<Msg>) -> Html {
     let event = row.event;
     let choose = send.reform(move |_: MouseEvent| Msg::List(Browse::Choose(event)));
     let class = classes!(
@@ -120,32 +120,32 @@ fn listed(row: &ListedRow, send: &Callback<Msg>) -> Html {
     html! {
         <li key={event.0} {class} data-event={event.0.to_string()}>
             <button onclick={choose} aria-current={here}><time>{ clock::seconds(row.at) }</time><span>{ &row.text }</span></button>
-            { for row.is_note.then(|| forget(row, send)) }
+            { for row.is_note.then(|| delete_note_button(row, send)) }
         </li>
     }
 }
 
-fn forget(row: &ListedRow, send: &Callback<Msg>) -> Html {
+fn delete_note_button(row: &ListedRow, send: &Callback<Msg>) -> Html {
     let event = row.event;
     let forget = send.reform(move |_: MouseEvent| Msg::List(Browse::Forget(event)));
     html! { <button class="forget" aria-label={format!("Delete this note: {}", row.text)} title="Delete this note" onclick={forget}>{ icons::close() }</button> }
 }
 
 /// Returns a callback that writes a control's value into the filter.
-fn change(
+fn on_filter_change(
     props: &Props,
     value: impl Fn(&Event) -> String + 'static,
-    put: fn(&mut Filter, &str),
+    apply: fn(&mut Filter, &str),
 ) -> Callback<Event> {
     let filter = props.listing.filter.clone();
     props.send.reform(move |event: Event| {
         let mut filter = filter.clone();
-        put(&mut filter, &value(&event));
+        apply(&mut filter, &value(&event));
         Msg::List(Browse::Filter(filter))
     })
 }
 
-fn chosen(event: &Event) -> String {
+fn selected_value(event: &Event) -> String {
     event.target_unchecked_into::<HtmlSelectElement>().value()
 }
 
@@ -175,15 +175,15 @@ fn filters(props: &Props) -> Html {
     html! {
         <div class="filters" role="search" aria-label="Events">
             <input type="search" aria-label="Words in an event" placeholder="Search what happened" value={filter.text.clone()} oninput={search} autocomplete="off" spellcheck="false" />
-            { select("Kind", "all kinds", &kinds, kind, change(props, chosen, |filter, value| {
+            { select("Kind", "all kinds", &kinds, kind, on_filter_change(props, selected_value, |filter, value| {
                 filter.kind = Kind::ALL.iter().find(|(_, name)| *name == value).map(|(kind, _)| *kind);
             })) }
-            { select("Server", "all servers", &servers, filter.server.map(|id| id.to_string()), change(props, chosen, |filter, value| {
+            { select("Server", "all servers", &servers, filter.server.map(|id| id.to_string()), on_filter_change(props, selected_value, |filter, value| {
                 filter.server = value.strip_prefix('S').and_then(|id| id.parse().ok()).map(ServerId);
             })) }
             <input type="number" aria-label="Term" placeholder="all terms" min="0" class={classes!(filter.term.is_some().then_some("set"))}
                 value={filter.term.map(|term| term.to_string())} oninput={term} />
-            { select("Rule", "all rules", &rules, filter.rule.map(|rule| rule.id().to_string()), change(props, chosen, |filter, value| {
+            { select("Rule", "all rules", &rules, filter.rule.map(|rule| rule.id().to_string()), on_filter_change(props, selected_value, |filter, value| {
                 filter.rule = Rule::named(value);
             })) }
         </div>
@@ -193,7 +193,7 @@ fn filters(props: &Props) -> Html {
 /// Renders a filter's drop-down list. Its first option matches everything.
 fn select(
     name: &'static str,
-    open: &'static str,
+    any_label: &'static str,
     choices: &[String],
     now: Option<String>,
     onchange: Callback<Event>,
@@ -204,14 +204,14 @@ fn select(
     };
     html! {
         <select aria-label={name} class={classes!(now.is_some().then_some("set"))} {onchange}>
-            <option key="all" value="" selected={now.is_none()}>{ open }</option>
+            <option key="all" value="" selected={now.is_none()}>{ any_label }</option>
             { for choices.iter().map(choice) }
         </select>
     }
 }
 
 /// Renders the form that adds a note at the current time. Notes are saved with the run.
-fn note(send: &Callback<Msg>) -> Html {
+fn note_form(send: &Callback<Msg>) -> Html {
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         let field = web_sys::window().and_then(|w| w.document()).and_then(|d| d.get_element_by_id(NOTE));

@@ -13,7 +13,7 @@ use crate::ui::state::picture::chart::{self, Chart, HEIGHT, WIDTH};
 use crate::ui::state::screen::Dialog;
 use crate::words::span;
 
-const ROWS: usize = 24;
+const MAX_TABLE_ROWS: usize = 24;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -38,7 +38,7 @@ pub fn Figures(props: &Props) -> Html {
                 <button class="btn" onclick={send(Msg::Show(Dialog::Picture))}>{ "Save picture…" }</button>
                 <button class="btn" aria-expanded={table_is_open.to_string()} onclick={toggle}>{ "Table" }</button>
             </div>
-            { if *table_is_open { table(&figures.coarser(ROWS)) } else { charts(figures) } }
+            { if *table_is_open { table(&figures.coarser(MAX_TABLE_ROWS)) } else { charts(figures) } }
         </div>
     }
 }
@@ -46,13 +46,13 @@ pub fn Figures(props: &Props) -> Html {
 fn charts(figures: &Measured) -> Html {
     html! {
         <div key="charts">
-            { for chart::all(figures).iter().map(drawn) }
+            { for chart::all(figures).iter().map(chart_figure) }
             <p class="axis"><span>{ clock::seconds(Time(0)) }</span><span>{ format!("{} per point", span(figures.width())) }</span><span>{ clock::seconds(figures.until()) }</span></p>
         </div>
     }
 }
 
-fn drawn(chart: &Chart) -> Html {
+fn chart_figure(chart: &Chart) -> Html {
     let mark = |(place, mark): (usize, &chart::Mark)| html! { <path key={place} class={mark.class.clone()} d={mark.d.clone()} /> };
     html! {
         <figure class="chart" key={chart.name} data-figure={chart.name}>

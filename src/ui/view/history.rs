@@ -2,10 +2,10 @@
 //! it shows the known future and the next election timeouts.
 
 pub mod cuts;
-pub(crate) mod drawn;
-pub(crate) mod hand;
+pub(crate) mod layers;
 pub mod linked;
 pub mod overview;
+pub(crate) mod pointer;
 pub mod upright;
 
 use std::cell::Cell;
@@ -28,14 +28,16 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::telling::Told;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::picture::ruler;
-use crate::ui::view::history::drawn::{Ahead, Names, Past, Ruler};
-use crate::ui::view::history::hand::{Pressed, drag, grab, let_go, pinch, zoom};
+use crate::ui::view::history::layers::{Ahead, LaneLabels, Past, Ruler};
 use crate::ui::view::history::linked::Linked;
+use crate::ui::view::history::pointer::{
+    Pressed, on_pointer_down, on_pointer_move, on_pointer_up, on_touch_move, on_wheel,
+};
 
 /// How far the ruler's labels may extend beyond the lanes, in pixels.
-const RULER: f64 = 40.0;
+const RULER_OVERHANG: f64 = 40.0;
 /// Width of the hint about election timeouts, in characters.
-const HINT: f64 = 22.0;
+const HINT_WIDTH: f64 = 22.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -92,8 +94,8 @@ pub fn History(props: &Props) -> Html {
     let strips = [&past, &ahead, &ruler].map(Strip::clone);
     let (line, drawn) = (head.clone(), picture.clone());
     let (marks, glide) = (use_mut_ref(Marks::default), use_memo((), |()| Cell::new(None::<Glide>)));
-    let otherwise = At { now: props.now, seen: props.seen, ..At::default() };
-    use_motion(otherwise, move || {
+    let initial = At { now: props.now, seen: props.seen, ..At::default() };
+    use_motion(initial, move || {
         let strips = strips.map(|strip| strip.marks());
         marks.borrow_mut().follow(line.cast().into_iter(), "transform");
         move |at: &At| {
@@ -103,43 +105,44 @@ pub fn History(props: &Props) -> Html {
             past.iter()
                 .for_each(|strip| strip.place((left, right), at.seen, on, |seen| seen.playhead - width));
             ahead.iter().for_each(|strip| strip.place((left, right), at.seen, on, |seen| seen.playhead));
-            let ends = ruler::ends(&drawn.0, (left - RULER, right + RULER), at.seen.whole().shift);
+            let ends =
+                ruler::ends(&drawn.0, (left - RULER_OVERHANG, right + RULER_OVERHANG), at.seen.whole().shift);
             words.iter().for_each(|strip| strip.place(ends, at.seen, on, |_| 0.0));
             marks.borrow().slide(at.seen, on, |seen| seen.playhead);
         }
     });
-    let has_room = playhead < right - HINT * picture.0.letter;
-    let is_due = has_room && props.away.is_none() && picture.0.rows.iter().any(|row| row.due.is_some());
-    let over = linked::view(&props.linked);
-    let (stuck, moved) = cuts::brackets(&picture.0, shift - left, playhead - left);
+    let has_room = playhead < right - HINT_WIDTH * picture.0.letter;
+    let shows_hint = has_room && props.away.is_none() && picture.0.rows.iter().any(|row| row.due.is_some());
+    let highlights = linked::view(&props.linked);
+    let (pinned, scrolling) = cuts::brackets(&picture.0, shift - left, playhead - left);
     html! {
-        <div class={classes!("history", props.linked.words.is_some().then_some("tells"))} ref={node} onpointerdown={grab(props, &press)} onpointermove={drag(props, &press)} onpointerup={let_go(props, &press)} onpointercancel={let_go(props, &press)} ontouchmove={pinch(props)} onwheel={zoom(props)}>
+        <div class={classes!("history", props.linked.words.is_some().then_some("tells"))} ref={node} onpointerdown={on_pointer_down(props, &press)} onpointermove={on_pointer_move(props, &press)} onpointerup={on_pointer_up(props, &press)} onpointercancel={on_pointer_up(props, &press)} ontouchmove={on_touch_move(props)} onwheel={on_wheel(props)}>
             <svg class="reel" aria-hidden="true">
-                <Names picture={picture.clone()} />
+                <LaneLabels picture={picture.clone()} />
                 <text class="ahead-hint" x={right.to_string()} y="12" text-anchor="end">
-                    { if is_due { "Next election timeouts" } else { "" } }
+                    { if shows_hint { "Next election timeouts" } else { "" } }
                 </text>
-                <g transform={format!("translate({left} 0)")}>{ stuck }</g>
+                <g transform={format!("translate({left} 0)")}>{ pinned }</g>
             </svg>
-            { past.view(html! { <><Past picture={picture.clone()} />{ moved }{ over.clone() }</> }) }
-            { ahead.view(html! { <><Ahead picture={picture.clone()} />{ over }</> }) }
+            { past.view(html! { <><Past picture={picture.clone()} />{ scrolling }{ highlights.clone() }</> }) }
+            { ahead.view(html! { <><Ahead picture={picture.clone()} />{ highlights }</> }) }
             { ruler.view(html! { <Ruler picture={picture.clone()} /> }) }
             <svg class="reel" aria-hidden="true">
-                <g transform={format!("translate({left} 0)")}>{ drawn::standing(&picture.0, shift - left, playhead - left) }</g>
-                { pointed(props) }
+                <g transform={format!("translate({left} 0)")}>{ layers::pinned_term_labels(&picture.0, shift - left, playhead - left) }</g>
+                { hover_caption(props) }
             </svg>
             <svg class={classes!("reel", props.away.map(|_| "gone"))} aria-hidden="true" ref={head}>
                 <line class="playhead" y1="6" y2={picture.0.floor.to_string()} />
                 <path class="solid" d="M-7 0h14v7l-7 7l-7-7z" />
             </svg>
             { slider(props) }
-            <span>{ for props.away.map(|side| way_back(props, side)) }</span>
+            <span>{ for props.away.map(|side| show_playhead_button(props, side)) }</span>
         </div>
     }
 }
 
 /// Renders the caption of the hovered event below the lanes.
-fn pointed(props: &Props) -> Html {
+fn hover_caption(props: &Props) -> Html {
     let ((left, right), picture) = (props.ends, &props.picture.0);
     let Some((x, words)) = &props.linked.words else { return html! { <text></text> } };
     let half = 0.5 * words.chars().count() as f64 * picture.letter;
@@ -148,17 +151,17 @@ fn pointed(props: &Props) -> Html {
 }
 
 /// Renders the button that scrolls back to an off-screen playhead.
-fn way_back(props: &Props, side: Direction) -> Html {
+fn show_playhead_button(props: &Props, side: Direction) -> Html {
     let place = props.now.0 as f64 / props.latest.0.max(1) as f64;
     let go = props.send.reform(move |_: MouseEvent| Msg::LookAt(place));
     // Keep the history underneath from treating the press as a seek.
-    let here = Callback::from(|event: PointerEvent| event.stop_propagation());
+    let stop_propagation = Callback::from(|event: PointerEvent| event.stop_propagation());
     let now = clock::seconds(props.now);
     let (class, word) = match side {
         Direction::Back => ("btn way-back", format!("◂ {now}")),
         Direction::Onward => ("btn way-back onward", format!("{now} ▸")),
     };
-    html! { <button {class} aria-label={format!("Show the playhead, at {now}")} onpointerdown={here} onclick={go}>{ word }</button> }
+    html! { <button {class} aria-label={format!("Show the playhead, at {now}")} onpointerdown={stop_propagation} onclick={go}>{ word }</button> }
 }
 
 /// Renders a slider that moves the playhead, for keyboards and screen readers.
@@ -167,14 +170,14 @@ fn slider(props: &Props) -> Html {
         let slider: HtmlInputElement = event.target_unchecked_into();
         Msg::Seek(Time(slider.value_as_number() as u64 * 1_000))
     });
-    let said = format!("{}, {}", clock::seconds(props.now), props.told.text);
+    let description = format!("{}, {}", clock::seconds(props.now), props.told.text);
     html! {
         <input type="range" aria-label="Moment" min="0" max={(props.latest.0 / 1_000).to_string()} step="1"
-            value={(props.now.0 / 1_000).to_string()} aria-valuetext={said} oninput={seek} />
+            value={(props.now.0 / 1_000).to_string()} aria-valuetext={description} oninput={seek} />
     }
 }
 
 /// Renders a static history without a playhead.
 pub fn still(picture: &Shared) -> Html {
-    html! { <><Past picture={picture.clone()} />{ drawn::standing(&picture.0, 0.0, f64::INFINITY) }<Ruler picture={picture.clone()} /></> }
+    html! { <><Past picture={picture.clone()} />{ layers::pinned_term_labels(&picture.0, 0.0, f64::INFINITY) }<Ruler picture={picture.clone()} /></> }
 }

@@ -34,8 +34,9 @@ pub fn List(props: &Props) -> Html {
         let send = send.clone();
         Callback::from(move |event: KeyboardEvent| {
             // Ctrl+K also closes the palette. Left unhandled, it would open the browser's search.
-            let again = (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("k");
-            let msg = if again { Some(Msg::CloseDialog) } else { step(&event).map(Msg::Palette) };
+            let is_shortcut = (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("k");
+            let msg =
+                if is_shortcut { Some(Msg::CloseDialog) } else { move_for_key(&event).map(Msg::Palette) };
             if let Some(msg) = msg {
                 event.prevent_default();
                 send.emit(msg);
@@ -49,15 +50,15 @@ pub fn List(props: &Props) -> Html {
                 aria-autocomplete="list" aria-activedescendant={active} placeholder="Crash S3, set loss, term 4, help…"
                 autocomplete="off" autocapitalize="off" spellcheck="false" value={palette.query.clone()} {oninput} {onkeydown} />
             <ul role="listbox" id="palette-list" aria-label="Actions">
-                { for palette.shown.iter().enumerate().map(|(place, item)| row(place, item, palette.chosen == place, send)) }
+                { for palette.shown.iter().enumerate().map(|(index, item)| row(index, item, palette.chosen == index, send)) }
             </ul>
-            <p role="status" class={classes!((!palette.shown.is_empty()).then_some("out-of-sight"))}>{ found(palette) }</p>
+            <p role="status" class={classes!((!palette.shown.is_empty()).then_some("out-of-sight"))}>{ status_text(palette) }</p>
         </div>
     }
 }
 
 /// Describes the best match for screen readers, or says that there is none.
-fn found(palette: &Palette) -> String {
+fn status_text(palette: &Palette) -> String {
     match &palette.shown[..] {
         [] => "No results".into(),
         [first, ..] if !palette.query.is_empty() => {
@@ -67,7 +68,7 @@ fn found(palette: &Palette) -> String {
     }
 }
 
-fn step(event: &KeyboardEvent) -> Option<Move> {
+fn move_for_key(event: &KeyboardEvent) -> Option<Move> {
     Some(match event.key().as_str() {
         "ArrowDown" => Move::Choose(Direction::Onward),
         "ArrowUp" => Move::Choose(Direction::Back),
@@ -76,10 +77,10 @@ fn step(event: &KeyboardEvent) -> Option<Move> {
     })
 }
 
-fn row(place: usize, item: &Item, chosen: bool, send: &Callback<Msg>) -> Html {
-    let take = send.reform(move |_: MouseEvent| Msg::Palette(Move::Take(Some(place))));
+fn row(index: usize, item: &Item, chosen: bool, send: &Callback<Msg>) -> Html {
+    let take = send.reform(move |_: MouseEvent| Msg::Palette(Move::Take(Some(index))));
     html! {
-        <li key={place} id={format!("palette-{place}")} role="option" aria-selected={chosen.to_string()} onclick={take}>
+        <li key={index} id={format!("palette-{index}")} role="option" aria-selected={chosen.to_string()} onclick={take}>
             <span class="name">{ &item.name }{ " " }<small>{ &item.hint }</small></span>
             <span class="keyed">{ for item.keys.iter().map(|key| html! { <kbd>{ key }</kbd> }) }<small>{ item.group }</small></span>
         </li>

@@ -24,7 +24,7 @@ const GROUPS: [(&str, Rule); 4] = [
 ];
 
 /// Easy rules to start with, each with the separator that comes after it in the sentence.
-const BEGIN_WITH: [(Rule, &str); 3] =
+const SUGGESTED_RULES: [(Rule, &str); 3] =
     [(Rule::OneVoteATerm, ", "), (Rule::VoteForFreshLog, " or "), (Rule::CommitOwnTerm, ".")];
 
 #[derive(Properties)]
@@ -45,12 +45,13 @@ impl PartialEq for Props {
 /// The Rules panel.
 #[component]
 pub fn Rules(props: &Props) -> Html {
-    let shown: Vec<&RuleInfo> = RULES.iter().filter(|info| fits(info, &props.searching.filter)).collect();
+    let shown: Vec<&RuleInfo> =
+        RULES.iter().filter(|info| matches_filter(info, &props.searching.filter)).collect();
     html! {
         <div class="rules-tab">
-            { filter(props, shown.len()) }
+            { filter_field(props, shown.len()) }
             <div class="panel rules">
-                { off(props) }
+                { summary(props) }
                 { for GROUPS.iter().enumerate().map(|(place, (title, _))| group(props, place, title, &shown)) }
             </div>
             { finder::view(&props.searching, &props.send) }
@@ -59,14 +60,15 @@ pub fn Rules(props: &Props) -> Html {
 }
 
 /// Returns whether every word of `filter` occurs in the rule's id, description or sources.
-fn fits(info: &RuleInfo, filter: &str) -> bool {
-    let known =
-        [info.id, info.text, info.source, words::cited(info.rule), info.shipped, &without(info)].join(" ");
-    let known = known.to_lowercase();
-    filter.to_lowercase().split_whitespace().all(|word| known.contains(word))
+fn matches_filter(info: &RuleInfo, filter: &str) -> bool {
+    let searchable =
+        [info.id, info.text, info.source, words::cited(info.rule), info.shipped, &describe_purpose(info)]
+            .join(" ");
+    let searchable = searchable.to_lowercase();
+    filter.to_lowercase().split_whitespace().all(|word| searchable.contains(word))
 }
 
-fn filter(props: &Props, shown: usize) -> Html {
+fn filter_field(props: &Props, shown: usize) -> Html {
     let oninput = props.send.reform(|event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         Msg::Search(Step::Filter(field.value()))
@@ -81,13 +83,13 @@ fn filter(props: &Props, shown: usize) -> Html {
 }
 
 /// Lists the rules that are off, with a button to switch them on. If all are on, suggests some to try.
-fn off(props: &Props) -> Html {
+fn summary(props: &Props) -> Html {
     let broken: Vec<Rule> = props.rules.broken().collect();
     if broken.is_empty() {
         return html! {
             <p class="off">
                 { "All rules are on. Switch one off, or search for a run that shows why it is needed. Start with " }
-                { for BEGIN_WITH.iter().map(|(rule, then)| html! { <>{ named(props, *rule) }{ *then }</> }) }
+                { for SUGGESTED_RULES.iter().map(|(rule, then)| html! { <>{ rule_link(props, *rule) }{ *then }</> }) }
             </p>
         };
     }
@@ -99,7 +101,7 @@ fn off(props: &Props) -> Html {
 }
 
 /// Renders a rule's id as a button that filters the list to it.
-fn named(props: &Props, rule: Rule) -> Html {
+fn rule_link(props: &Props, rule: Rule) -> Html {
     let narrow = props.send.reform(move |_: MouseEvent| Msg::Search(Step::Filter(rule.id().into())));
     html! { <button class="try" onclick={narrow}>{ rule.id() }</button> }
 }
@@ -122,9 +124,9 @@ fn rule_row(props: &Props, info: &'static RuleInfo) -> Html {
             { switch(props, info, id.clone()) }
             <div>
                 <label for={id}><b>{ info.id }</b>{ sentence(info.text) }</label>
-                <small>{ format!("{} · {}", source(info), without(info)) }</small>
-                <small>{ shipped(info) }</small>
-                { find(props, info.rule) }
+                <small>{ format!("{} · {}", source(info), describe_purpose(info)) }</small>
+                <small>{ describe_known_bugs(info) }</small>
+                { search_button(props, info.rule) }
             </div>
         </li>
     }
@@ -132,14 +134,14 @@ fn rule_row(props: &Props, info: &'static RuleInfo) -> Html {
 
 fn switch(props: &Props, info: &RuleInfo, id: String) -> Html {
     let (rule, on) = (info.rule, props.rules.keep(info.rule));
-    let turn = props.send.reform(move |_: Event| {
+    let toggle = props.send.reform(move |_: Event| {
         Msg::Say(if on { Statement::Break(vec![rule]) } else { Statement::Mend(vec![rule]) })
     });
-    html! { <input type="checkbox" role="switch" {id} checked={on} disabled={info.breaks.is_none()} onchange={turn} /> }
+    html! { <input type="checkbox" role="switch" {id} checked={on} disabled={info.breaks.is_none()} onchange={toggle} /> }
 }
 
 /// Renders the search button if the rule protects an invariant.
-fn find(props: &Props, rule: Rule) -> Html {
+fn search_button(props: &Props, rule: Rule) -> Html {
     if guarded(rule).is_none() {
         return html! { <></> };
     }
@@ -161,7 +163,7 @@ fn source(info: &RuleInfo) -> String {
 }
 
 /// Describes what the rule protects, or what goes wrong without it.
-fn without(info: &RuleInfo) -> String {
+fn describe_purpose(info: &RuleInfo) -> String {
     match (info.breaks, guarded(info.rule)) {
         (_, Some(invariant)) => format!("protects {}", invariant.name()),
         (None, _) => "cannot be switched off".into(),
@@ -172,7 +174,7 @@ fn without(info: &RuleInfo) -> String {
 }
 
 /// Names the real systems that shipped without the rule, if any did.
-fn shipped(info: &RuleInfo) -> String {
+fn describe_known_bugs(info: &RuleInfo) -> String {
     if info.shipped.is_empty() { String::new() } else { format!("Shipped without it: {}", info.shipped) }
 }
 
@@ -181,9 +183,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_rule_is_in_the_list_and_found_by_what_is_known_of_it() {
+    fn filter_finds_rules_by_text_source_and_purpose() {
         let found = |filter: &str| {
-            RULES.iter().filter(|info| fits(info, filter)).map(|info| info.id).collect::<Vec<_>>()
+            RULES.iter().filter(|info| matches_filter(info, filter)).map(|info| info.id).collect::<Vec<_>>()
         };
         assert_eq!(found("").len(), RULES.len());
         assert_eq!(found("§5.4.2"), ["commit-own-term"]);
@@ -197,8 +199,8 @@ mod tests {
     }
 
     #[test]
-    fn what_a_rule_is_for_is_said() {
-        let check = |rule: Rule, expected: &str| assert_eq!(without(rule.info()), expected);
+    fn describes_the_purpose_of_a_rule() {
+        let check = |rule: Rule, expected: &str| assert_eq!(describe_purpose(rule.info()), expected);
         check(Rule::PersistVote, "protects Election Safety");
         check(Rule::AdoptHigherTerm, "cannot be switched off");
         check(Rule::PreVote, "without it healthy leaders are replaced");

@@ -18,14 +18,14 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
         let field: HtmlInputElement = event.target_unchecked_into();
         Msg::Runs(Change::Name(field.value()))
     });
-    let is_kept = runs.kept.iter().any(|kept| kept.name == runs.name);
+    let is_saved = runs.kept.iter().any(|kept| kept.name == runs.name);
     html! {
         // Focus the container first, because focusing the name field would open a phone's keyboard.
         <div class="runs" tabindex="-1" autofocus=true>
             <label for="run-name">{ "Current run" }</label>
             <input id="run-name" type="text" value={runs.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
-            <p role="status">{ state(runs, is_kept) }</p>
-            <ul>{ for runs.kept.iter().map(|run| kept(run, runs, send)) }</ul>
+            <p role="status">{ save_status(runs, is_saved) }</p>
+            <ul>{ for runs.kept.iter().map(|run| saved_run_row(run, runs, send)) }</ul>
             <div class="row">
                 <button class="btn" onclick={change(Change::New)}>{ "New run" }</button>
                 <button class="btn" onclick={show(Dialog::NewRun)}>{ "New run with…" }</button>
@@ -72,30 +72,30 @@ fn import_button(send: &Callback<Msg>) -> Html {
     }
 }
 
-fn state(runs: &Runs, is_kept: bool) -> String {
+fn save_status(runs: &Runs, is_saved: bool) -> String {
     match &runs.trouble {
         Some(trouble) => trouble.clone(),
-        None if is_kept => "Your changes are saved in this browser automatically.".into(),
+        None if is_saved => "Your changes are saved in this browser automatically.".into(),
         None => "This run will be saved in this browser as soon as you change it.".into(),
     }
 }
 
-fn kept(Shelved { name, size, modified }: &Shelved, runs: &Runs, send: &Callback<Msg>) -> Html {
+fn saved_run_row(Shelved { name, size, modified }: &Shelved, runs: &Runs, send: &Callback<Msg>) -> Html {
     let open = send.reform({
         let name = name.clone();
         move |_: MouseEvent| Msg::Runs(Change::Open(name.clone()))
     });
-    let forget = send.reform({
+    let delete = send.reform({
         let name = name.clone();
         move |_: MouseEvent| Msg::Runs(Change::Forget(name.clone()))
     });
     let is_open = *name == runs.name;
-    let word = if is_open { "Open now" } else { "Open" };
+    let label = if is_open { "Open now" } else { "Open" };
     html! {
         <li key={name.clone()}>
             <b>{ name }</b>{ modified.then(|| html! { <span class="modified modified-run-tag">{ "modified Raft" }</span> }) }<small>{ format!("{} kB", size / 1_000 + 1) }</small>
-            <button class="btn" disabled={is_open} aria-label={format!("{word} {name}")} onclick={open}>{ word }</button>
-            <button class="btn" aria-label={format!("Delete {name}")} onclick={forget}>{ "Delete" }</button>
+            <button class="btn" disabled={is_open} aria-label={format!("{label} {name}")} onclick={open}>{ label }</button>
+            <button class="btn" aria-label={format!("Delete {name}")} onclick={delete}>{ "Delete" }</button>
         </li>
     }
 }

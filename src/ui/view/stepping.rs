@@ -14,11 +14,11 @@ pub fn view(stepping: Option<&Stepping>, send: &Callback<Msg>) -> Html {
     let lines = |lines: Lines| send.reform(move |_: MouseEvent| Msg::Lines(lines));
     let (said, all) = (stepping.said, stepping.lines.len());
     let next = stepping.next();
-    let (word, way) = if stepping.goes { ("Stop", Lines::Stop) } else { ("Run the rest", Lines::Rest) };
+    let (label, action) = if stepping.goes { ("Stop", Lines::Stop) } else { ("Run the rest", Lines::Rest) };
     let live = if stepping.goes { "off" } else { "polite" };
     html! {
         <div class="stepping" role="group" aria-label="Script">
-            { for stepping.cases.iter().map(|(cases, place)| choice(&cases.names, *place, send)) }
+            { for stepping.cases.iter().map(|(cases, place)| case_select(&cases.names, *place, send)) }
             <div class="next-line">
                 <span class="fact">{ format!("Step {} of {}", grouped(said as u64), grouped(all as u64)) }</span>
                 <code aria-live={live}>{ next.map_or("End".into(), |(number, line)| format!("line {number}: {line}")) }</code>
@@ -28,18 +28,18 @@ pub fn view(stepping: Option<&Stepping>, send: &Callback<Msg>) -> Html {
             }
             <button class="btn again" disabled={said == 0} onclick={lines(Lines::Again)}>{ "Step from the start" }</button>
             <button class="btn primary" disabled={next.is_none() || stepping.goes} onclick={lines(Lines::Next)}>{ "Next line" }</button>
-            <button class="btn" disabled={next.is_none()} onclick={lines(way)}>{ word }</button>
+            <button class="btn" disabled={next.is_none()} onclick={lines(action)}>{ label }</button>
             <button class="btn plain" aria-label="Close the script" onclick={lines(Lines::Close)}>{ "×" }</button>
         </div>
     }
 }
 
 /// Renders the drop-down list that picks one of the file's runs.
-fn choice(names: &[String], place: usize, send: &Callback<Msg>) -> Html {
+fn case_select(names: &[String], place: usize, send: &Callback<Msg>) -> Html {
     let choose = send.reform(|event: Event| {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         Msg::Lines(Lines::Case(place.max(0) as usize))
     });
-    let one = |(at, name): (usize, &String)| html! { <option key={at} selected={at == place}>{ format!("{} of {}: {name}", at + 1, names.len()) }</option> };
-    html! { <select aria-label="Run of this file" onchange={choose}>{ for names.iter().enumerate().map(one) }</select> }
+    let option = |(at, name): (usize, &String)| html! { <option key={at} selected={at == place}>{ format!("{} of {}: {name}", at + 1, names.len()) }</option> };
+    html! { <select aria-label="Run of this file" onchange={choose}>{ for names.iter().enumerate().map(option) }</select> }
 }

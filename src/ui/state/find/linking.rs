@@ -15,45 +15,47 @@ use crate::ui::state::model::Model;
 use crate::why;
 
 /// Maximum number of selectors in the highlight rule.
-const MOST: usize = 60;
+const MAX_SELECTORS: usize = 60;
 
 /// Maximum number of recent events searched for those that concern a log entry.
-const MOST_LOOKED_AT: usize = 5_000;
+const MAX_SCANNED_EVENTS: usize = 5_000;
 
 /// Returns the CSS selectors of everything to highlight.
 pub fn lit(model: &Model) -> Vec<String> {
     let mut lit: Vec<String> = Vec::new();
-    let selected = model.selection.filter(|thing| !lies_ahead(model, *thing));
-    for thing in [selected, model.pointed].into_iter().flatten() {
-        lit.extend(of(model, thing));
+    let selected = model.selection.filter(|selection| !is_future_event(model, *selection));
+    for selection in [selected, model.pointed].into_iter().flatten() {
+        lit.extend(selectors_for(model, selection));
     }
     lit.sort();
     lit.dedup();
-    lit.truncate(MOST);
+    lit.truncate(MAX_SELECTORS);
     lit
 }
 
 /// Returns whether the selection is an event after the playhead. It stays selected but is not highlighted.
-fn lies_ahead(model: &Model, thing: Selection) -> bool {
+fn is_future_event(model: &Model, selection: Selection) -> bool {
     let latest = model.frame.event.as_ref().map_or(EventId(0), |event| event.id);
-    matches!(thing, Selection::Event(id) if id > latest)
+    matches!(selection, Selection::Event(id) if id > latest)
 }
 
-fn of(model: &Model, thing: Selection) -> Vec<String> {
-    match thing {
-        Selection::Server(id) => party(id.into()),
-        Selection::Client(id) => party(id.into()),
-        Selection::Link(ends) => [party(ends.from), party(ends.to)].concat(),
+fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
+    match selection {
+        Selection::Server(id) => party_selectors(id.into()),
+        Selection::Client(id) => party_selectors(id.into()),
+        Selection::Link(ends) => [party_selectors(ends.from), party_selectors(ends.to)].concat(),
         Selection::Entry(_, index) => {
-            let about = about(model, index).into_iter().flat_map(|happened| event(happened.id));
-            std::iter::once(entry(index)).chain(about).collect()
+            let about = about(model, index).into_iter().flat_map(|event| event_selectors(event.id));
+            std::iter::once(entry_selector(index)).chain(about).collect()
         }
         Selection::Message(id) => match model.frame.cluster.network.in_flight.get(&id) {
-            Some(flight) => [message(&flight.packet), event(flight.packet.sent_in)].concat(),
+            Some(flight) => {
+                [message_selectors(&flight.packet), event_selectors(flight.packet.sent_in)].concat()
+            }
             None => vec![],
         },
         Selection::Event(id) => match why::find(model.player.known(), id) {
-            Some(found) => of_event(found),
+            Some(found) => related_selectors(found),
             None => vec![],
         },
     }
@@ -63,61 +65,61 @@ fn of(model: &Model, thing: Selection) -> Vec<String> {
 /// because searching in every frame would be slow.
 pub fn about(model: &Model, wanted: Index) -> Vec<&Event> {
     let is_about = |news: &News| match news {
-        News::Server(_, note) => index(note) == Some(wanted),
+        News::Server(_, note) => entry_index(note) == Some(wanted),
         News::Applied { index, .. } => *index == wanted,
         _ => false,
     };
-    let latest = model.player.events().iter().rev().take(MOST_LOOKED_AT);
-    let about = latest.filter(|happened| happened.news.iter().any(is_about));
-    if model.moves() { vec![] } else { about.take(MOST / 4).collect() }
+    let latest = model.player.events().iter().rev().take(MAX_SCANNED_EVENTS);
+    let about = latest.filter(|event| event.news.iter().any(is_about));
+    if model.moves() { vec![] } else { about.take(MAX_SELECTORS / 4).collect() }
 }
 
 /// Returns selectors for a server or client in the ring, in row headers and in the history.
-fn party(party: Party) -> Vec<String> {
+fn party_selectors(party: Party) -> Vec<String> {
     match party {
         Party::Server(id) => vec![format!("[data-server=\"{id}\"]"), format!("[data-of=\"{id}\"]")],
         Party::Client(id) => vec![format!("[data-client=\"{id}\"]"), format!("[data-of=\"{id}\"]")],
     }
 }
 
-fn entry(index: Index) -> String {
+fn entry_selector(index: Index) -> String {
     format!("[data-entry$=\":{index}\"]")
 }
 
-fn event(id: EventId) -> Vec<String> {
+fn event_selectors(id: EventId) -> Vec<String> {
     vec![format!("[data-event=\"{}\"]", id.0)]
 }
 
-fn message(packet: &Packet) -> Vec<String> {
+fn message_selectors(packet: &Packet) -> Vec<String> {
     let mut lit = vec![format!("[data-message=\"{}\"]", packet.id)];
-    lit.extend(party(packet.from));
-    lit.extend(party(packet.to));
+    lit.extend(party_selectors(packet.from));
+    lit.extend(party_selectors(packet.to));
     lit
 }
 
-fn of_event(happened: &Event) -> Vec<String> {
-    let mut lit = event(happened.id);
-    match &happened.trigger {
-        Trigger::Arrival(packet) => lit.extend(message(packet)),
-        Trigger::Act(_) => lit.push(format!("[data-said=\"{}\"]", happened.id.0)),
-        Trigger::Timer(id) | Trigger::Written(id) => lit.extend(party((*id).into())),
-        Trigger::ClientTimer(id) | Trigger::Load(id) => lit.extend(party((*id).into())),
+fn related_selectors(event: &Event) -> Vec<String> {
+    let mut lit = event_selectors(event.id);
+    match &event.trigger {
+        Trigger::Arrival(packet) => lit.extend(message_selectors(packet)),
+        Trigger::Act(_) => lit.push(format!("[data-said=\"{}\"]", event.id.0)),
+        Trigger::Timer(id) | Trigger::Written(id) => lit.extend(party_selectors((*id).into())),
+        Trigger::ClientTimer(id) | Trigger::Load(id) => lit.extend(party_selectors((*id).into())),
     }
-    for news in &happened.news {
+    for news in &event.news {
         match news {
             News::Sent(packet) => lit.push(format!("[data-message=\"{}\"]", packet.id)),
             News::Server(id, note) => {
-                lit.extend(party((*id).into()));
-                lit.extend(index(note).map(|index| of_log(*id, index)));
+                lit.extend(party_selectors((*id).into()));
+                lit.extend(entry_index(note).map(|index| cell_selector(*id, index)));
             }
             News::Applied { server, index, payload: Payload::Command(_), .. } => {
-                lit.push(of_log(*server, *index))
+                lit.push(cell_selector(*server, *index))
             }
             News::Crashed { server, .. } | News::Started { server } | News::Stalled { server, .. } => {
-                lit.extend(party((*server).into()));
+                lit.extend(party_selectors((*server).into()));
             }
             News::Invoked { client, .. } | News::Closed { client, .. } => {
-                lit.extend(party((*client).into()));
+                lit.extend(party_selectors((*client).into()));
             }
             _ => {}
         }
@@ -125,12 +127,12 @@ fn of_event(happened: &Event) -> Vec<String> {
     lit
 }
 
-fn of_log(server: ServerId, index: Index) -> String {
+fn cell_selector(server: ServerId, index: Index) -> String {
     format!("[data-entry=\"{server}:{index}\"]")
 }
 
 /// Returns the index of the log entry that a note is about.
-fn index(note: &Note) -> Option<Index> {
+fn entry_index(note: &Note) -> Option<Index> {
     match note {
         Note::Appended { index, .. }
         | Note::TermBegun { index }
@@ -144,14 +146,14 @@ fn index(note: &Note) -> Option<Index> {
 }
 
 /// Returns the server or client in whose history lane an event is drawn.
-pub fn lane(happened: &Event) -> Option<Party> {
-    match &happened.trigger {
+pub fn lane(event: &Event) -> Option<Party> {
+    match &event.trigger {
         Trigger::Arrival(packet) => Some(packet.to),
         Trigger::Timer(id) | Trigger::Written(id) => Some((*id).into()),
         Trigger::ClientTimer(id) | Trigger::Load(id) => Some((*id).into()),
         Trigger::Act(statement) => match &**statement {
             Statement::Ask { client, .. } => Some((*client).into()),
-            _ => servers(happened).next().map(Party::Server),
+            _ => servers(event).next().map(Party::Server),
         },
     }
 }
@@ -169,8 +171,8 @@ pub fn named(model: &Model, attribute: &str, value: &str) -> Option<Selection> {
             Some(Selection::Entry(ServerId(server.parse().ok()?), Index(index.parse().ok()?)))
         }
         "data-said" => {
-            let said = why::find(model.player.known(), EventId(value.parse().ok()?))?;
-            matches!(said.trigger, Trigger::Act(_)).then_some(Selection::Event(said.id))
+            let event = why::find(model.player.known(), EventId(value.parse().ok()?))?;
+            matches!(event.trigger, Trigger::Act(_)).then_some(Selection::Event(event.id))
         }
         _ => match value.split_at_checked(1)? {
             ("S", id) => Some(Selection::Server(ServerId(id.parse().ok()?))),
@@ -181,8 +183,8 @@ pub fn named(model: &Model, attribute: &str, value: &str) -> Option<Selection> {
 }
 
 /// Formats an item as `attribute=value`, or returns `None` for a link.
-pub fn name(thing: Selection) -> Option<String> {
-    Some(match thing {
+pub fn name(selection: Selection) -> Option<String> {
+    Some(match selection {
         Selection::Server(id) => format!("data-server={id}"),
         Selection::Client(id) => format!("data-client={id}"),
         Selection::Message(id) => format!("data-message={id}"),

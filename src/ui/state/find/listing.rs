@@ -48,8 +48,8 @@ pub fn follow(model: &mut Model) {
     if model.screen.rail != Rail::Events {
         return;
     }
-    let stands = !model.playback.moves() && model.goal.is_none() && !model.window.is_dragged();
-    if let Some(listing) = model.found.follow(&model.player, &model.listing.filter, stands) {
+    let is_paused = !model.playback.moves() && model.goal.is_none() && !model.window.is_dragged();
+    if let Some(listing) = model.found.follow(&model.player, &model.listing.filter, is_paused) {
         model.listing = Rc::new(listing);
     }
 }

@@ -22,20 +22,20 @@ pub fn search(model: &mut Model, step: Step) {
         Step::Servers(servers) => searching.servers = servers,
         Step::Events(events) => searching.events = events,
         Step::Runs(runs) => searching.runs = runs,
-        Step::Begin(rule) => begin(model, rule),
+        Step::Begin(rule) => start_search(model, rule),
         Step::Cancel => {
-            if let Some((_, standing @ Standing::Tries { .. })) = &mut searching.latest {
-                let runs = if let Standing::Tries { runs, .. } = standing { *runs } else { 0 };
-                *standing = Standing::Cancelled(runs);
+            if let Some((_, status @ Standing::Tries { .. })) = &mut searching.latest {
+                let runs = if let Standing::Tries { runs, .. } = status { *runs } else { 0 };
+                *status = Standing::Cancelled(runs);
             }
             model.errands.push(Errand::EndSearch);
         }
-        Step::Take => take(model),
-        Step::Told(news) => hear(model, news),
+        Step::Take => open_result(model),
+        Step::Told(news) => on_worker_message(model, news),
     }
 }
 
-fn begin(model: &mut Model, rule: Rule) {
+fn start_search(model: &mut Model, rule: Rule) {
     let searching = Rc::make_mut(&mut model.searching);
     searching.searches += 1;
     searching.latest = Some((rule, Standing::Tries { runs: 0, best: None }));
@@ -50,9 +50,9 @@ fn begin(model: &mut Model, rule: Rule) {
     model.screen.show_rail(Rail::Rules);
 }
 
-fn hear(model: &mut Model, news: Option<News>) {
-    let Some((_, standing)) = &mut Rc::make_mut(&mut model.searching).latest else { return };
-    let Standing::Tries { runs, best } = standing else { return };
+fn on_worker_message(model: &mut Model, news: Option<News>) {
+    let Some((_, status)) = &mut Rc::make_mut(&mut model.searching).latest else { return };
+    let Standing::Tries { runs, best } = status else { return };
     match news {
         Some(News::Ready) => {}
         Some(News::Tried(tried)) => *runs = tried,
@@ -60,22 +60,22 @@ fn hear(model: &mut Model, news: Option<News>) {
         Some(News::Over(tried)) => {
             *runs = tried;
             match best {
-                Some(_) => return take(model),
-                None => *standing = Standing::Nothing(tried),
+                Some(_) => return open_result(model),
+                None => *status = Standing::Nothing(tried),
             }
             model.errands.push(Errand::EndSearch);
         }
         None => {
-            *standing = Standing::Failed;
+            *status = Standing::Failed;
             model.errands.push(Errand::EndSearch);
         }
     }
 }
 
 /// Opens the best run found and stops the worker.
-fn take(model: &mut Model) {
-    let Some((rule, standing)) = model.searching.latest.clone() else { return };
-    let (runs, best) = match standing {
+fn open_result(model: &mut Model) {
+    let Some((rule, status)) = model.searching.latest.clone() else { return };
+    let (runs, best) = match status {
         Standing::Tries { runs, best: Some(best) } | Standing::Waits { runs, best } => (runs, best),
         _ => return,
     };
@@ -85,10 +85,10 @@ fn take(model: &mut Model) {
     if opened {
         travel::go_before_violation(model);
     }
-    let standing = match opened {
+    let status = match opened {
         true => Standing::Opened { runs, events: best.events },
         false => Standing::Waits { runs, best },
     };
-    Rc::make_mut(&mut model.searching).latest = Some((rule, standing));
+    Rc::make_mut(&mut model.searching).latest = Some((rule, status));
     model.errands.push(Errand::EndSearch);
 }

@@ -25,10 +25,10 @@ pub struct Trails {
     changes: BTreeMap<Index, EventId>,
     /// Whether earlier events are missing, which happens after a long seek.
     partial: bool,
-    seen: EventId,
+    last_event: EventId,
 }
 
-const MOST: usize = 5_000;
+const MAX_TRACKED_OPERATIONS: usize = 5_000;
 
 /// The log as a component property, compared by pointer. It changes only with the frame, so a component that
 /// also takes the frame re-renders when needed.
@@ -64,14 +64,14 @@ impl Trails {
     /// Records new events, or drops the steps that were undone by seeking back.
     pub fn follow(&mut self, events: &[Event]) {
         let latest = events.last().map_or(EventId(0), |event| event.id);
-        if latest < self.seen {
-            self.forget(latest);
+        if latest < self.last_event {
+            self.truncate_after(latest);
         }
-        let known = events.partition_point(|event| event.id <= self.seen);
-        if known == 0 && events.first().is_some_and(|first| first.id.0 > self.seen.0 + 1) {
+        let known = events.partition_point(|event| event.id <= self.last_event);
+        if known == 0 && events.first().is_some_and(|first| first.id.0 > self.last_event.0 + 1) {
             *self = Trails { partial: true, ..Trails::default() };
         }
-        events[known..].iter().for_each(|event| self.take(event));
+        events[known..].iter().for_each(|event| self.record_event(event));
     }
 
     /// Returns an operation's steps so far.
@@ -87,8 +87,8 @@ impl Trails {
         })
     }
 
-    fn take(&mut self, event: &Event) {
-        self.seen = event.id;
+    fn record_event(&mut self, event: &Event) {
+        self.last_event = event.id;
         for news in &event.news {
             match news {
                 News::Asked { client, sequence, server, attempt } => {
@@ -99,17 +99,17 @@ impl Trails {
                 }
                 News::Applied { server, index, payload, response, .. } => {
                     self.applied.entry(*server).or_default().push((event.id, *index));
-                    if changes(payload, response.as_ref()) {
+                    if changes_store(payload, response.as_ref()) {
                         self.changes.entry(*index).or_insert(event.id);
                     }
                 }
-                News::Sent(packet) => self.serve(event, packet),
+                News::Sent(packet) => self.record_reply(event, packet),
                 _ => {}
             }
         }
     }
 
-    fn serve(&mut self, event: &Event, packet: &Packet) {
+    fn record_reply(&mut self, event: &Event, packet: &Packet) {
         let (Party::Server(by), Party::Client(client), Body::Reply(reply)) =
             (packet.from, packet.to, &packet.body)
         else {
@@ -126,13 +126,13 @@ impl Trails {
 
     fn add(&mut self, operation: Operation, event: &Event, what: What) {
         self.steps.entry(operation).or_default().push(Step { at: event.at, event: event.id, what });
-        if self.steps.len() > MOST {
+        if self.steps.len() > MAX_TRACKED_OPERATIONS {
             self.steps.pop_first();
         }
     }
 
-    fn forget(&mut self, latest: EventId) {
-        self.seen = latest;
+    fn truncate_after(&mut self, latest: EventId) {
+        self.last_event = latest;
         for steps in self.steps.values_mut() {
             steps.retain(|step| step.event <= latest);
         }
@@ -145,13 +145,13 @@ impl Trails {
 }
 
 /// Returns whether applying an entry changed the store's contents.
-fn changes(payload: &Payload, response: Option<&Response>) -> bool {
+fn changes_store(payload: &Payload, response: Option<&Response>) -> bool {
     let Payload::Command(bytes) = payload else { return false };
-    let nothing = matches!(
+    let had_no_effect = matches!(
         response,
         Some(Response::Error(_) | Response::Nil | Response::No | Response::Count(0)) | None
     );
-    !nothing && store::decode_command(bytes).is_ok_and(|(request, _)| !request.command.reads_only())
+    !had_no_effect && store::decode_command(bytes).is_ok_and(|(request, _)| !request.command.reads_only())
 }
 
 #[cfg(test)]
@@ -163,20 +163,20 @@ mod tests {
     use crate::sim::statement::ClientId;
     use crate::sim::statement::Setup;
 
-    fn say(player: &mut Player, trails: &mut Trails, line: &str) {
+    fn run_line(player: &mut Player, trails: &mut Trails, line: &str) {
         let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
         player.act(statement).unwrap();
         trails.follow(player.events());
     }
 
     #[test]
-    fn a_local_read_is_behind_by_what_its_server_has_not_applied() {
+    fn local_read_reports_the_changes_its_server_has_not_applied() {
         let (mut player, mut trails) = (Player::new(Setup::default()).unwrap(), Trails::default());
         let start = ["set timers=off", "timeout S1", "settle", "SET x 1", "settle", "beat S1", "settle"];
         for line in
             start.into_iter().chain(["cut S1 - S3", "SET x 2", "settle", "c2: GET x @S3 local", "settle"])
         {
-            say(&mut player, &mut trails, line);
+            run_line(&mut player, &mut trails, line);
         }
         assert_eq!(trails.behind((ClientId(2), 1)), Some(1));
         assert_eq!(trails.behind((ClientId(1), 2)), Some(0));

@@ -64,14 +64,14 @@ impl Order {
         }
     }
 
-    /// Runs the search to its end. After each job, reports progress if `due` returns true.
-    pub fn carry_out(&self, mut due: impl FnMut() -> bool, mut tell: impl FnMut(News)) {
+    /// Runs the search to its end. After each job, reports progress if `is_report_due` returns true.
+    pub fn carry_out(&self, mut is_report_due: impl FnMut() -> bool, mut report: impl FnMut(News)) {
         let mut search = Search::new(self.task());
         let mut best = None;
         loop {
             let jobs = search.jobs();
             if jobs.is_empty() {
-                return tell(News::Over(search.runs()));
+                return report(News::Over(search.runs()));
             }
             let mut tried = search.runs();
             let mut outcomes = Vec::new();
@@ -79,8 +79,8 @@ impl Order {
                 let outcome = job.work();
                 tried += outcome.runs();
                 outcomes.push(outcome);
-                if due() {
-                    tell(News::Tried(tried));
+                if is_report_due() {
+                    report(News::Tried(tried));
                 }
             }
             search.learn(outcomes);
@@ -88,7 +88,7 @@ impl Order {
                 best = search.events();
                 let found = search.found();
                 let best = found.map(|found| Best { events: found.length.events, text: found.recording() });
-                best.into_iter().for_each(|best| tell(News::Found(best)));
+                best.into_iter().for_each(|best| report(News::Found(best)));
             }
         }
     }
@@ -149,7 +149,7 @@ mod tests {
         Order { rule: Rule::MajorityElects, servers: None, actions: 40, budget: 200, seed: 1 };
 
     #[test]
-    fn orders_and_news_are_understood_as_they_were_meant() {
+    fn messages_round_trip_and_malformed_ones_are_rejected() {
         for order in [ORDER, Order { servers: Some(3), seed: 7, ..ORDER }] {
             assert_eq!(Order::read(&order.to_string()), Some(order));
         }
@@ -165,15 +165,18 @@ mod tests {
     }
 
     #[test]
-    fn an_order_is_carried_out_with_news_of_how_far_it_is() {
-        let mut told = Vec::new();
-        ORDER.carry_out(|| true, |news| told.push(news));
-        let runs: Vec<u64> = told
+    fn search_reports_progress_and_its_result() {
+        let mut reports = Vec::new();
+        ORDER.carry_out(|| true, |news| reports.push(news));
+        let runs: Vec<u64> = reports
             .iter()
             .filter_map(|news| if let News::Tried(runs) = news { Some(*runs) } else { None })
             .collect();
         assert!(runs.is_sorted() && runs.len() > 5, "{runs:?}");
-        assert!(told.iter().any(|news| matches!(news, News::Found(best) if best.events == 2)), "{told:?}");
-        assert!(matches!(told.last(), Some(News::Over(1..=200))), "{:?}", told.last());
+        assert!(
+            reports.iter().any(|news| matches!(news, News::Found(best) if best.events == 2)),
+            "{reports:?}"
+        );
+        assert!(matches!(reports.last(), Some(News::Over(1..=200))), "{:?}", reports.last());
     }
 }

@@ -5,7 +5,7 @@ use crate::recording::chronicle::lanes::Part;
 use crate::recording::chronicle::{Chronicle, Kind};
 
 /// Minimum distance between two marks of the same kind, in pixels.
-const APART: f64 = 3.0;
+const MIN_MARK_GAP: f64 = 3.0;
 
 /// The geometry of the overview strip. Positions are x coordinates in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -40,7 +40,7 @@ impl Overview {
                 Kind::Crash | Kind::Start | Kind::Cut => &mut overview.faults,
                 _ => continue,
             };
-            if marks.last().is_none_or(|last| last + APART <= x(turn.at)) {
+            if marks.last().is_none_or(|last| last + MIN_MARK_GAP <= x(turn.at)) {
                 marks.push(x(turn.at));
             }
         }

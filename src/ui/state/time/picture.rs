@@ -26,21 +26,21 @@ use crate::sim::statement::{ClientId, Party};
 use crate::ui::state::time::window::Margins;
 
 /// Maximum number of messages drawn as lines. Above it, their density is drawn instead.
-pub const MOST_LINES: u64 = 1_500;
+pub const MAX_MESSAGE_LINES: u64 = 1_500;
 /// Minimum width of a density band in pixels. Marks that are closer than this are merged.
-const STEP: f64 = 3.0;
+const BAND_WIDTH: f64 = 3.0;
 const SHADES: usize = 8;
 /// Spans narrower than this many pixels are merged.
-const NARROW: f64 = 1.0;
+const MIN_SPAN_WIDTH: f64 = 1.0;
 /// Distance from the top of a lane to the centre of a crown, in pixels.
-const CROWN: f64 = 5.0;
-const ABOVE: f64 = 16.0;
+const CROWN_OFFSET: f64 = 5.0;
+const TOP_MARKS_Y: f64 = 16.0;
 /// Below this many microseconds per pixel, few enough messages are visible to emphasize each one.
-const NEAR: f64 = 150.0;
+const CLOSE_UP_MICROS_PER_PIXEL: f64 = 150.0;
 /// Half the side of the square that marks a commit, in pixels.
-const SQUARE: f64 = 3.0;
+const COMMIT_HALF_SIZE: f64 = 3.0;
 /// How far ahead of the playhead a timer typically fires, in microseconds.
-const AHEAD: f64 = 300_000.0;
+const TIMER_HORIZON: f64 = 300_000.0;
 
 /// The area, time range and scale that a picture is drawn for.
 #[derive(Clone, Copy, Debug)]
@@ -68,7 +68,7 @@ pub struct Canvas {
 
 /// Returns whether `scale` (pixels per microsecond) is so small that timer flags would overlap the playhead.
 pub fn is_distant(scale: f64) -> bool {
-    scale * AHEAD < 4.0
+    scale * TIMER_HORIZON < 4.0
 }
 
 /// The inputs from which a picture is laid out.
@@ -90,7 +90,7 @@ impl Canvas {
     }
 
     fn x(&self, at: Time) -> f64 {
-        tenth((at.0 as f64 - self.origin) * self.scale)
+        round_to_tenth((at.0 as f64 - self.origin) * self.scale)
     }
 }
 
@@ -100,27 +100,27 @@ impl Drawing<'_> {
     }
 
     fn y(&self, id: ServerId) -> Option<f64> {
-        self.lanes.lanes.keys().position(|lane| *lane == id).map(|place| self.lane(place))
+        self.lanes.lanes.keys().position(|lane| *lane == id).map(|place| self.lane_y(place))
     }
 
     /// Returns the centre of a client's lane. Clients are below the servers.
     fn y_of_client(&self, id: ClientId) -> Option<f64> {
         let place = self.frame.cluster.clients.keys().position(|lane| *lane == id)?;
-        Some(self.lane(self.lanes.lanes.len() + place))
+        Some(self.lane_y(self.lanes.lanes.len() + place))
     }
 
-    fn lane(&self, place: usize) -> f64 {
-        tenth(self.canvas.margins.top + self.step() * (place as f64 + 0.5))
+    fn lane_y(&self, place: usize) -> f64 {
+        round_to_tenth(self.canvas.margins.top + self.lane_spacing() * (place as f64 + 0.5))
     }
 
-    fn step(&self) -> f64 {
+    fn lane_spacing(&self) -> f64 {
         let Margins { top, bottom, .. } = self.canvas.margins;
         let lanes = self.lanes.lanes.len() + self.frame.cluster.clients.len();
         (self.canvas.height - top - bottom).max(1.0) / lanes.max(self.canvas.lanes).max(1) as f64
     }
 
-    fn half(&self) -> f64 {
-        (self.step() * 0.3).min(5.0)
+    fn lane_half_height(&self) -> f64 {
+        (self.lane_spacing() * 0.3).min(5.0)
     }
 
     fn picture(&self, flights: Rc<Flights>) -> Picture {
@@ -135,21 +135,21 @@ impl Drawing<'_> {
                 .values()
                 .filter_map(|client| self.client_row(client))
                 .collect(),
-            broken: self.seen(self.turns(Kind::Violation).map(|turn| turn.at)),
+            broken: self.distinct_positions(self.turns(Kind::Violation).map(|turn| turn.at)),
             cuts: self.cuts(),
             ticks: self.ticks(),
             bottom: self.canvas.height - 5.0,
             floor: self.canvas.height - self.canvas.margins.bottom,
             letter: 0.66 * self.canvas.name,
-            is_near: self.canvas.scale * NEAR > 1.0,
-            step: self.step(),
-            columns: 1 + (self.canvas.name / self.step()) as usize,
+            is_near: self.canvas.scale * CLOSE_UP_MICROS_PER_PIXEL > 1.0,
+            step: self.lane_spacing(),
+            columns: 1 + (self.canvas.name / self.lane_spacing()) as usize,
             density: if self.canvas.afar { self.density() } else { Vec::new() },
             flights,
             known: self.x(self.canvas.latest),
             ..Picture::default()
         };
-        self.marks(&mut picture);
+        self.add_marks(&mut picture);
         let calls = picture.clients.iter().flat_map(|row| row.calls.iter().flat_map(|call| call.hits(row.y)));
         picture.hits.extend(calls.collect::<Vec<_>>());
         picture
@@ -160,64 +160,65 @@ impl Drawing<'_> {
         let seen = lane.spans.iter().zip(ends).filter(|(span, end)| {
             end.is_none_or(|end| end.0 as f64 >= self.canvas.origin) && span.from.0 as f64 <= self.canvas.end
         });
-        let far = tenth((self.canvas.end - self.canvas.origin) * self.canvas.scale);
+        let far = round_to_tenth((self.canvas.end - self.canvas.origin) * self.canvas.scale);
         let seen =
             seen.map(|(span, end)| (span, self.x(span.from).max(-4.0), end.map_or(far, |end| self.x(end))));
-        let (spans, parts) = visible(seen);
+        let (spans, parts) = merge_narrow_spans(seen);
         let crashes = lane.spans.iter().filter(|span| span.term.is_none() && span.from > Time(0));
         let machine = self.frame.cluster.machines.get(&server)?;
         Some(Row {
             server,
             y: self.y(server)?,
-            half: self.half(),
+            half: self.lane_half_height(),
             spans,
             parts,
-            crowns: self.seen(lane.crowns.iter().map(|(_, at)| *at)),
-            crashes: self.seen(crashes.map(|span| span.from)),
-            due: self.due(machine),
+            crowns: self.distinct_positions(lane.crowns.iter().map(|(_, at)| *at)),
+            crashes: self.distinct_positions(crashes.map(|span| span.from)),
+            due: self.timeout_x(machine),
         })
     }
 
     /// Returns the position of a server's election timeout, or `None` if timers are off or the view is zoomed
     /// too far out.
-    fn due(&self, machine: &Machine) -> Option<f64> {
+    fn timeout_x(&self, machine: &Machine) -> Option<f64> {
         let runs = self.frame.cluster.settings.timers && !is_distant(self.canvas.scale);
         machine.election_due().filter(|_| runs).map(|(at, _)| self.x(at))
     }
 
     /// Converts times to x coordinates, dropping those that are off the left edge or overlap the previous
     /// one.
-    fn seen(&self, times: impl Iterator<Item = Time>) -> Vec<f64> {
+    fn distinct_positions(&self, times: impl Iterator<Item = Time>) -> Vec<f64> {
         let mut seen: Vec<f64> = times.map(|at| self.x(at)).filter(|x| *x > -20.0).collect();
-        seen.dedup_by(|x, last| *x - *last < STEP);
+        seen.dedup_by(|x, last| *x - *last < BAND_WIDTH);
         seen
     }
 
     /// Returns the message density as one path per shade, lightest first.
     fn density(&self) -> Vec<String> {
         let (first, last) = (self.canvas.origin as u64 / TENTH, self.canvas.end as u64 / TENTH);
-        let breadth = tenth((TENTH as f64 * self.canvas.scale).max(STEP));
+        let width = round_to_tenth((TENTH as f64 * self.canvas.scale).max(BAND_WIDTH));
         let mut steps: Vec<(f64, u64)> = Vec::new();
         for (tenth, Busy { sent, .. }) in self.lanes.busy.range(first..=last) {
             let x = self.x(Time(tenth * TENTH));
-            let x = if breadth > STEP { x } else { (x / STEP).floor() * STEP };
+            let x = if width > BAND_WIDTH { x } else { (x / BAND_WIDTH).floor() * BAND_WIDTH };
             match steps.last_mut().filter(|(last, _)| *last == x) {
                 Some((_, count)) => *count += u64::from(*sent),
                 None => steps.push((x, (*sent).into())),
             }
         }
-        let most = steps.iter().map(|(_, count)| *count as usize).fold(1, usize::max);
-        let (top, height) = (self.lane(0), tenth(self.step() * (self.lanes.lanes.len() as f64 - 1.0)));
+        let max_count = steps.iter().map(|(_, count)| *count as usize).fold(1, usize::max);
+        let (top, height) =
+            (self.lane_y(0), round_to_tenth(self.lane_spacing() * (self.lanes.lanes.len() as f64 - 1.0)));
         let mut shades = vec![String::new(); SHADES];
         for (x, count) in steps {
-            let shade = (count as usize * SHADES).div_ceil(most).clamp(1, SHADES) - 1;
-            let _ = write!(shades[shade], "M{x} {top}h{breadth}v{height}h-{breadth}z");
+            let shade = (count as usize * SHADES).div_ceil(max_count).clamp(1, SHADES) - 1;
+            let _ = write!(shades[shade], "M{x} {top}h{width}v{height}h-{width}z");
         }
         shades
     }
 
     /// Adds the commit squares, and the pointer targets of the marks on and above the lanes.
-    fn marks(&self, picture: &mut Picture) {
+    fn add_marks(&self, picture: &mut Picture) {
         let mut mark = |at: Time, y: f64, event: EventId| {
             let place = (self.x(at), y);
             if place.0 > -20.0 {
@@ -229,31 +230,40 @@ impl Drawing<'_> {
             lane.spans.iter().skip(1).for_each(|span| mark(span.from, y, span.event));
             for (event, at) in &lane.crowns {
                 mark(*at, y, *event);
-                mark(*at, y - self.half() - CROWN, *event);
+                mark(*at, y - self.lane_half_height() - CROWN_OFFSET, *event);
             }
         }
-        self.turns(Kind::Violation).for_each(|turn| mark(turn.at, ABOVE, turn.event));
+        self.turns(Kind::Violation).for_each(|turn| mark(turn.at, TOP_MARKS_Y, turn.event));
         for (x, y, event) in self.commits() {
-            let _ = write!(picture.commits, "M{} {}h6v6h-6z", tenth(x - SQUARE), tenth(y - SQUARE));
+            let _ = write!(
+                picture.commits,
+                "M{} {}h6v6h-6z",
+                round_to_tenth(x - COMMIT_HALF_SIZE),
+                round_to_tenth(y - COMMIT_HALF_SIZE)
+            );
             picture.hits.push(Hit { from: (x, y), to: (x, y), event });
         }
         for cut in &self.lanes.cuts {
             let begun = self.lanes.turns.binary_search_by_key(&cut.from, |turn| turn.at);
             let (from, to) = (self.x(cut.from), self.x(cut.to.unwrap_or(Time(self.canvas.end as u64))));
             let event = begun.map(|place| self.lanes.turns[place].event);
-            picture.hits.extend(event.map(|event| Hit { from: (from, ABOVE), to: (to, ABOVE), event }));
+            picture.hits.extend(event.map(|event| Hit {
+                from: (from, TOP_MARKS_Y),
+                to: (to, TOP_MARKS_Y),
+                event,
+            }));
         }
     }
 
     /// Returns the turning points within the canvas's time range.
-    fn turned(&self) -> impl Iterator<Item = &Turn> {
+    fn visible_turns(&self) -> impl Iterator<Item = &Turn> {
         let (turns, canvas) = (&self.lanes.turns, &self.canvas);
         let before = turns.partition_point(|turn| (turn.at.0 as f64) < canvas.origin);
         turns[before..].iter().take_while(|turn| turn.at.0 as f64 <= canvas.end)
     }
 
     fn turns(&self, kind: Kind) -> impl Iterator<Item = &Turn> {
-        self.turned().filter(move |turn| turn.kind == kind)
+        self.visible_turns().filter(move |turn| turn.kind == kind)
     }
 
     /// Returns the position and event of each commit, skipping those that would overlap.
@@ -262,8 +272,9 @@ impl Drawing<'_> {
             Kind::Commit(by, _) => Some((self.x(turn.at), self.y(by)?, turn.event)),
             _ => None,
         };
-        let mut commits: Vec<_> = self.turned().filter(|_| !self.canvas.afar).filter_map(commit).collect();
-        commits.dedup_by(|(x, ..), (last, ..)| *x - *last < 3.0 * SQUARE);
+        let mut commits: Vec<_> =
+            self.visible_turns().filter(|_| !self.canvas.afar).filter_map(commit).collect();
+        commits.dedup_by(|(x, ..), (last, ..)| *x - *last < 3.0 * COMMIT_HALF_SIZE);
         commits
     }
 
@@ -274,7 +285,7 @@ impl Drawing<'_> {
         cuts.filter(|(_, to, _)| *to > 0.0).collect()
     }
 
-    fn at(&self, party: Party) -> Option<f64> {
+    fn y_of_party(&self, party: Party) -> Option<f64> {
         match party {
             Party::Server(id) => self.y(id),
             Party::Client(id) => self.y_of_client(id),
@@ -283,11 +294,13 @@ impl Drawing<'_> {
 }
 
 /// Merges spans that are too narrow to see. A merged span takes the term and role of its last part.
-fn visible<'a>(stretches: impl Iterator<Item = (&'a Span, f64, f64)>) -> (Stretches, Vec<(Part, bool)>) {
+fn merge_narrow_spans<'a>(
+    stretches: impl Iterator<Item = (&'a Span, f64, f64)>,
+) -> (Stretches, Vec<(Part, bool)>) {
     let mut seen: Stretches = Vec::new();
     let mut parts = Vec::new();
     for (span, from, to) in stretches {
-        if let Some(last) = seen.last_mut().filter(|last| to - last.0 < NARROW) {
+        if let Some(last) = seen.last_mut().filter(|last| to - last.0 < MIN_SPAN_WIDTH) {
             (last.1, last.2) = (to, span.term);
             parts.pop();
         } else {
@@ -298,6 +311,6 @@ fn visible<'a>(stretches: impl Iterator<Item = (&'a Span, f64, f64)>) -> (Stretc
     (seen, parts)
 }
 
-fn tenth(x: f64) -> f64 {
+fn round_to_tenth(x: f64) -> f64 {
     (x * 10.0).round() / 10.0
 }

@@ -8,7 +8,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::time::travel::{approach, arrived};
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
-const SHAKE: f64 = 4.0;
+const DRAG_THRESHOLD: f64 = 4.0;
 
 /// Multiplies the visible duration by `factor`.
 pub(crate) fn zoom(model: &mut Model, factor: f64, x: Option<f64>) {
@@ -23,9 +23,9 @@ pub(crate) fn pan(model: &mut Model, pixels: f64) {
 }
 
 /// Centres the history on a fraction of the run, from 0 to 1.
-pub(crate) fn look_at(model: &mut Model, part: f64) {
+pub(crate) fn look_at(model: &mut Model, fraction: f64) {
     model.pointed = None;
-    model.window.center(part, model.now, model.latest);
+    model.window.center(fraction, model.now, model.latest);
 }
 
 /// Toggles between the whole run and the default zoom.
@@ -35,11 +35,11 @@ pub(crate) fn show_whole(model: &mut Model) {
 }
 
 /// Zooms with two fingers, undoing the seek that the first finger caused.
-pub(crate) fn pinch(model: &mut Model, apart: f64, x: f64) {
+pub(crate) fn pinch(model: &mut Model, distance: f64, x: f64) {
     if let Some(before) = model.window.give_back() {
         approach(model, before);
     }
-    model.window.pinch(apart, x, model.now, model.latest);
+    model.window.pinch(distance, x, model.now, model.latest);
 }
 
 /// Cancels a press that turned out to be a swipe, and undoes its seek.
@@ -55,19 +55,19 @@ pub(crate) fn leave(model: &mut Model) {
 pub(crate) fn let_go(model: &mut Model) {
     model.window.hold(None);
     if let Some(event) = model.window.pressed.take() {
-        go_and_select(model, event);
+        seek_and_select(model, event);
     }
 }
 
 /// Drags the playhead to `x`, once the pointer has passed the drag threshold.
 pub(crate) fn drag(model: &mut Model, x: f64) {
-    if model.window.held().is_none_or(|from| (from - x).abs() <= SHAKE) {
+    if model.window.held().is_none_or(|from| (from - x).abs() <= DRAG_THRESHOLD) {
         return;
     }
     (model.playback.playing, model.window.pressed) = (false, None);
     model.window.hold(Some(f64::INFINITY));
     // Seek once in the next frame, however many pointer events arrive before it.
-    let goal = goal(model, x);
+    let goal = time_at(model, x);
     (model.now, model.goal, model.hand_moved) = (goal, Some(goal), true);
 }
 
@@ -84,13 +84,13 @@ pub(crate) fn press(model: &mut Model, x: f64, y: f64) {
         None => {
             model.window.hold(Some(f64::INFINITY));
             model.playback.playing = false;
-            let goal = goal(model, x);
+            let goal = time_at(model, x);
             approach(model, goal);
         }
     }
 }
 
-fn go_and_select(model: &mut Model, event: EventId) {
+fn seek_and_select(model: &mut Model, event: EventId) {
     model.playback.playing = false;
     model.goal = None;
     model.player.seek_event(event);
@@ -99,6 +99,6 @@ fn go_and_select(model: &mut Model, event: EventId) {
 }
 
 /// Returns the time at `x`, limited to the end of the run.
-fn goal(model: &Model, x: f64) -> Time {
+fn time_at(model: &Model, x: f64) -> Time {
     model.window.moment(x).min(model.latest)
 }

@@ -12,12 +12,12 @@ use crate::sim::statement::Party;
 use crate::words::{self, Weight};
 
 /// Maximum number of rows, which is more than anyone scrolls through on a phone.
-const MOST: usize = 120;
+const MAX_ROWS: usize = 120;
 
 /// The rows of the vertical history, cached per frame.
 #[derive(Clone, Debug, Default)]
 pub struct Upright {
-    drawn: Option<Rc<Frame>>,
+    cached_for: Option<Rc<Frame>>,
     pub rows: Rows,
 }
 
@@ -64,23 +64,24 @@ impl Upright {
     /// Rebuilds the rows if the player's frame has changed.
     pub fn follow(&mut self, player: &Player) {
         let frame = player.frame();
-        if !self.drawn.as_ref().is_some_and(|drawn| Rc::ptr_eq(drawn, &frame)) {
+        if !self.cached_for.as_ref().is_some_and(|cached_for| Rc::ptr_eq(cached_for, &frame)) {
             self.rows = Rows(Rc::new(rows(player)));
-            self.drawn = Some(frame);
+            self.cached_for = Some(frame);
         }
     }
 }
 
 /// Builds rows for the latest events, skipping routine ones such as heartbeats.
 fn rows(player: &Player) -> Vec<Row> {
-    let told = player.events().iter().rev().filter(|event| words::weight(event) > Weight::Dull).take(MOST);
-    let mut rows: Vec<Row> = told.map(|event| row(player.chronicle(), event)).collect();
+    let notable =
+        player.events().iter().rev().filter(|event| words::weight(event) > Weight::Dull).take(MAX_ROWS);
+    let mut rows: Vec<Row> = notable.map(|event| row(player.chronicle(), event)).collect();
     rows.reverse();
     rows
 }
 
-fn row(known: &Chronicle, event: &Event) -> Row {
-    let lane = |id: ServerId| known.lanes.keys().position(|other| *other == id);
+fn row(chronicle: &Chronicle, event: &Event) -> Row {
+    let lane = |id: ServerId| chronicle.lanes.keys().position(|other| *other == id);
     let of_party = |party: Party| match party {
         Party::Server(id) => lane(id),
         Party::Client(_) => None,
@@ -107,7 +108,7 @@ fn row(known: &Chronicle, event: &Event) -> Row {
         at: event.at,
         text: words::caption(event).text,
         turning: words::weight(event) == Weight::Turning,
-        terms: known.lanes.values().map(|lane| term_after(lane, event.id)).collect(),
+        terms: chronicle.lanes.values().map(|lane| term_after(lane, event.id)).collect(),
         place: crown.or(crash).or(place),
         sender,
         mark,
@@ -127,7 +128,7 @@ mod tests {
     use crate::sim::statement::Statement;
 
     #[test]
-    fn an_election_and_a_crash_are_rows_with_their_lanes() {
+    fn elections_and_crashes_are_marked_in_their_servers_lane() {
         let mut player = Player::new(Setup { servers: 3, ..Setup::default() }).unwrap();
         let s2 = ServerId(2);
         player.act(Statement::Timeout(s2.into())).unwrap();

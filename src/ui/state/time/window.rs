@@ -15,14 +15,14 @@ use crate::ui::base::direction::Direction;
 use crate::ui::base::seen::Seen;
 use crate::ui::state::time::overview::Overview;
 use crate::ui::state::time::picture::parts::Picture;
-use crate::ui::state::time::window::drawing::{Drawn, Flown};
+use crate::ui::state::time::window::drawing::{CachedFlights, PictureKey};
 
 /// Where the playhead stays while the history scrolls, as a fraction of the width.
-const PLAYHEAD: f64 = 0.72;
+const PLAYHEAD_FRACTION: f64 = 0.72;
 /// The minimum visible duration (less than one network hop) and the default one, in microseconds.
 const SPANS: (f64, f64) = (2_000.0, 800_000.0);
 /// How far right of the playhead the pointer can still hit something, in pixels.
-const BESIDE: f64 = 5.0;
+const HIT_MARGIN: f64 = 5.0;
 /// Height of a lane's label including padding, in pixels.
 pub const NAME: f64 = 10.0;
 
@@ -42,19 +42,19 @@ pub struct Window {
     /// The x coordinate of the current press, or infinity once it drags the playhead.
     held: Option<f64>,
     /// The time to return to if the press is cancelled.
-    taken: Option<Time>,
+    time_before_press: Option<Time>,
     /// The event being pressed. Cleared on release or when a drag starts.
     pub pressed: Option<EventId>,
     /// The distance between the two fingers and the x coordinate of their midpoint.
-    pinched: Option<(f64, f64)>,
+    last_pinch: Option<(f64, f64)>,
     /// The playhead's time when the user panned away, or `None` while the history scrolls automatically.
-    aside: Option<Time>,
+    panned_at: Option<Time>,
     /// The picture as of the latest event.
     pub picture: Rc<Picture>,
     pub overview: Rc<Overview>,
-    overviewed: Option<((f64, f64), Time, u32, EventId)>,
-    drawn: Option<Drawn>,
-    flown: Option<Flown>,
+    overview_key: Option<((f64, f64), Time, u32, EventId)>,
+    drawn: Option<PictureKey>,
+    cached_flights: Option<CachedFlights>,
 }
 
 /// Space around the lanes, in pixels.
@@ -78,15 +78,15 @@ impl Default for Window {
             start: 0.0,
             span: SPANS.1,
             held: None,
-            taken: None,
+            time_before_press: None,
             pressed: None,
-            pinched: None,
-            aside: None,
+            last_pinch: None,
+            panned_at: None,
             picture: Rc::default(),
             overview: Rc::default(),
-            overviewed: None,
+            overview_key: None,
             drawn: None,
-            flown: None,
+            cached_flights: None,
         }
     }
 }
@@ -94,13 +94,13 @@ impl Default for Window {
 impl Window {
     /// Resets the scroll position for a new run.
     pub fn begin(&mut self) {
-        (self.start, self.held, self.aside) = (0.0, None, None);
+        (self.start, self.held, self.panned_at) = (0.0, None, None);
         self.redraw();
     }
 
     /// Invalidates the cached pictures.
     pub fn redraw(&mut self) {
-        (self.drawn, self.flown, self.overviewed) = (None, None, None);
+        (self.drawn, self.cached_flights, self.overview_key) = (None, None, None);
     }
 
     /// Rounds the visible range to whole microseconds, which a link can store, and forces a redraw. Called
@@ -120,47 +120,47 @@ impl Window {
 
     /// Multiplies the visible duration by `factor`, around `x` or, if that is `None`, around the playhead.
     pub fn zoom(&mut self, factor: f64, x: Option<f64>, now: Time, latest: Time) {
-        let span = (self.span * factor).clamp(SPANS.0, most(latest));
+        let span = (self.span * factor).clamp(SPANS.0, max_span(latest));
         let fixed = x.map_or(now.0 as f64, |x| self.start + (x - self.margins().left) / self.scale());
         self.start = fixed - (fixed - self.start) * span / self.span;
         self.span = span;
         if x.is_some() {
-            self.aside = Some(now);
+            self.panned_at = Some(now);
         }
     }
 
     /// Remembers the time at the start of a press. A second finger does not overwrite it.
     pub fn take(&mut self, now: Time) {
-        self.taken.get_or_insert(now);
+        self.time_before_press.get_or_insert(now);
     }
 
     /// Returns and clears the time saved by [`Window::take`], so that a cancelled press can be undone.
     pub fn give_back(&mut self) -> Option<Time> {
-        self.taken.take()
+        self.time_before_press.take()
     }
 
     /// Pans and zooms so that the content stays under two fingers whose midpoint is `x`.
-    pub fn pinch(&mut self, apart: f64, x: f64, now: Time, latest: Time) {
+    pub fn pinch(&mut self, distance: f64, x: f64, now: Time, latest: Time) {
         (self.held, self.pressed) = (None, None);
-        if let Some((before, middle)) = self.pinched.replace((apart, x)) {
+        if let Some((before, middle)) = self.last_pinch.replace((distance, x)) {
             self.pan(middle - x, now);
-            self.zoom(before / apart.max(1.0), Some(x), now, latest);
+            self.zoom(before / distance.max(1.0), Some(x), now, latest);
         }
     }
 
     /// Scrolls right by `pixels`, or left if negative.
     pub fn pan(&mut self, pixels: f64, now: Time) {
         self.start += pixels / self.scale();
-        self.aside = Some(now);
+        self.panned_at = Some(now);
     }
 
     /// Toggles between the whole run and the default zoom.
     pub fn whole(&mut self, now: Time, latest: Time) {
         let whole = (latest.0 as f64 * 1.02).max(SPANS.0);
         if self.span == whole {
-            (self.span, self.aside) = (SPANS.1, None);
+            (self.span, self.panned_at) = (SPANS.1, None);
         } else {
-            (self.start, self.span, self.aside) = (0.0, whole, Some(now));
+            (self.start, self.span, self.panned_at) = (0.0, whole, Some(now));
         }
     }
 
@@ -168,22 +168,22 @@ impl Window {
     pub fn open_at(&mut self, (start, span): (u64, u64), now: Time, latest: Time) {
         (self.start, self.span) = (start as f64, span as f64);
         // The range comes from a link, so it may be out of bounds.
-        self.keep_to_the_run(latest);
-        let walked = now.0 as f64 - PLAYHEAD * self.span - 1.0..=now.0 as f64;
-        self.aside = (!walked.contains(&self.start)).then_some(now);
+        self.clamp_to_run(latest);
+        let walked = now.0 as f64 - PLAYHEAD_FRACTION * self.span - 1.0..=now.0 as f64;
+        self.panned_at = (!walked.contains(&self.start)).then_some(now);
     }
 
     /// Centres the view on a fraction of the run, from 0 to 1.
     pub fn center(&mut self, part: f64, now: Time, latest: Time) {
         let middle = part * latest.0 as f64;
         self.start = middle - 0.5 * self.span;
-        self.aside = Some(now);
+        self.panned_at = Some(now);
     }
 
     /// Starts a press at an x coordinate, or ends it with `None`. Infinity starts dragging the playhead.
     pub fn hold(&mut self, at: Option<f64>) {
-        self.pinched = None;
-        self.taken = self.taken.filter(|_| at.is_some());
+        self.last_pinch = None;
+        self.time_before_press = self.time_before_press.filter(|_| at.is_some());
         self.held = at;
     }
 
@@ -256,7 +256,7 @@ impl Window {
 
     /// Returns the event at a point. Events after the playhead are hidden and cannot be hit.
     pub fn hit(&self, x: f64, y: f64, now: Time) -> Option<EventId> {
-        self.picture.hit(x - self.shift(), y).filter(|_| x < self.playhead(now) + BESIDE)
+        self.picture.hit(x - self.shift(), y).filter(|_| x < self.playhead(now) + HIT_MARGIN)
     }
 
     /// Returns the start and end of the visible range, in microseconds.
@@ -266,6 +266,6 @@ impl Window {
 }
 
 /// Returns the longest visible duration: the whole run plus the space right of the playhead.
-fn most(latest: Time) -> f64 {
-    (latest.0 as f64 / PLAYHEAD).max(SPANS.1)
+fn max_span(latest: Time) -> f64 {
+    (latest.0 as f64 / PLAYHEAD_FRACTION).max(SPANS.1)
 }

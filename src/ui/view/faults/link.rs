@@ -11,7 +11,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::state::msg::Msg;
 
 /// The label, setting and tooltip of each preset button.
-const MADE: [(&str, &str, &str); 3] = [
+const PRESETS: [(&str, &str, &str); 3] = [
     ("Slow", "latency=100..200ms", "Messages take 100 to 200 ms"),
     ("Lossy", "loss=50%", "Half of the messages are lost"),
     ("Duplicates", "duplicate=50%", "Half of the messages arrive twice"),
@@ -25,7 +25,7 @@ pub struct Props {
 
 /// The link being edited. Its ends are indexes into the list of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Which {
+struct SelectedLink {
     from: usize,
     to: usize,
     both: bool,
@@ -33,39 +33,39 @@ struct Which {
 
 #[component]
 pub fn LinkEditor(props: &Props) -> Html {
-    let which = use_state(|| Which { from: 0, to: 1, both: true });
+    let link = use_state(|| SelectedLink { from: 0, to: 1, both: true });
     let cluster = &props.moment.cluster;
     let parties = parties(cluster);
-    let (Some(from), Some(to)) = (parties.get(which.from), parties.get(which.to)) else {
+    let (Some(from), Some(to)) = (parties.get(link.from), parties.get(link.to)) else {
         return html! { <p>{ "A single server has no links." }</p> };
     };
-    let ends = Ends { from: *from, to: *to, both: which.both };
-    let choose = |label: &'static str, at: usize, put: fn(&mut Which, usize)| {
-        let (which, names) = (which.clone(), parties.clone());
+    let ends = Ends { from: *from, to: *to, both: link.both };
+    let choose = |label: &'static str, at: usize, put: fn(&mut SelectedLink, usize)| {
+        let (link, names) = (link.clone(), parties.clone());
         let chosen = Callback::from(move |event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
-            let mut next = *which;
+            let mut next = *link;
             put(&mut next, select.selected_index().max(0) as usize);
-            which.set(next);
+            link.set(next);
         });
-        let option = |(place, party): (usize, &Party)| html! { <option key={party.to_string()} selected={place == at}>{ party.to_string() }</option> };
+        let option = |(index, party): (usize, &Party)| html! { <option key={party.to_string()} selected={index == at}>{ party.to_string() }</option> };
         html! { <select class="btn" aria-label={label} onchange={chosen}>{ for names.iter().enumerate().map(option) }</select> }
     };
     let direction = {
-        let which = which.clone();
-        let word = if which.both { "both ways" } else { "one way" };
-        let press = Callback::from(move |_: MouseEvent| which.set(Which { both: !which.both, ..*which }));
-        html! { <button class="btn" aria-label={format!("Direction, {word}")} onclick={press}>{ if ends.both { "–" } else { "→" } }</button> }
+        let link = link.clone();
+        let label = if link.both { "both ways" } else { "one way" };
+        let press = Callback::from(move |_: MouseEvent| link.set(SelectedLink { both: !link.both, ..*link }));
+        html! { <button class="btn" aria-label={format!("Direction, {label}")} onclick={press}>{ if ends.both { "–" } else { "→" } }</button> }
     };
     html! {
         <div class="link-editor">
             <div class="link-ends">
-                { choose("From", which.from, |which, place| which.from = place) }
+                { choose("From", link.from, |link, index| link.from = index) }
                 { direction }
-                { choose("To", which.to, |which, place| which.to = place) }
+                { choose("To", link.to, |link, index| link.to = index) }
             </div>
-            <p class="link-state">{ state(cluster, ends) }</p>
-            { if ends.from == ends.to { html! { <p>{ "Choose two different ends." }</p> } } else { deeds(cluster, ends, &props.send) } }
+            <p class="link-state">{ describe_link(cluster, ends) }</p>
+            { if ends.from == ends.to { html! { <p>{ "Choose two different ends." }</p> } } else { controls(cluster, ends, &props.send) } }
         </div>
     }
 }
@@ -76,14 +76,14 @@ fn parties(cluster: &Cluster) -> Vec<Party> {
 }
 
 /// Describes the link's state and settings in the direction from `ends.from` to `ends.to`.
-fn state(cluster: &Cluster, ends: Ends) -> String {
+fn describe_link(cluster: &Cluster, ends: Ends) -> String {
     let settings = cluster.network.link_settings(ends.from, ends.to).unwrap_or(&cluster.settings.link);
-    let set: Vec<String> = of_link(settings).iter().map(Setting::to_string).collect();
+    let set: Vec<String> = to_settings(settings).iter().map(Setting::to_string).collect();
     let cut = if cluster.network.is_cut(ends.from, ends.to) { "cut · " } else { "" };
     format!("{cut}{}", set.join(" "))
 }
 
-fn of_link(settings: &LinkSettings) -> [Setting; 3] {
+fn to_settings(settings: &LinkSettings) -> [Setting; 3] {
     [
         Setting::Latency(settings.latency.0, settings.latency.1),
         Setting::Loss(settings.loss),
@@ -91,21 +91,21 @@ fn of_link(settings: &LinkSettings) -> [Setting; 3] {
     ]
 }
 
-fn deeds(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
-    let say = |word: &'static str, title: &str, statement: Statement| {
+fn controls(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
+    let button = |label: &'static str, title: &str, statement: Statement| {
         let press = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
-        html! { <button key={word} class="btn" title={title.to_string()} onclick={press}>{ word }</button> }
+        html! { <button key={label} class="btn" title={title.to_string()} onclick={press}>{ label }</button> }
     };
     let cut = cluster.network.is_cut(ends.from, ends.to);
     let cut = match cut {
-        true => say("Heal", "Messages get through again", Statement::Heal(Some(ends))),
-        false => say("Cut", "Nothing gets through", Statement::Cut(ends)),
+        true => button("Heal", "Messages get through again", Statement::Heal(Some(ends))),
+        false => button("Cut", "Nothing gets through", Statement::Cut(ends)),
     };
-    let made = |(word, set, title): &(&'static str, &str, &str)| {
-        let settings = settings(set);
-        (!settings.is_empty()).then(|| say(word, title, Statement::Link(ends, settings)))
+    let preset_button = |(label, set, title): &(&'static str, &str, &str)| {
+        let settings = parse_settings(set);
+        (!settings.is_empty()).then(|| button(label, title, Statement::Link(ends, settings)))
     };
-    let usual = Statement::Link(ends, of_link(&cluster.settings.link).to_vec());
+    let defaults = Statement::Link(ends, to_settings(&cluster.settings.link).to_vec());
     let typed = send.reform(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         Msg::Try(format!("link {ends} {}", field.value().trim()))
@@ -114,8 +114,8 @@ fn deeds(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
         <>
             <div class="link-deeds">
                 { cut }
-                { for MADE.iter().filter_map(made) }
-                { say("Reset to default", "Use the same settings as the other links", usual) }
+                { for PRESETS.iter().filter_map(preset_button) }
+                { button("Reset to default", "Use the same settings as the other links", defaults) }
             </div>
             <label class="link-set">{ "Set" }
                 <input type="text" placeholder="latency=50..80ms loss=5%" onchange={typed} autocomplete="off" spellcheck="false" />
@@ -125,7 +125,7 @@ fn deeds(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
 }
 
 /// Parses link settings such as `loss=50%`. Returns nothing if they are invalid.
-fn settings(set: &str) -> Vec<Setting> {
+fn parse_settings(set: &str) -> Vec<Setting> {
     match script::parse_line(&format!("link S1 - S2 {set}")) {
         Ok(Some(Line::Act(Statement::Link(_, settings)))) => settings,
         _ => Vec::new(),
@@ -138,22 +138,22 @@ mod tests {
     use crate::sim::statement::Setup;
 
     #[test]
-    fn what_is_made_with_one_press_can_be_said() {
-        assert!(MADE.iter().all(|(_, set, _)| settings(set).len() == 1));
+    fn every_preset_parses() {
+        assert!(PRESETS.iter().all(|(_, set, _)| parse_settings(set).len() == 1));
     }
 
     #[test]
-    fn a_link_tells_what_it_does_and_is_made_as_the_others_again() {
+    fn description_reflects_changes_and_a_reset() {
         let mut cluster = Cluster::new(&Setup::default()).unwrap();
         let all = parties(&cluster);
         let ends = Ends { from: all[0], to: all[1], both: true };
-        let usual = state(&cluster, ends);
-        assert_eq!(usual, "latency=10..15ms loss=0% duplicate=0%");
-        cluster.act(&Statement::Link(ends, settings("loss=50%"))).unwrap();
+        let defaults = describe_link(&cluster, ends);
+        assert_eq!(defaults, "latency=10..15ms loss=0% duplicate=0%");
+        cluster.act(&Statement::Link(ends, parse_settings("loss=50%"))).unwrap();
         cluster.act(&Statement::Cut(ends)).unwrap();
-        assert_eq!(state(&cluster, ends), "cut · latency=10..15ms loss=50% duplicate=0%");
+        assert_eq!(describe_link(&cluster, ends), "cut · latency=10..15ms loss=50% duplicate=0%");
         cluster.act(&Statement::Heal(Some(ends))).unwrap();
-        cluster.act(&Statement::Link(ends, of_link(&cluster.settings.link).to_vec())).unwrap();
-        assert_eq!(state(&cluster, ends), usual);
+        cluster.act(&Statement::Link(ends, to_settings(&cluster.settings.link).to_vec())).unwrap();
+        assert_eq!(describe_link(&cluster, ends), defaults);
     }
 }

@@ -29,15 +29,15 @@ pub fn Parting(props: &Props) -> Html {
         html! { <button key={id.to_string()} class="btn" aria-label={format!("{id} {letter}, move to the next group")} onclick={press}>{ id.to_string() }{ " " }<b>{ letter }</b></button> }
     };
     let statement = groups.statement();
-    let can = statement.is_some();
-    let part = props.send.filter_reform(move |_: MouseEvent| statement.clone().map(Msg::Say));
-    let part = Callback::from(move |event: MouseEvent| {
-        part.emit(event);
+    let is_valid = statement.is_some();
+    let apply = props.send.filter_reform(move |_: MouseEvent| statement.clone().map(Msg::Say));
+    let apply = Callback::from(move |event: MouseEvent| {
+        apply.emit(event);
     });
     html! {
         <div class="parting-editor">
             { for props.ids.iter().map(server) }
-            <button class="btn primary" disabled={!can} onclick={part}>{ "Partition" }</button>
+            <button class="btn primary" disabled={!is_valid} onclick={apply}>{ "Partition" }</button>
         </div>
     }
 }

@@ -10,28 +10,28 @@ use crate::ui::state::time::picture::parts::Picture;
 /// Returns two layers: pinned labels, positioned from the left edge of the lanes, and the parts that scroll
 /// with the picture.
 pub fn brackets(Picture { cuts, letter, .. }: &Picture, shift: f64, end: f64) -> (Html, Html) {
-    let breadth = |text: &str| text.len() as f64 * letter;
+    let text_width = |text: &str| text.len() as f64 * letter;
     let mut room = end - 8.0;
-    let (mut stuck, mut moved): (Vec<Html>, Vec<Html>) = Default::default();
+    let (mut pinned, mut scrolling): (Vec<Html>, Vec<Html>) = Default::default();
     let done = cuts.partition_point(|(from, ..)| (from + shift).round() <= end.round());
     for (place, (from, to, text)) in cuts[..done].iter().enumerate().rev() {
         let (start, to) = ((from + shift).round(), (to + shift).round());
         let latest = place + 1 == done;
         let begin = start.max(0.0) + 4.0;
-        let left = begin.min(if latest { room - breadth(text) } else { f64::MAX }).max(4.0);
-        let fits = latest || left + breadth(text) <= room.min(to);
+        let left = begin.min(if latest { room - text_width(text) } else { f64::MAX }).max(4.0);
+        let fits = latest || left + text_width(text) <= room.min(to);
         room = room.min(if fits { left } else { start } - 8.0);
         let moves = start > 0.0 && left == begin;
         let word = |x: f64| html! { <text key={place} class="cut" x={x.round().to_string()} y="12">{ if fits { text } else { "" } }</text> };
-        moved.push(html! {
+        scrolling.push(html! {
             <g key={place}>
                 <path class="bracket" d={format!("M{from} 22v-6H{}v6", (to - shift).round())} />
                 { if moves { word(left - shift) } else { Html::default() } }
             </g>
         });
         if !moves {
-            stuck.push(word(left));
+            pinned.push(word(left));
         }
     }
-    (html! { <g>{ for stuck }</g> }, html! { <g>{ for moved }</g> })
+    (html! { <g>{ for pinned }</g> }, html! { <g>{ for scrolling }</g> })
 }

@@ -32,38 +32,38 @@ pub fn linked(model: &Model) -> Linked {
     let window = &model.window;
     let margins = window.margins();
     let mut linked = Linked::default();
-    let seen = margins.left - window.shift()..=window.width - margins.right - window.shift();
+    let visible = margins.left - window.shift()..=window.width - margins.right - window.shift();
     if let Some(asked) = &model.asked {
         let steps = asked.why.steps.iter();
         linked.chain = steps.filter_map(|step| place(window, find(model, step.event)?)).collect();
     }
-    for thing in [model.selection, model.pointed].into_iter().flatten() {
-        match thing {
-            Selection::Event(id) => linked.take(window, find(model, id)),
+    for selection in [model.selection, model.pointed].into_iter().flatten() {
+        match selection {
+            Selection::Event(id) => linked.add_event(window, find(model, id)),
             Selection::Message(id) => {
                 let flight = model.frame.cluster.network.in_flight.get(&id);
-                linked.take(window, flight.and_then(|flight| find(model, flight.packet.sent_in)));
+                linked.add_event(window, flight.and_then(|flight| find(model, flight.packet.sent_in)));
             }
             Selection::Entry(_, index) => {
-                about(model, index).into_iter().for_each(|event| linked.take(window, Some(event)));
+                about(model, index).into_iter().for_each(|event| linked.add_event(window, Some(event)));
             }
             _ => {}
         }
     }
     if let Some(Selection::Event(id)) = model.pointed {
-        let told = |event: &Event| format!("{}  {}", clock::seconds(event.at), words::caption(event).text);
-        linked.words = find(model, id).map(|event| (x(window, event.at), told(event)));
+        let caption = |event: &Event| format!("{}  {}", clock::seconds(event.at), words::caption(event).text);
+        linked.words = find(model, id).map(|event| (x(window, event.at), caption(event)));
     }
     let notes = model.player.recording().acts.iter().filter_map(|act| match &act.statement {
         Statement::Note(text) => Some((x(window, act.at), text.clone())),
         _ => None,
     });
-    linked.notes = notes.filter(|(x, _)| seen.contains(x)).collect();
+    linked.notes = notes.filter(|(x, _)| visible.contains(x)).collect();
     linked
 }
 
 impl Linked {
-    fn take(&mut self, window: &Window, event: Option<&Event>) {
+    fn add_event(&mut self, window: &Window, event: Option<&Event>) {
         let Some(event) = event else { return };
         self.spots.extend(place(window, event));
         if let Trigger::Arrival(packet) = &event.trigger {

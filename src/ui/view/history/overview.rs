@@ -26,7 +26,7 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
         let d: String = marks.iter().map(|x| format!("M{x} 1v14")).collect();
         html! { <path {class} {d} /> }
     };
-    let (pressed, dragged) = (go(&overview, send, false), go(&overview, send, true));
+    let (pressed, dragged) = (on_pointer(&overview, send, false), on_pointer(&overview, send, true));
     html! {
         <svg class="overview" aria-hidden="true" onpointerdown={pressed} onpointermove={dragged}>
             <g>{ for overview.reigns.iter().enumerate().map(reign) }</g>
@@ -38,7 +38,7 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn go(overview: &Rc<Overview>, send: &Callback<Msg>, dragged: bool) -> Callback<PointerEvent> {
+fn on_pointer(overview: &Rc<Overview>, send: &Callback<Msg>, dragged: bool) -> Callback<PointerEvent> {
     let (overview, send) = (overview.clone(), send.clone());
     Callback::from(move |event: PointerEvent| {
         if dragged && event.buttons() & 1 == 0 {

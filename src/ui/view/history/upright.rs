@@ -17,10 +17,10 @@ use crate::ui::state::time::upright::{Mark, Row, Rows};
 use crate::words;
 
 /// Width of a lane in pixels, including the gap around its bar.
-const LANE: f64 = 18.0;
-const BAR: f64 = 9.0;
+const LANE_WIDTH: f64 = 18.0;
+const BAR_WIDTH: f64 = 9.0;
 /// With more servers than this, the lanes get narrower.
-const FEW: usize = 5;
+const MAX_FULL_WIDTH_LANES: usize = 5;
 
 /// Renders the vertical history, or nothing if another panel is open.
 pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
@@ -47,10 +47,14 @@ pub struct Props {
 #[component]
 pub fn Sheet(props: &Props) -> Html {
     let follow = use_follow(Axis::Down, props.rows.clone(), Callback::noop());
-    let lane = if props.servers.len() > FEW { LANE * FEW as f64 / props.servers.len() as f64 } else { LANE };
+    let lane = if props.servers.len() > MAX_FULL_WIDTH_LANES {
+        LANE_WIDTH * MAX_FULL_WIDTH_LANES as f64 / props.servers.len() as f64
+    } else {
+        LANE_WIDTH
+    };
     let width = lane * props.servers.len() as f64;
     let name = |(i, id): (usize, &ServerId)| {
-        let text = if lane < LANE { id.0.to_string() } else { id.to_string() };
+        let text = if lane < LANE_WIDTH { id.0.to_string() } else { id.to_string() };
         html! { <text key={id.to_string()} x={px(lane * (i as f64 + 0.5))} y="14" text-anchor="middle">{ text }</text> }
     };
     html! {
@@ -60,10 +64,10 @@ pub fn Sheet(props: &Props) -> Html {
                 <span>{ "What happened" }</span>
             </div>
             <div class="upright-turns">
-                { turn(Direction::Back, "Previous turning point", &props.send) }{ turn(Direction::Onward, "Next turning point", &props.send) }
+                { turning_point_button(Direction::Back, "Previous turning point", &props.send) }{ turning_point_button(Direction::Onward, "Next turning point", &props.send) }
             </div>
             <ol ref={follow.node} onscroll={follow.onscroll}>
-                { for props.rows.0.iter().map(|row| event(row, lane, &props.send)) }
+                { for props.rows.0.iter().map(|row| event_row(row, lane, &props.send)) }
                 <li key="due" class="due">{ props.due.clone().unwrap_or_default() }</li>
             </ol>
         </section>
@@ -71,20 +75,20 @@ pub fn Sheet(props: &Props) -> Html {
 }
 
 /// Renders a button that seeks to the previous or next turning point.
-fn turn(direction: Direction, word: &'static str, send: &Callback<Msg>) -> Html {
+fn turning_point_button(direction: Direction, label: &'static str, send: &Callback<Msg>) -> Html {
     let go = send.reform(move |_: MouseEvent| Msg::Turn(direction));
-    html! { <button class="btn" onclick={go}>{ word }</button> }
+    html! { <button class="btn" onclick={go}>{ label }</button> }
 }
 
-fn event(row: &Row, lane: f64, send: &Callback<Msg>) -> Html {
+fn event_row(row: &Row, lane: f64, send: &Callback<Msg>) -> Html {
     let at = row.at;
     let go = send.reform(move |_: MouseEvent| Msg::Seek(at));
     let width = lane * row.terms.len() as f64;
     let x = |place: usize| px(lane * (place as f64 + 0.5));
     let bar = |(i, term): (usize, &Option<Term>)| match term {
         Some(term) => html! {
-            <rect key={i} class={classes!("lane", hue(*term))} x={px(lane * (i as f64 + 0.5) - BAR.min(lane * 0.6) / 2.0)} y="-2"
-                width={px(BAR.min(lane * 0.6))} height="110%" />
+            <rect key={i} class={classes!("lane", hue(*term))} x={px(lane * (i as f64 + 0.5) - BAR_WIDTH.min(lane * 0.6) / 2.0)} y="-2"
+                width={px(BAR_WIDTH.min(lane * 0.6))} height="110%" />
         },
         None => html! { <line key={i} class="lane-down" x1={x(i)} x2={x(i)} y1="0" y2="100%" /> },
     };

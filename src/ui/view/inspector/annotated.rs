@@ -16,19 +16,19 @@ pub struct Props {
 }
 
 /// The name of the highlighted field.
-type Marked = UseStateHandle<Option<String>>;
+type Highlight = UseStateHandle<Option<String>>;
 
 /// Renders a message's fields, with its bytes below them.
 #[component]
 pub fn Annotated(props: &Props) -> Html {
-    let marked: Marked = use_state(|| None);
+    let highlight: Highlight = use_state(|| None);
     let packet = &*props.packet;
     let what =
         if matches!(packet.body, Body::Request(_)) { "The same command" } else { "The new server's JOIN" };
     let fixed = fixed_parts(packet).map(|parts| html! {
         <>
             <p>{ format!("{what} in the fixed-width format, where each length is four bytes, little-endian.") }</p>
-            { octets(&parts, &marked) }
+            { byte_rows(&parts, &highlight) }
         </>
     });
     let parts = parts(packet);
@@ -36,17 +36,17 @@ pub fn Annotated(props: &Props) -> Html {
     html! {
         <>
             <h3><span>{ "Fields" }</span></h3>
-            <dl class="fields">{ for fields(packet).into_iter().map(|row| field(row, &marked)) }</dl>
+            <dl class="fields">{ for fields(packet).into_iter().map(|row| field(row, &highlight)) }</dl>
             <h3><span>{ "Bytes" }</span><span>{ format!("{length} bytes") }</span></h3>
-            { octets(&parts, &marked) }
+            { byte_rows(&parts, &highlight) }
             { for fixed }
         </>
     }
 }
 
-fn field((name, value): (&'static str, String), marked: &Marked) -> Html {
-    let class = is_marked(name, marked).then_some("marked");
-    let (on, off) = (mark(name, marked), mark(None, marked));
+fn field((name, value): (&'static str, String), highlight: &Highlight) -> Html {
+    let class = is_highlighted(name, highlight).then_some("marked");
+    let (on, off) = (set_highlight(name, highlight), set_highlight(None, highlight));
     html! {
         <>
             <dt key={name} class={classes!(class)} onmouseenter={on.reform(drop)} onmouseleave={off.reform(drop)}>{ name }</dt>
@@ -55,11 +55,11 @@ fn field((name, value): (&'static str, String), marked: &Marked) -> Html {
     }
 }
 
-fn octets(parts: &[Part], marked: &Marked) -> Html {
+fn byte_rows(parts: &[Part], highlight: &Highlight) -> Html {
     let part = |(place, part): (usize, &Part)| {
         let hex: Vec<String> = part.bytes.iter().map(|byte| format!("{byte:02x}")).collect();
-        let class = is_marked(&part.field, marked).then_some("marked");
-        let (on, off) = (mark(&*part.field, marked), mark(None, marked));
+        let class = is_highlighted(&part.field, highlight).then_some("marked");
+        let (on, off) = (set_highlight(&*part.field, highlight), set_highlight(None, highlight));
         html! {
             <li key={place} class={classes!(class)} tabindex="-1" onmouseenter={on.reform(drop)} onmouseleave={off.reform(drop)} onfocus={on.reform(drop)} onblur={off.reform(drop)}>
                 <code>{ hex.join(" ") }</code><span>{ &part.name }</span><b>{ &part.value }</b>
@@ -69,12 +69,12 @@ fn octets(parts: &[Part], marked: &Marked) -> Html {
     html! { <ol class="octets">{ for parts.iter().enumerate().map(part) }</ol> }
 }
 
-fn is_marked(field: &str, marked: &Marked) -> bool {
-    marked.as_deref() == Some(field)
+fn is_highlighted(field: &str, highlight: &Highlight) -> bool {
+    highlight.as_deref() == Some(field)
 }
 
 /// Returns a callback that highlights `field`, or clears the highlight for `None`.
-fn mark<'a>(field: impl Into<Option<&'a str>>, marked: &Marked) -> Callback<()> {
-    let (field, marked) = (field.into().map(str::to_owned), marked.clone());
-    Callback::from(move |()| marked.set(field.clone()))
+fn set_highlight<'a>(field: impl Into<Option<&'a str>>, highlight: &Highlight) -> Callback<()> {
+    let (field, highlight) = (field.into().map(str::to_owned), highlight.clone());
+    Callback::from(move |()| highlight.set(field.clone()))
 }

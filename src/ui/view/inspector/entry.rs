@@ -15,11 +15,12 @@ pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
     let entry = log(cluster.machines.get(&server)?).get(index)?;
     let standing = standing(cluster, server, index)?;
     let field = |(name, value): (String, String)| html! { <><dt key={name.clone()}>{ name }</dt><dd>{ value }</dd></> };
-    let copies = standing.copies.iter().map(|(id, copy)| (id.to_string(), held(cluster, *id, index, *copy)));
+    let copies =
+        standing.copies.iter().map(|(id, copy)| (id.to_string(), describe_copy(cluster, *id, index, *copy)));
     Some(html! {
         <div class="inspector">
             <h2>{ format!("Index {index} ") }<span>{ format!("of {server}'s log") }</span></h2>
-            <p class="stands">{ stands(&standing) }</p>
+            <p class="stands">{ describe_replication(&standing) }</p>
             <h3><span>{ "Entry" }</span></h3>
             <dl class="fields">{ for fields(cluster, server, index, entry).into_iter().map(field) }</dl>
             <h3><span>{ "Copies of this entry" }</span></h3>
@@ -29,7 +30,7 @@ pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
 }
 
 /// Returns a summary such as `Stored on S1 S3; 3 of 5 needed; from the leader's term`.
-fn stands(standing: &Standing) -> String {
+fn describe_replication(standing: &Standing) -> String {
     let stored: Vec<String> = standing.stored.iter().map(ServerId::to_string).collect();
     let stored = if stored.is_empty() { "no voter's disk".into() } else { stored.join(" ") };
     let term = match standing.leader {
@@ -57,8 +58,8 @@ fn fields(cluster: &Cluster, server: ServerId, index: Index, entry: &Entry) -> V
 }
 
 /// Describes where a server stores the entry and whether it knows that it is committed.
-fn held(cluster: &Cluster, server: ServerId, index: Index, copy: Copy) -> String {
-    let has = match copy {
+fn describe_copy(cluster: &Cluster, server: ServerId, index: Index, copy: Copy) -> String {
+    let location = match copy {
         Copy::Missing => return "missing".into(),
         Copy::Other(term) => return format!("a different entry, from term {term}"),
         Copy::Memory => "in memory only",
@@ -66,13 +67,13 @@ fn held(cluster: &Cluster, server: ServerId, index: Index, copy: Copy) -> String
         Copy::Snapshot => "in its snapshot",
     };
     let host = cluster.machines.get(&server).and_then(|machine| machine.host.as_ref());
-    let knows = match host.map(|host| &host.server) {
+    let status = match host.map(|host| &host.server) {
         None => ", down",
         Some(server) if index <= server.last_applied => ", applied",
         Some(server) if index <= server.commit_index => ", committed",
         Some(_) => ", not known to be committed",
     };
-    format!("{has}{knows}")
+    format!("{location}{status}")
 }
 
 #[cfg(test)]
@@ -83,7 +84,7 @@ mod tests {
     use crate::sim::statement::Setup;
 
     #[test]
-    fn an_entry_says_where_it_is_and_how_many_it_takes() {
+    fn shows_the_copies_and_the_majority_needed() {
         let mut player = Player::new(Setup { servers: 5, ..Setup::default() }).unwrap();
         let lines = [
             "set timers=off fsync=0ms",
@@ -101,10 +102,10 @@ mod tests {
         }
         let cluster = &player.watched().cluster;
         let standing = standing(cluster, ServerId(3), Index(2)).unwrap();
-        assert_eq!(stands(&standing), "Stored on S1 S3; 3 of 5 needed; from the leader's term");
-        let held: Vec<String> =
-            standing.copies.iter().map(|(id, copy)| held(cluster, *id, Index(2), *copy)).collect();
+        assert_eq!(describe_replication(&standing), "Stored on S1 S3; 3 of 5 needed; from the leader's term");
+        let describe_copy: Vec<String> =
+            standing.copies.iter().map(|(id, copy)| describe_copy(cluster, *id, Index(2), *copy)).collect();
         let there = "on disk, not known to be committed";
-        assert_eq!(held, [there, "missing", there, "missing", "missing"]);
+        assert_eq!(describe_copy, [there, "missing", there, "missing", "missing"]);
     }
 }

@@ -13,8 +13,8 @@ use crate::words;
 pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
     let (a, b) = (ends.from, ends.to);
     let network = &cluster.network;
-    let (cut_there, cut_back) = (network.is_cut(a, b), network.is_cut(b, a));
-    let there = Ends { from: a, to: b, both: false };
+    let (cut_forward, cut_back) = (network.is_cut(a, b), network.is_cut(b, a));
+    let forward = Ends { from: a, to: b, both: false };
     let back = Ends { from: b, to: a, both: false };
     let both = Ends { from: a, to: b, both: true };
     html! {
@@ -24,13 +24,13 @@ pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
                 { direction(cluster, a, b) }
                 { direction(cluster, b, a) }
                 <h3><span>{ "Change this link" }</span></h3>
-                <ul class="sayings">{ for sayings(cluster, a, b).into_iter().map(|line| saying(line, send)) }</ul>
+                <ul class="sayings">{ for suggestions(cluster, a, b).into_iter().map(|line| suggestion_button(line, send)) }</ul>
                 <p>{ "Press C repeatedly to cut it one way, both ways or the other way, and to heal it. L selects the next link." }</p>
             </div>
             <div class="actions">
-                { switch(send, cut_there && cut_back, both, "both ways") }
-                { switch(send, cut_there, there, &format!("{a} → {b}")) }
-                { switch(send, cut_back, back, &format!("{b} → {a}")) }
+                { cut_or_heal_button(send, cut_forward && cut_back, both, "both ways") }
+                { cut_or_heal_button(send, cut_forward, forward, &format!("{a} → {b}")) }
+                { cut_or_heal_button(send, cut_back, back, &format!("{b} → {a}")) }
             </div>
         </>
     }
@@ -56,9 +56,9 @@ fn fields(cluster: &Cluster, from: Party, to: Party) -> Vec<(&'static str, Strin
         network.in_flight.values().filter(|flight| (flight.packet.from, flight.packet.to) == (from, to));
     vec![
         ("state", if network.is_cut(from, to) { "cut".into() } else { "works".into() }),
-        ("latency", range(settings.latency)),
-        ("loss", share(settings.loss)),
-        ("duplicate", share(settings.duplicate)),
+        ("latency", format_range(settings.latency)),
+        ("loss", format_percent(settings.loss)),
+        ("duplicate", format_percent(settings.duplicate)),
         ("sent", counts.sent.to_string()),
         ("lost", counts.lost.to_string()),
         ("duplicated", counts.doubled.to_string()),
@@ -66,11 +66,11 @@ fn fields(cluster: &Cluster, from: Party, to: Party) -> Vec<(&'static str, Strin
     ]
 }
 
-fn range((low, high): (Micros, Micros)) -> String {
+fn format_range((low, high): (Micros, Micros)) -> String {
     if low == high { words::span(low) } else { format!("{} to {}", words::span(low), words::span(high)) }
 }
 
-fn share(Share(millionths): Share) -> String {
+fn format_percent(Share(millionths): Share) -> String {
     match millionths % 10_000 {
         0 => format!("{} %", millionths / 10_000),
         _ => format!("{}.{:02} %", millionths / 10_000, millionths / 100 % 100),
@@ -78,9 +78,9 @@ fn share(Share(millionths): Share) -> String {
 }
 
 /// Returns statements that add latency, loss or duplicates to the link, and one that resets it.
-fn sayings(cluster: &Cluster, a: Party, b: Party) -> Vec<String> {
+fn suggestions(cluster: &Cluster, a: Party, b: Party) -> Vec<String> {
     let common = &cluster.settings.link;
-    let like_all = vec![
+    let defaults = vec![
         Setting::Latency(common.latency.0, common.latency.1),
         Setting::Loss(common.loss),
         Setting::Duplicate(common.duplicate),
@@ -89,19 +89,19 @@ fn sayings(cluster: &Cluster, a: Party, b: Party) -> Vec<String> {
         format!("link {a} - {b} latency=100ms"),
         format!("link {a} -> {b} loss=50%"),
         format!("link {a} - {b} duplicate=20%"),
-        Statement::Link(Ends { from: a, to: b, both: true }, like_all).to_string(),
+        Statement::Link(Ends { from: a, to: b, both: true }, defaults).to_string(),
     ]
 }
 
-fn saying(line: String, send: &Callback<Msg>) -> Html {
-    let say = {
+fn suggestion_button(line: String, send: &Callback<Msg>) -> Html {
+    let run_line = {
         let line = line.clone();
         send.reform(move |_: MouseEvent| Msg::Try(line.clone()))
     };
-    html! { <li key={line.clone()}><button class="try" onclick={say}>{ line }</button></li> }
+    html! { <li key={line.clone()}><button class="try" onclick={run_line}>{ line }</button></li> }
 }
 
-fn switch(send: &Callback<Msg>, cut: bool, ends: Ends, which: &str) -> Html {
+fn cut_or_heal_button(send: &Callback<Msg>, cut: bool, ends: Ends, which: &str) -> Html {
     let (word, statement) =
         if cut { ("Heal", Statement::Heal(Some(ends))) } else { ("Cut", Statement::Cut(ends)) };
     let press = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
@@ -120,7 +120,7 @@ mod tests {
     const S1: Party = Party::Server(ServerId(1));
     const S2: Party = Party::Server(ServerId(2));
 
-    fn say(player: &mut Player, line: &str) {
+    fn run_line(player: &mut Player, line: &str) {
         let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
         player.act(statement).unwrap();
     }
@@ -131,10 +131,10 @@ mod tests {
     }
 
     #[test]
-    fn what_goes_over_a_link_is_counted_each_way_and_goes_back_with_the_time() {
+    fn traffic_is_counted_per_direction_and_rewinds() {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in ["set timers=off fsync=0ms", "timeout S1", "duplicate m1", "cut S2 -> S1", "settle"] {
-            say(&mut player, line);
+            run_line(&mut player, line);
         }
         let counted = |player: &Player, from, to| {
             ["sent", "lost", "duplicated"].map(|name| value(player, from, to, name))
@@ -147,10 +147,10 @@ mod tests {
     }
 
     #[test]
-    fn each_line_that_is_offered_can_be_said() {
+    fn every_suggestion_runs_and_the_last_resets_the_link() {
         let mut player = Player::new(Setup::default()).unwrap();
-        for line in sayings(&player.watched().cluster, S1, S2) {
-            say(&mut player, &line);
+        for line in suggestions(&player.watched().cluster, S1, S2) {
+            run_line(&mut player, &line);
         }
         assert_eq!(
             value(&player, S1, S2, "latency"),

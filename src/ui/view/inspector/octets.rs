@@ -23,32 +23,32 @@ pub struct Part {
 /// Encodes a message and annotates its bytes.
 pub fn parts(packet: &Packet) -> Vec<Part> {
     let bytes = encode(&packet.body);
-    let mut walk = Walk { bytes: &bytes, parts: Vec::new(), field: None };
-    walk.byte("version", "1");
-    walk.byte("kind", packet.kind());
+    let mut annotator = Annotator { bytes: &bytes, parts: Vec::new(), field: None };
+    annotator.byte("version", "1");
+    annotator.byte("kind", packet.kind());
     match &packet.body {
-        Body::Server(message) => walk.message(message),
-        Body::Request(request) => walk.request(&request.operation.command),
-        Body::Reply(reply) => walk.reply(&reply.answer),
-        Body::Watch(_) => walk.watch(),
-        Body::News(reply) => walk.news(&reply.report),
+        Body::Server(message) => annotator.message(message),
+        Body::Request(request) => annotator.request(&request.operation.command),
+        Body::Reply(reply) => annotator.reply(&reply.answer),
+        Body::Watch(_) => annotator.watch(),
+        Body::News(reply) => annotator.watch_report(&reply.report),
     }
-    walk.rest()
+    annotator.finish()
 }
 
 /// A cursor over the remaining bytes, with the parts read so far.
-struct Walk<'a> {
+struct Annotator<'a> {
     bytes: &'a [u8],
     parts: Vec<Part>,
     /// The field that new parts belong to, or `None` to derive it from each part's name.
     field: Option<&'static str>,
 }
 
-impl Walk<'_> {
+impl Annotator<'_> {
     fn take(&mut self, name: &str, length: usize, value: impl FnOnce(&[u8]) -> String) {
         let (bytes, rest) = self.bytes.split_at(length.min(self.bytes.len()));
-        let of_itself = name.split([',', '?']).next().unwrap_or(name);
-        let field = self.field.unwrap_or(of_itself).to_string();
+        let base_name = name.split([',', '?']).next().unwrap_or(name);
+        let field = self.field.unwrap_or(base_name).to_string();
         self.parts.push(Part { field, name: name.into(), value: value(bytes), bytes: bytes.to_vec() });
         self.bytes = rest;
     }
@@ -72,9 +72,9 @@ impl Walk<'_> {
     }
 
     /// Attributes all parts that the closure reads to `field`.
-    fn within(&mut self, field: &'static str, walk: impl FnOnce(&mut Self)) {
+    fn in_field(&mut self, field: &'static str, annotator: impl FnOnce(&mut Self)) {
         let outer = self.field.replace(field);
-        walk(self);
+        annotator(self);
         self.field = outer;
     }
 
@@ -92,8 +92,8 @@ impl Walk<'_> {
             }
             Message::AppendEntries(_) => {
                 self.numbers(&["term", "leaderId", "prevLogIndex", "prevLogTerm"]);
-                self.within("entries", |walk| {
-                    (1..=walk.number("entries")).for_each(|entry| walk.entry(entry))
+                self.in_field("entries", |annotator| {
+                    (1..=annotator.number("entries")).for_each(|entry| annotator.entry(entry))
                 });
                 self.numbers(&["leaderCommit", "round", "number"]);
             }
@@ -106,10 +106,10 @@ impl Walk<'_> {
             Message::InstallSnapshot(_) => {
                 self.numbers(&["term", "leaderId", "lastIncludedIndex", "lastIncludedTerm"]);
                 if self.present("configuration") {
-                    self.within("configuration", Walk::configuration);
+                    self.in_field("configuration", Annotator::configuration);
                 }
                 self.number("offset");
-                self.framed("data");
+                self.length_prefixed("data");
                 self.flag("done");
                 self.number("round");
             }
@@ -143,9 +143,9 @@ impl Walk<'_> {
 
     /// Reads the flag before an optional value and returns whether the value is present.
     fn present(&mut self, name: &str) -> bool {
-        let there = self.bytes.first() == Some(&1);
-        self.byte(&format!("{name}?"), if there { "present" } else { "absent" });
-        there
+        let is_present = self.bytes.first() == Some(&1);
+        self.byte(&format!("{name}?"), if is_present { "present" } else { "absent" });
+        is_present
     }
 
     fn entry(&mut self, number: u64) {
@@ -156,7 +156,7 @@ impl Walk<'_> {
         self.byte(&format!("entry {number}, kind"), kinds[usize::from(kind.unwrap_or(0)).min(2)]);
         match kind {
             Some(1) => {
-                self.framed(&format!("entry {number}, request"));
+                self.length_prefixed(&format!("entry {number}, request"));
             }
             Some(2) => self.configuration(),
             _ => {}
@@ -178,23 +178,24 @@ impl Walk<'_> {
     }
 
     /// Reads a length and then that many bytes.
-    fn framed(&mut self, name: &str) {
+    fn length_prefixed(&mut self, name: &str) {
         let length = self.number(&format!("{name}, length"));
-        self.take(name, length as usize, text);
+        self.take(name, length as usize, printable);
     }
 
     fn request(&mut self, command: &Command) {
         self.numbers(&["clientId", "sequenceNum"]);
-        self.within("command", |walk| {
-            if walk.present("target server") {
-                walk.number("target server");
+        self.in_field("command", |annotator| {
+            if annotator.present("target server") {
+                annotator.number("target server");
             }
-            let hows = ["default", "local", "follower"];
-            walk.byte("read mode", hows[usize::from(walk.bytes.first().copied().unwrap_or(0)).min(2)]);
-            if walk.present("revision") {
-                walk.number("revision");
+            let modes = ["default", "local", "follower"];
+            annotator
+                .byte("read mode", modes[usize::from(annotator.bytes.first().copied().unwrap_or(0)).min(2)]);
+            if annotator.present("revision") {
+                annotator.number("revision");
             }
-            walk.command(command);
+            annotator.command(command);
         });
     }
 
@@ -205,24 +206,24 @@ impl Walk<'_> {
                 self.number("commands");
                 commands.iter().for_each(|part| self.command(part));
             }
-            _ => (0..self.number("arguments")).for_each(|_| self.framed("argument")),
+            _ => (0..self.number("arguments")).for_each(|_| self.length_prefixed("argument")),
         }
     }
 
     fn reply(&mut self, answer: &Answer) {
         self.number("sequenceNum");
-        self.within("answer", |walk| match answer {
+        self.in_field("answer", |annotator| match answer {
             Answer::Done(response) => {
-                walk.byte("answer", "done");
-                walk.response(response);
+                annotator.byte("answer", "done");
+                annotator.response(response);
             }
-            Answer::NotLeader(_) => walk.hint("not the leader"),
-            Answer::LeadershipLost(_) => walk.hint("leadership lost"),
-            Answer::Busy => walk.byte("answer", "busy"),
+            Answer::NotLeader(_) => annotator.leader_hint("not the leader"),
+            Answer::LeadershipLost(_) => annotator.leader_hint("leadership lost"),
+            Answer::Busy => annotator.byte("answer", "busy"),
         });
     }
 
-    fn hint(&mut self, answer: &str) {
+    fn leader_hint(&mut self, answer: &str) {
         self.byte("answer", answer);
         if self.present("leader hint") {
             self.number("leader hint");
@@ -245,12 +246,12 @@ impl Walk<'_> {
         };
         self.byte("response", kind);
         match response {
-            Response::Value(_) => self.framed("value"),
+            Response::Value(_) => self.length_prefixed("value"),
             Response::Count(_) => drop(self.number("number, modulo 2⁶⁴")),
-            Response::List(_) => (0..self.number("values")).for_each(|_| self.framed("value")),
+            Response::List(_) => (0..self.number("values")).for_each(|_| self.length_prefixed("value")),
             Response::Error(error) => {
                 self.byte("error", error.code.to_string());
-                self.framed("message");
+                self.length_prefixed("message");
             }
             Response::Lasts(Some(_)) => drop(self.number("in µs")),
             Response::Each(each) => {
@@ -263,49 +264,49 @@ impl Walk<'_> {
 
     fn watch(&mut self) {
         self.numbers(&["clientId", "watch", "after"]);
-        self.within("watched", |walk| {
-            walk.flag("by prefix");
-            walk.framed("name");
+        self.in_field("watched", |annotator| {
+            annotator.flag("by prefix");
+            annotator.length_prefixed("name");
         });
     }
 
-    fn news(&mut self, report: &Report) {
+    fn watch_report(&mut self, report: &Report) {
         self.numbers(&["watch", "after", "upto"]);
-        self.within("changes", |walk| {
-            if walk.present("compacted") {
-                walk.number("compacted up to");
+        self.in_field("changes", |annotator| {
+            if annotator.present("compacted") {
+                annotator.number("compacted up to");
             }
-            walk.number("changes");
-            report.told.iter().for_each(|_| walk.change());
+            annotator.number("changes");
+            report.told.iter().for_each(|_| annotator.change());
         });
     }
 
     fn change(&mut self) {
         self.number("revision");
-        self.framed("key");
+        self.length_prefixed("key");
         if !self.present("value") {
             return;
         }
         let kind = self.bytes.first().copied();
         self.byte("type", ["STRING", "HASH", "SET"][usize::from(kind.unwrap_or(0)).min(2)]);
         match kind {
-            Some(0) => self.framed("value"),
-            Some(1) => (0..2 * self.number("fields")).for_each(|_| self.framed("field or value")),
-            _ => (0..self.number("members")).for_each(|_| self.framed("member")),
+            Some(0) => self.length_prefixed("value"),
+            Some(1) => (0..2 * self.number("fields")).for_each(|_| self.length_prefixed("field or value")),
+            _ => (0..self.number("members")).for_each(|_| self.length_prefixed("member")),
         }
     }
 
     /// Returns the parts. Unread bytes become a final part named "rest".
-    fn rest(mut self) -> Vec<Part> {
+    fn finish(mut self) -> Vec<Part> {
         if !self.bytes.is_empty() {
-            self.take("rest", self.bytes.len(), text);
+            self.take("rest", self.bytes.len(), printable);
         }
         self.parts
     }
 }
 
 /// Shows bytes as ASCII, with a dot for each unprintable one.
-fn text(bytes: &[u8]) -> String {
+fn printable(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| if (0x20..0x7f).contains(byte) { char::from(*byte) } else { '·' }).collect()
 }
 
@@ -318,7 +319,7 @@ mod tests {
     use crate::sim::statement::Setup;
 
     #[test]
-    fn every_byte_is_named_and_every_field_stands_where_it_is() {
+    fn parts_cover_every_byte_and_match_the_fields() {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in [
             "c1: WATCH x",

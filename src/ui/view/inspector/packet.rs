@@ -22,7 +22,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
                 <h2>{ packet.kind() }{ " " }<span>{ packet.id.to_string() }</span></h2>
                 <p>{ format!("{} → {}, {}", packet.from, packet.to, words::contents(packet)) }</p>
                 <h3><span>{ "Timing" }</span></h3>
-                <dl class="fields">{ for journey(flight).into_iter().map(field) }</dl>
+                <dl class="fields">{ for timing(flight).into_iter().map(field) }</dl>
                 <Annotated packet={flight.packet.clone()} />
                 <p>{ "Selecting a message pauses the run. Press Space to continue, or M for the next message." }</p>
             </div>
@@ -35,7 +35,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
 pub fn fields(packet: &Packet) -> Vec<(&'static str, String)> {
     let names = all_kinds().find(|(kind, _)| *kind == packet.kind()).map_or(&[][..], |(_, names)| names);
     let mut fields: Vec<_> =
-        names.iter().filter_map(|(name, _)| Some((*name, printed(&packet.field(name)?)))).collect();
+        names.iter().filter_map(|(name, _)| Some((*name, format_field(&packet.field(name)?)))).collect();
     match &packet.body {
         Body::Request(request) => fields.push(("command", request.operation.to_string())),
         Body::Reply(reply) => {
@@ -49,7 +49,7 @@ pub fn fields(packet: &Packet) -> Vec<(&'static str, String)> {
     fields
 }
 
-fn printed(field: &Field) -> String {
+fn format_field(field: &Field) -> String {
     match field {
         Field::Number(number) => number.to_string(),
         Field::Bool(truth) => truth.to_string(),
@@ -59,12 +59,12 @@ fn printed(field: &Field) -> String {
     }
 }
 
-fn journey(flight: &Flight) -> Vec<(&'static str, String)> {
+fn timing(flight: &Flight) -> Vec<(&'static str, String)> {
     let packet = &*flight.packet;
     let arrives = if flight.held { "held".into() } else { clock::seconds(packet.arrives_at) };
-    let mut journey = vec![("sent", clock::seconds(packet.sent_at)), ("arrives", arrives)];
-    journey.extend(packet.copy_of.map(|original| ("copy of", original.to_string())));
-    journey
+    let mut timing = vec![("sent", clock::seconds(packet.sent_at)), ("arrives", arrives)];
+    timing.extend(packet.copy_of.map(|original| ("copy of", original.to_string())));
+    timing
 }
 
 fn field((name, value): (&'static str, String)) -> Html {
@@ -73,9 +73,9 @@ fn field((name, value): (&'static str, String)) -> Html {
 
 fn actions(flight: &Flight, send: &Callback<Msg>) -> Html {
     let button = |zone: Zone| {
-        let (statement, word) = (zone.statement(&flight.packet, flight.held), zone.word(flight.held));
+        let (statement, label) = (zone.statement(&flight.packet, flight.held), zone.word(flight.held));
         let press = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
-        html! { <button class="btn" title={titled(word, &Msg::Do(zone.deed()))} onclick={press}>{ word }</button> }
+        html! { <button class="btn" title={titled(label, &Msg::Do(zone.deed()))} onclick={press}>{ label }</button> }
     };
     html! { <div class="actions five">{ for Zone::ALL.into_iter().map(button) }</div> }
 }

@@ -20,7 +20,7 @@ use crate::ui::view::why;
 use crate::why::Subject;
 use crate::words;
 
-const KEYS: usize = 50;
+const MAX_LISTED_KEYS: usize = 50;
 
 /// Renders a server's details and action buttons.
 pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
@@ -30,13 +30,13 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
             <div class="inspector" key={id.to_string()}>
                 <h2>{ id.to_string() }{ " " }<span>{ words::role_in(cluster, id) }</span></h2>
                 { persistent(id, machine, send) }
-                { writes(cluster, machine) }
+                { pending_writes(cluster, machine) }
                 <div>{ for running.map(|host| volatile(&host.server, send)) }</div>
-                <div>{ for running.and_then(|host| of_leaders(&host.server)) }</div>
+                <div>{ for running.and_then(|host| role_state(&host.server)) }</div>
                 { links(cluster, id, send) }
                 <h3><span>{ "Clock and disk" }</span></h3>
                 { clock_and_disk(id, machine, send) }
-                <div>{ for running.map(|host| holdings(&host.store)) }</div>
+                <div>{ for running.map(|host| store_contents(&host.store)) }</div>
                 <p>{ if running.is_none() { "This server is down. Only the data on its disk is left." } else { "" } }</p>
             </div>
             { actions(cluster, id, machine, send) }
@@ -57,28 +57,30 @@ fn persistent(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
         (
             "currentTerm",
             Subject::Term(id),
-            both(memory.map(|s| s.current_term), disk.current_term, |term: &Term| term.to_string()),
+            memory_and_disk(memory.map(|s| s.current_term), disk.current_term, |term: &Term| {
+                term.to_string()
+            }),
         ),
         (
             "votedFor",
             Subject::Vote(id),
-            both(memory.map(|s| s.voted_for), disk.voted_for, |vote| vote_of(*vote)),
+            memory_and_disk(memory.map(|s| s.voted_for), disk.voted_for, |vote| server_or_dash(*vote)),
         ),
         ("log[]", Subject::Log(id), log(memory, disk)),
     ];
     html! {
         <>
             <h3><span>{ "Persistent state" }</span><span>{ state }</span></h3>
-            <dl class="fields">{ for fields.into_iter().map(|field| asked(field, memory.is_some(), send)) }</dl>
+            <dl class="fields">{ for fields.into_iter().map(|field| field_with_why(field, memory.is_some(), send)) }</dl>
         </>
     }
 }
 
 /// Renders the unfinished disk writes and the effects that are waiting for them.
-fn writes(cluster: &Cluster, machine: &Machine) -> Html {
+fn pending_writes(cluster: &Cluster, machine: &Machine) -> Html {
     let pending = machine.disk.pending.iter().map(|write| {
         let left = if write.done > cluster.now { write.done - cluster.now } else { Micros(0) };
-        (printed(&write.write), format!("{} left", words::span(left)))
+        (describe_write(&write.write), format!("{} left", words::span(left)))
     });
     let held =
         machine.host.iter().flat_map(|host| host.held_back()).filter_map(held_back).collect::<Vec<_>>();
@@ -95,9 +97,9 @@ fn writes(cluster: &Cluster, machine: &Machine) -> Html {
 }
 
 /// Returns a summary such as `term 3, vote S1, 2 entries from 5`.
-fn printed(write: &Write) -> String {
+fn describe_write(write: &Write) -> String {
     let term = write.term.map(|term| format!("term {term}"));
-    let vote = write.vote.map(|vote| format!("vote {}", vote_of(vote)));
+    let vote = write.vote.map(|vote| format!("vote {}", server_or_dash(vote)));
     let entries = write.entries.as_ref().map(|(from, entries)| match entries.len() {
         1 => format!("entry {from}"),
         n => format!("{n} entries from {from}"),
@@ -121,7 +123,7 @@ fn held_back(effect: &Effect) -> Option<(String, String)> {
 }
 
 /// Renders a field, with a "Why?" button if the server is up.
-fn asked(
+fn field_with_why(
     (name, subject, value): (&'static str, Subject, String),
     running: bool,
     send: &Callback<Msg>,
@@ -131,14 +133,14 @@ fn asked(
 }
 
 /// Formats one value, or `memory / disk` if the two differ.
-fn both<T: PartialEq>(memory: Option<T>, disk: T, print: impl Fn(&T) -> String) -> String {
+fn memory_and_disk<T: PartialEq>(memory: Option<T>, disk: T, print: impl Fn(&T) -> String) -> String {
     match memory {
         Some(memory) if memory != disk => format!("{} / {}", print(&memory), print(&disk)),
         _ => print(&disk),
     }
 }
 
-fn vote_of(vote: Option<ServerId>) -> String {
+fn server_or_dash(vote: Option<ServerId>) -> String {
     vote.map_or("–".into(), |id| id.to_string())
 }
 
@@ -171,7 +173,7 @@ fn volatile(server: &Server, send: &Callback<Msg>) -> Html {
     let learners: Vec<String> = server.configuration().learners.iter().map(ServerId::to_string).collect();
     let fields = [
         ("lastApplied", server.last_applied.to_string()),
-        ("leader", vote_of(server.leader())),
+        ("leader", server_or_dash(server.leader())),
         ("voters", voters.join(" ")),
     ];
     let learning = (!learners.is_empty()).then(|| ("learners", learners.join(" ")));
@@ -179,14 +181,14 @@ fn volatile(server: &Server, send: &Callback<Msg>) -> Html {
         <>
             <h3><span>{ "Volatile state" }</span></h3>
             <dl class="fields">
-                { asked(("commitIndex", Subject::Commit(server.id), server.commit_index.to_string()), true, send) }
+                { field_with_why(("commitIndex", Subject::Commit(server.id), server.commit_index.to_string()), true, send) }
                 { for fields.into_iter().chain(learning).map(field) }
             </dl>
         </>
     }
 }
 
-fn of_leaders(server: &Server) -> Option<Html> {
+fn role_state(server: &Server) -> Option<Html> {
     let (heading, note, fields) = match &server.role {
         Role::Leader(leader) => {
             let progress = leader.progress.iter();
@@ -214,41 +216,41 @@ fn field((name, value): (impl Into<AttrValue>, String)) -> Html {
     html! { <><dt key={name.to_string()}>{ &name }</dt><dd>{ value }</dd></> }
 }
 
-fn holdings(store: &Store) -> Html {
+fn store_contents(store: &Store) -> Html {
     html! {
         <>
             <h3><span>{ "Key-value store" }</span><span>{ format!("revision {}", store.revision()) }</span></h3>
-            <ul class="holdings">{ for store.records().take(KEYS).map(holding) }</ul>
+            <ul class="holdings">{ for store.records().take(MAX_LISTED_KEYS).map(record_row) }</ul>
             <p>{ if store.records().next().is_none() { "Empty" } else { "" } }</p>
         </>
     }
 }
 
-fn holding((key, record): (&[u8], &Record)) -> Html {
+fn record_row((key, record): (&[u8], &Record)) -> Html {
     let key = store::text::name(key);
     html! {
-        <li key={key.clone()} title={full(&record.value)}>
-            <span>{ &key }</span><b>{ brief(&record.value) }</b><small>{ kept(record) }</small>
+        <li key={key.clone()} title={full_value(&record.value)}>
+            <span>{ &key }</span><b>{ short_value(&record.value) }</b><small>{ record_metadata(record) }</small>
         </li>
     }
 }
 
 /// Formats a record's revision and, if it has one, its expiry in log time.
-fn kept(record: &Record) -> String {
+fn record_metadata(record: &Record) -> String {
     let until = record.deadline.map(|deadline| format!(" · until {}", words::moment(Time(deadline))));
     format!("rev {}{}", record.revision, until.unwrap_or_default())
 }
 
-fn brief(value: &Value) -> String {
+fn short_value(value: &Value) -> String {
     match value {
         Value::String(bytes) => store::text::name(bytes),
-        Value::Hash(fields) if fields.len() == 1 => full(value),
+        Value::Hash(fields) if fields.len() == 1 => full_value(value),
         Value::Hash(fields) => format!("{{{} fields}}", fields.len()),
-        Value::Set(_) => full(value),
+        Value::Set(_) => full_value(value),
     }
 }
 
-fn full(value: &Value) -> String {
+fn full_value(value: &Value) -> String {
     let name = |bytes: &store::Bytes| store::text::name(bytes);
     match value {
         Value::String(bytes) => name(bytes),
@@ -287,7 +289,7 @@ fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
 }
 
 /// Renders the button that wipes a crashed server's disk.
-fn wipe(id: ServerId, send: &Callback<Msg>) -> Html {
+fn wipe_button(id: ServerId, send: &Callback<Msg>) -> Html {
     let press = send.reform(move |_: MouseEvent| Msg::Say(Statement::Wipe(id)));
     html! { <button class="btn" title="Erase everything on its disk" onclick={press}>{ "Wipe disk" }</button> }
 }
@@ -299,11 +301,11 @@ fn actions(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<M
     let running = server.is_some();
     let leads = server.is_some_and(Server::is_leader);
     let has_leader = cluster.leader().is_some();
-    let learns =
+    let is_learner =
         words::configuration(cluster).is_some_and(|configuration| configuration.learners.contains(&id));
-    let button = |deed: Deed, word: &'static str, key: &'static str, usable: bool| {
+    let button = |deed: Deed, label: &'static str, key: &'static str, enabled: bool| {
         let press = send.reform(move |_: MouseEvent| Msg::Do(deed));
-        html! { <button class="btn" disabled={!usable} title={key} onclick={press}>{ word }</button> }
+        html! { <button class="btn" disabled={!enabled} title={key} onclick={press}>{ label }</button> }
     };
     html! {
         <div class="actions nine">
@@ -314,9 +316,9 @@ fn actions(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<M
             { one_way::button(cluster, id, OneWay::CannotHear, send) }
             { one_way::button(cluster, id, OneWay::CannotSend, send) }
             { button(Deed::SlowClock, if is_slow(machine) { "Reset clock" } else { "Slow clock" }, "Switch its clock between half and normal speed", true) }
-            { if running { button(Deed::Snapshot, "Snapshot", "Compact its log into a snapshot", true) } else { wipe(id, send) } }
+            { if running { button(Deed::Snapshot, "Snapshot", "Compact its log into a snapshot", true) } else { wipe_button(id, send) } }
             { button(Deed::MakeLeader, "Make leader", "Transfer leadership to this server", running && has_leader && !leads) }
-            { if learns { button(Deed::Promote, "Promote", "Make this learner a voter", true) } else { button(Deed::Promote, "Demote", "Make this voter a learner", has_leader) } }
+            { if is_learner { button(Deed::Promote, "Promote", "Make this learner a voter", true) } else { button(Deed::Promote, "Demote", "Make this voter a learner", has_leader) } }
             { button(Deed::Remove, "Remove", "Remove it from the cluster", has_leader) }
         </div>
     }

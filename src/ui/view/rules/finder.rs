@@ -8,15 +8,15 @@ use crate::ui::state::msg::Msg;
 
 /// Renders the search's limits and status.
 pub fn view(searching: &Searching, send: &Callback<Msg>) -> Html {
-    let on = searching.is_on();
+    let is_running = searching.is_on();
     let rule = searching.latest.as_ref().map(|(rule, _)| rule.id());
     html! {
         <section class={classes!("finder", searching.latest.is_some().then_some("begun"))} aria-label="Search">
             <div class="choices">
                 <h3>{ "Limits for “Find a run that breaks it”" }</h3>
-                { choice("Servers", &SERVERS, searching.servers, on, send.reform(|n| Msg::Search(Step::Servers(n)))) }
-                { choice("Events", &EVENTS, searching.events, on, send.reform(|n| Msg::Search(Step::Events(n)))) }
-                { choice("Runs", &RUNS, searching.runs, on, send.reform(|n| Msg::Search(Step::Runs(n)))) }
+                { limit_select("Servers", &SERVERS, searching.servers, is_running, send.reform(|n| Msg::Search(Step::Servers(n)))) }
+                { limit_select("Events", &EVENTS, searching.events, is_running, send.reform(|n| Msg::Search(Step::Events(n)))) }
+                { limit_select("Runs", &RUNS, searching.runs, is_running, send.reform(|n| Msg::Search(Step::Runs(n)))) }
             </div>
             <div class="standing">
                 <p role="status">
@@ -30,17 +30,23 @@ pub fn view(searching: &Searching, send: &Callback<Msg>) -> Html {
 }
 
 /// Renders the drop-down list for one limit. Zero is shown as "any".
-fn choice(name: &'static str, all: &[u64], chosen: u64, on: bool, choose: Callback<u64>) -> Html {
+fn limit_select(
+    name: &'static str,
+    all: &[u64],
+    chosen: u64,
+    is_running: bool,
+    choose: Callback<u64>,
+) -> Html {
     let onchange = choose.reform(|event: Event| {
         let field: HtmlSelectElement = event.target_unchecked_into();
         field.value().parse().unwrap_or_default()
     });
     let option = |number: &u64| {
-        let word = if *number == 0 { "any".to_string() } else { grouped(*number) };
-        html! { <option value={number.to_string()} selected={*number == chosen}>{ word }</option> }
+        let label = if *number == 0 { "any".to_string() } else { grouped(*number) };
+        html! { <option value={number.to_string()} selected={*number == chosen}>{ label }</option> }
     };
     html! {
-        <label>{ name }<select disabled={on} {onchange}>{ for all.iter().map(option) }</select></label>
+        <label>{ name }<select disabled={is_running} {onchange}>{ for all.iter().map(option) }</select></label>
     }
 }
 
@@ -53,9 +59,9 @@ fn progress(searching: &Searching) -> Html {
 }
 
 fn buttons(searching: &Searching, send: &Callback<Msg>) -> Vec<Html> {
-    let button = |word: &'static str, step: Step| {
+    let button = |label: &'static str, step: Step| {
         let press = send.reform(move |_: MouseEvent| Msg::Search(step.clone()));
-        html! { <button key={word} class="btn" onclick={press}>{ word }</button> }
+        html! { <button key={label} class="btn" onclick={press}>{ label }</button> }
     };
     let Some((rule, standing)) = &searching.latest else { return Vec::new() };
     match standing {

@@ -27,12 +27,12 @@ impl Filter {
     pub fn lets_through(&self, event: &Event) -> bool {
         self.kind.is_none_or(|kind| kind.covers(event))
             && self.server.is_none_or(|server| servers(event).any(|id| id == server))
-            && self.term.is_none_or(|term| speaks_of(event, term))
+            && self.term.is_none_or(|term| mentions_term(event, term))
             && self.rule.is_none_or(|rule| why::rules(event).contains(&rule))
-            && self.says(event)
+            && self.matches_text(event)
     }
 
-    fn says(&self, event: &Event) -> bool {
+    fn matches_text(&self, event: &Event) -> bool {
         if self.text.trim().is_empty() {
             return true;
         }
@@ -79,7 +79,7 @@ fn parties(news: &News) -> Vec<Party> {
 }
 
 /// Returns whether one of the event's messages, notes or applied entries has this term.
-fn speaks_of(event: &Event, term: Term) -> bool {
+fn mentions_term(event: &Event, term: Term) -> bool {
     let arrived = match &event.trigger {
         Trigger::Arrival(packet) => packet.body.term() == Some(term),
         _ => false,

@@ -12,31 +12,31 @@ use crate::ui::state::find::listing::{Farther, ListedRow, Listing, Place};
 use crate::words;
 
 /// Number of rows rendered.
-const SHOWN: usize = 80;
+const PAGE_SIZE: usize = 80;
 /// Number of rendered rows that come after the playhead.
-const AHEAD: usize = 12;
+const FUTURE_ROWS: usize = 12;
 /// Above this many rows, the oldest are dropped. It exceeds the number of events the player keeps in memory.
-const MOST: usize = 30_000;
-const AT_ONCE: usize = 1_000;
-const FIRST: EventId = EventId(1);
+const MAX_CACHED_ROWS: usize = 30_000;
+const EVENTS_PER_FRAME: usize = 1_000;
+const FIRST_EVENT: EventId = EventId(1);
 
 /// The matches found so far, and the paging position.
 #[derive(Clone, Debug, Default)]
 pub struct Found {
     /// The matching events, oldest first.
     rows: Vec<ListedRow>,
-    seen: Option<Seen>,
+    scanned: Option<ScannedRange>,
     /// The current event when the page was last built, or `None` if it must be rebuilt.
     at: Option<EventId>,
     /// Number of rows that the user has paged away from the playhead.
-    away: i64,
+    offset: i64,
     /// The first event on the current page.
     first: EventId,
 }
 
 /// The contiguous range of events that has been scanned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Seen {
+struct ScannedRange {
     edition: u32,
     first: (EventId, Time),
     last: (EventId, Time),
@@ -45,131 +45,132 @@ struct Seen {
 impl Found {
     /// Moves by `by` half pages; negative is earlier.
     pub fn page(&mut self, by: i64) {
-        self.away += by * SHOWN as i64 / 2;
+        self.offset += by * PAGE_SIZE as i64 / 2;
         self.at = None;
     }
 
-    /// Returns the page around the playhead, or `None` if it has not changed. If rows are missing and `may`
+    /// Returns the page around the playhead, or `None` if it has not changed. If rows are missing and `may_replay`
     /// is set, scans another batch of the run.
-    pub fn follow(&mut self, player: &Player, filter: &Filter, may: bool) -> Option<Listing> {
-        let (now, before) = (player.events().last().map_or(EventId(0), |event| event.id), self.seen);
-        self.take_up(player, filter);
-        let (mut looked, mut next) = (0, self.wants(player, now).filter(|_| may));
-        while looked < AT_ONCE
+    pub fn follow(&mut self, player: &Player, filter: &Filter, may_replay: bool) -> Option<Listing> {
+        let (now, before) = (player.events().last().map_or(EventId(0), |event| event.id), self.scanned);
+        self.scan_cached_events(player, filter);
+        let (mut replayed, mut next) = (0, self.next_to_scan(player, now).filter(|_| may_replay));
+        while replayed < EVENTS_PER_FRAME
             && let Some(event) = next
         {
             let events = player.stretch(event);
-            looked += events.len();
+            replayed += events.len();
             self.add(&events, player.edition(), filter);
-            next = self.wants(player, now).filter(|next| *next != event);
+            next = self.next_to_scan(player, now).filter(|next| *next != event);
         }
-        self.let_go(now);
-        if self.seen == before && self.at == Some(now) {
+        self.evict_old_rows(now);
+        if self.scanned == before && self.at == Some(now) {
             return None;
         }
-        let within = self.seen.map_or((None, None), |Seen { first, last, .. }| {
+        let within = self.scanned.map_or((None, None), |ScannedRange { first, last, .. }| {
             let to = player.chronicle().last();
-            ((first.0 > FIRST).then_some(first.1), (last.0 < to).then_some(last.1))
+            ((first.0 > FIRST_EVENT).then_some(first.1), (last.0 < to).then_some(last.1))
         });
-        let more = if may { next } else { self.wants(player, now) }.is_some();
-        let farther = match (more, may) {
+        let more = if may_replay { next } else { self.next_to_scan(player, now) }.is_some();
+        let farther = match (more, may_replay) {
             (false, _) => Farther::Enough,
             (true, true) => Farther::Looks,
             (true, false) => Farther::Waits,
         };
-        let (rows, count) = self.around(now);
+        let (rows, count) = self.page_around(now);
         Some(Listing { filter: filter.clone(), rows, count, within, farther })
     }
 
     /// Scans the new events in the player's memory. Starts over if they are not adjacent to the scanned
     /// range.
-    fn take_up(&mut self, player: &Player, filter: &Filter) {
+    fn scan_cached_events(&mut self, player: &Player, filter: &Filter) {
         let edition = player.edition();
-        if let Some(seen) = self.seen.filter(|seen| seen.edition + 1 == edition) {
-            self.forget_after(player.unchanged(), Seen { edition, ..seen });
+        if let Some(scanned) = self.scanned.filter(|scanned| scanned.edition + 1 == edition) {
+            self.truncate_after(player.unchanged(), ScannedRange { edition, ..scanned });
         }
         // At the start of a run, the player may have no events in memory.
         let known = match player.known() {
-            [] => Cow::Owned(player.stretch(FIRST)),
+            [] => Cow::Owned(player.stretch(FIRST_EVENT)),
             known => Cow::Borrowed(known),
         };
-        let touches = |seen: &Seen| {
-            let first = known.first().is_some_and(|first| first.id.0 <= seen.last.0.0 + 1);
-            let last = known.last().is_some_and(|last| last.id.0 + 1 >= seen.first.0.0);
-            seen.edition == edition && first && last
+        let touches = |scanned: &ScannedRange| {
+            let first = known.first().is_some_and(|first| first.id.0 <= scanned.last.0.0 + 1);
+            let last = known.last().is_some_and(|last| last.id.0 + 1 >= scanned.first.0.0);
+            scanned.edition == edition && first && last
         };
-        if !self.seen.as_ref().is_some_and(touches) {
-            (self.rows, self.seen) = (Vec::new(), None);
+        if !self.scanned.as_ref().is_some_and(touches) {
+            (self.rows, self.scanned) = (Vec::new(), None);
         }
         self.add(&known, edition, filter);
     }
 
     /// Drops the rows after `event`, because the run was changed from there.
-    fn forget_after(&mut self, event: EventId, seen: Seen) {
+    fn truncate_after(&mut self, event: EventId, scanned: ScannedRange) {
         let keep = self.rows.partition_point(|row| row.event <= event);
         self.rows.truncate(keep);
-        let last = if seen.last.0 <= event { seen.last } else { (event, seen.last.1) };
-        self.seen = Some(Seen { last, ..seen }).filter(|seen| seen.first.0 <= event);
+        let last = if scanned.last.0 <= event { scanned.last } else { (event, scanned.last.1) };
+        self.scanned = Some(ScannedRange { last, ..scanned }).filter(|scanned| scanned.first.0 <= event);
     }
 
     /// Scans those of `events` that extend the scanned range at either end.
     fn add(&mut self, events: &[Event], edition: u32, filter: &Filter) {
         let Some((first, last)) = events.first().zip(events.last()) else { return };
         let (first, last) = ((first.id, first.at), (last.id, last.at));
-        let old = self.seen.unwrap_or(Seen {
+        let old = self.scanned.unwrap_or(ScannedRange {
             edition,
             first: (EventId(u64::MAX), Time(0)),
             last: (EventId(0), Time(0)),
         });
         let before =
-            if self.seen.is_some() { events.partition_point(|event| event.id < old.first.0) } else { 0 };
-        let behind = events.partition_point(|event| event.id <= old.last.0).max(before);
-        let fits = |events: &[Event]| -> Vec<ListedRow> {
+            if self.scanned.is_some() { events.partition_point(|event| event.id < old.first.0) } else { 0 };
+        let split = events.partition_point(|event| event.id <= old.last.0).max(before);
+        let matching_rows = |events: &[Event]| -> Vec<ListedRow> {
             events.iter().filter(|event| filter.lets_through(event)).map(row).collect()
         };
-        self.rows.splice(0..0, fits(&events[..before]));
-        self.rows.extend(fits(&events[behind..]));
-        self.seen = Some(Seen { edition, first: old.first.min(first), last: old.last.max(last) });
+        self.rows.splice(0..0, matching_rows(&events[..before]));
+        self.rows.extend(matching_rows(&events[split..]));
+        self.scanned = Some(ScannedRange { edition, first: old.first.min(first), last: old.last.max(last) });
     }
 
     /// Drops the oldest rows if there are too many, unless the user has paged away.
-    fn let_go(&mut self, now: EventId) {
-        let behind = self.rows.partition_point(|row| row.event <= now).saturating_sub(2 * SHOWN);
-        if self.rows.len() > MOST && self.away == 0 && behind > 0 {
-            self.rows.drain(..behind.min(MOST / 4));
+    fn evict_old_rows(&mut self, now: EventId) {
+        let split = self.rows.partition_point(|row| row.event <= now).saturating_sub(2 * PAGE_SIZE);
+        if self.rows.len() > MAX_CACHED_ROWS && self.offset == 0 && split > 0 {
+            self.rows.drain(..split.min(MAX_CACHED_ROWS / 4));
             let first = (self.rows[0].event, self.rows[0].at);
-            self.seen = self.seen.map(|seen| Seen { first, ..seen });
+            self.scanned = self.scanned.map(|scanned| ScannedRange { first, ..scanned });
         }
     }
 
     /// Returns the next event to scan, earlier ones first, or `None` if no more rows are needed.
-    fn wants(&self, player: &Player, now: EventId) -> Option<EventId> {
-        let Seen { first, last, .. } = self.seen?;
+    fn next_to_scan(&self, player: &Player, now: EventId) -> Option<EventId> {
+        let ScannedRange { first, last, .. } = self.scanned?;
         let here = self.rows.partition_point(|row| row.event <= now);
         // Scan an extra half page on each side, so that paging has rows to show.
-        let end = (here + AHEAD).max(SHOWN) as i64 + self.away;
-        let (begin, end) = (end - (SHOWN + SHOWN / 2) as i64, end + SHOWN as i64 / 2);
+        let end = (here + FUTURE_ROWS).max(PAGE_SIZE) as i64 + self.offset;
+        let (begin, end) = (end - (PAGE_SIZE + PAGE_SIZE / 2) as i64, end + PAGE_SIZE as i64 / 2);
         let back = EventId(first.0.0 - 1);
-        if begin < 0 && back >= FIRST {
+        if begin < 0 && back >= FIRST_EVENT {
             return Some(back);
         }
         (end > self.rows.len() as i64 && last.0 < player.chronicle().last()).then(|| EventId(last.0.0 + 1))
     }
 
-    fn around(&mut self, now: EventId) -> (Vec<ListedRow>, (usize, usize)) {
+    fn page_around(&mut self, now: EventId) -> (Vec<ListedRow>, (usize, usize)) {
         let here = self.rows.partition_point(|row| row.event <= now);
-        let most = self.rows.len();
+        let total = self.rows.len();
         if self.at.is_some_and(|at| at != now) {
-            self.away = 0;
+            self.offset = 0;
         }
         self.at = Some(now);
-        let end = (here + AHEAD).max(SHOWN) as i64 + self.away;
-        let end = end.clamp(SHOWN.min(most) as i64, most as i64) as usize;
+        let end = (here + FUTURE_ROWS).max(PAGE_SIZE) as i64 + self.offset;
+        let end = end.clamp(PAGE_SIZE.min(total) as i64, total as i64) as usize;
         // Keep the page if the playhead is still on it, so that clicking a row does not move the rows.
         let shown = self.rows.partition_point(|row| row.event < self.first);
-        let stays = self.away == 0 && (shown + 1..shown + SHOWN).contains(&here) && shown + SHOWN <= most;
-        let begin = if stays { shown } else { end.saturating_sub(SHOWN) };
-        let end = (begin + SHOWN).min(most);
+        let stays =
+            self.offset == 0 && (shown + 1..shown + PAGE_SIZE).contains(&here) && shown + PAGE_SIZE <= total;
+        let begin = if stays { shown } else { end.saturating_sub(PAGE_SIZE) };
+        let end = (begin + PAGE_SIZE).min(total);
         self.first = self.rows.get(begin).map_or(EventId(0), |row| row.event);
         let placed = |(nth, row): (usize, &ListedRow)| {
             let place = match begin + nth + 1 {
@@ -179,7 +180,7 @@ impl Found {
             };
             ListedRow { place, ..row.clone() }
         };
-        (self.rows[begin..end].iter().enumerate().map(placed).collect(), (most, begin))
+        (self.rows[begin..end].iter().enumerate().map(placed).collect(), (total, begin))
     }
 }
 

@@ -11,36 +11,37 @@ use crate::ui::state::time::picture::Drawing;
 use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, Hit};
 
 /// Maximum number of operations drawn per client. If there are more, they are sampled evenly.
-const CALLS: usize = 300;
+const MAX_DRAWN_CALLS: usize = 300;
 /// Bars narrower than this many pixels have no label and are combined into shared paths.
-const LEGIBLE: f64 = 40.0;
+const MIN_LABELLED_WIDTH: f64 = 40.0;
 /// Consecutive operations narrower than this many pixels are merged into one bar.
-const CROWDED: f64 = 8.0;
+const MERGE_WIDTH: f64 = 8.0;
 
 impl Drawing<'_> {
     pub(crate) fn client_row(&self, client: &Client) -> Option<ClientRow> {
         let closed = &client.closed;
         let (first, last) = (self.canvas.origin as u64, self.canvas.end as u64);
-        let begun =
-            place(closed.len(), |place| closed.get(place).is_some_and(|call| call.invoked_at.0 <= last));
-        let over = |call: &Call| call.end.as_ref().is_some_and(|end| end.at.0 < first);
-        let ended = place(begun, |place| closed.get(place).is_some_and(|call| over(call)));
-        let every = (begun - ended).div_ceil(CALLS).max(1);
-        let seen = (ended..begun).step_by(every).filter_map(|place| closed.get(place)).map(Arc::as_ref);
+        let begun = partition_point(closed.len(), |index| {
+            closed.get(index).is_some_and(|call| call.invoked_at.0 <= last)
+        });
+        let ended_earlier = |call: &Call| call.end.as_ref().is_some_and(|end| end.at.0 < first);
+        let ended = partition_point(begun, |index| closed.get(index).is_some_and(|call| ended_earlier(call)));
+        let stride = (begun - ended).div_ceil(MAX_DRAWN_CALLS).max(1);
+        let visible = (ended..begun).step_by(stride).filter_map(|index| closed.get(index)).map(Arc::as_ref);
         let retries = self.lanes.retries.get(&client.id);
-        let calls = merged(seen.chain(&client.open).map(|call| self.call(call)), every);
-        let half = (self.step() * 0.42).min(9.0);
+        let calls = merge_narrow_bars(visible.chain(&client.open).map(|call| self.call_bar(call)), stride);
+        let half = (self.lane_spacing() * 0.42).min(9.0);
         Some(ClientRow {
             client: client.id,
             y: self.y_of_client(client.id)?,
-            bars: bars(&calls, self.y_of_client(client.id)?, half),
+            bars: narrow_bar_paths(&calls, self.y_of_client(client.id)?, half),
             calls,
             half,
-            retries: self.seen(retries.into_iter().flatten().copied()),
+            retries: self.distinct_positions(retries.into_iter().flatten().copied()),
         })
     }
 
-    fn call(&self, call: &Call) -> CallBar {
+    fn call_bar(&self, call: &Call) -> CallBar {
         let (command, outcome) = (&call.operation.command, call.end.as_ref().map(|end| &end.outcome));
         let end = match outcome {
             None => CallEnd::Open,
@@ -53,7 +54,7 @@ impl Drawing<'_> {
         let to = call.end.as_ref().map_or(Time(self.canvas.end as u64), |end| end.at);
         let (from, to) = (self.x(call.invoked_at).max(-4.0), self.x(to));
         let text = match outcome {
-            _ if to - from < LEGIBLE => String::new(),
+            _ if to - from < MIN_LABELLED_WIDTH => String::new(),
             Some(Outcome::Answered(response)) => format!("{command} → {response}"),
             Some(Outcome::Unknown) => format!("{command} → unknown"),
             _ => command.to_string(),
@@ -64,29 +65,29 @@ impl Drawing<'_> {
 
 /// Merges consecutive narrow bars and labels the result with their count. Each input bar represents `stride`
 /// operations.
-fn merged(calls: impl Iterator<Item = CallBar>, each: usize) -> Vec<CallBar> {
+fn merge_narrow_bars(calls: impl Iterator<Item = CallBar>, stride: usize) -> Vec<CallBar> {
     let mut merged: Vec<(CallBar, usize)> = Vec::new();
     for call in calls {
-        let is_crowded = call.to - call.from < CROWDED && call.end != CallEnd::Open;
+        let is_crowded = call.to - call.from < MERGE_WIDTH && call.end != CallEnd::Open;
         match merged.last_mut() {
             Some((last, count))
-                if is_crowded && *count > 0 && last.end == call.end && call.from - last.to < CROWDED =>
+                if is_crowded && *count > 0 && last.end == call.end && call.from - last.to < MERGE_WIDTH =>
             {
-                (last.to, last.events.1, *count) = (call.to, call.events.1, *count + each);
+                (last.to, last.events.1, *count) = (call.to, call.events.1, *count + stride);
             }
-            _ => merged.push((call, if is_crowded { each } else { 0 })),
+            _ => merged.push((call, if is_crowded { stride } else { 0 })),
         }
     }
-    let named = |(bar, count): (CallBar, usize)| match count > each {
-        true => CallBar { text: format!("{}{count} calls", if each > 1 { "about " } else { "" }), ..bar },
+    let named = |(bar, count): (CallBar, usize)| match count > stride {
+        true => CallBar { text: format!("{}{count} calls", if stride > 1 { "about " } else { "" }), ..bar },
         false => bar,
     };
     merged.into_iter().map(named).collect()
 }
 
 /// Combines the unlabelled bars into one path per outcome.
-fn bars(calls: &[CallBar], y: f64, half: f64) -> Vec<(CallEnd, String)> {
-    let one = |path: &mut String, call: &CallBar| {
+fn narrow_bar_paths(calls: &[CallBar], y: f64, half: f64) -> Vec<(CallEnd, String)> {
+    let append_bar = |path: &mut String, call: &CallBar| {
         let width = (call.to - call.from).max(1.0);
         let _ = write!(path, "M{} {}h{width}v{}h-{width}z", call.from, y - half, 2.0 * half);
     };
@@ -95,7 +96,7 @@ fn bars(calls: &[CallBar], y: f64, half: f64) -> Vec<(CallEnd, String)> {
         calls
             .iter()
             .filter(|call| call.end == end && !call.is_legible())
-            .for_each(|call| one(&mut path, call));
+            .for_each(|call| append_bar(&mut path, call));
         (end, path)
     };
     CallEnd::ALL.map(of_end).into_iter().filter(|(_, path)| !path.is_empty()).collect()
@@ -104,7 +105,7 @@ fn bars(calls: &[CallBar], y: f64, half: f64) -> Vec<(CallEnd, String)> {
 impl CallBar {
     /// Returns whether the bar is wide enough for a label.
     pub fn is_legible(&self) -> bool {
-        self.to - self.from >= LEGIBLE
+        self.to - self.from >= MIN_LABELLED_WIDTH
     }
 
     /// Returns the pointer targets: the bar's end selects the answer, the rest selects the call.
@@ -116,7 +117,7 @@ impl CallBar {
 }
 
 /// Finds the first index in `0..count` for which `holds` is false, by binary search.
-fn place(count: usize, holds: impl Fn(usize) -> bool) -> usize {
+fn partition_point(count: usize, holds: impl Fn(usize) -> bool) -> usize {
     let (mut low, mut high) = (0, count);
     while low < high {
         let middle = low.midpoint(high);

@@ -8,8 +8,8 @@ use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 
 /// Maximum distance at which the pointer hits a point, in pixels.
-const REACH: f64 = 7.0;
-const REACH_OF_LINES: f64 = 4.0;
+const POINT_TOLERANCE: f64 = 7.0;
+const LINE_TOLERANCE: f64 = 4.0;
 
 /// The geometry of the history, computed once per event. Positions and sizes are in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -81,9 +81,10 @@ impl Picture {
     /// Returns the event nearest to a point, if one is close enough. Marks take priority over messages. Marks
     /// in other lanes are ignored, however thin the lanes are.
     pub fn hit(&self, x: f64, y: f64) -> Option<EventId> {
-        let reaches = |hit: &&Hit| !hit.is_point() || (hit.from.1 - y).abs() <= self.step / 2.0;
+        let is_in_lane = |hit: &&Hit| !hit.is_point() || (hit.from.1 - y).abs() <= self.step / 2.0;
         let nearest = |hits: &[Hit]| {
-            let near = hits.iter().filter(reaches).map(|hit| (hit.distance(x, y) / hit.reach(), hit.event));
+            let near =
+                hits.iter().filter(is_in_lane).map(|hit| (hit.distance(x, y) / hit.tolerance(), hit.event));
             let near = near.filter(|(distance, _)| *distance <= 1.0);
             near.min_by(|(one, _), (other, _)| one.total_cmp(other)).map(|(_, event)| event)
         };
@@ -96,17 +97,17 @@ impl Hit {
         self.from == self.to
     }
 
-    fn reach(&self) -> f64 {
-        if self.is_point() { REACH } else { REACH_OF_LINES }
+    fn tolerance(&self) -> f64 {
+        if self.is_point() { POINT_TOLERANCE } else { LINE_TOLERANCE }
     }
 
     /// Returns the distance from a point to this segment.
     fn distance(&self, x: f64, y: f64) -> f64 {
-        let (along, across) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
-        let length = along * along + across * across;
-        let part = ((x - self.from.0) * along + (y - self.from.1) * across) / length.max(1e-9);
+        let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
+        let length = dx * dx + dy * dy;
+        let part = ((x - self.from.0) * dx + (y - self.from.1) * dy) / length.max(1e-9);
         let part = part.clamp(0.0, 1.0);
-        (x - self.from.0 - part * along).hypot(y - self.from.1 - part * across)
+        (x - self.from.0 - part * dx).hypot(y - self.from.1 - part * dy)
     }
 }
 
@@ -188,7 +189,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_press_takes_what_is_near_but_nothing_of_another_lane() {
+    fn hit_finds_the_nearest_target_but_ignores_other_lanes() {
         let at = |x: f64, y: f64, event| Hit { from: (x, y), to: (x, y), event: EventId(event) };
         let line = Hit { from: (0.0, 0.0), to: (100.0, 24.0), event: EventId(3) };
         let flights = Rc::new(Flights { hits: vec![line], ..Flights::default() });

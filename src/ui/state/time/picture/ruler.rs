@@ -5,16 +5,16 @@ use crate::ui::state::time::picture::Drawing;
 use crate::ui::state::time::picture::parts::Picture;
 
 /// Minimum distance between ticks, in pixels.
-const APART: f64 = 90.0;
+const MIN_TICK_GAP: f64 = 90.0;
 
 /// Character width of the ruler's labels, relative to that of the lanes' labels.
-const LETTER: f64 = 1.12;
+const FONT_SCALE: f64 = 1.12;
 
 /// A minute in milliseconds.
 const MINUTE: u64 = 60_000;
 
 /// The tick intervals to choose from, in milliseconds.
-const STEPS: [u64; 22] = [
+const TICK_INTERVALS: [u64; 22] = [
     1,
     2,
     5,
@@ -43,7 +43,7 @@ impl Drawing<'_> {
     /// Returns the position and label of each tick.
     pub(crate) fn ticks(&self) -> Vec<(f64, String)> {
         let pixels = |ms: &u64| *ms as f64 * 1_000.0 * self.canvas.scale;
-        let step = STEPS.into_iter().find(|ms| pixels(ms) >= APART).unwrap_or(6_000 * MINUTE);
+        let step = TICK_INTERVALS.into_iter().find(|ms| pixels(ms) >= MIN_TICK_GAP).unwrap_or(6_000 * MINUTE);
         let first = (self.canvas.origin / 1_000.0 / step as f64) as u64;
         let times = (first..).map(|n| n * step).take_while(|ms| (*ms as f64) * 1_000.0 < self.canvas.end);
         times.map(|ms| (self.x(Time(ms * 1_000)), label(ms, step))).collect()
@@ -52,11 +52,11 @@ impl Drawing<'_> {
 
 /// Narrows the range `(left, right)` so that clipping the ruler to it cuts no label in half.
 pub fn ends(picture: &Picture, (left, right): (f64, f64), shift: f64) -> (f64, f64) {
-    let words = picture.ticks.iter().map(|(x, text)| {
-        let half = 0.5 * text.len() as f64 * LETTER * picture.letter;
+    let labels = picture.ticks.iter().map(|(x, text)| {
+        let half = 0.5 * text.len() as f64 * FONT_SCALE * picture.letter;
         (x + shift - half, x + shift + half)
     });
-    words.fold((left, right), |(from, to), (begin, end)| {
+    labels.fold((left, right), |(from, to), (begin, end)| {
         let (cut_left, cut_right) = (begin < left && left < end, begin < right && right < end);
         (if cut_left { end } else { from }, if cut_right { begin } else { to })
     })
@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_that_would_be_cut_off_are_left_out_whole() {
+    fn partly_visible_labels_are_hidden() {
         let ticks = vec![(0.0, "0.5 s".into()), (100.0, "0.6 s".into()), (200.0, "0.7 s".into())];
         let picture = Picture { ticks, letter: 6.6, ..Picture::default() };
         assert_eq!(ends(&picture, (24.0, 180.0), 0.0), (24.0, 180.0));
@@ -88,9 +88,9 @@ mod tests {
     }
 
     #[test]
-    fn a_mark_says_no_more_digits_than_its_neighbours_differ_in() {
-        let said = [(1_005, 5), (1_050, 50), (1_500, 500), (15_000, 5_000), (1_200_000, 10 * MINUTE)];
-        let words = said.map(|(ms, step)| label(ms, step));
-        assert_eq!(words, ["1.005 s", "1.05 s", "1.5 s", "15 s", "20 min"]);
+    fn label_precision_matches_the_tick_interval() {
+        let cases = [(1_005, 5), (1_050, 50), (1_500, 500), (15_000, 5_000), (1_200_000, 10 * MINUTE)];
+        let labels = cases.map(|(ms, step)| label(ms, step));
+        assert_eq!(labels, ["1.005 s", "1.05 s", "1.5 s", "15 s", "20 min"]);
     }
 }

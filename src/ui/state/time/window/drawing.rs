@@ -8,28 +8,28 @@ use crate::recording::{Frame, Player};
 use crate::sim::event::EventId;
 use crate::ui::state::time::overview::Overview;
 use crate::ui::state::time::picture::parts::Flights;
-use crate::ui::state::time::picture::{Canvas, MOST_LINES, is_distant};
-use crate::ui::state::time::window::{NAME, PLAYHEAD, SPANS, Window, most};
+use crate::ui::state::time::picture::{Canvas, MAX_MESSAGE_LINES, is_distant};
+use crate::ui::state::time::window::{NAME, PLAYHEAD_FRACTION, SPANS, Window, max_span};
 
-/// Maximum number of events replayed for one picture; more than `MOST_LINES` messages can cause.
-const MOST_RECALLED: usize = 6 * MOST_LINES as usize;
+/// Maximum number of events replayed for one picture; more than `MAX_MESSAGE_LINES` messages can cause.
+const MAX_REPLAYED_EVENTS: usize = 6 * MAX_MESSAGE_LINES as usize;
 /// How long before the visible range to look for messages that arrive in it, in microseconds.
-const JOURNEY: f64 = 100_000.0;
+const LOOKBACK: f64 = 100_000.0;
 /// A picture's origin is a multiple of this fraction of the visible duration.
-const ORIGINS: f64 = 0.25;
+const ORIGIN_GRID: f64 = 0.25;
 /// Height of a lane's label in the presenter view, in pixels.
-const LARGE_NAME: f64 = 13.0;
+const LARGE_LABEL_HEIGHT: f64 = 13.0;
 
 /// The cache key of a picture.
 #[derive(Clone, Debug)]
-pub(crate) struct Drawn {
+pub(crate) struct PictureKey {
     frame: Rc<Frame>,
-    stretch: Stretch,
+    viewport: Viewport,
 }
 
 /// Everything besides the frame that a picture depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Stretch {
+pub(crate) struct Viewport {
     size: (f64, f64, bool),
     span: f64,
     origin: f64,
@@ -39,117 +39,118 @@ pub(crate) struct Stretch {
 }
 
 /// Message lines with their cache key: the viewport, the latest known event and the number of lanes.
-pub(crate) type Flown = ((Stretch, EventId, usize), Rc<Flights>);
+pub(crate) type CachedFlights = ((Viewport, EventId, usize), Rc<Flights>);
 
 impl Window {
     /// Scrolls to `now` and redraws the picture if it is out of date.
     pub fn follow(&mut self, player: &Player, frame: &Rc<Frame>, now: Time, latest: Time) {
-        self.keep_to_the_run(latest);
-        self.walk(now);
-        let stretch = self.stretch(player);
-        if self.drawn.as_ref().is_some_and(|drawn| self.suffices(drawn, frame, stretch)) {
+        self.clamp_to_run(latest);
+        self.auto_scroll(now);
+        let viewport = self.viewport(player);
+        if self.drawn.as_ref().is_some_and(|drawn| self.can_reuse(drawn, frame, viewport)) {
             return;
         }
         let canvas = Canvas {
             margins: self.margins(),
             height: self.height,
-            name: if self.large { LARGE_NAME } else { NAME },
-            origin: stretch.origin,
-            left: (self.start - stretch.origin) * self.scale(),
+            name: if self.large { LARGE_LABEL_HEIGHT } else { NAME },
+            origin: viewport.origin,
+            left: (self.start - viewport.origin) * self.scale(),
             // Also draw what may scroll into view before the next event.
-            end: stretch.origin + (2.0 + ORIGINS) * self.span,
+            end: viewport.origin + (2.0 + ORIGIN_GRID) * self.span,
             scale: self.scale(),
             latest,
-            afar: stretch.afar,
+            afar: viewport.afar,
             lanes: 0,
         };
-        let flights = if stretch.afar { Rc::default() } else { self.flights(canvas, stretch, player, frame) };
+        let flights =
+            if viewport.afar { Rc::default() } else { self.flights(canvas, viewport, player, frame) };
         self.picture = Rc::new(canvas.draw(frame, player.chronicle(), flights));
         self.draw_overview(player, latest);
-        self.drawn = Some(Drawn { frame: frame.clone(), stretch });
+        self.drawn = Some(PictureKey { frame: frame.clone(), viewport });
     }
 
     /// Returns a copy scrolled to the later time `at`, without redrawing.
     pub fn ahead(&self, at: Time, latest: Time) -> Window {
         let mut window = self.clone();
-        window.keep_to_the_run(latest.max(at));
-        window.walk(at);
+        window.clamp_to_run(latest.max(at));
+        window.auto_scroll(at);
         window
     }
 
     /// Returns the current viewport. Its origin snaps to a grid, so scrolling rarely changes the coordinates
     /// in the DOM.
-    fn stretch(&self, player: &Player) -> Stretch {
-        let step = self.span * ORIGINS;
+    fn viewport(&self, player: &Player) -> Viewport {
+        let step = self.span * ORIGIN_GRID;
         let origin = (self.start / step).floor() * step;
         let size = (self.width, self.height, self.large);
-        let afar = is_afar(player, origin, origin + self.span + step);
-        Stretch { size, span: self.span, origin, afar, edition: player.edition() }
+        let afar = has_too_many_messages(player, origin, origin + self.span + step);
+        Viewport { size, span: self.span, origin, afar, edition: player.edition() }
     }
 
     /// Returns the viewport's message lines, from the cache if possible.
-    fn flights(&mut self, canvas: Canvas, stretch: Stretch, player: &Player, frame: &Frame) -> Rc<Flights> {
+    fn flights(&mut self, canvas: Canvas, viewport: Viewport, player: &Player, frame: &Frame) -> Rc<Flights> {
         let chronicle = player.chronicle();
         let lanes = chronicle.lanes.len() + frame.cluster.clients.len();
-        let of = (stretch, chronicle.last(), lanes);
-        if let Some((_, flights)) = self.flown.as_ref().filter(|(before, _)| *before == of) {
+        let key = (viewport, chronicle.last(), lanes);
+        if let Some((_, flights)) = self.cached_flights.as_ref().filter(|(before, _)| *before == key) {
             return flights.clone();
         }
-        let from = Time((stretch.origin - JOURNEY).max(0.0) as u64);
-        let to = Time((stretch.origin + (1.0 + ORIGINS) * self.span) as u64).min(canvas.latest);
-        let events = player.recall(from, to, MOST_RECALLED);
+        let from = Time((viewport.origin - LOOKBACK).max(0.0) as u64);
+        let to = Time((viewport.origin + (1.0 + ORIGIN_GRID) * self.span) as u64).min(canvas.latest);
+        let events = player.recall(from, to, MAX_REPLAYED_EVENTS);
         let flights = Rc::new(canvas.flights(frame, chronicle, &events));
-        self.flown = Some((of, flights.clone()));
+        self.cached_flights = Some((key, flights.clone()));
         flights
     }
 
     /// Redraws the overview if the run or the width has changed.
     fn draw_overview(&mut self, player: &Player, latest: Time) {
         let ends = (self.margins().left, self.width - self.margins().right);
-        let of = (ends, latest, player.edition(), player.chronicle().last());
-        if self.overviewed.replace(of) != Some(of) {
+        let key = (ends, latest, player.edition(), player.chronicle().last());
+        if self.overview_key.replace(key) != Some(key) {
             self.overview = Rc::new(Overview::draw(player.chronicle(), ends, latest));
         }
     }
 
     /// Limits zooming and scrolling so that the view does not move past the end of the run.
-    pub(crate) fn keep_to_the_run(&mut self, latest: Time) {
-        self.span = self.span.clamp(SPANS.0, most(latest));
-        self.start = self.start.clamp(0.0, (latest.0 as f64 - PLAYHEAD * self.span).max(0.0));
+    pub(crate) fn clamp_to_run(&mut self, latest: Time) {
+        self.span = self.span.clamp(SPANS.0, max_span(latest));
+        self.start = self.start.clamp(0.0, (latest.0 as f64 - PLAYHEAD_FRACTION * self.span).max(0.0));
     }
 
     /// Keeps the playhead in view, unless the user is dragging it or has panned away while paused.
-    fn walk(&mut self, now: Time) {
+    fn auto_scroll(&mut self, now: Time) {
         let at = now.0 as f64;
         let seen = (self.start..self.start + self.span).contains(&at);
-        if self.aside.is_some_and(|since| since != now && !seen) {
-            self.aside = None;
+        if self.panned_at.is_some_and(|since| since != now && !seen) {
+            self.panned_at = None;
         }
-        if self.held.is_none() && self.aside.is_none() {
-            let latest_start = at - PLAYHEAD * self.span;
+        if self.held.is_none() && self.panned_at.is_none() {
+            let latest_start = at - PLAYHEAD_FRACTION * self.span;
             self.start = if at < self.start { latest_start } else { self.start.max(latest_start) }.max(0.0);
         }
     }
 
     /// Returns whether the view is zoomed out so far that the cached picture is less than a pixel behind
     /// `frame`.
-    fn is_as_good(&self, drawn: &Drawn, frame: &Frame) -> bool {
+    fn looks_the_same(&self, drawn: &PictureKey, frame: &Frame) -> bool {
         let pixel = 1.0 / self.scale();
-        drawn.stretch.afar
+        drawn.viewport.afar
             && is_distant(self.scale())
             && frame.cluster.now.0 as f64 <= drawn.frame.cluster.now.0 as f64 + pixel
     }
 
-    fn suffices(&self, drawn: &Drawn, frame: &Rc<Frame>, stretch: Stretch) -> bool {
-        drawn.stretch == stretch && (Rc::ptr_eq(&drawn.frame, frame) || self.is_as_good(drawn, frame))
+    fn can_reuse(&self, drawn: &PictureKey, frame: &Rc<Frame>, viewport: Viewport) -> bool {
+        drawn.viewport == viewport && (Rc::ptr_eq(&drawn.frame, frame) || self.looks_the_same(drawn, frame))
     }
 }
 
 /// Returns whether too many messages were sent between two times to draw them as lines.
-fn is_afar(player: &Player, from: f64, to: f64) -> bool {
+fn has_too_many_messages(player: &Player, from: f64, to: f64) -> bool {
     let mut sent = 0;
     player.chronicle().busy.range(from as u64 / TENTH..=to as u64 / TENTH).any(|(_, busy)| {
         sent += u64::from(busy.sent);
-        sent > MOST_LINES
+        sent > MAX_MESSAGE_LINES
     })
 }

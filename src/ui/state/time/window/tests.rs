@@ -8,7 +8,7 @@ use crate::sim::event::Event;
 use crate::sim::statement::Setup;
 use crate::ui::state::time::picture::parts::Hit;
 
-fn seen_at(window: &mut Window, player: &mut Player, micros: u64) -> f64 {
+fn playhead_after_seek(window: &mut Window, player: &mut Player, micros: u64) -> f64 {
     player.seek(Time(micros));
     window.follow(player, &player.frame(), player.now(), player.now());
     window.playhead(player.now())
@@ -19,21 +19,21 @@ fn fresh() -> (Player, Window) {
 }
 
 #[test]
-fn the_playhead_walks_and_then_stays() {
+fn playhead_moves_right_and_then_stays_fixed() {
     let (mut player, mut window) = fresh();
     let left = window.margins().left;
-    assert_eq!(seen_at(&mut window, &mut player, 0), left);
-    let walked = seen_at(&mut window, &mut player, 100_000);
+    assert_eq!(playhead_after_seek(&mut window, &mut player, 0), left);
+    let walked = playhead_after_seek(&mut window, &mut player, 100_000);
     assert!(walked > left);
-    let there = seen_at(&mut window, &mut player, 2_000_000);
-    assert_eq!(seen_at(&mut window, &mut player, 3_000_000), there);
+    let there = playhead_after_seek(&mut window, &mut player, 2_000_000);
+    assert_eq!(playhead_after_seek(&mut window, &mut player, 3_000_000), there);
     assert!(there > walked);
 }
 
 #[test]
-fn who_drags_finds_the_run_standing_still() {
+fn history_does_not_scroll_during_a_drag() {
     let (mut player, mut window) = fresh();
-    seen_at(&mut window, &mut player, 2_000_000);
+    playhead_after_seek(&mut window, &mut player, 2_000_000);
     window.hold(Some(0.0));
     let x = window.playhead(Time(1_700_000));
     let moment = window.moment(x);
@@ -44,9 +44,9 @@ fn who_drags_finds_the_run_standing_still() {
 }
 
 #[test]
-fn zooming_keeps_the_playhead_or_what_is_pointed_at() {
+fn zoom_is_anchored_at_the_playhead_or_the_pointer() {
     let (mut player, mut window) = fresh();
-    let before = seen_at(&mut window, &mut player, 2_000_000);
+    let before = playhead_after_seek(&mut window, &mut player, 2_000_000);
     window.zoom(0.5, None, player.now(), player.now());
     assert!((window.playhead(player.now()) - before).abs() < 0.01);
     let pointed = window.moment(300.0);
@@ -55,9 +55,9 @@ fn zooming_keeps_the_playhead_or_what_is_pointed_at() {
 }
 
 #[test]
-fn what_lies_between_two_fingers_stays_there() {
+fn pinch_is_anchored_between_the_fingers() {
     let (mut player, mut window) = fresh();
-    seen_at(&mut window, &mut player, 5_000_000);
+    playhead_after_seek(&mut window, &mut player, 5_000_000);
     let pointed = window.moment(500.0);
     window.pinch(100.0, 500.0, player.now(), player.now());
     window.pinch(200.0, 520.0, player.now(), player.now());
@@ -67,9 +67,9 @@ fn what_lies_between_two_fingers_stays_there() {
 }
 
 #[test]
-fn who_looks_elsewhere_stays_there_until_the_run_goes_on() {
+fn panned_view_stays_until_the_run_continues() {
     let (mut player, mut window) = fresh();
-    seen_at(&mut window, &mut player, 5_000_000);
+    playhead_after_seek(&mut window, &mut player, 5_000_000);
     window.pan(-1_000_000.0, player.now());
     window.follow(&player, &player.frame(), player.now(), player.now());
     assert_eq!(window.seen().0, 0.0);
@@ -80,9 +80,9 @@ fn who_looks_elsewhere_stays_there_until_the_run_goes_on() {
 }
 
 #[test]
-fn however_one_looks_the_run_is_in_sight() {
+fn zoom_and_pan_keep_the_run_in_view() {
     let (mut player, mut window) = fresh();
-    seen_at(&mut window, &mut player, 5_000_000);
+    playhead_after_seek(&mut window, &mut player, 5_000_000);
     let latest = player.now();
     let look: [&dyn Fn(&mut Window); 4] = [
         &|window| window.zoom(1_000.0, Some(100.0), latest, latest),
@@ -99,7 +99,7 @@ fn however_one_looks_the_run_is_in_sight() {
 }
 
 #[test]
-fn every_message_in_sight_is_a_line_wherever_one_looks_from() {
+fn every_visible_message_has_a_line_at_any_playhead_position() {
     let (mut player, mut window) = fresh();
     player.run_to(Time(200_000_000));
     let latest = player.now();
@@ -120,23 +120,23 @@ fn every_message_in_sight_is_a_line_wherever_one_looks_from() {
 }
 
 #[test]
-fn whatever_a_link_says_is_seen_something_of_the_run_is() {
+fn out_of_bounds_range_from_a_link_is_clamped() {
     let (mut player, mut window) = fresh();
     player.run_to(Time(3_000_000));
     let now = player.now();
-    for said in [(0, 0), (99_999_999_999, 0), (u64::MAX, u64::MAX), (0, u64::MAX)] {
-        window.open_at(said, now, now);
-        assert!(window.seen().0 <= now.0 as f64, "{said:?}");
+    for range in [(0, 0), (99_999_999_999, 0), (u64::MAX, u64::MAX), (0, u64::MAX)] {
+        window.open_at(range, now, now);
+        assert!(window.seen().0 <= now.0 as f64, "{range:?}");
         window.follow(&player, &player.frame(), now, now);
         let (from, to) = window.seen();
-        assert!(from <= now.0 as f64 && to - from >= 2_000.0, "{said:?}: {from} to {to}");
+        assert!(from <= now.0 as f64 && to - from >= 2_000.0, "{range:?}: {from} to {to}");
     }
 }
 
 #[test]
-fn from_afar_messages_are_not_lines() {
+fn zoomed_out_view_shows_density_instead_of_lines() {
     let (mut player, mut window) = fresh();
-    seen_at(&mut window, &mut player, 30_000_000);
+    playhead_after_seek(&mut window, &mut player, 30_000_000);
     assert!(!window.picture.flights.thin.is_empty() && window.picture.density.is_empty());
     window.whole(player.now(), player.now());
     window.follow(&player, &player.frame(), player.now(), player.now());
@@ -145,7 +145,7 @@ fn from_afar_messages_are_not_lines() {
 }
 
 #[test]
-fn from_far_away_going_to_and_fro_draws_nothing_anew() {
+fn seeking_while_zoomed_out_reuses_the_picture() {
     let (mut player, mut window) = fresh();
     player.run_to(Time(300_000_000));
     let latest = player.now();
@@ -164,9 +164,9 @@ fn from_far_away_going_to_and_fro_draws_nothing_anew() {
 }
 
 #[test]
-fn a_playhead_that_is_looked_away_from_is_out_of_sight_on_its_side() {
+fn away_reports_the_side_of_an_off_screen_playhead() {
     let (mut player, mut window) = fresh();
-    seen_at(&mut window, &mut player, 5_000_000);
+    playhead_after_seek(&mut window, &mut player, 5_000_000);
     let (now, latest) = (Time(2_000_000), player.now());
     assert_eq!(window.away(latest), None);
     window.center(0.0, latest, latest);
@@ -180,9 +180,9 @@ fn a_playhead_that_is_looked_away_from_is_out_of_sight_on_its_side() {
 }
 
 #[test]
-fn a_commit_stands_in_its_leaders_lane_and_leads_to_its_event() {
+fn commit_can_be_clicked_in_the_leaders_lane() {
     let (mut player, mut window) = fresh();
-    seen_at(&mut window, &mut player, 500_000);
+    playhead_after_seek(&mut window, &mut player, 500_000);
     let commit = player.chronicle().turns.iter().find_map(|turn| match turn.kind {
         Kind::Commit(by, _) => Some((turn.event, turn.at, by)),
         _ => None,
@@ -195,7 +195,7 @@ fn a_commit_stands_in_its_leaders_lane_and_leads_to_its_event() {
 }
 
 #[test]
-fn the_strip_of_the_whole_run_grows_while_a_run_that_was_opened_is_on_its_way_to_its_end() {
+fn overview_grows_while_an_opened_run_is_replayed() {
     let (mut player, mut window) = fresh();
     let latest = Time(60_000_000);
     for (at, reigns) in [(0, 0), (20_000_000, 1)] {
@@ -206,12 +206,12 @@ fn the_strip_of_the_whole_run_grows_while_a_run_that_was_opened_is_on_its_way_to
 }
 
 #[test]
-fn from_afar_a_clients_operations_are_one_bar_that_says_how_many_they_are() {
+fn zoomed_out_operations_merge_into_one_bar_with_a_count() {
     let (mut player, mut window) = fresh();
     player.run_to(Time(1_000_000));
     let Ok(Some(Line::Act(load))) = parse_line("load c1 rate=10/s") else { panic!("a load") };
     player.act(load).unwrap();
-    seen_at(&mut window, &mut player, 2_000_000);
+    playhead_after_seek(&mut window, &mut player, 2_000_000);
     let bars = |window: &Window| window.picture.clients[0].calls.clone();
     assert!(bars(&window).iter().all(|bar| !bar.text.ends_with(" calls")));
     player.run_to(Time(21_000_000));

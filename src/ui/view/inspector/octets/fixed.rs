@@ -4,20 +4,20 @@ use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
 use crate::sim::packet::{Body, Packet};
 use crate::store::compat::Compat;
-use crate::ui::view::inspector::octets::{Part, Walk, text};
+use crate::ui::view::inspector::octets::{Annotator, Part, printable};
 
 /// Annotates a client's SET or GET, or the JOIN of an entry that adds a server. Returns `None` for other
 /// messages.
 pub fn fixed_parts(packet: &Packet) -> Option<Vec<Part>> {
-    let (said, field) = match &packet.body {
+    let (command, field) = match &packet.body {
         Body::Request(request) => (Compat::of(&request.operation.command)?, "command"),
         Body::Server(Message::AppendEntries(append)) => (append.entries.iter().find_map(join)?, "entries"),
         _ => return None,
     };
-    let bytes = said.encode();
-    let mut walk = Walk { bytes: &bytes, parts: Vec::new(), field: Some(field) };
-    walk.compat();
-    Some(walk.rest())
+    let bytes = command.encode();
+    let mut annotator = Annotator { bytes: &bytes, parts: Vec::new(), field: Some(field) };
+    annotator.compat();
+    Some(annotator.finish())
 }
 
 /// Converts an entry that adds a learner to a JOIN. The server's name doubles as its address.
@@ -27,7 +27,7 @@ fn join(entry: &Entry) -> Option<Compat> {
     Some(Compat::Join { id: name.clone(), address: name })
 }
 
-impl Walk<'_> {
+impl Annotator<'_> {
     /// Reads one command. Lengths and numbers are 32-bit little-endian.
     fn compat(&mut self) {
         let code = self.bytes.first().copied();
@@ -55,7 +55,7 @@ impl Walk<'_> {
 
     fn fixed_bytes(&mut self, name: &str) {
         let length = self.fixed(&format!("length of {name}"));
-        self.take(name, length as usize, text);
+        self.take(name, length as usize, printable);
     }
 
     fn fixed(&mut self, name: &str) -> u32 {
@@ -75,7 +75,7 @@ mod tests {
     use crate::sim::statement::Setup;
 
     #[test]
-    fn the_entry_that_takes_in_a_server_is_shown_as_its_join() {
+    fn entry_that_adds_a_server_is_shown_as_a_join() {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in ["set timers=off fsync=0ms", "timeout S1", "settle", "add S4"] {
             let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };

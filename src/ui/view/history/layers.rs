@@ -9,9 +9,9 @@ use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, Pictur
 use crate::ui::view::history::Shared;
 
 /// Half the height a lane needs for a term number, in character widths.
-const LEGIBLE: f64 = 0.6;
+const MIN_LABELLED_HALF_HEIGHT: f64 = 0.6;
 /// Half the height a lane needs for an outline, in pixels. On thinner lanes it would hide the colour.
-const THIN: f64 = 2.0;
+const MIN_OUTLINED_HALF_HEIGHT: f64 = 2.0;
 
 /// Properties of a layer that depends only on the picture.
 #[derive(Properties, PartialEq)]
@@ -20,14 +20,14 @@ pub(crate) struct Part {
 }
 
 #[component]
-pub(crate) fn Names(part: &Part) -> Html {
+pub(crate) fn LaneLabels(part: &Part) -> Html {
     let Picture { rows, clients, columns, .. } = &*part.picture.0;
     let servers = rows.iter().map(|row| (row.server.to_string(), row.y));
     let lanes = servers.chain(clients.iter().map(|row| (row.client.to_string(), row.y)));
     // If lanes are thin, labels alternate between two columns. If that is not enough, some are skipped.
     let (every, staggered) = (columns.div_ceil(2).max(1), *columns > 1);
-    let name = |(place, (name, y)): (usize, (String, f64))| {
-        let x = match (staggered, place % 2) {
+    let name = |(index, (name, y)): (usize, (String, f64))| {
+        let x = match (staggered, index % 2) {
             (false, _) => 20,
             (true, 0) => 4,
             (true, _) => 34,
@@ -52,13 +52,13 @@ pub(crate) fn Past(part: &Part) -> Html {
     let (beneath, above) = if picture.is_near { (String::new(), thin) } else { (thin, String::new()) };
     html! {
         <g>
-            <g>{ for picture.density.iter().enumerate().map(shade) }</g>
+            <g>{ for picture.density.iter().enumerate().map(density_band) }</g>
             <path class="flight thin" d={beneath} />
             <g>{ for picture.rows.iter().map(lane) }</g>
             <path class="flight thin near" d={above} />
             <path class="flight" d={flights.thick.clone()} />
             <path class="flight lost" d={flights.lost.clone()} />
-            <g>{ for picture.rows.iter().map(|row| terms(row, picture)) }</g>
+            <g>{ for picture.rows.iter().map(|row| term_labels(row, picture)) }</g>
             <path class="commits" d={picture.commits.clone()} />
             <g>{ for picture.rows.iter().map(marks) }</g>
             <g>{ for picture.clients.iter().map(|row| calls(row, picture)) }</g>
@@ -70,59 +70,65 @@ pub(crate) fn Past(part: &Part) -> Html {
 #[component]
 pub(crate) fn Ahead(part: &Part) -> Html {
     let picture = &part.picture.0;
-    html! { <g>{ for picture.rows.iter().map(|row| known(row, picture.known)) }{ for picture.rows.iter().map(ahead) }</g> }
+    html! { <g>{ for picture.rows.iter().map(|row| future_lane(row, picture.known)) }{ for picture.rows.iter().map(timeout_flag) }</g> }
 }
 
 /// Renders one shade of the message density.
-fn shade((place, path): (usize, &String)) -> Html {
-    let opacity = (0.08 + 0.03 * place as f64).to_string();
-    html! { <path key={place} class="density" fill-opacity={opacity} d={path.clone()} /> }
+fn density_band((index, path): (usize, &String)) -> Html {
+    let opacity = (0.08 + 0.03 * index as f64).to_string();
+    html! { <path key={index} class="density" fill-opacity={opacity} d={path.clone()} /> }
 }
 
 fn lane(row: &Row) -> Html {
     let half = row.half;
-    let stretch = |(place, (from, to, term)): (usize, &(f64, f64, Option<Term>))| match term {
+    let span = |(index, (from, to, term)): (usize, &(f64, f64, Option<Term>))| match term {
         Some(term) => {
-            let (part, paused) = row.parts.get(place).copied().unwrap_or_default();
-            let (half, class) = look(part, paused, half);
+            let (part, paused) = row.parts.get(index).copied().unwrap_or_default();
+            let (half, class) = span_style(part, paused, half);
             html! {
-                <rect key={place} class={classes!("lane", class, hue(*term))} x={from.to_string()} y={(row.y - half).to_string()}
+                <rect key={index} class={classes!("lane", class, hue(*term))} x={from.to_string()} y={(row.y - half).to_string()}
                     width={(to - from).max(0.0).to_string()} height={(2.0 * half).to_string()} />
             }
         }
         None => {
-            html! { <line key={place} class="lane-down" x1={from.to_string()} x2={to.to_string()} y1={row.y.to_string()} y2={row.y.to_string()} /> }
+            html! { <line key={index} class="lane-down" x1={from.to_string()} x2={to.to_string()} y1={row.y.to_string()} y2={row.y.to_string()} /> }
         }
     };
-    let class = (half < THIN).then_some("thin-lane");
-    html! { <g key={row.server.to_string()} {class}>{ for row.spans.iter().enumerate().map(stretch) }</g> }
+    let class = (half < MIN_OUTLINED_HALF_HEIGHT).then_some("thin-lane");
+    html! { <g key={row.server.to_string()} {class}>{ for row.spans.iter().enumerate().map(span) }</g> }
 }
 
 /// Labels the terms that start in view, because colour alone does not identify a term.
-fn terms(row: &Row, picture: &Picture) -> Html {
-    let number = |(place, (from, to, term)): (usize, &(f64, f64, Option<Term>))| {
-        let before = place.checked_sub(1).and_then(|before| row.spans[before].2);
+fn term_labels(row: &Row, picture: &Picture) -> Html {
+    let term_label = |(index, (from, to, term)): (usize, &(f64, f64, Option<Term>))| {
+        let before = index.checked_sub(1).and_then(|before| row.spans[before].2);
         let term = term.filter(|term| before != Some(*term) && *from > picture.left)?;
-        number(row, picture, term, (*from, *to))
+        term_label(row, picture, term, (*from, *to))
     };
-    html! { <g key={row.server.to_string()}>{ for row.spans.iter().enumerate().filter_map(number) }</g> }
+    html! { <g key={row.server.to_string()}>{ for row.spans.iter().enumerate().filter_map(term_label) }</g> }
 }
 
 /// Labels the terms that started before the visible range. These labels are pinned to the left edge.
-pub(crate) fn standing(picture: &Picture, shift: f64, end: f64) -> Html {
-    let number = |row: &Row| {
-        let there = row.spans.iter().skip_while(|(_, to, _)| to + shift <= 0.0);
-        let term = there.clone().next().filter(|(from, ..)| from + shift <= 0.0)?.2?;
-        let to = there.take_while(|(.., other)| *other == Some(term)).last()?.1 + shift;
-        number(row, picture, term, (0.0, to.min(end)))
+pub(crate) fn pinned_term_labels(picture: &Picture, shift: f64, end: f64) -> Html {
+    let term_label = |row: &Row| {
+        let visible = row.spans.iter().skip_while(|(_, to, _)| to + shift <= 0.0);
+        let term = visible.clone().next().filter(|(from, ..)| from + shift <= 0.0)?.2?;
+        let to = visible.take_while(|(.., other)| *other == Some(term)).last()?.1 + shift;
+        term_label(row, picture, term, (0.0, to.min(end)))
     };
-    html! { <g>{ for picture.rows.iter().filter_map(number) }</g> }
+    html! { <g>{ for picture.rows.iter().filter_map(term_label) }</g> }
 }
 
 /// Renders a term number at the start of a span, or returns `None` if it does not fit.
-fn number(row: &Row, Picture { letter, .. }: &Picture, term: Term, (from, to): (f64, f64)) -> Option<Html> {
+fn term_label(
+    row: &Row,
+    Picture { letter, .. }: &Picture,
+    term: Term,
+    (from, to): (f64, f64),
+) -> Option<Html> {
     let text = term.to_string();
-    let has_room = to - from > (text.len() + 2) as f64 * letter && row.half >= LEGIBLE * letter;
+    let has_room =
+        to - from > (text.len() + 2) as f64 * letter && row.half >= MIN_LABELLED_HALF_HEIGHT * letter;
     let (x, y) = ((from + letter).to_string(), (row.y + 4.2).to_string());
     let (top, height) = ((row.y - row.half + 1.0).to_string(), (2.0 * row.half - 2.0).to_string());
     // Many messages cross a lane where a term starts, so the label gets a background.
@@ -137,7 +143,7 @@ fn number(row: &Row, Picture { letter, .. }: &Picture, term: Term, (from, to): (
 }
 
 /// Returns a span's half height and CSS class: thick for a leader, dashed for a candidate, thin if paused.
-fn look(part: lanes::Part, paused: bool, half: f64) -> (f64, Option<&'static str>) {
+fn span_style(part: lanes::Part, paused: bool, half: f64) -> (f64, Option<&'static str>) {
     match (part, paused) {
         (_, true) => (half * 0.35, Some("stalled")),
         (lanes::Part::Leads, _) => (half * 1.5, Some("leads")),
@@ -147,15 +153,15 @@ fn look(part: lanes::Part, paused: bool, half: f64) -> (f64, Option<&'static str
 }
 
 /// Renders the already simulated future as a thin lane.
-fn known(row: &Row, until: f64) -> Html {
-    let stretch = |(place, (from, to, term)): (usize, &(f64, f64, Option<Term>))| {
+fn future_lane(row: &Row, until: f64) -> Html {
+    let span = |(index, (from, to, term)): (usize, &(f64, f64, Option<Term>))| {
         let to = to.min(until);
         let class = classes!("lane-known", term.map(hue));
         term.filter(|_| to > *from).map(|_| {
-            html! { <rect key={place} {class} x={from.to_string()} y={(row.y - 2.0).to_string()} width={(to - from).to_string()} height="4" /> }
+            html! { <rect key={index} {class} x={from.to_string()} y={(row.y - 2.0).to_string()} width={(to - from).to_string()} height="4" /> }
         })
     };
-    html! { <g key={format!("{} known", row.server)}>{ for row.spans.iter().enumerate().filter_map(stretch) }</g> }
+    html! { <g key={format!("{} known", row.server)}>{ for row.spans.iter().enumerate().filter_map(span) }</g> }
 }
 
 /// Renders crowns and crashes. They have no Yew keys, because two of them can happen at the same time.
@@ -207,7 +213,7 @@ fn calls(row: &ClientRow, Picture { left, letter, .. }: &Picture) -> Html {
     }
 }
 
-fn ahead(row: &Row) -> Html {
+fn timeout_flag(row: &Row) -> Html {
     let flag = |x: f64| {
         let d = format!("M{x} {}V{}h9l-3 3.5 3 3.5h-9", row.y + 6.0, row.y - 9.0);
         html! { <path class="flag" {d} /> }
