@@ -73,7 +73,7 @@ mod tests {
     use crate::script::run::{Nobody, run};
 
     #[test]
-    fn every_example_leads_where_it_says() {
+    fn every_example_meets_its_expectations() {
         for Example { title, script, .. } in EXAMPLES {
             let script = Script::parse(script).unwrap_or_else(|error| panic!("{}", error.explain(title)));
             let report = run(&script, &mut Nobody);

@@ -63,11 +63,11 @@ fn offer_in(cluster: &Cluster, scene: &Scene, action: Action) -> Offer {
     Offer { action, title: title.to_string(), hint: hint.to_string(), statements }
 }
 
-type Meaning = (Phrase, Phrase, Vec<Statement>);
+type ButtonParts = (Phrase, Phrase, Vec<Statement>);
 
 /// Builds the write button. In a split network the first write goes to the old leader, to show that it cannot
 /// commit. Later writes go to the leader that can.
-fn write(cluster: &Cluster, scene: &Scene) -> Meaning {
+fn write(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let value = latest_value(cluster) + 1;
     let title = phrase!("story.write", value = value);
     let tries = |id: &ServerId| scene.is_split() && tail(cluster, *id).next().is_none();
@@ -78,7 +78,7 @@ fn write(cluster: &Cluster, scene: &Scene) -> Meaning {
         None => phrase!("story.write.waits"),
     };
     let client = idle_client(cluster);
-    let at = target.filter(|target| !finds(cluster, client, *target));
+    let at = target.filter(|target| !reaches_leader(cluster, client, *target));
     let command = Command::Set { key: b"x".to_vec(), value: value.to_string().into_bytes(), ttl: None };
     let operation = Operation { command, at, how: How::AsSet, revision: None };
     (title, hint, vec![Statement::Ask { client, operation }])
@@ -94,20 +94,20 @@ fn idle_client(cluster: &Cluster) -> ClientId {
 }
 
 /// Returns whether the client would first ask `leader`, or a follower that redirects to it.
-fn finds(cluster: &Cluster, client: ClientId, leader: ServerId) -> bool {
+fn reaches_leader(cluster: &Cluster, client: ClientId, leader: ServerId) -> bool {
     let asks = cluster.clients.get(&client).map_or(ServerId(1), |client| client.believes);
     let knows = |role: &Role| matches!(role, Role::Follower { leader: Some(known) } if *known == leader);
     asks == leader || servers(cluster).any(|server| server.id == asks && knows(&server.role))
 }
 
 /// Builds the crash button. It revives the other servers first if too few would remain to elect a leader.
-fn crash(scene: &Scene) -> Meaning {
+fn crash(scene: &Scene) -> ButtonParts {
     let title = phrase!("story.crash");
     let Some(leader) = scene.leader else {
         return (title, phrase!("story.crash.nobody"), Vec::new());
     };
-    let away = scene.down.len() + scene.paused.len();
-    let enough = scene.voters.len() - away > scene.needed();
+    let unavailable = scene.down.len() + scene.paused.len();
+    let enough = scene.voters.len() - unavailable > scene.needed();
     let mut statements = if enough { Vec::new() } else { revive(scene) };
     statements.push(Statement::Kill(leader));
     (title, phrase!("story.crash.hint"), statements)
@@ -115,24 +115,24 @@ fn crash(scene: &Scene) -> Meaning {
 
 /// Builds the split button. It revives all servers and separates the leader and one neighbour from the
 /// majority.
-fn split(scene: &Scene) -> Meaning {
+fn split(scene: &Scene) -> ButtonParts {
     let title = phrase!("story.split");
     let voters = &scene.voters;
-    let few = (voters.len() - scene.needed()).min(2);
-    if few == 0 {
+    let minority = (voters.len() - scene.needed()).min(2);
+    if minority == 0 {
         return (title, phrase!("story.split.two"), Vec::new());
     }
     // Without a leader it is best to cut off one that was down: the others can elect one at once.
     let first = scene.leader.or(scene.down.first().copied());
     let place = voters.iter().position(|id| Some(*id) == first).unwrap_or(0);
-    let small: Vec<ServerId> = voters.iter().cycle().skip(place).take(few).copied().collect();
+    let small: Vec<ServerId> = voters.iter().cycle().skip(place).take(minority).copied().collect();
     let large: Vec<ServerId> = voters.iter().filter(|id| !small.contains(id)).copied().collect();
     let mut statements = revive(scene);
     statements.push(Statement::Partition(vec![small, large]));
     (title, phrase!("story.split.hint"), statements)
 }
 
-fn start(scene: &Scene) -> Meaning {
+fn start(scene: &Scene) -> ButtonParts {
     let servers = &scene.startable;
     if servers.is_empty() {
         return (phrase!("story.start.nobody"), phrase!("story.start.nobody.hint"), Vec::new());

@@ -27,7 +27,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_keep_their_digits() {
+    fn formats_times_with_fixed_decimals() {
         assert_eq!(seconds(Time(1_862_007)), "1.862 s");
         assert_eq!(seconds(Time(0)), "0.000 s");
         assert_eq!(digits(Time(1_862_007)), "1862");

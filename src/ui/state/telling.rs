@@ -13,9 +13,9 @@ use crate::sim::event::{Event, EventId, Trigger};
 use crate::words::{self, Sentence, Weight};
 
 /// How long a caption stays before a more, equally or less important one replaces it, in real microseconds.
-const AGAINST_MORE: f64 = 300_000.0;
-const AGAINST_EQUAL: f64 = 1_200_000.0;
-const AGAINST_LESS: f64 = 3_500_000.0;
+const HOLD_BEFORE_MORE_IMPORTANT: f64 = 300_000.0;
+const HOLD_BEFORE_EQUALLY_IMPORTANT: f64 = 1_200_000.0;
+const HOLD_BEFORE_LESS_IMPORTANT: f64 = 3_500_000.0;
 
 /// The current caption and its age.
 #[derive(Clone, Debug, Default)]
@@ -66,21 +66,23 @@ impl Telling {
             };
             return;
         };
-        if let Some(violation) = frame.violations.iter().find(|violation| self.is_news(violation, latest)) {
-            self.alarm(violation);
+        if let Some(violation) =
+            frame.violations.iter().find(|violation| self.is_new_violation(violation, latest))
+        {
+            self.show_violation(violation);
             return;
         }
         let back = self.event.is_some_and(|told| latest.id < told);
         let before = self.seen.replace(latest.id);
         let event = match before {
-            _ if playing && !back => self.weightiest(events).unwrap_or(latest),
+            _ if playing && !back => self.most_important_unshown(events).unwrap_or(latest),
             Some(before) if before.0.abs_diff(latest.id.0) <= 1 => latest,
-            Some(before) if before < latest.id => weightiest_after(events, before).unwrap_or(latest),
-            _ => weightiest_of_moment(events, latest),
+            Some(before) if before < latest.id => most_important_after(events, before).unwrap_or(latest),
+            _ => most_important_at_same_time(events, latest),
         };
         let weight = words::weight(event);
         let by_hand = matches!(event.trigger, Trigger::Act(_));
-        let stays = playing && !back && !by_hand && self.age < self.stay(weight);
+        let stays = playing && !back && !by_hand && self.age < self.hold_time(weight);
         if !stays && self.event != Some(event.id) {
             self.show(event, events, frame);
         }
@@ -95,30 +97,30 @@ impl Telling {
 
     /// On pausing, shows a waiting event at once if it is at least as important as the current caption.
     pub fn rest(&mut self, frame: &Frame, events: &[Event]) {
-        let news = self.weightiest(events);
+        let news = self.most_important_unshown(events);
         if let Some(event) = news.filter(|event| self.weight <= Some(words::weight(event))) {
             self.show(event, events, frame);
         }
     }
 
     /// Returns whether a violation happened in the latest event or since the current caption.
-    fn is_news(&self, violation: &Violation, latest: &Event) -> bool {
+    fn is_new_violation(&self, violation: &Violation, latest: &Event) -> bool {
         violation.event == latest.id || self.event.is_some_and(|told| told < violation.event)
     }
 
     /// Returns how long the caption must stay before an event of weight `new` may replace it.
-    fn stay(&self, new: Weight) -> f64 {
+    fn hold_time(&self, new: Weight) -> f64 {
         match self.weight.map(|told| told.cmp(&new)) {
             None => 0.0,
-            Some(Ordering::Less) => AGAINST_MORE,
-            Some(Ordering::Equal) => AGAINST_EQUAL,
-            Some(Ordering::Greater) => AGAINST_LESS,
+            Some(Ordering::Less) => HOLD_BEFORE_MORE_IMPORTANT,
+            Some(Ordering::Equal) => HOLD_BEFORE_EQUALLY_IMPORTANT,
+            Some(Ordering::Greater) => HOLD_BEFORE_LESS_IMPORTANT,
         }
     }
 
     /// Returns the most important event since the caption's; of equally important ones, the latest.
-    fn weightiest<'a>(&self, events: &'a [Event]) -> Option<&'a Event> {
-        weightiest_after(events, self.event.unwrap_or_default())
+    fn most_important_unshown<'a>(&self, events: &'a [Event]) -> Option<&'a Event> {
+        most_important_after(events, self.event.unwrap_or_default())
     }
 
     /// Shows why an action was refused, because the console may be hidden.
@@ -144,7 +146,7 @@ impl Telling {
     }
 
     /// Shows a broken invariant.
-    fn alarm(&mut self, violation: &Violation) {
+    fn show_violation(&mut self, violation: &Violation) {
         let text = format!("✕ {} broken: {}.", violation.invariant.name(), violation.text);
         let (weight, event) = (Some(Weight::Turning), Some(violation.event));
         let told = Told { at: Some(violation.at), text, section: None, broken: true, event };
@@ -177,13 +179,13 @@ impl Telling {
 }
 
 /// Returns the most important event after `before`; of equally important ones, the latest.
-fn weightiest_after(events: &[Event], before: EventId) -> Option<&Event> {
+fn most_important_after(events: &[Event], before: EventId) -> Option<&Event> {
     let known = events.partition_point(|event| event.id <= before);
     events[known..].iter().max_by_key(|event| words::weight(event))
 }
 
 /// Returns the most important of the events that happened at the same time as `latest`.
-fn weightiest_of_moment<'a>(events: &'a [Event], latest: &'a Event) -> &'a Event {
+fn most_important_at_same_time<'a>(events: &'a [Event], latest: &'a Event) -> &'a Event {
     let first = events.partition_point(|event| event.at < latest.at);
     events[first..].iter().max_by_key(|event| words::weight(event)).unwrap_or(latest)
 }

@@ -12,7 +12,7 @@ use crate::store::{self, Command, Response};
 use crate::words;
 
 /// Number of entries at the end of a log that are searched for a pending command.
-const RECENT: usize = 200;
+const MAX_SCANNED_ENTRIES: usize = 200;
 
 /// The displayed status of one request.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -26,7 +26,7 @@ pub struct Said {
     /// The time of the answer and the replication state then. Kept even after seeking back before it.
     closed: Option<(Time, Option<Place>)>,
     /// Whether the displayed answer is final.
-    settled: bool,
+    is_final: bool,
 }
 
 /// A command's log index and the voters that have stored it.
@@ -51,7 +51,7 @@ impl Said {
         let call = cluster.clients.get(&client).and_then(|client| client.call(sequence));
         let end = call.and_then(|call| Some((call.end.as_ref()?.at, call)));
         let known = self.closed.as_ref().zip(end).filter(|((at, _), (end, _))| at == end);
-        if self.settled && known.is_some() {
+        if self.is_final && known.is_some() {
             return None;
         }
         let place = match known {
@@ -64,8 +64,8 @@ impl Said {
         };
         let closed = end.map(|(at, _)| (at, place.clone())).or_else(|| self.closed.clone());
         // An unknown outcome is not final, because the simulator may determine it later.
-        let settled = end.is_some_and(|(_, call)| !call.is_unknown());
-        let new = Said { answer, more, place, closed, settled };
+        let is_final = end.is_some_and(|(_, call)| !call.is_unknown());
+        let new = Said { answer, more, place, closed, is_final };
         (new != *self).then_some(new)
     }
 
@@ -78,25 +78,27 @@ impl Said {
 /// Returns the answer and the details to show for a call.
 pub fn told(call: &Call, place: Option<&Place>) -> (String, String) {
     let Some(end) = &call.end else {
-        return ("…".into(), pending(call, place));
+        return ("…".into(), describe_pending(call, place));
     };
     let took = words::span(end.at - call.invoked_at);
     match &end.outcome {
         Outcome::Answered(Response::Error(error)) if call.is_unknown() => {
-            (error.code.to_string(), format!("{}. {}", error.sentence, fate(call)))
+            (error.code.to_string(), format!("{}. {}", error.sentence, describe_fate(call)))
         }
         Outcome::Answered(Response::Error(error)) => (error.code.to_string(), error.sentence.clone()),
-        Outcome::Answered(response) => (counted(&call.operation.command, response), details(place, &took)),
+        Outcome::Answered(response) => {
+            (format_response(&call.operation.command, response), details(place, &took))
+        }
         Outcome::NotLeader => {
             ("NOTLEADER".into(), format!("{} does not lead. Nothing was done.", call.asked))
         }
         Outcome::Busy => ("BUSY".into(), "Too much is uncommitted. Nothing was done.".into()),
-        Outcome::Unknown => ("unknown".into(), format!("No answer. {}", fate(call))),
+        Outcome::Unknown => ("unknown".into(), format!("No answer. {}", describe_fate(call))),
     }
 }
 
 /// Describes what the simulator knows about a call whose client got no answer.
-fn fate(call: &Call) -> String {
+fn describe_fate(call: &Call) -> String {
     match call.fate {
         None => "The command may or may not happen.".into(),
         Some(Fate::Happened(index)) => format!("It did happen, at index {index}."),
@@ -105,7 +107,7 @@ fn fate(call: &Call) -> String {
 }
 
 /// Formats a response, labelling counts where that helps: `1 added`.
-fn counted(command: &Command, response: &Response) -> String {
+fn format_response(command: &Command, response: &Response) -> String {
     match (command, response) {
         (Command::HSet { .. } | Command::SSet { .. }, Response::Count(count)) => format!("{count} added"),
         (Command::HDel { .. } | Command::SDel { .. } | Command::Del { .. }, Response::Count(count)) => {
@@ -124,7 +126,7 @@ fn details(place: Option<&Place>, took: &str) -> String {
     }
 }
 
-fn pending(call: &Call, place: Option<&Place>) -> String {
+fn describe_pending(call: &Call, place: Option<&Place>) -> String {
     let Some(place) = place.filter(|place| !place.holders.is_empty()) else {
         let again = if call.attempts > 1 { format!(", attempt {}", call.attempts) } else { String::new() };
         return format!("asks {}{again}", call.asked);
@@ -148,7 +150,7 @@ impl Place {
             _ => false,
         };
         let find = |server: &'a Server| {
-            let found = server.log.iter().rev().take(RECENT).find(|(_, entry)| carries(entry));
+            let found = server.log.iter().rev().take(MAX_SCANNED_ENTRIES).find(|(_, entry)| carries(entry));
             found.map(|(index, entry)| (server, index, entry))
         };
         let (server, index, entry) = match cluster.leader().or(Some(call.asked)).and_then(server) {

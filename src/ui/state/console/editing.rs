@@ -20,25 +20,25 @@ pub fn edit(model: &mut Model, edit: Edit) {
     match edit {
         Edit::Type(text) => {
             talk.type_in(text);
-            offer(model);
+            update_suggestions(model);
         }
         Edit::Enter => match talk.offers.chosen {
-            Some(place) => take(model, place),
-            None => enter(model),
+            Some(index) => accept_suggestion(model, index),
+            None => submit(model),
         },
         Edit::Walk(direction) if talk.chooses(direction) => talk.offers.choose(direction),
         Edit::Walk(direction) => talk.recall(direction),
         Edit::Complete => complete(model),
-        Edit::Take(place) => take(model, place),
+        Edit::Take(index) => accept_suggestion(model, index),
         Edit::Close => talk.offers = Offers::default(),
         Edit::Search => talk.offers = Offers::of_history(&talk.input, &talk.history),
         Edit::Paste(text) => {
-            say_all(model, &text);
+            run_lines(model, &text);
             model.errands.push(Errand::KeepHistory);
         }
         Edit::Draft(text) => {
             talk.type_in(text);
-            offer(model);
+            update_suggestions(model);
             go_to_command(model);
         }
         Edit::Hear(text) => {
@@ -55,7 +55,7 @@ pub fn edit(model: &mut Model, edit: Edit) {
 }
 
 /// Recomputes the suggestions for the current input.
-fn offer(model: &mut Model) {
+fn update_suggestions(model: &mut Model) {
     let cluster = &model.frame.cluster;
     let line = &model.talk.input;
     let offers = if model.talk.offers.of_history {
@@ -72,14 +72,14 @@ fn offer(model: &mut Model) {
     Rc::make_mut(&mut model.talk).offers = offers;
 }
 
-fn take(model: &mut Model, place: usize) {
+fn accept_suggestion(model: &mut Model, index: usize) {
     let talk = Rc::make_mut(&mut model.talk);
-    if let Some(line) = talk.offers.taken(&talk.input, place) {
+    if let Some(line) = talk.offers.taken(&talk.input, index) {
         let of_history = talk.offers.of_history;
         talk.type_in(line);
         talk.offers = Offers::default();
         if !of_history {
-            offer(model);
+            update_suggestions(model);
         }
     }
     model.errands.push(Errand::FocusCommand);
@@ -89,26 +89,26 @@ fn take(model: &mut Model, place: usize) {
 fn complete(model: &mut Model) {
     // The suggestions may be stale, because the run continues while the user types.
     if model.talk.offers.chosen.is_none() {
-        offer(model);
+        update_suggestions(model);
     }
     let talk = Rc::make_mut(&mut model.talk);
     match (talk.offers.chosen, talk.offers.words.len()) {
-        (Some(place), _) => take(model, place),
-        (None, 1) => take(model, 0),
+        (Some(index), _) => accept_suggestion(model, index),
+        (None, 1) => accept_suggestion(model, 0),
         (None, _) => match talk.offers.shared(&talk.input) {
             Some(longer) => {
                 talk.type_in(longer);
-                offer(model);
+                update_suggestions(model);
             }
             None => talk.offers.choose(Direction::Onward),
         },
     }
 }
 
-fn enter(model: &mut Model) {
+fn submit(model: &mut Model) {
     let line = Rc::make_mut(&mut model.talk).take_input();
     match line.contains('\n') {
-        true => say_all(model, &line),
+        true => run_lines(model, &line),
         false => {
             Rc::make_mut(&mut model.talk).remember(&line);
             hearing::hear(model, &line);
@@ -118,19 +118,19 @@ fn enter(model: &mut Model) {
 }
 
 /// Runs several lines. On an error, stops and puts the failed line and the rest back on the command line.
-fn say_all(model: &mut Model, text: &str) {
+fn run_lines(model: &mut Model, text: &str) {
     let lines: Vec<&str> = text.trim_end().lines().collect();
     Rc::make_mut(&mut model.talk).type_in(String::new());
-    for (place, line) in lines.iter().enumerate() {
+    for (index, line) in lines.iter().enumerate() {
         Rc::make_mut(&mut model.talk).remember(line);
-        let is_expected = lines[place + 1..]
+        let is_expected = lines[index + 1..]
             .iter()
             .find(|next| !next.trim().is_empty())
             .is_some_and(|next| next.trim().eq_ignore_ascii_case("expect refused"));
         if hearing::hear(model, line) || is_expected && model.heard.refused.is_some() {
             continue;
         }
-        let (number, all, left) = (place + 1, lines.len(), lines.len() - place - 1);
+        let (number, all, left) = (index + 1, lines.len(), lines.len() - index - 1);
         let rest = match left {
             0 => "It stands".to_string(),
             1 => "The line behind it was not run; both stand".into(),
@@ -143,7 +143,7 @@ fn say_all(model: &mut Model, text: &str) {
                 line.trim()
             )),
         );
-        Rc::make_mut(&mut model.talk).type_in(lines[place..].join("\n"));
+        Rc::make_mut(&mut model.talk).type_in(lines[index..].join("\n"));
         model.errands.push(Errand::FillLine);
         return;
     }

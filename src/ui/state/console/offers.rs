@@ -2,7 +2,7 @@
 
 use crate::ui::base::direction::Direction;
 
-const SHOWN: usize = 60;
+const MAX_SUGGESTIONS: usize = 60;
 
 /// The current list of suggestions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,7 +24,7 @@ impl Offers {
         if words.len() == 1 && words[0].eq_ignore_ascii_case(typed) {
             words.clear();
         }
-        words.truncate(SHOWN);
+        words.truncate(MAX_SUGGESTIONS);
         Offers { words, start, ..Offers::default() }
     }
 
@@ -33,7 +33,8 @@ impl Offers {
         let typed = typed.trim().to_lowercase();
         let mut words: Vec<String> = Vec::new();
         for line in history.iter().rev() {
-            if line.to_lowercase().contains(&typed) && !words.contains(line) && words.len() < SHOWN {
+            if line.to_lowercase().contains(&typed) && !words.contains(line) && words.len() < MAX_SUGGESTIONS
+            {
                 words.push(line.clone());
             }
         }
@@ -51,15 +52,15 @@ impl Offers {
         let last = self.words.len().checked_sub(1);
         self.chosen = match (direction, self.chosen) {
             (Direction::Onward, None) => last.map(|_| 0),
-            (Direction::Onward, Some(place)) => last.map(|last| (place + 1).min(last)),
+            (Direction::Onward, Some(index)) => last.map(|last| (index + 1).min(last)),
             (Direction::Back, None | Some(0)) => None,
-            (Direction::Back, Some(place)) => Some(place - 1),
+            (Direction::Back, Some(index)) => Some(index - 1),
         };
     }
 
     /// Returns `line` with the given suggestion applied.
-    pub fn taken(&self, line: &str, place: usize) -> Option<String> {
-        let word = self.words.get(place)?;
+    pub fn taken(&self, line: &str, index: usize) -> Option<String> {
+        let word = self.words.get(index)?;
         if self.of_history {
             return Some(word.clone());
         }
@@ -71,12 +72,12 @@ impl Offers {
     /// Extends `line` by the suggestions' common prefix, or returns `None` if that adds nothing.
     pub fn shared(&self, line: &str) -> Option<String> {
         let before = line.get(..self.start).filter(|_| !self.of_history && !self.words.is_empty())?;
-        let longer = format!("{before}{}", common_beginning(&self.words));
+        let longer = format!("{before}{}", common_prefix(&self.words));
         (longer.len() > line.len()).then_some(longer)
     }
 }
 
-fn common_beginning(words: &[String]) -> &str {
+fn common_prefix(words: &[String]) -> &str {
     let first = &words[0];
     let shared = |word: &String| {
         let same = first.char_indices().zip(word.chars()).find(|((_, a), b)| !a.eq_ignore_ascii_case(b));
@@ -95,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_is_completed_as_far_as_there_is_one_way() {
+    fn completes_up_to_the_common_prefix() {
         let offers = Offers::of_words("break commit", 6, words(&["commit-own-term", "commit-up-to-new"]));
         assert_eq!(offers.shared("break commit").as_deref(), Some("break commit-"));
         assert_eq!(offers.shared("break commit-"), None);
@@ -107,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn one_is_chosen_by_key_or_none() {
+    fn arrow_keys_move_and_clear_the_selection() {
         let mut offers = Offers::of_words("", 0, words(&["a", "b"]));
         let mut check = |direction, expected| {
             offers.choose(direction);
@@ -122,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn the_history_is_searched_from_its_newest_line() {
+    fn history_search_lists_the_newest_match_first() {
         let history = words(&["SET x 1", "kill S1", "SET y 2", "SET x 1"]);
         let found = |typed: &str| Offers::of_history(typed, &history).words;
         assert_eq!(found("set"), ["SET x 1", "SET y 2"]);

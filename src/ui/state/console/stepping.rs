@@ -15,16 +15,16 @@ use crate::ui::state::time::travel::arrived;
 
 pub use crate::ui::state::types::stepping::{Cases, Lines, Stepping};
 
-const LINES: usize = 2_000;
+const MAX_LINES_PER_FRAME: usize = 2_000;
 
 /// A longer script runs only after the user confirms.
-const UNASKED: usize = 10_000;
+const MAX_AUTORUN_LINES: usize = 10_000;
 
 /// A frame starts no further line after this many events.
-const EVENTS: u64 = 4_000;
+const MAX_EVENTS_PER_FRAME: u64 = 4_000;
 
 /// Number of lines at the end of a script that can be undone individually.
-const ONE_BY_ONE: usize = 100;
+const UNBATCHED_LINES: usize = 100;
 
 /// Applies a user action to the open script.
 pub fn step(model: &mut Model, lines: Lines) {
@@ -52,9 +52,9 @@ pub fn step(model: &mut Model, lines: Lines) {
             // This cannot fail, because the whole file was parsed when it was opened.
             let _ = branches::instead(model, |model| runs::act_out(model, &cases.text, place));
         }
-        Lines::Next if model.goal.is_some() => {} // the run is on its way to where this line is to be said
-        Lines::Next => drop(say_next(model)),
-        Lines::Rest => say_the_rest(model),
+        Lines::Next if model.goal.is_some() => {} // Wait until the current seek has finished.
+        Lines::Next => drop(run_next_line(model)),
+        Lines::Rest => run_remaining(model),
     }
 }
 
@@ -62,19 +62,19 @@ pub fn step(model: &mut Model, lines: Lines) {
 pub fn begin(model: &mut Model, stepping: Stepping) {
     let count = stepping.lines.len();
     model.stepping = Some(Rc::new(stepping));
-    if count <= UNASKED {
-        return say_the_rest(model);
+    if count <= MAX_AUTORUN_LINES {
+        return run_remaining(model);
     }
     let text = format!("{} lines are many: saying them all takes a while.", grouped(count as u64));
     model.notice = Some(Notice::new(text, "Say them all", Msg::Lines(Lines::Rest)));
 }
 
 /// Runs the remaining lines, starting with the next one at once.
-fn say_the_rest(model: &mut Model) {
+fn run_remaining(model: &mut Model) {
     let Some(stepping) = &mut model.stepping else { return };
     Rc::make_mut(stepping).goes = true;
     // Run the first line outside the batch, so that it creates the undo step.
-    say_next(model);
+    run_next_line(model);
     go_on(model);
 }
 
@@ -95,10 +95,14 @@ pub fn stop(model: &mut Model) {
 pub fn go_on(model: &mut Model) {
     let first = last(model);
     let mut lines = 0;
-    while lines < LINES && last(model) - first < EVENTS && goes(model) && model.goal.is_none() {
+    while lines < MAX_LINES_PER_FRAME
+        && last(model) - first < MAX_EVENTS_PER_FRAME
+        && goes(model)
+        && model.goal.is_none()
+    {
         let left = model.stepping.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
-        model.hurries = left > ONE_BY_ONE;
-        if !say_next(model) {
+        model.hurries = left > UNBATCHED_LINES;
+        if !run_next_line(model) {
             stop(model);
         }
         lines += 1;
@@ -113,22 +117,22 @@ fn last(model: &Model) -> u64 {
 }
 
 /// Runs the next line. Returns false if there is none.
-fn say_next(model: &mut Model) -> bool {
+fn run_next_line(model: &mut Model) -> bool {
     let Some(stepping) = model.stepping.as_mut().map(Rc::make_mut) else { return false };
     let Some((number, line)) = stepping.lines.clone().get(stepping.said).cloned() else { return false };
     stepping.said += 1;
     model.playback.playing = false;
-    let is_fine = hearing::hear(model, &line);
+    let succeeded = hearing::hear(model, &line);
     let next = model.stepping.as_ref().and_then(|script| script.next()).map(|(_, next)| next.trim());
     let is_expected = model.heard.refused.is_some() && next == Some("expect refused");
-    if !is_fine && !is_expected {
-        fails(model, number);
+    if !succeeded && !is_expected {
+        record_failure(model, number);
     }
     true
 }
 
 /// Records the first failing line, so that the script bar can show it.
-fn fails(model: &mut Model, number: usize) {
+fn record_failure(model: &mut Model, number: usize) {
     let why = model.talk.trouble().unwrap_or_default().to_string();
     if let Some(script) = model.stepping.as_mut().filter(|script| script.failed.is_none()) {
         Rc::make_mut(script).failed = Some((number, why));

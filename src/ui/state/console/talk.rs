@@ -13,8 +13,8 @@ use crate::ui::state::console::answer::{self, Said};
 use crate::ui::state::console::offers::Offers;
 
 /// Maximum length of the transcript. Older lines are dropped.
-const LINES: usize = 300;
-const HISTORY: usize = 200;
+const MAX_LINES: usize = 300;
+const MAX_HISTORY_LINES: usize = 200;
 
 /// The console's state.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -49,15 +49,15 @@ impl Talk {
     pub fn say(&mut self, at: Time, words: Words) {
         self.copied = false;
         self.lines.push(Line { at, event: self.event, later: false, undone: false, words });
-        let surplus = self.lines.len().saturating_sub(LINES);
+        let surplus = self.lines.len().saturating_sub(MAX_LINES);
         self.gone += surplus;
         self.lines.drain(..surplus);
     }
 
     /// Removes the statement just entered at `now`, because it belongs to another run.
     pub fn unsay(&mut self, now: Time) {
-        let is_said = |line: &mut Line| matches!(line.words, Words::Typed { .. } | Words::Clicked(_));
-        drop(self.lines.pop_if(|line| line.at == now && is_said(line)));
+        let is_statement = |line: &mut Line| matches!(line.words, Words::Typed { .. } | Words::Clicked(_));
+        drop(self.lines.pop_if(|line| line.at == now && is_statement(line)));
     }
 
     /// Links the latest statement to the event that it caused.
@@ -154,24 +154,24 @@ impl Talk {
         if !line.trim().is_empty() && self.history.last().is_none_or(|last| last != line) {
             self.history.push(line.into());
         }
-        let surplus = self.history.len().saturating_sub(HISTORY);
+        let surplus = self.history.len().saturating_sub(MAX_HISTORY_LINES);
         self.history.drain(..surplus);
     }
 
     /// Moves through the input history. Moving past the newest line restores the draft.
     pub fn recall(&mut self, direction: Direction) {
-        let place = self.recalled.unwrap_or(self.history.len());
-        let place = match direction {
-            Direction::Back if place == 0 => return,
-            Direction::Back => place - 1,
-            Direction::Onward => (place + 1).min(self.history.len()),
+        let index = self.recalled.unwrap_or(self.history.len());
+        let index = match direction {
+            Direction::Back if index == 0 => return,
+            Direction::Back => index - 1,
+            Direction::Onward => (index + 1).min(self.history.len()),
         };
         self.offers = Offers::default();
         if self.recalled.is_none() {
             self.draft = self.input.clone();
         }
-        self.recalled = (place < self.history.len()).then_some(place);
-        self.input = self.history.get(place).unwrap_or(&self.draft).clone();
+        self.recalled = (index < self.history.len()).then_some(index);
+        self.input = self.history.get(index).unwrap_or(&self.draft).clone();
     }
 
     /// Adds a line that will show the answer to a client's latest request.
@@ -187,7 +187,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_history_is_gone_through_and_back_to_what_was_being_typed() {
+    fn browsing_the_history_restores_the_draft() {
         let mut talk = Talk::new(vec!["SET x 1".into(), "GET x".into()]);
         talk.type_in("kill".into());
         let mut check = |direction, input: &str| {
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_said_twice_in_a_row_is_remembered_once() {
+    fn repeated_line_is_remembered_once() {
         let mut talk = Talk::default();
         for _ in 0..2 {
             talk.type_in(" GET x ".into());
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_said_for_later_is_undone_when_the_past_changes() {
+    fn changing_the_past_undoes_later_lines() {
         let mut talk = Talk::default();
         talk.say(Time(1), Words::Remark("kill S1".into()));
         talk.say(Time(3), Words::Remark("kill S2".into()));
@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_copied_has_its_carets_where_they_belong() {
+    fn copied_text_has_carets_under_the_error() {
         let mut talk = Talk::default();
         let fault = Some(Fault { column: 6, length: 2 });
         talk.say(Time(0), Words::Typed { text: "kill S9".into(), fault });
@@ -238,11 +238,11 @@ mod tests {
     }
 
     #[test]
-    fn old_lines_go() {
+    fn oldest_lines_are_dropped() {
         let mut talk = Talk::default();
-        for _ in 0..LINES + 3 {
+        for _ in 0..MAX_LINES + 3 {
             talk.say(Time(0), Words::Remark(String::new()));
         }
-        assert_eq!((talk.lines.len(), talk.gone), (LINES, 3));
+        assert_eq!((talk.lines.len(), talk.gone), (MAX_LINES, 3));
     }
 }

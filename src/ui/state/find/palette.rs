@@ -21,20 +21,20 @@ pub use crate::ui::state::types::palette::Move;
 
 pub use crate::ui::state::items::Palette;
 
-const SHOWN: usize = 60;
+const MAX_RESULTS: usize = 60;
 
 impl Palette {
     /// Creates a palette with the actions available in `model`.
     pub fn of(model: &Model) -> Palette {
         let mut palette = Palette { all: items::all(model), ..Palette::default() };
-        palette.type_in(String::new());
+        palette.set_query(String::new());
         palette
     }
 
-    fn type_in(&mut self, query: String) {
+    fn set_query(&mut self, query: String) {
         let fitting = fuzzy::fitting(&query, &self.all, |item| (&item.name, &item.hint));
         let places = places::items(&query).into_iter();
-        self.shown = places.chain(fitting.into_iter().cloned()).take(SHOWN).collect();
+        self.shown = places.chain(fitting.into_iter().cloned()).take(MAX_RESULTS).collect();
         self.chosen = 0;
         self.query = query;
     }
@@ -59,7 +59,7 @@ pub fn first(model: &Model, typed: &str) -> Option<String> {
 pub fn renew(model: &mut Model) {
     if model.screen.dialog == Some(Dialog::Palette) {
         let mut palette = Palette { all: items::all(model), ..Palette::default() };
-        palette.type_in(model.palette.query.clone());
+        palette.set_query(model.palette.query.clone());
         model.palette = Rc::new(palette);
     }
 }
@@ -74,7 +74,7 @@ pub(crate) struct Taken {
 /// Applies input to the palette. Returns the chosen action, if there is one.
 pub(crate) fn take(model: &mut Model, change: Move) -> Option<Taken> {
     match change {
-        Move::Query(query) => Rc::make_mut(&mut model.palette).type_in(query),
+        Move::Query(query) => Rc::make_mut(&mut model.palette).set_query(query),
         Move::Choose(direction) => Rc::make_mut(&mut model.palette).choose(direction),
         Move::Take(place) => {
             let place = place.unwrap_or(model.palette.chosen);

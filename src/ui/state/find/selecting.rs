@@ -11,22 +11,22 @@ use crate::why::Subject;
 
 /// Sets the hovered item from a DOM attribute such as `data-server`. Returns whether to re-render.
 pub(crate) fn point_at(model: &mut Model, at: Option<(&'static str, String)>) -> bool {
-    let thing = at.and_then(|(attribute, value)| linking::named(model, attribute, &value));
-    point(model, thing)
+    let item = at.and_then(|(attribute, value)| linking::named(model, attribute, &value));
+    set_hovered(model, item)
 }
 
 /// Sets the hovered item to the event at a point in the history. Returns whether to re-render.
 pub(crate) fn hover(model: &mut Model, x: f64, y: f64) -> bool {
     let event = model.window.hit(x, y, model.now);
-    point(model, event.map(Selection::Event))
+    set_hovered(model, event.map(Selection::Event))
 }
 
 /// Sets the hovered item. Returns true only if the history's highlights change; other views are highlighted
 /// by CSS.
-fn point(model: &mut Model, thing: Option<Selection>) -> bool {
-    let before = std::mem::replace(&mut model.pointed, thing);
-    let in_history = |thing: Option<Selection>| {
-        matches!(thing, Some(Selection::Event(_) | Selection::Message(_) | Selection::Entry(..)))
+fn set_hovered(model: &mut Model, item: Option<Selection>) -> bool {
+    let before = std::mem::replace(&mut model.pointed, item);
+    let in_history = |item: Option<Selection>| {
+        matches!(item, Some(Selection::Event(_) | Selection::Message(_) | Selection::Entry(..)))
     };
     before != model.pointed && (in_history(before) || in_history(model.pointed))
 }

@@ -42,7 +42,7 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
         model.branches.open = 0;
     }
     let open = model.branches.open;
-    keep(model, &before, open);
+    save_branch(model, &before, open);
     if let Some(left) = model.branches.get_mut(open) {
         Rc::make_mut(&mut left.talk).unsay(model.now);
     }
@@ -57,7 +57,7 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
 }
 
 /// Stores `state` in the branch that is being closed.
-fn keep(model: &mut Model, state: &State, open: u32) {
+fn save_branch(model: &mut Model, state: &State, open: u32) {
     let State { run, now, latest, origin, talk, .. } = state.clone();
     if let Some(branch) = model.branches.get_mut(open) {
         (branch.run, branch.now, branch.latest, branch.talk) = (run, now, latest, talk);
@@ -70,7 +70,7 @@ fn open(model: &mut Model, id: u32) {
     remember(model);
     let before = State::of(model);
     let old = model.branches.open;
-    keep(model, &before, old);
+    save_branch(model, &before, old);
     model.branches.open = id;
     let Branch { run, now, latest, origin, talk, name, .. } = wanted;
     let all = model.branches.all.clone();

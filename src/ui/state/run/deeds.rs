@@ -22,12 +22,12 @@ pub fn statement(model: &Model, deed: Deed) -> Result<Statement, &'static str> {
         Deed::AddServer => Ok(Statement::Add { server: next_server(cluster), learner: false, at: None }),
         Deed::SetX => Ok(NextSet::of(model).statement()),
         Deed::CutOrCopy | Deed::Hold | Deed::Delay | Deed::Deliver | Deed::Drop => {
-            to_what_is_between(model, deed)
+            link_or_message_statement(model, deed)
         }
         _ => {
             let chosen = model.selected_server().and_then(|id| Some((id, cluster.machines.get(&id)?)));
             let (id, machine) = chosen.ok_or("Select a server first: press it, or its number.")?;
-            Ok(to_a_server(cluster, id, machine, deed))
+            Ok(server_statement(cluster, id, machine, deed))
         }
     }
 }
@@ -38,10 +38,10 @@ fn next_server(cluster: &Cluster) -> ServerId {
 
 /// Returns the statement that applies an action to a server, or `None` if the server does not exist.
 pub fn to_server(cluster: &Cluster, id: ServerId, deed: Deed) -> Option<Statement> {
-    cluster.machines.get(&id).map(|machine| to_a_server(cluster, id, machine, deed))
+    cluster.machines.get(&id).map(|machine| server_statement(cluster, id, machine, deed))
 }
 
-fn to_a_server(cluster: &Cluster, id: ServerId, machine: &Machine, deed: Deed) -> Statement {
+fn server_statement(cluster: &Cluster, id: ServerId, machine: &Machine, deed: Deed) -> Statement {
     let leads = machine.host.as_ref().is_some_and(|host| host.server.is_leader());
     match deed {
         Deed::CrashOrStart if machine.host.is_some() => Statement::Kill(id),
@@ -50,8 +50,8 @@ fn to_a_server(cluster: &Cluster, id: ServerId, machine: &Machine, deed: Deed) -
         Deed::TimeOut => Statement::Timeout(id.into()),
         Deed::PauseOrResume if machine.paused => Statement::Resume(id),
         Deed::PauseOrResume => Statement::Pause(id),
-        Deed::SlowClock if is_slow(machine) => Statement::Clock(id, WHOLE),
-        Deed::SlowClock => Statement::Clock(id, HALF),
+        Deed::SlowClock if is_slow(machine) => Statement::Clock(id, NORMAL_RATE),
+        Deed::SlowClock => Statement::Clock(id, HALF_RATE),
         Deed::Snapshot => Statement::Snapshot(id),
         Deed::MakeLeader => Statement::Transfer { to: id, at: None },
         Deed::Promote if words::configuration(cluster).is_some_and(|now| now.is_voter(id)) => {
@@ -63,12 +63,12 @@ fn to_a_server(cluster: &Cluster, id: ServerId, machine: &Machine, deed: Deed) -
     }
 }
 
-const WHOLE: Share = Share(1_000_000);
-const HALF: Share = Share(500_000);
+const NORMAL_RATE: Share = Share(1_000_000);
+const HALF_RATE: Share = Share(500_000);
 
 /// Returns whether a server's clock runs slow.
 pub fn is_slow(machine: &Machine) -> bool {
-    machine.clock.rate < WHOLE
+    machine.clock.rate < NORMAL_RATE
 }
 
 fn isolate(cluster: &Cluster, alone: ServerId) -> Statement {
@@ -77,7 +77,7 @@ fn isolate(cluster: &Cluster, alone: ServerId) -> Statement {
 }
 
 /// Returns the statement that applies an action to the selected link or message.
-fn to_what_is_between(model: &Model, deed: Deed) -> Result<Statement, &'static str> {
+fn link_or_message_statement(model: &Model, deed: Deed) -> Result<Statement, &'static str> {
     let cluster = &model.frame.cluster;
     let flight = match model.selection {
         Some(Selection::Link(ends)) if deed == Deed::CutOrCopy => return Ok(next_cut(cluster, ends)),
@@ -94,12 +94,12 @@ fn to_what_is_between(model: &Model, deed: Deed) -> Result<Statement, &'static s
 
 /// Returns the next statement in the cycle: cut one way, both ways, the other way, healed.
 fn next_cut(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Statement {
-    let there = Ends { from, to, both: false };
+    let forward = Ends { from, to, both: false };
     let back = Ends { from: to, to: from, both: false };
     match (cluster.network.is_cut(from, to), cluster.network.is_cut(to, from)) {
-        (false, false) => Statement::Cut(there),
+        (false, false) => Statement::Cut(forward),
         (true, false) => Statement::Cut(back),
-        (true, true) => Statement::Heal(Some(there)),
+        (true, true) => Statement::Heal(Some(forward)),
         (false, true) => Statement::Heal(Some(back)),
     }
 }
@@ -111,8 +111,8 @@ pub fn next(model: &Model, kind: Kind) -> Option<Selection> {
         Kind::Message => cluster.network.in_flight.keys().copied().map(Selection::Message).collect(),
         Kind::Link => links(model),
     };
-    let place = all.iter().position(|one| model.selection == Some(*one));
-    let next = place.map_or(0, |place| place + 1);
+    let index = all.iter().position(|one| model.selection == Some(*one));
+    let next = index.map_or(0, |index| index + 1);
     all.get(next).or(all.first()).copied()
 }
 

@@ -45,7 +45,7 @@ mod tests {
     use crate::recording::link::Options;
 
     #[test]
-    fn the_way_out_leads_to_a_page_of_its_own() {
+    fn unframed_clears_only_the_embedded_option() {
         let embedded = Link { options: Options { embedded: true, ..Options::default() }, ..Link::default() };
         assert_eq!(unframed(&embedded.encode()), Link::default().encode());
         for other in ["", "#lessons", "#run=AQ", &Link::default().encode()] {
@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn the_query_says_whether_it_is_embedded() {
+    fn detects_the_embed_parameter() {
         for query in ["?embed", "embed", "?a=1&embed", "?embed=1"] {
             assert!(is_asked_for(query), "{query}");
         }
@@ -64,11 +64,11 @@ mod tests {
     }
 
     #[test]
-    fn the_snippet_leads_to_the_same_place_in_a_frame() {
+    fn snippet_has_the_escaped_link_and_the_size() {
         let page = page_of("https://example.org/raftarium/?embed#run=old");
         assert_eq!(page, "https://example.org/raftarium/");
-        let said = snippet(page, "#lesson=a&step=b", SIZES[0]);
-        assert!(said.contains("src=\"https://example.org/raftarium/?embed#lesson=a&amp;step=b\""), "{said}");
-        assert!(said.contains("width=\"480\" height=\"360\"") && said.contains(" title="), "{said}");
+        let html = snippet(page, "#lesson=a&step=b", SIZES[0]);
+        assert!(html.contains("src=\"https://example.org/raftarium/?embed#lesson=a&amp;step=b\""), "{html}");
+        assert!(html.contains("width=\"480\" height=\"360\"") && html.contains(" title="), "{html}");
     }
 }

@@ -8,7 +8,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
 
 /// Number of a client's latest operations that are searched for values of `x`.
-const LATEST: usize = 32;
+const MAX_SCANNED_OPERATIONS: usize = 32;
 
 /// A request that sets `x` to the next number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,16 +47,16 @@ impl NextSet {
     /// Returns the button's tooltip.
     pub fn title(self) -> String {
         let NextSet { client, value, waits } = self;
-        let behind =
+        let suffix =
             if waits { format!("; it waits until {client} has its last answer") } else { String::new() };
-        format!("{client} asks to set x to {value}{behind}")
+        format!("{client} asks to set x to {value}{suffix}")
     }
 }
 
 /// Returns the largest value that the client recently tried to write to `x`.
 fn latest(client: &Client) -> Option<u64> {
-    let closed = client.closed.iter().rev().take(LATEST).map(|call| &call.operation);
-    let waiting = client.waiting.iter().rev().take(LATEST);
+    let closed = client.closed.iter().rev().take(MAX_SCANNED_OPERATIONS).map(|call| &call.operation);
+    let waiting = client.waiting.iter().rev().take(MAX_SCANNED_OPERATIONS);
     let all = closed.chain(waiting).chain(client.open.as_ref().map(|call| &call.operation));
     all.filter_map(|operation| number(&operation.command)).max()
 }

@@ -23,7 +23,7 @@ pub(crate) fn mark(model: &mut Model, text: &str) {
 pub(crate) fn set(model: &mut Model, text: &str) -> Result<(), Refused> {
     model.player.note(text)?;
     let here = model.player.moment();
-    noted(model, here);
+    refresh_after_renumbering(model, here);
     Ok(())
 }
 
@@ -32,8 +32,8 @@ pub(crate) fn forget(model: &mut Model, event: EventId) {
     model.playback.playing = false;
     branches::remember(model);
     let mut now = model.player.moment();
-    let is_gone = model.player.take_out_note(event);
-    if is_gone {
+    let was_removed = model.player.take_out_note(event);
+    if was_removed {
         let before = model.player.watched().cluster.events_now();
         if model.player.now() == now.at {
             now.after = now.after.map(|after| if before < after { after - 1 } else { after });
@@ -41,16 +41,16 @@ pub(crate) fn forget(model: &mut Model, event: EventId) {
     } else {
         branches::nothing_done(model);
     }
-    noted(model, now);
+    refresh_after_renumbering(model, now);
     runs::touched(model);
     arrived(model);
-    if is_gone {
+    if was_removed {
         branches::done_here(model);
     }
 }
 
 /// Resets the state that refers to event ids, which shift when a note is added or deleted.
-fn noted(model: &mut Model, here: Moment) {
+fn refresh_after_renumbering(model: &mut Model, here: Moment) {
     if matches!(model.selection, Some(Selection::Event(_))) {
         model.selection = None;
     }

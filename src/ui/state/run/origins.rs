@@ -13,7 +13,7 @@ use crate::ui::state::notice::Notice;
 pub const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 
 /// The label of the button that opens the run in its original release.
-const WORD: &str = "Open it there";
+const BUTTON_LABEL: &str = "Open it there";
 
 /// Shows the warning once, as soon as a difference is detected.
 pub(crate) fn look(model: &mut Model) {
@@ -41,6 +41,6 @@ pub(crate) fn offer(model: &mut Model, address: String) {
     if let Some(notice) =
         model.notice.as_mut().filter(|notice| model.told_of_origin && notice.offer.is_none())
     {
-        notice.offer = Some((WORD, Msg::Visit(address)));
+        notice.offer = Some((BUTTON_LABEL, Msg::Visit(address)));
     }
 }

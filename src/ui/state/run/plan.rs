@@ -40,7 +40,7 @@ mod tests {
     use crate::sim::setup::MOST_SERVERS;
 
     #[test]
-    fn any_plan_is_a_script_that_begins() {
+    fn every_plan_produces_a_script_that_runs() {
         for (servers, clients, preset) in [(1, 0, 0), (3, 1, 1), (25, 5, 2), (MOST_SERVERS, 3, 3)] {
             let plan = Plan { servers, clients, seed: 7, preset };
             let script = Script::parse(&(plan.script() + "run 10ms\nexpect safe\n")).expect("it can be read");

@@ -57,7 +57,7 @@ mod tests {
     use crate::words;
 
     #[test]
-    fn presets_set_the_same_things_and_nothing_speaks_against_them() {
+    fn presets_cover_the_same_settings_and_cause_no_warnings() {
         let kinds = |preset: &Preset| preset.settings().iter().map(discriminant).collect::<Vec<_>>();
         for preset in PRESETS {
             assert_eq!(preset.settings().len(), 8, "{}", preset.name);
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_begins_as_for_teaching() {
+    fn teaching_preset_equals_the_defaults() {
         let mut settings = Settings::default();
         settings.set_all(&PRESETS[0].settings()).unwrap();
         assert_eq!(settings, Settings::default());

@@ -20,7 +20,7 @@ pub enum Zone {
     Drop,
 }
 /// Minimum delay, so that delaying also works on a link without latency.
-const LEAST: Micros = Micros(1_000);
+const MIN_DELAY: Micros = Micros(1_000);
 
 impl Zone {
     /// All zones, in display order.
@@ -31,7 +31,7 @@ impl Zone {
         let this = Pattern::Number(packet.id);
         match self {
             Zone::Deliver => Statement::Deliver(this),
-            Zone::Delay => Statement::Delay(this, (packet.arrives_at - packet.sent_at).max(LEAST)),
+            Zone::Delay => Statement::Delay(this, (packet.arrives_at - packet.sent_at).max(MIN_DELAY)),
             Zone::Hold if held => Statement::Release(Some(this)),
             Zone::Hold => Statement::Hold(this),
             Zone::Copy => Statement::Duplicate(this),

@@ -14,7 +14,7 @@ fn sentence(model: &Model) -> &str {
 }
 
 #[test]
-fn why_is_asked_of_what_is_selected_and_closed_again() {
+fn why_explains_the_selection_and_toggles_off() {
     let (mut model, leader) = with_a_leader();
     ask(&mut model, Wish::Selected);
     assert_eq!(sentence(&model), format!("{leader} leads term 1."));
@@ -24,7 +24,7 @@ fn why_is_asked_of_what_is_selected_and_closed_again() {
 }
 
 #[test]
-fn without_a_selection_why_is_asked_of_what_is_told() {
+fn why_explains_the_caption_without_a_selection() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Select(None));
     ask(&mut model, Wish::Selected);
@@ -40,7 +40,7 @@ fn without_a_selection_why_is_asked_of_what_is_told() {
 }
 
 #[test]
-fn one_walks_along_the_answer_without_losing_it() {
+fn seeking_to_a_cause_keeps_the_answer() {
     let (mut model, _) = with_a_leader();
     ask(&mut model, Wish::Selected);
     let asked = model.asked.clone();
@@ -83,7 +83,7 @@ fn everything_that_can_be_selected_can_be_asked_about() {
 }
 
 #[test]
-fn what_if_not_is_another_run_stopped_before_the_event_and_the_old_one_is_kept() {
+fn what_if_opens_a_new_run_before_the_event_and_saves_the_old_one() {
     let (mut model, leader) = with_a_leader();
     for line in ["SET x 1", "run 200ms", "kill S5", "run 100ms"] {
         hearing::hear(&mut model, line);
@@ -112,7 +112,7 @@ fn what_if_not_is_another_run_stopped_before_the_event_and_the_old_one_is_kept()
 }
 
 #[test]
-fn a_rule_without_a_switch_stays() {
+fn what_if_refuses_a_rule_that_cannot_be_switched_off() {
     let (mut model, _) = with_a_leader();
     ask(&mut model, Wish::Selected);
     ask(&mut model, Wish::WhatIfNot(Rule::AdoptHigherTerm));

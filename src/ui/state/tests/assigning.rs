@@ -18,7 +18,7 @@ fn notice(model: &Model) -> &str {
 }
 
 #[test]
-fn what_is_locked_is_said_and_refused() {
+fn locked_actions_are_announced_and_refused() {
     let mut model = assigned("settings,faults");
     assert!(
         notice(&model).starts_with("This is an assignment: settings and rules are fixed"),
@@ -39,7 +39,7 @@ fn what_is_locked_is_said_and_refused() {
 }
 
 #[test]
-fn a_closed_console_takes_no_line_and_buttons_go_on() {
+fn locked_console_ignores_input_but_buttons_work() {
     let mut model = assigned("console");
     update(&mut model, Msg::Edit(crate::ui::state::console::editing::Edit::Type("kill S1".into())));
     update(&mut model, Msg::Edit(crate::ui::state::console::editing::Edit::Enter));

@@ -57,7 +57,7 @@ fn the_old_future_stays_and_can_be_opened() {
 }
 
 #[test]
-fn a_changed_past_says_so_and_is_undone_and_redone() {
+fn changing_the_past_shows_a_notice_and_can_be_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(Deed::CrashOrStart));
     let crashed_at = model.now;
@@ -83,7 +83,7 @@ fn a_changed_past_says_so_and_is_undone_and_redone() {
 }
 
 #[test]
-fn branches_are_renamed_and_deleted_and_that_is_undone() {
+fn branches_can_be_renamed_deleted_and_restored() {
     let (mut model, _) = forked();
     fork(&mut model, Fork::Name(1, " alone \n".into()));
     assert_eq!(names(&model)[1].1, "alone");
@@ -99,7 +99,7 @@ fn branches_are_renamed_and_deleted_and_that_is_undone() {
 }
 
 #[test]
-fn no_two_branches_bear_one_name() {
+fn branch_names_are_unique() {
     let (mut model, _) = forked();
     fork(&mut model, Fork::Name(1, "Main".into()));
     assert_eq!(names(&model)[1].1, "Main 2");
@@ -111,7 +111,7 @@ fn no_two_branches_bear_one_name() {
 }
 
 #[test]
-fn who_does_something_again_stands_where_it_was_done() {
+fn redo_returns_to_the_time_of_the_action() {
     let (mut model, _) = with_a_leader();
     hearing::hear(&mut model, "run 500ms");
     let end = model.now;
@@ -135,7 +135,7 @@ fn who_does_something_again_stands_where_it_was_done() {
 }
 
 /// Creates a branch by seeking to `at` and pausing a server.
-fn alone(model: &mut Model, at: Time, server: u16) {
+fn pause_at(model: &mut Model, at: Time, server: u16) {
     update(model, Msg::Seek(at));
     update(model, Msg::Try(format!("pause S{server}")));
     update(model, Msg::Try("run 500ms".into()));
@@ -146,20 +146,20 @@ fn tree(model: &Model) -> Vec<(usize, &str)> {
 }
 
 #[test]
-fn a_branch_leaves_the_one_in_which_its_moment_lies_and_stays_when_that_is_deleted() {
+fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
     let (mut model, _) = with_a_leader();
     let before = model.now;
     hearing::hear(&mut model, "run 1s");
     let after = |millis: u64| Time(before.0 + 1_000 * millis);
-    alone(&mut model, after(300), 1);
-    alone(&mut model, after(600), 2);
+    pause_at(&mut model, after(300), 1);
+    pause_at(&mut model, after(600), 2);
     // This is before the first branch diverged, so its parent is Main, although another branch is open.
-    alone(&mut model, after(100), 3);
+    pause_at(&mut model, after(100), 3);
     assert_eq!(tree(&model), [(0, "Main"), (1, "pause S1"), (2, "pause S2"), (1, "pause S3")]);
     assert_eq!(model.branches.get(3).unwrap().left, Some((0, after(100))));
     // This is at the same time as branch 1 diverged, but after its statement.
     fork(&mut model, Fork::Open(1));
-    alone(&mut model, after(300), 4);
+    pause_at(&mut model, after(300), 4);
     assert_eq!(model.branches.get(4).unwrap().left, Some((1, after(300))));
     fork(&mut model, Fork::Delete(0));
     assert_eq!(
@@ -174,7 +174,7 @@ fn a_branch_leaves_the_one_in_which_its_moment_lies_and_stays_when_that_is_delet
 }
 
 #[test]
-fn another_run_is_undone_too() {
+fn replacing_the_run_can_be_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(Deed::CrashOrStart));
     let (name, now) = (model.runs.name.clone(), model.now);
@@ -216,7 +216,7 @@ fn branches_are_kept_with_the_run() {
 }
 
 #[test]
-fn two_branches_are_seen_in_step() {
+fn compared_branches_share_a_playhead() {
     let (mut model, _) = forked();
     update(&mut model, Msg::Beside(Wish::Branch(0)));
     let beside = model.beside.clone().unwrap();
@@ -236,7 +236,7 @@ fn two_branches_are_seen_in_step() {
 }
 
 #[test]
-fn a_press_on_something_in_the_history_goes_to_it() {
+fn clicking_an_event_in_the_history_seeks_to_it() {
     let (mut model, _) = with_a_leader();
     hearing::hear(&mut model, "run 500ms");
     update(&mut model, Msg::Measured { width: 1200.0, height: 150.0 });
@@ -261,7 +261,7 @@ fn a_press_on_something_in_the_history_goes_to_it() {
 }
 
 #[test]
-fn a_hand_that_swipes_over_the_history_leaves_the_moment_as_it_was() {
+fn swiping_across_the_history_does_not_seek() {
     let (mut model, _) = with_a_leader();
     let before = model.now;
     let x = model.window.playhead(Time(before.0 / 2));
@@ -274,7 +274,7 @@ fn a_hand_that_swipes_over_the_history_leaves_the_moment_as_it_was() {
 }
 
 #[test]
-fn the_playhead_is_under_the_hand_at_once_and_the_run_follows() {
+fn playhead_moves_at_once_and_the_player_catches_up() {
     let (mut model, _) = with_a_leader();
     hearing::hear(&mut model, "run 60s");
     hearing::hear(&mut model, "run 60s");
@@ -325,7 +325,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
 }
 
 #[test]
-fn a_link_to_before_the_first_leader_is_played_as_fast_as_it_was() {
+fn link_before_the_first_leader_keeps_its_speed() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Start);
     update(&mut model, Msg::Share(Share::Show));
@@ -334,7 +334,7 @@ fn a_link_to_before_the_first_leader_is_played_as_fast_as_it_was() {
 }
 
 #[test]
-fn who_loads_a_link_anew_goes_on_with_what_was_done_there() {
+fn reloading_a_link_keeps_later_changes() {
     let (mut model, _) = forked();
     update(&mut model, Msg::Share(Share::Show));
     update(&mut model, Msg::Share(Share::Switch(Choice::Bare)));
@@ -347,7 +347,7 @@ fn who_loads_a_link_anew_goes_on_with_what_was_done_there() {
 }
 
 #[test]
-fn a_bad_link_leaves_the_run_and_says_why() {
+fn invalid_link_shows_an_error_and_keeps_the_run() {
     let (mut model, _) = forked();
     let before = kept::write(&model);
     for fragment in ["#run=AnYg", "#run=AQ", "#run=%%%"] {
@@ -362,7 +362,7 @@ fn a_bad_link_leaves_the_run_and_says_why() {
 }
 
 #[test]
-fn a_run_whose_end_nobody_can_wait_for_holds_nothing_up() {
+fn very_long_run_opens_without_blocking() {
     let recording = Recording { setup: Setup { servers: 2, ..Setup::default() }, ..Recording::default() };
     let end = Time(1_000_000_000_000);
     let fragment =
@@ -378,7 +378,7 @@ fn a_run_whose_end_nobody_can_wait_for_holds_nothing_up() {
 }
 
 #[test]
-fn the_same_run_is_compared_with_one_rule_that_holds_and_one_setting_for_good() {
+fn run_can_be_compared_with_a_restored_rule_or_another_setting() {
     let (mut model, _) = with_a_leader();
     for line in ["break persist-vote", "set latency=40ms", "run 300ms"] {
         hearing::hear(&mut model, line);

@@ -9,7 +9,7 @@ fn type_in(model: &mut Model, text: &str) -> Vec<String> {
 }
 
 #[test]
-fn what_is_typed_is_offered_to_be_completed() {
+fn typing_shows_completions() {
     let (mut model, _) = with_a_leader();
     assert_eq!(type_in(&mut model, "kill "), ["S1", "S2", "S3", "S4", "S5"]);
     assert!(type_in(&mut model, "cl").contains(&"clear".to_string()));
@@ -28,7 +28,7 @@ fn what_is_typed_is_offered_to_be_completed() {
 }
 
 #[test]
-fn tab_goes_as_far_as_there_is_one_way_and_then_chooses() {
+fn tab_completes_the_common_prefix_and_then_selects() {
     let (mut model, _) = with_a_leader();
     let mut tab = |typed: &str, expected: &str| {
         type_in(&mut model, typed);
@@ -48,7 +48,7 @@ fn tab_goes_as_far_as_there_is_one_way_and_then_chooses() {
 }
 
 #[test]
-fn the_history_is_searched_and_a_line_taken() {
+fn history_search_fills_in_the_chosen_line() {
     let mut model = Model::new(Remembered {
         history: vec!["SET x 1".into(), "kill S1".into(), "SET y 2".into()],
         ..Remembered::default()
@@ -63,7 +63,7 @@ fn the_history_is_searched_and_a_line_taken() {
 }
 
 #[test]
-fn what_is_pasted_runs_as_a_script() {
+fn pasted_lines_run_as_a_script() {
     let (mut model, _) = with_a_leader();
     let script = "# a comment\nSET x 1\n\nrun 200ms\nexpect reply OK\nstart S1\nexpect refused\nkill S5\n";
     edit(&mut model, Edit::Paste(script.into()));
@@ -75,7 +75,7 @@ fn what_is_pasted_runs_as_a_script() {
 }
 
 #[test]
-fn where_a_script_goes_wrong_it_stops_and_nothing_is_lost() {
+fn failing_script_stops_and_keeps_its_remaining_lines() {
     let (mut model, _) = with_a_leader();
     let check = |model: &mut Model, script: &str, line: &str, left: &str| {
         edit(model, Edit::Paste(script.into()));
@@ -98,7 +98,7 @@ fn where_a_script_goes_wrong_it_stops_and_nothing_is_lost() {
 }
 
 #[test]
-fn what_was_said_is_copied_with_its_mark_and_cleared() {
+fn transcript_is_copied_with_the_disabled_rules_and_can_be_cleared() {
     let (mut model, _) = with_a_leader();
     hearing::hear(&mut model, "break persist-vote");
     model.errands.clear();

@@ -10,7 +10,7 @@ use crate::ui::state::find::listing::{Browse, Farther, ListedRow, Place};
 use crate::ui::state::run::branches::Fork;
 
 /// Builds a run with a write and a crash, and opens the event list.
-fn listed() -> Model {
+fn with_event_list() -> Model {
     let (mut model, _) = with_a_leader();
     for line in ["SET x 1", "run 300ms", "kill S5", "run 100ms"] {
         hearing::hear(&mut model, line);
@@ -33,7 +33,7 @@ fn here(model: &Model) -> &ListedRow {
 
 #[test]
 fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
-    let mut model = listed();
+    let mut model = with_event_list();
     let all = model.listing.count.0;
     assert_eq!(all, model.player.known().len());
     let open = Filter::default;
@@ -55,8 +55,8 @@ fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
 }
 
 #[test]
-fn a_chosen_event_is_gone_to_and_selected() {
-    let mut model = listed();
+fn choosing_an_event_seeks_to_it_and_selects_it() {
+    let mut model = with_event_list();
     filter(&mut model, Filter { text: "leads term 1".into(), ..Filter::default() });
     let row = model.listing.rows[0].clone();
     update(&mut model, Msg::List(Browse::Choose(row.event)));
@@ -70,7 +70,7 @@ fn a_chosen_event_is_gone_to_and_selected() {
 
 #[test]
 fn the_list_is_bounded_and_can_be_paged() {
-    let mut model = listed();
+    let mut model = with_event_list();
     update(&mut model, Msg::Try("run 3s".into()));
     let (found, before) = model.listing.count;
     assert!(found > 200 && model.listing.rows.len() == 80 && before > 100, "{:?}", model.listing.count);
@@ -81,8 +81,8 @@ fn the_list_is_bounded_and_can_be_paged() {
 }
 
 #[test]
-fn what_happened_long_ago_is_found_from_frame_to_frame() {
-    let mut model = listed();
+fn old_events_are_found_over_several_frames() {
+    let mut model = with_event_list();
     update(&mut model, Msg::Try("run 60s".into()));
     let rest = |model: &mut Model| {
         while model.moves() {
@@ -114,7 +114,7 @@ fn what_happened_long_ago_is_found_from_frame_to_frame() {
 
 #[test]
 fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
-    let mut model = listed();
+    let mut model = with_event_list();
     let told =
         |model: &Model| model.frame.event.as_ref().map(|event| (event.at, crate::words::caption(event).text));
     let (end, latest) = ((told(&model), crate::words::state(&model.frame.cluster)), model.latest);
@@ -144,8 +144,8 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
 }
 
 #[test]
-fn what_lies_ahead_of_a_note_stays_known() {
-    let mut model = listed();
+fn adding_a_note_keeps_the_known_future() {
+    let mut model = with_event_list();
     update(&mut model, Msg::Try("run 3s".into()));
     let known = |model: &Model| (model.player.known().len(), model.player.chronicle().turns.len());
     let ((all, turns), latest) = (known(&model), model.latest);
@@ -173,8 +173,8 @@ fn what_lies_ahead_of_a_note_stays_known() {
 }
 
 #[test]
-fn a_note_can_be_undone_and_so_can_its_end() {
-    let mut model = listed();
+fn adding_and_deleting_a_note_can_be_undone() {
+    let mut model = with_event_list();
     let middle = Time(model.latest.0 / 2);
     update(&mut model, Msg::Seek(middle));
     let noted = |model: &Model| kept::write(model).contains("note \"here\"");

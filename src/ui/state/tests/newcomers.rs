@@ -12,7 +12,7 @@ fn answered(line: &str) -> (Model, String) {
 }
 
 #[test]
-fn what_is_meant_is_done() {
+fn common_guesses_work() {
     let (model, said) = answered("isolate S3");
     assert_eq!(said, "isolate S3 partition S3 | S1 S2 S4 S5");
     assert!(model.frame.cluster.network.is_cut(ServerId(3).into(), ServerId(1).into()));
@@ -32,7 +32,7 @@ fn what_is_meant_is_done() {
 }
 
 #[test]
-fn or_it_is_told_how_it_is_said() {
+fn other_guesses_suggest_the_right_command() {
     let check = |line: &str, expected: &str| {
         let said = answered(line).1;
         assert!(said.contains(expected), "{line}: {said}");

@@ -28,7 +28,7 @@ fn a_run(last: &str) -> Model {
 }
 
 #[test]
-fn a_difference_is_said_once_and_leads_to_the_release_that_made_the_run() {
+fn difference_is_reported_once_with_a_link_to_the_original_release() {
     let (theirs, ours) = (a_run("kill S2"), a_run("kill S3"));
     let mut model = open(foreign(&kept::write(&ours), theirs.player.origin().trail));
     let notice = model.notice.clone().unwrap();
@@ -51,14 +51,14 @@ fn a_difference_is_said_once_and_leads_to_the_release_that_made_the_run() {
 }
 
 #[test]
-fn a_run_that_plays_alike_opens_without_a_word() {
+fn run_that_plays_the_same_opens_without_a_notice() {
     let ours = a_run("kill S3");
     let text = foreign(&kept::write(&ours), ours.player.origin().trail);
     assert_eq!(open(text).notice, None);
 }
 
 #[test]
-fn each_branch_keeps_who_made_it() {
+fn each_branch_keeps_its_origin() {
     let mut model = a_run("kill S3");
     let before = Time(model.now.0 - 1_200_000);
     update(&mut model, Msg::Seek(before));

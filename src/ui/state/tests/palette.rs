@@ -28,7 +28,7 @@ fn every_action_is_found_by_its_name() {
 }
 
 #[test]
-fn what_is_taken_is_done_and_the_palette_is_closed() {
+fn choosing_an_item_runs_it_and_closes_the_palette() {
     let (mut model, leader) = with_a_leader();
     take(&mut model, &format!("crash {leader}"));
     assert!(model.frame.cluster.machines[&leader].host.is_none());
@@ -45,7 +45,7 @@ fn what_is_taken_is_done_and_the_palette_is_closed() {
 }
 
 #[test]
-fn the_focus_goes_to_what_is_opened_at_the_left() {
+fn focus_moves_to_the_opened_panel() {
     let (mut model, _) = with_a_leader();
     take(&mut model, "show the rules");
     assert_eq!(model.screen.rail, Rail::Rules);
@@ -55,7 +55,7 @@ fn the_focus_goes_to_what_is_opened_at_the_left() {
 }
 
 #[test]
-fn a_statement_is_begun_and_a_topic_is_helped_with() {
+fn palette_drafts_statements_and_shows_help() {
     let (mut model, _) = with_a_leader();
     take(&mut model, "partition S1 S2");
     assert_eq!((model.talk.input.as_str(), model.screen.rail), ("partition ", Rail::Console));
@@ -71,7 +71,7 @@ fn terms(model: &Model) -> impl Iterator<Item = Term> {
 }
 
 #[test]
-fn turning_points_are_looked_for_ahead_but_not_for_ever() {
+fn search_for_the_next_turning_point_is_bounded() {
     let (mut model, _) = with_a_leader();
     hearing::hear(&mut model, "run 2s");
     let (here, event) = (model.moment(), model.frame.event.as_ref().map(|event| event.id));
@@ -86,7 +86,7 @@ fn turning_points_are_looked_for_ahead_but_not_for_ever() {
 }
 
 #[test]
-fn one_goes_to_a_moment_an_event_a_term_an_index() {
+fn seeks_to_a_time_event_term_or_index() {
     let (mut model, leader) = with_a_leader();
     for line in ["SET x 1".to_string(), "run 300ms".into(), format!("kill {leader}"), "run 2s".into()] {
         hearing::hear(&mut model, &line);
@@ -119,7 +119,7 @@ fn one_goes_to_a_moment_an_event_a_term_an_index() {
 }
 
 #[test]
-fn a_way_to_go_is_offered_and_typed_on() {
+fn go_to_item_starts_a_query() {
     let (mut model, _) = with_a_leader();
     take(&mut model, "go to a term");
     assert_eq!((model.palette.query.as_str(), model.screen.dialog), ("term ", Some(Dialog::Palette)));
@@ -152,7 +152,7 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
 }
 
 #[test]
-fn links_are_cut_and_healed_and_the_run_is_handed_over() {
+fn palette_cuts_and_heals_links_and_exports() {
     let (mut model, _) = with_a_leader();
     let (s1, s2) = (ServerId(1).into(), ServerId(2).into());
     let cut = |model: &Model| {
@@ -174,7 +174,7 @@ fn links_are_cut_and_healed_and_the_run_is_handed_over() {
 }
 
 #[test]
-fn what_one_means_comes_first() {
+fn likeliest_match_comes_first() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Select(None));
     let crash = format!("Crash {leader}, the leader");

@@ -39,7 +39,7 @@ fn best(order: Order) -> Best {
 }
 
 #[test]
-fn what_is_found_is_opened_as_a_run_that_stops_before_the_guilty_event() {
+fn result_opens_just_before_the_violation() {
     let (mut model, _) = with_a_leader();
     step(&mut model, Step::Servers(3));
     step(&mut model, Step::Runs(100));
@@ -84,7 +84,7 @@ fn a_worker_that_fails_changes_nothing() {
 }
 
 #[test]
-fn what_is_cancelled_is_heard_of_no_more() {
+fn reports_after_cancelling_are_ignored() {
     let (mut model, _) = with_a_leader();
     step(&mut model, Step::Runs(100));
     let name = model.runs.name.clone();
@@ -99,7 +99,7 @@ fn what_is_cancelled_is_heard_of_no_more() {
 }
 
 #[test]
-fn what_is_found_waits_where_the_open_run_would_be_lost() {
+fn result_does_not_replace_an_unsaved_run() {
     let (mut model, _) = with_a_leader();
     step(&mut model, Step::Runs(100));
     step(&mut model, Step::Begin(Rule::MajorityElects));

@@ -66,7 +66,7 @@ fn links_open_in_the_page() {
 }
 
 #[test]
-fn progress_is_taken_up() {
+fn lesson_progress_is_restored() {
     for text in [specimen("progress.txt"), kept("progress")] {
         let mut progress = Progress::default();
         progress.take(&text).unwrap();

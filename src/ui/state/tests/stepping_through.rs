@@ -7,7 +7,7 @@ use crate::ui::state::console::stepping::{Lines, goes};
 use crate::ui::state::run::runs::Change;
 
 /// Builds a script that sends a request every millisecond, much faster than they are answered.
-fn long(asks: usize) -> String {
+fn long_script(asks: usize) -> String {
     let ask = |value: usize| format!("SET k{value} {value}\nrun 1ms\n");
     format!("cluster 5\n{}", (0..asks).map(ask).collect::<String>())
 }
@@ -18,27 +18,27 @@ fn opened(text: &str) -> Model {
     model
 }
 
-fn how_far(model: &Model) -> (usize, bool) {
+fn progress(model: &Model) -> (usize, bool) {
     (model.stepping.as_ref().unwrap().said, goes(model))
 }
 
 /// Runs frames until the script ends, and returns their number.
-fn to_its_end(model: &mut Model) -> usize {
+fn run_to_end(model: &mut Model) -> usize {
     let frame = |model: &mut Model| goes(model) && update(model, Msg::Tick(16_000.0));
     (0..1_000).take_while(|_| frame(model)).count()
 }
 
 #[test]
-fn a_long_script_is_said_a_slice_in_each_frame_and_comes_to_the_same() {
-    let text = long(4_000);
+fn batched_script_gives_the_same_recording() {
+    let text = long_script(4_000);
     let mut model = opened(&text);
-    let (said, more) = how_far(&model);
+    let (said, more) = progress(&model);
     assert!((1..4_000).contains(&said) && more && model.moves(), "{said} said at once");
     assert!(!model.errands.contains(&Errand::KeepRun), "half of it is not kept");
     assert!(update(&mut model, Msg::Tick(16_000.0)), "how far it is is drawn");
-    assert!(how_far(&model).0 > said);
-    assert!(to_its_end(&mut model) > 1);
-    assert_eq!(how_far(&model), (8_000, false));
+    assert!(progress(&model).0 > said);
+    assert!(run_to_end(&mut model) > 1);
+    assert_eq!(progress(&model), (8_000, false));
     assert!(model.errands.contains(&Errand::KeepRun) && !model.moves());
     let (recording, end) = Recording::of_script(&Script::parse(&text).unwrap()).unwrap();
     assert_eq!((model.player.recording(), model.now), (&recording, end));
@@ -46,17 +46,17 @@ fn a_long_script_is_said_a_slice_in_each_frame_and_comes_to_the_same() {
 }
 
 #[test]
-fn who_does_something_else_stops_it_there_and_it_can_go_on() {
-    let mut model = opened(&long(3_000));
-    let said = how_far(&model).0;
+fn user_action_stops_a_script_and_it_can_resume() {
+    let mut model = opened(&long_script(3_000));
+    let said = progress(&model).0;
     update(&mut model, Msg::PlayOrPause);
-    assert_eq!((how_far(&model), model.playback.playing), ((said, false), false));
+    assert_eq!((progress(&model), model.playback.playing), ((said, false), false));
     update(&mut model, Msg::Lines(Lines::Next));
-    assert_eq!(how_far(&model), (said + 1, false));
+    assert_eq!(progress(&model), (said + 1, false));
     let before = model.now;
     update(&mut model, Msg::Lines(Lines::Rest));
-    to_its_end(&mut model);
-    assert_eq!(how_far(&model), (6_000, false));
+    run_to_end(&mut model);
+    assert_eq!(progress(&model), (6_000, false));
     // The last lines are undone one by one, and all batches before them in one step.
     let mut undone = 0;
     while model.branches.can().0 && model.now > before {
@@ -67,17 +67,17 @@ fn who_does_something_else_stops_it_there_and_it_can_go_on() {
 }
 
 #[test]
-fn a_huge_script_is_said_only_when_somebody_wants_that() {
-    let mut model = opened(&long(6_000));
-    assert_eq!(how_far(&model), (0, false));
+fn huge_script_needs_confirmation() {
+    let mut model = opened(&long_script(6_000));
+    assert_eq!(progress(&model), (0, false));
     let notice = model.notice.clone().unwrap();
     assert!(notice.text.starts_with("12,000 lines are many"), "{}", notice.text);
     update(&mut model, notice.offer.unwrap().1);
-    assert!(how_far(&model).0 > 0 && how_far(&model).1);
+    assert!(progress(&model).0 > 0 && progress(&model).1);
 }
 
 #[test]
-fn of_a_file_with_several_runs_each_can_be_opened() {
+fn each_run_of_a_file_can_be_opened() {
     let mut model = opened("cluster 3\ncase \"one\"\nkill S1\ncase \"two\"\nkill S2\nkill S3\n");
     let opened = |model: &Model| {
         let stepping = model.stepping.as_ref().unwrap();
@@ -90,17 +90,17 @@ fn of_a_file_with_several_runs_each_can_be_opened() {
 }
 
 #[test]
-fn what_follows_a_long_way_is_said_where_that_ends() {
+fn next_line_waits_for_a_long_seek() {
     let mut model = opened("cluster 5\nrun 200s\nkill S1\n");
-    assert_eq!(how_far(&model), (1, true));
+    assert_eq!(progress(&model), (1, true));
     assert!(model.now > Time(0) && model.now < Time(200_000_000), "it is on its way: {:?}", model.now);
-    assert!(to_its_end(&mut model) > 2, "it goes on from frame to frame");
+    assert!(run_to_end(&mut model) > 2, "it goes on from frame to frame");
     let recording = model.player.recording();
     assert_eq!(recording.acts.last().map(|act| act.at), Some(Time(200_000_000)));
 }
 
 #[test]
-fn who_does_something_on_a_long_way_does_it_where_the_run_is() {
+fn action_during_a_long_seek_applies_at_the_time_reached() {
     let (mut model, leader) = with_a_leader();
     hearing::hear(&mut model, "run 1000s");
     let reached = model.now;

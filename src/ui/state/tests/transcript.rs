@@ -4,7 +4,7 @@ use super::*;
 use crate::ui::state::console::editing::Edit;
 use crate::ui::state::run::runs::Change;
 
-fn hear_all(model: &mut Model, lines: &[&str]) {
+fn run_lines(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| assert!(hearing::hear(model, line), "{line}"));
 }
 
@@ -14,11 +14,11 @@ fn later(model: &Model) -> Vec<(String, bool)> {
 }
 
 #[test]
-fn back_in_time_an_answer_is_not_there_yet_and_later_statements_are_marked() {
+fn seeking_back_hides_answers_and_marks_later_statements() {
     let (mut model, _) = with_a_leader();
-    hear_all(&mut model, &["SET x 1"]);
+    run_lines(&mut model, &["SET x 1"]);
     let asked = model.now;
-    hear_all(&mut model, &["run 300ms", "kill S5", "expect S5 state=crashed"]);
+    run_lines(&mut model, &["run 300ms", "kill S5", "expect S5 state=crashed"]);
     let end = later(&model);
     assert!(end[1].0.starts_with("OK  index 2 · "), "{end:?}");
     assert!(end.iter().all(|(_, later)| !later));
@@ -38,10 +38,10 @@ fn back_in_time_an_answer_is_not_there_yet_and_later_statements_are_marked() {
 }
 
 #[test]
-fn where_a_command_stands_is_said_when_its_leader_is_gone_too() {
+fn replication_status_is_updated_after_the_leader_crashes() {
     let (mut model, leader) = with_a_leader();
-    hear_all(&mut model, &["SET x 1"]);
-    let on_so_many = |model: &mut Model, servers: usize| {
+    run_lines(&mut model, &["SET x 1"]);
+    let step_until_stored_on = |model: &mut Model, servers: usize| {
         let stored = |model: &Model| {
             let machines = model.frame.cluster.machines.values();
             machines.filter(|machine| machine.disk.durable.log.last_index().0 >= 2).count()
@@ -50,27 +50,27 @@ fn where_a_command_stands_is_said_when_its_leader_is_gone_too() {
             update(model, Msg::Step(Direction::Onward));
         }
     };
-    on_so_many(&mut model, 2);
-    hear_all(&mut model, &[&format!("kill {leader}")]);
-    on_so_many(&mut model, 5);
+    step_until_stored_on(&mut model, 2);
+    run_lines(&mut model, &[&format!("kill {leader}")]);
+    step_until_stored_on(&mut model, 5);
     let answer = model.talk.lines.iter().find(|line| matches!(line.words, Words::Answer { .. })).unwrap();
     assert!(answer.to_string().contains("on S1 S2 S3 S4 S5"), "{answer}");
 }
 
 #[test]
-fn of_two_statements_at_one_moment_one_can_be_later() {
+fn playhead_can_be_between_simultaneous_statements() {
     let (mut model, _) = with_a_leader();
-    hear_all(&mut model, &["pause S4", "pause S5"]);
+    run_lines(&mut model, &["pause S4", "pause S5"]);
     update(&mut model, Msg::Step(Direction::Back));
     assert!(!model.frame.cluster.machines[&ServerId(5)].paused);
     assert_eq!(later(&model).iter().map(|(_, later)| *later).collect::<Vec<_>>(), [false, true]);
-    hear_all(&mut model, &["kill S4"]);
+    run_lines(&mut model, &["kill S4"]);
     let undone: Vec<bool> = model.talk.lines.iter().map(|line| line.undone).collect();
     assert_eq!(undone, [false, true, false, false], "{:?}", said(&model));
 }
 
 #[test]
-fn what_the_page_was_asked_belongs_to_no_moment() {
+fn page_commands_are_never_undone() {
     let (mut model, _) = with_a_leader();
     for line in ["run 300ms", "go end", "kill S77", "go start", "kill S2"] {
         hearing::hear(&mut model, line);
@@ -80,9 +80,9 @@ fn what_the_page_was_asked_belongs_to_no_moment() {
 }
 
 #[test]
-fn of_a_run_that_is_opened_only_what_comes_later_is_later() {
+fn opened_run_marks_only_lines_after_the_playhead() {
     let (mut model, _) = with_a_leader();
-    hear_all(&mut model, &["SET x 1", "run 300ms", "pause S4", "pause S5", "run 100ms"]);
+    run_lines(&mut model, &["SET x 1", "run 300ms", "pause S4", "pause S5", "run 100ms"]);
     let opened = Change::Opened { name: "theirs".into(), text: Ok(kept::write(&model)) };
     let mut model = fresh();
     update(&mut model, Msg::Runs(opened));
@@ -97,19 +97,19 @@ fn of_a_run_that_is_opened_only_what_comes_later_is_later() {
 }
 
 #[test]
-fn what_was_answered_in_a_future_that_is_gone_is_not_answered() {
+fn changing_the_past_discards_later_answers() {
     let (mut model, leader) = with_a_leader();
-    hear_all(&mut model, &["SET x 1"]);
+    run_lines(&mut model, &["SET x 1"]);
     let asked = model.now;
-    hear_all(&mut model, &["run 300ms"]);
+    run_lines(&mut model, &["run 300ms"]);
     update(&mut model, Msg::Seek(Time(asked.0 + 1_000)));
-    hear_all(&mut model, &[&format!("kill {leader}"), "run 100ms"]);
+    run_lines(&mut model, &[&format!("kill {leader}"), "run 100ms"]);
     let answer = model.talk.lines.iter().find(|line| matches!(line.words, Words::Answer { .. })).unwrap();
     assert!(answer.to_string().starts_with('…'), "{answer}");
 }
 
 #[test]
-fn the_history_holds_what_was_said_and_nothing_else() {
+fn history_contains_only_submitted_lines() {
     let (mut model, _) = with_a_leader();
     let mut enter = |text: &str| {
         update(&mut model, Msg::Edit(Edit::Type(text.into())));
@@ -133,7 +133,7 @@ fn the_history_holds_what_was_said_and_nothing_else() {
 #[test]
 fn the_figures_are_saved_up_to_the_moment_that_is_shown() {
     let (mut model, _) = with_a_leader();
-    hear_all(&mut model, &["set timers=off", "settle", "at 1234ms"]);
+    run_lines(&mut model, &["set timers=off", "settle", "at 1234ms"]);
     update(&mut model, Msg::SaveFigures);
     let saved = model.errands.iter().find_map(|errand| match errand {
         Errand::HandOver { text, .. } => text.lines().last().and_then(|row| row.split(',').nth(1)),

@@ -14,7 +14,7 @@ use crate::ui::state::console::talk::Talk;
 use crate::ui::state::msg::Msg;
 
 /// Maximum height of the input, in lines.
-const MOST_ROWS: usize = 6;
+const MAX_ROWS: usize = 6;
 
 /// Renders the suggestions. They overlay the transcript, so that the layout does not shift.
 pub fn offers(talk: &Talk, send: &Callback<Msg>) -> Html {
@@ -28,9 +28,9 @@ pub fn offers(talk: &Talk, send: &Callback<Msg>) -> Html {
     };
     let none = talk.offers.words.is_empty().then(|| html! { <li key="none" role="option" aria-selected="false" aria-disabled="true">{ "Nothing like it was typed" }</li> });
     // Keep the focus in the input when a suggestion is clicked.
-    let stay = Callback::from(|event: MouseEvent| event.prevent_default());
+    let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
     html! {
-        <ul key="offers" class="offers" id="offers" role="listbox" aria-label={if talk.offers.of_history { "History" } else { "Completions" }} onmousedown={stay}>
+        <ul key="offers" class="offers" id="offers" role="listbox" aria-label={if talk.offers.of_history { "History" } else { "Completions" }} onmousedown={keep_focus}>
             { for talk.offers.words.iter().enumerate().map(offer) }{ none }
         </ul>
     }
@@ -77,12 +77,12 @@ pub fn CommandLine(props: &Props) -> Html {
         Msg::Edit(Edit::Type(field.value()))
     });
     let onkeydown = {
-        let (send, offered, is_said) = (send.clone(), props.offered, props.chosen.is_none());
+        let (send, offered, submits) = (send.clone(), props.offered, props.chosen.is_none());
         Callback::from(move |event: KeyboardEvent| {
-            if let Some(edit) = editing(&event, offered) {
+            if let Some(edit) = edit_for_key(&event, offered) {
                 event.prevent_default();
                 // Clear the field now, because a fast typist may continue before the next render.
-                if edit == Edit::Enter && is_said {
+                if edit == Edit::Enter && submits {
                     event.target_unchecked_into::<HtmlTextAreaElement>().set_value("");
                 }
                 send.emit(Msg::Edit(edit));
@@ -92,13 +92,13 @@ pub fn CommandLine(props: &Props) -> Html {
     let onpaste = {
         let send = send.clone();
         Callback::from(move |event: Event| {
-            if let Some(script) = pasted(&event) {
+            if let Some(script) = pasted_script(&event) {
                 event.prevent_default();
                 send.emit(Msg::Edit(Edit::Paste(script)));
             }
         })
     };
-    let rows = props.input.lines().count().clamp(1, MOST_ROWS);
+    let rows = props.input.lines().count().clamp(1, MAX_ROWS);
     html! {
         <div class="ask">
             <span aria-hidden="true">{ "c1›" }</span>
@@ -112,7 +112,7 @@ pub fn CommandLine(props: &Props) -> Html {
 
 /// Maps a key to an edit, or returns `None` to leave it to the browser: Tab on an empty line moves the focus,
 /// and arrows in a multi-line script move the cursor.
-fn editing(event: &KeyboardEvent, offered: bool) -> Option<Edit> {
+fn edit_for_key(event: &KeyboardEvent, offered: bool) -> Option<Edit> {
     let field: HtmlTextAreaElement = event.target_unchecked_into();
     let text = field.value();
     let (plain, script) = (!event.shift_key() && !event.ctrl_key() && !event.meta_key(), text.contains('\n'));
@@ -128,7 +128,7 @@ fn editing(event: &KeyboardEvent, offered: bool) -> Option<Edit> {
 }
 
 /// Returns the input with the pasted text inserted, or `None` if that text is a single line.
-fn pasted(event: &Event) -> Option<String> {
+fn pasted_script(event: &Event) -> Option<String> {
     let event: &ClipboardEvent = event.dyn_ref()?;
     let text = event.clipboard_data()?.get_data("text").ok()?.replace("\r\n", "\n");
     if !text.trim_end().contains('\n') {

@@ -23,7 +23,7 @@ use crate::ui::state::time::travel;
 /// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
 pub(crate) fn hear(model: &mut Model, text: &str) -> Option<bool> {
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-    let plays = model.playback.playing;
+    let is_playing = model.playback.playing;
     match (word.to_ascii_lowercase().as_str(), rest) {
         ("clear", "") => {
             Rc::make_mut(&mut model.talk).clear();
@@ -34,8 +34,8 @@ pub(crate) fn hear(model: &mut Model, text: &str) -> Option<bool> {
         ("isolate", server) => return isolate(model, text, server),
         ("undo", "") => branches::change(model, Fork::Undo),
         ("redo", "") => branches::change(model, Fork::Redo),
-        ("play", "") if plays => {}
-        ("pause" | "stop", "") if !plays => {}
+        ("play", "") if is_playing => {}
+        ("pause" | "stop", "") if !is_playing => {}
         ("play" | "pause" | "stop", "") => travel::play_or_pause(model),
         ("?", "") => screen::show(model, Dialog::Keys),
         ("exit" | "quit", "") => {
@@ -69,7 +69,7 @@ fn why(model: &mut Model, text: &str, name: &str) -> bool {
     subject.into_iter().for_each(|subject| asking::ask(model, Wish::Of(subject)));
     let is_answered = subject.is_some() && model.asked.as_ref().map(|asked| asked.why.subject) == subject;
     if !is_answered {
-        say(model, Words::Error(WHY.into()));
+        say(model, Words::Error(WHY_USAGE.into()));
     }
     is_answered
 }
@@ -82,12 +82,12 @@ fn named(model: &Model, word: &str) -> Option<Selection> {
 }
 
 /// The error shown when `why` has an unknown subject.
-const WHY: &str = "Nothing there is called that. `why` asks about what the caption says, `why S1` about a server, \
+const WHY_USAGE: &str = "Nothing there is called that. `why` asks about what the caption says, `why S1` about a server, \
                    `why c1` about a client, `why m17` about a message in flight.";
 
 fn go(model: &mut Model, text: &str, place: &str) -> bool {
-    let there = places::way(place);
-    match there {
+    let target = places::way(place);
+    match target {
         Some(Way::To(place)) => travel::go_to(model, place),
         Some(Way::Step(direction)) => travel::step(model, direction),
         Some(Way::Turn(direction)) => travel::go_to_turn(model, direction),
@@ -96,14 +96,14 @@ fn go(model: &mut Model, text: &str, place: &str) -> bool {
         None => {}
     }
     say(model, Words::Asked(text.into()));
-    if there.is_none() {
-        say(model, Words::Error(GO.into()));
+    if target.is_none() {
+        say(model, Words::Error(GO_USAGE.into()));
     }
-    there.is_some()
+    target.is_some()
 }
 
 /// The error shown when `go` has an invalid target.
-const GO: &str = "A place is expected: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go start`, `go end`, \
+const GO_USAGE: &str = "A place is expected: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go start`, `go end`, \
                   `go next`, `go previous election`.";
 
 /// Returns the usage hint of the page command that `line` starts with.

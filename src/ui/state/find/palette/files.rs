@@ -9,19 +9,20 @@ use crate::ui::state::run::sharing::{Choice, Share};
 
 /// Returns the items that are not already in the table of actions.
 pub fn all() -> Vec<Item> {
-    let told = [
+    let exports = [
         (Form::JsonLines, "Export the events as JSON lines"),
         (Form::ShiViz, "Export a log for ShiViz"),
         (Form::Tla, "Export a trace for TLA+"),
     ];
-    let told = told.map(|(form, name)| Item::new("Files", name, form.file(), Msg::Runs(Change::Tell(form))));
+    let exports =
+        exports.map(|(form, name)| Item::new("Files", name, form.file(), Msg::Runs(Change::Tell(form))));
     let formats = [(Format::Svg, "SVG"), (Format::Png, "PNG")];
     let pictures = VIEWS.iter().flat_map(|(view, name)| {
         formats.map(|(format, word)| {
             Item::new("Files", format!("Save as {word}: {name}"), "", Msg::SavePicture(*view, format))
         })
     });
-    told.into_iter().chain(pictures).chain(shares()).collect()
+    exports.into_iter().chain(pictures).chain(shares()).collect()
 }
 
 /// Returns the variants of the share link. The default link is in the table of actions.

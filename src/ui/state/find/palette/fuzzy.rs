@@ -40,53 +40,53 @@ const SYNONYMS: &[(&str, &str)] = &[
 ];
 
 /// Returns the matching items, best first.
-pub fn fitting<'a, T>(typed: &str, all: &'a [T], told: impl Fn(&T) -> (&str, &str)) -> Vec<&'a T> {
-    let ranked = |of_word: OfWord| {
-        let score = |one: &'a T| Some((score(typed, told(one), of_word)?, one));
+pub fn fitting<'a, T>(typed: &str, all: &'a [T], name_and_hint: impl Fn(&T) -> (&str, &str)) -> Vec<&'a T> {
+    let ranked = |score_word: WordScorer| {
+        let score = |one: &'a T| Some((score(typed, name_and_hint(one), score_word)?, one));
         let mut fitting: Vec<(u32, &T)> = all.iter().filter_map(score).collect();
         fitting.sort_by_key(|(score, _)| Reverse(*score));
         fitting.into_iter().map(|(_, one)| one).collect::<Vec<_>>()
     };
-    let whole = ranked(whole);
-    if whole.is_empty() { ranked(initials) } else { whole }
+    let by_words = ranked(by_words);
+    if by_words.is_empty() { ranked(initials) } else { by_words }
 }
 
 /// Scores one query word against a name and a hint.
-type OfWord = fn(&str, &str, &str) -> Option<u32>;
+type WordScorer = fn(&str, &str, &str) -> Option<u32>;
 
-fn score(typed: &str, (name, hint): (&str, &str), of_word: OfWord) -> Option<u32> {
+fn score(typed: &str, (name, hint): (&str, &str), score_word: WordScorer) -> Option<u32> {
     let (typed, name, hint) = (typed.trim().to_lowercase(), name.to_lowercase(), hint.to_lowercase());
     // Award a bonus for words in the same order, and another for an exact match.
     let in_order = typed.contains(' ') && name.contains(&typed);
-    let called = ["", "show the "].iter().any(|before| name.strip_prefix(before) == Some(typed.as_str()));
-    let mut sum = u32::from(in_order) + u32::from(called);
+    let is_exact = ["", "show the "].iter().any(|before| name.strip_prefix(before) == Some(typed.as_str()));
+    let mut sum = u32::from(in_order) + u32::from(is_exact);
     for word in typed.split_whitespace() {
-        sum += of_word(word, &name, &hint)?;
+        sum += score_word(word, &name, &hint)?;
     }
     Some(sum)
 }
 
-const IN_THE_HEAD: u32 = 45;
-const AT_A_WORD: u32 = 40;
-const INSIDE: u32 = 20;
-const IN_THE_HINT: u32 = 10;
+const TITLE_WORD_SCORE: u32 = 45;
+const WORD_START_SCORE: u32 = 40;
+const SUBSTRING_SCORE: u32 = 20;
+const HINT_SCORE: u32 = 10;
 
-fn whole(word: &str, name: &str, hint: &str) -> Option<u32> {
+fn by_words(word: &str, name: &str, hint: &str) -> Option<u32> {
     let synonym = SYNONYMS.iter().find(|(other, _)| *other == word).map(|(_, ours)| *ours);
     let joined = word.replace('-', "");
     let one = word.strip_suffix('s').filter(|one| one.len() > 2);
     let words = [Some(word), Some(joined.as_str()).filter(|joined| !joined.is_empty()), one, synonym];
-    words.into_iter().flatten().filter_map(|word| standing(word, name, hint)).max()
+    words.into_iter().flatten().filter_map(|word| position_score(word, name, hint)).max()
 }
 
-fn standing(word: &str, name: &str, hint: &str) -> Option<u32> {
+fn position_score(word: &str, name: &str, hint: &str) -> Option<u32> {
     // Text after this punctuation is only an explanation, so it scores lower.
     let head = name.find([':', ';', ',', '[']).unwrap_or(name.len());
     match name.match_indices(word).map(|(at, _)| at).find(|at| starts_a_word(name, *at)) {
-        Some(at) if at < head => Some(IN_THE_HEAD),
-        Some(_) => Some(AT_A_WORD),
-        None if name.contains(word) => Some(INSIDE),
-        None => hint.contains(word).then_some(IN_THE_HINT),
+        Some(at) if at < head => Some(TITLE_WORD_SCORE),
+        Some(_) => Some(WORD_START_SCORE),
+        None if name.contains(word) => Some(SUBSTRING_SCORE),
+        None => hint.contains(word).then_some(HINT_SCORE),
     }
 }
 
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_there_comes_before_initials() {
+    fn words_are_matched_before_initials() {
         let names = ["Crash S1", "Mend persist-vote", "Break persist-vote", "Go to the start", "Crash S12"];
         assert_eq!(ranked("crash", &names), ["Crash S1", "Crash S12"]);
         assert_eq!(ranked("cr s1", &names), ["Crash S1", "Crash S12"]);
@@ -125,11 +125,11 @@ mod tests {
     }
 
     #[test]
-    fn other_words_and_what_else_is_said_count_too() {
+    fn synonyms_and_hints_match() {
         assert_eq!(ranked("kill", &["Skills", "Crash S1"]), ["Crash S1", "Skills"]);
         assert_eq!(ranked("pre-vote", &["set prevote=on"]), ["set prevote=on"]);
-        let told = [("Look and keys", "light or dark"), ("Dark or light", "")];
-        let fitting = fitting("dark", &told, |told| *told);
+        let name_and_hint = [("Look and keys", "light or dark"), ("Dark or light", "")];
+        let fitting = fitting("dark", &name_and_hint, |name_and_hint| *name_and_hint);
         assert_eq!(fitting, [&("Dark or light", ""), &("Look and keys", "light or dark")]);
     }
 }

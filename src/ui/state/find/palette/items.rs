@@ -28,49 +28,49 @@ pub fn all(model: &Model) -> Vec<Item> {
     let cluster = &model.frame.cluster;
     let is_selected = matches!(model.selection, Some(Selection::Server(_) | Selection::Entry(..)));
     let actions = ACTIONS.iter().filter(|action| is_selected || action.group != Group::Servers);
-    let mut items: Vec<Item> = actions.map(of_action).collect();
-    items.extend(ways());
+    let mut items: Vec<Item> = actions.map(action_item).collect();
+    items.extend(go_to_prompts());
     items.extend(places::turns());
     items.extend(speeds());
-    items.extend(cluster.machines.keys().flat_map(|id| of_server(cluster, *id)));
+    items.extend(cluster.machines.keys().flat_map(|id| server_items(cluster, *id)));
     items.extend(links::all(cluster));
     items.extend(themes(model));
     items.extend(settings());
     items.extend(beginnings::all(model));
     items.extend(files::all());
     items.extend(runs(model));
-    items.extend(RULES.iter().flat_map(|info| of_rule(cluster, info.rule)));
+    items.extend(RULES.iter().flat_map(|info| rule_items(cluster, info.rule)));
     items.push(Item::new("Help", "Help on everything", "", Msg::Edit(Edit::Hear("help".into()))));
     items.extend(templates());
     items.extend(help());
     items
 }
 
-fn of_action(action: &Action) -> Item {
+fn action_item(action: &Action) -> Item {
     let keys = action.keys.iter().map(|chord| label(chord)).collect();
     Item { keys, ..Item::new(action.group.title(), action.name, "", action.msg.clone()) }
 }
 
 /// Returns the "Go to…" items, which start a query for the user to finish.
-fn ways() -> Vec<Item> {
-    let way = |name: &str, hint: &str, typed: &str| {
+fn go_to_prompts() -> Vec<Item> {
+    let prompt = |name: &str, hint: &str, typed: &str| {
         Item::new("Time", name, hint, Msg::Palette(Move::Query(typed.into())))
     };
     vec![
-        way("Go to a moment…", "1.862 s, 450 ms", "time "),
-        way("Go to an event…", "event 12", "event "),
-        way("Go to a term…", "term 3: when its leader was elected", "term "),
-        way("Go to an index…", "index 4: when it was committed", "index "),
+        prompt("Go to a moment…", "1.862 s, 450 ms", "time "),
+        prompt("Go to an event…", "event 12", "event "),
+        prompt("Go to a term…", "term 3: when its leader was elected", "term "),
+        prompt("Go to an index…", "index 4: when it was committed", "index "),
     ]
 }
 
 /// Returns the actions on one server, each with its statement as the hint.
-fn of_server(cluster: &Cluster, id: ServerId) -> Vec<Item> {
+fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
     let who = if cluster.leader() == Some(id) { format!("{id}, the leader") } else { id.to_string() };
     let select = Item::new("Server", format!("Select {who}"), "", Msg::Select(Some(Selection::Server(id))));
-    let said = |deed: Deed| {
+    let item = |deed: Deed| {
         let statement = deeds::to_server(cluster, id, deed)?;
-        let name = deed_name(&statement, id, &who);
+        let name = action_name(&statement, id, &who);
         Some(Item::new("Server", name, statement.to_string(), Msg::Say(statement)))
     };
     let deeds = [
@@ -88,11 +88,11 @@ fn of_server(cluster: &Cluster, id: ServerId) -> Vec<Item> {
     let wipe = is_down.then_some(Statement::Wipe(id));
     let wipe =
         wipe.map(|wipe| Item::new("Server", format!("Wipe {id}'s disk"), wipe.to_string(), Msg::Say(wipe)));
-    [select].into_iter().chain(deeds.into_iter().filter_map(said)).chain(wipe).collect()
+    [select].into_iter().chain(deeds.into_iter().filter_map(item)).chain(wipe).collect()
 }
 
 /// Returns the label of a server action. `who` is the server's name, such as `S1, the leader`.
-fn deed_name(statement: &Statement, id: ServerId, who: &str) -> String {
+fn action_name(statement: &Statement, id: ServerId, who: &str) -> String {
     match statement {
         Statement::Kill(_) => format!("Crash {who}"),
         Statement::Start(_) => format!("Start {id}"),
@@ -136,7 +136,7 @@ fn runs(model: &Model) -> Vec<Item> {
         .collect()
 }
 
-fn of_rule(cluster: &Cluster, rule: Rule) -> Vec<Item> {
+fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {
     let (id, text) = (rule.id(), rule.info().text);
     let mut items = Vec::new();
     if rule.info().breaks.is_some() {

@@ -14,7 +14,7 @@ pub use crate::ui::state::types::place::Place;
 pub fn items(typed: &str) -> Vec<Item> {
     let item =
         |(place, name): (Place, String)| Item::new("Time", format!("Go to {name}"), "", Msg::GoTo(place));
-    read(typed).into_iter().map(item).collect()
+    parse_places(typed).into_iter().map(item).collect()
 }
 
 /// Returns items for the next and previous turning point of each kind.
@@ -63,11 +63,11 @@ pub(crate) fn way(typed: &str) -> Option<Way> {
         (Some(direction), [_]) | (Some(direction), [_, "event"]) => Some(Way::Step(direction)),
         (Some(direction), [_, "turn"]) => Some(Way::Turn(direction)),
         (Some(direction), [_, name]) => Some(Way::To(Place::Turn(direction, sort(name)?))),
-        _ => read(typed).first().map(|(place, _)| Way::To(*place)),
+        _ => parse_places(typed).first().map(|(place, _)| Way::To(*place)),
     }
 }
 
-fn read(typed: &str) -> Vec<(Place, String)> {
+fn parse_places(typed: &str) -> Vec<(Place, String)> {
     let typed = typed.trim().to_ascii_lowercase();
     let typed = typed.strip_prefix("go to ").unwrap_or(&typed);
     let cut = typed.find(|c: char| c.is_ascii_digit()).unwrap_or(typed.len());
@@ -110,18 +110,17 @@ pub fn go(player: &mut Player, place: Place, latest: Time) -> Result<(), String>
         }
         Place::Turn(..) => return Ok(()),
         Place::Event(id) => Some(id).filter(|id| *id <= last_event(player, latest)),
-        Place::Term(wanted) => {
-            turned(player, |kind| kind == Kind::Election(wanted)).or(player.chronicle().began(wanted))
-        }
+        Place::Term(wanted) => find_turning_point(player, |kind| kind == Kind::Election(wanted))
+            .or(player.chronicle().began(wanted)),
         Place::Index(wanted) => {
-            turned(player, |kind| matches!(kind, Kind::Commit(_, index) if index >= wanted))
+            find_turning_point(player, |kind| matches!(kind, Kind::Commit(_, index) if index >= wanted))
         }
     };
-    player.seek_event(event.ok_or_else(|| missing(place))?);
+    player.seek_event(event.ok_or_else(|| not_found_message(place))?);
     Ok(())
 }
 
-fn turned(player: &Player, wanted: impl Fn(Kind) -> bool) -> Option<EventId> {
+fn find_turning_point(player: &Player, wanted: impl Fn(Kind) -> bool) -> Option<EventId> {
     player.chronicle().turns.iter().find(|turn| wanted(turn.kind)).map(|turn| turn.event)
 }
 
@@ -134,7 +133,7 @@ fn last_event(player: &mut Player, latest: Time) -> EventId {
     last
 }
 
-fn missing(place: Place) -> String {
+fn not_found_message(place: Place) -> String {
     match place {
         Place::Moment(time) => format!("There is no moment {}.", crate::words::moment(time)),
         Place::Event(EventId(number)) => format!("There is no event {number} in this run so far."),
@@ -149,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_said_behind_go_leads_somewhere() {
+    fn go_arguments_map_to_messages() {
         let check = |typed: &str, msg: Option<Msg>| assert_eq!(said(typed), msg, "{typed}");
         check("1.5 s", Some(Msg::GoTo(Place::Moment(Time(1_500_000)))));
         check("index 4", Some(Msg::GoTo(Place::Index(Index(4)))));
@@ -162,9 +161,9 @@ mod tests {
     }
 
     #[test]
-    fn a_place_is_read_as_it_is_said() {
+    fn parses_times_events_terms_and_indexes() {
         let check = |typed: &str, expected: &[Place]| {
-            let places: Vec<Place> = read(typed).into_iter().map(|(place, _)| place).collect();
+            let places: Vec<Place> = parse_places(typed).into_iter().map(|(place, _)| place).collect();
             assert_eq!(places, expected, "{typed}");
         };
         check("1.862 s", &[Place::Moment(Time(1_862_000))]);

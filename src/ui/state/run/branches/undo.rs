@@ -51,10 +51,10 @@ pub fn remember(model: &mut Model) {
     let branches = &mut model.branches;
     branches.undone.clear();
     branches.done.push(state);
-    forget_the_oldest(model);
+    trim_undo_stack(model);
 }
 
-fn forget_the_oldest(model: &mut Model) {
+fn trim_undo_stack(model: &mut Model) {
     let done = &mut model.branches.done;
     done.drain(..done.len().saturating_sub(MOST_UNDONE));
 }
@@ -74,7 +74,7 @@ pub fn instead<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Result
     done.push(before);
     done.append(&mut model.branches.done);
     model.branches.done = done;
-    forget_the_oldest(model);
+    trim_undo_stack(model);
     Ok(begun)
 }
 
@@ -82,7 +82,7 @@ pub(crate) fn undo(model: &mut Model) {
     let Some(state) = model.branches.done.pop() else {
         return remark(model, "There is nothing to undo.".into());
     };
-    let now = beyond(&state, State::of(model));
+    let now = inverse_step(&state, State::of(model));
     model.branches.undone.push(now);
     restore(model, state);
 }
@@ -91,14 +91,14 @@ pub(crate) fn redo(model: &mut Model) {
     let Some(state) = model.branches.undone.pop() else {
         return remark(model, "There is nothing to redo.".into());
     };
-    let now = beyond(&state, State::of(model));
+    let now = inverse_step(&state, State::of(model));
     model.branches.done.push(now);
     restore(model, state);
 }
 
 /// Returns the step that reverses restoring `state`. Its playhead is where the action happened, even if the
 /// user has moved it since.
-fn beyond(state: &State, now: State) -> State {
+fn inverse_step(state: &State, now: State) -> State {
     match state.beyond {
         Some(there) => State { now: there, beyond: Some(state.now), ..now },
         None => now,

@@ -14,23 +14,23 @@ use crate::raft::Time;
 use crate::recording::{Moment, Origin, Recording};
 use crate::ui::state::types::branches::{Branch, Branches, free};
 
-const HEAD: &str = "# Branch ";
-const LINE: &str = "#| ";
+const HEADER_PREFIX: &str = "# Branch ";
+const SCRIPT_PREFIX: &str = "#| ";
 
 /// Serializes the branches. The open one gets only a header, because the rest of the file is its script.
 pub fn write(branches: &Branches) -> String {
-    branches.all.iter().map(|branch| one(branch, branch.id == branches.open)).collect()
+    branches.all.iter().map(|branch| write_branch(branch, branch.id == branches.open)).collect()
 }
 
-fn one(branch: &Branch, open: bool) -> String {
+fn write_branch(branch: &Branch, open: bool) -> String {
     let Branch { id, name, left, run, now, latest, origin, .. } = branch;
     let from = left.map_or(String::new(), |(from, at)| format!(" from {from} at {} us", at.0));
     if open {
-        return format!("{HEAD}{id}{from}, open: {name}\n");
+        return format!("{HEADER_PREFIX}{id}{from}, open: {name}\n");
     }
     let script = format!("{}{}", origin.comment(), run.to_script(*latest));
-    let lines: String = script.lines().map(|line| format!("{LINE}{line}\n")).collect();
-    format!("{HEAD}{id}{from}, left at {now} of {} us: {name}\n{lines}", latest.0)
+    let lines: String = script.lines().map(|line| format!("{SCRIPT_PREFIX}{line}\n")).collect();
+    format!("{HEADER_PREFIX}{id}{from}, left at {now} of {} us: {name}\n{lines}", latest.0)
 }
 
 /// Parses the branches in a file whose script is `open`. Malformed branches are skipped.
@@ -39,25 +39,25 @@ pub fn read(text: &str, open: &Recording, now: Moment, latest: Time) -> Branches
     let mut all: Vec<Branch> = Vec::new();
     let mut lines = text.lines().peekable();
     while let Some(line) = lines.next() {
-        let Some(head) = line.strip_prefix(HEAD).and_then(Head::read) else { continue };
+        let Some(header) = line.strip_prefix(HEADER_PREFIX).and_then(Header::read) else { continue };
         let mut script = String::new();
-        while let Some(line) = lines.next_if(|line| line.starts_with(LINE.trim_end())) {
-            script += line.strip_prefix(LINE).unwrap_or_default();
+        while let Some(line) = lines.next_if(|line| line.starts_with(SCRIPT_PREFIX.trim_end())) {
+            script += line.strip_prefix(SCRIPT_PREFIX).unwrap_or_default();
             script.push('\n');
         }
-        let run = match head.moments {
+        let run = match header.moments {
             None => Some((open.clone(), now, latest)),
             Some((now, _)) => {
                 Recording::from_script(&script).ok().map(|(run, end)| (run, now.within(end), end))
             }
         };
         let known = |id: u32| all.iter().any(|branch| branch.id == id);
-        let Some((run, now, latest)) = run.filter(|_| !known(head.id)) else { continue };
-        let left = head.left.filter(|(from, _)| known(*from));
-        if head.moments.is_none() {
-            branches.open = head.id;
+        let Some((run, now, latest)) = run.filter(|_| !known(header.id)) else { continue };
+        let left = header.left.filter(|(from, _)| known(*from));
+        if header.moments.is_none() {
+            branches.open = header.id;
         }
-        let mut branch = Branch::read(head.id, free(all.iter(), head.name), left, run, now, latest);
+        let mut branch = Branch::read(header.id, free(all.iter(), header.name), left, run, now, latest);
         branch.origin = Origin::of_script(&script).unwrap_or_default();
         all.push(branch);
     }
@@ -69,7 +69,7 @@ pub fn read(text: &str, open: &Recording, now: Moment, latest: Time) -> Branches
 }
 
 /// The first line of a serialized branch.
-struct Head<'a> {
+struct Header<'a> {
     id: u32,
     left: Option<(u32, Time)>,
     /// The playhead and the end of the branch, or `None` for the open branch.
@@ -77,8 +77,8 @@ struct Head<'a> {
     name: &'a str,
 }
 
-impl Head<'_> {
-    fn read(line: &str) -> Option<Head<'_>> {
+impl Header<'_> {
+    fn read(line: &str) -> Option<Header<'_>> {
         let (place, rest) = line.split_once(", ")?;
         let (state, name) = rest.split_once(": ")?;
         let (id, left) = match place.split_once(" from ") {
@@ -95,7 +95,7 @@ impl Head<'_> {
                 Some((Moment::read(now)?, micros(latest)?))
             }
         };
-        Some(Head { id: id.parse().ok()?, left, moments, name })
+        Some(Header { id: id.parse().ok()?, left, moments, name })
     }
 }
 
