@@ -9,6 +9,7 @@
 mod action;
 mod insight;
 mod next;
+mod portrait;
 mod scene;
 mod telling;
 mod writes;
@@ -16,6 +17,7 @@ mod writes;
 pub use action::{Action, Offer, offer, offers};
 pub use insight::{Insight, Reason, insight, reason};
 pub use next::{Next, Step, Tried, next};
+pub use portrait::{Portrait, portrait};
 pub use scene::Scene;
 pub use telling::{Telling, tell, tell_of_run};
 pub use writes::{first_write, hurry};

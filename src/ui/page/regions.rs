@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::story;
 use crate::ui::base::moment::Moment;
+use crate::ui::base::selection::Selection;
 use crate::ui::page::App;
 use crate::ui::state::run::next_set::NextSet;
 use crate::ui::state::screen::{Dialog, Rail};
@@ -55,6 +56,7 @@ impl App {
             ("asks", model.asked.is_some()),
             ("is-modified", is_modified(&model.frame.cluster)),
             ("teaches", in_lesson),
+            ("has-task", model.learning.task().is_some()),
             ("quiz", model.learning.is_asking()),
             ("paused", !model.playback.playing),
         ];
@@ -84,12 +86,17 @@ impl App {
     pub(super) fn after_the_stage(&self) -> Html {
         let (model, send, panes) = (&self.model, &self.send, self.model.panes());
         let open = model.screen.dialog;
+        let server = model.selected_server().filter(|id| model.selection == Some(Selection::Server(*id)));
+        let is_newcomer = model.screen.open.iter().all(|pane| pane == Pane::Legend) && !model.is_workbench();
+        let portrait = server
+            .filter(|_| is_newcomer)
+            .map(|id| story::portrait(&model.frame.cluster, model.player.events(), id));
         html! {
             <>
                 <div class="right">
                     if panes.has(Pane::Inspector) {
                         <Inspector moment={self.moment()} trails={model.trails.clone()} selection={model.selection}
-                            asked={model.asked.clone()} send={send.clone()} />
+                            asked={model.asked.clone()} {portrait} send={send.clone()} />
                     }
                     if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={!model.is_workbench()} /> }
                 </div>

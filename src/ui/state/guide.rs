@@ -14,7 +14,6 @@ use crate::ui::state::run::runs::{self, Change};
 use crate::ui::state::screen::{self, Dialog, Rail};
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::panes::Pane;
-use crate::words;
 
 /// Idle microseconds after which a client writes.
 const WRITE_AFTER: f64 = 10_000_000.0;
@@ -112,7 +111,7 @@ pub(crate) fn tick(model: &mut Model, wall: f64) {
 fn shorten_waits(model: &mut Model) {
     let cluster = &model.player.watched().cluster;
     let scene = Scene::of(cluster);
-    let is_electing = cluster.machines.values().any(|machine| words::role(machine) == "candidate");
+    let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
     model.playback.fast_forwards = scene.saver().is_none() && scene.able.is_some() && !is_electing;
     // In the past, a statement would replace what came later.
     let is_present = model.player.now() > model.latest;

@@ -1,6 +1,7 @@
 //! The inspector, which shows the details of the selected item under the headings of Figure 2.
 
 pub(crate) mod annotated;
+mod brief;
 pub(crate) mod entry;
 pub(crate) mod link;
 pub(crate) mod octets;
@@ -12,6 +13,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::story::Portrait;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::icons;
@@ -31,6 +33,9 @@ pub struct Props {
     /// The current "Why?" question and its answer.
     #[prop_or_default]
     pub asked: Option<Rc<Asked>>,
+    /// The selected server in plain words, shown before its fields; `None` shows the fields at once.
+    #[prop_or_default]
+    pub portrait: Option<Portrait>,
     pub send: Callback<Msg>,
 }
 
@@ -43,11 +48,19 @@ pub fn Inspector(props: &Props) -> Html {
     use_effect_with(props.selection, move |_| {
         scrolled.cast::<Element>().iter().for_each(|scrolled| scrolled.set_scroll_top(0));
     });
+    let shows_all = use_state(|| false);
+    let portrait = props.portrait.as_ref().filter(|_| !*shows_all && props.asked.is_none());
+    let brief =
+        portrait.and_then(|portrait| Some((portrait, props.moment.cluster.machines.get(&portrait.server)?)));
     html! {
         <aside class="side" aria-label="Inspector">
             <div ref={node} class="why-scroll" tabindex="0" role="region" aria-label="Selected, and why">
-                { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }
-                { selected(props) }
+                if let Some((portrait, machine)) = brief {
+                    { brief::view(portrait, machine, Callback::from(move |_| shows_all.set(true)), &props.send) }
+                } else {
+                    { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }
+                    { selected(props) }
+                }
             </div>
             <button class="btn plain square side-close" aria-label="Close" onclick={close}>{ icons::close() }</button>
         </aside>

@@ -64,7 +64,7 @@ pub(crate) fn short(reason: &Reason, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the cause, what follows from it, what helps, and the button that does it.
-fn explained(Reason { cause, follows, helps, remedy }: &Reason, send: &Callback<Msg>) -> Html {
+pub(crate) fn explained(Reason { cause, follows, helps, remedy }: &Reason, send: &Callback<Msg>) -> Html {
     let label = match &remedy[..] {
         [Statement::Heal(None)] => "Heal the network".to_string(),
         [Statement::Start(server)] => format!("Start {server} again"),

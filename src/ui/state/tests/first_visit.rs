@@ -134,6 +134,9 @@ fn why_names_the_split_holds_time_and_offers_to_heal() {
         reason.cause.starts_with("S1 is cut off from S3, S4 and S5") && !model.playback.moves(),
         "{reason:?}"
     );
+    let portrait = |id| story::portrait(&model.frame.cluster, model.player.events(), ServerId(id));
+    assert_eq!((portrait(1).trouble, portrait(2).trouble), (Some(reason.clone()), None));
+    assert!(portrait(2).text.starts_with("It follows S1"));
     update(&mut model, Msg::Remedy(reason.remedy));
     assert!(model.playback.moves() && !model.frame.cluster.network.any_cut());
 }

@@ -25,6 +25,7 @@ fn three_buttons_tell_the_story_and_the_ring_stays_in_place() {
             assert_eq!(page.ask::<String>(RING, vec![]).await, ring, "{button}");
         }
         page.select("S2").await;
+        page.press("All values and actions").await;
         page.see_text("currentTerm").await;
         assert_eq!(page.ask::<String>(RING, vec![]).await, ring, "with the inspector");
     });

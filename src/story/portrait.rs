@@ -1,0 +1,42 @@
+//! One server in plain words.
+
+use super::insight::Reason;
+use super::scene::{Scene, servers};
+use crate::raft::ServerId;
+use crate::raft::server::Role;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::Event;
+use crate::why::{self, Subject};
+use crate::words::language::phrase;
+
+/// What a newcomer wants to know about a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Portrait {
+    /// The server.
+    pub server: ServerId,
+    /// What it is doing.
+    pub text: String,
+    /// Why it leads and still can't save; `None` for any other server.
+    pub trouble: Option<Reason>,
+}
+
+/// Describes a server.
+pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> Portrait {
+    let scene = Scene::of(cluster);
+    let running = servers(cluster).find(|server| server.id == id);
+    let is_stuck = running.is_some_and(|server| server.is_leader()) && scene.saver() != Some(id);
+    let text = match running.map(|server| &server.role) {
+        None if cluster.machines.get(&id).is_some_and(|machine| machine.paused) => phrase!("portrait.paused"),
+        None => phrase!("portrait.crashed"),
+        Some(Role::Leader { .. }) if is_stuck => phrase!("portrait.old_leader"),
+        Some(Role::Leader { .. }) => phrase!("portrait.leader"),
+        Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => {
+            phrase!("portrait.candidate", needed = scene.needed())
+        }
+        Some(Role::Follower { .. }) if !scene.voters.contains(&id) => phrase!("portrait.no_vote"),
+        Some(Role::Follower { leader: Some(leader) }) => phrase!("portrait.follower", s = *leader),
+        Some(Role::Follower { leader: None }) => phrase!("portrait.waits"),
+    };
+    let trouble = is_stuck.then(|| why::why(cluster, events, Subject::Role(id))?.explanation).flatten();
+    Portrait { server: id, text: text.to_string(), trouble: trouble.map(Reason::from) }
+}

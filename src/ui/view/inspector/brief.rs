@@ -1,0 +1,32 @@
+//! A server for newcomers: a sentence, its trouble if it has one, and three things to do to it.
+
+use yew::prelude::*;
+
+use crate::sim::machine::Machine;
+use crate::story::Portrait;
+use crate::ui::state::msg::{Deed, Msg};
+use crate::ui::view::button::button;
+use crate::ui::view::why;
+
+/// Draws the short view. `show_all` switches to all of the server's fields.
+pub(super) fn view(
+    portrait: &Portrait,
+    machine: &Machine,
+    show_all: Callback<MouseEvent>,
+    send: &Callback<Msg>,
+) -> Html {
+    let is_up = machine.host.is_some();
+    html! {
+        <div class="brief">
+            <h2>{ portrait.server.to_string() }</h2>
+            <div class="row">
+                { button("btn", if is_up { "Crash" } else { "Start" }, Msg::Do(Deed::CrashOrStart), send) }
+                { button("btn", "Cut its links", Msg::Do(Deed::Isolate), send) }
+                if is_up { { button("btn", if machine.paused { "Resume it" } else { "Pause it" }, Msg::Do(Deed::PauseOrResume), send) } }
+            </div>
+            <p>{ &portrait.text }</p>
+            { for portrait.trouble.iter().map(|trouble| why::explained(trouble, send)) }
+            <button class="link-button" onclick={show_all}>{ "All values and actions" }</button>
+        </div>
+    }
+}
