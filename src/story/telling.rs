@@ -87,9 +87,11 @@ fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
 /// Nobody leads, but somebody can.
 fn election(cluster: &Cluster, scene: &Scene) -> Phrase {
     let asks = |role: &Role| matches!(role, Role::Candidate { .. } | Role::PreCandidate { .. });
-    let candidate = servers(cluster).find(|server| asks(&server.role)).map(|server| server.id);
-    let asks = match candidate {
-        Some(candidate) => phrase!("story.asks", s = candidate),
+    let candidates: Vec<ServerId> =
+        servers(cluster).filter(|server| asks(&server.role)).map(|server| server.id).collect();
+    let asks = match candidates.first() {
+        Some(_) if candidates.len() > 1 => phrase!("story.asks.several", servers = list(&candidates)),
+        Some(candidate) => phrase!("story.asks", s = *candidate),
         None if !cluster.settings.timers => phrase!("story.timers.off"),
         None => phrase!("story.timers"),
     };

@@ -104,7 +104,7 @@ fn the_three_actions_work_in_any_order() {
             visit.wait_for(|cluster| tell(cluster).can_save);
             visit.run(Micros::millis(500));
             visit.press(Action::Write);
-            visit.wait_for(|cluster| tell(cluster).write.is_some_and(|write| write.contains("is saved")));
+            visit.wait_for(|cluster| tell(cluster).write.is_some_and(|write| write.ends_with("is saved.")));
             assert_eq!(tell(visit.cluster()).verdict, "Healthy.", "{order:?} of {servers}");
             assert!(visit.watched.witness.violations().is_empty());
             let next = next(visit.cluster(), &Tried::of(&visit.events));
@@ -130,7 +130,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
         let first = visit.press(Action::Write);
         assert_eq!(
             (first.title.as_str(), first.hint),
-            ("Write x = 1", format!("{old} gets it. Can it save?"))
+            ("Write x = 1", format!("Send it to {old}. Is it saved?"))
         );
         visit.run(Micros::millis(100));
         let write = tell(visit.cluster()).write.unwrap();
@@ -142,7 +142,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
         let second = visit.press(Action::Write);
         assert_eq!(
             (second.title.as_str(), second.hint),
-            ("Write x = 2", format!("{new} gets it. Can it save?"))
+            ("Write x = 2", format!("Send it to {new}. Is it saved?"))
         );
         visit.run(Micros::millis(200));
         assert_eq!(tell(visit.cluster()).write.as_deref(), Some("x = 2 is saved."));

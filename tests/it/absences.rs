@@ -24,7 +24,7 @@ const ROOMS: &[(&str, &[&str])] = &[
         "lesson",
         &["lesson", "examples", "recording", "script", "words", "check", "sim", "host", "raft", "store"],
     ),
-    ("story", &["story", "examples", "words", "check", "sim", "host", "raft", "store"]),
+    ("story", &["story", "why", "examples", "words", "check", "sim", "host", "raft", "store"]),
     ("recording", &["recording", "script", "figures", "words", "check", "sim", "host", "raft", "store"]),
 ];
 

@@ -256,8 +256,14 @@ fn follow(model: &mut Model, wall: Option<f64>) {
 
 /// Returns whether a person caused the message, rather than the browser or the clock.
 fn is_from_visitor(msg: &Msg) -> bool {
-    let is_reply =
-        matches!(msg, Msg::Runs(runs::Change::Kept(_)) | Msg::Learn(Learn::Loaded { .. }) | Msg::Closed(_));
+    let is_reply = matches!(
+        msg,
+        Msg::Runs(runs::Change::Kept(_))
+            | Msg::Learn(Learn::Loaded { .. })
+            | Msg::Closed(_)
+            | Msg::Grasp(false)
+            | Msg::Part(false)
+    );
     !is_reply && !matches!(msg, Msg::Tick(_) | Msg::Measured { .. } | Msg::DarkSystem(_) | Msg::Still(_))
 }
 

@@ -57,7 +57,7 @@ fn tools(talk: &Talk, send: &Callback<Msg>) -> Html {
         <div class="tools" role="group" aria-label="Console">
             { tool("Help", "All statements and commands", Edit::Hear("help".into()), false) }
             { tool("History", "Search what was typed (Ctrl R)", Edit::Search, talk.history.is_empty()) }
-            { tool(if talk.copied { "Copied" } else { "Copy" }, "Copy all that was said", Edit::Copy, talk.lines.is_empty()) }
+            { tool(if talk.copied { "Copied" } else { "Copy" }, "Copy the whole console", Edit::Copy, talk.lines.is_empty()) }
             { tool("Clear", "Empty the console; the run stays as it is", Edit::Clear, talk.lines.is_empty()) }
         </div>
     }
@@ -94,7 +94,7 @@ fn shown(number: usize, line: &Line) -> Html {
             // Help is long, so screen readers only announce that it has appeared.
             html! {
                 <key={number}>
-                    <p class="out-of-sight">{ "Help stands in the console." }</p>
+                    <p class="out-of-sight">{ "The help is in the console." }</p>
                     <div class="help" aria-live="off">{ for text.lines().enumerate().map(help_line) }</div>
                 </>
             }

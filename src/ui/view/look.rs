@@ -7,7 +7,7 @@ use crate::ui::state::screen::{Dialog, Look, Theme};
 
 /// The themes and their names.
 const THEMES: [(Theme, &str); 3] =
-    [(Theme::System, "As the system"), (Theme::Light, "Light"), (Theme::Dark, "Dark")];
+    [(Theme::System, "System default"), (Theme::Light, "Light"), (Theme::Dark, "Dark")];
 
 /// Renders the preferences.
 pub fn view(look: Look, send: &Callback<Msg>) -> Html {
@@ -19,13 +19,13 @@ pub fn view(look: Look, send: &Callback<Msg>) -> Html {
                 <legend>{ "Theme" }</legend>
                 { for THEMES.iter().map(|(theme, name)| choice(look, *theme, name, send)) }
             </fieldset>
-            <label><input type="checkbox" checked={look.letters} onchange={letters} />{ "Single letters are keys: X crashes, P presents" }</label>
-            <p>{ "Off, only Space, the arrows, Page Up and Down, Home, End, Delete and Escape do something." }</p>
+            <label><input type="checkbox" checked={look.letters} onchange={letters} />{ "Single-letter shortcuts: X crashes, P presents" }</label>
+            <p>{ "When this is off, only Space, the arrows, Page Up and Down, Home, End, Delete and Escape do something." }</p>
             <div class="row">
                 <button class="btn" onclick={to(Msg::Show(Dialog::Keys))}>{ "All keys" }</button>
                 <button class="btn" onclick={to(Msg::Show(Dialog::About))}>{ "About" }</button>
                 <a class="btn" href="#marks" target="_blank" rel="noopener">{ "All marks" }</a>
-                <button class="btn wide-only" onclick={to(Msg::Present)}>{ "Large, for a projector" }</button>
+                <button class="btn wide-only" onclick={to(Msg::Present)}>{ "Presenter view" }</button>
             </div>
         </div>
     }

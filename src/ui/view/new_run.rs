@@ -46,7 +46,7 @@ pub fn NewRun(props: &Props) -> Html {
             { choice("Network, disks and timers", &presets, plan.preset as u64, put(|plan, n| plan.preset = n as usize)) }
             { number("Random seed", plan.seed, u32::MAX.into(), put(|plan, n| plan.seed = n)) }
             <div class="row"><button class="btn primary" onclick={begin}>{ format!("Begin with {} servers", plan.servers) }</button></div>
-            <h3>{ "Or a situation to go on from" }</h3>
+            <h3>{ "Or start from a situation" }</h3>
             <ul class="examples">{ for EXAMPLES.iter().map(|example| situation(example, &props.send)) }</ul>
         </div>
     }

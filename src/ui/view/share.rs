@@ -58,7 +58,7 @@ fn what(sharing: &Sharing) -> &'static str {
 fn digest(sharing: &Sharing) -> Html {
     let Some((digest, moment)) = sharing.digest else { return Html::default() };
     html! {
-        <p class="digest" title="It stands for every disk, message and random number at this moment. The command line says it too: raftarium digest LINK">
+        <p class="digest" title="A checksum of every disk, message and random number at this moment. The command line says it too: raftarium digest LINK">
             { format!("Digest at {}", words::moment(moment.at)) }{ " " }<code>{ digest.to_string() }</code>{ " – the same wherever this run is opened" }
         </p>
     }

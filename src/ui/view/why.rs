@@ -35,7 +35,7 @@ fn wish(send: &Callback<Msg>, wish: Wish) -> Callback<MouseEvent> {
 
 fn answer(Asked { why, news }: &Asked, cluster: &Cluster, send: &Callback<Msg>) -> Html {
     let close = if matches!(why.subject, Subject::Event(_)) { "Close (Esc)" } else { "Close (W)" };
-    let begun = why.event.is_none().then_some("The run began so.");
+    let begun = why.event.is_none().then_some("It has been like this since the start.");
     html! {
         <section class="why" aria-label="Why?">
             <header>
@@ -141,7 +141,7 @@ fn ruling(
     };
     let also: Vec<&str> = beside.iter().map(|rule| rule.id()).collect();
     let also =
-        if also.is_empty() { String::new() } else { format!("It also stands on {}.", also.join(", ")) };
+        if also.is_empty() { String::new() } else { format!("It also relies on {}.", also.join(", ")) };
     html! {
         <>
             <h3><span>{ "The rule" }</span><span>{ words::cited(rule) }</span></h3>
@@ -163,7 +163,7 @@ pub fn protects(rule: Rule) -> String {
     let Some(breaks) = rule.info().breaks else { return "It cannot be switched off.".into() };
     match Invariant::named(breaks) {
         Some(invariant) => format!("It protects {}.", invariant.name()),
-        None if breaks == "disrupted" => "Without it leaders fall for no reason.".into(),
+        None if breaks == "disrupted" => "Without it, leaders lose their job for no reason.".into(),
         None => "Without it nothing may get done any more.".into(),
     }
 }
@@ -178,8 +178,8 @@ fn what_if_not(rule: Rule, cluster: &Cluster, send: &Callback<Msg>) -> Html {
     let ask = wish(send, Wish::WhatIfNot(rule));
     html! {
         <p class="what-if">
-            <button class="btn" onclick={ask}>{ "What if not?" }</button>
-            <small>{ "Opens this moment as a run of its own, without the rule, just before it decides. This run is kept." }</small>
+            <button class="btn" onclick={ask}>{ "Try it without this rule" }</button>
+            <small>{ "Opens a copy of this run just before the rule decides, with the rule off." }</small>
         </p>
     }
 }

@@ -132,9 +132,9 @@ fn run_lines(model: &mut Model, text: &str) {
         }
         let (number, all, left) = (index + 1, lines.len(), lines.len() - index - 1);
         let rest = match left {
-            0 => "It stands".to_string(),
-            1 => "The line behind it was not run; both stand".into(),
-            left => format!("The {left} lines behind it were not run; all stand"),
+            0 => "It is".to_string(),
+            1 => "The line after it was not run; both are".into(),
+            left => format!("The {left} lines after it were not run; all are"),
         };
         say(
             model,

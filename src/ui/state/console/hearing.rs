@@ -82,7 +82,7 @@ fn obey(model: &mut Model, line: Line) {
             match line {
                 Some(_) if model.goal.is_some() => {
                     let far =
-                        "The run is still on its way there: say the rest of the line once it has arrived.";
+                        "The run is still on its way there: enter the rest of the line once it has arrived.";
                     say(model, Words::Refused(far.into()));
                 }
                 line => line.into_iter().for_each(|line| obey(model, *line)),
@@ -128,7 +128,7 @@ fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
     model.telling.give_way();
     arrived(model);
     if let Err(found) = found {
-        say(model, Words::Refused(format!("It did not come to that: {found}.")));
+        say(model, Words::Refused(format!("That didn't happen in time: {found}.")));
     }
 }
 

@@ -65,8 +65,8 @@ pub fn begin(model: &mut Model, stepping: Stepping) {
     if count <= MAX_AUTORUN_LINES {
         return run_remaining(model);
     }
-    let text = format!("{} lines are many: saying them all takes a while.", grouped(count as u64));
-    model.notice = Some(Notice::new(text, "Say them all", Msg::Lines(Lines::Rest)));
+    let text = format!("{} lines take a while to run.", grouped(count as u64));
+    model.notice = Some(Notice::new(text, "Run them all", Msg::Lines(Lines::Rest)));
 }
 
 /// Runs the remaining lines, starting with the next one at once.

@@ -30,7 +30,7 @@ pub fn change(model: &mut Model, change: Change) {
             let name = &model.runs.name;
             model.branches.renamed(&old, name);
             let said = format!(
-                "What is kept as {old} is another run, perhaps gone on with in another page: this one is kept as {name}."
+                "Another run is saved as {old}, perhaps by another tab. This one is saved as {name}."
             );
             say(model, Words::Remark(said.clone()));
             model.runs.said = said;
@@ -65,7 +65,7 @@ fn tell(model: &mut Model, form: Form) {
             let name = format!("{} {}", model.runs.name, form.file());
             model.errands.push(Errand::HandOver { name, text });
         }
-        Err(refused) => model.runs.said = format!("It cannot be told: {refused}."),
+        Err(refused) => model.runs.said = format!("The export failed: {refused}."),
     }
 }
 
@@ -91,7 +91,7 @@ fn begin(model: &mut Model) {
     }
     let name = model.runs.fresh();
     if branches::instead(model, |model| model.begin(Model::first_setup())).is_ok() {
-        model.runs.said = format!("{name} has begun; it is kept as soon as something is done to it.");
+        model.runs.said = format!("{name} has begun. It is saved as soon as you do something.");
         model.runs.name = name;
         model.runs.seen.set(None);
         Rc::make_mut(&mut model.talk).clear();
@@ -111,7 +111,7 @@ fn rename(model: &mut Model, name: &str) {
 }
 
 fn forget(model: &mut Model, name: String) {
-    model.runs.said = format!("{name} is forgotten.");
+    model.runs.said = format!("{name} is deleted.");
     if name == model.runs.name {
         model.runs.trouble = None;
         begin(model);

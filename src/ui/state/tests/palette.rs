@@ -186,7 +186,7 @@ fn likeliest_match_comes_first() {
         ("share", "Share this run"),
         ("partition", "Partition: put servers into groups; again: cut between them"),
         ("pre-vote", "set prevote=on"),
-        ("figure 8", "Scenario: Figure 8"),
+        ("figure 8", "Scenario: Stored, yet lost (Figure 8)"),
         ("export", "Export the run as a .raft file"),
         ("speed", "Speed: slowed 1000×"),
         ("real time", "Speed: real time"),

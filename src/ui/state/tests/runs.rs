@@ -77,7 +77,7 @@ fn what_cannot_be_read_is_told_and_nothing_changes() {
         assert_eq!(kept::write(&model), before, "{bad:?}");
     }
     change(&mut model, Change::Opened { name: "big".into(), text: Err("it is larger than 16 MB".into()) });
-    assert_eq!(model.runs.said, "big cannot be opened: it is larger than 16 MB. What was open still is.");
+    assert_eq!(model.runs.said, "big cannot be opened: it is larger than 16 MB. Your run is unchanged.");
 }
 
 #[test]

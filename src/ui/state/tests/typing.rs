@@ -37,8 +37,8 @@ fn every_word_goes_to_the_console_and_changes_nothing_else() {
 #[test]
 fn single_keys_keep_their_meaning() {
     let (mut model, _) = with_a_leader();
-    type_keys(&mut model, "xxtt", 100.0);
-    assert_eq!(statements(&model), ["kill S1", "start S1", "timeout S1", "timeout S1"]);
+    type_keys(&mut model, "xxxx", 100.0);
+    assert_eq!(statements(&model), ["kill S1", "start S1", "kill S1", "start S1"]);
     assert_eq!(model.talk.input, "");
 }
 

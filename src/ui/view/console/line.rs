@@ -26,7 +26,7 @@ pub fn offers(talk: &Talk, send: &Callback<Msg>) -> Html {
         let chosen = (talk.offers.chosen == Some(place)).to_string();
         html! { <li key={place} id={format!("offer-{place}")} role="option" aria-selected={chosen} onclick={take}>{ word }</li> }
     };
-    let none = talk.offers.words.is_empty().then(|| html! { <li key="none" role="option" aria-selected="false" aria-disabled="true">{ "Nothing like it was typed" }</li> });
+    let none = talk.offers.words.is_empty().then(|| html! { <li key="none" role="option" aria-selected="false" aria-disabled="true">{ "No earlier command matches" }</li> });
     // Keep the focus in the input when a suggestion is clicked.
     let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
     html! {
@@ -47,7 +47,7 @@ pub fn usage(talk: &Talk) -> Html {
     match script::usage(&talk.input).or_else(|| own::usage(&talk.input).map(String::from)) {
         Some(usage) => html! { <>{ usage }</> },
         None if talk.input.trim().is_empty() => {
-            html! { <span class="wide-only">{ "Tab completes, ↑ brings back, Ctrl R searches what was typed" }</span> }
+            html! { <span class="wide-only">{ "Tab completes, ↑ recalls, Ctrl R searches earlier commands" }</span> }
         }
         None => html! { <></> },
     }

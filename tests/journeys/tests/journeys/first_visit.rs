@@ -32,6 +32,15 @@ fn three_buttons_tell_the_story_and_the_ring_stays_in_place() {
 }
 
 #[test]
+fn a_visitor_who_only_watches_is_invited_to_crash_the_leader() {
+    journey("only watching", async |page: Page| {
+        page.see_text("a = 5").await;
+        page.press("Try it").await;
+        page.see_text("Start S1 again").await;
+    });
+}
+
+#[test]
 fn the_back_button_leads_out_of_a_scenario() {
     journey("a scenario", async |page: Page| {
         page.see_text("Healthy.").await;

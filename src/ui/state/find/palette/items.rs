@@ -113,7 +113,7 @@ fn action_name(statement: &Statement, id: ServerId, who: &str) -> String {
 
 fn speeds() -> Vec<Item> {
     let speed = |(stop, times): (usize, &u32)| {
-        let name = if *times == 1 { "Speed: real time".into() } else { format!("Speed: slowed {times}×") };
+        let name = if *times == 1 { "Speed: real time".into() } else { format!("Speed: 1/{times}") };
         Item::new("Time", name, "", Msg::Speed(stop))
     };
     STOPS.iter().enumerate().map(speed).collect()

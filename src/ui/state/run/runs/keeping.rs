@@ -30,7 +30,7 @@ fn is_touched(model: &Model) -> bool {
 /// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
 pub(crate) fn may_leave(model: &mut Model) -> bool {
     if model.runs.trouble.is_some() {
-        model.runs.said = format!("{} is not kept: export it, or forget it, first.", model.runs.name);
+        model.runs.said = format!("{} is not saved. Export or delete it first.", model.runs.name);
     }
     model.runs.trouble.is_none()
 }

@@ -89,7 +89,7 @@ pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>
         }
         Err(why) => {
             let why = why.trim_end_matches(['.', '?']);
-            model.runs.said = format!("{name} cannot be opened: {why}. What was open still is.");
+            model.runs.said = format!("{name} cannot be opened: {why}. Your run is unchanged.");
             model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
             say(model, Words::Refused(model.runs.said.clone()));
         }
@@ -148,7 +148,7 @@ pub(crate) fn open_recording(model: &mut Model, kept: Kept, origin: Origin) -> R
         );
     }
     let statements = if acts.len() == 1 { "statement" } else { "statements" };
-    let talk = format!("Goes on where it was left, with {} {statements}.", acts.len());
+    let talk = format!("Continues where it was left, with {} {statements}.", acts.len());
     say(model, Words::Remark(talk));
     if let Some((at, statement, why)) = &model.player.chronicle().refused
         && !model.player.is_foreign()
