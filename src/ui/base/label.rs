@@ -42,8 +42,7 @@ fn configuration_label(Configuration { voters, outgoing, learners }: &Configurat
         (None, Some(removed), _) => format!("drop {removed}"),
         (None, None, Some(learner)) if learners.len() == 1 => format!("{learner} learns"),
         (None, None, Some(learners)) => format!("{learners} learn"),
-        (None, None, None) if voters.len() == 1 => "1 voter".into(),
-        (None, None, None) => format!("{} voters", voters.len()),
+        (None, None, None) => format!("voters: {}", voters.len()),
     }
 }
 
@@ -72,7 +71,7 @@ mod tests {
         };
         assert_eq!(label(5, None, Some(6)), "S6 learns");
         assert_eq!(label(6, Some(5), None), "add S6");
-        assert_eq!(label(6, None, None), "6 voters");
+        assert_eq!(label(6, None, None), "voters: 6");
         assert_eq!(label(5, Some(6), None), "drop S6");
     }
 }

@@ -55,7 +55,7 @@ pub struct Scale {
 }
 
 /// The positions of all servers and clients.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Plan {
     /// The box.
     pub size: Size,
@@ -181,6 +181,16 @@ impl Scale {
     /// Returns the radius of a server's clickable area.
     pub fn reach(self) -> f64 {
         (self.radius * RING + 2.0).max(FINGER / 2.0)
+    }
+}
+
+impl PartialEq for Plan {
+    /// Checks the address first, because every layer compares the shared plan in every frame.
+    fn eq(&self, other: &Plan) -> bool {
+        let Plan { size, scale, servers, clients, worded, bows } = other;
+        std::ptr::eq(self, other)
+            || (&self.size, &self.scale, &self.servers, &self.clients, &self.worded, &self.bows)
+                == (size, scale, servers, clients, worded, bows)
     }
 }
 

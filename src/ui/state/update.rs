@@ -241,11 +241,14 @@ fn follow(model: &mut Model, wall: Option<f64>) {
     guide::sync(model);
     screen::sync_panel(model);
     model.reading.follow(&model.frame, passed(model, wall), model.window.is_dragged());
-    if !model.window.is_dragged() || Rc::ptr_eq(&model.reading.frame, &model.frame) {
+    let is_real_time = model.blink().0 > 0;
+    if !(model.window.is_dragged() || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
         model.reading.told = model.telling.told.clone();
     }
     model.window.large = model.screen.present;
-    model.window.follow(&model.player, &model.reading.frame, model.now, model.latest);
+    if !is_real_time || model.panes().has(Pane::History) {
+        model.window.follow(&model.player, &model.reading.frame, model.now, model.latest);
+    }
     if Rc::ptr_eq(&model.reading.frame, &model.frame) {
         listing::follow(model);
         if model.screen.panel == Panel::History {

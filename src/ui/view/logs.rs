@@ -92,13 +92,14 @@ pub fn Logs(props: &Props) -> Html {
 fn fit_columns(scroller: &Element, at_end: bool) -> Viewport {
     let width_of =
         |selector| scroller.query_selector(selector).ok().flatten().map_or(0, |found| found.client_width());
-    let room = (scroller.client_width() - width_of("thead th")).max(1) as u64;
+    let head = width_of("thead th");
+    let room = (scroller.client_width() - head).max(1) as u64;
     let columns = (room / width_of(".cell-probe").max(24) as u64).max(1);
     let width = room / columns;
     // While the reader scrolls, columns are drawn four at a time and beyond both edges.
     let from = (!at_end).then(|| (scroller.scroll_left().max(0) as u64 / width / 4 * 4).saturating_sub(4));
     Mark::new(scroller.clone(), "--column").set(format!("{width}px"));
-    Mark::new(scroller.clone(), "--room").set(format!("{}px", width * columns));
+    Mark::new(scroller.clone(), "--room").set(format!("{}px", head as u64 + width * columns));
     Viewport { sight: Sight { from, columns: columns + if at_end { 1 } else { 12 }, width }, columns }
 }
 

@@ -164,11 +164,15 @@ pub fn Ring(props: &Props) -> Html {
     let menu = menu_at
         .filter(|_| props.selection.is_some())
         .map(|at| menu::menu(at, *size, &scene, props.selection, &deed(props), set_menu.reform(|()| None)));
-    let event = props.frame.event.as_ref();
+    // In real time these would only flicker.
+    let is_slow = props.blink == Micros(0);
+    let event = props.frame.event.as_ref().filter(|_| is_slow);
+    let clients = props.frame.cluster.clients.values().filter(|_| is_slow && props.plain);
+    let calls: Vec<_> = clients.filter_map(|client| Some((client.id, client.open.as_ref()?.asked))).collect();
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse)} groups={(*groups).clone()}
-            scenery={scenery.clone()} {wording} carried={grip.and_then(|grip| grip.carried())}
+            scenery={scenery.clone()} {wording} {calls} carried={grip.and_then(|grip| grip.carried())}
             pulled={grip.and_then(|grip| grip.pulled())}
             stroke={Rc::new(grip.map_or_else(Vec::new, |grip| grip.stroke().to_vec()))}
             zones={touch.zones.clone()} hint={grip.and_then(|grip| Some((grip.at(), grip.hint(&stage)?)))}>

@@ -84,6 +84,8 @@ impl Layout {
         let (width, height) = if scale.beside { (9.0, 2.9) } else { (8.0, 2.5) };
         let size = Size { width: width * scale.font, height: height * scale.font };
         let centre = wall::centre(floor);
+        // Messages fly through the middle of the ring.
+        let middle = wall::centre(&self.floors.concat());
         let cost = |rect: Rect| {
             let extended = self.walls.iter().map(|wall| {
                 let back = if self.walls.len() == 1 { -9.0 } else { 0.0 };
@@ -96,11 +98,12 @@ impl Layout {
                 .fold(0.0, f64::max);
             2_000.0 * walls_between as f64
                 + 30.0 * self.covered_by(rect)
-                + 5.0 * on_links
+                + 5.0 * (on_links + rect.circle_overlap(middle, self.plan.size.height / 4.0))
                 + rect.at.distance(centre)
         };
-        let near =
-            |at: &Point| [4.0, 24.0, 56.0].map(|far| self.around(*at, size, scale.floor_radius() + far));
+        let near = |at: &Point| {
+            [4.0, 24.0, 48.0, 80.0].map(|far| self.around(*at, size, scale.floor_radius() + far))
+        };
         cheapest(floor.iter().flat_map(near).flatten(), cost)
     }
 
@@ -145,7 +148,7 @@ fn line_overlap(rect: Rect, from: Point, to: Point, half_width: f64) -> f64 {
 
 /// Returns the room that a server's longest label takes.
 fn label_box(Place { at, label }: &Place, scale: Scale) -> Rect {
-    let width = scale.font * if scale.roles { LONGEST } else { 2.0 };
+    let width = scale.font * if scale.roles { LONGEST + 1.5 } else { 2.0 };
     let x = at.x + label.at.x + width * (0.5 - label.anchor.share());
     Rect {
         at: Point { x, y: at.y + label.at.y - scale.font * 0.3 },
@@ -159,7 +162,7 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let Plan { size: field, scale, .. } = *plan;
     let (width, height) = if scale.beside { (9.6, 3.2) } else { (8.2, 2.8) };
     let size = Size { width: width * scale.font, height: height * scale.font };
-    let inset = (field.width / 2.0 - field.height * 0.95).max(0.0) + size.width / 2.0;
+    let inset = (field.width / 2.0 - field.height * 0.95).max(field.width * 0.025) + size.width / 2.0;
     let top = size.height / 2.0 + if scale.beside { scale.font } else { 0.0 };
     let corners =
         [top, field.height].into_iter().flat_map(|y| [inset, field.width - inset].map(|x| Point { x, y }));

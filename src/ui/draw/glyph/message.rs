@@ -100,7 +100,7 @@ fn filled_box(width: f64, height: f64) -> Html {
 }
 
 fn pill(word: &str, radius: f64) -> String {
-    let (half, r) = (px(word.chars().count() as f64 * 3.2), px(radius));
+    let (half, r) = (px(word.chars().count() as f64 * 3.5), px(radius));
     format!("M-{half}-{r}H{half}A{r} {r} 0 0 1 {half} {r}H-{half}A{r} {r} 0 0 1-{half}-{r}Z")
 }
 

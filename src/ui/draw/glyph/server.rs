@@ -82,7 +82,7 @@ impl ServerMark {
 /// The smallest radii of discs with room for `S25`, for `t2` under the name, and for `term 2`.
 const MIN_RADIUS_FOR_NAME: f64 = 13.0;
 const MIN_RADIUS_FOR_TERM: f64 = 17.0;
-const MIN_RADIUS_FOR_WORD: f64 = 24.0;
+pub(crate) const MIN_RADIUS_FOR_WORD: f64 = 24.0;
 
 /// Draws a server with its name, term and role.
 pub fn server(mark: &ServerMark, place: Place, scale: Scale, selected: bool) -> Html {
@@ -264,7 +264,7 @@ fn crowned(label: Label, word: &str, scale: Scale) -> Html {
     let x = match label.anchor {
         Anchor::Start => label.at.x + half,
         Anchor::End => label.at.x - half,
-        Anchor::Middle => label.at.x - breadth(word, scale.font) / 2.0 - scale.font * 0.1,
+        Anchor::Middle => label.at.x - breadth(word, scale.font) / 2.0 - scale.font * 0.25,
     };
     let at = Point { x, y: label.at.y - 0.5 };
     html! { <path class="crown" d={CROWN} transform={placed(at, scale.font * 0.066)} /> }

@@ -8,6 +8,9 @@ use yew::prelude::*;
 use crate::ui::draw::geometry::{Point, RING, Scale};
 use crate::ui::draw::glyph::{moved, px};
 
+/// The width of the ring at scale 1.
+pub(crate) const WIDTH: f64 = 4.2;
+
 /// Draws a timer with the fraction `left` remaining.
 pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
     html! {
@@ -21,7 +24,7 @@ pub fn timer(at: Point, scale: Scale, left: f64, stale: bool) -> Html {
 /// Draws the static part of a timer.
 pub fn track(at: Point, scale: Scale, stale: bool) -> Html {
     let r = px(scale.radius * RING);
-    let width = px(4.2 * scale.k);
+    let width = px(WIDTH * scale.k);
     let stale = stale.then(|| {
         html! { <circle class="left stale" r={r.clone()} stroke-width={width.clone()} /> }
     });
@@ -40,7 +43,7 @@ pub fn hand(at: Point, scale: Scale, stale: bool) -> Html {
     let d = format!("M0 {}{}{}", px(-r), half(2.0 * r), half(-2.0 * r));
     html! {
         <path class={if stale { "track" } else { "left" }} {d} transform={moved(at)}
-            stroke-width={px(4.2 * scale.k)} pathLength="1" stroke-dasharray="1 1" />
+            stroke-width={px(WIDTH * scale.k)} pathLength="1" stroke-dasharray="1 1" />
     }
 }
 

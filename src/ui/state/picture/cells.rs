@@ -13,7 +13,7 @@ use crate::sim::machine::Machine;
 /// The default minimum number of columns.
 const AT_LEAST: u64 = 8;
 /// Logs up to this length are drawn in full. Of longer ones only the visible part is drawn.
-const WHOLE: u64 = 60;
+const WHOLE: u64 = 24;
 /// The maximum number of columns in an exported picture.
 const PICTURE: u64 = 100;
 
@@ -419,7 +419,7 @@ pub(crate) mod tests {
             assert!(table.rows.iter().all(|row| row.cells.len() as u64 == table.columns.drawn()));
             (first.0, last.0, hidden)
         };
-        assert_eq!(drawn(50, None), (1, 51, (0, 0)));
+        assert_eq!(drawn(22, None), (1, 23, (0, 0)));
         assert_eq!(drawn(300, None), (282, 301, (281, 0)));
         assert_eq!(drawn(300, Some(100)), (101, 120, (100, 181)));
         // The log was longer when somebody scrolled there.

@@ -5,15 +5,17 @@ pub(crate) mod legend;
 use std::fmt::Write;
 
 use crate::raft::Index;
-use crate::raft::log::Payload;
 use crate::sim::cluster::Cluster;
-use crate::ui::state::picture::cells::{Cell, Row, Status, Stored, Table, ids};
+use crate::ui::base::label::{compact, entry_label};
+use crate::ui::state::picture::cells::{Cell, Row, Status, Stored, Table};
 use crate::ui::state::picture::palette::{self, Palette};
 use crate::ui::state::picture::{Drawing, escaped};
-use crate::{store, words};
+use crate::words;
 
-const CELL: (f64, f64) = (58.0, 30.0);
-const COLUMN: f64 = 61.0;
+const MIN_WIDTH: f64 = 58.0;
+const HEIGHT: f64 = 30.0;
+const GAP: f64 = 3.0;
+const LETTER: f64 = 7.3;
 const LINE: f64 = 36.0;
 const LEFT: f64 = 132.0;
 const TOP: f64 = 26.0;
@@ -21,9 +23,10 @@ const TOP: f64 = 26.0;
 /// Draws the logs of all servers with a legend.
 pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
     let table = Table::of(cluster);
+    let width = cell_width(&table);
     let mut marks = stripes(palette);
     for Index(index) in table.columns.indexes() {
-        let x = left(&table, index) + CELL.0 / 2.0;
+        let x = left(&table, index, width) + width / 2.0;
         let _ = write!(
             marks,
             r#"<text x="{x}" y="14" font-size="12" text-anchor="middle" fill="{}">{index}</text>"#,
@@ -37,18 +40,19 @@ pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
             row,
             words::role_in(cluster, row.server),
             TOP + LINE * place as f64,
+            width,
             palette,
         );
     }
     let columns = table.columns.drawn() as f64;
     let legend = TOP + LINE * table.rows.len() as f64 + 12.0;
     legend::draw(&mut marks, 16.0, legend, palette);
-    let width = (LEFT + COLUMN * columns).max(legend::SIZE.0) + 16.0;
+    let width = (LEFT + (width + GAP) * columns).max(legend::SIZE.0) + 16.0;
     Drawing { marks, width, height: legend + legend::SIZE.1 }
 }
 
-fn left(table: &Table, index: u64) -> f64 {
-    LEFT + COLUMN * (index - table.columns.first.0) as f64
+fn left(table: &Table, index: u64, width: f64) -> f64 {
+    LEFT + (width + GAP) * (index - table.columns.first.0) as f64
 }
 
 /// Defines a stripe pattern for each colour.
@@ -63,33 +67,36 @@ fn stripes(palette: &Palette) -> String {
     format!("<defs>{}</defs>", (0..6).map(one).collect::<String>())
 }
 
-fn draw_row(to: &mut String, table: &Table, row: &Row, role: &str, y: f64, palette: &Palette) {
-    let middle = y + CELL.1 / 2.0 + 4.5;
+fn draw_row(to: &mut String, table: &Table, row: &Row, role: &str, y: f64, width: f64, palette: &Palette) {
+    let middle = y + HEIGHT / 2.0 + 4.5;
     let _ = write!(
         to,
         r#"<text x="16" y="{middle}" font-size="13" font-weight="600" fill="{}">{} <tspan font-size="12" font-weight="450" fill="{}">{role}</tspan></text>"#,
         palette.ink, row.server, palette.ink_3
     );
     if let Some(index) = row.compacted {
-        let (x, width) =
-            (left(table, table.columns.first.0), COLUMN * (index.0 - table.columns.first.0 + 1) as f64 - 3.0);
+        let (x, width) = (
+            left(table, table.columns.first.0, width),
+            (width + GAP) * (index.0 - table.columns.first.0 + 1) as f64 - 3.0,
+        );
         let Palette { ink_2, sunk, .. } = palette;
         let _ = write!(
             to,
             r#"<rect x="{x}" y="{y}" width="{width}" height="{}" rx="4" fill="{sunk}" stroke="{ink_2}" stroke-width="4"/><rect x="{x}" y="{y}" width="{width}" height="{}" rx="4" fill="none" stroke="{sunk}" stroke-width="1.5"/><text x="{}" y="{middle}" font-size="12" font-family="JetBrains Mono, monospace" text-anchor="end" fill="{ink_2}">≤ {index}</text>"#,
-            CELL.1,
-            CELL.1,
+            HEIGHT,
+            HEIGHT,
             x + width - 8.0
         );
     }
-    row.cells.iter().for_each(|cell| draw_cell(to, cell, left(table, cell.index.0), y, palette));
+    row.cells
+        .iter()
+        .for_each(|cell| draw_cell(to, cell, left(table, cell.index.0, width), y, width, palette));
 }
 
-fn draw_cell(to: &mut String, cell: &Cell, x: f64, y: f64, palette: &Palette) {
-    let (width, height) = CELL;
+fn draw_cell(to: &mut String, cell: &Cell, x: f64, y: f64, width: f64, palette: &Palette) {
     let outline = |stroke: &str, dashes: &str, fill: &str| {
         format!(
-            r#"<rect x="{x}" y="{y}" width="{width}" height="{height}" rx="4" fill="{fill}" stroke="{stroke}" stroke-width="1.5" stroke-dasharray="{dashes}"/>"#
+            r#"<rect x="{x}" y="{y}" width="{width}" height="{HEIGHT}" rx="4" fill="{fill}" stroke="{stroke}" stroke-width="1.5" stroke-dasharray="{dashes}"/>"#
         )
     };
     match &cell.entry {
@@ -106,16 +113,16 @@ fn draw_cell(to: &mut String, cell: &Cell, x: f64, y: f64, palette: &Palette) {
                 _ => "none",
             };
             to.push_str(&outline(palette.ink, dashes, &fill));
-            draw_entry(to, entry, x, y, palette);
+            draw_entry(to, entry, x, y, width, palette);
         }
     }
-    draw_marks(to, cell, x, y, palette);
+    draw_marks(to, cell, x, y, width, palette);
 }
 
 /// Draws the nextIndex and matchIndex marks of a cell.
-fn draw_marks(to: &mut String, cell: &Cell, x: f64, y: f64, palette: &Palette) {
+fn draw_marks(to: &mut String, cell: &Cell, x: f64, y: f64, width: f64, palette: &Palette) {
     let Palette { ink, ink_2, surface, .. } = palette;
-    let (foot, middle) = (y + CELL.1, y + CELL.1 / 2.0);
+    let (foot, middle) = (y + HEIGHT, y + HEIGHT / 2.0);
     let triangle = match (cell.next, cell.entry.is_some()) {
         (false, _) => String::new(),
         (true, true) => format!(
@@ -126,25 +133,25 @@ fn draw_marks(to: &mut String, cell: &Cell, x: f64, y: f64, palette: &Palette) {
     };
     to.push_str(&triangle);
     if cell.matched {
-        let right = x + CELL.0 + 1.5;
+        let right = x + width + 1.5;
         let _ = write!(to, r#"<circle cx="{right}" cy="{middle}" r="4" fill="{ink}" stroke="{surface}"/>"#);
     }
 }
 
-fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, palette: &Palette) {
+fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, width: f64, palette: &Palette) {
     let on = palette::term(entry.term).1;
-    let (text, middle) = (short(&entry.payload), y + CELL.1 / 2.0 + 4.5);
+    let (text, middle) = (label(entry), y + HEIGHT / 2.0 + 4.5);
     let ink = match entry.status {
         Status::Stored => {
             // Text on stripes needs a plain background.
-            let breadth = (text.chars().count() as f64 * 7.3 + 5.0).min(40.0);
+            let breadth = text.chars().count() as f64 * LETTER + 5.0;
             let raised = palette.raised;
             let _ = write!(
                 to,
                 r#"<rect x="{}" y="{}" width="11" height="16" rx="3" fill="{raised}"/><rect x="{}" y="{}" width="{breadth}" height="18" rx="3" fill="{raised}"/>"#,
                 x + 3.0,
                 y + 7.0,
-                x + CELL.0 - 3.0 - breadth,
+                x + width - 3.0 - breadth,
                 y + 6.0
             );
             palette.ink
@@ -157,15 +164,15 @@ fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, palette: &Palette
         r#"<g font-family="JetBrains Mono, monospace" fill="{ink}"><text x="{}" y="{middle}" font-size="11" font-weight="600">{}</text><text x="{}" y="{middle}" font-size="12" font-weight="600" text-anchor="end"{line}>{}</text></g>"#,
         x + 5.0,
         entry.term,
-        x + CELL.0 - 5.0,
+        x + width - 5.0,
         escaped(&text)
     );
     if entry.status == Status::Applied {
         let _ = write!(
             to,
             r#"<rect x="{x}" y="{}" width="{}" height="4" fill="{}"/>"#,
-            y + CELL.1 - 4.0,
-            CELL.0,
+            y + HEIGHT - 4.0,
+            width,
             palette.ink
         );
     }
@@ -179,14 +186,13 @@ fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, palette: &Palette
     }
 }
 
-/// What an entry carries, in the room of a cell.
-fn short(payload: &Payload) -> String {
-    match payload {
-        Payload::Noop => "∅".into(),
-        Payload::Command(bytes) => store::decode_command(bytes).map_or("?".into(), |(request, _)| {
-            let text = request.command.short();
-            if text.chars().count() > 6 { text.chars().take(5).chain(['…']).collect() } else { text }
-        }),
-        Payload::Configuration(configuration) => format!("⚙ {}", ids(configuration)),
-    }
+/// Returns the width of a cell that fits every term and label of the table.
+fn cell_width(table: &Table) -> f64 {
+    let entries = table.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.entry.as_ref());
+    let letters = entries.map(|entry| entry.term.to_string().len() + label(entry).chars().count());
+    (letters.max().unwrap_or(0) as f64 * LETTER + 18.0).ceil().max(MIN_WIDTH)
+}
+
+fn label(entry: &Stored) -> String {
+    compact(&entry_label(&entry.payload))
 }

@@ -58,7 +58,9 @@ impl<'a> Saved<'a> {
 
     /// Describes the last entry of one side of a split, as a verdict and its reason.
     pub fn describe_side(&self, side: &Side) -> (String, String) {
-        let log = newest_log(self.cluster, &side.servers);
+        let mut running = side.servers.clone();
+        running.retain(|id| self.cluster.machines[id].host.is_some());
+        let log = newest_log(self.cluster, &running);
         let Some((index, entry)) = log.and_then(|log| log.iter().next_back()) else {
             return Default::default();
         };

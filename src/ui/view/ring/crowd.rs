@@ -11,9 +11,10 @@ use yew::prelude::*;
 
 use crate::raft::Time;
 use crate::ui::draw::geometry::lane::{Lane, progress};
-use crate::ui::draw::geometry::{Plan, Point};
+use crate::ui::draw::geometry::{Plan, Point, RING};
+use crate::ui::draw::glyph::timer;
 use crate::ui::draw::motion::{At, use_motion};
-use crate::ui::view::ring::scene::FlightMark;
+use crate::ui::view::ring::scene::{FlightMark, TimerMark};
 
 /// The radius of a dot, and the smaller one used from `MANY` dots on.
 const DOT: f64 = 7.0;
@@ -27,6 +28,9 @@ pub struct Props {
     pub flights: Vec<FlightMark>,
     pub plan: Rc<Plan>,
     pub now: Time,
+    /// Timers whose arcs are drawn on the canvas. In real time that saves repainting the ring in every frame.
+    #[prop_or_default]
+    pub timers: Vec<TimerMark>,
 }
 
 /// A message as a dot.
@@ -42,7 +46,7 @@ pub fn Crowd(props: &Props) -> Html {
     let canvas = use_node_ref();
     let (node, crowd) = (canvas.clone(), by_hue(props));
     let radius = if props.flights.len() < MANY { DOT } else { SMALL_DOT };
-    let size = props.plan.size;
+    let (size, plan, timers) = (props.plan.size, props.plan.clone(), props.timers.clone());
     let otherwise = At { now: props.now, ..At::default() };
     let sheet = use_mut_ref(|| None::<Rc<Sheet>>);
     use_motion(otherwise, move || {
@@ -53,6 +57,7 @@ pub fn Crowd(props: &Props) -> Html {
         move |at: &At| {
             if let Some(sheet) = &sheet {
                 sheet.draw(&crowd, radius, at.now);
+                sheet.draw_timers(&timers, &plan, at.now);
             }
         }
     });
@@ -63,6 +68,7 @@ pub fn Crowd(props: &Props) -> Html {
     html! {
         <canvas ref={canvas} class="crowd" aria-hidden="true" width={pixels(size.width)} height={pixels(size.height)}>
             { for (0..HUES).map(swatch) }
+            <i class="timer-colour"></i>
         </canvas>
     }
 }
@@ -95,6 +101,7 @@ struct Sheet {
 struct Colours {
     look: (Option<String>, Vec<bool>),
     ink: String,
+    /// The [`HUES`] colours of dots, then the colour of timers.
     hues: Vec<String>,
 }
 
@@ -116,7 +123,7 @@ impl Sheet {
             window,
             looks,
             colours: RefCell::default(),
-            is_empty: Cell::new(true),
+            is_empty: Cell::new(false),
         })
     }
 
@@ -146,6 +153,20 @@ impl Sheet {
             }
             self.pen.set_fill_style_str(hue);
             self.pen.fill();
+            self.pen.stroke();
+        }
+    }
+
+    fn draw_timers(&self, timers: &[TimerMark], plan: &Plan, now: Time) {
+        let colours = self.colours.borrow();
+        let Some(colour) = colours.as_ref().and_then(|colours| colours.hues.get(HUES)) else { return };
+        self.pen.set_stroke_style_str(colour);
+        self.pen.set_line_width(timer::WIDTH * plan.scale.k);
+        for (mark, at) in timers.iter().filter_map(|mark| Some((mark, plan.at(mark.server.into())?))) {
+            self.is_empty.set(false);
+            self.pen.begin_path();
+            let _ =
+                self.pen.arc(at.x, at.y, plan.scale.radius * RING, -TAU / 4.0, TAU * (mark.left(now) - 0.25));
             self.pen.stroke();
         }
     }

@@ -13,7 +13,7 @@ use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Place, Plan, Point, RING, Scale};
 use crate::ui::draw::glyph::client::{ClientMark, card, client};
 use crate::ui::draw::glyph::link::{LinkMark, link};
-use crate::ui::draw::glyph::server::{ServerMark, group, labelled_server};
+use crate::ui::draw::glyph::server::{MIN_RADIUS_FOR_WORD, ServerMark, group, labelled_server};
 use crate::ui::draw::glyph::timer::{hand, pushed, track};
 use crate::ui::draw::glyph::{moved, px};
 use crate::ui::draw::motion::{At, Marks, children, use_motion};
@@ -68,7 +68,8 @@ pub struct ServersProps {
 #[component]
 pub fn Servers(props: &ServersProps) -> Html {
     let plan = &props.plan;
-    let with_term = !props.plain || props.servers.iter().any(|mark| mark.term.0 > 1);
+    let with_term = !props.plain
+        || plan.scale.radius >= MIN_RADIUS_FOR_WORD && props.servers.iter().any(|mark| mark.term.0 > 1);
     let one = |mark: &ServerMark| {
         let place = plan.servers.get(&mark.id)?;
         // The screen reader's name changes with every entry, but is not drawn.
@@ -135,6 +136,9 @@ pub struct TimersProps {
     pub timers: Rc<Vec<TimerMark>>,
     pub plan: Rc<Plan>,
     pub now: Time,
+    /// Whether the arcs of running timers are left to the canvas of dots.
+    #[prop_or_default]
+    pub on_canvas: bool,
 }
 
 /// Draws and animates the election timers.
@@ -143,10 +147,12 @@ pub fn Timers(props: &TimersProps) -> Html {
     let hands = use_node_ref();
     let marks = use_mut_ref(Marks::default);
     let plan = &props.plan;
-    let timers: Vec<TimerMark> =
+    let mut timers: Vec<TimerMark> =
         props.timers.iter().filter(|mark| plan.servers.contains_key(&mark.server)).copied().collect();
     let dials = timers.iter().map(|mark| (mark.server, !mark.runs)).collect::<Vec<_>>();
-    let drawn = html! { <Dials {dials} plan={plan.clone()} hands={hands.clone()} /> };
+    timers.retain(|mark| !(props.on_canvas && mark.runs));
+    let drawn =
+        html! { <Dials {dials} on_canvas={props.on_canvas} plan={plan.clone()} hands={hands.clone()} /> };
     use_motion(At { now: props.now, ..At::default() }, move || {
         marks.borrow_mut().follow(children(&hands), "stroke-dashoffset");
         move |at: &At| {
@@ -163,6 +169,7 @@ struct DialsProps {
     dials: Vec<(ServerId, bool)>,
     plan: Rc<Plan>,
     hands: NodeRef,
+    on_canvas: bool,
 }
 
 /// Draws the timers' elements, which don't change when a timer is reset.
@@ -174,7 +181,7 @@ fn Dials(props: &DialsProps) -> Html {
     html! {
         <g class="timers">
             <g>{ for props.dials.iter().map(|dial| one(dial, track)) }</g>
-            <g class="hands" ref={props.hands.clone()}>{ for props.dials.iter().map(|dial| one(dial, hand)) }</g>
+            <g class="hands" ref={props.hands.clone()}>{ for props.dials.iter().filter(|(_, stale)| *stale || !props.on_canvas).map(|dial| one(dial, hand)) }</g>
         </g>
     }
 }

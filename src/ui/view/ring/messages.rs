@@ -18,7 +18,7 @@ use crate::ui::draw::motion::{At, Journey, Marks, children, use_motion};
 use crate::ui::state::time::lost::{CROWD, LostMark};
 use crate::ui::view::ring::crowd::Crowd;
 use crate::ui::view::ring::hand::Carried;
-use crate::ui::view::ring::scene::FlightMark;
+use crate::ui::view::ring::scene::{FlightMark, TimerMark};
 use crate::ui::view::ring::scenery::Scenery;
 use crate::words;
 
@@ -39,6 +39,9 @@ pub struct FlightsProps {
     pub selected: Option<MessageId>,
     /// The message being dragged.
     pub carried: Option<Carried>,
+    /// Timers whose arcs are drawn on the canvas. In real time that saves repainting the ring in every frame.
+    #[prop_or_default]
+    pub timers: Vec<TimerMark>,
     /// Whether the stage uses everyday words.
     #[prop_or_default]
     pub plain: bool,
@@ -75,7 +78,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
     let crowd = (is_crowded(props) || props.blink > Micros(0)).then(|| {
         let flights: Vec<FlightMark> =
             props.flights.iter().filter(|mark| is_dot(props, mark)).cloned().collect();
-        html! { <Crowd {flights} plan={props.plan.clone()} now={props.now} /> }
+        html! { <Crowd {flights} timers={props.timers.clone()} plan={props.plan.clone()} now={props.now} /> }
     });
     html! {
         <>

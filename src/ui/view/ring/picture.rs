@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::EventId;
+use crate::sim::statement::ClientId;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::px;
@@ -34,6 +35,9 @@ pub struct Props {
     /// Walls and cards; `None` draws neither.
     #[prop_or_default]
     pub scenery: Option<Scenery>,
+    /// The clients that wait for an answer, each with the server it asked.
+    #[prop_or_default]
+    pub calls: Vec<(ClientId, ServerId)>,
     /// Which words are used.
     #[prop_or_default]
     pub wording: Wording,
@@ -85,6 +89,11 @@ pub fn Picture(props: &Props) -> Html {
     let Wording { plain, quiz } = props.wording;
     let split = scenery.as_ref().map(|scenery| scenery.describe(quiz)).unwrap_or_default();
     let cards = scenery.as_ref().map(|scenery| scenery.layout.cards.clone()).unwrap_or_default();
+    let on_canvas = props.blink > Micros(0);
+    let timers: Vec<_> = scene.timers.iter().filter(|mark| on_canvas && mark.runs).copied().collect();
+    let calls =
+        props.calls.iter().filter_map(|(client, server)| plan.link((*client).into(), (*server).into()));
+    let calls: String = calls.map(|link| link.path(0.0, 1.0)).collect();
     let (mut server, mut message, mut link, mut client) = (None, None, None, None);
     match props.selection {
         Some(Selection::Server(id) | Selection::Entry(id, _)) => server = Some(id),
@@ -100,7 +109,8 @@ pub fn Picture(props: &Props) -> Html {
                 <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} />
             </svg>
             <svg class="air" aria-hidden="true">
-                <Timers timers={scene.timers.clone()} plan={plan.clone()} now={*now} />
+                <path class="call-line" d={calls} />
+                <Timers {on_canvas} timers={scene.timers.clone()} plan={plan.clone()} now={*now} />
                 <PulseRing plan={plan.clone()} pulse={*pulse} />
             </svg>
             <svg class="air" aria-hidden="true">
@@ -109,7 +119,7 @@ pub fn Picture(props: &Props) -> Html {
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| places(scene, &props.zones, carried)).unwrap_or_default() }</svg>
-            <Flights flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
+            <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
                 selected={message} {plain} carried={*carried} />
             <svg class="air" aria-hidden="true">
                 <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} />

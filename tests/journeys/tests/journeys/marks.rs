@@ -1,4 +1,4 @@
-//! The page on which each mark is seen in each state.
+//! How marks are drawn: each in each state, and never in the wrong place.
 
 use journeys::{Page, journey};
 
@@ -29,5 +29,49 @@ fn each_mark_is_drawn_in_each_state() {
             (page.count("[data-mark=history] .lane-name").await >= 5).then_some(())
         })
         .await;
+    });
+}
+
+/// Counts, in every frame, the messages that have no position yet and those that are visible in the corner.
+/// Yew lets the browser paint after 16 ms of work, so a racing clock makes it do so in the middle of an update.
+const WATCH_FRAMES: &str = "let time = Date.now(); Date.now = () => time += 9;
+    const seen = window.seen = [0, 0];
+    const look = () => {
+        const field = document.querySelector('.field').getBoundingClientRect();
+        for (const message of document.querySelectorAll('.field .message')) {
+            const box = message.getBoundingClientRect();
+            if (!message.style.transform) seen[0]++;
+            if (box.left < field.left && box.top < field.top && getComputedStyle(message).visibility == 'visible') seen[1]++;
+        }
+        requestAnimationFrame(look);
+    };
+    look(); return true";
+
+#[test]
+fn no_frame_shows_a_message_in_the_corner() {
+    journey("no flash", async |page: Page| {
+        page.see("a leader", async |page| page.leader().await).await;
+        let _: bool = page.ask(WATCH_FRAMES, vec![]).await;
+        let counted = async |page: Page| {
+            let (unplaced, flashed): (u32, u32) = page.ask("return window.seen", vec![]).await;
+            (unplaced >= 2).then_some(flashed)
+        };
+        assert_eq!(page.see("frames between drawing a message and placing it", counted).await, 0);
+    });
+}
+
+#[test]
+fn a_split_is_a_wall_in_the_ring_and_in_the_logs() {
+    journey("the wall", async |page: Page| {
+        page.see("a leader", async |page| page.leader().await).await;
+        let marks = ".walls .wall, .log-wall, .sign";
+        page.say("partition S1 S3 | S2 S4 S5").await;
+        page.see("two walls and two verdicts", async |page| (page.count(marks).await == 4).then_some(()))
+            .await;
+        let rows = "return [...document.querySelectorAll('.row-head, .log-wall')].map(row => row.dataset.of ?? '|').join(' ')";
+        assert_eq!(page.ask::<String>(rows, vec![]).await, "S1 S3 | S2 S4 S5");
+        assert_eq!(page.count(".picture[aria-label*='S2, S4, S5. Can save: 3 of 5']").await, 1);
+        page.say("heal").await;
+        page.see("no wall", async |page| (page.count(marks).await == 0).then_some(())).await;
     });
 }

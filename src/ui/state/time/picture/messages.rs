@@ -61,7 +61,10 @@ impl Drawing<'_> {
             ),
         );
         let path = if is_thin(packet) { &mut flights.thin } else { &mut flights.thick };
-        let _ = write!(path, "M{} {}L{} {}", from.0, from.1, to.0, to.1);
+        for (separator, length) in [('M', from.0), (' ', from.1), ('L', to.0), (' ', to.1)] {
+            path.push(separator);
+            push_tenths(path, length);
+        }
         flights.hits.push(Hit { from, to, event });
         if lost.is_some() {
             let _ = write!(
@@ -78,6 +81,19 @@ impl Drawing<'_> {
 impl Route<'_> {
     fn of(packet: &Packet) -> Route<'_> {
         Route { packet, event: packet.sent_in, end: packet.arrives_at, lost: None }
+    }
+}
+
+/// Appends a length with at most one decimal. A picture has thousands, and `write!` is slow for floats.
+fn push_tenths(path: &mut String, length: f64) {
+    let tenths = (length.abs() * 10.0).round() as u64;
+    let digit = |value: u64| char::from(b'0' + (value % 10) as u8);
+    path.extend((length < 0.0).then_some('-'));
+    for power in (1..=tenths.max(10).ilog10()).rev() {
+        path.push(digit(tenths / 10_u64.pow(power)));
+    }
+    if !tenths.is_multiple_of(10) {
+        path.extend(['.', digit(tenths)]);
     }
 }
 
@@ -107,5 +123,19 @@ fn is_thin(packet: &Packet) -> bool {
         Body::Server(Message::AppendEntriesReply(reply)) => reply.success,
         Body::Server(_) => false,
         _ => true,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tenths_are_written_as_floats_are() {
+        for length in [0.0, 0.4, -0.4, 7.0, 10.0, 99.9, -120.5, 1_000.1] {
+            let mut path = String::new();
+            push_tenths(&mut path, length);
+            assert_eq!(path, length.to_string());
+        }
     }
 }
