@@ -23,7 +23,7 @@ const PAINT: [(&str, &str); 12] = [
     ("vector-effect", "none"),
 ];
 /// Text properties and their default values.
-const LETTERS: [(&str, &str); 6] = [
+const TEXT_STYLE: [(&str, &str); 6] = [
     ("font-family", ""),
     ("font-size", ""),
     ("font-weight", "400"),
@@ -32,7 +32,7 @@ const LETTERS: [(&str, &str); 6] = [
     ("text-decoration-line", "none"),
 ];
 /// Container elements, which paint nothing themselves.
-const HOLDERS: [&str; 4] = ["g", "svg", "defs", "pattern"];
+const CONTAINERS: [&str; 4] = ["g", "svg", "defs", "pattern"];
 
 /// Returns the ring or the history as shown, or `None` if it is not on the page.
 pub fn drawing(document: &Document, view: View) -> Option<Drawing> {
@@ -44,12 +44,12 @@ pub fn drawing(document: &Document, view: View) -> Option<Drawing> {
     if let Some(definitions) = document.query_selector(".definitions").ok().flatten() {
         children(&definitions, &mut marks);
     }
-    layers(&root, &size, None, &mut marks);
+    write_layers(&root, &size, None, &mut marks);
     Some(Drawing { marks, width: size.width(), height: size.height() })
 }
 
 /// Writes every SVG and canvas inside an element, clipped as on the page.
-fn layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, to: &mut String) {
+fn write_layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, to: &mut String) {
     let Some(style) = style(element).filter(|style| !is_hidden(style)) else { return };
     let rect = element.get_bounding_client_rect();
     let (x, y) = (rect.left() - root.left(), rect.top() - root.top());
@@ -66,10 +66,10 @@ fn layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, to: &mu
         let all = element.children();
         (0..all.length())
             .filter_map(|place| all.item(place))
-            .for_each(|child| layers(&child, root, window, to));
+            .for_each(|child| write_layers(&child, root, window, to));
     } else if !element.class_list().contains("hits") {
         let window = window.unwrap_or((0.0, root.width()));
-        picture(element, &value("transform"), Place { x, y, width, height }, window, root.height(), to);
+        write_layer(element, &value("transform"), Place { x, y, width, height }, window, root.height(), to);
     }
 }
 
@@ -82,7 +82,7 @@ struct Place {
 }
 
 /// Writes one SVG layer, clipped to the range from `left` to `right`.
-fn picture(
+fn write_layer(
     element: &Element,
     transform: &str,
     place: Place,
@@ -92,7 +92,7 @@ fn picture(
 ) {
     let (breadth, Place { x, y, width, height }) = ((right - left).max(0.0), place);
     let _ = write!(to, r#"<svg x="{left}" width="{breadth}" height="{whole}">"#);
-    if let Some(form) = stretch_of(transform) {
+    if let Some(form) = without_translation(transform) {
         // CSS transforms around the centre of the untransformed box.
         let (middle, across, down) =
             (x - left + width / 2.0, element.client_width(), element.client_height());
@@ -131,7 +131,7 @@ fn window_of(clip: &str, width: f64) -> Option<(f64, f64)> {
 }
 
 /// Returns a CSS matrix without its translation, or `None` if it only translates.
-fn stretch_of(transform: &str) -> Option<String> {
+fn without_translation(transform: &str) -> Option<String> {
     let form = transform.strip_prefix("matrix(")?.rsplitn(3, ", ").last()?;
     (form != "1, 0, 0, 1").then(|| format!("matrix({form}, 0, 0)"))
 }
@@ -145,36 +145,36 @@ fn children(node: &Node, to: &mut String) {
     let mut child = node.first_child();
     while let Some(node) = child {
         match node.dyn_ref::<Element>() {
-            Some(element) => mark(element, to),
+            Some(element) => write_element(element, to),
             None => to.push_str(&escaped(&node.text_content().unwrap_or_default())),
         }
         child = node.next_sibling();
     }
 }
 
-fn mark(element: &Element, to: &mut String) {
+fn write_element(element: &Element, to: &mut String) {
     let Some(style) = style(element) else { return };
     let value = |name: &str| style.get_property_value(name).unwrap_or_default();
     let tag = element.tag_name();
-    let holds = HOLDERS.contains(&tag.as_str());
+    let is_container = CONTAINERS.contains(&tag.as_str());
     let within = element.closest("defs").ok().flatten().is_some();
     let hidden = is_hidden(&style);
-    let invisible = !holds && is_nothing(&value("fill")) && is_nothing(&value("stroke"));
+    let invisible = !is_container && is_transparent(&value("fill")) && is_transparent(&value("stroke"));
     if tag == "foreignObject" || !within && (hidden || invisible) {
         return;
     }
     let _ = write!(to, "<{tag}");
-    attributes(element, holds, to);
+    attributes(element, is_container, to);
     let letters = matches!(tag.as_str(), "text" | "tspan");
-    let painted = PAINT.iter().filter(|_| !holds).chain(LETTERS.iter().filter(|_| letters));
+    let painted = PAINT.iter().filter(|_| !is_container).chain(TEXT_STYLE.iter().filter(|_| letters));
     for (name, usual) in painted {
         let found = value(name);
         if !found.is_empty() && found != *usual {
             let name = name.trim_end_matches("-line");
-            let _ = write!(to, r#" {name}="{}""#, escaped(&plain(&found)));
+            let _ = write!(to, r#" {name}="{}""#, escaped(&portable_value(&found)));
         }
     }
-    if holds && value("opacity") != "1" {
+    if is_container && value("opacity") != "1" {
         let _ = write!(to, r#" opacity="{}""#, value("opacity"));
     }
     to.push('>');
@@ -186,15 +186,15 @@ fn style(element: &Element) -> Option<CssStyleDeclaration> {
     web_sys::window()?.get_computed_style(element).ok()?
 }
 
-fn is_nothing(paint: &str) -> bool {
+fn is_transparent(paint: &str) -> bool {
     matches!(paint, "none" | "transparent" | "rgba(0, 0, 0, 0)")
 }
 
 /// Copies an element's geometry attributes.
-fn attributes(element: &Element, holds: bool, to: &mut String) {
+fn attributes(element: &Element, is_container: bool, to: &mut String) {
     for name in element.get_attribute_names() {
         let name = name.as_string().unwrap_or_default();
-        let paints = PAINT.iter().chain(&LETTERS).any(|(paint, _)| *paint == name);
+        let paints = PAINT.iter().chain(&TEXT_STYLE).any(|(paint, _)| *paint == name);
         let own = ["class", "role", "tabindex", "style", "xmlns"].contains(&name.as_str());
         if own || paints || name.starts_with("data-") || name.starts_with("aria-") {
             continue;
@@ -203,13 +203,13 @@ fn attributes(element: &Element, holds: bool, to: &mut String) {
         let _ = write!(to, r#" {name}="{}""#, escaped(&value));
     }
     // Without a height, a nested SVG would take its parent's.
-    if holds && element.tag_name() == "svg" && !element.has_attribute("height") {
+    if is_container && element.tag_name() == "svg" && !element.has_attribute("height") {
         let _ = write!(to, r#" height="{}""#, element.get_bounding_client_rect().height());
     }
 }
 
 /// Removes units, quotation marks and the page's address, which other programs can't read.
-fn plain(value: &str) -> String {
+fn portable_value(value: &str) -> String {
     if let Some((_, name)) = value.split_once('#').filter(|_| value.starts_with("url(")) {
         return format!("url(#{})", name.trim_end_matches([')', '"', '\'']));
     }
@@ -229,15 +229,18 @@ mod tests {
 
     #[test]
     fn a_drawing_that_is_only_shifted_keeps_its_form() {
-        assert_eq!(stretch_of("matrix(1, 0, 0, 1, -20.5, 3)"), None);
-        assert_eq!(stretch_of("none"), None);
-        assert_eq!(stretch_of("matrix(0.5, 0, 0, 1, 20, 0)"), Some("matrix(0.5, 0, 0, 1, 0, 0)".into()));
+        assert_eq!(without_translation("matrix(1, 0, 0, 1, -20.5, 3)"), None);
+        assert_eq!(without_translation("none"), None);
+        assert_eq!(
+            without_translation("matrix(0.5, 0, 0, 1, 20, 0)"),
+            Some("matrix(0.5, 0, 0, 1, 0, 0)".into())
+        );
     }
 
     #[test]
     fn paint_is_written_as_other_programs_read_it() {
-        assert_eq!(plain("url(\"#hatch\")"), "url(#hatch)");
-        assert_eq!(plain("url(https://example.org/#hatch)"), "url(#hatch)");
-        assert_eq!(plain("1.5px, 3px"), "1.5, 3");
+        assert_eq!(portable_value("url(\"#hatch\")"), "url(#hatch)");
+        assert_eq!(portable_value("url(https://example.org/#hatch)"), "url(#hatch)");
+        assert_eq!(portable_value("1.5px, 3px"), "1.5, 3");
     }
 }

@@ -26,25 +26,25 @@ pub struct Follow {
 
 /// The scroll state of a box.
 #[derive(Default)]
-struct Reader {
+struct ScrollState {
     /// Whether the reader has scrolled away from the end.
     away: bool,
     /// The position after the last automatic scroll, in pixels; `None` while the box is hidden.
-    put: Option<i32>,
+    position: Option<i32>,
 }
 
-impl Reader {
+impl ScrollState {
     /// Scrolls to the end unless the reader has scrolled away.
-    fn follow(&mut self, axis: Axis, element: &Element) {
+    fn auto_scroll(&mut self, axis: Axis, element: &Element) {
         if !self.away {
             go_to_end(axis, element);
         }
-        self.put = Some(place(axis, element));
+        self.position = Some(scroll_position(axis, element));
     }
 
     /// Handles a scroll event. Ignores those caused by auto-scrolling or by hiding the box.
     fn scrolled(&mut self, axis: Axis, element: &Element) {
-        if self.put.is_some_and(|put| self.away || put != place(axis, element)) {
+        if self.position.is_some_and(|position| self.away || position != scroll_position(axis, element)) {
             self.away = !is_at_end(axis, element);
         }
     }
@@ -58,7 +58,7 @@ pub fn use_follow<T: PartialEq + 'static>(
     content: T,
     looked: Callback<(Element, bool)>,
 ) -> Follow {
-    let reader = use_mut_ref(Reader::default);
+    let reader = use_mut_ref(ScrollState::default);
     let node = use_resized(axis, reader.clone(), looked.clone());
     let onscroll = {
         let (node, reader) = (node.clone(), reader.clone());
@@ -73,7 +73,7 @@ pub fn use_follow<T: PartialEq + 'static>(
     let target = node.clone();
     use_effect_with(content, move |_| {
         if let Some(element) = target.cast::<Element>().filter(is_shown) {
-            reader.borrow_mut().follow(axis, &element);
+            reader.borrow_mut().auto_scroll(axis, &element);
         }
     });
     Follow { node, onscroll }
@@ -81,15 +81,15 @@ pub fn use_follow<T: PartialEq + 'static>(
 
 /// Keeps a box at its end when it is resized.
 #[hook]
-fn use_resized(axis: Axis, reader: Rc<RefCell<Reader>>, looked: Callback<(Element, bool)>) -> NodeRef {
+fn use_resized(axis: Axis, reader: Rc<RefCell<ScrollState>>, looked: Callback<(Element, bool)>) -> NodeRef {
     let own = use_mut_ref(NodeRef::default);
     let there = own.clone();
     let node = use_size(Callback::from(move |_| {
         let Some(element) = there.borrow().cast::<Element>().filter(is_shown) else {
-            reader.borrow_mut().put = None;
+            reader.borrow_mut().position = None;
             return;
         };
-        reader.borrow_mut().follow(axis, &element);
+        reader.borrow_mut().auto_scroll(axis, &element);
         let at_end = !reader.borrow().away;
         looked.emit((element, at_end));
     }));
@@ -101,7 +101,7 @@ fn is_shown(element: &Element) -> bool {
     element.client_width() > 0
 }
 
-fn place(axis: Axis, element: &Element) -> i32 {
+fn scroll_position(axis: Axis, element: &Element) -> i32 {
     match axis {
         Axis::Right => element.scroll_left(),
         Axis::Down => element.scroll_top(),
@@ -113,7 +113,7 @@ fn is_at_end(axis: Axis, element: &Element) -> bool {
         Axis::Right => element.client_width(),
         Axis::Down => element.client_height(),
     };
-    place(axis, element) + seen + 8 >= end_of(axis, element)
+    scroll_position(axis, element) + seen + 8 >= end_of(axis, element)
 }
 
 fn go_to_end(axis: Axis, element: &Element) {

@@ -116,18 +116,18 @@ impl Anchor {
 /// The radius of a disc at which [`Scale::k`] is 1.
 const RADIUS: f64 = 31.0;
 /// Narrow boxes below this height show clients without text.
-const LOW: f64 = 230.0;
+const MIN_HEIGHT_FOR_TEXT: f64 = 230.0;
 /// The radius of the timer ring, relative to the disc's.
 pub const RING: f64 = 1.2;
 /// The minimum size of a touch target.
 pub const FINGER: f64 = 44.0;
 /// The minimum box width for labels beside the discs, in em.
-const WIDE: f64 = 42.0;
+const MIN_WIDTH_BESIDE: f64 = 42.0;
 /// The minimum ratio of width to height for labels beside the discs.
-const BROAD: f64 = 1.4;
+const MIN_ASPECT_BESIDE: f64 = 1.4;
 /// The maximum number of servers with written roles, and how far discs may shrink to make room for them.
-const FEW: usize = 7;
-const SMALLEST_WITH_ROLES: f64 = 0.65;
+const MAX_WITH_ROLES: usize = 7;
+const MIN_SCALE_WITH_ROLES: f64 = 0.65;
 /// The size of a client's tag.
 pub const TAG: Size = Size { width: 34.0, height: 22.0 };
 
@@ -139,7 +139,7 @@ impl Scale {
         let is_roomy = |scale: &Scale| ellipse::is_roomy(size, *scale, servers);
         let is_named =
             |scale: &Scale| scale.roles && (servers <= 5 || ellipse::is_named(size, *scale, servers));
-        let with_roles = sizes().take_while(|by| servers <= 5 || *by > SMALLEST_WITH_ROLES).map(scale);
+        let with_roles = sizes().take_while(|by| servers <= 5 || *by > MIN_SCALE_WITH_ROLES).map(scale);
         let without = || sizes().map(scale).map(|scale| Scale { roles: false, ..scale });
         let named = with_roles.filter(is_roomy).find(is_named);
         named.or_else(|| without().find(is_roomy)).unwrap_or_else(|| Scale { roles: false, ..scale(0.2) })
@@ -154,8 +154,8 @@ impl Scale {
             (false, false) => 14.0,
         };
         let font = (radius * 0.36).max(min_font).round();
-        let beside = size.width > (WIDE * font).max(BROAD * size.height);
-        let roles = servers <= if beside { FEW } else { 5 };
+        let beside = size.width > (MIN_WIDTH_BESIDE * font).max(MIN_ASPECT_BESIDE * size.height);
+        let roles = servers <= if beside { MAX_WITH_ROLES } else { 5 };
         Scale { radius, font, k: 1.0, beside, roles }.with_radius(radius)
     }
 
@@ -208,8 +208,8 @@ impl Plan {
         servers: BTreeMap<ServerId, Place>,
         clients: &[ClientId],
     ) -> Plan {
-        let worded = scale.beside || clients.len() <= 2 && size.height >= LOW;
-        let client = |(i, id): (usize, &ClientId)| (*id, corner(size, scale, worded, i));
+        let worded = scale.beside || clients.len() <= 2 && size.height >= MIN_HEIGHT_FOR_TEXT;
+        let client = |(i, id): (usize, &ClientId)| (*id, client_position(size, scale, worded, i));
         let clients = clients.iter().enumerate().map(client).collect();
         let bows = bow::bows(&servers, &clients, scale, size);
         Plan { size, scale, servers, clients, worded, bows }
@@ -243,12 +243,14 @@ impl Plan {
 
 /// Returns the position of the client with this number. Clients fill the corners first, then move inwards. The order
 /// of the corners keeps them clear of the servers' labels.
-fn corner(size: Size, scale: Scale, worded: bool, number: usize) -> Point {
+fn client_position(size: Size, scale: Scale, worded: bool, number: usize) -> Point {
     let k = scale.k.max(1.0);
     let right = number % 2 == 1;
     let (below, row) = match worded {
         true => (number / 2 % 2 == 1, number / 4),
-        false => ((number / 4 % 2 == 1) != (size.height < LOW), number / 2 % 2 + number / 8 * 2),
+        false => {
+            ((number / 4 % 2 == 1) != (size.height < MIN_HEIGHT_FOR_TEXT), number / 2 % 2 + number / 8 * 2)
+        }
     };
     let row = row as f64;
     let margin = if scale.beside { 24.0 } else { 10.0 };

@@ -30,20 +30,20 @@ extern "C" {
     type Animatable;
     type Animation;
     #[wasm_bindgen(method)]
-    fn animate(this: &Animatable, frames: &Object, times: &Times) -> Animation;
+    fn animate(this: &Animatable, frames: &Object, times: &Timing) -> Animation;
     #[wasm_bindgen(method, setter, js_name = startTime)]
     fn set_start_time(this: &Animation, milliseconds: f64);
     #[wasm_bindgen(method)]
     fn cancel(this: &Animation);
 
     #[wasm_bindgen(extends = Object)]
-    type Times;
+    type Timing;
     #[wasm_bindgen(method, setter)]
-    fn set_duration(this: &Times, milliseconds: f64);
+    fn set_duration(this: &Timing, milliseconds: f64);
     #[wasm_bindgen(method, setter)]
-    fn set_iterations(this: &Times, times: f64);
+    fn set_iterations(this: &Timing, times: f64);
     #[wasm_bindgen(method, setter)]
-    fn set_fill(this: &Times, mode: &str);
+    fn set_fill(this: &Timing, mode: &str);
 }
 
 /// The moment to display.
@@ -73,7 +73,7 @@ pub struct Course {
 }
 
 /// The drift, in milliseconds, above which animations restart. It is about one pixel of a message's flight.
-const SLACK: f64 = 4.0;
+const MAX_DRIFT: f64 = 4.0;
 
 impl Course {
     /// Returns the page time at which this time of the run is shown.
@@ -83,7 +83,7 @@ impl Course {
 
     /// Returns whether both have the same rate and nearly the same offset.
     pub fn leads_to(&self, other: &Course) -> bool {
-        self.rate == other.rate && (self.shows(other.run) - other.page).abs() < SLACK
+        self.rate == other.rate && (self.shows(other.run) - other.page).abs() < MAX_DRIFT
     }
 }
 
@@ -105,7 +105,7 @@ pub struct Journey {
 
 /// How long an animation holds its last position, in milliseconds. It is long because the browser wakes the main
 /// thread shortly before an animation ends.
-const STAYS: f64 = 60_000.0;
+const HOLD_TIME: f64 = 60_000.0;
 /// The keyframe offset after which [`Journey::beyond`] would show.
 const NEARLY_ALL: f64 = 0.9999;
 
@@ -119,7 +119,7 @@ pub struct Motion(Rc<Inner>);
 #[derive(Default)]
 struct Inner {
     at: Cell<At>,
-    seats: Cell<u64>,
+    next_id: Cell<u64>,
     movers: RefCell<BTreeMap<u64, Mover>>,
 }
 
@@ -138,10 +138,10 @@ impl Motion {
 
     fn join(&self, mover: Mover) -> impl FnOnce() + use<> {
         mover(&self.0.at.get());
-        let seat = self.0.seats.replace(self.0.seats.get() + 1);
-        self.0.movers.borrow_mut().insert(seat, mover);
+        let id = self.0.next_id.replace(self.0.next_id.get() + 1);
+        self.0.movers.borrow_mut().insert(id, mover);
         let inner = self.0.clone();
-        move || drop(inner.movers.borrow_mut().remove(&seat))
+        move || drop(inner.movers.borrow_mut().remove(&id))
     }
 }
 
@@ -170,17 +170,17 @@ pub struct Mark {
     style: CssStyleDeclaration,
     property: &'static str,
     written: RefCell<String>,
-    led: RefCell<Option<Led>>,
+    running: RefCell<Option<Running>>,
 }
 
 /// A running browser animation and its inputs. Dropping it cancels the animation.
-struct Led {
+struct Running {
     course: Course,
     journey: Journey,
     animation: Animation,
 }
 
-impl Drop for Led {
+impl Drop for Running {
     fn drop(&mut self) {
         self.animation.cancel();
     }
@@ -191,7 +191,7 @@ impl Mark {
     pub fn new(element: Element, property: &'static str) -> Mark {
         // SVG elements have the same `style` property as HTML ones.
         let style = element.unchecked_ref::<HtmlElement>().style();
-        Mark { element, style, property, written: RefCell::default(), led: RefCell::default() }
+        Mark { element, style, property, written: RefCell::default(), running: RefCell::default() }
     }
 
     /// Like [`Mark::new`]; `None` if the node isn't rendered.
@@ -206,7 +206,7 @@ impl Mark {
 
     /// Stops any animation and writes the value if it has changed.
     pub fn set(&self, value: String) {
-        self.led.take();
+        self.running.take();
         if *self.written.borrow() != value {
             // This fails only for read-only styles.
             let _ = self.style.set_property(self.property, &value);
@@ -227,23 +227,28 @@ impl Mark {
 
     /// Starts a browser animation of the transform, unless the same one is running.
     pub fn lead(&self, course: Course, journey: Journey) {
-        if self.led.borrow().as_ref().is_some_and(|led| (led.course, &led.journey) == (course, &journey)) {
+        if self
+            .running
+            .borrow()
+            .as_ref()
+            .is_some_and(|running| (running.course, &running.journey) == (course, &journey))
+        {
             return;
         }
         self.set(journey.values.last().cloned().unwrap_or_default());
         let (begin, end) = (course.shows(journey.times.0), course.shows(journey.times.1));
         // The duration must not be zero, even for an instant delivery.
         let way = (end - begin).max(1.0);
-        let all = if journey.again { way } else { way + STAYS };
+        let all = if journey.again { way } else { way + HOLD_TIME };
         let frames = journey.frames(way / all);
-        let times: Times = Object::new().unchecked_into();
+        let times: Timing = Object::new().unchecked_into();
         times.set_duration(all);
         // The start may be a moment after this frame, which would otherwise show the end.
         times.set_fill("backwards");
         times.set_iterations(if journey.again { f64::INFINITY } else { 1.0 });
         let animation = self.element.unchecked_ref::<Animatable>().animate(&frames, &times);
         animation.set_start_time(begin);
-        self.led.replace(Some(Led { course, journey, animation }));
+        self.running.replace(Some(Running { course, journey, animation }));
     }
 }
 
@@ -253,13 +258,13 @@ impl Journey {
         let end = self.values.last();
         let after = end.into_iter().chain(self.beyond.as_ref().or(end));
         let values: Array = self.values.iter().chain(after).map(JsValue::from).collect();
-        let unsaid = std::iter::repeat_n(JsValue::NULL, self.values.len() - 1);
+        let implicit = std::iter::repeat_n(JsValue::NULL, self.values.len() - 1);
         let shares = [share, share.max(NEARLY_ALL), 1.0].map(JsValue::from);
         let frames = Object::new();
         // This fails only for frozen objects.
         let set = |name: &str, list: &Array| drop(Reflect::set(&frames, &name.into(), list));
         set("transform", &values);
-        set("offset", &unsaid.chain(shares).collect());
+        set("offset", &implicit.chain(shares).collect());
         if let Some(leaps) = self.leaps {
             set("easing", &Array::of1(&format!("steps({leaps})").into()));
         }

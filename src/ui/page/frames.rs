@@ -16,9 +16,9 @@ use crate::ui::state::model::Model;
 /// How long a frame is, in milliseconds.
 const FRAME: f64 = 1_000.0 / 60.0;
 /// Microseconds of the run between updates of clock and timers: one digit, or about one pixel.
-const CREEP: u64 = 1_000;
+const CLOCK_STEP: u64 = 1_000;
 /// The shortest interval between such updates, in milliseconds.
-const HURRY: f64 = 2.0 * FRAME;
+const MIN_INTERVAL: f64 = 2.0 * FRAME;
 
 /// The frame scheduler.
 #[derive(Default)]
@@ -68,7 +68,7 @@ impl Frames {
     /// Schedules the next frame. `glides` is the playback rate if it is slow and steady; `is_drawn` is false if a
     /// redraw is pending.
     pub fn ask(&mut self, ctx: &Context<App>, model: &Model, glides: Option<f64>, is_drawn: bool) {
-        self.keep_the_course(model.now, glides);
+        self.update_course(model.now, glides);
         if !model.moves() {
             (self.next, self.reached) = (None, None);
         } else if self.next.is_none() {
@@ -85,7 +85,7 @@ impl Frames {
     }
 
     /// Replaces the playback clock only if it has drifted, because that restarts all animations.
-    fn keep_the_course(&mut self, run: Time, glides: Option<f64>) {
+    fn update_course(&mut self, run: Time, glides: Option<f64>) {
         let known = self.course.take();
         self.course = glides.zip(self.reached).map(|(rate, page)| {
             let course = Course { page, run, rate: 1_000.0 * rate };
@@ -96,8 +96,8 @@ impl Frames {
     /// Returns the milliseconds until the next event or update of the timers.
     fn until_change(&self, model: &Model) -> f64 {
         self.course.map_or(0.0, |course| {
-            let creep = (CREEP - model.now.0 % CREEP) as f64 / course.rate;
-            creep.max(HURRY).min(model.until_next() / 1_000.0)
+            let until_step = (CLOCK_STEP - model.now.0 % CLOCK_STEP) as f64 / course.rate;
+            until_step.max(MIN_INTERVAL).min(model.until_next() / 1_000.0)
         })
     }
 }

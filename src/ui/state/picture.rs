@@ -54,7 +54,7 @@ pub const VIEWS: [(View, &str); 9] = [
 const HEAD: f64 = 56.0;
 const FOOT: f64 = 28.0;
 /// The minimum width, which leaves room for the title.
-const NARROWEST: f64 = 480.0;
+const MIN_WIDTH: f64 = 480.0;
 
 impl Title {
     /// Returns the title for the current moment.
@@ -79,7 +79,7 @@ pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> 
 
 /// Returns the SVG file. `faces` holds its `@font-face` rules.
 pub fn file(title: &Title, drawing: &Drawing, palette: &Palette, faces: &str) -> String {
-    let (width, height) = (drawing.width.max(NARROWEST).ceil(), (drawing.height + HEAD + FOOT).ceil());
+    let (width, height) = (drawing.width.max(MIN_WIDTH).ceil(), (drawing.height + HEAD + FOOT).ceil());
     let Palette { surface, ink, ink_2, ink_3, .. } = palette;
     let mark = title.modified.as_ref().map_or(String::new(), |text| {
         format!(

@@ -80,7 +80,7 @@ pub fn Logs(props: &Props) -> Html {
                 <div class="cell-probe"></div>
                 <table>
                     <thead>{ head }</thead>
-                    <tbody onclick={choose(&props.send)}>{ rows(props, table, &sides, saved.as_ref()) }</tbody>
+                    <tbody onclick={select_entry(&props.send)}>{ rows(props, table, &sides, saved.as_ref()) }</tbody>
                     <tfoot>{ for foot }</tfoot>
                 </table>
             </div>
@@ -151,20 +151,20 @@ fn footer(columns: Columns, saved: &Saved) -> Html {
 }
 
 /// Returns the one click handler for all cells, which selects the clicked entry.
-fn choose(send: &Callback<Msg>) -> Callback<MouseEvent> {
+fn select_entry(send: &Callback<Msg>) -> Callback<MouseEvent> {
     let send = send.clone();
     Callback::from(move |event: MouseEvent| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let cell = target.and_then(|target| target.closest("[data-entry]").ok().flatten());
         let place = cell.and_then(|cell| cell.get_attribute("data-entry"));
-        if let Some((server, index)) = place.as_deref().and_then(read_place) {
+        if let Some((server, index)) = place.as_deref().and_then(parse_place) {
             send.emit(Msg::Select(Some(Selection::Entry(server, index))));
         }
     })
 }
 
 /// Parses `S1:5`.
-fn read_place(place: &str) -> Option<(ServerId, Index)> {
+fn parse_place(place: &str) -> Option<(ServerId, Index)> {
     let (server, index) = place.strip_prefix('S')?.split_once(':')?;
     Some((ServerId(server.parse().ok()?), Index(index.parse().ok()?)))
 }
@@ -235,7 +235,7 @@ mod tests {
 
     #[test]
     fn a_place_is_read_back() {
-        assert_eq!(read_place("S12:5"), Some((ServerId(12), Index(5))));
-        assert_eq!(read_place("c1:5"), None);
+        assert_eq!(parse_place("S12:5"), Some((ServerId(12), Index(5))));
+        assert_eq!(parse_place("c1:5"), None);
     }
 }

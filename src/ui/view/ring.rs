@@ -143,7 +143,7 @@ pub fn Ring(props: &Props) -> Html {
     let groups = use_groups(props.parting, &scene);
     use_first_server(&field, groups.is_some());
     let shown = Field { node: field.clone(), scene: scene.clone(), plan: plan.clone(), now: props.now };
-    let touch = use_touch(&shown, &mean(props), &props.grasp);
+    let touch = use_touch(&shown, &on_gesture(props), &props.grasp);
     let grip = touch.grip.as_deref();
     let stage = shown.stage(&touch.zones);
     let menu_at = use_state(|| None::<Point>);
@@ -227,7 +227,7 @@ fn use_first_server(field: &NodeRef, parting: bool) {
     });
 }
 
-fn mean(props: &Props) -> Callback<Meaning> {
+fn on_gesture(props: &Props) -> Callback<Meaning> {
     let (select, say) = (props.select.clone(), props.say.clone());
     Callback::from(move |meaning| match meaning {
         Meaning::Select(selection) => select.emit(selection),

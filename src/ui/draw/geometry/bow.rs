@@ -13,7 +13,7 @@ pub type Bows = BTreeMap<(Party, Party), Point>;
 /// The number of points on a curve that are checked for collisions.
 const SAMPLES: usize = 16;
 /// The maximum number of times a curve is deepened.
-const TRIES: usize = 12;
+const MAX_TRIES: usize = 12;
 
 /// Returns the curves for all links that need one.
 pub fn bows(
@@ -26,7 +26,7 @@ pub fn bows(
     let count = places.len().max(1) as f64;
     let sum = |part: fn(&Point) -> f64| places.iter().map(|(_, at)| part(at)).sum::<f64>() / count;
     let field =
-        Field { middle: Point { x: sum(|at| at.x), y: sum(|at| at.y) }, places: &places, scale, size };
+        Obstacles { middle: Point { x: sum(|at| at.x), y: sum(|at| at.y) }, places: &places, scale, size };
     let clients = clients.iter().map(|(id, at)| ((*id).into(), *at));
     let inner = places.iter().enumerate().flat_map(|(i, a)| places[i + 1..].iter().map(move |b| (*a, *b)));
     let outer = clients.flat_map(|client| places.iter().map(move |server| (*server, client)));
@@ -34,18 +34,18 @@ pub fn bows(
 }
 
 /// The servers that a curve must avoid.
-struct Field<'a> {
+struct Obstacles<'a> {
     middle: Point,
     places: &'a [(Party, Point)],
     scale: Scale,
     size: Size,
 }
 
-impl Field<'_> {
+impl Obstacles<'_> {
     /// Returns the flattest curve that avoids all other servers, or `None` if a straight line does. If no curve
     /// does, servers get the deepest one and clients the one with most clearance.
     fn bow(&self, (a, from): (Party, Point), (b, to): (Party, Point)) -> Option<Point> {
-        let Field { middle, scale, .. } = *self;
+        let Obstacles { middle, scale, .. } = *self;
         let others: Vec<Point> =
             self.places.iter().filter(|(id, _)| *id != a && *id != b).map(|(_, at)| *at).collect();
         let half = from.toward(to, 0.5);
@@ -61,17 +61,17 @@ impl Field<'_> {
         };
         let clear = scale.radius * RING + 9.0 * scale.k;
         // Messages keep right of the link, so both of its sides must be free.
-        let room = |bow: &Point| {
+        let clearance = |bow: &Point| {
             let side = |aside: f64| Lane::new(from, to, scale.gap(a), scale.gap(b), aside).bowed(*bow);
-            room(&side(12.0 * scale.k), &others).min(room(&side(-12.0 * scale.k), &others))
+            clearance(&side(12.0 * scale.k), &others).min(clearance(&side(-12.0 * scale.k), &others))
         };
-        let passes = |bow: &Point| room(bow) > clear;
+        let passes = |bow: &Point| clearance(bow) > clear;
         let bow = match b {
-            Party::Server(_) => (0..TRIES).map(inwards).find(passes).unwrap_or(inwards(TRIES)),
+            Party::Server(_) => (0..MAX_TRIES).map(inwards).find(passes).unwrap_or(inwards(MAX_TRIES)),
             Party::Client(_) => {
                 let inside = |bow: &Point| half.y + bow.y > 14.0 && half.y + bow.y < self.size.height - 14.0;
-                let both = || (0..TRIES).flat_map(|tries| [across(tries, 1.0), across(tries, -1.0)]);
-                let widest = || both().filter(inside).max_by(|a, b| room(a).total_cmp(&room(b)));
+                let both = || (0..MAX_TRIES).flat_map(|tries| [across(tries, 1.0), across(tries, -1.0)]);
+                let widest = || both().filter(inside).max_by(|a, b| clearance(a).total_cmp(&clearance(b)));
                 both().filter(inside).find(passes).or_else(widest).unwrap_or_default()
             }
         };
@@ -80,7 +80,7 @@ impl Field<'_> {
 }
 
 /// Returns the smallest distance between a lane and any of these points.
-fn room(lane: &Lane, others: &[Point]) -> f64 {
+fn clearance(lane: &Lane, others: &[Point]) -> f64 {
     let places = (0..=SAMPLES).map(|i| lane.at(i as f64 / SAMPLES as f64));
     places
         .flat_map(|place| others.iter().map(move |other| place.distance(*other)))

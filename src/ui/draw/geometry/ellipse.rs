@@ -30,7 +30,7 @@ pub(super) fn places_at(size: Size, scale: Scale, shares: &[f64]) -> Vec<Place> 
     let place = |&angle: &f64| {
         let (at, out) = (ring.point(angle), ring.outward(angle));
         let mut label = label(scale, angle, out);
-        label.at.x += aside(size, scale, at, label, out);
+        label.at.x += label_shift(size, scale, at, label, out);
         Place { at, label }
     };
     ring.angles.iter().map(place).collect()
@@ -71,7 +71,7 @@ fn fitted(size: Size, scale: Scale, shares: &[f64]) -> Ring {
     let even = shares.iter().map(|share| share * TAU - FRAC_PI_2).collect();
     let mut ring = fit(size, scale, even);
     for _ in 0..2 {
-        let angles = spread(&ring, shares);
+        let angles = rim_angles(&ring, shares);
         ring = fit(size, scale, angles);
     }
     ring
@@ -99,7 +99,7 @@ fn fit(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
 }
 
 /// Converts shares of the rim's length to angles. Two servers are side by side.
-fn spread(ring: &Ring, shares: &[f64]) -> Vec<f64> {
+fn rim_angles(ring: &Ring, shares: &[f64]) -> Vec<f64> {
     if shares.len() == 2 {
         return vec![PI, 0.0];
     }
@@ -172,7 +172,7 @@ fn label(scale: Scale, angle: f64, out: Point) -> Label {
 }
 
 /// Returns how far a label above its disc shifts outwards to avoid arriving messages.
-fn aside(size: Size, scale: Scale, at: Point, label: Label, out: Point) -> f64 {
+fn label_shift(size: Size, scale: Scale, at: Point, label: Label, out: Point) -> f64 {
     if label.anchor != Anchor::Middle || !scale.roles || out.y > 0.0 {
         return 0.0;
     }

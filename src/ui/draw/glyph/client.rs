@@ -9,7 +9,7 @@ use crate::ui::draw::geometry::{Plan, Point, TAG};
 use crate::ui::draw::glyph::{moved, placed, px};
 
 /// The maximum number of letters per line on a phone.
-const NARROW: usize = 12;
+const MAX_NARROW_LETTERS: usize = 12;
 
 /// The visible state of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ fn words(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
         (false, false) => (at.x + side * TAG.width * k / 2.0, anchor, at.y - edge - size * 1.55),
         (false, true) => (at.x - side * (TAG.width * k / 2.0 + 6.0), anchor, at.y - size * 0.1),
     };
-    let short = |text: &str| brief(text, if narrow { NARROW } else { usize::MAX });
+    let short = |text: &str| shorten(text, if narrow { MAX_NARROW_LETTERS } else { usize::MAX });
     html! {
         <>
             <text class="mono" x={px(x)} y={px(first)} font-size={px(size)} text-anchor={anchor}>{ short(&mark.wants) }</text>
@@ -83,7 +83,7 @@ fn words(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
 }
 
 /// Shortens a text to `room` letters, preferably at a colon or comma.
-fn brief(text: &str, room: usize) -> String {
+fn shorten(text: &str, room: usize) -> String {
     let head = text.split([':', ',']).next().unwrap_or_default();
     let is_long = text.chars().count() > room;
     text::cut(if is_long && head.chars().count() <= room { head } else { text }, room)
@@ -95,7 +95,7 @@ mod tests {
 
     #[test]
     fn where_there_is_little_room_the_whole_beginning_is_told() {
-        let check = |text, told| assert_eq!(brief(text, NARROW), told);
+        let check = |text, told| assert_eq!(shorten(text, MAX_NARROW_LETTERS), told);
         check("asks S1", "asks S1");
         check("unknown: still open", "unknown");
         check("asks S1, attempt 2", "asks S1");

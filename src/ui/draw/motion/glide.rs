@@ -13,16 +13,16 @@ pub struct Glide {
 }
 
 /// The length of the animation in pixels.
-const KNOWN: f64 = 1_000.0;
+const LENGTH: f64 = 1_000.0;
 /// The error, in pixels, above which the animation restarts.
-const OFF: f64 = 1.5;
+const MAX_ERROR: f64 = 1.5;
 
 impl Glide {
     /// Extrapolates the scrolling up to the next event. Returns `None` if the history doesn't move.
     pub fn of(at: &At) -> Option<Glide> {
         let (course, (next, then)) = at.course.zip(at.next)?;
         let way = then.plus(-1.0, at.seen);
-        let leaps = KNOWN / way.most();
+        let leaps = LENGTH / way.most();
         let end = Time(at.now.0.saturating_add((leaps * (next - at.now).0 as f64) as u64));
         let from = at.seen.whole();
         (way.most() > 0.0).then(|| Glide {
@@ -37,7 +37,7 @@ impl Glide {
         let is_there = |now: Time, seen: Seen| {
             let share = (now.0 as f64 - self.times.0.0 as f64) / (self.times.1 - self.times.0).0 as f64;
             let way = self.ends.1.plus(-1.0, self.ends.0);
-            share < 1.0 && self.ends.0.plus(share, way).plus(-1.0, seen).most() < OFF
+            share < 1.0 && self.ends.0.plus(share, way).plus(-1.0, seen).most() < MAX_ERROR
         };
         at.course == Some(self.course)
             && is_there(at.now, at.seen)
@@ -47,7 +47,7 @@ impl Glide {
     /// Returns the animation of a property that depends on the view.
     pub(crate) fn journey(&self, value: impl Fn(Seen) -> String) -> Journey {
         let values = vec![value(self.ends.0), value(self.ends.1)];
-        Journey { times: self.times, values, beyond: None, leaps: Some(KNOWN as u32), again: false }
+        Journey { times: self.times, values, beyond: None, leaps: Some(LENGTH as u32), again: false }
     }
 }
 

@@ -11,11 +11,11 @@ use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 
 /// The default minimum number of columns.
-const AT_LEAST: u64 = 8;
+const MIN_COLUMNS: u64 = 8;
 /// Logs up to this length are drawn in full. Of longer ones only the visible part is drawn.
-const WHOLE: u64 = 24;
+const MAX_SHORT_LOG: u64 = 24;
 /// The maximum number of columns in an exported picture.
-const PICTURE: u64 = 100;
+const MAX_PICTURE_COLUMNS: u64 = 100;
 
 /// The table.
 #[derive(Clone, Debug, PartialEq)]
@@ -131,18 +131,18 @@ pub fn end(cluster: &Cluster) -> Index {
 
 /// Returns whether the logs are too long to draw in full.
 pub fn are_long(cluster: &Cluster) -> bool {
-    end(cluster).0 > WHOLE
+    end(cluster).0 > MAX_SHORT_LOG
 }
 
 impl Table {
     /// Returns as much of the end of the logs as fits into a picture.
     pub fn of(cluster: &Cluster) -> Table {
-        Table::seen(cluster, Sight::end(PICTURE))
+        Table::seen(cluster, Sight::end(MAX_PICTURE_COLUMNS))
     }
 
     /// Returns the visible part of long logs, or all of short ones.
     pub fn seen(cluster: &Cluster, sight: Sight) -> Table {
-        Table::padded(cluster, sight, AT_LEAST, 1)
+        Table::padded(cluster, sight, MIN_COLUMNS, 1)
     }
 
     /// Like [`Table::seen`], with at least `min_columns` columns and `spare` empty ones after the last entry.
@@ -151,7 +151,7 @@ impl Table {
         let compacted =
             cluster.machines.values().map(|machine| log(machine).prefix.index.0).min().unwrap_or(0);
         let all = (end + spare - compacted).max(min_columns);
-        let drawn = if all <= WHOLE { all } else { sight.columns.min(all) };
+        let drawn = if all <= MAX_SHORT_LOG { all } else { sight.columns.min(all) };
         let before = sight.from.unwrap_or(all).min(all - drawn);
         let first = compacted + before + 1;
         let hidden = (before, all - drawn - before);

@@ -12,7 +12,7 @@ pub const WIDTH: f64 = 240.0;
 /// Its height.
 pub const HEIGHT: f64 = 48.0;
 /// The margin above the highest value.
-const AIR: f64 = 3.0;
+const TOP_MARGIN: f64 = 3.0;
 
 /// One chart.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -253,7 +253,7 @@ fn steps(levels: impl Iterator<Item = (f64, f64, Option<u64>)>, top: u64) -> Str
             drawn = false;
             continue;
         };
-        let y = tenth(HEIGHT - (HEIGHT - AIR) * value as f64 / top.max(1) as f64);
+        let y = tenth(HEIGHT - (HEIGHT - TOP_MARGIN) * value as f64 / top.max(1) as f64);
         let _ = match drawn {
             true => write!(path, "V{y}H{}", tenth((x + breadth).min(WIDTH))),
             false => write!(path, "M{} {y}H{}", tenth(x), tenth((x + breadth.max(1.5)).min(WIDTH))),

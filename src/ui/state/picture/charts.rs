@@ -10,9 +10,9 @@ use crate::ui::state::picture::palette::{self, Palette};
 use crate::ui::state::picture::{Drawing, escaped};
 
 /// The horizontal and vertical scale of an exported chart.
-const LARGER: (f64, f64) = (2.6, 1.8);
+const SCALE: (f64, f64) = (2.6, 1.8);
 /// The height of a chart with its words.
-const EACH: f64 = HEIGHT * LARGER.1 + 56.0;
+const ROW_HEIGHT: f64 = HEIGHT * SCALE.1 + 56.0;
 const LEFT: f64 = 16.0;
 
 /// Draws all charts, or only the named one.
@@ -21,9 +21,9 @@ pub fn drawing(figures: &Figures, name: Option<&str>, palette: &Palette) -> Draw
     let (mut marks, mut y) = (hatching(palette), 0.0);
     for chart in charts {
         draw(&mut marks, &chart, y, palette);
-        y += EACH;
+        y += ROW_HEIGHT;
     }
-    let (width, ink_3) = (WIDTH * LARGER.0, palette.ink_3);
+    let (width, ink_3) = (WIDTH * SCALE.0, palette.ink_3);
     let (start, end) = (clock::seconds(crate::raft::Time(0)), clock::seconds(figures.until()));
     let _ = write!(
         marks,
@@ -42,7 +42,7 @@ fn hatching(palette: &Palette) -> String {
 
 fn draw(to: &mut String, chart: &Chart, y: f64, palette: &Palette) {
     let Palette { raised, ink, ink_2, ink_3, edge, .. } = palette;
-    let (width, height) = (WIDTH * LARGER.0, HEIGHT * LARGER.1);
+    let (width, height) = (WIDTH * SCALE.0, HEIGHT * SCALE.1);
     let (title, value) = (escaped(chart.title), escaped(&chart.value));
     let (top, foot, right) = (y + 20.0, y + 20.0 + height, LEFT + width);
     let _ = write!(

@@ -9,7 +9,7 @@ use crate::sim::packet::Packet;
 /// With more messages in flight than this, all are drawn as dots.
 pub const CROWD: usize = 200;
 /// The maximum number of lost messages on the stage.
-const REMEMBERED: usize = 12;
+const MAX_LOST: usize = 12;
 
 /// A message that was lost, and when.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub fn lost_in(events: &[Event]) -> Vec<LostMark> {
             _ => None,
         })
     });
-    let mut lost: Vec<LostMark> = lost.take(REMEMBERED).collect();
+    let mut lost: Vec<LostMark> = lost.take(MAX_LOST).collect();
     lost.reverse();
     lost
 }

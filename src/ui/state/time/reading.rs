@@ -7,9 +7,9 @@ use crate::recording::Frame;
 use crate::ui::state::telling::Told;
 
 /// The minimum real time between updates, in microseconds.
-const STAYS: f64 = 100_000.0;
+const INTERVAL: f64 = 100_000.0;
 /// The same during a drag, which redrawing text slows down.
-const STAYS_IN_HAND: f64 = 200_000.0;
+const DRAG_INTERVAL: f64 = 200_000.0;
 
 /// The frame that texts and tables show. It may lag behind the ring.
 #[derive(Clone, Debug)]
@@ -31,8 +31,8 @@ impl Reading {
 
     /// Switches to `frame` if the last update is old enough. `wall` is the real time elapsed; `None` forces the
     /// update.
-    pub fn follow(&mut self, frame: &Rc<Frame>, wall: Option<f64>, in_hand: bool) {
-        let stays = if in_hand { STAYS_IN_HAND } else { STAYS };
+    pub fn follow(&mut self, frame: &Rc<Frame>, wall: Option<f64>, is_dragged: bool) {
+        let stays = if is_dragged { DRAG_INTERVAL } else { INTERVAL };
         self.age += wall.unwrap_or(stays);
         if self.age >= stays && !self.is_at(frame) {
             (self.frame, self.age) = (frame.clone(), 0.0);
@@ -46,6 +46,6 @@ impl Reading {
 
     /// Returns the real microseconds until the next update is allowed.
     pub fn stays(&self) -> f64 {
-        (STAYS - self.age).max(0.0)
+        (INTERVAL - self.age).max(0.0)
     }
 }

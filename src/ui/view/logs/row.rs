@@ -123,7 +123,7 @@ fn LogCell(props: &CellProps) -> Html {
 
 fn stored(CellProps { server, cell, chosen, fit, crowned, .. }: &CellProps, entry: &Stored) -> Html {
     let place = format!("{server}:{}", cell.index);
-    let said = AttrValue::from(said(cell.index, entry));
+    let description = AttrValue::from(describe_entry(cell.index, entry));
     let status = if entry.conflict { "conflict" } else { entry.status.name() };
     let class = classes!(
         "entry",
@@ -136,7 +136,7 @@ fn stored(CellProps { server, cell, chosen, fit, crowned, .. }: &CellProps, entr
     );
     html! {
         <td data-entry={place} data-term={entry.term.to_string()} data-status={status}
-            aria-label={said.clone()} title={said}>
+            aria-label={description.clone()} title={description}>
             <div {class}><small>{ entry.term.to_string() }</small>{ if *crowned { crown() } else { label(&entry.payload, *fit) } }{ marks(cell) }</div>
         </td>
     }
@@ -171,18 +171,18 @@ pub fn crown() -> Html {
 }
 
 /// Describes an entry for a screen reader: `index 4, term 3, SET z 9, stored`.
-fn said(index: Index, entry: &Stored) -> String {
-    let mut said = format!(
+fn describe_entry(index: Index, entry: &Stored) -> String {
+    let mut description = format!(
         "index {index}, term {}, {}, {}",
         entry.term,
         words::payload(&entry.payload),
         entry.status.name()
     );
     if entry.unsynced {
-        said.push_str(", not on disk yet");
+        description.push_str(", not on disk yet");
     }
     if entry.conflict {
-        said.push_str(", conflicts with the leader");
+        description.push_str(", conflicts with the leader");
     }
-    said
+    description
 }

@@ -10,7 +10,7 @@ use crate::ui::state::update::update;
 use crate::ui::view::history;
 
 /// The script of the run.
-const LIFE: [&str; 17] = [
+const SCRIPT: [&str; 17] = [
     "run 260ms",
     "SET x 1",
     "run 60ms",
@@ -58,7 +58,7 @@ pub fn Past(props: &Props) -> Html {
 fn lived() -> Model {
     let mut model = Model::new(Remembered::default());
     update(&mut model, Msg::PlayOrPause);
-    for line in LIFE {
+    for line in SCRIPT {
         update(&mut model, Msg::Try(line.into()));
     }
     model

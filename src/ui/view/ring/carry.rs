@@ -16,11 +16,11 @@ use crate::ui::view::ring::scene::FlightMark;
 use crate::words;
 
 /// A message released farther than this from its path is lost.
-const FAR: f64 = FINGER;
+const MAX_DISTANCE: f64 = FINGER;
 /// The number of points sampled on a path.
 const PIECES: usize = 100;
 /// The maximum flight time, as a multiple of the time already flown.
-const SLOWEST: f64 = 20.0;
+const MAX_SLOWDOWN: f64 = 20.0;
 /// Delays are rounded to this many microseconds.
 const STEP: f64 = 100.0;
 
@@ -39,11 +39,11 @@ pub fn said(mark: &FlightMark, from: Point, to: Point, stage: &Stage) -> Option<
     // The pointer is usually off the message's centre.
     let put = Point { x: to.x + held_at.x - from.x, y: to.y + held_at.y - from.y };
     let (nearest, beside) = nearest(&lane, put);
-    if beside > FAR {
+    if beside > MAX_DISTANCE {
         return Some(Zone::Drop.statement(packet, mark.held));
     }
     let back = lane.at(nearest).distance(held_at) > FINGER / 4.0 && nearest < share;
-    let by = back.then(|| later(mark, nearest, stage))?;
+    let by = back.then(|| delay_for(mark, nearest, stage))?;
     Some(Statement::Delay(Pattern::Number(packet.id), by))
 }
 
@@ -66,10 +66,10 @@ pub fn told(statement: &Statement, to: Option<StateMark>) -> String {
 }
 
 /// Returns the delay of a message that has covered only `share` of its path by now.
-fn later(mark: &FlightMark, share: f64, stage: &Stage) -> Micros {
+fn delay_for(mark: &FlightMark, share: f64, stage: &Stage) -> Micros {
     let passed = (stage.now - mark.packet.sent_at).0 as f64;
     let whole = (mark.packet.arrives_at - mark.packet.sent_at).0 as f64;
-    let by = passed / share.max(1.0 / SLOWEST) - whole;
+    let by = passed / share.max(1.0 / MAX_SLOWDOWN) - whole;
     Micros(((by / STEP).ceil() * STEP).max(STEP) as u64)
 }
 

@@ -48,16 +48,16 @@ pub fn Crowd(props: &Props) -> Html {
     let radius = if props.flights.len() < MANY { DOT } else { SMALL_DOT };
     let (size, plan, timers) = (props.plan.size, props.plan.clone(), props.timers.clone());
     let otherwise = At { now: props.now, ..At::default() };
-    let sheet = use_mut_ref(|| None::<Rc<Sheet>>);
+    let painter = use_mut_ref(|| None::<Rc<Painter>>);
     use_motion(otherwise, move || {
-        let find = || node.cast::<HtmlCanvasElement>().and_then(Sheet::new).map(Rc::new);
-        let mut known = sheet.borrow_mut();
+        let find = || node.cast::<HtmlCanvasElement>().and_then(Painter::new).map(Rc::new);
+        let mut known = painter.borrow_mut();
         *known = known.take().or_else(find);
-        let sheet = known.clone();
+        let painter = known.clone();
         move |at: &At| {
-            if let Some(sheet) = &sheet {
-                sheet.draw(&crowd, radius, at.now);
-                sheet.draw_timers(&timers, &plan, at.now);
+            if let Some(painter) = &painter {
+                painter.draw(&crowd, radius, at.now);
+                painter.draw_timers(&timers, &plan, at.now);
             }
         }
     });
@@ -86,7 +86,7 @@ fn by_hue(props: &Props) -> [Vec<Dot>; HUES] {
 }
 
 /// The canvas, with a hidden element for each colour to read it from the stylesheet.
-struct Sheet {
+struct Painter {
     canvas: HtmlCanvasElement,
     pen: CanvasRenderingContext2d,
     swatches: Vec<Element>,
@@ -109,14 +109,14 @@ struct Colours {
 const LOOKS: [&str; 3] =
     ["(prefers-color-scheme: dark)", "(prefers-contrast: more)", "(forced-colors: active)"];
 
-impl Sheet {
-    fn new(canvas: HtmlCanvasElement) -> Option<Sheet> {
+impl Painter {
+    fn new(canvas: HtmlCanvasElement) -> Option<Painter> {
         let pen = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         let children = canvas.children();
         let swatches = (0..children.length()).filter_map(|place| children.item(place)).collect();
         let window = web_sys::window()?;
         let looks = LOOKS.iter().filter_map(|look| window.match_media(look).ok().flatten()).collect();
-        Some(Sheet {
+        Some(Painter {
             canvas,
             pen,
             swatches,

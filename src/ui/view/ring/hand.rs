@@ -14,9 +14,9 @@ use crate::ui::view::ring::{carry, stroke};
 use crate::words;
 
 /// Movement below this many pixels counts as a press.
-const TREMBLE: f64 = 6.0;
+const MIN_DRAG: f64 = 6.0;
 /// A server dragged farther than this is cut off from the others.
-const FAR: f64 = 44.0;
+const MIN_ISOLATING_DRAG: f64 = 44.0;
 
 /// The context in which a gesture is interpreted.
 #[derive(Clone, Copy)]
@@ -136,7 +136,7 @@ impl Grip {
             // The server's button handles plain presses.
             Grabbed::Server(id) => {
                 let said = Some(id).filter(|_| self.is_moving());
-                let said = said.and_then(|id| self.parted(id, stage.scene, stage.plan));
+                let said = said.and_then(|id| self.partition_for(id, stage.scene, stage.plan));
                 Meaning::Say(said.into_iter().collect())
             }
             _ if self.is_moving() => Meaning::Say(stroke::said(&self.path, stage.plan, &stage.scene.links)),
@@ -189,12 +189,12 @@ impl Grip {
 
     /// Returns the partition for a dragged server. On another server it joins that group; far from all it is
     /// isolated.
-    fn parted(&self, id: ServerId, scene: &Scene, plan: &Plan) -> Option<Statement> {
+    fn partition_for(&self, id: ServerId, scene: &Scene, plan: &Plan) -> Option<Statement> {
         let reach = plan.scale.reach();
         let is_under = |at: Point| at.distance(self.at()) < reach;
         let onto = plan.servers.iter().find(|(other, place)| **other != id && is_under(place.at));
         let home = plan.servers.get(&id)?.at;
-        if onto.is_none() && home.distance(self.at()) <= FAR.max(reach) {
+        if onto.is_none() && home.distance(self.at()) <= MIN_ISOLATING_DRAG.max(reach) {
             return None;
         }
         let before = stroke::groups(plan, &scene.links);
@@ -216,7 +216,7 @@ impl Grip {
 
     /// Returns whether it is a drag rather than a press.
     pub fn is_moving(&self) -> bool {
-        self.reach() > TREMBLE
+        self.reach() > MIN_DRAG
     }
 
     /// Returns the pointer's greatest distance from the start.

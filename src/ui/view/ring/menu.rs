@@ -13,7 +13,7 @@ use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::touch::under;
 
 const HTML: &str = "http://www.w3.org/1999/xhtml";
-const BREADTH: f64 = 200.0;
+const WIDTH: f64 = 200.0;
 /// The height reserved for the menu.
 const HEIGHT: f64 = 260.0;
 
@@ -45,7 +45,7 @@ pub fn menu(
     deed: &Callback<Deed>,
     close: Callback<()>,
 ) -> Html {
-    let x = at.x.min(size.width - BREADTH - 4.0).max(0.0);
+    let x = at.x.min(size.width - WIDTH - 4.0).max(0.0);
     let y = at.y.min(size.height - HEIGHT).max(0.0);
     let done = {
         let close = close.clone();
@@ -63,7 +63,7 @@ pub fn menu(
     });
     html! {
         <svg class="hits">
-            <foreignObject x={px(x)} y={px(y)} width={px(BREADTH)} height={px(HEIGHT)}>
+            <foreignObject x={px(x)} y={px(y)} width={px(WIDTH)} height={px(HEIGHT)}>
                 <div xmlns={HTML} class="context-menu" role="group" aria-label="What can be done to it" onpointerdown={pressed} onkeydown={key}>
                     { chosen(scene, selection, &done) }
                 </div>

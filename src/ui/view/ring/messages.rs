@@ -52,11 +52,11 @@ pub struct FlightsProps {
 pub fn Flights(props: &FlightsProps) -> Html {
     let bodies = use_node_ref();
     let marks = use_mut_ref(<[Marks; 2]>::default);
-    let ways = ways(props);
+    let routes = routes(props);
     let node = bodies.clone();
-    let drawn: Vec<Html> = ways.iter().map(|way| body(props, way)).collect();
-    let arrows = ways.iter().filter(|way| way.carried.is_none() && way.still);
-    let arrows: Vec<Html> = arrows.map(|way| arrow(way, &props.plan)).collect();
+    let drawn: Vec<Html> = routes.iter().map(|route| body(props, route)).collect();
+    let arrows = routes.iter().filter(|route| route.carried.is_none() && route.still);
+    let arrows: Vec<Html> = arrows.map(|route| arrow(route, &props.plan)).collect();
     use_motion(At { now: props.now, ..At::default() }, move || {
         let [body, tail] = &mut *marks.borrow_mut();
         body.follow(children(&node), "transform");
@@ -65,13 +65,13 @@ pub fn Flights(props: &FlightsProps) -> Html {
         let marks = marks.clone();
         move |at: &At| {
             let [body, tail] = &*marks.borrow();
-            let tailed = ways.iter().filter(|way| way.is_tailed());
+            let tailed = routes.iter().filter(|route| route.has_tail());
             if let Some(course) = at.course {
-                body.lead(course, ways.iter().map(Way::journey));
-                tail.lead(course, tailed.map(Way::growth));
+                body.lead(course, routes.iter().map(Route::journey));
+                tail.lead(course, tailed.map(Route::growth));
             } else {
-                body.set(ways.iter().map(|way| shifted(way.at(at))));
-                tail.set(tailed.map(|way| grown(&way.lane, way.share(at))));
+                body.set(routes.iter().map(|route| shifted(route.at(at))));
+                tail.set(tailed.map(|route| tail_transform(&route.lane, route.share(at))));
             }
         }
     });
@@ -102,7 +102,7 @@ fn is_dot(props: &FlightsProps, mark: &FlightMark) -> bool {
 }
 
 /// A message and its path.
-struct Way {
+struct Route {
     mark: FlightMark,
     lane: Lane,
     /// Its position while it is dragged.
@@ -110,9 +110,9 @@ struct Way {
     still: bool,
 }
 
-impl Way {
+impl Route {
     /// Returns whether it has a tail.
-    fn is_tailed(&self) -> bool {
+    fn has_tail(&self) -> bool {
         self.carried.is_none() && !self.still
     }
 
@@ -132,16 +132,18 @@ impl Way {
     fn journey(&self) -> Journey {
         let at = |share| shifted(self.lane.at(share));
         let beyond = Some(format!("{} scale(2)", at(1.0)));
-        Journey { beyond, ..self.gone(1.0, at) }
+        Journey { beyond, ..self.animation(1.0, at) }
     }
 
     /// Returns the animation of the tail, which grows at first and turns in a curve.
     fn growth(&self) -> Journey {
-        self.gone(if self.lane.is_straight() { TAIL } else { 1.0 }, |share| grown(&self.lane, share))
+        self.animation(if self.lane.is_straight() { TAIL } else { 1.0 }, |share| {
+            tail_transform(&self.lane, share)
+        })
     }
 
     /// Returns an animation of `value` up to the fraction `to` of the path.
-    fn gone(&self, to: f64, value: impl Fn(f64) -> String) -> Journey {
+    fn animation(&self, to: f64, value: impl Fn(f64) -> String) -> Journey {
         let (sent_at, arrives_at) = (self.mark.packet.sent_at, self.mark.packet.arrives_at);
         let end = sent_at + Micros(((arrives_at - sent_at).0 as f64 * to) as u64);
         let steps = if self.lane.is_straight() { 1 } else { STEPS };
@@ -151,23 +153,23 @@ impl Way {
 }
 
 /// Returns the tail's transform. On a straight path it stops changing once the tail has its full length.
-fn grown(lane: &Lane, share: f64) -> String {
+fn tail_transform(lane: &Lane, share: f64) -> String {
     let turned = px(lane.degrees_at((share - TAIL / 2.0).max(0.0)));
     format!("rotate({turned}deg) scaleX({})", px((share / TAIL).clamp(0.02, 1.0)))
 }
 
-fn ways(props: &FlightsProps) -> Vec<Way> {
-    let way = |mark: &FlightMark| {
+fn routes(props: &FlightsProps) -> Vec<Route> {
+    let route = |mark: &FlightMark| {
         let lane = props.plan.lane(mark.packet.from, mark.packet.to)?;
         let carried = props.carried.filter(|carried| carried.id == mark.packet.id).map(|carried| carried.to);
-        Some(Way { mark: mark.clone(), lane, carried, still: props.still })
+        Some(Route { mark: mark.clone(), lane, carried, still: props.still })
     };
-    props.flights.iter().filter(|mark| !is_dot(props, mark)).filter_map(way).collect()
+    props.flights.iter().filter(|mark| !is_dot(props, mark)).filter_map(route).collect()
 }
 
 /// Draws a message in its own movable box.
-fn body(props: &FlightsProps, way: &Way) -> Html {
-    let Way { mark, lane, carried, .. } = way;
+fn body(props: &FlightsProps, route: &Route) -> Html {
+    let Route { mark, lane, carried, .. } = route;
     let packet = &mark.packet;
     let name = AttrValue::from(words::named(packet));
     let selected = props.selected == Some(packet.id);
@@ -180,7 +182,7 @@ fn body(props: &FlightsProps, way: &Way) -> Html {
         <div key={packet.id.0} {class} data-message={packet.id.to_string()} data-kind={packet.kind()}
             data-from={packet.from.to_string()} data-to={packet.to.to_string()} role="button" tabindex="0"
             aria-label={name.clone()}>
-            { if way.is_tailed() { tail(lane, middle, &props.plan) } else { Html::default() } }
+            { if route.has_tail() { tail(lane, middle, &props.plan) } else { Html::default() } }
             <svg>
                 <title>{ name }</title>
                 <g transform={placed(middle, k)}>
@@ -209,7 +211,7 @@ fn tail(lane: &Lane, from: Point, plan: &Plan) -> Html {
 }
 
 /// Draws a message's path as an arrow, for reduced motion.
-fn arrow(Way { mark, lane, .. }: &Way, plan: &Plan) -> Html {
+fn arrow(Route { mark, lane, .. }: &Route, plan: &Plan) -> Html {
     let head = format!(
         "translate({} {}) rotate({}) scale({})",
         px(lane.end.x),
@@ -288,7 +290,7 @@ mod tests {
     #[test]
     fn a_tail_that_is_whole_is_written_no_more() {
         let lane = Lane::new(Point { x: 0.0, y: 0.0 }, Point { x: 100.0, y: 0.0 }, 0.0, 0.0, 0.0);
-        let check = |share, text| assert_eq!(grown(&lane, share), text);
+        let check = |share, text| assert_eq!(tail_transform(&lane, share), text);
         check(0.0, "rotate(0deg) scaleX(0.02)");
         check(0.12, "rotate(0deg) scaleX(0.5)");
         check(0.24, "rotate(0deg) scaleX(1)");

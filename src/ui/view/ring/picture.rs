@@ -118,7 +118,7 @@ pub fn Picture(props: &Props) -> Html {
                 <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} {cards} />
             </svg>
             { props.children.clone() }
-            <svg class="air" aria-hidden="true">{ carried.map(|carried| places(scene, &props.zones, carried)).unwrap_or_default() }</svg>
+            <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
             <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
                 selected={message} {plain} carried={*carried} />
             <svg class="air" aria-hidden="true">
@@ -132,7 +132,7 @@ pub fn Picture(props: &Props) -> Html {
 }
 
 /// Draws the drop zones.
-fn places(scene: &Scene, zones: &Zones, carried: Carried) -> Html {
+fn drop_zones(scene: &Scene, zones: &Zones, carried: Carried) -> Html {
     let held = scene.flights.iter().any(|mark| mark.packet.id == carried.id && mark.held);
     zones::view(zones, carried.to, held)
 }
@@ -156,7 +156,7 @@ const LINE: f64 = 1.3;
 fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
     let font = plan.scale.font;
     let room = ((plan.size.width - 16.0) / (font * LETTER)).max(8.0) as usize;
-    let lines = broken(text, room);
+    let lines = wrap_text(text, room);
     let longest = lines.iter().map(|line| line.chars().count()).max().unwrap_or_default();
     let half = longest as f64 * font * LETTER / 2.0 + 8.0;
     let x = at.x.clamp(half.min(plan.size.width / 2.0), (plan.size.width - half).max(plan.size.width / 2.0));
@@ -188,7 +188,7 @@ fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
 }
 
 /// Wraps text into lines of at most `room` letters, without breaking words.
-fn broken(text: &str, room: usize) -> Vec<String> {
+fn wrap_text(text: &str, room: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for word in text.split(' ') {
         let last = lines.last_mut().expect("there is one");
@@ -213,7 +213,7 @@ mod tests {
 
     #[test]
     fn a_hint_is_broken_where_there_is_no_room() {
-        assert_eq!(broken("S1 is cut off", 20), ["S1 is cut off"]);
-        assert_eq!(broken("S1 is cut off from S2", 13), ["S1 is cut off", "from S2"]);
+        assert_eq!(wrap_text("S1 is cut off", 20), ["S1 is cut off"]);
+        assert_eq!(wrap_text("S1 is cut off from S2", 13), ["S1 is cut off", "from S2"]);
     }
 }

@@ -27,7 +27,7 @@ use crate::ui::view::ring::wording::{Wording, describe_call};
 use crate::words;
 
 /// The maximum length of a command or an answer beside a client.
-const ANSWER: usize = 24;
+const MAX_CLIENT_LETTERS: usize = 24;
 
 /// Everything on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -90,14 +90,17 @@ impl Scene {
     pub(crate) fn worded(cluster: &Cluster, before: &Scene, wording: Wording) -> Scene {
         let machines = || cluster.machines.iter();
         Scene {
-            servers: keep(
+            servers: reuse_if_equal(
                 &before.servers,
                 machines().map(|(id, machine)| server(cluster, *id, machine, wording)),
             ),
-            clients: keep(&before.clients, clients(cluster, wording).into_iter()),
-            links: keep(&before.links, links(cluster).into_iter()),
-            flights: keep(&before.flights, cluster.network.in_flight.values().map(flight)),
-            timers: keep(&before.timers, machines().filter_map(|(id, machine)| timer(cluster, *id, machine))),
+            clients: reuse_if_equal(&before.clients, clients(cluster, wording).into_iter()),
+            links: reuse_if_equal(&before.links, links(cluster).into_iter()),
+            flights: reuse_if_equal(&before.flights, cluster.network.in_flight.values().map(flight)),
+            timers: reuse_if_equal(
+                &before.timers,
+                machines().filter_map(|(id, machine)| timer(cluster, *id, machine)),
+            ),
             summary: words::summary(cluster),
         }
     }
@@ -155,7 +158,7 @@ impl SceneCache {
     }
 }
 
-fn keep<T: PartialEq>(before: &Rc<Vec<T>>, now: impl Iterator<Item = T>) -> Rc<Vec<T>> {
+fn reuse_if_equal<T: PartialEq>(before: &Rc<Vec<T>>, now: impl Iterator<Item = T>) -> Rc<Vec<T>> {
     let now: Vec<T> = now.collect();
     if **before == now { before.clone() } else { Rc::new(now) }
 }
@@ -178,14 +181,14 @@ fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) 
 fn role(server: &Server) -> RoleMark {
     match &server.role {
         Role::Leader(_) => RoleMark::Leader,
-        Role::Candidate { votes } => RoleMark::Candidate(counted(server, votes, false)),
-        Role::PreCandidate { votes } => RoleMark::Candidate(counted(server, votes, true)),
+        Role::Candidate { votes } => RoleMark::Candidate(count_votes(server, votes, false)),
+        Role::PreCandidate { votes } => RoleMark::Candidate(count_votes(server, votes, true)),
         Role::Follower { .. } if server.is_learner() => RoleMark::Learner,
         Role::Follower { .. } => RoleMark::Follower,
     }
 }
 
-fn counted(server: &Server, votes: &[ServerId], pre: bool) -> Votes {
+fn count_votes(server: &Server, votes: &[ServerId], pre: bool) -> Votes {
     let voters = server.configuration().all_voters().len();
     Votes { got: votes.len(), needed: majority(voters), voters, pre }
 }
@@ -242,22 +245,22 @@ fn client(client: &Client, wording: Wording, fates: impl Fn() -> Fates) -> Optio
     let fate = if call.is_unknown() { fates().find((client.id, call.sequence)) } else { None };
     let told = match fate {
         Some(fate) => format!("unknown: {}", fate.word()),
-        None => told(call),
+        None => describe_outcome(call),
     };
-    let wants = text::cut(&call.operation.command.to_string(), ANSWER);
+    let wants = text::cut(&call.operation.command.to_string(), MAX_CLIENT_LETTERS);
     let name = format!(
         "{}, {}, {told}, takes {} for the leader",
         client.id, call.operation.command, client.believes
     );
-    let told = if wording.plain { text::cut(&describe_call(call), ANSWER) } else { told };
+    let told = if wording.plain { text::cut(&describe_call(call), MAX_CLIENT_LETTERS) } else { told };
     Some(ClientMark { id: client.id, wants, told, open: call.end.is_none(), name })
 }
 
-fn told(call: &Call) -> String {
+fn describe_outcome(call: &Call) -> String {
     match call.end.as_ref().map(|end| &end.outcome) {
         None if call.attempts > 1 => format!("asks {}, attempt {}", call.asked, call.attempts),
         None => format!("asks {}", call.asked),
-        Some(Outcome::Answered(response)) => text::cut(&response.to_string(), ANSWER),
+        Some(Outcome::Answered(response)) => text::cut(&response.to_string(), MAX_CLIENT_LETTERS),
         Some(Outcome::NotLeader) => "not done: no leader".into(),
         Some(Outcome::Busy) => "not done: busy".into(),
         Some(Outcome::Unknown) => "unknown".into(),

@@ -60,7 +60,7 @@ pub fn use_touch(field: &Field, mean: &Callback<Meaning>, grasp: &Callback<bool>
     let grasped = grip.as_ref().is_some_and(|grip| grip.holds_message());
     let grasp = grasp.clone();
     use_effect_with(grasped, move |grasped| grasp.emit(*grasped));
-    use_way_out(&grip);
+    use_escape(&grip);
     let zones = use_zones(grip.as_deref(), field);
     Touch {
         grip: (*grip).clone(),
@@ -74,7 +74,7 @@ pub fn use_touch(field: &Field, mean: &Callback<Meaning>, grasp: &Callback<bool>
 
 /// Lets Escape cancel the gesture.
 #[hook]
-fn use_way_out(grip: &UseStateHandle<Option<Rc<Grip>>>) {
+fn use_escape(grip: &UseStateHandle<Option<Rc<Grip>>>) {
     let let_go = grip.setter();
     use_effect_with(grip.is_some(), move |holds| {
         let listener = holds.then(|| {

@@ -10,8 +10,8 @@ use crate::ui::draw::glyph::px;
 use crate::ui::state::run::zone::Zone;
 
 /// The width of a zone, and its width on a phone.
-const BREADTH: f64 = 96.0;
-const NARROW: f64 = 62.0;
+const WIDTH: f64 = 96.0;
+const NARROW_WIDTH: f64 = 62.0;
 /// The gap around each zone.
 const GAP: f64 = 6.0;
 /// The numbers of columns to try.
@@ -19,7 +19,7 @@ const COLUMNS: [usize; 4] = [5, 3, 2, 1];
 /// The grid on which positions are tried, in pixels.
 const STEP: f64 = 8.0;
 /// The clearance around a message's path.
-const WAY: f64 = FINGER / 2.0;
+const PATH_CLEARANCE: f64 = FINGER / 2.0;
 
 /// The drop zones for one message.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -32,7 +32,7 @@ pub struct Zones {
 impl Zones {
     /// Places the zones for a message that was picked up at `start`.
     pub fn new(start: Point, lane: Option<&Lane>, plan: &Plan) -> Zones {
-        let breadth = if plan.scale.beside { BREADTH } else { NARROW };
+        let breadth = if plan.scale.beside { WIDTH } else { NARROW_WIDTH };
         let way: Vec<Point> =
             lane.map_or(vec![], |lane| (0..=16).map(|i| lane.at(f64::from(i) / 16.0)).collect());
         let steps = |room: f64| (0..=(room.max(0.0) / STEP) as usize).map(|step| step as f64 * STEP);
@@ -98,8 +98,8 @@ impl Zones {
             hidden(place.at, plan.scale.reach(), 1_000.0) + hidden(name, 20.0, 1.0)
         });
         let clients = plan.clients.values().map(|at| hidden(*at, FINGER, 50.0));
-        let crossed = way.iter().map(|at| hidden(*at, WAY, 1.0));
-        hidden(start, WAY, 1_000.0)
+        let crossed = way.iter().map(|at| hidden(*at, PATH_CLEARANCE, 1.0));
+        hidden(start, PATH_CLEARANCE, 1_000.0)
             + servers.chain(clients).chain(crossed).sum::<f64>()
             + self.distance(start) / plan.size.width.max(1.0)
     }
