@@ -91,7 +91,8 @@ fn fit(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     let rx = if scale.beside {
         (size.width / 2.0 - outer - 14.0 - scale.beside_width()).min(size.height * broadest)
     } else {
-        size.width / 2.0 - outer - scale.font * if scale.roles { 1.2 } else { 2.0 }
+        // Of four servers, two are at the very sides. Their labels need room to avoid the steep links.
+        size.width / 2.0 - outer - scale.font * if scale.roles && angles.len() != 4 { 1.2 } else { 2.4 }
     };
     let free = size.height - above - below - ry * (lowest + 1.0).max(1.0);
     let (y, ry) = if angles.len() < 3 { (size.height / 2.0, 0.0) } else { (above + ry + free / 2.0, ry) };
