@@ -27,17 +27,18 @@ pub mod link;
 
 use crate::raft::Time;
 use crate::raft::pages::Pages;
+use crate::raft::rules::Rules;
 use crate::script::line::Line;
 use crate::script::settings::changed;
 use crate::sim::statement::{Setup, Statement};
 
+pub use crate::script::session::Timed;
 pub use digest::Digest;
 pub use frame::{Bound, Frame};
 pub use moment::Moment;
 pub use origin::{CORE, Origin};
 pub use player::Player;
 pub use read::Unread;
-pub use scripted::Scribe;
 pub use trail::{Departure, Place, Trail};
 
 /// A run: the set-up and the statements with their moments, in order.
@@ -49,18 +50,18 @@ pub struct Recording {
     pub acts: Pages<Timed>,
 }
 
-/// A statement and its moment.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Timed {
-    /// The moment.
-    pub at: Time,
-    /// After how many events of that moment.
-    pub nth: u32,
-    /// What was done.
-    pub statement: Statement,
-}
-
 impl Recording {
+    /// Returns the rules, with each one off that is off at any time in the run.
+    pub fn ever_broken(&self) -> Rules {
+        let mut rules = self.setup.rules;
+        for act in self.acts.iter() {
+            if let Statement::Break(broken) = &act.statement {
+                broken.iter().for_each(|rule| rules.break_rule(*rule));
+            }
+        }
+        rules
+    }
+
     /// The recording up to `end` as a script that lets all of it happen again.
     pub fn to_script(&self, end: Time) -> String {
         let acts = self.acts.iter().filter(|act| act.at <= end).map(at);

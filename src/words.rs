@@ -61,6 +61,7 @@ pub fn sentence(news: &News) -> Sentence {
 }
 
 /// Like [`sentence`], in the given language.
+#[deprecated(since = "0.2.0", note = "use `sentence`")]
 pub fn sentence_in(language: &Language, news: &News) -> Sentence {
     describe_news(news).render_in(language)
 }

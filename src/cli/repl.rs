@@ -19,7 +19,7 @@ use rustyline::{CompletionType, Config, Editor};
 use super::output::Output;
 use super::{Repl, trace};
 use crate::check::Watched;
-use crate::recording::Scribe;
+use crate::recording::Timed;
 use crate::script::line::{Claim, Condition, Line, PATIENCE, Reply};
 use crate::script::{Completion, Error, Known, Said, Session, complete, help, hint, parse_lines, usage};
 use crate::sim::event::Event;
@@ -171,8 +171,8 @@ impl rustyline::highlight::Highlighter for Helper {
 /// A conversation with one run.
 struct Prompt {
     session: Session,
-    /// Records the run, so that it can be saved.
-    scribe: Scribe,
+    /// The statements executed so far, for `save` and `link`.
+    acts: Vec<Timed>,
     trace: bool,
     output: Output,
     /// How many violations have been told.
@@ -185,8 +185,14 @@ impl Prompt {
     fn new(arguments: &Repl) -> Prompt {
         let mut session = Session::default();
         session.setup.servers = arguments.servers;
-        let scribe = Scribe::default();
-        Prompt { session, scribe, trace: arguments.trace, output: Output::new(), told: 0, is_misread: false }
+        Prompt {
+            session,
+            acts: Vec::new(),
+            trace: arguments.trace,
+            output: Output::new(),
+            told: 0,
+            is_misread: false,
+        }
     }
 
     /// What can be named now.
@@ -256,7 +262,7 @@ impl Prompt {
     fn begin_anew(&mut self, servers: u16) {
         self.session = Session::default();
         self.session.setup.servers = servers;
-        (self.scribe, self.told) = (Scribe::default(), 0);
+        (self.acts, self.told) = (Vec::new(), 0);
     }
 
     fn refuse(&mut self, error: &Error, text: &str) {
@@ -268,9 +274,10 @@ impl Prompt {
         if self.session.needs_cluster(line) {
             self.begin();
         }
-        self.scribe.hear(line);
+        let mut acts = Vec::new();
         let before = self.session.now();
-        let said = self.watch(line, |session, eyes| session.say(line, eyes));
+        let said = self.watch(line, |session, eyes| session.record(line, &mut acts, eyes));
+        self.acts.append(&mut acts);
         match said {
             Said::Done => {}
             Said::Held => self.output.line("It holds."),
@@ -291,13 +298,9 @@ impl Prompt {
 
     /// Builds the cluster, if there is none yet.
     fn begin(&mut self) {
-        if self.session.has_begun() {
-            return;
-        }
         for (given, refused) in self.session.begin() {
             self.output.line(format!("{given} is left out: {refused}"));
         }
-        self.scribe.begin(self.session.setup.clone());
     }
 
     /// Lets time pass until the client has its answer.
@@ -326,17 +329,14 @@ impl Prompt {
             line,
             Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } | Line::Act(Statement::Ask { .. })
         );
-        let (trace, output, scribe) = (self.trace, &mut self.output, &mut self.scribe);
-        let said = act(&mut self.session, &mut |event, watched| {
-            scribe.see(event, watched);
+        let (trace, output) = (self.trace, &mut self.output);
+        act(&mut self.session, &mut |event, watched| {
             if trace {
                 output.line(trace::event(event, watched.cluster.rules));
             } else if all || weight(event) > Weight::Dull {
                 output.line(format!("{:>12}  {}", moment(event.at), caption(event)));
             }
-        });
-        self.scribe.end_at(self.session.now());
-        said
+        })
     }
 
     fn tell_violations(&mut self) {

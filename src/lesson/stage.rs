@@ -3,7 +3,6 @@
 //! A piece that begins with `case` begins a new run from nothing. Whatever acts is noted with its moment, so that what
 //! a script did can be told as a recording.
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::{Fault, Goal, Passage};
@@ -131,7 +130,7 @@ impl Stage {
 
     /// Does what a line says, and takes note of what happens.
     fn say_line(&mut self, line: &Line) -> Said {
-        self.session.say(line, &mut |event, watched| {
+        self.session.record(line, &mut self.acts, &mut |event, watched| {
             self.events.push(event.at);
             self.trail.take(event.id, &watched.cluster);
         })
@@ -162,30 +161,7 @@ impl Stage {
         {
             return self.session.refuse(error.message);
         }
-        let line = match line {
-            Line::At { time, nth, line: Some(inner) } => {
-                let moment = Line::At { time: *time, nth: *nth, line: None };
-                match self.say_line(&moment) {
-                    Said::Done => &**inner,
-                    early => return early,
-                }
-            }
-            line => line,
-        };
-        let (at, nth) = self.now();
-        let cluster = self.session.watched.as_ref().map(|watched| &watched.cluster);
-        // Once it is done, another server may lead.
-        let statement = match (line, cluster) {
-            (Line::Act(statement), Some(cluster)) => cluster.named(statement).ok().map(Cow::into_owned),
-            _ => None,
-        };
-        let said = self.say_line(line);
-        self.acts.extend(statement.filter(|_| said == Said::Done).map(|statement| Timed {
-            at,
-            nth,
-            statement,
-        }));
-        said
+        self.say_line(line)
     }
 
     fn begin(&mut self) -> Result<(), String> {

@@ -1,25 +1,10 @@
 //! A script that nobody recorded, as a recording: what it does, each deed with its moment. What it expects is left out.
 
-use super::{Moment, Player, Recording, Timed, Unread};
-use crate::check::Watched;
+use super::{Digest, Moment, Player, Recording, Timed, Unread};
 use crate::raft::Time;
-use crate::script::line::Line;
-use crate::script::run::{Audience, run};
-use crate::script::{Script, file::Source};
-use crate::sim::event::{Event, EventId, Trigger};
-use crate::sim::statement::{Setup, Statement};
-
-/// Records what a script or a prompt does.
-#[derive(Default)]
-pub struct Scribe {
-    recording: Recording,
-    /// Whether its cluster is there.
-    began: bool,
-    /// A `settle` that was said, and from which moment on, unless that is now.
-    settles: Option<(Statement, Option<Moment>)>,
-    last: EventId,
-    end: Time,
-}
+use crate::script::run::{Nobody, Report, run_case};
+use crate::script::{Script, Session};
+use crate::sim::cluster::Cluster;
 
 impl Recording {
     /// What a text is, a recording or a script, and the moment at which it ends.
@@ -42,102 +27,33 @@ impl Recording {
     /// # Errors
     /// If it cannot be set up, or would go otherwise when it is played.
     pub fn of_script(script: &Script) -> Result<(Recording, Time), String> {
-        let mut scribe = Scribe::default();
-        run(script, &mut scribe);
-        scribe.recorded()
+        let Some(case) = script.cases.last() else { return Ok(Default::default()) };
+        // A session drops an impossible `given` and carries on. A recording must not.
+        let mut start = Recording::default();
+        let lines = case.lines.iter().filter_map(|at| script.lines[*at].line.as_ref().ok());
+        for line in lines.take_while(|line| !Session::default().needs_cluster(line)) {
+            start.begins_with(line);
+        }
+        Player::open(start).map_err(|refused| refused.to_string())?;
+        let (session, acts) = run_case(script, case, &mut Report::default(), &mut Nobody);
+        Recording::of_session(&session, &acts)
     }
-}
 
-impl Scribe {
-    /// Returns the recording, and the moment at which it ends.
+    /// Returns the recording of a session that executed `acts`, and the time at which it ends.
     ///
     /// # Errors
-    /// If it cannot be set up, or would go otherwise when it is played.
-    pub fn recorded(&self) -> Result<(Recording, Time), String> {
-        let (recording, end) = (self.recording.clone(), self.end);
+    /// If a replay would not end where the session is.
+    pub fn of_session(session: &Session, acts: &[Timed]) -> Result<(Recording, Time), String> {
+        let recording = Recording { setup: session.setup.clone(), acts: acts.iter().cloned().collect() };
         let mut player = Player::open(recording.clone()).map_err(|refused| refused.to_string())?;
-        player.run_to(end);
-        let played = player.events().last().map_or(EventId(0), |event| event.id);
-        let same = played == self.last && player.now() == end;
-        same.then_some((recording, end)).ok_or("what it does by hand cannot be recorded".into())
-    }
-
-    /// Begins to record a run that has this set-up and has just begun.
-    pub fn begin(&mut self, setup: Setup) {
-        (self.recording.setup, self.began) = (setup, true);
-    }
-
-    /// Takes up a line before it is done.
-    pub fn hear(&mut self, line: &Line) {
-        if !self.began {
-            self.recording.begins_with(line);
-        }
-        self.settles = match line {
-            Line::Act(settle @ Statement::Settle(_)) => Some((settle.clone(), None)),
-            Line::At { time, nth, line: Some(inner) } => match &**inner {
-                Line::Act(settle @ Statement::Settle(_)) => {
-                    Some((settle.clone(), Some(Moment { at: *time, after: *nth })))
-                }
-                _ => None,
-            },
-            _ => None,
-        };
-    }
-
-    /// Takes up an event, with the cluster after it.
-    pub fn see(&mut self, event: &Event, watched: &Watched) {
-        self.last = event.id;
-        let nth = watched.cluster.events_now().saturating_sub(1);
-        let statement = match &event.trigger {
-            Trigger::Act(statement) => Some((**statement).clone()),
-            _ if self.settles_in(event, nth) => self.settles.take().map(|(settle, _)| settle),
-            _ => None,
-        };
-        self.recording.acts.extend(statement.map(|statement| Timed { at: event.at, nth, statement }));
-    }
-
-    /// Takes up how far the run went.
-    pub fn end_at(&mut self, end: Time) {
-        self.end = end;
-    }
-
-    /// Whether an event is the first of the `settle` that was said.
-    fn settles_in(&self, event: &Event, nth: u32) -> bool {
-        match self.settles.as_ref().map(|(_, from)| from) {
-            None => false,
-            Some(None) => true,
-            Some(Some(Moment { at, after: Some(after) })) => (event.at, nth) >= (*at, *after),
-            // All that was due then has happened: what arrives early arrives by hand.
-            Some(Some(Moment { at, after: None })) => {
-                let early =
-                    matches!(&event.trigger, Trigger::Arrival(packet) if packet.arrives_at > event.at);
-                event.at == *at && early
+        if let Some(watched) = &session.watched {
+            let position = |cluster: &Cluster| (cluster.now, cluster.events_now(), Digest::of(cluster));
+            player.go_to(Moment { at: session.now(), after: Some(watched.cluster.events_now()) });
+            if position(&player.watched().cluster) != position(&watched.cluster) {
+                return Err("this run cannot be recorded: its replay ends differently".into());
             }
         }
-    }
-}
-
-impl Audience for Scribe {
-    fn case(&mut self, _name: Option<&str>) {
-        *self = Scribe::default();
-    }
-
-    fn began(&mut self, _watched: &Watched) {
-        self.began = true;
-    }
-
-    fn line(&mut self, source: &Source) {
-        if let Ok(line) = &source.line {
-            self.hear(line);
-        }
-    }
-
-    fn event(&mut self, event: &Event, watched: &Watched) {
-        self.see(event, watched);
-    }
-
-    fn ended(&mut self, _name: Option<&str>, watched: &Watched) {
-        self.end_at(watched.cluster.now);
+        Ok((recording, session.now()))
     }
 }
 
@@ -166,6 +82,11 @@ mod tests {
             &["timeout S2", "settle", "SET x 1", "settle"],
         );
         check("cluster 3\ntimeout S2\nat 5ms settle\nat 5ms settle\nrun 1s", &["timeout S2", "settle"]);
+        check(
+            "cluster 3\ntimeout S2\nsettle\nsettle\nkill leader\nkill leader",
+            &["timeout S2", "settle", "kill S2"],
+        );
+        check("cluster 3\nset latency=10ms\ntimeout S2\nstep 2", &["timeout S2"]);
         check("case \"one\"\nkill S1\ncase \"two\"\ncluster 5\nkill S2\nrun 1s\n", &["kill S2"]);
     }
 

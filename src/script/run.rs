@@ -4,7 +4,7 @@ use super::condition::broken;
 use super::error::Error;
 use super::file::{Case, Script, Source};
 use super::line::Line;
-use super::session::{Said, Session};
+use super::session::{Said, Session, Timed};
 use crate::check::{Violation, Watched};
 use crate::raft::rules::Rules;
 use crate::sim::event::Event;
@@ -101,11 +101,23 @@ fn of_run(case: Option<&str>, rules: Rules) -> String {
 pub fn run(script: &Script, audience: &mut dyn Audience) -> Report {
     let mut report = Report::default();
     for case in &script.cases {
-        audience.case(case.name.as_deref());
-        let lines: Vec<&Source> = case.lines.iter().map(|at| &script.lines[*at]).collect();
-        Runner { case, lines, session: Session::default(), report: &mut report, audience }.run();
+        run_case(script, case, &mut report, audience);
     }
     report
+}
+
+/// Runs one case. Returns the session at its end, and the statements that it executed.
+pub(crate) fn run_case(
+    script: &Script,
+    case: &Case,
+    report: &mut Report,
+    audience: &mut dyn Audience,
+) -> (Session, Vec<Timed>) {
+    audience.case(case.name.as_deref());
+    let lines = case.lines.iter().map(|at| &script.lines[*at]).collect();
+    let mut runner = Runner { case, lines, session: Session::default(), acts: Vec::new(), report, audience };
+    runner.run();
+    (runner.session, runner.acts)
 }
 
 /// One case under way.
@@ -113,12 +125,13 @@ struct Runner<'a> {
     case: &'a Case,
     lines: Vec<&'a Source>,
     session: Session,
+    acts: Vec<Timed>,
     report: &'a mut Report,
     audience: &'a mut dyn Audience,
 }
 
 impl Runner<'_> {
-    fn run(mut self) {
+    fn run(&mut self) {
         for place in 0..self.lines.len() {
             let source = self.lines[place];
             if source.line.as_ref().is_ok_and(|line| self.session.needs_cluster(line)) {
@@ -143,7 +156,9 @@ impl Runner<'_> {
         };
         let audience = &mut *self.audience;
         match line {
-            Ok(line) => self.session.say(line, &mut |event, watched| audience.event(event, watched)),
+            Ok(line) => self
+                .session
+                .record(line, &mut self.acts, &mut |event, watched| audience.event(event, watched)),
             Err(error) => self.session.refuse(error.message),
         }
     }
@@ -189,11 +204,12 @@ impl Runner<'_> {
     }
 
     /// Invariants that broke must have been expected.
-    fn end(self) {
+    fn end(&mut self) {
         let rules = self.session.rules();
         let name = self.case.name.as_deref();
         self.session.watched.iter().for_each(|watched| self.audience.ended(name, watched));
-        let Some(watched) = self.session.watched.filter(|_| self.session.violations_expected == 0) else {
+        let Some(watched) = self.session.watched.as_ref().filter(|_| self.session.violations_expected == 0)
+        else {
             return;
         };
         for violation in watched.witness.violations() {

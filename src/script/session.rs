@@ -5,8 +5,6 @@
 
 mod time;
 
-use std::borrow::Cow;
-
 use super::condition::{Deeds, Scene};
 use super::line::{Condition, Line, PATIENCE};
 use super::names::Names;
@@ -29,6 +27,17 @@ pub struct Session {
     pub asker: Option<ClientId>,
     /// How many `expect violated …` held.
     pub violations_expected: usize,
+}
+
+/// A statement and its moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Timed {
+    /// The moment.
+    pub at: Time,
+    /// After how many events of that moment.
+    pub nth: u32,
+    /// What was done.
+    pub statement: Statement,
 }
 
 /// What became of a line.
@@ -93,22 +102,27 @@ impl Session {
     /// # Panics
     /// If the line needs a cluster and [`begin`](Session::begin) was not called.
     pub fn say(&mut self, line: &Line, eyes: &mut Eyes) -> Said {
+        self.record(line, &mut Vec::new(), eyes)
+    }
+
+    /// Runs a line like [`say`](Session::say), and appends its statement to `acts` if it caused an event.
+    pub fn record(&mut self, line: &Line, acts: &mut Vec<Timed>, eyes: &mut Eyes) -> Said {
         match line {
             Line::Expect(condition) => return self.expect(condition),
-            Line::At { time, nth, line: Some(inner) } => return self.at(*time, *nth, inner, eyes),
+            Line::At { time, nth, line: Some(inner) } => return self.at(*time, *nth, inner, acts, eyes),
             _ => self.deeds = Deeds::default(),
         }
-        let said = self.do_now(line, eyes);
+        let said = self.do_now(line, acts, eyes);
         if let Said::Refused(why) = &said {
             self.deeds.refused = Some(why.clone());
         }
         said
     }
 
-    fn do_now(&mut self, line: &Line, eyes: &mut Eyes) -> Said {
+    fn do_now(&mut self, line: &Line, acts: &mut Vec<Timed>, eyes: &mut Eyes) -> Said {
         match line {
             Line::Act(statement) if !self.has_begun() => self.set_up(statement),
-            Line::Act(statement) => self.act(statement, eyes),
+            Line::Act(statement) => self.act_and_record(statement, acts, eyes),
             Line::Run(span) => time::told(self.run_to(self.now() + *span, eyes)),
             Line::RunUntil { condition, within } => {
                 self.run_until(condition, within.unwrap_or(PATIENCE), eyes)
@@ -192,13 +206,24 @@ impl Session {
         Said::Done
     }
 
+    fn act_and_record(&mut self, statement: &Statement, acts: &mut Vec<Timed>, eyes: &mut Eyes) -> Said {
+        let cluster = &self.watched().cluster;
+        let (at, nth) = (cluster.now, cluster.events_now());
+        // Resolve `leader` first, because another server may lead afterwards.
+        let statement = match cluster.named(statement) {
+            Ok(statement) => statement.into_owned(),
+            Err(Refused(why)) => return Said::Refused(why),
+        };
+        let said = self.act(&statement, eyes);
+        if (self.now(), self.watched().cluster.events_now()) != (at, nth) {
+            acts.push(Timed { at, nth, statement });
+        }
+        said
+    }
+
     fn act(&mut self, statement: &Statement, eyes: &mut Eyes) -> Said {
         if let Statement::Settle(among) = statement {
-            return match self.watched().cluster.named(statement).map(Cow::into_owned) {
-                Ok(Statement::Settle(among)) => self.settle(&among, eyes),
-                Ok(_) => self.settle(among, eyes),
-                Err(Refused(why)) => Said::Refused(why),
-            };
+            return self.settle(among, eyes);
         }
         match self.watched_mut().act(statement) {
             Err(Refused(why)) => {

@@ -202,6 +202,7 @@ impl SettingInfo {
     }
 
     /// Whether there are only a few values to choose from.
+    #[deprecated(since = "0.2.0", note = "use `choices`")]
     pub fn is_choice(&self) -> bool {
         matches!(self.values, Values::Switch(_) | Values::Choice(_))
     }
@@ -226,6 +227,28 @@ impl SettingInfo {
             Values::Switch(_) => vec!["on", "off"],
             Values::Choice(choices) => choices.iter().map(|(name, _)| *name).collect(),
             _ => vec![self.default],
+        }
+    }
+
+    /// Returns every value of a switch or a choice. Empty for a number.
+    pub fn choices(&self) -> Vec<Setting> {
+        match self.values {
+            Values::Switch(make) => vec![make(false), make(true)],
+            Values::Choice(choices) => choices.iter().map(|(_, setting)| *setting).collect(),
+            Values::Span(..) | Values::Range(..) | Values::Share(..) | Values::Count(..) => Vec::new(),
+        }
+    }
+
+    /// Builds the setting from microseconds, parts per million or a count. Only a range uses `high`.
+    /// Returns `None` if the value is out of bounds or the setting is not a number.
+    pub fn with_bounds(&self, low: u64, high: u64) -> Option<Setting> {
+        let within = |min: u64, max: u64| min <= low && low <= high && high <= max;
+        match self.values {
+            Values::Span(min, make) => within(min.0, LONGEST.0).then(|| make(Micros(low))),
+            Values::Range(min, make) => within(min.0, LONGEST.0).then(|| make(Micros(low), Micros(high))),
+            Values::Share(max, make) => within(0, max.0.into()).then(|| make(Share(low as u32))),
+            Values::Count(min, max, make) => within(min, max).then(|| make(low)),
+            Values::Switch(_) | Values::Choice(_) => None,
         }
     }
 
@@ -318,7 +341,8 @@ impl fmt::Display for Setting {
     }
 }
 
-fn printed(setting: Setting) -> (&'static str, String) {
+/// Returns the name and the value as a script writes them.
+pub(crate) fn printed(setting: Setting) -> (&'static str, String) {
     match setting {
         Setting::ElectionTimeout(low, high) => ("election-timeout", print_range(low, high)),
         Setting::Heartbeat(span) => ("heartbeat", print_span(span)),

@@ -4,9 +4,8 @@ use std::borrow::Cow;
 
 use super::cluster::Cluster;
 use super::packet::Pattern;
-use super::statement::{Ends, Party, Refused, Statement};
+use super::statement::{Refused, Statement};
 use crate::raft::ServerId;
-use crate::raft::message::Field;
 
 impl Cluster {
     /// Returns the statement with the leader's own name in it, where it says `leader`.
@@ -21,7 +20,7 @@ impl Cluster {
             return Ok(named);
         }
         let leader = self.leader();
-        each_server(named.to_mut(), &mut |id| {
+        named.to_mut().each_server(&mut |id| {
             if *id == ServerId::LEADER {
                 says_leader = true;
                 *id = leader.unwrap_or(*id);
@@ -70,82 +69,5 @@ fn may_name_leader(statement: &Statement) -> bool {
         Statement::Ask { operation, .. } => operation.at == Some(ServerId::LEADER),
         Statement::Load { .. } => false,
         _ => true,
-    }
-}
-
-/// Visits each server that a statement names.
-fn each_server(statement: &mut Statement, visit: &mut impl FnMut(&mut ServerId)) {
-    match statement {
-        Statement::Kill(id)
-        | Statement::Start(id)
-        | Statement::Wipe(id)
-        | Statement::Pause(id)
-        | Statement::Resume(id)
-        | Statement::Clock(id, _)
-        | Statement::ClockJump { server: id, .. }
-        | Statement::Disk(id, _)
-        | Statement::DiskFault(id, _)
-        | Statement::Beat(id)
-        | Statement::Sync(id)
-        | Statement::Snapshot(id) => visit(id),
-        Statement::Partition(groups) => groups.iter_mut().flatten().for_each(visit),
-        Statement::Cut(ends) | Statement::Heal(Some(ends)) | Statement::Link(ends, _) => {
-            let Ends { from, to, .. } = ends;
-            party(from, visit);
-            party(to, visit);
-        }
-        Statement::Timeout(one) => party(one, visit),
-        Statement::Settle(among) => among.iter_mut().for_each(|one| party(one, visit)),
-        Statement::Transfer { to: server, at }
-        | Statement::Add { server, at, .. }
-        | Statement::Promote { server, at }
-        | Statement::Demote { server, at }
-        | Statement::Remove { server, at } => {
-            visit(server);
-            at.iter_mut().for_each(visit);
-        }
-        Statement::Reconfigure { voters, at } => voters.iter_mut().chain(at).for_each(visit),
-        Statement::Hold(pattern)
-        | Statement::Release(Some(pattern))
-        | Statement::Drop(pattern)
-        | Statement::Deliver(pattern)
-        | Statement::Delay(pattern, _)
-        | Statement::Duplicate(pattern) => pattern.each_server(visit),
-        Statement::Send(message) => {
-            visit(&mut message.from);
-            visit(&mut message.to);
-            message.fields.iter_mut().for_each(|(_, value)| field(value, visit));
-        }
-        Statement::Ask { operation, .. } => operation.at.iter_mut().for_each(visit),
-        Statement::Heal(None)
-        | Statement::Release(None)
-        | Statement::Load { .. }
-        | Statement::Set(_)
-        | Statement::Break(_)
-        | Statement::Mend(_)
-        | Statement::Note(_) => {}
-    }
-}
-
-impl Pattern {
-    /// Visits each server that the pattern names.
-    pub fn each_server(&mut self, visit: &mut impl FnMut(&mut ServerId)) {
-        let Pattern::Fits { between, fields, .. } = self else { return };
-        if let Some(between) = between {
-            between.from.iter_mut().chain(&mut between.to).for_each(|one| party(one, visit));
-        }
-        fields.iter_mut().for_each(|test| field(&mut test.value, visit));
-    }
-}
-
-fn party(party: &mut Party, visit: &mut impl FnMut(&mut ServerId)) {
-    if let Party::Server(id) = party {
-        visit(id);
-    }
-}
-
-fn field(value: &mut Field, visit: &mut impl FnMut(&mut ServerId)) {
-    if let Field::Server(id) = value {
-        visit(id);
     }
 }

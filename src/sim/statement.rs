@@ -263,6 +263,7 @@ impl Statement {
     }
 
     /// Whether it acts on a server's configuration through a leader.
+    #[deprecated(since = "0.2.0", note = "match on the statement")]
     pub fn is_membership_change(&self) -> bool {
         matches!(
             self,

@@ -67,8 +67,7 @@ impl Store {
 
     /// Returns a hash of the whole state (FNV-1a of the snapshot).
     pub fn digest(&self) -> u64 {
-        let step = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0000_0100_0000_01b3);
-        self.to_snapshot().iter().fold(0xcbf2_9ce4_8422_2325, step)
+        super::fnv::hash(&self.to_snapshot())
     }
 }
 

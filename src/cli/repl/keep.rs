@@ -42,7 +42,7 @@ impl Prompt {
 
     fn recorded(&mut self) -> Result<(Recording, Time), String> {
         self.begin();
-        self.scribe.recorded()
+        Recording::of_session(&self.session, &self.acts)
     }
 
     fn save(&mut self, name: &str) -> Result<String, String> {
@@ -83,10 +83,7 @@ impl Prompt {
 
     /// Does a recorded line and prints nothing.
     fn play(&mut self, line: &Line) {
-        self.scribe.hear(line);
-        let scribe = &mut self.scribe;
-        self.session.say(line, &mut |event, watched| scribe.see(event, watched));
-        self.scribe.end_at(self.session.now());
+        self.session.record(line, &mut self.acts, &mut |_, _| {});
     }
 }
 

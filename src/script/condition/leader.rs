@@ -15,7 +15,7 @@ impl Scene<'_> {
         let mut says_leader = false;
         let leader = self.cluster.leader();
         let mut named = claim.clone();
-        each_server(&mut named, &mut |id| {
+        named.each_server(&mut |id| {
             if *id == ServerId::LEADER {
                 says_leader = true;
                 *id = leader.unwrap_or(*id);
@@ -29,24 +29,26 @@ impl Scene<'_> {
     }
 }
 
-/// Visits each server that a claim names.
-fn each_server(claim: &mut Claim, visit: &mut impl FnMut(&mut ServerId)) {
-    match claim {
-        Claim::Leader(who) => who.iter_mut().for_each(visit),
-        Claim::Holds(who, _) | Claim::Lacks(who, _) => one(who, visit),
-        Claim::Fields(who, fields) => {
-            one(who, visit);
-            fields.iter_mut().for_each(|field| of_field(field, visit));
+impl Claim {
+    /// Visits each server that the claim names.
+    pub(in crate::script) fn each_server(&mut self, visit: &mut impl FnMut(&mut ServerId)) {
+        match self {
+            Claim::Leader(who) => who.iter_mut().for_each(visit),
+            Claim::Holds(who, _) | Claim::Lacks(who, _) => one(who, visit),
+            Claim::Fields(who, fields) => {
+                one(who, visit);
+                fields.iter_mut().for_each(|field| of_field(field, visit));
+            }
+            Claim::Sent(pattern, _) => pattern.each_server(visit),
+            Claim::Fired(_, id) => visit(id),
+            Claim::Reply(..)
+            | Claim::Told(..)
+            | Claim::Fate(..)
+            | Claim::Refused
+            | Claim::Safe
+            | Claim::Violated(_)
+            | Claim::Linearizable => {}
         }
-        Claim::Sent(pattern, _) => pattern.each_server(visit),
-        Claim::Fired(_, id) => visit(id),
-        Claim::Reply(..)
-        | Claim::Told(..)
-        | Claim::Fate(..)
-        | Claim::Refused
-        | Claim::Safe
-        | Claim::Violated(_)
-        | Claim::Linearizable => {}
     }
 }
 

@@ -1,6 +1,6 @@
 //! How time passes: up to a moment, up to an event, or until something holds.
 
-use super::{Eyes, Said, Session};
+use super::{Eyes, Said, Session, Timed};
 use crate::raft::{Micros, Time};
 use crate::script::condition::Deeds;
 use crate::script::line::{Condition, Line};
@@ -85,12 +85,19 @@ impl Session {
         }
     }
 
-    pub(super) fn at(&mut self, time: Time, nth: Option<u32>, inner: &Line, eyes: &mut Eyes) -> Said {
+    pub(super) fn at(
+        &mut self,
+        time: Time,
+        nth: Option<u32>,
+        inner: &Line,
+        acts: &mut Vec<Timed>,
+        eyes: &mut Eyes,
+    ) -> Said {
         self.deeds = Deeds::default();
         let said = match self.reach(time, nth, eyes) {
             Said::Done => match inner {
                 Line::Expect(condition) => return self.expect(condition),
-                line => self.do_now(line, eyes),
+                line => self.do_now(line, acts, eyes),
             },
             early => early,
         };

@@ -8,8 +8,7 @@ pub(crate) mod slider;
 
 use yew::prelude::*;
 
-use crate::script::settings::{SettingInfo, all};
-use crate::script::{self, Line};
+use crate::script::settings::{SETTINGS, SettingInfo, all};
 use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
@@ -35,8 +34,8 @@ pub fn Dials(props: &Props) -> Html {
     let slider = |(name, turn): &(&'static str, slider::Turn)| {
         html! { <Slider key={*name} info={info(name)} turn={*turn} value={value(settings, name)} send={send.clone()} /> }
     };
-    let choice = |(name, stops): &(&'static str, &'static [&'static str])| {
-        html! { <Choice key={*name} info={info(name)} {stops} value={value(settings, name)} send={send.clone()} /> }
+    let choice = |(name, counts): &(&'static str, &'static [u64])| {
+        html! { <Choice key={*name} info={info(name)} counts={*counts} value={value(settings, name)} send={send.clone()} /> }
     };
     html! {
         <div class="panel">
@@ -47,7 +46,7 @@ pub fn Dials(props: &Props) -> Html {
             </fieldset>
             <div class="dials">{ for SLIDERS.iter().map(slider) }</div>
             <div class="dials">{ for CHOICES.iter().map(choice) }</div>
-            <p>{ "These hold from now on, for every link. One link alone is set in the Faults tab; help settings has them all." }</p>
+            <p>{ "Changes apply from now on, to every link. To change one link, open Faults. Type help settings for the full list." }</p>
         </div>
     }
 }
@@ -73,18 +72,7 @@ fn explained(info: &SettingInfo, now: &str) -> Html {
     html! { <small>{ info.summary }<b class={classes!(unsaid)}>{ format!(" Usually {}.", info.default) }</b></small> }
 }
 
-/// `name=value`, as the language reads it.
-fn setting(name: &str, value: &str) -> Option<Setting> {
-    match script::parse_line(&format!("set {name}={value}")) {
-        Ok(Some(Line::Act(Statement::Set(settings)))) => settings.first().copied(),
-        _ => None,
-    }
-}
-
-/// What it is set to, as the language writes it.
-fn value(settings: &Settings, name: &str) -> String {
-    let printed = all(settings).map(|setting| setting.to_string());
-    let found =
-        printed.iter().filter_map(|setting| setting.split_once('=')).find(|(other, _)| *other == name);
-    found.map_or(String::new(), |(_, value)| value.to_string())
+/// Returns the current value of the setting with this name.
+fn value(settings: &Settings, name: &str) -> Setting {
+    all(settings)[SETTINGS.iter().position(|info| info.name == name).expect("each dial has a setting")]
 }

@@ -11,10 +11,10 @@ use crate::words;
 /// What such a read may miss.
 fn may_miss(way: Reads) -> &'static str {
     match way {
-        Reads::Log => "Nothing: it is an entry, on the disks of a majority like a write.",
-        Reads::Index => "Nothing: a majority said that it still leads.",
-        Reads::Lease => "Nothing, if no clock runs faster than clock-drift allows.",
-        Reads::Local => "All that this server has not applied yet.",
+        Reads::Log => "Never stale: it goes through the log, like a write.",
+        Reads::Index => "Never stale: a majority confirms the leader first.",
+        Reads::Lease => "Never stale, as long as all clocks stay within clock-drift.",
+        Reads::Local => "Misses whatever this server has not applied yet.",
     }
 }
 
@@ -43,9 +43,9 @@ pub fn SideBySide(props: &Props) -> Html {
     let comparison = &props.comparison;
     let past = comparison.at != props.moment.cluster.now;
     let when = match comparison.tried.is_empty() {
-        true => "From this moment on, in copies of the cluster: the run does not notice.".to_string(),
+        true => "Each read runs in a copy of the cluster, so your run is not affected.".to_string(),
         false => {
-            let so = if past { "; press again for now" } else { "" };
+            let so = if past { "; press Compare to ask again" } else { "" };
             format!("Asked at {}, in copies of the cluster{so}.", words::moment(comparison.at))
         }
     };
@@ -80,7 +80,7 @@ fn tried(tried: &Tried) -> Html {
         <li key={way}>
             <div><b>{ way }</b><b>{ answer }</b></div>
             <div><small>{ format!("asks {}", tried.asked) }</small><small>{ format!("{} messages · {}", tried.messages, words::span(tried.took)) }</small></div>
-            <p><b>{ stale }</b>{ may_miss(tried.way) }</p>
+            <p><b>{ stale }</b>{ tried.failure.as_deref().unwrap_or(may_miss(tried.way)) }</p>
         </li>
     }
 }

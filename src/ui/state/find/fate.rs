@@ -141,10 +141,15 @@ impl Fate {
             Fate::Happened(index) => format!("It happened: entry {index} is committed and stays."),
             Fate::Applied => "It happened: a store has applied it.".into(),
             Fate::Waits { index, on, needed } => {
-                let on_which = words::listed(on);
-                format!(
-                    "Not committed: entry {index} is on {on_which}, {needed} are needed. It may yet happen."
-                )
+                let servers = words::listed(on);
+                match on.len() < *needed {
+                    true => format!(
+                        "Not committed: entry {index} is on {servers}, {needed} are needed. It may still happen."
+                    ),
+                    false => format!(
+                        "Not confirmed yet: entry {index} is on {servers}. A leader still has to hear from a majority of voters in its own term."
+                    ),
+                }
             }
             Fate::Overruled { index, on } => {
                 format!(
@@ -228,5 +233,18 @@ mod tests {
         say(&mut player, "cut c1 - S1");
         say(&mut player, "SET x 1 @S1");
         assert_eq!(fate(&player), Fate::Lost);
+    }
+
+    #[test]
+    fn a_write_on_every_server_waits_for_a_leader_and_not_for_copies() {
+        let mut player = led();
+        for line in ["cut S2 -> S1", "cut S3 -> S1", "SET x 1 @S1", "settle", "kill S1"] {
+            say(&mut player, line);
+        }
+        let text = fate(&player).told();
+        assert!(text.contains("S1, S2 and S3. A leader still has to") && !text.contains("needed"), "{text}");
+        say(&mut player, "timeout S2");
+        say(&mut player, "settle");
+        assert_eq!(fate(&player), Fate::Happened(Index(2)));
     }
 }

@@ -10,6 +10,7 @@ use crate::sim::packet::{Answer, Body};
 use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::{ClientId, How, Operation, Party, Statement};
 use crate::store::{Bytes, Command};
+use crate::why;
 
 /// No read is waited for longer.
 const PATIENCE: Micros = Micros::millis(3_000);
@@ -23,6 +24,8 @@ pub struct Tried {
     pub asked: ServerId,
     /// What it answered; none: it did not.
     pub answer: Option<String>,
+    /// Why there was no answer; `None` if there was one.
+    pub failure: Option<String>,
     /// How long it took.
     pub took: Micros,
     /// How many messages it set off, its own two included.
@@ -59,23 +62,44 @@ fn one(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<Tried> {
     let asked_at = world.now;
     world.act(&Statement::Ask { client, operation }).ok()?;
     let mut watch = Watch { client, caused: BTreeSet::new(), messages: 0, behind: 0 };
-    loop {
+    let (outcome, took) = loop {
         for event in world.take_events() {
             watch.see(&event, &world);
         }
         let closed = world.clients.get(&client).and_then(|client| client.closed.last());
         if let Some(end) = closed.and_then(|call| call.end.as_ref()) {
-            let answer = match &end.outcome {
-                Outcome::Answered(response) => Some(response.to_string()),
-                _ => None,
-            };
-            let (messages, behind) = (watch.messages, watch.behind);
-            return Some(Tried { way, asked, answer, took: end.at - asked_at, messages, behind });
+            break (end.outcome.clone(), end.at - asked_at);
         }
         if world.next_at().is_none_or(|at| at > asked_at + PATIENCE) || !world.step() {
-            let (messages, behind) = (watch.messages, watch.behind);
-            return Some(Tried { way, asked, answer: None, took: PATIENCE, messages, behind });
+            break (Outcome::Unknown, PATIENCE);
         }
+    };
+    let (answer, failure) = match outcome {
+        Outcome::Answered(response) => (Some(response.to_string()), None),
+        Outcome::Busy => (None, Some(format!("{asked} is busy: too many entries are not committed yet."))),
+        Outcome::NotLeader | Outcome::Unknown => (None, Some(explain_failure(cluster, &world, asked))),
+    };
+    Some(Tried { way, asked, answer, failure, took, messages: watch.messages, behind: watch.behind })
+}
+
+/// Explains why a server did not answer, from the cluster before and after the read.
+fn explain_failure(before: &Cluster, after: &Cluster, asked: ServerId) -> String {
+    if let Some(trouble) = why::trouble(before, &[], &[]) {
+        return trouble.cause;
+    }
+    let Some(leader) = before.leader() else { return "There was no leader to ask.".into() };
+    let server = |id| Some(&after.machines.get(&id)?.host.as_ref()?.server);
+    if server(leader).is_some_and(|server| server.is_leader()) {
+        return format!("{asked} could not reach a majority and reply in time.");
+    }
+    let candidates = after.machines.keys().filter(|id| **id != leader).filter_map(|id| {
+        server(*id).filter(|server| server.voted_for == Some(*id)).map(|server| (server.current_term, id))
+    });
+    match candidates.max() {
+        Some((term, rival)) => format!(
+            "{leader} stepped down before it could answer: {rival} started an election for term {term}."
+        ),
+        None => format!("{leader} stepped down before it could answer."),
     }
 }
 
@@ -186,5 +210,19 @@ mod tests {
         let answered: Vec<bool> =
             compare(&cluster, &b"x".to_vec()).iter().map(|tried| tried.answer.is_some()).collect();
         assert!(!answered[0] && !answered[1] && answered[3], "{answered:?}");
+    }
+
+    #[test]
+    fn a_read_without_an_answer_names_the_cause() {
+        for (fault, cause) in [
+            (&["timeout S4"][..], "S4 started an election for term 2"),
+            (&["kill S1"], "no leader"),
+            (&["kill S3", "kill S4", "kill S5"], "S3, S4 and S5"),
+            (&["partition S1 | S2 S3 S4 S5"], "S1"),
+        ] {
+            let tried = compare(&run(&[&["timeout S1", "run 200ms"], fault].concat()), &b"x".to_vec());
+            assert!(tried.iter().all(|tried| tried.answer.is_some() != tried.failure.is_some()));
+            assert!(tried[0].failure.as_ref().is_some_and(|why| why.contains(cause)), "{:?}", tried[0]);
+        }
     }
 }

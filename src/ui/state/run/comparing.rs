@@ -128,13 +128,7 @@ fn begin(model: &mut Model, name: String, other: &Recording, latest: Time) {
 
 /// What is to be said of a run in which rules are off, be it later than what is seen of it.
 fn modified(recording: &Recording) -> Option<String> {
-    let mut rules = recording.setup.rules;
-    for act in recording.acts.iter() {
-        if let Statement::Break(broken) = &act.statement {
-            broken.iter().for_each(|rule| rules.break_rule(*rule));
-        }
-    }
-    words::modified(rules)
+    words::modified(recording.ever_broken())
 }
 
 fn go(model: &mut Model, wish: &Wish) {

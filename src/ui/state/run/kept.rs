@@ -3,9 +3,7 @@
 pub(crate) mod branches;
 
 use crate::raft::Time;
-use crate::raft::rules::Rules;
 use crate::recording::{Moment, Origin, Recording, Unread};
-use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::branches::Branches;
 use crate::ui::state::time::playback::STOPS;
@@ -66,20 +64,9 @@ fn text_from(
     let branches = branches::write(branches);
     let count = recording.acts.len();
     let modified =
-        words::modified(ever_broken(recording)).map_or_else(String::new, |mark| format!("# {mark}\n"));
+        words::modified(recording.ever_broken()).map_or_else(String::new, |mark| format!("# {mark}\n"));
     let origin = origin.comment();
     format!("{MARK}{now}, speed {speed}, {count} statements\n{origin}{modified}{branches}{script}")
-}
-
-/// The rules that are off in a run, sometime.
-fn ever_broken(recording: &Recording) -> Rules {
-    let mut rules = recording.setup.rules;
-    for act in recording.acts.iter() {
-        if let Statement::Break(broken) = &act.statement {
-            broken.iter().for_each(|rule| rules.break_rule(*rule));
-        }
-    }
-    rules
 }
 
 /// Whether a run that was written here is one of modified Raft.

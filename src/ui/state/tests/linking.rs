@@ -26,7 +26,7 @@ fn an_event_lights_its_row_its_servers_its_message_and_its_entry() {
     let committed =
         known.iter().rev().find(|event| crate::words::caption(event).text.contains("commits up to index 2"));
     let event = committed.expect("x is committed").id;
-    update(&mut model, Msg::Point(Some(Selection::Event(event))));
+    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
     let leader = model.frame.cluster.leader().unwrap();
     for selector in [
         format!("[data-event=\"{}\"]", event.0),
@@ -38,7 +38,7 @@ fn an_event_lights_its_row_its_servers_its_message_and_its_entry() {
     }
     assert_eq!(linked(&model).spots.len(), 1);
     assert_eq!(linked(&model).strokes.len(), 1, "the message that brought it");
-    update(&mut model, Msg::Point(None));
+    update(&mut model, Msg::PointAt(None));
     assert!(lit(&model).is_empty());
 }
 
@@ -50,7 +50,7 @@ fn a_crash_lights_its_server_and_what_was_said() {
     hearing::hear(&mut model, "kill S4");
     let said = model.talk.lines.iter().find(|line| line.to_string() == "kill S3").unwrap().event;
     assert_eq!(named(&model, "data-said", &said.0.to_string()), Some(Selection::Event(event)));
-    update(&mut model, Msg::Point(Some(Selection::Event(event))));
+    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
     for selector in ["[data-server=\"S3\"]".into(), format!("[data-said=\"{}\"]", said.0)] {
         assert!(is_lit(&model, &selector), "{selector} of {:?}", lit(&model));
     }
@@ -60,7 +60,7 @@ fn a_crash_lights_its_server_and_what_was_said() {
 fn an_entry_lights_what_it_went_through_once_time_stands() {
     let mut model = a_run();
     model.playback.playing = false;
-    update(&mut model, Msg::Point(Some(Selection::Entry(ServerId(3), Index(2)))));
+    update(&mut model, Msg::PointAt(Some(("data-entry", "S3:2".into()))));
     assert!(is_lit(&model, "[data-entry$=\":2\"]"));
     let known = model.player.known();
     let committed =
@@ -132,7 +132,7 @@ fn nothing_is_lit_for_an_event_before_it_happens() {
     let mut model = a_run();
     let event = model.frame.event.as_ref().unwrap().id;
     update(&mut model, Msg::Select(Some(Selection::Event(event))));
-    update(&mut model, Msg::Point(Some(Selection::Event(event))));
+    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
     assert!(!lit(&model).is_empty());
     update(&mut model, Msg::Start);
     assert!(lit(&model).is_empty(), "{:?}", lit(&model));

@@ -110,10 +110,7 @@ impl Branches {
 
 /// A name that none of these branches has: this one, or this one with a number.
 pub(crate) fn free<'a>(all: impl Iterator<Item = &'a Branch> + Clone, wanted: &str) -> String {
-    let numbered = (2..).map(|number| format!("{wanted} {number}"));
-    let mut names = std::iter::once(wanted.to_string()).chain(numbered);
-    let taken = |name: &String| all.clone().any(|branch| branch.name == *name);
-    names.find(|name| !taken(name)).expect("there are more numbers than branches")
+    super::runs::free_name(wanted, wanted, |name| all.clone().any(|branch| branch.name == name))
 }
 
 impl Branch {

@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use crate::export::Form;
+use crate::store::fnv;
 
 /// The runs there are.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,8 +26,7 @@ pub type Mark = u64;
 
 /// The mark of a text (FNV-1a).
 pub fn mark(text: &str) -> Mark {
-    let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, step)
+    fnv::hash(text.as_bytes())
 }
 
 /// A run that is kept.
@@ -75,13 +75,20 @@ pub enum Change {
     ExportHistory,
 }
 
+/// Returns the first name that is not taken among `first`, `stem 2`, `stem 3` and so on.
+pub(super) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let mut names = [first.to_owned()].into_iter().chain((2..).map(|number| format!("{stem} {number}")));
+    names.find(|name| !is_taken(name)).expect("there are more numbers than names in use")
+}
+
 impl Runs {
     /// A name that no other run has: this one, or this one with a number.
     pub(crate) fn free(&self, wanted: &str) -> String {
-        let taken = |name: &String| self.kept.iter().any(|kept| kept.name == *name);
-        let numbered = (2..).map(|number| format!("{wanted} {number}"));
-        let mut names = [wanted.to_string()].into_iter().chain(numbered);
-        names.find(|name| !taken(name)).expect("there are more numbers than runs")
+        free_name(wanted, wanted, |name| self.has(name))
+    }
+
+    fn has(&self, name: &str) -> bool {
+        self.kept.iter().any(|kept| kept.name == name)
     }
 
     /// Under which name the open one is kept, where this is kept under its own: another, if that was not written
@@ -95,8 +102,6 @@ impl Runs {
 
     /// A name for a fresh run.
     pub(crate) fn fresh(&self) -> String {
-        let names = (1..).map(|number| format!("Run {number}"));
-        let taken = |name: &String| *name == self.name || self.kept.iter().any(|kept| kept.name == *name);
-        names.into_iter().find(|name| !taken(name)).expect("there are more numbers than runs")
+        free_name("Run 1", "Run", |name| name == self.name || self.has(name))
     }
 }

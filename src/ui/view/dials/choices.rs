@@ -3,21 +3,22 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::script::settings::SettingInfo;
+use crate::script::settings::{SettingInfo, printed};
+use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::dials::{explained, setting};
+use crate::ui::view::dials::explained;
 
-/// Each with what there is to choose.
-pub const CHOICES: &[(&str, &[&str])] = &[
-    ("reads", &["index", "lease", "log", "local"]),
-    ("prevote", &["off", "on"]),
-    ("stickiness", &["off", "on"]),
-    ("checkquorum", &["off", "on"]),
-    ("sessions", &["off", "on"]),
-    ("membership", &["single", "joint"]),
-    ("snapshot-every", &["0", "5", "20", "100"]),
-    ("max-inflight", &["1", "4", "16"]),
+/// The settings that have a drop-down list, with the values to offer for those that are numbers.
+pub const CHOICES: &[(&str, &[u64])] = &[
+    ("reads", &[]),
+    ("prevote", &[]),
+    ("stickiness", &[]),
+    ("checkquorum", &[]),
+    ("sessions", &[]),
+    ("membership", &[]),
+    ("snapshot-every", &[0, 5, 20, 100]),
+    ("max-inflight", &[1, 4, 16]),
 ];
 
 /// What a choice shows.
@@ -26,9 +27,9 @@ pub struct Props {
     /// Which setting.
     pub info: &'static SettingInfo,
     /// What there is to choose.
-    pub stops: &'static [&'static str],
+    pub counts: &'static [u64],
     /// What it is set to.
-    pub value: String,
+    pub value: Setting,
     /// Where messages go.
     pub send: Callback<Msg>,
 }
@@ -42,43 +43,52 @@ impl PartialEq for Props {
 /// A choice.
 #[component]
 pub fn Choice(props: &Props) -> Html {
-    let (info, now) = (props.info, props.value.clone());
+    let (info, current) = (props.info, props.value);
     let id = format!("set-{}", info.name);
-    let stood = now.clone();
-    let turn = props.send.filter_reform(move |event: Event| {
+    let mut options = options(info, props.counts);
+    if !options.contains(&current) {
+        options.insert(0, current);
+    }
+    let option = |setting: &Setting| {
+        let (_, text) = printed(*setting);
+        html! { <option key={text.clone()} value={text.clone()} selected={*setting == current}>{ &text }</option> }
+    };
+    let list: Html = options.iter().map(option).collect();
+    let send = props.send.clone();
+    let onchange = Callback::from(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        let chosen = select.value();
-        // What is refused does not stand there as if it were set.
-        select.set_value(&stood);
-        Some(Msg::Say(Statement::Set(vec![setting(info.name, &chosen)?])))
+        let chosen = usize::try_from(select.selected_index()).ok().and_then(|index| options.get(index));
+        // Show the old value until the change is accepted.
+        select.set_value(&printed(current).1);
+        if let Some(chosen) = chosen {
+            send.emit(Msg::Say(Statement::Set(vec![*chosen])));
+        }
     });
-    let turn = Callback::from(move |event: Event| {
-        turn.emit(event);
-    });
-    let listed = props.stops.contains(&now.as_str());
-    let stops = (!listed).then_some(now.as_str()).into_iter().chain(props.stops.iter().copied());
-    let stop = |stop: &str| html! { <option key={stop.to_string()} value={stop.to_string()} selected={now == stop}>{ stop }</option> };
     html! {
         <div class="dial choice">
             <label for={id.clone()}>{ info.name }</label>
-            <select class="btn" {id} onchange={turn}>{ for stops.map(stop) }</select>
-            { explained(info, &now) }
+            <select class="btn" {id} {onchange}>{ list }</select>
+            { explained(info, &printed(current).1) }
         </div>
     }
+}
+
+fn options(info: &SettingInfo, counts: &[u64]) -> Vec<Setting> {
+    counts.iter().filter_map(|count| info.with_bounds(*count, *count)).chain(info.choices()).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::sim::settings::Settings;
-    use crate::ui::view::dials::value;
+    use crate::ui::view::dials::{info, value};
 
     #[test]
-    fn all_that_can_be_chosen_can_be_said_and_the_usual_is_among_it() {
-        let settings = Settings::default();
-        for (name, stops) in CHOICES {
-            stops.iter().for_each(|stop| assert!(setting(name, stop).is_some(), "{name}={stop}"));
-            assert!(stops.contains(&value(&settings, name).as_str()), "{name}");
+    fn each_list_offers_the_default_and_something_else() {
+        for (name, counts) in CHOICES {
+            let options = options(info(name), counts);
+            assert!(options.len() >= counts.len().max(2), "{name}");
+            assert!(options.contains(&value(&Settings::default(), name)), "{name}");
         }
     }
 }

@@ -3,10 +3,17 @@
 
 use yew::prelude::*;
 
+use crate::recording::Frame;
 use crate::script::settings::changed;
 use crate::sim::settings::{Setting, Settings};
 use crate::ui::base::moment::Moment;
+use crate::why;
 use crate::words::{self, Concern};
+
+/// How far back to look for elections, in election timeouts.
+const RECENT_TIMEOUTS: u64 = 10;
+/// Number of new terms in that time that counts as unstable. A crash and a split vote make two.
+const MIN_NEW_TERMS: u64 = 3;
 
 /// Of which moment.
 #[derive(Properties, PartialEq)]
@@ -20,7 +27,7 @@ pub struct Props {
 pub fn Concerns(props: &Props) -> Html {
     let turned = use_state(|| 0_usize);
     let cluster = &props.moment.cluster;
-    let all = words::concerns(cluster);
+    let all = concerns(&props.moment);
     // The gravest stands first; of other reasons than before, the first that is new is what was just done.
     let before = use_mut_ref(Vec::<Concern>::new);
     use_effect_with(all.clone(), {
@@ -47,6 +54,39 @@ pub fn Concerns(props: &Props) -> Html {
     }
 }
 
+/// Returns what makes the cluster unstable or slow: its settings, or else what is happening in the run.
+fn concerns(frame: &Frame) -> Vec<Concern> {
+    let mut all = words::concerns(&frame.cluster);
+    if !all.iter().any(|concern| concern.grave) {
+        let fault = why::trouble(&frame.cluster, &[], &[])
+            .map(|trouble| format!("{} {}", trouble.cause, trouble.helps));
+        if let Some(text) = fault.or_else(|| repeated_elections(frame)) {
+            all.insert(0, Concern { grave: true, text });
+        }
+    }
+    all
+}
+
+/// Describes a term that keeps rising; `None` if it has been steady lately.
+fn repeated_elections(Frame { cluster, figures, .. }: &Frame) -> Option<String> {
+    let since = cluster.now.0.saturating_sub(RECENT_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
+    let mut recent = figures.buckets().filter(|(start, _)| start.0 + 2 * figures.width().0 > since);
+    let (first, last) = (recent.next()?.1.term, recent.last()?.1.term);
+    if last.0 < first.0.max(1) + MIN_NEW_TERMS {
+        return None;
+    }
+    let servers = || cluster.machines.keys().copied();
+    let mut links = servers().flat_map(|from| servers().map(move |to| (from, to)));
+    Some(match links.find(|(from, to)| cluster.network.is_cut((*from).into(), (*to).into())) {
+        Some((from, to)) => format!(
+            "One election follows another, and the link between {from} and {to} is cut. Heal it, or turn on prevote and stickiness."
+        ),
+        None => {
+            "There were several elections just now. Select a server and ask Why? to see the cause.".into()
+        }
+    })
+}
+
 fn said(concern: Option<&Concern>, settings: &Settings) -> Html {
     let (head, text) = match concern {
         None => ("Stable ", summary(settings)),
@@ -60,8 +100,36 @@ fn said(concern: Option<&Concern>, settings: &Settings) -> Html {
 fn summary(settings: &Settings) -> String {
     let changed: Vec<String> = changed(settings).iter().map(Setting::to_string).collect();
     match (changed.is_empty(), settings.timers) {
-        (true, _) => "Nothing speaks against it, and all is as a run begins.".into(),
+        (true, _) => "These are the default settings.".into(),
         (_, false) => "Timers are off: nothing happens by itself.".into(),
-        _ => format!("Nothing speaks against it. Set are {}.", changed.join(", ")),
+        _ => format!("A leader can last with these settings. Changed: {}.", changed.join(", ")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::recording::{Player, Recording};
+
+    fn concerns_after(script: &str) -> Vec<Concern> {
+        let (recording, end) =
+            Recording::of_text(&format!("cluster 3\ntimeout S3\nrun 300ms\n{script}")).unwrap();
+        let mut player = Player::open(recording).unwrap();
+        player.run_to(end);
+        concerns(&player.frame())
+    }
+
+    #[test]
+    fn a_cluster_is_unstable_while_elections_repeat() {
+        let outage = "load c1 rate=5/s\ncut S1 - S3\nclock S2 60%\nrun 5s\n";
+        let found = concerns_after(outage);
+        assert!(found[0].grave && found[0].text.contains("between S1 and S3 is cut"), "{found:?}");
+        assert_eq!(concerns_after(&format!("{outage}heal\nrun 5s")), []);
+    }
+
+    #[test]
+    fn one_crash_leaves_three_servers_stable_and_two_do_not() {
+        assert_eq!(concerns_after("kill S3\nrun 1s"), []);
+        assert!(concerns_after("kill S1\nkill S2\nrun 1s")[0].grave);
     }
 }

@@ -5,11 +5,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::raft::Micros;
-use crate::script::settings::SettingInfo;
+use crate::script::settings::{SettingInfo, printed};
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::dials::{explained, setting};
+use crate::ui::view::dials::explained;
 use crate::words::span;
 
 /// What a dial sets, each in its own parts: microseconds, or parts per million.
@@ -20,26 +20,26 @@ pub enum Turn {
     /// A range of times.
     Range,
     /// A share of at most so many percent.
-    Share(u64),
+    Share,
 }
 
 /// All dials, in reading order.
 pub const SLIDERS: &[(&str, Turn)] = &[
     ("latency", Turn::Range),
-    ("loss", Turn::Share(100)),
-    ("duplicate", Turn::Share(100)),
+    ("loss", Turn::Share),
+    ("duplicate", Turn::Share),
     ("election-timeout", Turn::Range),
     ("heartbeat", Turn::Span),
     ("fsync", Turn::Range),
-    ("clock-drift", Turn::Share(50)),
+    ("clock-drift", Turn::Share),
     ("client-timeout", Turn::Span),
 ];
 
 /// Where a slider for times stops, in microseconds; what may be no time at all has a stop before them.
 const TIMES: &[u64] = &[
-    100, 200, 500, 1_000, 2_000, 3_000, 5_000, 7_000, 10_000, 12_000, 15_000, 20_000, 25_000, 30_000, 40_000,
-    50_000, 60_000, 80_000, 100_000, 120_000, 150_000, 200_000, 250_000, 300_000, 400_000, 500_000, 600_000,
-    800_000, 1_000_000, 1_500_000, 2_000_000, 3_000_000, 5_000_000,
+    0, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 7_000, 10_000, 12_000, 15_000, 20_000, 25_000, 30_000,
+    40_000, 50_000, 60_000, 80_000, 100_000, 120_000, 150_000, 200_000, 250_000, 300_000, 400_000, 500_000,
+    600_000, 800_000, 1_000_000, 1_500_000, 2_000_000, 3_000_000, 5_000_000,
 ];
 /// Where a slider for shares stops, in parts per million.
 const SHARES: &[u64] = &[
@@ -48,44 +48,26 @@ const SHARES: &[u64] = &[
 ];
 
 impl Turn {
-    /// The stops of a setting's slider.
-    fn stops(self, name: &str) -> Vec<u64> {
-        match self {
-            Turn::Share(most) => SHARES.iter().copied().filter(|parts| *parts <= most * 10_000).collect(),
-            _ if may_be_none(name) => [0].into_iter().chain(TIMES.iter().copied()).collect(),
-            _ => TIMES.iter().copied().filter(|micros| *micros >= 1_000).collect(),
-        }
+    /// Returns the slider positions that the setting allows.
+    fn stops(self, info: &SettingInfo) -> Vec<u64> {
+        let all = if self == Turn::Share { SHARES } else { TIMES };
+        all.iter().copied().filter(|stop| info.with_bounds(*stop, *stop).is_some()).collect()
     }
 
     /// How many parts one of the number's unit is: a millisecond, a percent.
     fn unit(self) -> (u64, &'static str) {
         match self {
-            Turn::Share(_) => (10_000, "%"),
-            _ => (1_000, "ms"),
+            Turn::Share => (10_000, "%"),
+            Turn::Span | Turn::Range => (1_000, "ms"),
         }
-    }
-
-    /// The setting with these ends, as the language has it.
-    fn made(self, name: &str, (low, high): (u64, u64)) -> Option<Setting> {
-        let value = match self {
-            Turn::Share(_) => format!("{}.{:04}%", low / 10_000, low % 10_000),
-            Turn::Span => format!("{low}us"),
-            Turn::Range => format!("{low}..{high}us"),
-        };
-        setting(name, &value)
     }
 
     fn said(self, parts: u64) -> String {
         match self {
-            Turn::Share(_) => format!("{}%", parts as f64 / 10_000.0),
-            _ => span(Micros(parts)),
+            Turn::Share => format!("{}%", parts as f64 / 10_000.0),
+            Turn::Span | Turn::Range => span(Micros(parts)),
         }
     }
-}
-
-/// Whether zero can be set.
-fn may_be_none(name: &str) -> bool {
-    setting(name, "0ms").is_some()
 }
 
 /// Both ends of what is set; of one value, it twice.
@@ -127,7 +109,7 @@ pub struct Props {
     /// What it sets.
     pub turn: Turn,
     /// What it is set to, as the language writes it.
-    pub value: String,
+    pub value: Setting,
     /// Where messages go.
     pub send: Callback<Msg>,
 }
@@ -143,11 +125,9 @@ impl PartialEq for Props {
 pub fn Slider(props: &Props) -> Html {
     let turned = use_state(|| None::<(u64, u64)>);
     let (info, turn) = (props.info, props.turn);
-    let set = setting(info.name, &props.value).map_or((0, 0), ends);
+    let set = ends(props.value);
     let shown = turned.unwrap_or(set);
-    let value = turned.and_then(|ends| turn.made(info.name, ends)).map(|setting| setting.to_string());
-    let value =
-        value.as_deref().and_then(|text| text.split_once('=')).map_or(&*props.value, |(_, value)| value);
+    let (_, value) = &printed(info.with_bounds(shown.0, shown.1).unwrap_or(props.value));
     let which: &[End] = if turn == Turn::Range { &[End::Low, End::High] } else { &[End::Only] };
     html! {
         <div class="dial" role="group" aria-label={info.name}>
@@ -188,10 +168,11 @@ impl Grip<'_> {
     /// Puts this end there.
     fn say(&self) -> Callback<u64> {
         let (props, end, set, turned) = (self.props, self.end, self.set, self.turned.clone());
-        let (name, turn, send) = (props.info.name, props.turn, props.send.clone());
+        let (info, send) = (props.info, props.send.clone());
         Callback::from(move |to: u64| {
             turned.set(None);
-            if let Some(setting) = turn.made(name, put(set, end, to)) {
+            let (low, high) = put(set, end, to);
+            if let Some(setting) = info.with_bounds(low, high) {
                 send.emit(Msg::Say(Statement::Set(vec![setting])));
             }
         })
@@ -200,7 +181,7 @@ impl Grip<'_> {
     fn range(&self, parts: u64, label: &str) -> Html {
         let Grip { end, set, .. } = *self;
         let turn = self.props.turn;
-        let stops = turn.stops(self.props.info.name);
+        let stops = turn.stops(self.props.info);
         let (place, last) = (nearest(&stops, parts), stops.len() - 1);
         let stood = nearest(&stops, if end == End::Low { set.0 } else { set.1 });
         let before = stops[stood];
@@ -267,14 +248,15 @@ fn nearest(stops: &[u64], parts: u64) -> usize {
 mod tests {
     use super::*;
     use crate::sim::settings::Settings;
-    use crate::ui::view::dials::value;
+    use crate::ui::view::dials::{info, value};
 
     #[test]
     fn every_stop_can_be_said_and_is_read_back() {
         for (name, turn) in SLIDERS {
-            for stop in turn.stops(name) {
-                let made = turn.made(name, (stop, stop)).unwrap_or_else(|| panic!("{name} at {stop}"));
+            for stop in turn.stops(info(name)) {
+                let made = info(name).with_bounds(stop, stop).unwrap_or_else(|| panic!("{name} at {stop}"));
                 assert_eq!(ends(made), (stop, stop), "{name}");
+                assert!(crate::script::parse_line(&format!("set {made}")).is_ok(), "{made}");
             }
         }
     }
@@ -283,8 +265,8 @@ mod tests {
     fn every_dial_begins_at_a_stop() {
         let settings = Settings::default();
         for (name, turn) in SLIDERS {
-            let (low, high) = ends(setting(name, &value(&settings, name)).unwrap());
-            let stops = turn.stops(name);
+            let (low, high) = ends(value(&settings, name));
+            let stops = turn.stops(info(name));
             for end in [low, high] {
                 assert_eq!(stops[nearest(&stops, end)], end, "{name}");
             }
