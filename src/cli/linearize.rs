@@ -1,10 +1,13 @@
 //! `raftarium linearize FILE…`: judges recorded histories.
 //!
-//! A file holds maps in EDN ([`edn`]), JSON ([`crate::export::history`]), or a log with a step a line ([`register`]).
+//! A file holds Jepsen's [`maps`], a [`log`] with one step per line, or our own JSON ([`crate::export::history`]).
 
 mod edn;
-mod register;
+mod log;
+mod maps;
+mod objects;
 mod steps;
+mod table;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -14,11 +17,13 @@ use clap::Args;
 use super::file;
 use super::output::Output;
 use crate::check::linearize::Verdict;
-use crate::check::recorded::{order, smallest};
+use crate::check::recorded::cell::Value;
+use crate::check::recorded::{Calls, Foresee, order, smallest};
 use crate::export::history;
 use crate::script::error::escaped;
 use crate::store::text::quoted;
-use steps::Recording;
+use objects::Object;
+use steps::{Action, Kind, Step};
 
 /// The most bytes a file may have.
 const MOST_BYTES: usize = 64 << 20;
@@ -35,6 +40,9 @@ pub struct Linearize {
     /// How many steps may be tried to find an order, for each key.
     #[arg(long, value_name = "STEPS", default_value_t = 3_000_000)]
     budget: usize,
+    /// The value that the registers of a Jepsen history start with, if it is not nil.
+    #[arg(long, value_name = "VALUE")]
+    initial: Option<String>,
 }
 
 /// What is said of one file.
@@ -50,7 +58,7 @@ pub fn linearize(arguments: &Linearize) -> ExitCode {
     let (mut is_read, mut is_fine) = (true, true);
     for path in &arguments.files {
         let name = escaped(&path.display().to_string());
-        match judge(path, arguments.budget) {
+        match judge(path, arguments) {
             Ok(Judgement { verdict, why }) => {
                 is_fine &= verdict == Verdict::Linearizable;
                 output.line(format!("{name}: {}", in_words(verdict)));
@@ -77,17 +85,50 @@ fn in_words(verdict: Verdict) -> &'static str {
     }
 }
 
-fn judge(path: &Path, budget: usize) -> Result<Judgement, String> {
-    let text = file::text(path, MOST_BYTES)?;
-    let text = text.trim_start_matches('\u{feff}');
-    if edn::is_edn(text) {
-        return edn::read(text).map(|recording| judge_recording(&recording, budget));
+fn judge(path: &Path, arguments: &Linearize) -> Result<Judgement, String> {
+    let budget = arguments.budget;
+    let text = &file::text(path, MOST_BYTES)?;
+    let steps = match (maps::detect(text), text.trim_start().chars().next()) {
+        (Some(reader), _) => maps::read(text, reader)?,
+        (None, None) => return Err("is empty; expected a recorded history".into()),
+        (None, Some('{' | '[')) => {
+            return history::read_within(text, budget).map(|runs| judge_runs(&runs, budget));
+        }
+        (None, Some(_)) => log::read(text)?,
+    };
+    if steps.is_empty() {
+        return Err("holds no call; expected a recorded history".into());
     }
-    match text.trim_start().chars().next() {
-        None => Err("is empty; expected a recorded history".into()),
-        Some('{' | '[') => history::read_within(text, budget).map(|runs| judge_runs(&runs, budget)),
-        Some(_) => register::read(text).map(|recording| judge_recording(&recording, budget)),
+    let steps = steps.iter().flatten();
+    let objects = objects::objects(steps.clone())?;
+    let initial = match arguments.initial.as_deref() {
+        Some("nil") => None,
+        Some(value) => Some(value.into()),
+        None => default_initial(steps),
+    };
+    let mut judgement = judge_objects(&objects, &initial, budget);
+    // Knossos' models often start at 0, and a history does not record that.
+    let zero = Some("0".into());
+    let fits_zero = |object: &Object| match object.has_transactions() {
+        true => order(&object.as_table(&zero), &mut { budget }) == Verdict::Linearizable,
+        false => order(&object.as_register(&zero), &mut { budget }) == Verdict::Linearizable,
+    };
+    if judgement.verdict == Verdict::NotLinearizable && initial.is_none() && objects.iter().all(fits_zero) {
+        judgement
+            .why
+            .push("it is linearizable if registers start at 0 instead of nil: use `--initial 0`".into());
     }
+    Ok(judgement)
+}
+
+/// Returns `nil`, except for a key-value history such as porcupine's, in which a missing key reads as the empty string.
+fn default_initial<'a>(mut steps: impl Iterator<Item = &'a Step>) -> Value {
+    let reads_nil = |step: &Step| {
+        (step.kind, step.action) == (Kind::Ok, Action::Get) && steps::value_of(&step.value).is_none()
+    };
+    steps
+        .all(|step| matches!(step.action, Action::Get | Action::Put | Action::Append) && !reads_nil(step))
+        .then(|| "".into())
 }
 
 /// What the live judge says, who has heard it all again.
@@ -107,24 +148,31 @@ fn judge_runs(runs: &[history::Told], budget: usize) -> Judgement {
 }
 
 /// Judges each object apart: a history has an order if the calls of each of them do (Herlihy and Wing 1990).
-fn judge_recording(recording: &Recording, budget: usize) -> Judgement {
+fn judge_objects(objects: &[Object], initial: &Value, budget: usize) -> Judgement {
     let mut judgement = Judgement { verdict: Verdict::Linearizable, why: Vec::new() };
-    for object in &recording.objects {
-        let verdict = order(&object.calls, &mut budget.clone());
-        judgement.verdict = judgement.verdict.max(verdict);
-        match verdict {
-            Verdict::Linearizable => {}
-            Verdict::NotDecided => {
-                judgement.why.push(format!("{}{}", object.named(), not_enough(budget)));
-            }
-            Verdict::NotLinearizable => {
-                let blamed = smallest(&object.calls, EFFORT);
-                judgement.why.push(format!("{}{}", object.named(), cannot_be_ordered(blamed.len())));
-                judgement.why.extend(blamed.into_iter().map(|place| format!("  {}", object.describe(place))));
-            }
+    for object in objects {
+        match object.has_transactions() {
+            true => judgement.add(object, &object.as_table(initial), budget),
+            false => judgement.add(object, &object.as_register(initial), budget),
         }
     }
     judgement
+}
+
+impl Judgement {
+    fn add<M: Foresee>(&mut self, object: &Object, calls: &Calls<M>, budget: usize) {
+        let verdict = order(calls, &mut { budget });
+        self.verdict = self.verdict.max(verdict);
+        match verdict {
+            Verdict::Linearizable => {}
+            Verdict::NotDecided => self.why.push(format!("{}{}", object.prefix(), not_enough(budget))),
+            Verdict::NotLinearizable => {
+                let blamed = smallest(calls, EFFORT);
+                self.why.push(format!("{}{}", object.prefix(), cannot_be_ordered(blamed.len())));
+                self.why.extend(blamed.into_iter().map(|index| format!("  {}", object.describe(index))));
+            }
+        }
+    }
 }
 
 fn not_enough(budget: usize) -> String {

@@ -153,18 +153,15 @@ fn what_cannot_be_read_is_said_with_its_line() {
     check_unreadable("INFO  jepsen.core - begins\n", "holds no call; expected a recorded history");
     check_unreadable(
         "0 :invoke :write 1\n0 :ok",
-        "line 2: \"0 :ok\" is no step; expected process, :invoke, operation, value, as in `3 :invoke :write 1`",
+        "line 2: \"0 :ok\" is not a step such as `3 :invoke :write 1`",
     );
     check_unreadable(
         "0 :invoke :frob 1\n",
-        "line 1: unknown operation \":frob\"; expected :read, :write, :cas, :get, :put or :append",
+        "line 1: unknown operation \":frob\"; expected one of :read, :write, :cas, :get, :put, :append, :acquire, :release, :txn",
     );
     check_unreadable("0 :began :read 1\n", "line 1: \":began\" is none of :invoke, :ok, :fail and :info");
-    check_unreadable("0 :invoke :cas [1 2\n", "line 1: \"[1 2\" is no value: its closing ] is missing");
-    check_unreadable(
-        "0 :invoke :cas [1 2 3]\n",
-        "line 1: \"[1 2 3]\" is no value: a :value of several that are no pair, [old new] or [key value]",
-    );
+    check_unreadable("0 :invoke :cas [1 2\n", "line 1: \"[1 2\" is not a value: its closing ] is missing");
+    check_unreadable("0 :invoke :cas [1 2 3]\n", "line 1: a cas takes two values, [old new]");
     check_unreadable("0 :invoke :cas 1\n", "line 1: a cas takes two values, [old new]");
     check_unreadable("0 :ok :read 1\n", "line 1: process 0 ends a call, but has begun none");
     check_unreadable(
@@ -173,20 +170,18 @@ fn what_cannot_be_read_is_said_with_its_line() {
     );
     check_unreadable(
         "0 :invoke :read nil\n0 :ok :write 1\n",
-        "line 2: process 0 ends a write, but at line 1 it began a read, or of another key",
+        "line 2: process 0 ends a write, but began another operation or key at line 1",
     );
-    check_unreadable("one two three\n", "line 1: \"one\" is no number of a process");
-    check_unreadable(
-        "{:process 0, :type :invoke, :f :get, :key \"7",
-        "line 1: a text without its closing quote",
-    );
+    check_unreadable("one two three\n", "line 1: \"one\" is not a process number");
+    check_unreadable("{:process 0, :type :invoke, :f :get, :key \"7", "line 1: a closing quote is missing");
     check_unreadable("{:process 0, :type :invoke, :f :get", "line 1: its closing } is missing");
     check_unreadable(
         "{:process 0, :type :invoke, :f}",
-        "line 1: \"{:process 0, :type :invoke, :f}\" is no map of pairs, {:process 0, :type :invoke, …}",
+        "line 1: \"{:process 0, :type :invoke, :f}\" is not a map such as {:process 0, :type :invoke, …}",
     );
     check_unreadable("{:process 0, :f :get}", "line 1: a step without :type");
-    check_unreadable(&"{:a ".repeat(100_000), "line 1: \"{\" stands where it cannot");
+    check_unreadable(&"{:a ".repeat(100_000), "line 1: unexpected \"{\"");
+    check_unreadable(&format!("{{:a {}", "#tag ".repeat(100_000)), "line 1: its closing } is missing");
 }
 
 #[test]
@@ -261,4 +256,59 @@ fn a_history_written_by_hand_is_judged() {
     );
     check_unreadable("{\"a\":1}", "is JSON, but no history: it has no \"raftarium-history\"");
     check_unreadable(&steps("{}"), "run 1: step 1: expected \"client\"");
+}
+
+/// Checks that a history is linearizable with `right` in place of its `?`, and is not with `wrong`.
+#[track_caller]
+fn check_both(history: &str, right: &str, wrong: &str) {
+    check(&history.replace('?', right), "-: linearizable\n");
+    let (verdict, error, _) = judged(&history.replace('?', wrong));
+    assert!(verdict.starts_with("-: not linearizable"), "{verdict}{error}");
+}
+
+#[test]
+fn a_mutex_has_one_holder() {
+    let history = "0 :invoke :acquire\n0 :ok :acquire\n0 :invoke :release\n0 ? :release\n1 :invoke :acquire\n1 :ok :acquire";
+    check_both(history, ":ok", ":fail");
+    check_both(history, ":info", ":fail");
+}
+
+#[test]
+fn a_transaction_is_atomic() {
+    check_both(
+        "0 :invoke :txn [[:write :x 1] [:w :y 1]]\n1 :invoke :txn [[:read :x nil] [:r :y nil]]\n1 :ok :txn [[:read :x 1] [:r :y ?]]",
+        "1",
+        "nil",
+    );
+    check_both(
+        "0 :invoke :txn [7 [[:append 3 1] [:append 3 2]]]\n1 :invoke :txn [7 [[:r 3 nil]]]\n1 :ok :txn [7 [[:r 3 ?]]]",
+        "[1 2]",
+        "[12]",
+    );
+}
+
+#[test]
+fn a_whole_log_has_stack_traces_and_an_analysis() {
+    let log = "Picked up options\nINFO [t] worker 0 - jepsen.print 0\t:invoke\t:write\t{:a 1, :b 2}\n\
+        WARN [t] worker 0 - jepsen.core crashed\njava.io.IOException: gone\n\tat jepsen.util$retry.invoke(util.clj:1)\n\
+        INFO [t] worker 0 - jepsen.util 0\t?\t:write\t:timed-out\n\
+        INFO [t] worker 1 - jepsen.util 1\t:invoke\t:read\tnil\nINFO [t] worker 1 - jepsen.util 1\t:ok\t:read\t{:b 2, :a 1}\n\
+        INFO [t] runner - jepsen.core {:count 2,\n :valid true}\n\nDone.";
+    check_both(log, ":info", ":fail");
+}
+
+#[test]
+fn maps_may_be_json_or_hold_any_error() {
+    let json = r#"[{"process":0,"type":"invoke","f":"read","value":null}, {"process":0,"type":"ok","f":"read","value":?}]"#;
+    check_both(json, "null", "3");
+    let edn = r#"{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value ? :error "\u00e9" :rate ##Inf}"#;
+    check_both(edn, "nil", "3");
+    check("[{:process :nemesis, :type :info, :f :kill}]", "-: linearizable\n");
+}
+
+#[test]
+fn registers_may_start_at_another_value() {
+    let history = "0 :invoke :read nil\n0 :ok :read 0\n";
+    assert!(judged(history).0.ends_with("use `--initial 0`\n"));
+    assert!(raftarium(&["linearize", "--initial", "0", "-"], history).status.success());
 }

@@ -1,258 +1,167 @@
-//! From the lines of a recording to calls: each line is a step of one process, which begins a call or ends it.
+//! One step of a history: a process starts a call, or learns how it ended.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::check::recorded::cell::{Cell, Deed, Said, Value};
-use crate::check::recorded::{Call, Calls};
-use crate::store::text::quoted;
+use super::edn::{Edn, shown};
+use crate::check::recorded::cell::{Deed, Said, Value};
 
-/// One line of a recording.
 pub struct Step {
-    /// Its line, from 1.
+    /// The line number, from 1.
     pub line: usize,
     pub process: String,
     pub kind: Kind,
     pub action: Action,
-    /// Which object; `None` if the line doesn't say, because there is only one or because the call named it when it began.
-    pub key: Option<String>,
-    pub value: Written,
+    /// The object that is called, or `None` if the step names none.
+    pub key: Value,
+    /// The `:value` without its key.
+    pub value: Edn,
 }
 
-/// What a process does with its call.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
     Invoke,
     Ok,
+    /// The call did not take place.
     Fail,
-    /// How it ends is unknown.
+    /// The outcome is unknown.
     Info,
 }
 
-/// What is asked of an object.
+/// The `:f` of a step.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Action {
     Read,
     Write,
-    Swap,
+    Cas,
+    Get,
+    Put,
     Append,
+    Acquire,
+    Release,
+    Txn,
 }
 
-/// The value in a line.
-#[derive(Clone, PartialEq, Eq)]
-pub enum Written {
-    One(Value),
-    Two(Value, Value),
-    /// The process waited in vain.
-    TimedOut,
-}
+const ACTIONS: [(&str, Action); 9] = [
+    ("read", Action::Read),
+    ("write", Action::Write),
+    ("cas", Action::Cas),
+    ("get", Action::Get),
+    ("put", Action::Put),
+    ("append", Action::Append),
+    ("acquire", Action::Acquire),
+    ("release", Action::Release),
+    ("txn", Action::Txn),
+];
 
-/// The objects of a recording, each with its calls.
-pub struct Recording {
-    pub objects: Vec<Object>,
-}
-
-/// One object, and who called it where in the recording.
-pub struct Object {
-    key: String,
-    pub calls: Calls<Cell>,
-    /// For each call, how it is described.
-    described: Vec<Described>,
-}
-
-/// A call as the recording has it.
-struct Described {
-    process: String,
-    asked: String,
-    /// The lines in which it begins and ends, if it ends.
-    lines: (usize, Option<usize>),
-}
-
-/// A call that has not ended.
-struct Open {
-    action: Action,
-    key: String,
-    place: usize,
-    line: usize,
-}
-
-impl Kind {
-    /// # Errors
-    /// What was expected.
-    pub fn named(word: &str) -> Result<Kind, String> {
-        Ok(match word {
-            ":invoke" => Kind::Invoke,
-            ":ok" => Kind::Ok,
-            ":fail" => Kind::Fail,
-            ":info" => Kind::Info,
-            _ => return Err(format!("{} is none of :invoke, :ok, :fail and :info", quoted(word.as_bytes()))),
-        })
-    }
+/// An operation on one register, with its answer if it succeeds.
+pub struct Access {
+    /// The register within a transaction; `None` outside of one.
+    pub register: Value,
+    pub deed: Deed,
+    pub answer: Said,
 }
 
 impl Action {
-    /// # Errors
-    /// What was expected.
-    pub fn named(word: &str) -> Result<Action, String> {
-        Ok(match word {
-            ":read" | ":get" => Action::Read,
-            ":write" | ":put" => Action::Write,
-            ":cas" => Action::Swap,
-            ":append" => Action::Append,
+    pub fn name(self) -> &'static str {
+        ACTIONS.iter().find(|(_, action)| *action == self).map_or("", |(name, _)| name)
+    }
+}
+
+impl Step {
+    /// Builds a step from its fields. `kind` and `action` are keywords without their colons.
+    pub fn new(
+        line: usize,
+        process: &str,
+        kind: &str,
+        action: &str,
+        value: Option<&Edn>,
+    ) -> Result<Step, String> {
+        let kind = match kind {
+            "invoke" => Kind::Invoke,
+            "ok" => Kind::Ok,
+            "fail" => Kind::Fail,
+            "info" => Kind::Info,
             _ => {
-                let word = quoted(word.as_bytes());
                 return Err(format!(
-                    "unknown operation {word}; expected :read, :write, :cas, :get, :put or :append"
+                    "{} is none of :invoke, :ok, :fail and :info",
+                    shown(&format!(":{kind}"))
                 ));
             }
-        })
+        };
+        let Some(&(_, action)) = ACTIONS.iter().find(|(name, _)| *name == action) else {
+            let known = ACTIONS.map(|(name, _)| name).join(", :");
+            return Err(format!(
+                "unknown operation {}; expected one of :{known}",
+                shown(&format!(":{action}"))
+            ));
+        };
+        // After a failure or a timeout the value may be an error of any shape.
+        let value = value.filter(|_| matches!(kind, Kind::Invoke | Kind::Ok));
+        let (key, value) = value.map_or((None, Edn::Word("nil".into())), |value| split_key(value, action));
+        Ok(Step { line, process: process.into(), kind, action, key, value })
     }
 
-    fn word(self) -> &'static str {
-        match self {
-            Action::Read => "read",
-            Action::Write => "write",
-            Action::Swap => "cas",
-            Action::Append => "append",
-        }
+    /// Returns what the step does to registers. A mutex is a register that is `nil` while it is free.
+    pub fn accesses(&self) -> Result<Vec<Access>, String> {
+        let (value, locked) = (value_of(&self.value), || Some("locked".into()));
+        let (deed, answer) = match (self.action, items(&self.value)) {
+            (Action::Read | Action::Get, _) => (Deed::Read, Said::Found(value)),
+            (Action::Write | Action::Put, _) => (Deed::Write(value), Said::Done),
+            (Action::Append, _) => (Deed::Append(value.ok_or("append takes a value")?), Said::Done),
+            (Action::Cas, Some([old, new])) => {
+                (Deed::Swap(value_of(old), value_of(new)), Said::Swapped(true))
+            }
+            (Action::Cas, _) => return Err("a cas takes two values, [old new]".into()),
+            (Action::Acquire, _) => (Deed::Swap(None, locked()), Said::Swapped(true)),
+            (Action::Release, _) => (Deed::Swap(locked(), None), Said::Swapped(true)),
+            (Action::Txn, parts) => {
+                let all = parts.and_then(|parts| parts.iter().map(transaction_part).collect());
+                return all.ok_or_else(|| {
+                    "a txn takes a list of [:r key value], [:w key value] and [:append key value]".into()
+                });
+            }
+        };
+        Ok(vec![Access { register: None, deed, answer }])
     }
 }
 
-impl Recording {
-    /// Pairs beginnings with ends; each object begins with this value.
-    ///
-    /// # Errors
-    /// The first line that does not fit those before it.
-    pub fn of(steps: impl Iterator<Item = Result<Step, String>>, state: &Value) -> Result<Recording, String> {
-        let mut objects: BTreeMap<String, Object> = BTreeMap::new();
-        let mut open: BTreeMap<String, Open> = BTreeMap::new();
-        let mut gone: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        // The moments of the judge are places in the recording: a line may hold several steps.
-        for (moment, step) in (1..).zip(steps) {
-            let step = step?;
-            let line = step.line;
-            let at = |why: String| format!("line {line}: {why}");
-            if step.kind == Kind::Invoke {
-                if let Some(open) = open.get(&step.process) {
-                    let since = open.line;
-                    return Err(at(format!(
-                        "process {} begins a call, but that of line {since} has no end",
-                        step.process
-                    )));
-                }
-                let key = step.key.clone().unwrap_or_default();
-                let object = objects.entry(key.clone()).or_insert_with(|| Object::new(&key, state));
-                let place = object.calls.calls.len();
-                object.begin(&step, moment).map_err(at)?;
-                open.insert(step.process, Open { action: step.action, key, place, line });
-                continue;
-            }
-            let Some(call) = open.remove(&step.process) else {
-                return Err(at(format!("process {} ends a call, but has begun none", step.process)));
-            };
-            if call.action != step.action || step.key.as_ref().is_some_and(|key| *key != call.key) {
-                let (process, begun, ended) = (&step.process, call.action.word(), step.action.word());
-                let since = call.line;
-                return Err(at(format!(
-                    "process {process} ends a {ended}, but at line {since} it began a {begun}, or of another key"
-                )));
-            }
-            let object = objects.get_mut(&call.key).expect("an open call has its object");
-            if !object.end(call.place, &step, moment).map_err(at)? {
-                gone.entry(call.key).or_default().push(call.place);
-            }
+/// Reads `[:r key value]` and the like. A list is held as its items, each after a space, so that appending is concatenation.
+fn transaction_part(part: &Edn) -> Option<Access> {
+    let [name, register, value] = items(part)? else { return None };
+    let held = match items(value) {
+        Some([]) => None,
+        Some(all) => Some(all.iter().fold(String::new(), |text, item| text + " " + &item.to_string()).into()),
+        None => value_of(value),
+    };
+    let (deed, answer) = match name.name() {
+        "r" | "read" => (Deed::Read, Said::Found(held)),
+        "w" | "write" => (Deed::Write(held), Said::Done),
+        "append" => (Deed::Append(format!(" {value}").into()), Said::Done),
+        _ => return None,
+    };
+    Some(Access { register: value_of(register), deed, answer })
+}
+
+/// Splits `[key value]`, as `jepsen.independent` writes it. Other values have no key.
+fn split_key(value: &Edn, action: Action) -> (Value, Edn) {
+    match (action, items(value)) {
+        (Action::Txn, Some([Edn::List(_), _])) => (None, value.clone()),
+        (_, Some([key, inner])) if action != Action::Cas || items(inner).is_some() => {
+            (value_of(key), inner.clone())
         }
-        let mut objects: Vec<Object> = objects.into_values().collect();
-        for object in &mut objects {
-            object.forget(gone.get(&object.key).map_or(&[], Vec::as_slice));
-        }
-        match objects.is_empty() {
-            true => Err("holds no call; expected a recorded history".into()),
-            false => Ok(Recording { objects }),
-        }
+        _ => (None, value.clone()),
     }
 }
 
-impl Object {
-    fn new(key: &str, state: &Value) -> Object {
-        let calls = Calls { state: state.clone(), calls: Vec::new() };
-        Object { key: key.to_owned(), calls, described: Vec::new() }
-    }
-
-    /// Its key, where it has one.
-    pub fn named(&self) -> String {
-        if self.key.is_empty() { String::new() } else { format!("key {}: ", quoted(self.key.as_bytes())) }
-    }
-
-    /// Describes one of its calls.
-    pub fn describe(&self, place: usize) -> String {
-        let Described { process, asked, lines: (begins, ends) } = &self.described[place];
-        let answer = match &self.calls.calls[place].end {
-            Some((_, Said::Found(value))) => in_words(value),
-            Some(_) => "ok".to_owned(),
-            None => return format!("line {begins}, process {process}: {asked}"),
-        };
-        let ends = ends.unwrap_or(*begins);
-        format!("lines {begins} to {ends}, process {process}: {asked} -> {answer}")
-    }
-
-    fn begin(&mut self, step: &Step, moment: usize) -> Result<(), String> {
-        let (deed, asked) = match (step.action, &step.value) {
-            (Action::Read, _) => (Deed::Read, "read".into()),
-            (Action::Write, Written::One(value)) => {
-                (Deed::Write(value.clone()), format!("write {}", in_words(value)))
-            }
-            (Action::Append, Written::One(Some(text))) => {
-                (Deed::Append(text.clone()), format!("append {}", in_words(&Some(text.clone()))))
-            }
-            (Action::Swap, Written::Two(old, new)) => {
-                let asked = format!("cas from {} to {}", in_words(old), in_words(new));
-                (Deed::Swap(old.clone(), new.clone()), asked)
-            }
-            (Action::Swap, _) => return Err("a cas takes two values, [old new]".into()),
-            (action, _) => return Err(format!("{} takes a value", action.word())),
-        };
-        self.calls.calls.push(Call { begins: moment, deed: Arc::new(deed), end: None });
-        self.described.push(Described { process: step.process.clone(), asked, lines: (step.line, None) });
-        Ok(())
-    }
-
-    /// False if the call did not happen.
-    fn end(&mut self, place: usize, step: &Step, moment: usize) -> Result<bool, String> {
-        let call = &mut self.calls.calls[place];
-        let said = match (step.kind, step.action) {
-            _ if step.value == Written::TimedOut => return Ok(true),
-            (Kind::Info | Kind::Invoke, _) => return Ok(true),
-            (Kind::Fail, _) => return Ok(false),
-            (Kind::Ok, Action::Read) => match &step.value {
-                Written::One(value) => Said::Found(value.clone()),
-                _ => return Err("a read that is ok found one value".into()),
-            },
-            (Kind::Ok, Action::Swap) => Said::Swapped(true),
-            (Kind::Ok, Action::Write | Action::Append) => Said::Done,
-        };
-        call.end = Some((moment, said));
-        self.described[place].lines.1 = Some(step.line);
-        Ok(true)
-    }
-
-    fn forget(&mut self, gone: &[usize]) {
-        let mut gone = gone.to_vec();
-        gone.sort_unstable();
-        let stays = |place: usize| gone.binary_search(&place).is_err();
-        let mut place = 0..;
-        self.calls.calls.retain(|_| place.next().is_some_and(stays));
-        let mut place = 0..;
-        self.described.retain(|_| place.next().is_some_and(stays));
-    }
+fn items(value: &Edn) -> Option<&[Edn]> {
+    if let Edn::List(items) = value { Some(items) } else { None }
 }
 
-fn in_words(value: &Value) -> String {
-    value.as_ref().map_or_else(
-        || "nil".into(),
-        |value: &Arc<str>| match value.parse::<i64>() {
-            Ok(number) => number.to_string(),
-            Err(_) => quoted(value.as_bytes()),
-        },
-    )
+/// Returns a value as a register holds it: `None` for `nil`, and otherwise its text.
+pub fn value_of(value: &Edn) -> Value {
+    match value {
+        Edn::Word(word) if word == "nil" => None,
+        Edn::Word(text) | Edn::Text(text) => Some(Arc::from(text.as_str())),
+        Edn::List(_) | Edn::Map(_) => Some(value.to_string().into()),
+    }
 }

@@ -1,0 +1,148 @@
+//! Pairs the steps of a history into calls, and groups them by the object that they call.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::steps::{Access, Action, Kind, Step};
+use super::table::{self, Table};
+use crate::check::recorded::cell::{Cell, Deed, Said, Value};
+use crate::check::recorded::{Call, Calls};
+use crate::script::error::escaped;
+use crate::store::text::quoted;
+
+/// A register, a mutex or a table, with the calls that may have taken place.
+pub struct Object<'a> {
+    key: Value,
+    operations: Vec<Operation<'a>>,
+}
+
+/// A call. Its steps come with their positions in the history, because a line may hold several.
+struct Operation<'a> {
+    start: (usize, &'a Step),
+    /// `None` if the outcome is unknown.
+    end: Option<(usize, &'a Step)>,
+    accesses: Vec<Access>,
+}
+
+/// Returns the objects in the order of their keys, or reports the first step that does not fit those before it.
+pub fn objects<'a>(steps: impl Iterator<Item = &'a Step>) -> Result<Vec<Object<'a>>, String> {
+    let mut open: BTreeMap<&str, Operation> = BTreeMap::new();
+    let mut all = Vec::new();
+    for (position, step) in (1..).zip(steps) {
+        let at = |why: String| format!("line {}: {why}", step.line);
+        let wrong = |what: String| Err(at(format!("process {} {what}", escaped(&step.process))));
+        match (step.kind, open.remove(step.process.as_str())) {
+            (Kind::Invoke, None) => {
+                let accesses = step.accesses().map_err(at)?;
+                open.insert(&step.process, Operation { start: (position, step), end: None, accesses });
+            }
+            (Kind::Invoke, Some(call)) => {
+                return wrong(format!("begins a call, but that of line {} has no end", call.start.1.line));
+            }
+            (_, None) => return wrong("ends a call, but has begun none".into()),
+            (_, Some(Operation { start: (_, start), .. }))
+                if start.action != step.action || step.key.is_some() && step.key != start.key =>
+            {
+                return wrong(format!(
+                    "ends a {}, but began another operation or key at line {}",
+                    step.action.name(),
+                    start.line
+                ));
+            }
+            (Kind::Fail, Some(_)) => {}
+            (Kind::Info, Some(call)) => all.push(call),
+            (Kind::Ok, Some(mut call)) => {
+                if call.accesses.iter().any(|access| access.deed == Deed::Read) {
+                    call.accesses = step.accesses().map_err(at)?;
+                }
+                all.push(Operation { end: Some((position, step)), ..call });
+            }
+        }
+    }
+    all.extend(open.into_values());
+    all.sort_by_key(|call| call.start.0);
+    let mut by_key: BTreeMap<Value, Vec<Operation>> = BTreeMap::new();
+    all.into_iter().for_each(|call| by_key.entry(call.start.1.key.clone()).or_default().push(call));
+    Ok(by_key.into_iter().map(|(key, operations)| Object { key, operations }).collect())
+}
+
+impl Object<'_> {
+    /// Returns `key "7": `, or nothing for an object without a key.
+    pub fn prefix(&self) -> String {
+        self.key.as_ref().map_or_else(String::new, |key| format!("key {}: ", quoted(key.as_bytes())))
+    }
+
+    pub fn has_transactions(&self) -> bool {
+        self.operations.iter().any(|call| call.start.1.action == Action::Txn)
+    }
+
+    /// Returns the calls of an object without transactions.
+    pub fn as_register(&self, initial: &Value) -> Calls<Cell> {
+        let call = |call: &Operation| Call {
+            begins: call.start.0,
+            deed: Arc::new(call.accesses[0].deed.clone()),
+            end: call.end.map(|(position, _)| (position, call.accesses[0].answer.clone())),
+        };
+        Calls { state: initial.clone(), calls: self.operations.iter().map(call).collect() }
+    }
+
+    pub fn as_table(&self, initial: &Value) -> Calls<Table> {
+        let mut numbers = BTreeMap::new();
+        for access in self.operations.iter().flat_map(|call| &call.accesses) {
+            let next = numbers.len();
+            numbers.entry(&access.register).or_insert(next);
+        }
+        let call = |call: &Operation| Call::<Table> {
+            begins: call.start.0,
+            deed: Arc::new(
+                call.accesses.iter().map(|access| (numbers[&access.register], access.deed.clone())).collect(),
+            ),
+            end: call.end.map(|(position, _)| {
+                (position, call.accesses.iter().map(|access| access.answer.clone()).collect())
+            }),
+        };
+        Calls {
+            state: table::registers(numbers.len(), initial),
+            calls: self.operations.iter().map(call).collect(),
+        }
+    }
+
+    /// Describes a call: `lines 3 to 4, process 1: read -> 5`.
+    pub fn describe(&self, index: usize) -> String {
+        let Operation { start: (_, start), end, accesses } = &self.operations[index];
+        let last = end.map_or(*start, |(_, step)| step);
+        let (call, answer) = match start.action {
+            Action::Txn => (format!("txn {}", escaped(&last.value.to_string())), "ok".into()),
+            Action::Acquire | Action::Release => (start.action.name().into(), "ok".into()),
+            Action::Read | Action::Write | Action::Cas | Action::Get | Action::Put | Action::Append => {
+                describe_access(&accesses[0])
+            }
+        };
+        let process = escaped(&start.process);
+        match end {
+            Some(_) => {
+                format!("lines {} to {}, process {process}: {call} -> {answer}", start.line, last.line)
+            }
+            None => format!("line {}, process {process}: {call}", start.line),
+        }
+    }
+}
+
+/// Returns the operation and its answer in words.
+fn describe_access(access: &Access) -> (String, String) {
+    let call = match &access.deed {
+        Deed::Read => "read".into(),
+        Deed::Write(value) => format!("write {}", show(value)),
+        Deed::Append(text) => format!("append {}", show(&Some(text.clone()))),
+        Deed::Swap(old, new) => format!("cas from {} to {}", show(old), show(new)),
+    };
+    (call, if let Said::Found(value) = &access.answer { show(value) } else { "ok".into() })
+}
+
+fn show(value: &Value) -> String {
+    match value {
+        None => "nil".into(),
+        Some(number) if number.parse::<i64>().is_ok() => number.to_string(),
+        Some(text) => quoted(text.as_bytes()),
+    }
+}

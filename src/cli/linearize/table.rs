@@ -1,0 +1,78 @@
+//! The model for transactions: many registers, of which one call reads and writes several at once.
+
+use std::sync::Arc;
+
+use crate::check::linearize::Model;
+use crate::check::recorded::Foresee;
+use crate::check::recorded::cell::{Cell, Deed, Said, Value};
+
+/// Registers per chunk. The search keeps many states, and they share the chunks that did not change.
+const CHUNK: usize = 16;
+
+#[derive(Clone, Copy, Debug)]
+pub struct Table;
+
+type Registers = Vec<Arc<[Value; CHUNK]>>;
+
+/// The operations of one call, each with the number of its register.
+pub type Transaction = Vec<(usize, Deed)>;
+
+/// Returns at least `count` registers that hold `initial`.
+pub fn registers(count: usize, initial: &Value) -> Registers {
+    let chunk = Arc::new(std::array::from_fn(|_| initial.clone()));
+    vec![chunk; count.div_ceil(CHUNK)]
+}
+
+impl Model for Table {
+    type State = Registers;
+    type Call = Transaction;
+    type Answer = Vec<Said>;
+
+    fn step(state: &mut Registers, call: &Transaction) -> Vec<Said> {
+        let apply = |(register, deed): &(usize, Deed)| {
+            let (chunk, index) = (&mut state[register / CHUNK], register % CHUNK);
+            match Cell::reads_only(deed) {
+                true => Said::Found(chunk[index].clone()),
+                false => Cell::step(&mut Arc::make_mut(chunk)[index], deed),
+            }
+        };
+        call.iter().map(apply).collect()
+    }
+
+    fn reads_only(call: &Transaction) -> bool {
+        call.iter().all(|(_, deed)| Cell::reads_only(deed))
+    }
+
+    fn by_itself(_: &Registers) -> impl Iterator<Item = Registers> {
+        std::iter::empty()
+    }
+}
+
+/// No answer reveals the whole state, so the search cannot look ahead.
+impl Foresee for Table {
+    type Sight = ();
+
+    fn sight<'a>(_: &Transaction, _: &'a Vec<Said>) -> Option<&'a ()> {
+        None
+    }
+
+    fn seen_in(_: &Registers) -> Option<&()> {
+        None
+    }
+
+    fn is_in_sight(_: &Registers, (): &(), _: bool) -> bool {
+        true
+    }
+
+    fn leads_to(_: &Transaction, (): &(), _: bool) -> bool {
+        true
+    }
+
+    fn grows(_: &Transaction) -> bool {
+        true
+    }
+
+    fn changed_nothing(call: &Transaction, _: &Vec<Said>) -> bool {
+        Table::reads_only(call)
+    }
+}
