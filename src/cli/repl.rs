@@ -9,7 +9,7 @@ mod status;
 mod word;
 
 use std::borrow::Cow;
-use std::io::{BufRead, IsTerminal, stdin};
+use std::io::{BufRead, IsTerminal, Read, stdin};
 use std::process::ExitCode;
 
 use rustyline::error::ReadlineError;
@@ -20,6 +20,7 @@ use super::output::Output;
 use super::{Repl, trace};
 use crate::check::Watched;
 use crate::recording::Timed;
+use crate::script::decode::decode;
 use crate::script::line::{Claim, Condition, Line, PATIENCE, Reply};
 use crate::script::{Completion, Error, Known, Said, Session, complete, help, hint, parse_lines, usage};
 use crate::sim::event::Event;
@@ -55,20 +56,31 @@ pub fn repl(arguments: &Repl) -> ExitCode {
 
 /// Answers every line of the standard input. Ends with status 2 if one could not be read.
 fn read_pipe(prompt: &mut Prompt) -> ExitCode {
-    for (line, number) in stdin().lock().split(b'\n').map_while(Result::ok).zip(1..) {
-        match String::from_utf8(line) {
-            Ok(line) => match prompt.answer(line.trim_end_matches('\r')) {
-                Go::On => {}
-                Go::Away => break,
-            },
-            Err(_) => {
+    for (text, number) in piped_texts().zip(1..) {
+        match text {
+            Some(text) if text.split(['\n', '\r']).any(|line| prompt.answer(line) == Go::Away) => break,
+            Some(_) => {}
+            None => {
                 prompt.is_misread = true;
-                prompt.output.line(format!("line {number} is no UTF-8 text"));
+                prompt.output.line(format!("line {number} is not UTF-8 text"));
             }
         }
     }
     prompt.output.flush();
     if prompt.is_misread { ExitCode::from(2) } else { ExitCode::SUCCESS }
+}
+
+/// Returns the standard input line by line as it arrives, or in one piece if it is UTF-16. `None` is a piece that is not text.
+fn piped_texts() -> Box<dyn Iterator<Item = Option<String>>> {
+    let mut input = stdin().lock();
+    if matches!(input.fill_buf(), Ok([0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [_, 0, _, 0, ..] | [0, _, 0, ..]))
+    {
+        let mut bytes = Vec::new();
+        return Box::new(std::iter::once(
+            input.read_to_end(&mut bytes).ok().and_then(|_| decode(bytes).ok()),
+        ));
+    }
+    Box::new(input.split(b'\n').map_while(Result::ok).map(|line| String::from_utf8(line).ok()))
 }
 
 /// What the prompt does after a line.
@@ -113,7 +125,7 @@ fn converse_on(editor: &mut Lines, prompt: &mut Prompt) -> ExitCode {
         match editor.readline(prompt_text) {
             // Several lines that were pasted are several statements.
             Ok(lines) => {
-                if lines.lines().any(|line| prompt.answer(line) == Go::Away) {
+                if lines.split(['\n', '\r']).any(|line| prompt.answer(line) == Go::Away) {
                     return ExitCode::SUCCESS;
                 }
             }

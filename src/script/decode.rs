@@ -10,6 +10,11 @@ use super::sheet::text_of_sheet;
 pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
     let text = decoded(bytes)?;
     let text = if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text };
+    // Word processors separate lines with these. In a text with ordinary line ends they belong to a value.
+    let text =
+        if text.trim_end().contains('\n') { text } else { text.replace(['\u{2028}', '\u{2029}'], "\n") };
+    // `copy` on Windows ends a file with Ctrl-Z.
+    let text = text.strip_suffix('\u{1a}').map(String::from).unwrap_or(text);
     Ok(text_of_sheet(&text).unwrap_or(text))
 }
 
@@ -18,17 +23,27 @@ fn decoded(bytes: Vec<u8>) -> Result<String, String> {
     let wide = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]])).collect();
         let text = String::from_utf16(&units).ok().filter(|_| bytes.len().is_multiple_of(2));
-        text.ok_or_else(|| "is no UTF-16 text, though it begins like one".to_owned())
+        text.ok_or_else(|| "starts like UTF-16 text, but is damaged".to_owned())
     };
     match &bytes[..] {
-        [0xff, 0xfe, rest @ ..] => return wide(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => return wide(rest, u16::from_be_bytes),
+        [0xff, 0xfe, rest @ ..] | rest @ [1..0x80, 0, 1..0x80, 0, ..] => {
+            return wide(rest, u16::from_le_bytes);
+        }
+        [0xfe, 0xff, rest @ ..] | rest @ [0, 1..0x80, 0, 1..0x80, ..] => {
+            return wide(rest, u16::from_be_bytes);
+        }
+        other if other.starts_with(b"{\\rtf") => {
+            return Err("is rich text (RTF); save it as plain text".into());
+        }
+        [b'P', b'K', 3, 4, ..] => {
+            return Err("is a ZIP archive or an office document; save it as plain text or CSV".into());
+        }
         _ => {}
     }
     let text = String::from_utf8(bytes).map_err(|error| {
         let before = &error.as_bytes()[..error.utf8_error().valid_up_to()];
         let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
-        format!("is no UTF-8 text: see line {line}")
+        format!("is not UTF-8 text: see line {line}, and save it as UTF-8")
     })?;
     Ok(match text.strip_prefix('\u{feff}') {
         Some(rest) => rest.to_owned(),
@@ -38,7 +53,7 @@ fn decoded(bytes: Vec<u8>) -> Result<String, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::decoded;
+    use super::{decode, decoded};
 
     #[test]
     fn text_is_read_in_each_encoding_that_editors_write() {
@@ -46,10 +61,27 @@ mod tests {
         let with_mark = format!("\u{feff}{text}");
         let wide: Vec<u8> = with_mark.encode_utf16().flat_map(u16::to_le_bytes).collect();
         let big: Vec<u8> = with_mark.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        for bytes in [text.as_bytes().to_vec(), with_mark.clone().into_bytes(), wide, big] {
+        for bytes in [
+            text.as_bytes().to_vec(),
+            with_mark.clone().into_bytes(),
+            wide[2..].to_vec(),
+            big[2..].to_vec(),
+            wide,
+            big,
+        ] {
             assert_eq!(decoded(bytes).unwrap(), text);
         }
-        assert_eq!(decoded(b"a\n\xe9".to_vec()).unwrap_err(), "is no UTF-8 text: see line 2");
+        assert_eq!(
+            decoded(b"a\n\xe9".to_vec()).unwrap_err(),
+            "is not UTF-8 text: see line 2, and save it as UTF-8"
+        );
         assert!(decoded(vec![0xff, 0xfe, 0x00, 0xd8]).unwrap_err().contains("UTF-16"));
+    }
+
+    #[test]
+    fn word_processor_files_are_read_or_named() {
+        assert_eq!(decode("heal\u{2028}step\u{1a}".into()).unwrap(), "heal\nstep");
+        assert!(decode(b"{\\rtf1 heal}".into()).unwrap_err().contains("plain text"));
+        assert!(decode(b"PK\x03\x04".into()).unwrap_err().contains("CSV"));
     }
 }

@@ -28,6 +28,12 @@ const UNITS: [(&[&str], u64); 5] = [
 /// The microseconds of a duration as people write it: `500ms`, `0,5s`, `.5s`, `500msec`. `None` if it is none, or may be two.
 pub(super) fn any_duration(text: &str) -> Option<u64> {
     let text = text.to_lowercase();
+    // As Go prints them: `1m30s`.
+    if let Some((minutes, seconds)) = text.strip_suffix('s').and_then(|rest| rest.split_once('m'))
+        && let (Some(minutes), Some(seconds)) = (decimal(minutes, 60_000_000), decimal(seconds, 1_000_000))
+    {
+        return minutes.checked_add(seconds);
+    }
     let digits = text.trim_end_matches(char::is_alphabetic);
     let unit = &text[digits.len()..];
     let (_, size) = UNITS.iter().find(|(names, _)| names.contains(&unit))?;
@@ -62,6 +68,13 @@ fn check_duration(word: &Word, found: Option<u64>, least: Micros, most: Micros) 
         let text = word.bare().unwrap_or_default();
         let meant = match text.parse::<u64>() {
             Ok(number) => format!(" ({number}ms?)"),
+            Err(_)
+                if found.is_none()
+                    && text.contains(',')
+                    && any_duration(&text.replace(',', "")).is_some() =>
+            {
+                format!(" ({} or {}?)", text.replace(',', ""), text.replace(',', "."))
+            }
             Err(_) => text
                 .strip_suffix('m')
                 .filter(|number| number.parse::<u64>().is_ok())
@@ -93,7 +106,11 @@ pub(super) fn share(word: &Word, least: Share, most: Share) -> Result<Share, Err
         text.strip_suffix('%').and_then(|digits| decimal(digits, 10_000)).filter(|p| *p <= most.0.into());
     parts.map(|parts| Share(parts as u32)).filter(|share| *share >= least).ok_or_else(|| {
         let allowed = format!("from {} to {}", print_share(least), print_share(most));
-        let meant = if text.parse::<u8>().is_ok() { format!(" ({text}%?)") } else { String::new() };
+        let meant = match decimal(&text, 1_000_000) {
+            Some(parts @ 1..1_000_000) => format!(" ({} or {text}%?)", print_share(Share(parts as u32))),
+            Some(..=255_000_000) => format!(" ({text}%?)"),
+            _ => String::new(),
+        };
         word.error(format!("expected a percentage {allowed}, found {}{meant}", word.name())).of_content()
     })
 }

@@ -37,6 +37,8 @@ const MAX_LENIENT: usize = 10_000;
 /// What is no statement as it is may still be one in other words: `run 10 ms`, `crash S1`.
 pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
     exact_line(line).or_else(|error| {
+        // Chats put code between backticks.
+        let line = line.trim().strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(line);
         let Some(words) = text::words(line).ok().filter(|_| line.len() <= MAX_LENIENT) else {
             return Err(error);
         };
@@ -52,7 +54,7 @@ pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
 }
 
 /// What one line says in the language's own words.
-pub(super) fn exact_line(line: &str) -> Result<Option<Line>, Error> {
+pub(crate) fn exact_line(line: &str) -> Result<Option<Line>, Error> {
     let words = without_prompt(&text::words(line)?);
     if words.is_empty() { Ok(None) } else { statement(&words).map(Some) }
 }
@@ -74,7 +76,9 @@ pub fn parse_lines(line: &str) -> Result<Vec<Line>, Error> {
 
 /// The words without what stands before them in mails, at prompts and in lists: `> kill S1`, `redis> GET x`, `• heal`.
 fn without_prompt(words: &[Word]) -> Vec<Word> {
-    let is_mark = |word: &Word| ["$", "•", "-", "*", "–", "❯", "›", "»"].iter().any(|mark| word.is(mark));
+    let is_mark = |word: &Word| {
+        ["$", "•", "-", "*", "–", "❯", "›", "»", "redis", "redis-cli"].iter().any(|mark| word.is(mark))
+    };
     let is_prompt =
         |word: &Word| word.bare().is_some_and(|text| text.ends_with('>') && !text.ends_with("->"));
     // The fence around a script in a chat says nothing, and the numbers of a list say nothing.
@@ -92,7 +96,8 @@ fn without_prompt(words: &[Word]) -> Vec<Word> {
     };
     let mut words = words[skipped..].to_vec();
     // A mail's mark may touch the line.
-    if let Some((before, rest)) = words.first().and_then(|word| word.split_once(b'>'))
+    while let Some((before, rest)) =
+        words.first().filter(|word| word.span.length <= MAX_LENIENT).and_then(|word| word.split_once(b'>'))
         && before.bytes().is_empty()
         && !rest.bytes().is_empty()
     {
@@ -112,7 +117,11 @@ fn before_comment(words: &[Word]) -> Option<Vec<Word>> {
 /// The error, with a remark if a comment begins where something is missing.
 fn explained(error: Error, line: &str) -> Error {
     match text::comment(line) {
-        Some(comment) if error.column + error.length + 1 >= comment.column && !line.contains("# ") => {
+        Some(comment)
+            if !line.contains("# ")
+                && (error.column + error.length + 1 >= comment.column
+                    || synonyms::lost_value(line).is_some()) =>
+        {
             let message = format!(
                 "{} (a `#` after a space begins a comment; in a value it is written in quotes)",
                 error.message

@@ -1,11 +1,12 @@
 //! What others call the same thing: other words for statements, other stores' names of commands, and a setting
 //! that was written like a key.
 
-use super::parse::parse_line;
+use super::parse::{ask, parse_line};
 use super::settings::SettingInfo;
 use super::statements::StatementInfo;
 use super::text::{self, Word};
 use crate::store::Usage;
+use crate::store::text::quoted;
 
 /// A statement or a command, and words for it.
 const SYNONYMS: &[(&str, &[&str])] = &[
@@ -104,12 +105,28 @@ pub fn hint(line: &str) -> Option<String> {
         let pattern = String::from_utf8(pattern.bytes()).ok()?;
         return Some(format!("In quotes the * is part of the key; a prefix is `KEYS {pattern}`."));
     }
+    if let Some(value) = lost_value(line) {
+        return Some(format!(
+            "A `#` after a space begins a comment. As a value, write {}.",
+            quoted(value.as_bytes())
+        ));
+    }
     let [first, name, rest @ ..] = words.as_slice() else { return None };
-    let info = SettingInfo::named(&name.bare()?).filter(|_| first.is("set"))?;
+    let info = SettingInfo::named(name.bare()?.trim_end_matches(':')).filter(|_| first.is("set"))?;
+    parse_line(line).ok()?.filter(|line| !line.sets())?;
     let typed = rest.first().and_then(Word::bare);
     let can_be_set = |value: &String| parse_line(&format!("set {}={value}", info.name)).is_ok();
     let value = typed.filter(can_be_set).unwrap_or_else(|| info.default.into());
     Some(format!("That goes to the store, as a key; the setting is `set {}={value}`.", info.name))
+}
+
+/// Returns the comment of a store command if it looks like a value: `#ff8800`.
+pub(super) fn lost_value(line: &str) -> Option<String> {
+    let start = line.contains('#').then(|| text::comment(line))??.column - 1;
+    let comment: String = line.trim_end().chars().skip(start).collect();
+    let words = text::words(line).ok()?;
+    let is_command = words.first().is_some_and(|word| ask::is_command(word) || ask::asker(word).is_some());
+    (is_command && (2..100).contains(&comment.len()) && !comment.contains(' ')).then_some(comment)
 }
 
 #[cfg(test)]

@@ -165,7 +165,11 @@ fn redis_words_are_read_for_what_the_store_can_do() {
     check("SET k v EX 10", "SET k v TTL 10s");
     check("set k v px 500", "SET k v TTL 500ms");
     check("SET k v TTL 0,5 s", "SET k v TTL 500ms");
-    check("SET k v NX", "CAS k nil v");
+    check("SET k v nx", "SET k v NX");
+    check("SET k v XX", "SET k v XX");
+    check("SET k v NX PX 3000", "SET k v TTL 3s NX");
+    check("SET k v EX 10 XX", "SET k v TTL 10s XX");
+    check("SET k v GET", "MULTI GET k; SET k v EXEC");
     check("SETNX k v", "CAS k nil v");
     check("SETEX k 10 v", "SET k v TTL 10s");
     check("GETSET k v", "MULTI GET k; SET k v EXEC");
@@ -191,13 +195,84 @@ fn redis_words_are_read_for_what_the_store_can_do() {
     check("HSET h home:'St James’s Square'", "HSET h \"home:St James’s Square\"");
     check("GET 'a b'", "GET \"a b\"");
     let said = |line: &str| parse_line(line).unwrap_err().message;
-    assert!(said("SET k v XX").contains("`CAS k OLD v`"));
-    assert!(
-        said("SET k v NX EX 10").contains("`CAS k nil v`")
-            && said("SET k v NX EX 10").contains("`EXPIRE k 10s`")
-    );
     assert!(said("KEYS user:*:name").contains("prefix"));
     assert!(said("HVALS h").contains("`HGETALL key`"));
+}
+
+#[track_caller]
+fn check_script(text: &str) {
+    let script = super::Script::parse(&format!("cluster 3\ntimeout S1\nsettle\n{text}")).unwrap();
+    let report = super::run(&script, &mut super::run::Nobody);
+    assert!(report.is_fine() && report.passed > 0, "{report:?}");
+}
+
+#[test]
+fn a_lock_with_a_ttl_is_taken_once_and_expires() {
+    let steps = [
+        ("SET lock a XX", "nil"),
+        ("SET lock a NX PX 500", "OK"),
+        ("SET lock b NX PX 500", "nil"),
+        ("run 1s\nSET lock c NX", "OK"),
+        ("SET lock d XX", "OK"),
+        ("GET lock", "\"d\""),
+    ];
+    check_script(&steps.map(|(line, reply)| format!("{line}\nrun 150ms\nexpect reply {reply}\n")).concat());
+}
+
+#[test]
+fn the_leader_goes_to_the_group_that_says_leader() {
+    for groups in ["leader | S1 S2 S3", "S1 S2 S3 | leader"] {
+        check_script(&format!("partition {groups}\ntimeout S2\nsettle\nexpect S1 term=1\nexpect S3 term=2"));
+    }
+}
+
+#[test]
+fn punctuation_from_prose_and_other_languages_is_accepted() {
+    for (typed, meant) in [
+        ("`kill S1`", "kill S1"),
+        ("kill S1.", "kill S1"),
+        ("SET x 1.", "SET x 1."),
+        ("SET x = 1", "SET x 1"),
+        (">>GET x", "GET x"),
+        ("$ redis-cli GET x", "GET x"),
+        ("redis 127.0.0.1:6379> GET x", "GET x"),
+        ("run 1m30s", "run 90s"),
+        ("heal all", "heal"),
+        ("cut S1 <- S2", "cut S2 -> S1"),
+        ("transfer to S2", "transfer S2"),
+        ("prevote=on", "set prevote=on"),
+        ("set prevote=true, loss=2,5%", "set prevote=on loss=2.5%"),
+        ("set latency=10 .. 20 ms", "set latency=10..20ms"),
+        ("expect S1 commitIndex == 1, term ≥ 2", "expect S1 commit=1 term>=2"),
+        ("expect S1.term=1", "expect S1 term=1"),
+        ("expect S1 state=leader", "expect S1 role=leader"),
+        ("expect no leader", "expect not leader"),
+        (r#"SET x "a\r""#, r#"SET x "a\u{d}""#),
+    ] {
+        assert_eq!(parse(typed), parse(meant), "{typed}");
+    }
+    assert_eq!(parse_lines("at 2 s kill S1, S2"), Ok(vec![parse("at 2s kill S1"), parse("kill S2")]));
+}
+
+#[test]
+fn an_ambiguous_form_gets_the_form_that_works() {
+    for (typed, advice) in [
+        ("run 1,500ms", "1500ms or 1.500ms?"),
+        ("set loss=0.2", "20% or 0.2%?"),
+        ("SET user @ada", "\"@ada\""),
+        ("HSET p a 1 color #ff8800", "begins a comment"),
+    ] {
+        let message = parse_line(typed).unwrap_err().message;
+        assert!(message.contains(advice), "{message}");
+    }
+    for spaced in ["SET timeout 10 ms", "put share 20 %", "SET sum a = b"] {
+        assert!(parse_line(spaced).is_err(), "{spaced} would lose its spaces");
+    }
+    assert!(super::hint("SADD tags rust #raft").unwrap().contains("\"#raft\""));
+    assert!(super::hint("set prevote: true").unwrap().contains("prevote=true"));
+    for clear in ["set prevote = true", "SADD tags rust # two words", "kill S1 #leader"] {
+        assert_eq!(super::hint(clear), None, "{clear}");
+    }
 }
 
 #[test]

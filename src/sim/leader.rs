@@ -20,6 +20,13 @@ impl Cluster {
             return Ok(named);
         }
         let leader = self.leader();
+        // `partition leader | S1 S2 S3` separates the leader from the others, whichever it is.
+        if let Statement::Partition(groups) = named.to_mut()
+            && groups.iter().any(|group| group.contains(&ServerId::LEADER))
+        {
+            groups.iter_mut().for_each(|group| group.retain(|id| Some(*id) != leader));
+            groups.retain(|group| !group.is_empty());
+        }
         named.to_mut().each_server(&mut |id| {
             if *id == ServerId::LEADER {
                 says_leader = true;
@@ -34,16 +41,8 @@ impl Cluster {
     }
 }
 
-/// The statement if it still says something now that the leader has its name: `partition leader | S1 S2 S3` sets the leader
-/// apart from the others, and a link from the leader to itself is refused.
+/// Lists the leader once among new voters, and refuses a link from the leader to itself.
 fn without_repeats(mut statement: Statement, leader: ServerId) -> Result<Statement, Refused> {
-    if let Statement::Partition(groups) = &mut statement {
-        let mut is_named = false;
-        for group in groups.iter_mut() {
-            group.retain(|id| *id != leader || !std::mem::replace(&mut is_named, true));
-        }
-        groups.retain(|group| !group.is_empty());
-    }
     if let Statement::Reconfigure { voters, .. } = &mut statement {
         let mut is_named = false;
         voters.retain(|id| *id != leader || !std::mem::replace(&mut is_named, true));

@@ -16,6 +16,7 @@ use super::{duration, text};
 /// [`Command::parse`] ensures that keys, fields and lists are not empty, and that nothing is longer than
 /// [`MAX_LENGTH`](super::MAX_LENGTH). A `ttl` is in microseconds of log time, and at least 1. A `Cas` with
 /// `expected: None` succeeds only if the key does not exist.
+/// `SetIf` is `SET … XX` if `exists` is true, and `SET … NX` otherwise.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
     Set { key: Bytes, value: Bytes, ttl: Option<u64> },
@@ -47,6 +48,7 @@ pub enum Command {
     Multi { commands: Vec<Command> },
     Watch { watched: Watched },
     Unwatch,
+    SetIf { key: Bytes, value: Bytes, ttl: Option<u64>, exists: bool },
 }
 
 /// The argument of `CAS` that means "the key does not exist".
@@ -59,7 +61,7 @@ impl Command {
     /// Returns the command's name in capitals.
     pub fn name(&self) -> &'static str {
         match self {
-            Command::Set { .. } => "SET",
+            Command::Set { .. } | Command::SetIf { .. } => "SET",
             Command::Get { .. } => "GET",
             Command::Del { .. } => "DEL",
             Command::HSet { .. } => "HSET",
@@ -129,6 +131,7 @@ impl Command {
             Command::Watch { watched } if watched.prefix => &[],
             Command::Watch { watched: Watched { name: key, .. } }
             | Command::Set { key, .. }
+            | Command::SetIf { key, .. }
             | Command::Get { key }
             | Command::HSet { key, .. }
             | Command::HGet { key, .. }
@@ -174,9 +177,12 @@ impl Command {
                 words.extend(["PREFIX".into(), watched.name.clone()]);
             }
             Command::Keys { prefix } => words.extend(Some(prefix.clone()).filter(|all| !all.is_empty())),
-            Command::Set { value, ttl, .. } => {
+            Command::Set { value, ttl, .. } | Command::SetIf { value, ttl, .. } => {
                 words.push(value.clone());
                 words.extend(ttl.iter().flat_map(|ttl| ["TTL".into(), duration::print(*ttl).into()]));
+                if let Command::SetIf { exists, .. } = self {
+                    words.push(if *exists { "XX" } else { "NX" }.into());
+                }
             }
             Command::Expire { ttl, .. } => words.push(duration::print(*ttl).into()),
             Command::Append { value: word, .. }
@@ -219,7 +225,9 @@ impl Command {
             Command::Ttl { .. } => format!("{key} ttl?"),
             Command::Incr { by, .. } => format!("{key}{by:+}"),
             Command::Append { value, .. } => format!("{key}…{}", text::escaped(value)),
-            Command::Cas { new, .. } => format!("{key}→{}", text::escaped(new)),
+            Command::Cas { new, .. } | Command::SetIf { value: new, .. } => {
+                format!("{key}→{}", text::escaped(new))
+            }
             Command::GetDel { .. } => format!("-{key}?"),
             Command::Keys { prefix } => format!("{}*?", text::escaped(prefix)),
             Command::History { .. } => format!("{key}@?"),

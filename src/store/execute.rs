@@ -14,7 +14,10 @@ impl Store {
     pub(super) fn execute(&mut self, command: &Command) -> Result<(Response, bool), Error> {
         match command {
             _ if command.reads_only() => Ok((self.answer(command)?, false)),
-            Command::Set { key, value, ttl } => {
+            Command::SetIf { exists, .. } if self.text(command)?.is_some() != *exists => {
+                Ok((Response::Nil, false))
+            }
+            Command::Set { key, value, ttl } | Command::SetIf { key, value, ttl, .. } => {
                 self.put(command, Kind::String, |held| held.replace(value))?;
                 self.set_deadline(key, ttl.map(|ttl| self.deadline_after(ttl)));
                 Ok((Response::Ok, true))

@@ -95,6 +95,9 @@ impl Naive {
 
     fn execute(&mut self, command: &str, key: &Bytes, rest: &[Bytes]) -> String {
         match command {
+            "SET" if rest.len().is_multiple_of(2) && self.has(key) != (rest[rest.len() - 1] == b"XX") => {
+                "nil".into()
+            }
             "SET" => {
                 self.strings.insert(key.clone(), rest[0].clone());
                 self.deadlines.remove(key);

@@ -31,7 +31,7 @@ impl Command {
         }
         let mut rest = Words { usage, words, at: 1 };
         let command = match usage.name {
-            "SET" => Command::Set { key: rest.name()?, value: rest.value()?, ttl: rest.ttl()? },
+            "SET" => rest.set()?,
             "GET" => Command::Get { key: rest.name()? },
             "DEL" => Command::Del { keys: rest.many(Words::name)? },
             "HSET" => Command::HSet { key: rest.name()?, fields: rest.fields()? },
@@ -91,6 +91,18 @@ struct Words<'a> {
 }
 
 impl<'a> Words<'a> {
+    /// Reads `key value [TTL duration] [NX | XX]`.
+    fn set(&mut self) -> Result<Command, CommandError> {
+        let (key, value, ttl) = (self.name()?, self.value()?, self.ttl()?);
+        let exists = match self.words.get(self.at) {
+            Some(word) if word.eq_ignore_ascii_case(b"XX") => true,
+            Some(word) if word.eq_ignore_ascii_case(b"NX") => false,
+            _ => return Ok(Command::Set { key, value, ttl }),
+        };
+        self.at += 1;
+        Ok(Command::SetIf { key, value, ttl, exists })
+    }
+
     /// Reads a key or field, which must not be empty.
     fn name(&mut self) -> Result<Bytes, CommandError> {
         let word = self.next()?;

@@ -31,8 +31,8 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "SET",
         usage: "SET key value [TTL duration]",
-        summary: "Sets a key, replacing its value. With TTL the key expires after that much log time, \
-                  and without TTL it does not expire.",
+        summary: "Sets a key to a value. With a TTL, the key expires after that much log time. With NX at the end it is \
+                  only set if it is new, with XX only if it exists; otherwise the answer is nil.",
         answer: "OK",
         examples: &["SET x 1", "SET greeting \"hello, world\"", "SET x 1 TTL 500ms"],
     },

@@ -113,7 +113,7 @@ fn several_files_are_counted_together_and_the_worst_decides() {
     assert_eq!(output.status.code(), Some(1));
     let output = raftarium(&[&["run"], &names[..]].concat(), "");
     assert_eq!(output.status.code(), Some(2));
-    assert!(text(&output.stderr).contains("is no UTF-8 text: see line 1"));
+    assert!(text(&output.stderr).contains("is not UTF-8 text: see line 1"));
 }
 
 #[test]
@@ -177,7 +177,10 @@ fn the_prompt_answers() {
     misreads("\u{7}\n", &["unknown statement \"\\u{7}\""]);
     // What was copied from a prompt, other systems' lines, and leaving.
     answers("> SET x 1\n> GET x\r\nexit\nkill S9\n", &["\nOK\n", "\n\"1\"\n"]);
-    check(b"SET x 1\nnote \"caf\xe9\"\nGET x\n", &["line 2 is no UTF-8 text", "\n\"1\"\n"], 2);
+    let wide: Vec<u8> = "\u{feff}SET x é\r\nGET x\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    check(&wide, &["\n\"é\"\n"], 0);
+    check(b"SET x 1\rGET x\r", &["\n\"1\"\n"], 0);
+    check(b"SET x 1\nnote \"caf\xe9\"\nGET x\n", &["line 2 is not UTF-8 text", "\n\"1\"\n"], 2);
 }
 
 #[test]

@@ -14,7 +14,11 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
             Some(Held::Text(text)) => Told::Found(Some(text.clone())),
             Some(_) => Told::Refused(Code::WrongType),
         },
-        Command::Set { key, value, ttl } => match held(keys, key) {
+        Command::SetIf { key, exists: true, .. } if held(keys, key).is_none() => Told::Found(None),
+        Command::SetIf { key, exists: false, .. } if matches!(held(keys, key), Some(Held::Text(_))) => {
+            Told::Found(None)
+        }
+        Command::Set { key, value, ttl } | Command::SetIf { key, value, ttl, .. } => match held(keys, key) {
             None | Some(Held::Text(_)) => {
                 let kept = Kept { held: Held::Text(value.clone()), mortal: ttl.is_some() };
                 keys.insert(key.clone(), kept);

@@ -15,11 +15,11 @@ pub enum Word<'a> {
 
 /// Reads a line. `None` if it is one of the language: `link S1 - S2 loss=20%` is.
 pub fn read(line: &str) -> Option<Word<'_>> {
-    let line = line.trim().trim_end_matches(';');
+    let line = line.trim_start_matches('\u{feff}').trim().trim_end_matches(';');
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
     let rest = without_quotes(rest.trim());
     match (word.to_ascii_lowercase().as_str(), rest) {
-        ("exit" | "quit" | "bye" | "exit()" | "quit()" | ":q", "") => Some(Word::Exit),
+        ("exit" | "quit" | "bye" | "exit()" | "quit()" | ":q" | "\\q", "") => Some(Word::Exit),
         ("status" | "info", "") => Some(Word::Status),
         ("save", file) => Some(Word::Save(file)),
         ("open" | "load", file) if word.eq_ignore_ascii_case("open") || is_file(file) => {

@@ -4,42 +4,51 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use super::MARK;
+use crate::script::parse::exact_line;
 
-/// The mark, as it is and as some programs write it in an address.
-const MARKS: [&str; 3] = [MARK, "%23run=", "%23run%3D"];
+/// Escapes that mails and redirecting services put into a link, in the order in which they are undone.
+const ESCAPES: [(&str, &str); 9] = [
+    ("%25", "%"),
+    ("%23", "#"),
+    ("%3D", "="),
+    ("%3d", "="),
+    ("#run=3D", MARK),
+    ("%20", ""),
+    ("%0D", ""),
+    ("%0A", ""),
+    ("%E2%80%8B", ""),
+];
 
-/// Whether a text has a link in it.
+/// Returns whether a text contains a link.
 pub fn has_link(text: &str) -> bool {
-    after_mark(text).is_some()
+    unwrapped(text).contains(MARK)
 }
 
-/// Whether a text is a link and no script: its first line that isn't empty begins an address, or the link itself.
+/// Returns whether a text is a link, or a message with one. A script that only mentions a link is neither.
 pub fn is_link(text: &str) -> bool {
     let first = text.lines().map(unquoted).find(|line| !line.is_empty()).unwrap_or_default();
-    let is_address = ["http://", "https://", "<http"].iter().any(|begin| first.starts_with(begin));
-    has_link(text) && (is_address || MARKS.iter().any(|mark| first.starts_with(mark)))
+    let is_address = ["http://", "https://", "<http", MARK].iter().any(|start| first.starts_with(start));
+    (is_address || !text.lines().any(|line| matches!(exact_line(line), Ok(Some(_))))) && has_link(text)
 }
 
-/// Returns the letters that a link in the text consists of after its mark. `None` if it has no mark.
+/// Returns the base64 of the first link in a text, or `None` if it has no link.
 pub(super) fn letters(text: &str) -> Option<String> {
-    let mut letters = String::new();
-    for line in after_mark(text)?.lines() {
-        if is_whole(&letters) {
-            break;
-        }
-        let line = unquoted(line);
-        let end = line.find(|c: char| !is_letter(c)).unwrap_or(line.len());
-        letters += &line[..end];
-        // Mails end a line that goes on with `=`.
-        if !["", "="].contains(&&line[end..]) {
-            break;
-        }
-    }
+    let text = unwrapped(text);
+    let (_, rest) = text.split_once(MARK)?;
+    // Quoted-printable mails end a wrapped line with `=`.
+    let mut letters: String = rest.chars().filter(|c| *c != '=').take_while(|c| is_letter(*c)).collect();
+    letters.truncate(declared_length(&letters).unwrap_or(usize::MAX));
     Some(letters)
 }
 
-fn after_mark(text: &str) -> Option<&str> {
-    MARKS.iter().find_map(|mark| text.split_once(mark)).map(|(_, after)| after)
+/// Removes line breaks, quote marks, spaces, invisible characters and escapes.
+fn unwrapped(text: &str) -> String {
+    let is_noise = |c: &char| {
+        c.is_whitespace() || matches!(c, '\\' | '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
+    };
+    let joined =
+        text.split(['\n', '\r']).map(unquoted).flat_map(str::chars).filter(|c| !is_noise(c)).collect();
+    ESCAPES.iter().fold(joined, |text: String, (escape, meant)| text.replace(escape, meant))
 }
 
 /// A line without the marks by which mails quote, and without spaces around it.
@@ -51,12 +60,10 @@ fn is_letter(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '-' || c == '_'
 }
 
-/// Whether these letters hold as many bytes as they say after the version, so that what follows is other text.
-fn is_whole(letters: &str) -> bool {
-    let head = letters.get(..8).and_then(|head| URL_SAFE_NO_PAD.decode(head).ok()).unwrap_or_default();
-    let Some(digits) = head.get(1..).and_then(|rest| rest.iter().position(|byte| byte & 0x80 == 0)) else {
-        return false;
-    };
-    let length = head[1..=digits + 1].iter().rev().fold(0_u64, |sum, byte| sum << 7 | u64::from(byte & 0x7f));
-    letters.len() as u64 >= ((digits as u64 + 2 + length) * 4).div_ceil(3)
+/// Returns how many characters the link has according to its header, or `None` if the header is incomplete.
+fn declared_length(letters: &str) -> Option<usize> {
+    let head = URL_SAFE_NO_PAD.decode(letters.get(..8)?).ok()?;
+    let digits = head[1..].iter().position(|byte| byte & 0x80 == 0)? + 1;
+    let length = head[1..=digits].iter().rev().fold(0_u64, |sum, byte| sum << 7 | u64::from(byte & 0x7f));
+    usize::try_from(((1 + digits as u64 + length) * 4).div_ceil(3)).ok()
 }

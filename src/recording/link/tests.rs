@@ -160,6 +160,28 @@ fn of_a_link_that_is_cut_short_it_is_said() {
 }
 
 #[test]
+fn a_link_is_found_in_a_saved_message_but_not_in_a_script() {
+    let link = a_link();
+    let wrapped =
+        |width, gap| link.as_bytes().chunks(width).map(String::from_utf8_lossy).collect::<Vec<_>>().join(gap);
+    for text in [
+        format!("Hello,\n\nsee [my run](https://a.example/{link}) please\n"),
+        format!("[InternetShortcut]\r\nURL=https://a.example/{link}\r\n"),
+        format!("_a.example/{link}_"),
+        link.replace(MARK, "%2523run%253d"),
+        wrapped(40, "=\n").replace(MARK, "#run=3D"),
+        wrapped(3, "\r> "),
+        wrapped(30, " "),
+        wrapped(30, "%20"),
+        wrapped(30, "\u{200b}"),
+    ] {
+        assert!(is_link(&text), "{text}");
+        assert_eq!(Link::decode(&text), Link::decode(&link), "{text}");
+    }
+    assert!(!is_link(&format!("# From https://a.example/{link}\ncluster 3\nkil S1\n")));
+}
+
+#[test]
 fn a_link_survives_mail_and_chat() {
     let link = a_link();
     let read = Link::decode(&link).unwrap();

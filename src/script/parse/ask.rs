@@ -34,7 +34,17 @@ pub fn by(client: &Word, words: &[Word], end: Span) -> Result<Line, Error> {
 pub fn ask(client: ClientId, words: &[Word], end: Span) -> Result<Line, Error> {
     let split = words.iter().position(|word| word.begins_bare(b'@')).unwrap_or(words.len());
     let (asked, behind) = words.split_at(split);
-    let command = command(asked, behind.first().map_or(end, |word| word.span))?;
+    let command = command(asked, behind.first().map_or(end, |word| word.span)).map_err(|error| {
+        let is_value = |word: &&Word| {
+            word.span.column == error.column
+                && word.split_once(b'@').is_some_and(|(_, name)| !values::is_end(&name))
+        };
+        match behind.first().filter(is_value) {
+            Some(word) => word
+                .error(format!("`@` names the server to ask; write such a value in quotes: {}", word.name())),
+            None => error,
+        }
+    })?;
     let mut operation = Operation { command, at: None, how: How::AsSet, revision: None };
     let mut cursor = Cursor::new(behind, ASKED, end);
     while cursor.peek().is_some() {

@@ -6,6 +6,7 @@
 use super::ask;
 use crate::script::fields;
 use crate::script::measures;
+use crate::script::settings::SettingInfo;
 use crate::script::statements::StatementInfo;
 use crate::script::synonyms;
 use crate::script::text::Word;
@@ -43,6 +44,9 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
         return Some([vec![client, Word::typed(ours, first.span)], rest.to_vec()].concat());
     }
     let text = first.bare()?;
+    if text.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name).is_some()) {
+        return rewritten(&[&[Word::typed("set", first.span)], words].concat());
+    }
     let name = match text.as_str() {
         "?" => "help",
         text => match StatementInfo::named(text).filter(|info| info.name.eq_ignore_ascii_case(text)) {
@@ -50,8 +54,18 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
             None => synonyms::of_statement(first).or_else(|| synonyms::of_store(first))?,
         },
     };
-    let rest = joined(rest);
     let rest = match name {
+        "set" if !joined(rest).first().is_some_and(|word| word.split_once(b'=').is_some()) => return None,
+        // Values and texts stay as they were typed.
+        _ if matches!(name, "case" | "note") || synonyms::of_store(first).is_some() => rest.to_vec(),
+        _ if rest.iter().any(|word| ["holds", "lacks", "reply", "told"].iter().any(|name| word.is(name))) => {
+            joined(rest)
+        }
+        _ => joined(&without_punctuation(rest, name != "partition")),
+    };
+    let rest = match name {
+        "heal" if matches!(&rest[..], [all] if all.is("all") || all.is("network")) => Vec::new(),
+        "transfer" if rest.first().is_some_and(|word| word.is("to")) => servers(&rest[1..]),
         "partition" => groups(&rest),
         "cut" | "heal" | "link" => linked(&rest, "-"),
         "hold" | "release" | "drop" | "deliver" | "delay" | "duplicate" | "send" => linked(&rest, "->"),
@@ -80,6 +94,16 @@ pub fn several(words: &[Word]) -> Vec<Vec<Word>> {
         return stretches.into_iter().filter(|stretch| !stretch.is_empty()).collect();
     }
     let Some((first, rest)) = words.split_first() else { return Vec::new() };
+    if first.is("at")
+        && let [time, inner @ ..] = &joined(rest)[..]
+        && !inner.iter().any(|word| word.is("at"))
+    {
+        let mut all = several(inner);
+        if let Some(statement) = all.first_mut() {
+            statement.splice(..0, [first.clone(), time.clone()]);
+        }
+        return all;
+    }
     let name = first.bare().and_then(|name| StatementInfo::named(&name)).map(|info| info.name);
     let name = name.or_else(|| synonyms::of_statement(first)).unwrap_or_default();
     let servers = servers(rest);
@@ -87,6 +111,17 @@ pub fn several(words: &[Word]) -> Vec<Vec<Word>> {
         true => servers.into_iter().map(|server| vec![Word::typed(name, first.span), server]).collect(),
         false => Vec::new(),
     }
+}
+
+/// Replaces `==` and `≥` by our signs, and drops a final full stop. If `commas`, also drops the commas that end words.
+fn without_punctuation(words: &[Word], commas: bool) -> Vec<Word> {
+    let clean = |(index, word): (usize, &Word)| {
+        let Some(text) = word.bare() else { return word.clone() };
+        let text = text.replace("==", "=").replace('≥', ">=").replace('≤', "<=").replace('≠', "!=");
+        let is_dropped = |c| c == ',' && commas || c == '.' && index + 1 == words.len();
+        Word::typed(text.strip_suffix(is_dropped).filter(|rest| !rest.is_empty()).unwrap_or(&text), word.span)
+    };
+    words.iter().enumerate().map(clean).collect()
 }
 
 /// Puts together what belongs to one word: `10 ms`, `20 %`, `loss = 20%`, `term >= 3`.
@@ -101,7 +136,7 @@ fn joined(words: &[Word]) -> Vec<Word> {
             continue;
         };
         let ends_with_sign = last.ends_bare(is_sign) && !values::is_arrow(&last);
-        let begins_with_sign = text.starts_with(is_sign) && !values::is_arrow(word);
+        let begins_with_sign = text.starts_with(is_sign) && text != "<-" && !values::is_arrow(word);
         let is_measure = || {
             let number = before.as_ref().filter(|text| text.ends_with(|c: char| c.is_ascii_digit()));
             let whole = |number: &String| {
@@ -112,7 +147,8 @@ fn joined(words: &[Word]) -> Vec<Word> {
                 is_unit && (text == "%" || measures::any_duration(&whole(number)).is_some())
             })
         };
-        if ends_with_sign || begins_with_sign || is_measure() {
+        let is_range = text.starts_with("..") || before.as_ref().is_some_and(|text| text.ends_with(".."));
+        if ends_with_sign || begins_with_sign || is_range || is_measure() {
             all.pop();
             all.push(last.followed_by(word));
         } else {
@@ -183,6 +219,11 @@ fn groups(words: &[Word]) -> Vec<Word> {
 
 /// Two ends with a sign between them that is ours: `S1 → S2`, `S1 to S2`, `S1 S2`; `usual` stands where there is none.
 fn linked(words: &[Word], usual: &str) -> Vec<Word> {
+    if let [to, arrow, from, rest @ ..] = words
+        && (arrow.is("<-") || arrow.is("←"))
+    {
+        return linked(&[&[from.clone(), Word::typed("->", arrow.span), to.clone()], rest].concat(), usual);
+    }
     let mut all: Vec<Word> = Vec::new();
     let mut ends = 0;
     for (place, word) in words.iter().enumerate() {
@@ -225,6 +266,24 @@ fn condition(words: &[Word]) -> Vec<Word> {
     let words = words.iter().filter(|word| !word.bare().is_some_and(|text| is_filler(&text)));
     let mut all: Vec<Word> = Vec::new();
     for word in words {
+        // `S1.term=1`
+        let dotted = word
+            .split_once(b'.')
+            .filter(|(server, _)| values::is_end(server) && all.iter().all(|word| word.is("not")));
+        let word = &dotted.map_or_else(
+            || word.clone(),
+            |(server, field)| {
+                all.push(server);
+                field
+            },
+        );
+        // The paper calls a role a state.
+        let role = word.split_once(b'=').filter(|(name, value)| {
+            name.is("state")
+                && ROLES.iter().any(|role| value.is(role))
+                && !all.iter().any(|word| word.is("holds"))
+        });
+        let word = role.as_ref().map_or(word, |(_, role)| role);
         let leader = word
             .split_comparison()
             .filter(|(name, ..)| name.is("leader") && !all.iter().any(values::is_party));
@@ -233,6 +292,7 @@ fn condition(words: &[Word]) -> Vec<Word> {
             |name: &str| Word::typed(&format!("{name}={}", word.bare().unwrap_or_default()), word.span);
         match leader {
             Some((leader, _, id)) => all.extend([leader, id]),
+            None if all.is_empty() && word.is("no") => all.push(Word::typed("not", word.span)),
             None if of_server && ROLES.iter().any(|role| word.is(role)) => all.push(field("role")),
             None if of_server && STATES.iter().any(|state| word.is(state)) => all.push(field("state")),
             None => {

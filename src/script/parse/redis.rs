@@ -6,6 +6,7 @@
 
 use crate::script::error::{Error, Span};
 use crate::script::measures;
+use crate::script::settings::SettingInfo;
 use crate::script::text::Word;
 use crate::store::{duration, text};
 
@@ -52,6 +53,12 @@ const COMMANDS: &[(&str, Form)] = &[
     ("hsetnx", Form::Near("HSET key field:value")),
     ("hincrby", Form::Near("INCR key n")),
     ("msetnx", Form::Near("MULTI CAS x nil 1; CAS y nil 2 EXEC")),
+    ("rename", Form::Near("MULTI DEL old; SET new value EXEC")),
+    ("lpush", Form::Near("APPEND key value")),
+    ("rpush", Form::Near("APPEND key value")),
+    ("zadd", Form::Near("HSET key field:value")),
+    ("spop", Form::Near("SDEL key member")),
+    ("ping", Form::Near("GET key")),
     ("dbsize", Form::Near("KEYS")),
     ("exec", Form::Near("MULTI SET x 1; INCR n EXEC")),
     ("discard", Form::Near("MULTI SET x 1; INCR n EXEC")),
@@ -85,7 +92,7 @@ pub fn ours(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
             Ok([vec![name(ours), key.clone()], with_unit(time, unit)].concat())
         }
         Form::Near(near) => {
-            Err(first.error(format!("the store has no {}; what comes nearest is `{near}`", first.name())))
+            Err(first.error(format!("the store has no {}; the closest is `{near}`", first.name())))
         }
         Form::Own => return own(first, rest),
     })
@@ -105,6 +112,17 @@ fn own(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let typed = |text: &str| Word::typed(text, first.span);
     let name = first.bare()?.to_ascii_lowercase();
     Some(Ok(match (name.as_str(), rest) {
+        ("set", [key, sign, value])
+            if sign.is("=") && key.bare().is_none_or(|name| SettingInfo::named(&name).is_none()) =>
+        {
+            vec![typed("SET"), key.clone(), value.clone()]
+        }
+        ("set", [_, _, option]) if option.is("get") => return own(&typed("getset"), &rest[..2]),
+        ("set", [_, _, option, ..]) if ["keepttl", "exat", "pxat"].iter().any(|name| option.is(name)) => {
+            return Some(Err(
+                option.error(format!("the store has no {}; use `SET key value TTL 10s`", option.name()))
+            ));
+        }
         ("set", [key, value, options @ ..]) if !options.is_empty() => return set(first, key, value, options),
         ("setnx", [key, value]) => vec![typed("CAS"), key.clone(), typed("nil"), value.clone()],
         ("setex" | "psetex", [key, time, value]) => {
@@ -172,26 +190,8 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
             _ => return None,
         }
     }
-    let (key_name, new) = (key.name(), value.name());
-    Some(match (only, time) {
-        (None, None) => return None,
-        (None, Some(time)) => {
-            let set = vec![typed("SET"), key.clone(), value.clone(), typed("TTL")];
-            Ok([set, time].concat())
-        }
-        (Some(only), None) if only.is("nx") => {
-            Ok(vec![typed("CAS"), key.clone(), typed("nil"), value.clone()])
-        }
-        (Some(only), Some(time)) if only.is("nx") => {
-            let time = time.first().map_or_else(|| "10s".into(), Word::name);
-            Err(only.error(format!(
-                "the store has no SET with both NX and a time; if `CAS {key_name} nil {new}` answers yes, say `EXPIRE {key_name} {time}`"
-            )))
-        }
-        (Some(only), _) => Err(only.error(format!(
-            "the store has no SET with XX; `CAS {key_name} OLD {new}` sets a key that holds OLD"
-        ))),
-    })
+    let ttl = time.into_iter().flat_map(|time| [typed("TTL")].into_iter().chain(time));
+    Some(Ok([typed("SET"), key.clone(), value.clone()].into_iter().chain(ttl).chain(only.cloned()).collect()))
 }
 
 /// A time as this language writes it; a bare number gets the unit that Redis means.

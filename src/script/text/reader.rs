@@ -136,6 +136,7 @@ impl Reader {
         match self.next() {
             Some(c @ ('"' | '\\' | '\'' | '“' | '”' | '„' | '«' | '»')) => word.push(c, true, column),
             Some('n') => word.push('\n', true, column),
+            Some('r') => word.push('\r', true, column),
             Some('t') => word.push('\t', true, column),
             Some('u') => {
                 let c = self
