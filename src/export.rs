@@ -1,8 +1,7 @@
-//! A run told to other programs.
+//! Exports a run for other programs.
 //!
-//! Each of these is a text that a file can hold: all events as JSON, one a line ([`events`]); a space-time diagram
-//! for ShiViz ([`shiviz`]); a trace in the vocabulary of the TLA+ specification of etcd's Raft ([`tla`]); and the
-//! clients' history ([`history`]). What stands in them: `docs/exports.md`, `docs/history.md`.
+//! The formats are JSON Lines ([`events`]), a ShiViz log ([`shiviz`]), a trace for the TLA+ specification of etcd's
+//! Raft ([`tla`]), and the clients' [`history`]. See `docs/exports.md` and `docs/history.md`.
 
 pub mod events;
 pub mod history;
@@ -15,7 +14,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::statement::Refused;
 
-/// A form in which a run can be told.
+/// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     /// All events as JSON, one a line.
@@ -27,7 +26,7 @@ pub enum Form {
 }
 
 impl Form {
-    /// What a file in this form is called, behind the name of its run.
+    /// Returns the suffix of file names in this format.
     pub fn file(self) -> &'static str {
         match self {
             Form::JsonLines => "events.jsonl",
@@ -37,7 +36,7 @@ impl Form {
     }
 }
 
-/// Tells a run, event by event.
+/// Exports a run, event by event.
 #[derive(Clone, Debug)]
 pub struct Teller {
     form: Form,
@@ -47,7 +46,7 @@ pub struct Teller {
 }
 
 impl Teller {
-    /// Begins with a run before its first event, and what stands at the head of the text.
+    /// Starts an export before the first event. Also returns the header lines.
     pub fn new(form: Form, cluster: &Cluster) -> (Teller, Vec<String>) {
         let (mut tracer, mut stamps) = (None, tla::Stamps::default());
         let head = match form {
@@ -62,7 +61,7 @@ impl Teller {
         (Teller { form, clocks: shiviz::Clocks::default(), tracer, stamps }, head)
     }
 
-    /// The lines of an event, after which the run is this.
+    /// Returns the lines for an event. `now` is the cluster after it.
     pub fn event(&mut self, event: &Event, now: &Cluster) -> Vec<String> {
         match self.form {
             Form::JsonLines => vec![events::event(event, now.rules).to_string()],
@@ -75,10 +74,10 @@ impl Teller {
     }
 }
 
-/// A run told from its beginning up to a moment.
+/// Exports a run from its start up to `end`.
 ///
 /// # Errors
-/// If it cannot be set up so.
+/// If the set-up is invalid.
 pub fn export(recording: &Recording, end: Time, form: Form) -> Result<String, Refused> {
     let mut player = Player::open(recording.clone())?;
     let (mut teller, mut lines) = Teller::new(form, &player.watched().cluster);

@@ -1,10 +1,9 @@
-//! A recording: how a run begins, and what was done to it when. With the code it determines
-//! everything that ever happens.
+//! A recording: the set-up of a run and its timed statements. The simulator is deterministic, so they define the whole
+//! run.
 //!
-//! It can be written as a script. The [`Player`] goes anywhere in it: it keeps a copy of the whole run
-//! every few hundred events, and to go back it takes the last copy before and lets happen again what
-//! happened. Nothing is stored for an event but the event itself, and that not for ever; what is known of the run
-//! as a whole stands in the [`chronicle`].
+//! A recording can be written as a script. The [`Player`] seeks in it by restoring a keyframe, a copy of the cluster
+//! taken every few hundred events, and replaying from there. It keeps only recent events; the [`chronicle`] summarizes
+//! the whole run.
 
 pub mod chronicle;
 mod cut;
@@ -44,9 +43,8 @@ pub use trail::{Departure, Place, Trail};
 /// A run: the set-up and the statements with their moments, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Recording {
-    /// How it begins.
     pub setup: Setup,
-    /// What was done to it.
+    /// The statements, oldest first.
     pub acts: Pages<Timed>,
 }
 
@@ -62,7 +60,7 @@ impl Recording {
         rules
     }
 
-    /// The recording up to `end` as a script that lets all of it happen again.
+    /// Returns a script that replays the recording up to `end`.
     pub fn to_script(&self, end: Time) -> String {
         let acts = self.acts.iter().filter(|act| act.at <= end).map(at);
         let lines = beginning(&self.setup).into_iter().chain(acts);
@@ -76,7 +74,7 @@ fn at(Timed { at, nth, statement }: &Timed) -> Line {
     Line::At { time: *at, nth: Some(*nth), line }
 }
 
-/// The lines that set a run up.
+/// Returns the script lines for a set-up.
 pub(crate) fn beginning(setup: &Setup) -> Vec<Line> {
     let mut lines = vec![Line::Cluster(setup.servers), Line::Seed(setup.seed)];
     let settings = changed(&setup.settings);

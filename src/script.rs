@@ -1,7 +1,7 @@
-//! The language of everything a person can do.
+//! The script language.
 //!
-//! The console, every button, recordings, links, lessons and tests speak it. One statement a line; `#` begins
-//! a comment. See `docs/script.md` for the whole of it.
+//! The console, buttons, recordings, links, lessons and tests all use it. It has one statement per line, and `#` begins
+//! a comment. `docs/script.md` is the reference.
 //!
 //! Read in this order: what errors look like ([`error`]) and what words are (`text`, `values`); the tables
 //! that make the language ([`statements`], [`settings`], [`fields`]) and what they parse to ([`line`](mod@line));

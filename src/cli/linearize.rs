@@ -25,13 +25,12 @@ use crate::store::text::quoted;
 use objects::Object;
 use steps::{Action, Kind, Step};
 
-/// The most bytes a file may have.
 const MOST_BYTES: usize = 64 << 20;
 
-/// How much may be tried to find out which calls are to blame.
+/// Maximum number of search steps spent on finding the calls to blame.
 const EFFORT: usize = 2_000_000;
 
-/// What `raftarium linearize` is told.
+/// The arguments of `raftarium linearize`.
 #[derive(Debug, Args)]
 pub struct Linearize {
     /// The histories; `-` is the standard input.
@@ -45,10 +44,10 @@ pub struct Linearize {
     initial: Option<String>,
 }
 
-/// What is said of one file.
+/// The result for one file.
 struct Judgement {
     verdict: Verdict,
-    /// What it is about, one line each.
+    /// Lines that explain the verdict.
     why: Vec<String>,
 }
 
@@ -131,7 +130,7 @@ fn default_initial<'a>(mut steps: impl Iterator<Item = &'a Step>) -> Value {
         .then(|| "".into())
 }
 
-/// What the live judge says, who has heard it all again.
+/// Judges histories in our own format, with the checker that watches live runs.
 fn judge_runs(runs: &[history::Told], budget: usize) -> Judgement {
     let mut judgement = Judgement { verdict: Verdict::Linearizable, why: Vec::new() };
     for run in runs {
@@ -147,7 +146,7 @@ fn judge_runs(runs: &[history::Told], budget: usize) -> Judgement {
     judgement
 }
 
-/// Judges each object apart: a history has an order if the calls of each of them do (Herlihy and Wing 1990).
+/// Judges each object separately: a history is linearizable if each object's is (Herlihy and Wing 1990).
 fn judge_objects(objects: &[Object], initial: &Value, budget: usize) -> Judgement {
     let mut judgement = Judgement { verdict: Verdict::Linearizable, why: Vec::new() };
     for object in objects {

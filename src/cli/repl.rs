@@ -1,7 +1,7 @@
 //! `raftarium repl`: a prompt for the language.
 //!
-//! Time passes by `run`, `step` and `at` only, but for one convenience: with timers on, a store command lets
-//! time pass until it is answered, for ten seconds at most.
+//! Only `run`, `step` and `at` advance time, with one exception: while timers are on, a store command waits up to ten
+//! seconds for its answer.
 
 mod history;
 mod keep;
@@ -101,7 +101,7 @@ fn editor() -> rustyline::Result<Lines> {
 
 fn converse(mut editor: Lines, prompt: &mut Prompt) -> ExitCode {
     let file = history::file();
-    // The first time there is no such file.
+    // The file does not exist on first use.
     file.iter().for_each(|file| drop(editor.load_history(file)));
     prompt.output.line(format!("{WAITING}\n{LEAVING}"));
     let status = converse_on(&mut editor, prompt);
@@ -114,7 +114,7 @@ fn converse(mut editor: Lines, prompt: &mut Prompt) -> ExitCode {
     status
 }
 
-/// Answers lines until somebody leaves.
+/// Answers lines until the user exits.
 fn converse_on(editor: &mut Lines, prompt: &mut Prompt) -> ExitCode {
     loop {
         prompt.output.flush();
@@ -130,7 +130,7 @@ fn converse_on(editor: &mut Lines, prompt: &mut Prompt) -> ExitCode {
                 }
             }
             Err(ReadlineError::Eof) => return ExitCode::SUCCESS,
-            // Only the line is gone: the run stays.
+            // Ctrl-C clears the line and keeps the run.
             Err(ReadlineError::Interrupted) => prompt.output.line("Ctrl-D leaves."),
             Err(error) => {
                 eprintln!("{error}");
@@ -140,7 +140,7 @@ fn converse_on(editor: &mut Lines, prompt: &mut Prompt) -> ExitCode {
     }
 }
 
-/// Completes words, and shows how a statement goes on.
+/// Provides completion and usage hints.
 #[derive(Default, rustyline::Helper, rustyline::Validator)]
 struct Helper {
     known: Known,
@@ -156,7 +156,7 @@ impl rustyline::completion::Completer for Helper {
         _: &rustyline::Context<'_>,
     ) -> rustyline::Result<(usize, Vec<String>)> {
         let Completion { start, words } = complete(&line[..at], &self.known);
-        // What ends a word needs a space behind it; what waits for its value does not.
+        // Add a space after a complete word, but not before a value.
         let ended = |word: String| if word.ends_with(['=', ':']) { word } else { word + " " };
         Ok((start, words.into_iter().map(ended).collect()))
     }
@@ -165,7 +165,7 @@ impl rustyline::completion::Completer for Helper {
 impl rustyline::hint::Hinter for Helper {
     type Hint = String;
 
-    /// Behind a statement's first word, the rest of its usage.
+    /// Returns the rest of the usage once a statement's first word is typed.
     fn hint(&self, line: &str, at: usize, _: &rustyline::Context<'_>) -> Option<String> {
         let name = line.strip_suffix(' ').filter(|name| at == line.len() && !name.contains(' '))?;
         let usage = usage(name)?;
@@ -180,14 +180,14 @@ impl rustyline::highlight::Highlighter for Helper {
     }
 }
 
-/// A conversation with one run.
+/// An interactive session with one run.
 struct Prompt {
     session: Session,
     /// The statements executed so far, for `save` and `link`.
     acts: Vec<Timed>,
     trace: bool,
     output: Output,
-    /// How many violations have been told.
+    /// Number of violations already reported.
     told: usize,
     /// Whether a line could not be read.
     is_misread: bool,
@@ -207,7 +207,7 @@ impl Prompt {
         }
     }
 
-    /// What can be named now.
+    /// Returns the names that completion can offer.
     fn known(&self) -> Known {
         match &self.session.watched {
             Some(watched) => Known::of(&watched.cluster),
@@ -215,9 +215,9 @@ impl Prompt {
         }
     }
 
-    /// Does what a line says, and tells what came of it.
+    /// Runs a line and prints the result.
     fn answer(&mut self, text: &str) -> Go {
-        // What was copied from here begins with the prompt.
+        // Text copied from this prompt starts with the prompt sign.
         let text =
             [MODIFIED_PROMPT, PROMPT].iter().find_map(|prompt| text.strip_prefix(prompt)).unwrap_or(text);
         let go = match word::read(text) {
@@ -235,7 +235,7 @@ impl Prompt {
         go
     }
 
-    /// Says all statements of a line.
+    /// Runs all statements of a line.
     fn say_all(&mut self, text: &str) {
         match parse_lines(text) {
             Ok(lines) => {
@@ -246,7 +246,7 @@ impl Prompt {
         }
     }
 
-    /// Does what a statement says. False if it names what is not there.
+    /// Runs one statement. Returns false if it names an unknown server or client.
     fn hear(&mut self, line: &Line, text: &str) -> bool {
         match line {
             Line::Help(topic) => match help(topic.as_deref()) {
@@ -331,7 +331,7 @@ impl Prompt {
         }
     }
 
-    /// Lets the session do something, and tells each event: what a person did in any case, of the rest what matters.
+    /// Runs `act` and prints its events. Routine events are left out when the line only waits.
     fn watch(
         &mut self,
         line: &Line,

@@ -1,5 +1,4 @@
-//! Events as JSON. Times are whole microseconds of the run. What happened in a run of modified Raft says so:
-//! `"modified"` lists the rules that are off.
+//! Events as JSON. Times are microseconds since the start of the run. If rules are off, `"modified"` lists them.
 
 use serde_json::{Map, Value, json};
 
@@ -11,12 +10,12 @@ use crate::sim::packet::{Body, Packet};
 use crate::sim::watching::Heard;
 use crate::words::sentence;
 
-/// An event.
+/// Converts an event to JSON.
 pub fn event(event: &Event, rules: Rules) -> Value {
     let value = json!({
         "event": event.id.0,
         "at": event.at.0,
-        // What was due from the beginning on has no event before it.
+        // An event that was scheduled at the start has no cause.
         "cause": event.cause.filter(|cause| cause.0 > 0).map(|cause| cause.0),
         "trigger": trigger(&event.trigger),
         "news": event.news.iter().map(news).collect::<Vec<_>>(),
@@ -24,7 +23,7 @@ pub fn event(event: &Event, rules: Rules) -> Value {
     marked(value, rules)
 }
 
-/// With the rules that are off, if any are: this is modified Raft.
+/// Adds `"modified"` if any rules are off.
 pub fn marked(mut value: Value, rules: Rules) -> Value {
     if rules != Rules::default() {
         value["modified"] = rules.broken().map(Rule::id).collect();
@@ -49,7 +48,7 @@ fn news(news: &News) -> Value {
     Value::Object(object)
 }
 
-/// What kind of news it is, and whom and what it is about.
+/// Returns the JSON fields that give the kind and subject of a piece of news.
 fn kind(news: &News) -> Map<String, Value> {
     let value = match news {
         News::Server(server, note) => {

@@ -1,7 +1,7 @@
-//! The clients' history as JSON, out and in again: what each client called, when, and what came of it.
+//! Writes and reads the clients' history as JSON: each call, its time and its outcome.
 //!
-//! Whoever reads it comes to the verdict that was live, because all that was judged by is in it: beside the calls
-//! the revisions that the log made, and what watchers were told of them.
+//! The file also holds the store's revisions and what watchers received, so checking it gives the same verdict as the
+//! live run.
 
 mod read;
 mod values;
@@ -15,7 +15,7 @@ use crate::check::history::History;
 /// The version of the format.
 pub const VERSION: u64 = 1;
 
-/// The name that the version stands under: by it such a file is known.
+/// The JSON key of the version, which identifies the format.
 pub const MARK: &str = "raftarium-history";
 
 /// The history of one run.
@@ -25,7 +25,7 @@ pub struct Told {
     pub name: Option<String>,
     /// Its history.
     pub history: History,
-    /// What of it cannot be explained, in the order in which it happened.
+    /// The violations found, oldest first.
     pub broken: Vec<String>,
 }
 

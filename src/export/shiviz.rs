@@ -1,5 +1,4 @@
-//! A log for ShiViz: each event at its host, with a vector clock by which it is known what it may have been
-//! influenced by. Messages are not named there: who receives one knows all that its sender knew.
+//! Writes a ShiViz log: each event with its host and vector clock. ShiViz infers the messages from the clocks.
 
 use std::collections::BTreeMap;
 
@@ -11,25 +10,26 @@ use crate::sim::packet::MessageId;
 use crate::sim::statement::{ClientId, Party, Statement};
 use crate::words;
 
-/// The regular expression that takes the log apart; it stands in the first line, and an empty second line says
-/// that the log is of one execution.
+/// The regular expression that parses the log. It is the first line; the empty second line means that there is one
+/// execution.
 pub const PARSER: &str = r"(?<host>\S+) (?<time>\S+) (?<clock>\{.*\})\n(?<event>.*)";
 
-/// What every host knows of all hosts.
+/// A vector clock.
 type Clock = BTreeMap<Party, u64>;
 
-/// The clocks of a run, as it goes on.
+/// The vector clocks of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Clocks {
     hosts: BTreeMap<Party, Clock>,
-    /// What messages carry.
+    /// The sender's clock for each message.
     messages: BTreeMap<MessageId, Clock>,
 }
 
 impl Clocks {
-    /// The lines of an event: two for each host that has a part in it; none if it happened at none.
+    /// Returns two lines for each host involved in an event.
     pub fn lines(&mut self, event: &Event) -> Vec<String> {
-        // What is lost on arrival tells its receiver nothing; its own answer may be lost, too, but it has heard the question.
+        // A message lost on arrival does not advance the receiver's clock. Losing only the reply does not change that
+        // it arrived.
         let is_lost = |message: MessageId| {
             event.news.iter().any(|news| matches!(news, News::Lost(packet, _) if packet.id == message))
         };
@@ -65,7 +65,7 @@ impl Clocks {
     }
 }
 
-/// Where an event happened.
+/// Returns the hosts involved in an event.
 fn hosts(event: &Event) -> Vec<Party> {
     match &event.trigger {
         Trigger::Arrival(packet) => vec![packet.to],
@@ -90,7 +90,7 @@ fn hosts(event: &Event) -> Vec<Party> {
     }
 }
 
-/// Who has a part in something.
+/// Returns the host that a piece of news is about, if any.
 fn host(news: &News) -> Option<Party> {
     let server = |server: &ServerId| Some(Party::Server(*server));
     let client = |client: &ClientId| Some(Party::Client(*client));

@@ -48,7 +48,7 @@ fn every_event_is_a_line_of_json() {
 
 type Clock = BTreeMap<String, u64>;
 
-/// Takes the log apart as ShiViz does: by the regular expression in its first line.
+/// Parses the log as ShiViz does, with the regular expression in its first line.
 fn shown(text: &str) -> Vec<(String, Clock, String)> {
     let (parser, rest) = text.split_once('\n').unwrap();
     let log = rest.strip_prefix('\n').expect("no second line: one execution");
@@ -75,7 +75,7 @@ fn shiviz_takes_the_log_apart_and_its_clocks_are_clocks() {
     for (host, clock, event) in &events {
         assert!(!event.is_empty());
         hosts.insert(host.clone());
-        // Its own count is one more than before, and of others it knows no more than they do.
+        // A host's own counter rises by one, and its counters for other hosts never exceed theirs.
         let before = known.get(host).cloned().unwrap_or_default();
         assert_eq!(clock[host], before.get(host).copied().unwrap_or(0) + 1, "{event}");
         for (other, count) in clock {
@@ -150,7 +150,7 @@ fn the_trace_has_the_records_of_etcds_specification() {
     assert!(NAMES.iter().all(|name| seen.contains(*name)), "{seen:?}");
 }
 
-/// `tla/validate.sh` of that project sorts the lines by what follows the second colon.
+/// etcd's `tla/validate.sh` sorts the lines by what follows the second colon.
 #[test]
 fn the_trace_stays_in_order_when_etcds_script_sorts_it() {
     let text = exported(Form::Tla);
@@ -178,7 +178,7 @@ fn a_joint_change_writes_no_empty_record() {
     assert!(!changes.is_empty() && changes.iter().all(|count| *count > 0), "{changes:?}");
 }
 
-/// As `tla/example.ndjson` of that project begins, for each of its three servers.
+/// The start matches etcd's `tla/example.ndjson` for each of three servers.
 #[test]
 fn the_trace_begins_as_a_cluster_of_etcd_does() {
     let text = exported(Form::Tla);
@@ -200,8 +200,8 @@ fn the_trace_begins_as_a_cluster_of_etcd_does() {
     assert_eq!((&begun["log"], &begun["state"]["commit"]), (&4.into(), &3.into()));
 }
 
-/// As the specification has it: what arrives was said before, and its sender's `Ready` came between. A leader is
-/// elected, and commits, by its own answers too.
+/// The specification requires a send, then the sender's `Ready`, then the receive. This includes a server's replies to
+/// itself.
 #[test]
 fn the_trace_lets_messages_go_before_they_arrive() {
     let text = exported(Form::Tla);
@@ -230,7 +230,7 @@ fn the_trace_lets_messages_go_before_they_arrive() {
     }
 }
 
-/// As etcd keeps it on its disk.
+/// etcd persists the commit index.
 #[test]
 fn the_trace_lets_no_server_forget_its_commit_index() {
     let text = exported(Form::Tla);
@@ -243,7 +243,8 @@ fn the_trace_lets_no_server_forget_its_commit_index() {
     }
 }
 
-/// The last line of a log in which S1 asks S2 for its vote, after this was done, and so it arrives.
+/// Returns the last log line of a run in which S1 asks S2 for a vote, `fault` is applied, and `arrives` delivers the
+/// request.
 fn asked(fault: &str, arrives: &str) -> String {
     let mut player = Player::new(Setup { servers: 2, ..Setup::default() }).unwrap();
     for line in ["set timers=off fsync=0ms", "timeout S1", fault, arrives] {

@@ -1,22 +1,19 @@
-//! A trace in the vocabulary of the TLA+ specification of etcd's Raft: the records that its `tla/` folder reads
-//! (`Traceetcdraft.tla`) and that its `state_trace.go` writes, one a line.
+//! Writes a trace for the TLA+ specification of etcd's Raft, in the format that its `state_trace.go` writes and
+//! `Traceetcdraft.tla` reads.
 //!
-//! The names and fields are those. The protocols differ in places, and what is told is what etcd does where this one
-//! does the same in another way:
+//! Where the implementations differ, the trace shows what etcd would do:
 //!
-//! - There a message is made, and `Ready` writes all that changed and sends all that was made. So a message is told
-//!   when the server decides on it, not when it leaves; `Ready` when a write ends, or when one leaves without a write.
-//! - There a candidate and a leader answer themselves. So they do here, once their disk has what the answer is about.
-//! - There the disk keeps the commit index. So no server is told to forget it.
+//! - In etcd, `Ready` persists all changes and sends all queued messages. So a message is traced when it is created,
+//!   and `Ready` when a write ends or a message leaves without one.
+//! - In etcd, candidates and leaders reply to themselves. The trace adds these replies once the data is on disk.
+//! - etcd persists the commit index, so in the trace it survives a crash.
 //!
-//! What one of them lacks is not told: pre-votes, reads and the order to begin an election (etcd does not trace them
-//! either), and chunks of a snapshot but the last. A heartbeat here is an AppendEntries without entries, and so a
-//! `MsgApp`.
+//! Pre-votes, reads and TimeoutNow are left out, as in etcd, and so are all snapshot chunks but the last. A heartbeat
+//! is an empty AppendEntries, so it becomes a `MsgApp`.
 //!
-//! A cluster of etcd begins in term 1 with one entry for each member, which the trace has to tell before the first
-//! `Ready`; this one begins in term 0 with an empty log. So those entries are told, and all terms are one more than
-//! here, all indexes as many more as there are members. A run whose servers are given something at the start is told
-//! as it is.
+//! An etcd cluster starts in term 1 with one entry per member; ours starts in term 0 with an empty log. The trace adds
+//! those entries, raises all terms by one and all indexes by the number of members. A run that uses `given` is traced
+//! unchanged.
 
 mod records;
 mod stamps;
@@ -38,18 +35,18 @@ use crate::sim::statement::{Party, Statement};
 
 pub use self::stamps::Stamps;
 
-/// Tells a run, event by event.
+/// Converts events to trace records.
 #[derive(Clone, Debug)]
 pub struct Tracer {
-    /// By how much terms and indexes are greater there.
+    /// The offsets added to terms and indexes.
     ahead: (u64, u64),
     servers: BTreeMap<ServerId, Told>,
-    /// The messages under way, as they were told.
+    /// The traced form of each message in flight.
     in_flight: BTreeMap<MessageId, Said>,
     traces: Vec<Value>,
 }
 
-/// A server as it was told last, in the terms and indexes of there.
+/// A server's last traced state, with offsets applied.
 #[derive(Clone, Debug)]
 struct Told {
     term: u64,
@@ -57,23 +54,23 @@ struct Told {
     role: &'static str,
     log: u64,
     commit: u64,
-    /// What a crash leaves of the commit index.
+    /// The commit index after a crash.
     commit_on_disk: u64,
-    /// Voters, and outgoing ones of a joint configuration, as far as applied.
+    /// The voters and outgoing voters of the last applied configuration.
     conf: [Vec<String>; 2],
     /// The last index that it acknowledges.
     matched: u64,
-    /// What it answered itself, and the term and index that the disk has to hold before it hears that.
+    /// Replies to itself, each with the term and index that must be on disk before it is received.
     own: VecDeque<(Term, Index, Said)>,
     /// Messages that wait for its disk.
     waiting: Vec<(ServerId, Message, Said)>,
 }
 
-/// A message's name behind `Send` or `Receive`, and its fields.
+/// A message's record name without `Send` or `Receive`, and its fields.
 type Said = (&'static str, Value);
 
 impl Tracer {
-    /// Begins with a run before its first event, and tells what its servers are in.
+    /// Starts a trace before the first event. Also returns the records of the initial state.
     pub fn new(cluster: &Cluster) -> (Tracer, Vec<Value>) {
         let hosts = || cluster.machines.values().filter_map(|machine| machine.host.as_ref());
         let is_fresh =
@@ -96,7 +93,7 @@ impl Tracer {
         (tracer, traces)
     }
 
-    /// What an event says, after which the run is this.
+    /// Returns the records for an event. `now` is the cluster after it.
     pub fn traces(&mut self, event: &Event, now: &Cluster) -> Vec<Value> {
         let arrived = self.arrived(event, now);
         for news in &event.news {
@@ -123,7 +120,7 @@ impl Tracer {
         std::mem::take(&mut self.traces)
     }
 
-    /// Tells that a message is received, by the server as it was before.
+    /// Traces the receipt of a message, with the server's state before it.
     fn arrived(&mut self, event: &Event, now: &Cluster) -> Option<Value> {
         let packet = match &event.trigger {
             Trigger::Arrival(packet) => packet,
@@ -142,7 +139,7 @@ impl Tracer {
 
     fn noted(&mut self, id: ServerId, note: &Note, arrived: Option<&Value>, now: &Cluster) {
         if let Note::Elected { .. } | Note::Committed { by: CommittedBy::Majority, .. } = note {
-            // Without a write that takes time nothing has said yet that its disk has all.
+            // With `fsync=0ms` no event marks the end of the write.
             if self.servers.get(&id).is_some_and(|told| !told.own.is_empty()) && is_idle(now, id) {
                 self.ready(id, now);
             }
@@ -178,7 +175,7 @@ impl Tracer {
             Note::Accepted { prev, last, end, .. } => {
                 let leaders = arrived.and_then(|message| message["commit"].as_u64()).unwrap_or(0);
                 let last = last.0 + indexes;
-                // What is committed is not looked at again there.
+                // etcd answers with its commit index if the message starts below it.
                 let known = prev.0 + indexes < told.commit;
                 told.matched = if known { told.commit } else { last };
                 told.commit = told.commit.max(leaders.min(last));
@@ -196,12 +193,12 @@ impl Tracer {
         }
     }
 
-    /// A leader put an entry at the end of its log, and acknowledges it.
+    /// Traces a leader's append and its acknowledgement to itself.
     fn appended(&mut self, id: ServerId, index: Index, now: &Cluster) {
         let Some(server) = in_cluster(now, id) else { return };
         match server.log.get(index).map(|entry| &entry.payload) {
             Some(Payload::Configuration(configuration)) => {
-                // Where a joint configuration ends, nobody comes or goes, and etcd writes no record either.
+                // Leaving a joint configuration adds and removes no server, so there is no change to record.
                 if let Some(changes) = changes(configuration, server, index) {
                     self.tell(id, "ChangeConf", None, Some(changes));
                 }
@@ -211,7 +208,7 @@ impl Tracer {
         self.answer_own(id, server.current_term, index);
     }
 
-    /// A candidate gives itself its vote, a leader acknowledges its entry at `index`.
+    /// Traces a candidate's vote for itself, or a leader's acknowledgement of its entry at `index`.
     fn answer_own(&mut self, id: ServerId, term: Term, index: Index) {
         let (terms, indexes) = self.ahead;
         let fields = Fields { term: term.0 + terms, ..Fields::default() };
@@ -229,7 +226,7 @@ impl Tracer {
 }
 
 impl Tracer {
-    /// A server runs, for the first time or again.
+    /// Traces a start or restart.
     fn started(&mut self, server: &Server) {
         let mut told = self.as_is(server);
         if let Some(before) = self.servers.get(&server.id) {
@@ -257,7 +254,7 @@ impl Tracer {
         }
     }
 
-    /// Tells the messages that a server decided on, and whether they left.
+    /// Traces the messages that a server created, and `Ready` if they left at once.
     fn sent(&mut self, id: ServerId, event: &Event, now: &Cluster) {
         let left = event.news.iter().filter_map(|news| match news {
             News::Sent(packet) if packet.from == id.into() && packet.copy_of.is_none() => {
@@ -296,7 +293,7 @@ impl Tracer {
         }
     }
 
-    /// All that a server changed is written, all that it said is sent.
+    /// Traces `Ready`: all changes are persisted and all messages sent.
     fn ready(&mut self, id: ServerId, now: &Cluster) {
         self.tell(id, "Ready", None, None);
         if let Some(told) = self.servers.get_mut(&id) {
@@ -305,7 +302,7 @@ impl Tracer {
         self.hear_own(id, now);
     }
 
-    /// A server hears its own answers, as far as its disk has what they are about.
+    /// Traces the receipt of a server's replies to itself whose data is on disk.
     fn hear_own(&mut self, id: ServerId, now: &Cluster) {
         let Some(machine) = now.machines.get(&id) else { return };
         let disk = &machine.disk.durable;
@@ -319,7 +316,7 @@ impl Tracer {
         }
     }
 
-    /// A message's name behind `Send` or `Receive`, and its fields; none if it has no counterpart.
+    /// Converts a message to etcd's form, or returns `None` if it has no counterpart.
     fn said(&self, from: ServerId, to: ServerId, message: &Message) -> Option<Said> {
         let (terms, indexes) = self.ahead;
         let (index, log_term) = (|index: Index| index.0 + indexes, |term: Term| term.0 + terms);
@@ -364,7 +361,7 @@ impl Tracer {
         Some((name, fields.message(kind, from, to)))
     }
 
-    /// A server as it was told last, and what it does.
+    /// Appends a record with the server's current traced state.
     fn tell(&mut self, id: ServerId, name: &str, message: Option<Value>, prop: Option<Value>) {
         let Some(told) = self.servers.get(&id) else { return };
         let mut event = json!({
@@ -385,7 +382,7 @@ fn in_cluster(cluster: &Cluster, id: ServerId) -> Option<&Server> {
     cluster.machines.get(&id)?.host.as_ref().map(|host| &host.server)
 }
 
-/// Whether nothing is on its way to a server's disk.
+/// Returns whether a server has no pending writes.
 fn is_idle(cluster: &Cluster, id: ServerId) -> bool {
     cluster.machines.get(&id).is_some_and(|machine| machine.disk.pending.is_empty())
 }

@@ -1,7 +1,7 @@
-//! Where the scripts of a lesson are played: one run, piece after piece.
+//! Runs the script blocks of a lesson, one after another, in one run.
 //!
-//! A piece that begins with `case` begins a new run from nothing. Whatever acts is noted with its moment, so that what
-//! a script did can be told as a recording.
+//! A block that starts with `case` starts a new run. Statements are recorded with their times, so the run can be
+//! replayed.
 
 use std::sync::Arc;
 
@@ -16,13 +16,12 @@ use crate::sim::event::EventId;
 /// A run of a lesson as far as it has been played.
 #[derive(Clone, Debug, Default)]
 pub struct Stage {
-    /// All that was played since the run began: what a later piece names must have come into being here.
+    /// The script so far. Later blocks are parsed with it, because they may name servers and clients that it creates.
     text: String,
-    /// Where each of its lines stands.
+    /// The file and line number of each line of `text`.
     places: Vec<(Arc<str>, usize)>,
-    /// The run.
     session: Session,
-    /// What was done, with its moment.
+    /// The statements executed so far.
     acts: Vec<Timed>,
     /// When each event happened.
     events: Vec<Time>,
@@ -31,8 +30,8 @@ pub struct Stage {
 }
 
 impl Stage {
-    /// Plays a piece of script, and tells what went wrong: lines that cannot be read or are refused, expectations that
-    /// fail, invariants that break though no `expect violated …` held.
+    /// Runs a script block. Returns its faults: invalid or refused lines, failed expectations, and unexpected
+    /// violations.
     pub fn play(&mut self, piece: &Passage) -> Vec<Fault> {
         if begins_anew(&piece.text) {
             *self = Stage::default();
@@ -54,41 +53,40 @@ impl Stage {
             script.lines.iter().filter(|source| source.number > known && !is_case(source)).collect();
         let mut faults: Vec<Fault> =
             (0..lines.len()).flat_map(|place| self.say(place, &lines).err()).collect();
-        // What comes next is done to a run that has begun: a later `set` is an act.
+        // Start the run now, so that a later `set` is recorded instead of changing the set-up.
         faults.extend(self.begin().err().map(|why| piece.fault(why)));
         faults.extend(self.unexpected().map(|message| piece.fault(message)));
         faults
     }
 
-    /// From now on an invariant may break: it is what somebody is asked to do.
+    /// Allows violations from now on, for tasks that ask the learner to cause one.
     pub fn let_break(&mut self) {
         self.session.violations_expected += 1;
     }
 
-    /// Whether a goal holds now; an error says what was found instead.
+    /// Checks a goal. The error says what was found instead.
     pub fn check(&mut self, goal: &Goal) -> Result<(), String> {
         self.begin()?;
         self.session.scene().check(&goal.condition)
     }
 
-    /// Whether all that a goal names is there.
+    /// Checks that the servers and clients that a goal names exist.
     pub fn knows(&self, goal: &Goal) -> Result<(), Fault> {
         let line = Line::Expect(goal.condition.clone());
         self.session.names().check(&line, &goal.said.text).map_err(|error| goal.said.fault(error.message))
     }
 
-    /// The moment, and how many events of it have happened.
+    /// Returns the time, and the number of events so far at that time.
     pub fn now(&self) -> (Time, u32) {
         let cluster = self.session.watched.as_ref().map(|watched| &watched.cluster);
         cluster.map_or((Time(0), 0), |cluster| (cluster.now, cluster.events_now()))
     }
 
-    /// What was done since the run began.
+    /// Returns the statements executed since the run began.
     pub fn acts(&self) -> &[Timed] {
         &self.acts
     }
 
-    /// The run as a recording.
     pub fn recording(&self) -> Recording {
         Recording { setup: self.session.setup.clone(), acts: self.acts.iter().cloned().collect() }
     }
@@ -102,15 +100,15 @@ impl Stage {
         Origin { core: CORE, trail }
     }
 
-    /// When each event happened, since the run began.
+    /// Returns the time of each event since the run began.
     pub fn events(&self) -> &[Time] {
         &self.events
     }
 
-    /// Does one thing at its moment.
+    /// Advances to a statement's time and executes it.
     ///
     /// # Errors
-    /// If it is refused, names what is not there, or its moment never comes.
+    /// If it is refused, names an unknown server or client, or its moment is never reached.
     pub fn act(&mut self, act: &Timed) -> Result<(), String> {
         self.begin()?;
         let line = Line::Act(act.statement.clone());
@@ -119,7 +117,7 @@ impl Stage {
         done(self.say_line(&line))
     }
 
-    /// Lets time pass up to just after so many events of a moment.
+    /// Advances to just after the `nth` event at time `at`.
     ///
     /// # Errors
     /// If that moment is past, or never comes.
@@ -128,7 +126,7 @@ impl Stage {
         done(self.say_line(&Line::At { time: at, nth: Some(nth), line: None }))
     }
 
-    /// Does what a line says, and takes note of what happens.
+    /// Runs a line and records its events.
     fn say_line(&mut self, line: &Line) -> Said {
         self.session.record(line, &mut self.acts, &mut |event, watched| {
             self.events.push(event.at);
@@ -136,7 +134,7 @@ impl Stage {
         })
     }
 
-    /// Says the line at a place among those of its piece.
+    /// Runs the line at index `place` of a block.
     fn say(&mut self, place: usize, lines: &[&Source]) -> Result<(), Fault> {
         let source = lines[place];
         let is_expected = lines.get(place + 1).is_some_and(|next| next.expects_refusal());
@@ -171,14 +169,14 @@ impl Stage {
         }
     }
 
-    /// What is broken though nobody expected it.
+    /// Describes the first unexpected violation, if any.
     fn unexpected(&self) -> Option<String> {
         let watched = self.session.watched.as_ref().filter(|_| self.session.violations_expected == 0)?;
         let first = watched.witness.violations().first()?;
         Some(format!("{}, and no `expect violated …` says so", broken(first)))
     }
 
-    /// A fault at a line of all that was played.
+    /// Creates a fault for a line number of `text`.
     fn fault(&self, line: usize, message: impl Into<String>) -> Fault {
         let (file, line) = self.places[line.clamp(1, self.places.len()) - 1].clone();
         Fault { file, line, message: message.into() }
@@ -189,7 +187,7 @@ fn is_case(source: &Source) -> bool {
     matches!(source.line, Ok(Line::Case(_)))
 }
 
-/// Whether a script begins a new run: its first statement is `case`.
+/// Returns whether a script begins a new run: its first statement is `case`.
 pub fn begins_anew(text: &str) -> bool {
     let mut lines = text.lines().filter_map(|line| crate::script::parse_line(line).ok().flatten());
     matches!(lines.next(), Some(Line::Case(_)))

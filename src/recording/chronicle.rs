@@ -1,8 +1,7 @@
-//! The whole run in few words, from its beginning to the farthest moment reached: for each server what it was
-//! through, when links were cut, where it turned, and how busy it was.
+//! A summary of the whole run for the timeline: terms and roles, cut links, turning points and traffic.
 //!
-//! It is written as the run goes, and stays when one goes back: what lies ahead is known. Only who changes the
-//! past cuts it off. A run of an hour takes a few megabytes of it.
+//! It grows as the run advances and is kept when seeking back. Changing the past truncates it. An hour takes a few
+//! megabytes.
 
 pub mod cuts;
 pub mod lanes;
@@ -18,33 +17,33 @@ use cuts::Cut;
 use lanes::Lane;
 pub use turns::{Kind, Sort, Turn};
 
-/// What is known of a run as a whole.
+/// A summary of a run up to the farthest moment reached.
 #[derive(Clone, Debug, Default)]
 pub struct Chronicle {
-    /// What each server was through.
+    /// Each server's terms and roles over time.
     pub lanes: BTreeMap<ServerId, Lane>,
     /// When links were cut, and healed.
     pub cuts: Vec<Cut>,
-    /// When each client asked once more.
+    /// The times at which each client retried.
     pub retries: BTreeMap<ClientId, Vec<Time>>,
-    /// Where the run turned, in order.
+    /// The turning points, oldest first.
     pub turns: Vec<Turn>,
-    /// How busy each tenth of a second was, by its number.
+    /// Traffic for each tenth of a second, by its index.
     pub busy: BTreeMap<u64, Busy>,
-    /// The first recorded statement that could not be done, when, and why: the recording was altered.
+    /// The first recorded statement that was refused on replay, which means that the recording was altered.
     pub refused: Option<(Time, Statement, Refused)>,
-    /// The latest event in it.
+    /// The latest event included.
     seen: EventId,
-    /// How far time has come.
+    /// The farthest time reached.
     until: Time,
 }
 
-/// What went on in a tenth of a second.
+/// The traffic in a tenth of a second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Busy {
-    /// So many messages were sent.
+    /// Number of messages sent.
     pub sent: u32,
-    /// So many were lost.
+    /// Number of messages lost.
     pub lost: u32,
 }
 
@@ -52,7 +51,7 @@ pub struct Busy {
 pub const TENTH: u64 = 100_000;
 
 impl Chronicle {
-    /// Of a run that begins so.
+    /// Starts a summary from the initial cluster.
     pub fn new(cluster: &Cluster) -> Chronicle {
         let mut chronicle = Chronicle::default();
         for (id, machine) in &cluster.machines {
@@ -62,23 +61,23 @@ impl Chronicle {
         chronicle
     }
 
-    /// Makes room for the turning points of a busy hour. It takes none of the machine's memory until it is used; to be moved, a list so
-    /// long would need it all at once.
+    /// Reserves space for a busy hour's turning points. Untouched pages cost no memory, while growing the list later
+    /// would copy it.
     pub(super) fn expect_an_hour(&mut self) {
         self.turns.reserve(1 << 17);
     }
 
-    /// Time comes to this moment, or was there before.
+    /// Extends the summary to this time, if it is later.
     pub(super) fn reach(&mut self, now: Time) {
         self.until = self.until.max(now);
     }
 
-    /// The farthest moment that is known.
+    /// Returns the farthest moment that is known.
     pub fn until(&self) -> Time {
         self.until
     }
 
-    /// Takes over an event, unless it is known; `broke`: whether an invariant broke in it.
+    /// Adds an event unless it is already included. `broke` says whether it violated an invariant.
     pub(super) fn take(&mut self, event: &Event, broke: bool) {
         if event.id <= self.seen {
             return;
@@ -115,7 +114,7 @@ impl Chronicle {
         self.lanes.entry(id).or_default()
     }
 
-    /// What came after this event, which was the latest at `now`, never happened.
+    /// Removes everything after the event `last` and the time `now`.
     pub(super) fn forget_after(&mut self, last: EventId, now: Time) {
         self.until = self.until.min(now);
         self.refused = self.refused.take().filter(|(at, ..)| *at <= now);
@@ -134,7 +133,7 @@ impl Chronicle {
         self.busy.retain(|tenth, _| *tenth <= now.0 / TENTH);
     }
 
-    /// All events behind this one have other numbers now, higher by so many or lower, and nothing else changed.
+    /// Shifts the ids of all events after this one.
     pub(super) fn renumber_behind(&mut self, event: EventId, by: i64) {
         let renumber = |id: &mut EventId| {
             if *id > event {
@@ -149,23 +148,23 @@ impl Chronicle {
         renumber(&mut self.seen);
     }
 
-    /// The latest event that is known.
+    /// Returns the latest event that is known.
     pub fn last(&self) -> EventId {
         self.seen
     }
 
-    /// When a server first was in this term, and in which event.
+    /// Returns the event in which a server first entered this term.
     pub fn began(&self, term: Term) -> Option<EventId> {
         let spans = self.lanes.values().flat_map(|lane| &lane.spans);
         spans.filter(|span| span.term == Some(term)).map(|span| span.event).min()
     }
 
-    /// The turning points before this event, the nearest first.
+    /// Returns the turning points before this event, the nearest first.
     pub fn turns_before(&self, event: EventId) -> impl Iterator<Item = &Turn> {
         self.turns[..self.turns.partition_point(|turn| turn.event < event)].iter().rev()
     }
 
-    /// The turning points behind this event, the nearest first.
+    /// Returns the turning points after this event, the nearest first.
     pub fn turns_behind(&self, event: EventId) -> impl Iterator<Item = &Turn> {
         self.turns[self.turns.partition_point(|turn| turn.event <= event)..].iter()
     }

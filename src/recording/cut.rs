@@ -1,10 +1,10 @@
-//! Files of recordings that lost their end: in a download, a mail or a chat.
+//! Detects recordings that were truncated by a download, a mail or a chat.
 
 use super::Recording;
 use super::origin::{MARK, SAVED};
 
 impl Recording {
-    /// Whether a text is a recording whose end is missing. Its last line says until when it goes: `at 1862ms`.
+    /// Returns whether a text is a recording without its last line, which gives the end time: `at 1862ms`.
     pub fn is_cut_short(text: &str) -> bool {
         let begins = |line: &str| line.starts_with(SAVED) || line.starts_with(MARK);
         let ends = |line: &str| {
@@ -13,7 +13,7 @@ impl Recording {
         };
         let mut head = text.lines().take_while(|line| line.starts_with('#')).filter(|line| begins(line));
         let Some(first) = head.next() else { return false };
-        // A line that was cut before its statement may look like the last.
+        // A line cut off after its time looks like the last line, so count the statements too.
         let count = first.strip_suffix(" statements").and_then(|said| said.rsplit(' ').next()?.parse().ok());
         let acts = text.lines().filter(|line| line.starts_with("at ") && line.contains('/')).count();
         !text.lines().any(ends) || !text.ends_with('\n') && count.is_some_and(|count: usize| acts < count)
@@ -33,7 +33,7 @@ mod tests {
             let whole = text.trim_end();
             assert!(!Recording::is_cut_short(&text) && !Recording::is_cut_short(whole));
             assert!((mark.len()..whole.len()).all(|end| Recording::is_cut_short(&text[..end])));
-            // What somebody added by hand is no cut.
+            // Lines added by hand are fine.
             assert!(!Recording::is_cut_short(&format!("{text}expect safe\n")));
         }
         let before_a_statement =

@@ -1,4 +1,4 @@
-//! What a player shows, and what it may take.
+//! The frame that a player hands to the page, and the player's memory limit.
 
 use crate::check::{Verdict, Violation};
 use crate::figures::Figures;
@@ -8,23 +8,22 @@ use crate::sim::event::Event;
 /// One moment of a run, to be drawn.
 #[derive(Clone, Debug)]
 pub struct Frame {
-    /// The run at that moment.
     pub cluster: Cluster,
-    /// What was broken so far.
+    /// The invariants violated so far.
     pub violations: Vec<Violation>,
-    /// What is known of the clients' history.
+    /// The verdict on the clients' history.
     pub linearizable: Verdict,
-    /// What was measured so far.
+    /// The statistics so far.
     pub figures: Figures,
-    /// The latest event; none at the very beginning.
+    /// The latest event, or `None` at the start.
     pub event: Option<Event>,
 }
 
-/// How much memory a run may take: beyond it, fewer copies are kept to go back to.
+/// A memory limit. Above it, the player keeps fewer keyframes.
 #[derive(Clone, Copy, Debug)]
 pub struct Bound {
-    /// So many bytes are taken. It may be that this never shrinks, as in WebAssembly, though what is let go is used again.
+    /// Returns the bytes in use. In WebAssembly this never shrinks, although freed memory is reused.
     pub taken: fn() -> usize,
-    /// So many may be; when that is reached, so many as are taken then.
+    /// The limit in bytes. Once exceeded, it is raised to the current use.
     pub most: usize,
 }

@@ -1,5 +1,5 @@
-//! The copies of a run that a player goes back to: close together in its last seconds, sparse far back. Far back
-//! too, the way from one to the next is so short that one is anywhere at once.
+//! Keyframes: the copies of a run that seeking starts from. Recent ones are close together, and old ones are thinned
+//! out.
 
 use super::Moment;
 use crate::check::Watched;
@@ -7,47 +7,47 @@ use crate::figures::Figures;
 use crate::raft::{Micros, Time};
 use crate::sim::event::{Event, EventId};
 
-/// A copy of a whole run.
+/// The full state of a run at one moment.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframe {
     pub watched: Watched,
-    /// What was measured up to it.
+    /// The statistics up to this moment.
     pub figures: Figures,
-    /// How many of the recorded statements lie behind it.
+    /// Number of recorded statements already executed.
     pub acts_done: usize,
-    /// The latest event in it; none at the very beginning.
+    /// The latest event, or `None` at the start.
     pub latest: Option<Event>,
 }
 
-/// Copies in the order of their moments.
+/// Keyframes, oldest first.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframes {
     kept: Vec<Keyframe>,
-    /// Up to this place they are as far apart as they shall be.
+    /// The keyframes up to this index are already thinned out.
     thinned: usize,
-    /// Far back, so many events lie between two at the most.
+    /// Maximum number of events between two old keyframes.
     apart: u64,
-    /// Whether more are wanted at all.
+    /// Whether new keyframes are added.
     grow: bool,
 }
 
-/// Between two copies lie at least so many events.
+/// Minimum number of events between two keyframes.
 const CLOSE: u64 = 128;
 
-/// Far back so many, at the most; where memory is short, twice as many, and twice as many again.
+/// Initial spacing of old keyframes, in events. It doubles whenever memory runs short.
 const APART: u64 = 2_048;
 
-/// But no more than this: one is to be anywhere soon.
+/// Largest spacing of old keyframes, so that seeking stays fast.
 const FARTHEST: u64 = 8 * APART;
 
-/// What is older than this is far back.
+/// The age at which a keyframe counts as old.
 const RECENT: Micros = Micros(10_000_000);
 
-/// And what has so many copies behind it.
+/// A keyframe also counts as old once this many newer ones exist.
 const MOST_RECENT: usize = 96;
 
 impl Keyframe {
-    /// The number of its latest event.
+    /// Returns the number of its latest event.
     pub fn last(&self) -> EventId {
         self.latest.as_ref().map_or(EventId(0), |event| event.id)
     }
@@ -56,7 +56,7 @@ impl Keyframe {
         self.watched.cluster.now
     }
 
-    /// Its time, and how many events of that time have happened.
+    /// Returns its time, and the number of events so far at that time.
     pub fn reached(&self) -> (Time, u32) {
         (self.now(), self.watched.cluster.events_now())
     }
@@ -67,40 +67,40 @@ impl Keyframes {
         Keyframes { kept: vec![first], thinned: 0, apart: APART, grow: true }
     }
 
-    /// For a run that nobody goes back in: its beginning, and no more.
+    /// Creates a list that never grows, for a run that only plays forward.
     pub fn only(first: Keyframe) -> Keyframes {
         Keyframes { grow: false, ..Keyframes::new(first) }
     }
 
-    /// The oldest: the very beginning.
+    /// Returns the keyframe at the start of the run.
     pub fn first(&self) -> &Keyframe {
         &self.kept[0]
     }
 
-    /// How many there are.
+    /// Returns the number of keyframes.
     pub fn count(&self) -> usize {
         self.kept.len()
     }
 
-    /// The last copy in which no more than these events have happened.
+    /// Returns the last keyframe at or before this event.
     pub fn at_event(&self, last: EventId) -> &Keyframe {
         let behind = self.kept.partition_point(|keyframe| keyframe.last() <= last);
         &self.kept[behind.saturating_sub(1)]
     }
 
-    /// The latest event of the first copy behind this event, if there is one.
+    /// Returns the latest event of the first keyframe after this event, if there is one.
     pub fn behind(&self, event: EventId) -> Option<EventId> {
         let behind = self.kept.partition_point(|keyframe| keyframe.last() <= event);
         self.kept.get(behind).map(Keyframe::last)
     }
 
-    /// The last copy of no later a moment.
+    /// Returns the last keyframe at or before this moment.
     pub fn at(&self, moment: Moment) -> &Keyframe {
         let behind = self.kept.partition_point(|keyframe| keyframe.reached() <= moment.order());
         &self.kept[behind.saturating_sub(1)]
     }
 
-    /// Whether a copy with these events is wanted: the newest is not near.
+    /// Returns whether a new keyframe is due after this event.
     pub fn want(&self, last: EventId) -> bool {
         self.grow && self.kept.last().is_some_and(|newest| newest.last().0 + CLOSE <= last.0)
     }
@@ -110,14 +110,14 @@ impl Keyframes {
         self.thin();
     }
 
-    /// Forgets the copies from the first one on that does not fit: something else happened.
+    /// Removes the first keyframe that fails `fits`, and all later ones.
     pub fn forget(&mut self, fits: impl Fn(&Keyframe) -> bool) {
         let keep = self.kept.partition_point(fits);
         self.kept.truncate(keep.max(1));
         self.thinned = self.thinned.min(self.kept.len() - 1);
     }
 
-    /// Makes room: far back every second copy goes, as long as the way does not get too long.
+    /// Frees memory by doubling the spacing of old keyframes, up to its limit.
     pub fn make_room(&mut self) {
         if self.apart < FARTHEST {
             (self.apart, self.thinned) = (2 * self.apart, 0);
@@ -125,12 +125,12 @@ impl Keyframes {
         }
     }
 
-    /// Whether no more room can be made.
+    /// Returns whether the spacing has reached its limit.
     pub fn are_few(&self) -> bool {
         self.apart == FARTHEST
     }
 
-    /// Of the copies that have come to lie far back, those go without which the way is short enough.
+    /// Removes the old keyframes that the spacing does not need.
     fn thin(&mut self) {
         while let [before, _, behind, ..] = &self.kept[self.thinned..]
             && (behind.now() + RECENT < self.kept[self.kept.len() - 1].now()

@@ -1,4 +1,4 @@
-//! A whole recording and a moment of it as a short text, to be sent as the fragment of an address.
+//! Encodes a recording and a moment in it as a URL fragment.
 //!
 //! ```text
 //! link      #run= and base64url (RFC 4648 §5, without padding) of
@@ -6,11 +6,11 @@
 //! text      a line "TIME us WORD …", and the recording as a script, which begins with its [origin](Origin)
 //! ```
 //!
-//! Version 2 may have an option `locks=…`, which makes it an assignment; all else is as in version 1. A link is made in
-//! the oldest version that can say it, so that a page that knows no locks does not open an assignment without them.
+//! Version 2 adds the option `locks=…` for assignments. A link uses the oldest version that can express it, so an older
+//! page refuses an assignment instead of opening it unlocked.
 //!
-//! The script is the recording's own form, and remains readable as the language grows; zlib's checksum finds what
-//! was altered, the length what was cut off. Whatever is unpacked has a limit: a short link may not become a large text.
+//! The payload is a script, so it stays readable as the language grows. zlib's checksum detects changes, and the length
+//! detects truncation. The unpacked size is limited.
 
 pub mod locks;
 mod opening;
@@ -33,40 +33,37 @@ pub use pasted::{has_link, is_link};
 /// The newest version of links.
 pub const VERSION: u8 = 2;
 
-/// The version that knows no locks.
+/// The version used for links without locks.
 const WITHOUT_LOCKS: u8 = 1;
 
-/// What stands before a link in an address.
+/// The prefix of the fragment.
 pub const MARK: &str = "#run=";
 
-/// The longest a link should be; what is longer is better sent as a file.
+/// Recommended maximum length of a link. Longer runs are better sent as files.
 pub const MOST: usize = 8_000;
 
-/// The most bytes that the text of a link may have.
+/// Maximum unpacked size, in bytes.
 const MOST_TEXT: usize = 1 << 20;
 
-/// The best compression there is.
+/// The highest compression level.
 const LEVEL: u8 = 10;
 
-/// What a link shows.
+/// The contents of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
-    /// What was recorded.
     pub recording: Recording,
     /// The latest moment reached.
     pub end: Time,
-    /// The moment it opens at, no later than that.
+    /// The moment at which the link opens, at most `end`.
     pub now: Moment,
-    /// How it opens.
     pub options: Options,
-    /// What is seen of it.
     pub view: View,
 }
 
-/// Why a text is no link, as a sentence.
+/// The reason why a link cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoLink {
-    /// It was never one.
+    /// The text is not a link.
     Foreign,
     /// Its end is missing.
     CutShort,
@@ -74,16 +71,16 @@ pub enum NoLink {
     Altered,
     /// It was made by a later version of this program.
     Newer(u8),
-    /// What it holds is too much.
+    /// The unpacked text is too large.
     TooLarge,
-    /// What it holds is no recording.
+    /// The unpacked text is not a recording.
     Unread(Unread),
 }
 
 impl Link {
     /// Returns the link as the fragment of an address, from its `#` on, without digests of the run.
     ///
-    /// It may be longer than [`MOST`]: whoever makes one decides what to do then.
+    /// The result may be longer than [`MOST`]; the caller decides what to do then.
     pub fn encode(&self) -> String {
         self.encode_with(&Origin::today())
     }
@@ -91,7 +88,7 @@ impl Link {
     /// Returns the link as the fragment of an address, with the version that made the run and digests along it.
     pub fn encode_with(&self, origin: &Origin) -> String {
         let first = opening::write(self.now, self.options, &self.view);
-        // A link without an origin is read as one of the default.
+        // The default origin need not be written.
         let comment = if *origin == Origin::default() { String::new() } else { origin.comment() };
         let text = format!("{first}\n{comment}{}", self.recording.to_script(self.end));
         let mut writer = Writer::new(if self.options.locks.is_empty() { WITHOUT_LOCKS } else { VERSION });
@@ -99,24 +96,23 @@ impl Link {
         format!("{MARK}{}", URL_SAFE_NO_PAD.encode(&writer.bytes))
     }
 
-    /// Reads the link in a text: an address that has one, with other text around it and line breaks in it, or the part after
-    /// its `#run=`.
+    /// Decodes the link in a text, which may wrap or surround it. The part after `#run=` alone is accepted too.
     ///
     /// # Errors
-    /// Why it is none.
+    /// If the text holds no valid link.
     pub fn decode(text: &str) -> Result<Link, NoLink> {
         Link::decode_with_origin(text).map(|(link, _)| link)
     }
 
-    /// Reads the link in a text as [`decode`](Link::decode) does, and which version made its run.
+    /// Works like [`decode`](Link::decode), and also returns which version recorded the run.
     ///
     /// # Errors
-    /// Why it is none.
+    /// If the text holds no valid link.
     pub fn decode_with_origin(text: &str) -> Result<(Link, Origin), NoLink> {
         let pasted = pasted::letters(text);
         let is_marked = pasted.is_some();
         let coded = pasted.as_deref().unwrap_or_else(|| text.trim());
-        // Base64 says four characters at a time: what is left of a group that was cut off is no base64.
+        // A truncated link may end inside a group of four characters. Drop that group.
         let bytes = URL_SAFE_NO_PAD.decode(coded).or_else(|_| {
             let whole = &coded.as_bytes()[..coded.len() / 4 * 4];
             URL_SAFE_NO_PAD.decode(whole).map_err(|_| NoLink::Foreign)
@@ -124,7 +120,7 @@ impl Link {
         let packed = match bytes[..] {
             [] => return Err(if is_marked { NoLink::CutShort } else { NoLink::Foreign }),
             [version @ WITHOUT_LOCKS..=VERSION, ..] => packed(&bytes, version)?,
-            // Versions are counted, not drawn: what is far off is something else.
+            // A much higher version number means that this is not a link at all.
             [version @ 3..16, ..] => return Err(NoLink::Newer(version)),
             _ => return Err(NoLink::Foreign),
         };
@@ -138,7 +134,7 @@ impl Link {
     }
 }
 
-/// What is packed behind the version, all of it and nothing more.
+/// Returns the compressed payload after checking its length.
 fn packed(bytes: &[u8], version: u8) -> Result<&[u8], NoLink> {
     let mut reader = Reader::new(bytes, version).map_err(|_| NoLink::CutShort)?;
     let packed = reader.bytes().map_err(|_| NoLink::CutShort)?;

@@ -1,5 +1,4 @@
-//! A moment of a run, to the event: several events may happen in one microsecond, and each of them leaves a moment
-//! of its own.
+//! An exact position in a run. A time is not enough, because several events can share one microsecond.
 
 use std::fmt;
 
@@ -7,27 +6,26 @@ use super::onward::MOST_AT_ONCE;
 use super::player::Player;
 use crate::raft::Time;
 
-/// A time, and how much of what happens at that time has happened.
+/// A time, and a position among the events at that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Moment {
-    /// The time.
     pub at: Time,
-    /// After so many of its events; none: after all of them.
+    /// Number of events at that time that have happened; `None` means all.
     pub after: Option<u32>,
 }
 
 impl Moment {
-    /// When all that happens at a time has happened.
+    /// Returns the moment after all events at this time.
     pub fn end_of(at: Time) -> Moment {
         Moment { at, after: None }
     }
 
-    /// This moment, or if it lies behind the end, that.
+    /// Clamps the moment to `end`.
     pub fn within(self, end: Time) -> Moment {
         if self.at > end { Moment::end_of(end) } else { self }
     }
 
-    /// The moment that a text names: `1862007 us`, `1862007 us after 3 events`.
+    /// Parses `1862007 us` or `1862007 us after 3 events`.
     pub fn read(text: &str) -> Option<Moment> {
         let (at, rest) = text.split_once(" us")?;
         let after = match rest {
@@ -37,7 +35,7 @@ impl Moment {
         Some(Moment { at: Time(at.parse().ok()?), after })
     }
 
-    /// What moments are compared by.
+    /// Returns the sort key.
     pub(super) fn order(self) -> (Time, u32) {
         (self.at, self.after.unwrap_or(u32::MAX))
     }
@@ -51,7 +49,7 @@ impl fmt::Display for Moment {
 }
 
 impl Player {
-    /// Where it stands, to the event.
+    /// Returns the exact current position.
     pub fn moment(&self) -> Moment {
         let at = self.now();
         let more = self.next_at().is_some_and(|next| next <= at);
@@ -73,7 +71,7 @@ impl Player {
         self.watched.cluster.pass_to(moment.at);
     }
 
-    /// When the next event is due, and how many happened before it at that time.
+    /// Returns the time of the next event, and the number of events before it at that time.
     fn next_in(&self) -> Option<(Time, u32)> {
         let next = self.next_at()?.max(self.now());
         let before = if next == self.now() { self.watched.cluster.events_now() } else { 0 };
@@ -87,7 +85,7 @@ mod tests {
     use crate::raft::ServerId;
     use crate::sim::statement::{Setup, Statement};
 
-    /// A run in which several things happen at one moment, again and again.
+    /// Returns a run in which many events share a microsecond.
     fn crowded() -> Player {
         let mut player = Player::new(Setup { servers: 3, ..Setup::default() }).unwrap();
         player.act(Statement::Timeout(ServerId(1).into())).unwrap();

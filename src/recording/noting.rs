@@ -1,5 +1,4 @@
-//! Notes that a person sets on a moment, or takes away again. They change nothing of the run: all that was done later stays
-//! recorded, and what is known of the run as a whole stays known.
+//! Adds and removes notes. A note does not affect the run, so later statements and the timeline are kept.
 
 use std::mem::take;
 
@@ -9,7 +8,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::{Refused, Statement};
 
 impl Player {
-    /// Sets a note on this moment.
+    /// Adds a note at the current moment.
     ///
     /// # Errors
     /// If a note cannot be set now; nothing has changed then.
@@ -24,7 +23,7 @@ impl Player {
         noted
     }
 
-    /// Takes a note out of the recording, and stands before it then; all that was done stays. False if that event is none.
+    /// Removes a note and seeks to just before it. Returns false if the event is not a note.
     pub fn take_out_note(&mut self, event: EventId) -> bool {
         let is_note = |act: &Timed| matches!(act.statement, Statement::Note(_));
         self.seek_event(EventId(event.0.saturating_sub(1)));

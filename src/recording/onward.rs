@@ -1,4 +1,4 @@
-//! Going on: what happens by itself, and what was recorded in its turn between; and what is kept of it to go back to.
+//! Plays forward: interleaves simulator events with recorded statements, and takes keyframes.
 
 use super::player::{Player, Settling};
 use crate::check::MOST_SETTLED;
@@ -6,29 +6,29 @@ use crate::raft::Time;
 use crate::sim::event::Event;
 use crate::sim::statement::Statement;
 
-/// What came of going on by one step.
+/// The result of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Progress {
     Event,
-    /// A recorded statement that was no event: a `settle` with nothing to do.
+    /// A recorded statement caused no event, such as a `settle` with nothing to deliver.
     Nothing,
 }
 
-/// So many events are kept at the most. Tests are not optimised.
+/// Maximum number of events kept. It is lower in tests, which run unoptimised.
 const MOST_EVENTS: usize = if cfg!(test) { 6_000 } else { 20_000 };
 
-/// At most so many events happen at one moment; beyond it, time stands still.
+/// Maximum number of events in one microsecond, as a guard against endless loops.
 pub(super) const MOST_AT_ONCE: u32 = 100_000;
 
 impl Player {
-    /// When the next event or recorded statement is due; none if nothing ever is.
+    /// Returns the time of the next event or recorded statement, or `None` if there is none.
     pub fn next_at(&self) -> Option<Time> {
         let settling = self.settling.map(|_| self.now());
         let act = self.recording.acts.get(self.acts_done).map(|act| act.at);
         [settling, act, self.watched.cluster.next_at()].into_iter().flatten().min()
     }
 
-    /// Lets the next event happen, by itself or by a recorded statement; false if there is none.
+    /// Plays the next event or recorded statement. Returns false if there is none.
     pub fn step(&mut self) -> bool {
         loop {
             match self.go_on() {
@@ -39,7 +39,7 @@ impl Player {
         }
     }
 
-    /// Lets everything happen that is due up to this moment, and time pass to it.
+    /// Plays everything up to this time, and advances the clock to it.
     pub fn run_to(&mut self, to: Time) {
         while self.next_at().is_some_and(|at| at <= to) {
             if self.watched.cluster.events_now() > MOST_AT_ONCE || self.go_on().is_none() {
@@ -61,7 +61,7 @@ impl Player {
         event.map(|event| self.happens(event))
     }
 
-    /// Whether a recorded statement comes before the next event; time passes to it then.
+    /// Returns whether a recorded statement is due before the next event, and if so advances the clock to it.
     fn act_is_due(&mut self) -> bool {
         let Some(act) = self.recording.acts.get(self.acts_done) else { return false };
         let cluster = &mut self.watched.cluster;
@@ -73,7 +73,7 @@ impl Player {
         cluster.now > act.at || cluster.now == act.at && (cluster.events_now() >= act.nth || nothing_before())
     }
 
-    /// Does the next recorded statement; of a `settle` the first event.
+    /// Executes the next recorded statement. For a `settle`, only its first event.
     pub(super) fn do_next_act(&mut self) -> Progress {
         let statement = self.recording.acts[self.acts_done].statement.clone();
         if let Statement::Settle(among) = &statement
@@ -128,7 +128,7 @@ impl Player {
         Progress::Event
     }
 
-    /// Makes room when more memory is taken than may be.
+    /// Drops keyframes if the memory limit is exceeded.
     fn make_room(&mut self) {
         let Some(bound) = &mut self.bound else { return };
         let taken = (bound.taken)();

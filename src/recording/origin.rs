@@ -1,7 +1,6 @@
 //! Which version of the core made a recording, and digests along it.
 //!
-//! A recording is replayed, so a change of the core may make another run of it. Whoever opens one that another version
-//! made is told whether today's core plays it differently, and from which moment on.
+//! A change to the core can change how a recording replays. The digests show whether it does, and from which moment on.
 //!
 //! The origin is a comment before the script, in files and links alike, so that earlier releases read them too:
 //!
@@ -17,15 +16,15 @@ use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::words;
 
-/// The version of the core: of everything that decides how a recording plays.
+/// The version of the core, meaning all code that decides how a recording plays.
 ///
 /// Raise it by one when `cargo test --test it specimens` says so, and run that once more with `UPDATE=1`.
 pub const CORE: u32 = 2;
 
-/// What the comment begins with.
+/// The prefix of the comment.
 pub(super) const MARK: &str = "# Core ";
 
-/// How files begin that the app saves. Before there was an origin they had no other mark.
+/// The prefix of files that the page saves. In release 0.1.0 it is their only marker.
 pub(super) const SAVED: &str = "# A run of Raftarium, ";
 
 /// Which version of the core made a recording, and digests along it.
@@ -37,7 +36,7 @@ pub struct Origin {
     pub trail: Trail,
 }
 
-/// The origin of what has no mark: version 1.
+/// A recording without the comment has version 1.
 impl Default for Origin {
     fn default() -> Origin {
         Origin { core: 1, trail: Trail::default() }
@@ -45,24 +44,24 @@ impl Default for Origin {
 }
 
 impl Origin {
-    /// Returns the origin of what today's core made, without digests.
+    /// Returns the current core's version, without digests.
     pub fn today() -> Origin {
         Origin { core: CORE, ..Origin::default() }
     }
 
-    /// Whether today's core made it.
+    /// Returns whether today's core made it.
     pub fn is_today(&self) -> bool {
         self.core == CORE
     }
 
-    /// Finds the origin in the comments before a script; `None` if nobody recorded it.
+    /// Finds the origin in a script's leading comments. Returns `None` for a handwritten script.
     pub fn of_script(text: &str) -> Option<Origin> {
         let comments = || text.lines().take_while(|line| line.starts_with('#'));
         let marked = comments().find_map(|line| Origin::read(line.strip_prefix(MARK)?));
         marked.or_else(|| text.starts_with(SAVED).then(Origin::default))
     }
 
-    /// Reads an origin as [`Display`](fmt::Display) writes it; `None` if the text is none.
+    /// Parses the [`Display`](fmt::Display) form, or returns `None` if it is invalid.
     pub fn read(text: &str) -> Option<Origin> {
         let (core, trail) = match text.split_once(' ') {
             Some((core, trail)) => (core, Trail::read(trail)?),
@@ -71,12 +70,12 @@ impl Origin {
         Some(Origin { core: core.parse().ok()?, trail })
     }
 
-    /// Returns the comment that stands before the script, with its line end.
+    /// Returns the comment line that goes before the script.
     pub fn comment(&self) -> String {
         format!("{MARK}{self}\n")
     }
 
-    /// Who made it, as the subject of a sentence.
+    /// Names the recording's version, as the subject of a sentence.
     pub fn maker(&self) -> &'static str {
         if self.core < CORE { "An earlier version of Raftarium" } else { "A later version of Raftarium" }
     }
@@ -90,7 +89,7 @@ impl fmt::Display for Origin {
     }
 }
 
-/// A recording that another version made, while today's core plays it.
+/// The state of comparing a replay with another version's recording.
 #[derive(Clone, Debug)]
 pub(super) struct Foreign {
     origin: Origin,
@@ -98,18 +97,18 @@ pub(super) struct Foreign {
 }
 
 impl Player {
-    /// Says who made this recording. If it was another version, what happens is compared with its digests from now on.
+    /// Sets the recording's origin. If it is another version, the replay is compared with its digests from now on.
     pub fn came_from(&mut self, origin: Origin) {
         let foreign = |origin: Origin| Foreign { comparison: Comparison::new(origin.trail.clone()), origin };
         self.foreign = Some(origin).filter(|origin| !origin.is_today()).map(foreign);
     }
 
-    /// Whether another version made this recording, and nothing was done to it since.
+    /// Returns whether another version made this recording and it has not been changed since.
     pub fn is_foreign(&self) -> bool {
         self.foreign.is_some()
     }
 
-    /// Adds the digest after this event, which is the latest, to the trail and compares it, if either needs it.
+    /// Takes the digest after the latest event, if the trail or the comparison needs it.
     pub(super) fn take_digest(&mut self, event: EventId, at: Time) {
         let compares = self.foreign.as_ref().is_some_and(|foreign| foreign.comparison.wants(event));
         if !compares && !self.trail.wants(event) {
@@ -124,7 +123,7 @@ impl Player {
         }
     }
 
-    /// Keeps the digest after the latest event that is known, if that is here, before the player goes back.
+    /// Saves the final digest before the player seeks back from the end.
     pub(super) fn note_end(&mut self) {
         let last = self.last();
         if last == self.chronicle.last() && self.trail.end() != Some(last) {
@@ -132,7 +131,7 @@ impl Player {
         }
     }
 
-    /// Returns who made this recording, to be kept with it: another version as long as nothing was done to it here.
+    /// Returns the origin to save with the recording. An unchanged recording keeps the one it came with.
     pub fn origin(&self) -> Origin {
         if let Some(foreign) = &self.foreign {
             return foreign.origin.clone();
@@ -196,7 +195,7 @@ mod tests {
         statement
     }
 
-    /// What comes of these lines, half a second apart.
+    /// Plays these lines, half a second apart.
     fn played(lines: &[&str]) -> Player {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in lines {
@@ -207,7 +206,7 @@ mod tests {
         player
     }
 
-    /// This recording, if another version made it, with these digests.
+    /// Opens a recording as if another version had made it with these digests.
     fn opened(recording: &Recording, trail: Trail) -> Player {
         let mut player = Player::open(recording.clone()).unwrap();
         player.came_from(Origin { core: CORE + 1, trail });

@@ -1,4 +1,4 @@
-//! Going back, and doing something else there: the past can be changed, and what came of it is forgotten.
+//! Seeks backwards, and changes the past. Acting at an earlier moment discards what came after it.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -16,7 +16,6 @@ use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::packet::Pattern;
 use crate::sim::statement::{Refused, Statement};
 
-// Going back.
 impl Player {
     /// Goes to just before the latest event; false at the beginning.
     pub fn back(&mut self) -> bool {
@@ -34,7 +33,7 @@ impl Player {
         self.run_to(to);
     }
 
-    /// Goes towards this moment, and lets no more than so many events happen; whether it is there.
+    /// Moves towards this time by at most `most` events. Returns whether it arrived.
     pub fn approach(&mut self, to: Time, most: u32) -> bool {
         self.jump(Moment::end_of(to), to < self.now());
         for _ in 0..most {
@@ -58,8 +57,8 @@ impl Player {
         while self.last() < event && self.step() {}
     }
 
-    /// The events from one moment to another, at most so many: those that are kept, or else they happen once more
-    /// beside the run. Both moments are known.
+    /// Returns at most `most` events between two times already reached. Events that are no longer kept are replayed in
+    /// a copy.
     pub fn recall(&self, from: Time, to: Time, most: usize) -> Cow<'_, [Event]> {
         let first = self.events.first();
         let from_there = first.is_none_or(|first| first.id == EventId(1) || first.at < from);
@@ -70,7 +69,7 @@ impl Player {
             let count = there.partition_point(|event| event.at <= to).min(most);
             return Cow::Borrowed(&there[..count]);
         }
-        // What lies behind this moment need not happen again.
+        // Start from the current state if that saves replaying.
         let here = from_there && from <= self.now() && self.settling.is_none();
         let (copy, mut found) = if here {
             let behind = self.events().partition_point(|event| event.at < from);
@@ -85,8 +84,7 @@ impl Player {
         Cow::Owned(found)
     }
 
-    /// The events from one copy of the run to the next, with this one among them; none if it is not known. They happen once
-    /// more beside the run.
+    /// Replays the events between the two keyframes around this event. Empty if the event is unknown.
     pub fn stretch(&self, event: EventId) -> Vec<Event> {
         let before = EventId(event.0.saturating_sub(1));
         let copy = self.keyframes.at_event(before);
@@ -96,7 +94,7 @@ impl Player {
         beside.events
     }
 
-    /// The same recording at a copy of the run, for a while: it keeps none itself.
+    /// Returns a temporary player at a keyframe. It takes no keyframes of its own.
     fn beside(&self, copy: Keyframe) -> Player {
         Player {
             recording: self.recording.clone(),
@@ -118,13 +116,13 @@ impl Player {
         }
     }
 
-    /// This moment, to come back to.
+    /// Returns a keyframe of the current moment.
     pub(super) fn copy(&self) -> Keyframe {
         let (watched, figures) = (self.watched.clone(), self.figures.clone());
         Keyframe { watched, figures, acts_done: self.acts_done, latest: self.events().last().cloned() }
     }
 
-    /// Takes up a copy near this moment, if it lies back or the way from here is longer.
+    /// Restores the keyframe before this moment, when seeking back or when that is faster than playing on.
     pub(super) fn jump(&mut self, to: Moment, back: bool) {
         let copy = self.keyframes.at(to);
         if back || copy.last() > self.last() {
@@ -137,7 +135,7 @@ impl Player {
         while self.last() < last && self.step() {}
     }
 
-    /// Goes on from a copy.
+    /// Restores a keyframe.
     fn take_up(&mut self, keyframe: Keyframe) {
         self.note_end();
         let last = keyframe.last();
@@ -150,7 +148,7 @@ impl Player {
                 0
             }
             Err(_) => {
-                // It lies before the oldest event that was kept, or behind the last.
+                // The keyframe is outside the range of kept events.
                 self.events = keyframe.latest.into_iter().collect();
                 self.events.len()
             }
@@ -161,12 +159,12 @@ impl Player {
     }
 }
 
-// Doing something new.
 impl Player {
-    /// Does this now and records it. What was recorded for later is forgotten: the past has changed.
+    /// Executes and records a statement, discarding all later ones.
     ///
     /// # Errors
-    /// If it cannot be done now; nothing has changed then. And if a `settle` finds no end: what it did is done.
+    /// If it is refused, in which case nothing changes, or if a `settle` does not end, in which case its deliveries
+    /// stay.
     pub fn act(&mut self, statement: Statement) -> Result<(), Refused> {
         let statement = self.watched.cluster.named(&statement)?.into_owned();
         if !matches!(statement, Statement::Settle(_)) {
@@ -186,8 +184,7 @@ impl Player {
         }
     }
 
-    /// Does this now too, and records it. Unlike with [`Player::act`], what was recorded for later stays, to be done
-    /// when its time comes.
+    /// Executes and records a statement. Unlike [`Player::act`], it keeps the later ones.
     ///
     /// # Errors
     /// If it cannot be done now; nothing has changed then.
@@ -218,10 +215,10 @@ impl Player {
         self.foreign = None;
     }
 
-    /// Goes on with another recording, at the last moment that both have in common.
+    /// Switches to another recording, at the last moment that both have in common.
     ///
     /// # Errors
-    /// If it cannot be set up so; nothing changes then.
+    /// If the set-up is invalid. Nothing changes then.
     pub fn take_over(&mut self, recording: Recording) -> Result<(), Refused> {
         if recording.setup != self.recording.setup {
             let (bound, edition) = (self.bound, self.edition + 1);
@@ -251,7 +248,7 @@ impl Player {
         Ok(())
     }
 
-    /// In the midst of a `settle`, what it did so far is recorded message by message in its place.
+    /// Replaces an unfinished `settle` in the recording by the steps it has taken so far.
     fn spell_out_settle(&mut self) {
         let Some(Settling { since, .. }) = self.settling else { return };
         let (settle, last) = (self.recording.acts[self.acts_done].clone(), self.last());
@@ -267,7 +264,7 @@ impl Player {
     }
 }
 
-/// The statement that does what happened in a `settle`.
+/// Returns the statement that reproduces one step of a `settle`.
 fn by_hand(trigger: &Trigger) -> Option<Statement> {
     match trigger {
         Trigger::Arrival(packet) => Some(Statement::Deliver(Pattern::Number(packet.id))),

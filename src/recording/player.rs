@@ -1,4 +1,4 @@
-//! The player: a recording at a moment, which can be any.
+//! The player's state and accessors.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,60 +17,59 @@ use crate::raft::pages::Pages;
 use crate::sim::event::{Event, EventId};
 use crate::sim::statement::{Refused, Setup};
 
-/// A recording at a moment.
+/// Plays a recording, and can seek to any moment in it. The state at a moment is the same however it was reached.
 #[derive(Clone, Debug)]
 pub struct Player {
     pub(super) recording: Recording,
     pub(super) watched: Watched,
-    /// What was measured up to this moment.
+    /// The statistics up to the current moment.
     pub(super) figures: Figures,
-    /// How many of the recorded statements lie behind this moment.
+    /// Number of recorded statements already executed.
     pub(super) acts_done: usize,
     /// A recorded `settle` that has begun and has more to do.
     pub(super) settling: Option<Settling>,
-    /// The events without a gap, those that lie ahead included, but for the oldest ones of a long run.
+    /// A contiguous range of events, including those after the current moment. Long runs drop the oldest.
     pub(super) events: Vec<Event>,
-    /// How many of them lie behind this moment.
+    /// Number of `events` up to the current moment.
     pub(super) happened: usize,
     pub(super) keyframes: Keyframes,
     pub(super) chronicle: Chronicle,
-    /// Digests of what happened, what lies ahead included.
+    /// Digests up to the farthest moment reached.
     pub(super) trail: Trail,
-    /// What another version recorded, if this run is still that; `None` if it was made here.
+    /// The comparison with another version's run; `None` if this version made or changed the recording.
     pub(super) foreign: Option<Foreign>,
-    /// How much memory is used, and how much may be.
+    /// The memory limit, if any.
     pub(super) bound: Option<Bound>,
     pub(super) frame: RefCell<Option<Rc<Frame>>>,
-    /// How often the past was changed, and the latest event that was before the last of these changes.
+    /// Number of times the recording was changed.
     pub(super) edition: u32,
     pub(super) unchanged: EventId,
-    /// What is waited for.
+    /// The conditions being waited for.
     pub(super) wanted: Wanted,
 }
 
-/// How far a `settle` has come.
+/// The progress of a `settle`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Settling {
-    /// The messages it delivered.
+    /// Number of messages delivered.
     pub messages: usize,
     /// The latest event before it.
     pub since: EventId,
 }
 
-// The present moment.
 impl Player {
-    /// A new run before its first event.
+    /// Starts a new run.
     ///
     /// # Errors
-    /// If it cannot be set up so.
+    /// If the set-up is invalid.
     pub fn new(setup: Setup) -> Result<Player, Refused> {
         Player::open(Recording { setup, acts: Pages::default() })
     }
 
-    /// A recorded run before its first event.
+    /// Opens a recording at its start.
     ///
     /// # Errors
-    /// If it cannot be set up so.
+    /// If the set-up is invalid.
     pub fn open(recording: Recording) -> Result<Player, Refused> {
         let watched = Watched::new(&recording.setup)?;
         let first =
@@ -95,74 +94,72 @@ impl Player {
         })
     }
 
-    /// What was recorded, what lies ahead included.
+    /// Returns the whole recording, including statements after the current moment.
     pub fn recording(&self) -> &Recording {
         &self.recording
     }
 
-    /// The run as it is now, with its judge.
+    /// Returns the current cluster and its invariant checker.
     pub fn watched(&self) -> &Watched {
         &self.watched
     }
 
-    /// What was measured up to the latest event.
+    /// Returns the statistics up to the latest event.
     pub fn figures(&self) -> &Figures {
         &self.figures
     }
 
-    /// The moment.
     pub fn now(&self) -> Time {
         self.watched.cluster.now
     }
 
-    /// The events up to now, oldest first; of a long run the last ones.
+    /// Returns the kept events up to now, oldest first.
     pub fn events(&self) -> &[Event] {
         &self.events[..self.happened]
     }
 
-    /// The run in few words, what lies ahead included.
+    /// Returns the summary of the run up to the farthest moment reached.
     pub fn chronicle(&self) -> &Chronicle {
         &self.chronicle
     }
 
-    /// A number that is another one once something was done, or the recording is another: what was known of any
-    /// moment may not hold any more.
+    /// Returns a counter that changes whenever the recording does, for invalidating caches.
     pub fn edition(&self) -> u32 {
         self.edition
     }
 
-    /// The latest event that was as it is before the last change of the past.
+    /// Returns the latest event that the last change left untouched.
     pub fn unchanged(&self) -> EventId {
         self.unchanged
     }
 
-    /// From now on, no more memory than this is to be used.
+    /// Sets the memory limit.
     pub fn keep_within(&mut self, bound: Bound) {
         self.bound = Some(bound);
         self.chronicle.expect_an_hour();
     }
 
-    /// How much memory may be used, if that was said.
+    /// Returns the memory limit, if one is set.
     pub fn bound(&self) -> Option<Bound> {
         self.bound
     }
 
-    /// Whether the run takes more memory than it should, and nothing can be done about it.
+    /// Returns whether the run is over its memory limit and no more keyframes can be dropped.
     pub fn is_large(&self) -> bool {
         self.keyframes.are_few()
     }
 
-    /// How many copies of the run are kept, to go back to.
+    /// Returns the number of keyframes.
     pub fn copies(&self) -> usize {
         self.keyframes.count()
     }
 
-    /// All events that are known, those that lie ahead included.
+    /// Returns all kept events, including those after the current moment.
     pub fn known(&self) -> &[Event] {
         &self.events
     }
 
-    /// This moment to be drawn: the same one until something happens.
+    /// Returns the frame to draw. It is cached until the next event.
     pub fn frame(&self) -> Rc<Frame> {
         let draw = || {
             let cluster = self.watched.cluster.clone();

@@ -1,4 +1,4 @@
-//! A recording read back from the script that it was written as.
+//! Parses a recording from its script form.
 
 use super::{Recording, Timed};
 use crate::raft::Time;
@@ -6,20 +6,20 @@ use crate::script::Script;
 use crate::script::line::Line;
 use crate::sim::statement::Statement;
 
-/// Why a text is no recording.
+/// The reason why a text is not a recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unread {
-    /// It is no script: the first error, with its line.
+    /// It is not a valid script. Holds the first error and its line.
     NoScript(String),
-    /// It is a script, and more than a recording: this line stands in none.
+    /// It is a script, but the line with this number cannot appear in a recording.
     OnlyScript(usize),
 }
 
 impl Recording {
-    /// The recording that this text is, and the moment at which it ends.
+    /// Parses a recording, and returns it with its end time.
     ///
     /// # Errors
-    /// If it is no script, or one that nobody recorded.
+    /// If the text is invalid, or is a script in a form that recordings do not have.
     pub fn from_script(text: &str) -> Result<(Recording, Time), Unread> {
         let script = Script::parse(text).map_err(|unreadable| {
             let first = unreadable.errors.first().map(|(error, _)| (error.line, error.message.as_str()));
@@ -48,7 +48,7 @@ impl Recording {
         Ok((recording, end))
     }
 
-    /// Takes a line into the set-up; false if it belongs to none.
+    /// Applies a line to the set-up. Returns false if it is not a valid set-up line.
     pub(crate) fn begins_with(&mut self, line: &Line) -> bool {
         let setup = &mut self.setup;
         match line {

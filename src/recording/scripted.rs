@@ -1,4 +1,4 @@
-//! A script that nobody recorded, as a recording: what it does, each deed with its moment. What it expects is left out.
+//! Turns a script into a recording by running it. Expectations are left out.
 
 use super::{Digest, Moment, Player, Recording, Timed, Unread};
 use crate::raft::Time;
@@ -7,7 +7,7 @@ use crate::script::{Script, Session};
 use crate::sim::cluster::Cluster;
 
 impl Recording {
-    /// What a text is, a recording or a script, and the moment at which it ends.
+    /// Reads a recording or records a script, and returns it with its end time.
     ///
     /// # Errors
     /// If it is neither, or a script that cannot be recorded.
@@ -22,10 +22,10 @@ impl Recording {
         }
     }
 
-    /// What the last run of a script is when it is recorded, and the moment at which it ends.
+    /// Records the last case of a script, and returns it with its end time.
     ///
     /// # Errors
-    /// If it cannot be set up, or would go otherwise when it is played.
+    /// If the set-up is invalid, or the replay differs.
     pub fn of_script(script: &Script) -> Result<(Recording, Time), String> {
         let Some(case) = script.cases.last() else { return Ok(Default::default()) };
         // A session drops an impossible `given` and carries on. A recording must not.
@@ -64,7 +64,7 @@ mod tests {
     use super::*;
     use crate::script::random;
 
-    /// What a script does is what its recording does.
+    /// Checks the statements recorded for a script, and that the recording can be printed and parsed.
     fn check(text: &str, acts: &[&str]) {
         let script = Script::parse(text).unwrap();
         let (recording, end) = Recording::of_script(&script).unwrap();

@@ -1,7 +1,7 @@
-//! Digests along a run. A later version that plays the run differently finds out with them from which moment on.
+//! Digests taken along a run. They show from which moment on another version plays it differently.
 //!
-//! A trail is one byte after every so many events and four bytes after the latest one. The longer the run, the farther
-//! apart are the marks, so that a trail has a few dozen bytes at most.
+//! A trail has one-byte marks at regular intervals, and four bytes after the last event. The interval grows with the
+//! run, so a trail stays within a few dozen bytes.
 
 use std::fmt;
 
@@ -31,24 +31,24 @@ impl Default for Trail {
 }
 
 impl Trail {
-    /// Whether it says nothing of the run.
+    /// Returns whether it holds no digest.
     pub fn is_empty(&self) -> bool {
         self.marks.is_empty() && self.last.is_none()
     }
 
-    /// Takes note of the latest event of a cluster that plays from its beginning.
+    /// Adds a mark if one is due. Call it after every event from the start of the run.
     pub fn take(&mut self, event: EventId, cluster: &Cluster) {
         if self.wants(event) {
             self.add(Digest::of(cluster));
         }
     }
 
-    /// Ends with the latest event of a cluster.
+    /// Sets the final digest from a cluster.
     pub fn end_at(&mut self, event: EventId, cluster: &Cluster) {
         self.end_with(event, Digest::of(cluster));
     }
 
-    /// Whether the digest after this event is the next mark.
+    /// Returns whether the digest after this event is the next mark.
     pub(super) fn wants(&self, event: EventId) -> bool {
         event.0 == (self.marks.len() as u64 + 1) * self.every
     }
@@ -72,18 +72,18 @@ impl Trail {
         self.last = None;
     }
 
-    /// The event after which it has the last four bytes; `None` if they were not taken.
+    /// Returns the event of the final digest, or `None` if there is none.
     pub(super) fn end(&self) -> Option<EventId> {
         self.last.map(|(event, _)| event)
     }
 
-    /// Removes what it says of later events.
+    /// Removes the digests after this event.
     pub(super) fn forget_after(&mut self, event: EventId) {
         self.marks.truncate((event.0 / self.every) as usize);
         self.last = self.last.filter(|(last, _)| *last <= event);
     }
 
-    /// Whether it knows a digest after this event.
+    /// Returns whether it holds a digest for this event.
     fn knows(&self, event: EventId) -> bool {
         self.mark(event).is_some() || self.end() == Some(event)
     }
@@ -118,7 +118,7 @@ impl fmt::Display for Trail {
 }
 
 impl Trail {
-    /// Reads a trail as it is written; `None` if the text is none.
+    /// Parses a trail, or returns `None` if it is invalid.
     pub fn read(text: &str) -> Option<Trail> {
         let (marks, last) = text.split_once(' ').map_or((text, None), |(marks, last)| (marks, Some(last)));
         let (every, marks) = marks.split_once(':')?;
@@ -155,7 +155,6 @@ pub(super) struct Comparison {
 pub struct Place {
     /// The event, from 1; 0 is the beginning of the run.
     pub event: EventId,
-    /// Its time.
     pub at: Time,
 }
 
@@ -173,7 +172,7 @@ impl Comparison {
         Comparison { trail, same: Place::default(), differs: None }
     }
 
-    /// Whether it needs the digest after this event.
+    /// Returns whether the digest after this event is needed.
     pub fn wants(&self, event: EventId) -> bool {
         self.differs.is_none() && event > self.same.event && self.trail.knows(event)
     }
@@ -186,7 +185,7 @@ impl Comparison {
         }
     }
 
-    /// Returns where the runs part, if this one has played to its end, which is here. It differs too if it ends earlier.
+    /// Returns where the runs diverge. `end` is this run's end, if reached; ending early counts as a difference.
     pub fn departure(&self, end: Option<Place>) -> Option<Departure> {
         let is_shorter = |end: &Place| self.trail.end().is_some_and(|last| last > end.event);
         let by = self.differs.or(end.filter(is_shorter))?;
@@ -200,7 +199,7 @@ mod tests {
 
     use super::*;
 
-    /// The trail of a run whose digests are these, one after each event.
+    /// Builds a trail from one digest per event.
     fn trail(digests: &[u64]) -> Trail {
         let mut trail = Trail::default();
         for (place, digest) in digests.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! What somebody waits for in a run: the first moment at which it holds, to the event.
+//! Finds the first moment at which a set of conditions holds.
 
 use super::player::Player;
 use crate::raft::Time;
@@ -6,7 +6,7 @@ use crate::script::condition::{Deeds, Scene};
 use crate::script::line::Condition;
 use crate::sim::statement::Statement;
 
-/// Conditions that are to hold at one moment.
+/// Conditions that must all hold at once.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Wanted {
     all: Vec<Condition>,
@@ -14,28 +14,28 @@ pub(super) struct Wanted {
 }
 
 impl Player {
-    /// From now on these are waited for, all at one moment; none: nothing is.
+    /// Starts waiting for these conditions. An empty list stops waiting.
     pub fn want(&mut self, all: Vec<Condition>) {
         self.wanted = Wanted { all, met: None };
         self.look();
     }
 
-    /// Whether anything is waited for.
+    /// Returns whether anything is waited for.
     pub fn waits(&self) -> bool {
         !self.wanted.all.is_empty()
     }
 
-    /// The first moment at which all that is waited for held, and after how many of its events.
+    /// Returns the first moment at which all conditions held, as time and number of events at that time.
     pub fn met(&self) -> Option<(Time, u32)> {
         self.wanted.met
     }
 
-    /// Where in the run this is: the moment, and how many of its events have happened.
+    /// Returns the time, and the number of events so far at that time.
     pub fn place(&self) -> (Time, u32) {
         (self.now(), self.watched.cluster.events_now())
     }
 
-    /// Whether a condition holds now. What is said of the latest operation is said of the latest one recorded.
+    /// Returns whether a condition holds now. `reply` refers to the latest recorded operation.
     pub fn holds(&self, condition: &Condition) -> bool {
         let asker = |act: &super::Timed| match act.statement {
             Statement::Ask { client, .. } => Some(client),
@@ -51,8 +51,7 @@ impl Player {
         scene.check(condition).is_ok()
     }
 
-    /// Something may have changed. A `settle` is one statement: what holds in its midst is no moment that anybody could
-    /// stop at.
+    /// Checks the conditions again, except during a `settle`, which counts as one step.
     pub(super) fn look(&mut self) {
         let is_done = self.wanted.met.is_some() || self.settling.is_some();
         if self.waits() && !is_done && self.wanted.all.iter().all(|one| self.holds(one)) {

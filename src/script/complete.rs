@@ -1,8 +1,7 @@
-//! What could stand where the cursor is: for the Tab key, from the same tables that parse.
+//! Tab completion.
 //!
-//! The tables say which words a statement takes (`offers`); whether one of them may stand at this very place
-//! is asked of the parser itself, so that nothing is offered which it would refuse. What the store's commands
-//! take, names and values without end, is told by their usage (`command`).
+//! Candidates come from the statement tables (`offers`) and the usage of store commands (`command`). The parser then
+//! filters them, so nothing is offered that it would refuse.
 
 mod command;
 mod offers;
@@ -14,26 +13,23 @@ use super::parse::exact_line;
 use super::text;
 use offers::Offers;
 
-/// Words that could stand at the end of a line.
+/// The completions for the end of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Completion {
     /// Where the word that they would replace begins, in bytes.
     pub start: usize,
-    /// The words.
     pub words: Vec<String>,
 }
 
 /// A word that may be offered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Candidate {
-    /// The word.
     word: String,
-    /// What the parser is asked about in its place: of `loss=` it would miss the value. Where any word may
-    /// stand, it is not asked.
+    /// The text to test with the parser, such as `loss=0%` for `loss=`. `None` skips the test.
     probe: Option<String>,
 }
 
-/// How the last word of `line` could go on.
+/// Returns the completions of the last word of `line`.
 pub fn complete(line: &str, known: &Known) -> Completion {
     let start = last_word(line);
     let (before, typed) = line.split_at(start);
@@ -49,7 +45,7 @@ pub fn complete(line: &str, known: &Known) -> Completion {
     Completion { start, words }
 }
 
-/// Where the last word of a line begins, in bytes; white space in quotes parts nothing.
+/// Returns the byte offset of the last word. Spaces in quotes do not end a word.
 fn last_word(line: &str) -> usize {
     let (mut start, mut quoted, mut escaped) = (0, false, false);
     for (at, c) in line.char_indices() {
@@ -64,9 +60,9 @@ fn last_word(line: &str) -> usize {
     start
 }
 
-/// Whether the parser takes this word here: the line is a statement with it, or only misses what comes behind.
+/// Returns whether the line with this word is a statement, or the start of one.
 fn fits(before: &str, word: &str) -> bool {
-    // What the leader may be asked for would hide who it may be.
+    // After `leader`, field names would crowd out the server names.
     let is_name = word == "within" || word.starts_with(['S', '@']);
     if before.trim_end().ends_with("leader") && !is_name {
         return false;
@@ -74,23 +70,23 @@ fn fits(before: &str, word: &str) -> bool {
     let line = format!("{before}{word}");
     let count = |line: &str| text::words(line).map_or(0, |words| words.len());
     let is_missing = |error: Error| error.column > line.chars().count();
-    // A word more, that is: in a comment there is none.
+    // The word count does not rise inside a comment.
     count(&line) > count(before) && exact_line(&line).map_or_else(is_missing, |_| true)
 }
 
 impl Candidate {
-    /// A word of the language.
+    /// Creates a candidate that the parser tests as it is.
     fn of(word: impl Into<String>) -> Candidate {
         let word = word.into();
         Candidate { probe: Some(word.clone()), word }
     }
 
-    /// The beginning of a word, and a whole one that begins so.
+    /// Creates a partial word, with a complete one for the parser to test.
     fn begun(word: impl Into<String>, whole: impl Into<String>) -> Candidate {
         Candidate { word: word.into(), probe: Some(whole.into()) }
     }
 
-    /// A word where any may stand.
+    /// Creates a candidate that is not tested.
     fn free(word: impl Into<String>) -> Candidate {
         Candidate { word: word.into(), probe: None }
     }

@@ -1,7 +1,7 @@
-//! Whether a condition holds, and if not, what was found instead.
+//! Evaluates conditions, and says what was found when one fails.
 //!
-//! A condition is asked of a [`Scene`]: the cluster and its judge at one moment, and what happened during
-//! the latest statement that is no expectation.
+//! A condition is evaluated on a [`Scene`]: the cluster, its checker, and the effects of the latest statement other
+//! than `expect`.
 
 mod held;
 mod leader;
@@ -39,33 +39,32 @@ pub struct Deeds {
     pub refused: Option<String>,
 }
 
-/// All that a condition can be asked of.
+/// Everything that a condition can refer to.
 #[derive(Clone, Copy, Debug)]
 pub struct Scene<'a> {
-    /// The cluster.
     pub cluster: &'a Cluster,
-    /// What was wrong so far.
+    /// The invariants violated so far.
     pub violations: &'a [Violation],
-    /// What is known of the clients' history.
+    /// The clients' history.
     pub history: &'a History,
-    /// What happened during the latest statement that is no expectation.
+    /// The effects of the latest statement other than `expect`.
     pub deeds: &'a Deeds,
-    /// Who asked the latest operation.
+    /// The client of the latest operation.
     pub asker: Option<ClientId>,
 }
 
-/// What is so: it fits the claim, or it does not.
+/// A description of the actual state: `Ok` if it matches the claim, `Err` if not.
 type Found = Result<String, String>;
 
 impl Deeds {
-    /// Takes up what an event brought, while these rules are in force.
+    /// Records the effects of an event under these rules.
     pub fn take(&mut self, event: &Event, rules: Rules) {
-        // A message made by hand was sent by nobody.
+        // A message injected with `send` does not count as sent.
         let by_hand = matches!(&event.trigger, Trigger::Act(act) if matches!(**act, Statement::Send(_)));
         event.news.iter().skip(usize::from(by_hand)).for_each(|news| self.hear(news, rules));
     }
 
-    /// Takes up one piece of news.
+    /// Records one piece of news.
     pub fn hear(&mut self, news: &News, rules: Rules) {
         self.fired.extend(news.rules().filter(|(rule, _)| rules.keep(*rule)));
         if let News::Sent(packet) = news {
@@ -75,7 +74,7 @@ impl Deeds {
 }
 
 impl Scene<'_> {
-    /// Whether it holds; an error says what was found instead.
+    /// Checks a condition. The error says what was found instead.
     pub fn check(&self, condition: &Condition) -> Result<(), String> {
         match (self.claim(&condition.claim), condition.negated) {
             (Ok(_), false) | (Err(_), true) => Ok(()),
@@ -129,7 +128,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The same of one server, or of every running one.
+    /// Checks one server, or every running server.
     fn of_each(&self, who: Who, ask: impl Fn(ServerId, &Machine) -> Found) -> Found {
         let machines = &self.cluster.machines;
         match who {
@@ -158,7 +157,7 @@ impl Scene<'_> {
         }
     }
 
-    /// What became of the latest operation of which a client does not know.
+    /// Checks the fate of the client's latest operation with an unknown outcome.
     fn fate(&self, id: ClientId, expected: FateIs) -> Found {
         let mut closed = self.cluster.clients.get(&id).into_iter().flat_map(|c| c.closed.iter().rev());
         let Some(call) = closed.find(|call| call.is_unknown()) else {
@@ -173,7 +172,7 @@ impl Scene<'_> {
         if is == expected { Ok(found) } else { Err(found) }
     }
 
-    /// All that a client was told of what it watches.
+    /// Checks the watch events that a client received.
     fn told(&self, id: ClientId, expected: &[Tiding]) -> Found {
         let heard = self.cluster.clients.get(&id).map(|client| &client.heard);
         let heard: Vec<&Heard> = heard.iter().flat_map(|heard| heard.iter().map(Arc::as_ref)).collect();
@@ -183,14 +182,14 @@ impl Scene<'_> {
         if fits { Ok(found) } else { Err(found) }
     }
 
-    /// How the client's latest operation ended; none if it has not.
+    /// Returns the outcome of the client's latest operation, or `None` if it is pending.
     fn outcome(&self, client: ClientId) -> Option<&Outcome> {
         let client = self.cluster.clients.get(&client)?;
         let is_open = client.open.is_some() || !client.waiting.is_empty();
         client.closed.last().filter(|_| !is_open)?.end.as_ref().map(|end| &end.outcome)
     }
 
-    /// The answer to the latest operation of all, or of one client, as printed; none while it is pending.
+    /// Returns the printed answer to the latest operation, of one client if given. `None` while it is pending.
     pub fn answer(&self, client: Option<ClientId>) -> Option<String> {
         self.outcome(client.or(self.asker)?).map(printed)
     }
@@ -210,7 +209,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The messages of the statement by sender, receiver and kind.
+    /// Lists the messages that the statement sent, by sender, receiver and kind.
     fn all_sent(&self) -> String {
         let mut kinds: BTreeMap<String, usize> = BTreeMap::new();
         for packet in &self.deeds.sent {
@@ -259,10 +258,10 @@ impl Scene<'_> {
     }
 }
 
-/// The most kinds of message that are listed.
+/// Maximum number of message kinds listed.
 const MOST_LISTED: usize = 6;
 
-/// A violation in a sentence's end.
+/// Describes a violation, for the end of a sentence.
 pub(crate) fn broken(violation: &Violation) -> String {
     format!("{} is broken: {}", violation.invariant.id(), violation.text)
 }
@@ -280,7 +279,7 @@ fn listed(ids: &[ServerId]) -> String {
     ids.iter().map(ServerId::to_string).collect::<Vec<_>>().join(" and ")
 }
 
-/// How a comparison is told: equality needs no sign.
+/// Returns the sign of a comparison, or nothing for equality.
 fn sign(comparison: Comparison) -> String {
     if comparison == Comparison::Is { String::new() } else { comparison.to_string() }
 }

@@ -1,5 +1,4 @@
-//! The one table of conditions: help, completion and the reference are made from it. How each is read stands
-//! in `parse/condition.rs`.
+//! The table of conditions, used by help, completion and the reference. They are parsed in `parse/condition.rs`.
 
 /// One kind of condition.
 pub struct ConditionInfo {

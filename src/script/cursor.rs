@@ -1,4 +1,4 @@
-//! The words of a statement, taken one after the other; each error says what the statement looks like.
+//! A cursor over the words of a statement. Its errors include the statement's usage.
 
 use super::error::{Error, Span};
 use super::text::Word;
@@ -18,34 +18,34 @@ pub(super) struct Cursor<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// Before the first of these words. `end` is where something is missing if they do not suffice.
+    /// Starts at the first word. Errors about missing words point at `end`.
     pub fn new(words: &'a [Word], usage: &'static str, end: Span) -> Cursor<'a> {
         Cursor { words, at: 0, usage, end }
     }
 
-    /// The word to come.
+    /// Returns the next word without consuming it.
     pub fn peek(&self) -> Option<&'a Word> {
         self.words.get(self.at)
     }
 
-    /// Where the word to come stands, or should.
+    /// Returns the position of the next word, or the end.
     pub fn place(&self) -> Span {
         self.peek().map_or(self.end, |word| word.span)
     }
 
-    /// The same statement's cursor over some of its words.
+    /// Returns a cursor over other words, with the same usage.
     pub fn part<'b>(&self, words: &'b [Word], end: Span) -> Cursor<'b> {
         Cursor::new(words, self.usage, end)
     }
 
-    /// All words to come, which are taken with it.
+    /// Consumes all remaining words.
     pub fn rest(&mut self) -> &'a [Word] {
         let rest = &self.words[self.at..];
         self.at = self.words.len();
         rest
     }
 
-    /// The next word, or an error that one is missing.
+    /// Consumes the next word, or reports that `what` is missing.
     pub fn next(&mut self, what: &str) -> Result<&'a Word, Error> {
         let word = self.peek().ok_or_else(|| self.missing(what))?;
         self.at += 1;
@@ -59,13 +59,13 @@ impl<'a> Cursor<'a> {
         is
     }
 
-    /// One word read as something.
+    /// Parses the next word with `read`.
     pub fn one<T>(&mut self, what: &str, read: impl FnOnce(&Word) -> Result<T, Error>) -> Result<T, Error> {
         let word = self.next(what)?;
         read(word).map_err(|error| self.explained(error))
     }
 
-    /// All words to come, at least one, each read as something.
+    /// Parses all remaining words with `read`. There must be at least one.
     pub fn many<T>(&mut self, what: &str, read: impl Fn(&Word) -> Result<T, Error>) -> Result<Vec<T>, Error> {
         let mut all = vec![self.one(what, &read)?];
         while self.peek().is_some() {
@@ -74,7 +74,6 @@ impl<'a> Cursor<'a> {
         Ok(all)
     }
 
-    /// A server.
     pub fn server(&mut self) -> Result<ServerId, Error> {
         self.one("a server", values::server)
     }
@@ -95,7 +94,7 @@ impl<'a> Cursor<'a> {
         ends(from, arrow, to).map_err(|error| self.explained(error))
     }
 
-    /// `S1 -> S2` of which either end may be left out; none if nothing of it comes next.
+    /// Parses `S1 -> S2`, where either end is optional. Returns `None` if no link follows.
     pub fn between(&mut self) -> Result<Option<Between>, Error> {
         let mut parts: Vec<Word> = Vec::new();
         while let Some(word) = self.peek() {
@@ -118,7 +117,7 @@ impl<'a> Cursor<'a> {
         Ok(Some(Between { from, to, both: parts[place].is("-") }))
     }
 
-    /// An error at the word to come, where something else should stand.
+    /// Reports that `what` was expected instead of the next word.
     pub fn missing_here(&self, what: &str) -> Error {
         match self.peek() {
             Some(word) => self.explained(word.error(format!("expected {what}, found {}", word.name()))),
@@ -126,29 +125,29 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Nothing may follow.
+    /// Checks that no words remain.
     pub fn end(&self) -> Result<(), Error> {
         self.peek().map_or(Ok(()), |word| Err(self.unexpected(word)))
     }
 
-    /// An error where the next word should be.
+    /// Reports that `what` is missing.
     pub fn missing(&self, what: &str) -> Error {
         Error::new(self.end, format!("expected {what}: `{}`", self.usage))
     }
 
-    /// An error at a word that should not be there.
+    /// Reports an unexpected word.
     pub fn unexpected(&self, word: &Word) -> Error {
         word.error(format!("{} is too much here: `{}`", word.name(), self.usage))
     }
 
-    /// The error with the statement's usage behind it.
+    /// Appends the statement's usage to an error.
     pub fn explained(&self, error: Error) -> Error {
         let message = format!("{}: `{}`", error.message, self.usage);
         Error { message, ..error }
     }
 }
 
-/// What is missing behind so many parts of a link.
+/// What is missing after one part of a link, and after two.
 const BEHIND: [&str; 2] = ["-> or -", "the other end"];
 
 fn ends(from: &Word, arrow: &Word, to: &Word) -> Result<Ends, Error> {
@@ -165,7 +164,7 @@ fn check_ends(from: Party, to: Party, word: &Word) -> Result<(), Error> {
     }
 }
 
-/// Whether these can begin `S1 -> S2`, `S1 ->` or `-> S2`.
+/// Returns whether these words can begin `S1 -> S2`, `S1 ->` or `-> S2`.
 fn begins_between(parts: &[Word]) -> bool {
     let arrows = parts.iter().filter(|part| is_arrow(part)).count();
     let ends = parts.iter().filter(|part| values::is_end(part)).count();
@@ -173,7 +172,7 @@ fn begins_between(parts: &[Word]) -> bool {
     arrows <= 1 && arrows + ends == parts.len() && apart
 }
 
-/// A word with its arrow parted from its ends: `S1->S2`, `S1-S2`. Names with a dash in them are left whole.
+/// Splits `S1->S2` or `S1-S2` at the arrow. Other words with a dash stay whole.
 fn pieces(word: &Word) -> Vec<Word> {
     let parts = word.unglued();
     match word.split_around(b'-') {

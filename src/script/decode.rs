@@ -1,12 +1,11 @@
-//! Text as editors, spreadsheets and systems save it.
+//! Decodes text files, however an editor or a spreadsheet saved them.
 
 use super::sheet::text_of_sheet;
 
-/// Decodes a file of text: UTF-8 with or without a byte order mark, or UTF-16; the line ends of all systems, and what
-/// spreadsheets make of lines.
+/// Decodes UTF-8 or UTF-16, normalizes line ends, and undoes a spreadsheet's quoting.
 ///
 /// # Errors
-/// If it is no text, and where.
+/// If the bytes are not text in one of these encodings.
 pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
     let text = decoded(bytes)?;
     let text = if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text };
@@ -18,7 +17,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
     Ok(text_of_sheet(&text).unwrap_or(text))
 }
 
-/// Decodes UTF-8, or UTF-16 with its byte order mark.
+/// Decodes UTF-8 or UTF-16, with or without a byte order mark.
 fn decoded(bytes: Vec<u8>) -> Result<String, String> {
     let wide = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]])).collect();

@@ -1,4 +1,4 @@
-//! Errors that say where: file, line, column, the line itself and carets under what is at fault.
+//! Errors with a position, printed with the source line and carets under the fault.
 //!
 //! ```text
 //! bug.raft:4:11: unknown server S9 (this cluster has S1…S5)
@@ -6,12 +6,11 @@
 //!     |           ^^
 //! ```
 //!
-//! What is shown is safe to show: control characters are escaped, and of a very long line only the part
-//! around the carets is printed.
+//! Control characters are escaped, and a very long line is shortened to the part around the carets.
 
 use std::fmt::Write;
 
-/// A stretch of one line, in characters.
+/// A range within one line, in characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     /// Where it begins, from 1.
@@ -23,13 +22,13 @@ pub struct Span {
 /// What is wrong with a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// It is no statement at all.
+    /// The syntax is wrong.
     Form,
-    /// It is one, but with a value out of range or a name that is not there.
+    /// The syntax is right, but a value is out of range or a name is unknown.
     Content,
 }
 
-/// Why a line was refused whole.
+/// An error that rejects a whole line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
     /// What kind of fault it is.
@@ -44,11 +43,11 @@ pub struct Error {
     pub message: String,
 }
 
-/// The most characters of a line that an error shows.
+/// Maximum number of characters shown of a line.
 const WIDTH: usize = 100;
 
 impl Span {
-    /// From here up to the end of `last`.
+    /// Extends the span to the end of `last`.
     pub fn to(self, last: Span) -> Span {
         let end = last.column + last.length;
         Span { column: self.column, length: end.saturating_sub(self.column).max(1) }
@@ -56,35 +55,35 @@ impl Span {
 }
 
 impl Error {
-    /// An error in a text of one line.
+    /// Creates a syntax error in line 1.
     pub fn new(span: Span, message: impl Into<String>) -> Error {
         let Span { column, length } = span;
         Error { kind: Kind::Form, line: 1, column, length, message: message.into() }
     }
 
-    /// The same error, of a line that is well formed.
+    /// Marks the error as one of content instead of syntax.
     pub fn of_content(self) -> Error {
         Error { kind: Kind::Content, ..self }
     }
 
-    /// The same error, known to be in this line of a file.
+    /// Sets the line number.
     pub fn in_line(self, line: usize) -> Error {
         Error { line, ..self }
     }
 
-    /// Where in the line it is.
+    /// Returns the position within the line.
     pub fn span(&self) -> Span {
         Span { column: self.column, length: self.length }
     }
 
-    /// The whole message as a terminal prints it. `source` is the text of the line.
+    /// Formats the error for a terminal. `source` is the text of the line.
     pub fn explain(&self, file: &str, source: &str) -> String {
         let place = format!("{}:{}:{}", escaped(file), self.line, self.column);
         format!("{place}: {}\n{}", self.message, excerpt(self.line, self.span(), source))
     }
 }
 
-/// The line and the carets under a stretch of it, each line indented.
+/// Returns the indented source line with carets under the span.
 pub fn excerpt(line: usize, span: Span, source: &str) -> String {
     let number = line.to_string();
     let margin = " ".repeat(number.len());
@@ -92,12 +91,12 @@ pub fn excerpt(line: usize, span: Span, source: &str) -> String {
     format!("  {number} | {shown}\n  {margin} | {carets}")
 }
 
-/// A text without control characters, nor others that change how it is shown.
+/// Escapes control characters and others that affect how text is displayed.
 pub fn escaped(text: &str) -> String {
     text.chars().map(shown).collect()
 }
 
-/// The visible part of a line and the carets that belong under it.
+/// Returns the visible part of a line, and the carets for it.
 fn underlined(span: Span, source: &str) -> (String, String) {
     let characters: Vec<char> = source.chars().collect();
     let start = span.column.saturating_sub(1).min(characters.len());
@@ -124,7 +123,7 @@ fn shown(c: char) -> String {
     text
 }
 
-/// Control characters, and those that break lines or turn the direction of what follows them.
+/// Returns whether this is a control character, a line separator or a direction mark.
 fn is_unseen(c: char) -> bool {
     let turns = matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     c.is_control() || turns || matches!(c, '\u{2028}' | '\u{2029}' | '\u{feff}')

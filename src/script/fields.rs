@@ -1,4 +1,4 @@
-//! The one table of what expectations ask of a server: it reads them, and help and the reference are made from it.
+//! The table of server fields that conditions can test, used by the parser, help and the reference.
 
 use std::fmt;
 
@@ -10,10 +10,10 @@ use super::text::Word;
 use super::values::{self, MOST, print_servers, print_terms};
 use crate::sim::packet::Comparison;
 
-/// One thing that a server can be asked for.
+/// A server field.
 #[derive(Clone, Copy, Debug)]
 pub struct FieldInfo {
-    /// Its name; of `next` and `match` a server in parentheses stands behind it.
+    /// The name. `next` and `match` are followed by a server in parentheses.
     pub name: &'static str,
     /// What it is, in a few words.
     pub summary: &'static str,
@@ -33,7 +33,7 @@ enum Values {
 
 const STATES: &[&str] = &["running", "crashed", "paused"];
 const ROLES: &[&str] = &["follower", "candidate", "precandidate", "leader", "learner"];
-/// Stands in the table for the server that the statement names.
+/// A placeholder for the server that the statement names.
 const NAMED: crate::raft::ServerId = crate::raft::ServerId(0);
 
 /// Every field, in reading order.
@@ -66,7 +66,7 @@ pub const FIELDS: &[FieldInfo] = &[
     row("match", ServerField::Match(NAMED), Values::Number, "match(S2): the leader's matchIndex for S2"),
 ];
 
-/// The names of Figure 2, and others that people try, in small letters.
+/// Aliases in lower case, including the names in Figure 2.
 const OTHER_NAMES: &[(&str, &str)] = &[
     ("currentterm", "term"),
     ("votedfor", "vote"),
@@ -85,7 +85,7 @@ const OTHER_NAMES: &[(&str, &str)] = &[
     ("status", "state"),
 ];
 
-/// Returns a claim with our names of fields: `commitIndex=1` is `commit=1`, and `nextIndex[S2]=3` is `next(S2)=3`.
+/// Resolves field aliases: `commitIndex=1` becomes `commit=1`, and `nextIndex[S2]=3` becomes `next(S2)=3`.
 pub(super) fn in_our_words(claim: &str) -> String {
     let end = claim.find(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).unwrap_or(claim.len());
     let (name, rest) = claim.split_at(end);
@@ -102,12 +102,12 @@ const fn row(name: &'static str, field: ServerField, values: Values, summary: &'
 }
 
 impl FieldInfo {
-    /// How it is written: `next(S2)`.
+    /// Returns the form shown in help: `next(S2)`.
     pub fn written(&self) -> String {
         if self.of_server() { format!("{}(S2)", self.name) } else { self.name.into() }
     }
 
-    /// What it is called of these servers: `next(S1)`, `next(S2)`, …
+    /// Returns the field's name for each server: `next(S1)`, `next(S2)`, …
     pub(super) fn names(&self, there: &Names) -> Vec<String> {
         match self.of_server() {
             true => there.servers.iter().map(|id| format!("{}({id})", self.name)).collect(),
@@ -115,7 +115,7 @@ impl FieldInfo {
         }
     }
 
-    /// Values to offer while one is typed; of numbers, none.
+    /// Returns the values for completion. Empty for numbers.
     pub(super) fn offers(&self, there: &Names) -> Vec<String> {
         let none = || ["none".to_string()];
         let servers = there.servers.iter().map(ToString::to_string);

@@ -1,7 +1,7 @@
-//! A script file: its lines, and the runs they make.
+//! Parses a script file into lines and cases.
 //!
-//! Everything that can be known without running is known before anything runs: whether every line parses,
-//! whether what it names is there, whether a run's set-up comes first. A script with an error is not run.
+//! Syntax, names and the position of set-up lines are all checked before anything runs. A script with an error is not
+//! run.
 
 use std::collections::BTreeSet;
 
@@ -10,13 +10,13 @@ use super::line::Line;
 use super::names::Names;
 use super::parse::parse_lines;
 
-/// The most bytes of a script.
+/// Maximum size of a script.
 pub const MOST_BYTES: usize = 16 << 20;
-/// The most line breaks that are taken out of one line.
+/// Maximum number of wrapped lines that are joined to one statement.
 const MOST_BREAKS: usize = 5;
-/// Mails break no lines that are shorter.
+/// Minimum length of a line that a mail may have wrapped.
 const MIN_BROKEN: usize = 50;
-/// The most errors that are told of one file.
+/// Maximum number of errors reported per file.
 const MOST_ERRORS: usize = 20;
 
 /// A script that can be run.
@@ -24,7 +24,6 @@ const MOST_ERRORS: usize = 20;
 pub struct Script {
     /// Its statements in order, comments and empty lines left out.
     pub lines: Vec<Source>,
-    /// Its runs.
     pub cases: Vec<Case>,
 }
 
@@ -33,22 +32,21 @@ pub struct Script {
 pub struct Source {
     /// Its number in the file, from 1.
     pub number: usize,
-    /// Its text.
     pub text: String,
-    /// What it says; or why it is refused whole, which is expected.
+    /// The parsed line, or an error that a following `expect refused` anticipates.
     pub line: Result<Line, Error>,
 }
 
 /// One run of a script.
 #[derive(Clone, Debug)]
 pub struct Case {
-    /// Its name; none if the file has no cases.
+    /// The name, or `None` if the file has no `case`.
     pub name: Option<String>,
-    /// Its lines, as places in [`Script::lines`]: those before the first case, and its own.
+    /// Indexes into [`Script::lines`]: the lines before the first case, then its own.
     pub lines: Vec<usize>,
 }
 
-/// Why a text is no script.
+/// The errors of an invalid script.
 #[derive(Clone, Debug)]
 pub struct Unreadable {
     /// Each error, with the text of its line.
@@ -59,7 +57,7 @@ impl Script {
     /// Reads a script.
     ///
     /// # Errors
-    /// Of every line that does not parse or names what is not there; there is no script then.
+    /// One for each line that does not parse or names an unknown server or client.
     pub fn parse(text: &str) -> Result<Script, Unreadable> {
         let mut errors = Vec::new();
         let lines = read(text, &mut errors);
@@ -72,17 +70,17 @@ impl Script {
 }
 
 impl Source {
-    /// Whether it is `expect refused`.
+    /// Returns whether it is `expect refused`.
     pub fn expects_refusal(&self) -> bool {
         self.line.as_ref().is_ok_and(Line::expects_refusal)
     }
 
-    /// The line with carets under all it says.
+    /// Returns the line with carets under its statement.
     pub fn excerpt(&self) -> String {
         excerpt(self.number, self.span(), &self.text)
     }
 
-    /// Where in the line its statement stands.
+    /// Returns the position of the statement within the line.
     pub fn span(&self) -> Span {
         extent(&self.text)
     }
@@ -90,14 +88,14 @@ impl Source {
 
 impl Unreadable {
     fn of(mut errors: Vec<(Error, String)>) -> Unreadable {
-        // The lines before the first case belong to every run: their errors are found in each.
+        // The lines before the first case are checked once per case, so remove duplicates.
         let mut seen = BTreeSet::new();
         errors.retain(|(error, _)| seen.insert((error.line, error.column, error.message.clone())));
         errors.sort_by_key(|(error, _)| (error.line, error.column));
         Unreadable { errors }
     }
 
-    /// All errors, as a terminal prints them.
+    /// Formats all errors for a terminal.
     pub fn explain(&self, file: &str) -> String {
         let shown = self.errors.iter().take(MOST_ERRORS).map(|(error, source)| error.explain(file, source));
         let mut parts: Vec<String> = shown.collect();
@@ -137,7 +135,7 @@ fn read(text: &str, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
     lines
 }
 
-/// What the first of these lines says, and how many were read: a mail may have broken one that was long.
+/// Parses the first line, joined with the next ones if a mail wrapped it. Also returns the number of lines used.
 fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
     let first = parse_lines(lines[0]);
     if first.is_err() && lines[0].chars().count() >= MIN_BROKEN {
@@ -146,7 +144,7 @@ fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
             if next.trim().is_empty() || parse_lines(next).is_ok() {
                 break;
             }
-            // The mark with which mails quote is in each line.
+            // A mail repeats its quote mark on each line.
             text = format!("{text} {}", next.trim_start_matches(|c: char| c == '>' || c.is_whitespace()));
             if let Ok(said) = parse_lines(&text) {
                 return (text, Ok(said), taken + 1);
@@ -163,14 +161,14 @@ fn not_for_a_prompt(line: Line, text: &str) -> Result<Line, Error> {
     }
 }
 
-/// Where in a line its statement stands.
+/// Returns the position of the statement within a line.
 fn extent(text: &str) -> Span {
     let words = super::text::words(text).unwrap_or_default();
     let ends = words.first().zip(words.last());
     ends.map_or(Span { column: 1, length: 1 }, |(first, last)| first.span.to(last.span))
 }
 
-/// The runs: what stands before the first `case` begins each of them.
+/// Groups lines into cases. The lines before the first `case` belong to all of them.
 fn cases(lines: &[Source]) -> Vec<Case> {
     let starts: Vec<usize> =
         (0..lines.len()).filter(|at| matches!(lines[*at].line, Ok(Line::Case(_)))).collect();
@@ -185,7 +183,7 @@ fn cases(lines: &[Source]) -> Vec<Case> {
     starts.iter().zip(ends).map(case).collect()
 }
 
-/// Whether the set-up comes first, and whether all that is named is there, unless a refusal is expected.
+/// Checks that the set-up comes first and that all names exist, unless a refusal is expected.
 fn check(case: &Case, lines: &[Source], errors: &mut Vec<(Error, String)>) {
     let all: Vec<&Source> = case.lines.iter().map(|at| &lines[*at]).collect();
     let sets_up =

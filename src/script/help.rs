@@ -1,4 +1,4 @@
-//! What the prompt answers to `help`: all of it from the tables.
+//! Builds the `help` texts from the tables.
 
 use super::conditions::CONDITIONS;
 use super::fields::FIELDS;
@@ -10,7 +10,7 @@ use crate::raft::rules::RULES;
 use crate::sim::packet::all_kinds;
 use crate::store::{USAGES, Usage};
 
-/// What `help` tells of beside statements and commands.
+/// Help topics other than statements and commands.
 pub const TOPICS: [&str; 6] = ["conditions", "fields", "messages", "settings", "rules", "invariants"];
 
 /// The chapters in order, with their titles.
@@ -23,13 +23,13 @@ pub const CHAPTERS: [(Chapter, &str); 6] = [
     (Chapter::Expectations, "Expectations and help"),
 ];
 
-/// The answer to `help` and `help TOPIC`; an error names what there is.
+/// Returns the text for `help` or `help TOPIC`. The error lists the known topics.
 pub fn help(topic: Option<&str>) -> Result<String, String> {
     let Some(topic) = topic else { return Ok(overview()) };
     if let Some(list) = list(&topic.to_ascii_lowercase()) {
         return Ok(table(&list));
     }
-    // `SET` and `set` are two things of one name; both are told of.
+    // `SET` and `set` share a name, so show both.
     let statement = StatementInfo::named(topic).map(of_statement);
     let command = Usage::of(topic.as_bytes()).map(of_command);
     let rule = RULES.iter().find(|info| info.id.eq_ignore_ascii_case(topic)).map(|info| {
@@ -102,7 +102,7 @@ fn examples(all: &[&str]) -> String {
     all.iter().map(|example| format!("  > {example}")).collect::<Vec<_>>().join("\n")
 }
 
-/// The rows of a topic: what it is called, what it says.
+/// Returns the names and descriptions of a topic.
 pub fn list(topic: &str) -> Option<Vec<(String, String)>> {
     Some(match topic {
         "conditions" => CONDITIONS.iter().map(|info| (info.usage.into(), info.summary.into())).collect(),
@@ -133,10 +133,10 @@ fn table(rows: &[(String, String)]) -> String {
     rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// The widest a first column may be.
+/// Maximum width of the first column.
 const WIDEST: usize = 44;
 
-/// The line behind its first words.
+/// Returns the line without its first `words` words.
 pub(super) fn rest_of(line: &str, words: usize) -> Option<&str> {
     let all = text::words(line).ok()?;
     let column = all.get(words)?.span.column;

@@ -1,4 +1,4 @@
-//! What a line that is being typed can name: who is there, what is stored, what is in flight.
+//! The servers, clients, keys and messages that completion can offer.
 
 use super::names::Names;
 use crate::raft::Time;
@@ -7,21 +7,19 @@ use crate::sim::packet::MessageId;
 use crate::store::value::Value;
 use crate::store::{Store, text};
 
-/// What is there at one moment of a run.
+/// The names that exist at one moment of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Known {
-    /// The servers and the clients.
     pub names: Names,
-    /// What the leader's store holds, or that of whoever runs.
+    /// The leader's store, or else that of a running server.
     pub store: Store,
     /// The messages in flight, the oldest first.
     pub messages: Vec<MessageId>,
-    /// The moment.
     pub now: Time,
 }
 
 impl Known {
-    /// What is there in a cluster.
+    /// Collects the names in a cluster.
     pub fn of(cluster: &Cluster) -> Known {
         let leader = cluster.leader().and_then(|id| cluster.machines.get(&id));
         let machine = leader.or_else(|| cluster.machines.values().find(|machine| machine.host.is_some()));
@@ -34,12 +32,12 @@ impl Known {
         }
     }
 
-    /// The keys of the store, as one would type them.
+    /// Returns the keys of the store, as one would type them.
     pub fn keys(&self) -> impl Iterator<Item = String> {
         self.store.records().map(|(key, _)| text::word(key))
     }
 
-    /// The fields of a hash or the members of a set, as one would type them.
+    /// Returns the fields of a hash or the members of a set, as one would type them.
     pub fn parts(&self, key: &[u8]) -> Vec<String> {
         match self.store.get(key).map(|record| &record.value) {
             Some(Value::Hash(fields)) => fields.keys().map(|field| text::word(field)).collect(),

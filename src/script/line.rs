@@ -1,5 +1,5 @@
-//! What a line says: the types behind the language. What acts on a cluster is a [`Statement`] of the
-//! simulator; the rest, set-up, time and expectations, is said to whoever runs the script.
+//! The syntax tree of a line. A [`Statement`] goes to the simulator; set-up, time and expectations are handled by the
+//! session.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use crate::store::Bytes;
 /// One line of a script, or one line typed at a prompt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
-    /// `case "name"`: a new run, from nothing.
+    /// `case "name"`: starts a new run.
     Case(String),
     /// `cluster 5`
     Cluster(u16),
@@ -21,7 +21,7 @@ pub enum Line {
     Seed(u64),
     /// `given S1 term=6 log=1,1,4`
     Given(Given),
-    /// Whatever acts on the cluster at one moment; `set`, `break` and `mend` also before there is one.
+    /// A statement for the simulator. `set`, `break` and `mend` can also be part of the set-up.
     Act(Statement),
     /// `run 500ms`
     Run(Micros),
@@ -29,7 +29,7 @@ pub enum Line {
     RunUntil {
         /// What is waited for.
         condition: Condition,
-        /// How long at most; [`PATIENCE`] if not said.
+        /// The time limit; `None` means [`PATIENCE`].
         within: Option<Micros>,
     },
     /// `step 10`
@@ -38,9 +38,9 @@ pub enum Line {
     At {
         /// The moment.
         time: Time,
-        /// After so many events of that moment; none: after all.
+        /// Number of events at that time to play first; `None` means all.
         nth: Option<u32>,
-        /// What is done then; none: only time passes.
+        /// The line to run then; `None` only advances time.
         line: Option<Box<Line>>,
     },
     /// `expect CONDITION`
@@ -49,15 +49,14 @@ pub enum Line {
     Help(Option<String>),
 }
 
-/// How long `run until` waits if it does not say.
+/// The default time limit of `run until`.
 pub const PATIENCE: Micros = Micros::millis(10_000);
 
-/// What is expected, or with `not` expected not to be.
+/// A claim, possibly negated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Condition {
-    /// Whether `not` stands before it.
+    /// Whether it starts with `not`.
     pub negated: bool,
-    /// What it claims.
     pub claim: Claim,
 }
 
@@ -72,11 +71,11 @@ pub enum Claim {
     Holds(Who, Item),
     /// `S1 lacks x`
     Lacks(Who, Item),
-    /// `reply OK`, `c2 reply "1"`; without a client, of the latest operation of all.
+    /// `reply OK`, `c2 reply "1"`. Without a client, it refers to the latest operation.
     Reply(Option<ClientId>, Reply),
-    /// `c2 told x=1 -y`: all that this client was told of what it watches.
+    /// `c2 told x=1 -y`: all watch events that this client received.
     Told(ClientId, Vec<Tiding>),
-    /// `c1 fate open`: what became of its latest operation of which it does not know.
+    /// `c1 fate open`: the fate of its latest operation with an unknown outcome.
     Fate(ClientId, FateIs),
     /// `sent MSG`, `sent MSG count<=3`
     Sent(Pattern, Option<(Comparison, u64)>),
@@ -92,10 +91,9 @@ pub enum Claim {
     Linearizable,
 }
 
-/// Of whom something is claimed.
+/// The servers that a claim is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Who {
-    /// One server.
     One(ServerId),
     /// Every running server.
     All,
@@ -104,15 +102,12 @@ pub enum Who {
 /// `term>=3`
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldClaim {
-    /// Which of a server's fields.
     pub field: ServerField,
-    /// How it is compared.
     pub comparison: Comparison,
-    /// With what.
     pub value: Value,
 }
 
-/// What a server is asked for.
+/// A server field that a condition can test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerField {
     /// `state`
@@ -164,10 +159,10 @@ pub enum Value {
     Servers(BTreeSet<ServerId>),
 }
 
-/// Something that a state machine holds or lacks. What has a `.` or `/` may also be a key written so.
+/// An item in a store. A name with `.` or `/` may also be a plain key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Item {
-    /// `x`: the key, whatever it holds; with a value, a STRING `x=1`.
+    /// `x` for any value, or `x=1` for a string.
     Key(Bytes, Option<Bytes>),
     /// `h.k`: a field of a hash, with or without its value.
     Field(Bytes, Bytes, Option<Bytes>),
@@ -175,40 +170,40 @@ pub enum Item {
     Member(Bytes, Bytes),
 }
 
-/// What the world knows of an operation that its client counts as unknown.
+/// What the simulator knows about an operation whose outcome its client does not know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FateIs {
-    /// `open`: nothing yet.
+    /// `open`: it may still happen.
     Open,
-    /// `happened`: that it did.
+    /// `happened`: it took effect.
     Happened,
-    /// `ruled-out`: that it can no longer happen.
+    /// `ruled-out`: it can no longer happen.
     RuledOut,
 }
 
 impl FateIs {
-    /// Each, as it is written.
+    /// All values with their keywords.
     pub const ALL: [(FateIs, &str); 3] =
         [(FateIs::Open, "open"), (FateIs::Happened, "happened"), (FateIs::RuledOut, "ruled-out")];
 
-    /// As it is written.
+    /// Returns the keyword.
     pub fn word(self) -> &'static str {
         FateIs::ALL.iter().find(|(is, _)| *is == self).map_or("", |(_, word)| word)
     }
 }
 
-/// One thing that a watching client was told.
+/// An expected watch event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Tiding {
     /// `x=1`: it changed and holds this.
     Change(Item),
     /// `-x`: it is gone.
     Gone(Bytes),
-    /// `compacted`: some changes nobody can tell any more.
+    /// `compacted`: some changes are no longer available.
     Compacted,
 }
 
-/// What a client was told, as answers are printed.
+/// An expected answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reply {
     /// `OK`
@@ -223,9 +218,9 @@ pub enum Reply {
     Count(i64),
     /// `500ms`
     Lasts(Micros),
-    /// `"1"`; of a list each item; none of it for an empty one.
+    /// `"1"`: one value, or the items of a list, which may be empty.
     Values(Vec<Bytes>),
-    /// `OK; 3; "a"`: of several commands, at least two.
+    /// `OK; 3; "a"`: the answers to two or more commands in a `MULTI`.
     Each(Vec<Reply>),
     /// `error WRONGTYPE`; without a code, any error.
     Error(Option<String>),
@@ -236,24 +231,24 @@ pub enum Reply {
 }
 
 impl Condition {
-    /// That this holds.
+    /// Creates a condition that is not negated.
     pub fn that(claim: Claim) -> Condition {
         Condition { negated: false, claim }
     }
 }
 
 impl Line {
-    /// Whether it belongs to a run's beginning, before anything happens in it.
+    /// Returns whether the line is only allowed before the run starts.
     pub fn is_set_up(&self) -> bool {
         matches!(self, Line::Cluster(_) | Line::Seed(_) | Line::Given(_))
     }
 
-    /// Whether it sets settings or rules: that goes before a cluster is there, and after.
+    /// Returns whether the line changes settings or rules, which is allowed before and after the start.
     pub fn sets(&self) -> bool {
         matches!(self, Line::Act(Statement::Set(_) | Statement::Break(_) | Statement::Mend(_)))
     }
 
-    /// Whether it is `expect refused`.
+    /// Returns whether it is `expect refused`.
     pub fn expects_refusal(&self) -> bool {
         matches!(self, Line::Expect(Condition { negated: false, claim: Claim::Refused }))
     }

@@ -1,4 +1,4 @@
-//! Durations and percents: whole microseconds and parts per million, without a float between.
+//! Parses and prints durations and percentages as integers: microseconds and parts per million.
 
 use super::error::Error;
 use super::text::Word;
@@ -6,17 +6,17 @@ use crate::raft::Micros;
 use crate::sim::settings::Share;
 use crate::store::duration::{self, decimal, unit_for};
 
-/// The longest time that may pass at once, or that a setting may have.
+/// Maximum duration in a statement or setting.
 pub const LONGEST: Micros = Micros::millis(3_600_000);
 
-/// `500ms`, from `least` to `most`; a bare `0` is no time at all.
+/// Parses a duration from `least` to `most`. `0` needs no unit.
 pub(super) fn duration(word: &Word, least: Micros, most: Micros) -> Result<Micros, Error> {
     let text = word.bare().unwrap_or_default();
     let found = any_duration(&text).or((text == "0").then_some(0));
     check_duration(word, found, least, most)
 }
 
-/// The units as people write them, and how many microseconds each has. An `m` alone may be a minute or a slip.
+/// Unit names and their microseconds. `m` is missing, because it may be a typo for `ms`.
 const UNITS: [(&[&str], u64); 5] = [
     (&["us", "µs", "μs", "usec", "usecs", "micros", "microsecond", "microseconds"], 1),
     (&["ms", "msec", "msecs", "milli", "millis", "millisecond", "milliseconds"], 1_000),
@@ -25,7 +25,7 @@ const UNITS: [(&[&str], u64); 5] = [
     (&["h", "hour", "hours"], 3_600_000_000),
 ];
 
-/// The microseconds of a duration as people write it: `500ms`, `0,5s`, `.5s`, `500msec`. `None` if it is none, or may be two.
+/// Parses `500ms`, `0,5s`, `.5s` or `500msec` to microseconds. Returns `None` if it is invalid or ambiguous.
 pub(super) fn any_duration(text: &str) -> Option<u64> {
     let text = text.to_lowercase();
     // As Go prints them: `1m30s`.
@@ -47,7 +47,7 @@ pub(super) fn any_duration(text: &str) -> Option<u64> {
     decimal(&digits, *size)
 }
 
-/// `1..3ms`, `500us..3ms` or one duration for both ends. Which end stands first does not matter.
+/// Parses `1..3ms`, `500us..3ms`, or one duration for both ends. The ends may be in either order.
 pub(super) fn range(word: &Word, least: Micros, most: Micros) -> Result<(Micros, Micros), Error> {
     let text = word.bare().unwrap_or_default();
     let Some((low, high)) = text.split_once("..").or_else(|| text.split_once(['-', '–', '—', '…']))
@@ -85,12 +85,12 @@ fn check_duration(word: &Word, found: Option<u64>, least: Micros, most: Micros) 
     })
 }
 
-/// A duration in the largest unit that needs no fraction.
+/// Formats a duration in the largest unit that needs no fraction.
 pub fn print_span(span: Micros) -> String {
     duration::print(span.0)
 }
 
-/// Both ends in one unit; one duration if they are equal.
+/// Formats a range in one unit, or as one duration if the ends are equal.
 pub(super) fn print_range(low: Micros, high: Micros) -> String {
     if low == high {
         return print_span(low);
@@ -99,7 +99,7 @@ pub(super) fn print_range(low: Micros, high: Micros) -> String {
     format!("{}..{}{unit}", low.0 / size, high.0 / size)
 }
 
-/// `20%`, `0.5%`, from `least` to `most`.
+/// Parses a percentage from `least` to `most`, such as `0.5%`.
 pub(super) fn share(word: &Word, least: Share, most: Share) -> Result<Share, Error> {
     let text = word.bare().unwrap_or_default().replace(',', ".");
     let parts =
@@ -115,7 +115,7 @@ pub(super) fn share(word: &Word, least: Share, most: Share) -> Result<Share, Err
     })
 }
 
-/// A share in percent.
+/// Formats a share as a percentage.
 pub fn print_share(share: Share) -> String {
     let fraction = format!("{:04}", share.0 % 10_000);
     match fraction.trim_end_matches('0') {

@@ -1,8 +1,7 @@
-//! Whether what a line names is there: servers of this cluster, clients that have asked.
+//! Checks that the servers and clients that a line names exist.
 //!
-//! Parsing knows no cluster; this does, and finds the name in the line again to put carets under it. A
-//! client comes into being when it is named, so only lines that ask about what a client did need it to be
-//! there. `add` and `reconfigure` may name servers that are not there yet: they start them.
+//! A client is created by its first request, so only lines about its past need it to exist. `add` and `reconfigure`
+//! create the servers that they name.
 
 mod named;
 
@@ -18,7 +17,7 @@ use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Party, Statement};
 
-/// Who is there.
+/// The servers and clients that exist.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
     /// The servers, crashed ones too.
@@ -28,19 +27,19 @@ pub struct Names {
 }
 
 impl Names {
-    /// Those of a cluster of so many servers in which nothing has happened yet.
+    /// Returns the names in a new cluster of this size.
     pub fn of_cluster(servers: u16) -> Names {
         Names { servers: (1..=servers).map(ServerId).collect(), clients: BTreeSet::from([FIRST]) }
     }
 
-    /// Those of a cluster as it is.
+    /// Returns the names in a running cluster.
     pub fn of(cluster: &Cluster) -> Names {
-        // A client that was told to ask by itself exists before it first asks.
+        // A client with a `load` exists before its first request.
         let clients = cluster.clients.keys().chain(cluster.loads.keys()).copied().chain([FIRST]);
         Names { servers: cluster.machines.keys().copied().collect(), clients: clients.collect() }
     }
 
-    /// An error at the first name in the line that is not there. `source` is the line's text.
+    /// Reports the first unknown name in the line. `source` is the line's text.
     pub fn check(&self, line: &Line, source: &str) -> Result<(), Error> {
         let mut named = Named::default();
         named.line(line);
@@ -50,7 +49,7 @@ impl Names {
         })
     }
 
-    /// Takes up those whom the line brings into being.
+    /// Adds the servers and clients that the line creates.
     pub fn learn(&mut self, line: &Line) {
         let mut named = Named::default();
         named.line(line);
@@ -65,7 +64,7 @@ impl Names {
 
     fn has(&self, party: Party) -> bool {
         match party {
-            // Whether one leads is known when the line is done.
+            // The leader is resolved when the line runs.
             Party::Server(ServerId::LEADER) => true,
             Party::Server(id) => self.servers.contains(&id),
             Party::Client(id) => self.clients.contains(&id),
@@ -88,7 +87,7 @@ impl Names {
         }
     }
 
-    /// Whether the server's name and its two neighbours' are there, so that `…` can stand for it.
+    /// Returns whether both neighbouring numbers exist, so that `…` can replace this server.
     fn follows(&self, place: usize) -> bool {
         let all: Vec<u16> = self.servers.iter().map(|id| id.0).collect();
         let near = place.checked_sub(1).and_then(|before| Some((all.get(before)?, all.get(place + 1)?)));
@@ -96,7 +95,7 @@ impl Names {
     }
 }
 
-/// Names in a row, those in the middle of a run left out: `S1…S5, S7`.
+/// Joins names, shortening consecutive ones: `S1…S5, S7`.
 fn shortened(names: Vec<String>, in_middle: impl Fn(usize) -> bool) -> String {
     let mut text = String::new();
     for (place, name) in names.iter().enumerate() {
@@ -113,7 +112,7 @@ fn shortened(names: Vec<String>, in_middle: impl Fn(usize) -> bool) -> String {
     text
 }
 
-/// Where the line names it, apart from quotes. Behind a command it is named last, else first.
+/// Finds a name in the line, outside quotes: its last occurrence in a store command, and otherwise its first.
 fn place(party: Party, line: &Line, source: &str) -> Span {
     let words = text::words(source).unwrap_or_default();
     let mut places =
@@ -127,7 +126,7 @@ fn place(party: Party, line: &Line, source: &str) -> Span {
     found.or(words.first().map(|word| word.span)).unwrap_or(Span { column: 1, length: 1 })
 }
 
-/// Where in a word a name stands by itself: `S2` in `vote=S2` and `S1->S2`, not in `S21`.
+/// Finds a whole name within a word: `S2` in `vote=S2` and `S1->S2`, but not in `S21`.
 fn places(word: &Word, name: &str) -> Vec<Span> {
     let text: Vec<char> = word.bare().unwrap_or_default().to_ascii_lowercase().chars().collect();
     let name: Vec<char> = name.to_ascii_lowercase().chars().collect();

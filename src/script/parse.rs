@@ -1,8 +1,7 @@
-//! A line into what it says.
+//! Parses one line.
 //!
-//! The first word decides: a statement of the [table](super::statements), a store command, or a client with
-//! its command (`c2: GET x`). Parsing knows nothing of a cluster; whether the servers that a line names are
-//! there is asked in [`names`](super::names).
+//! The first word selects a statement from the [table](super::statements), a store command, or a client (`c2: GET x`).
+//! The parser does not know the cluster; [`names`](super::names) checks that servers exist.
 
 pub(super) mod ask;
 pub(super) mod condition;
@@ -26,15 +25,15 @@ use super::values;
 use crate::sim::statement::Party;
 use crate::store::USAGES;
 
-/// The end of what is said of a first word that is like none there is.
+/// The advice for an unknown first word that resembles no known one.
 pub const NOTHING_NEAR: &str = "`help` lists them all";
 
-/// Nobody types longer lines, in bytes: what is wrong in one is reported without a search for what was meant.
+/// Maximum length in bytes of a line for which other spellings are tried.
 const MAX_LENIENT: usize = 10_000;
 
-/// What one line says; none if it is empty or a comment.
+/// Parses a line. Returns `None` if it is empty or a comment.
 ///
-/// What is no statement as it is may still be one in other words: `run 10 ms`, `crash S1`.
+/// If the exact syntax fails, other spellings are tried: `run 10 ms`, `crash S1`.
 pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
     exact_line(line).or_else(|error| {
         // Chats put code between backticks.
@@ -53,13 +52,13 @@ pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
     })
 }
 
-/// What one line says in the language's own words.
+/// Parses a line without trying other spellings.
 pub(crate) fn exact_line(line: &str) -> Result<Option<Line>, Error> {
     let words = without_prompt(&text::words(line)?);
     if words.is_empty() { Ok(None) } else { statement(&words).map(Some) }
 }
 
-/// All that one line says: `kill S1, S2` is two statements.
+/// Parses a line that may hold several statements, such as `kill S1, S2`.
 pub fn parse_lines(line: &str) -> Result<Vec<Line>, Error> {
     parse_line(line).map(|line| line.into_iter().collect()).or_else(|error| {
         if line.len() > MAX_LENIENT {
@@ -74,14 +73,14 @@ pub fn parse_lines(line: &str) -> Result<Vec<Line>, Error> {
     })
 }
 
-/// The words without what stands before them in mails, at prompts and in lists: `> kill S1`, `redis> GET x`, `• heal`.
+/// Strips quote marks, prompts and bullets: `> kill S1`, `redis> GET x`, `• heal`.
 fn without_prompt(words: &[Word]) -> Vec<Word> {
     let is_mark = |word: &Word| {
         ["$", "•", "-", "*", "–", "❯", "›", "»", "redis", "redis-cli"].iter().any(|mark| word.is(mark))
     };
     let is_prompt =
         |word: &Word| word.bare().is_some_and(|text| text.ends_with('>') && !text.ends_with("->"));
-    // The fence around a script in a chat says nothing, and the numbers of a list say nothing.
+    // Ignore Markdown code fences and list numbers.
     if words.first().and_then(Word::bare).is_some_and(|text| text.starts_with("```")) {
         return Vec::new();
     }
@@ -90,12 +89,12 @@ fn without_prompt(words: &[Word]) -> Vec<Word> {
         text.strip_suffix(['.', ')']).is_some_and(|number| number.parse::<u16>().is_ok())
     };
     let skipped = match words {
-        // As the prompt says where rules are broken.
+        // Our own prompt while rules are off.
         [modified, raft, ..] if modified.is("modified") && raft.is("raft>") => 2,
         _ => words.iter().take_while(|word| is_mark(word) || is_prompt(word) || is_number(word)).count(),
     };
     let mut words = words[skipped..].to_vec();
-    // A mail's mark may touch the line.
+    // A quote mark need not be followed by a space.
     while let Some((before, rest)) =
         words.first().filter(|word| word.span.length <= MAX_LENIENT).and_then(|word| word.split_once(b'>'))
         && before.bytes().is_empty()
@@ -106,7 +105,7 @@ fn without_prompt(words: &[Word]) -> Vec<Word> {
     words
 }
 
-/// The words before a `#` that touches one of them. `None` if there is none, or if it may belong to a value.
+/// Cuts the line at a `#` inside a word. Returns `None` if there is none, or if it may belong to a value.
 fn before_comment(words: &[Word]) -> Option<Vec<Word>> {
     let is_asked = words.first().is_none_or(|word| ask::is_command(word) || ask::asker(word).is_some());
     let place = words.iter().position(|word| word.before_comment().is_some()).filter(|_| !is_asked)?;
@@ -114,7 +113,7 @@ fn before_comment(words: &[Word]) -> Option<Vec<Word>> {
     Some(words[..place].iter().cloned().chain(last).collect())
 }
 
-/// The error, with a remark if a comment begins where something is missing.
+/// Adds a hint to the error if a `#` may have turned a value into a comment.
 fn explained(error: Error, line: &str) -> Error {
     match text::comment(line) {
         Some(comment)
@@ -132,7 +131,7 @@ fn explained(error: Error, line: &str) -> Error {
     }
 }
 
-/// One statement from its words, of which there is at least one.
+/// Parses a statement from one or more words.
 pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
     let (first, rest) = words.split_first().expect("a statement has a word");
     let end = behind(words);
@@ -154,7 +153,7 @@ pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
     Ok(line)
 }
 
-/// `set NAME=VALUE`: without an `=` it is the store's `SET`.
+/// Distinguishes `set NAME=VALUE` from the store's `SET`.
 fn sets_settings(first: &Word, rest: &[Word]) -> bool {
     first.is("set") && rest.first().is_some_and(|word| word.split_once(b'=').is_some())
 }
@@ -175,7 +174,7 @@ fn unknown(word: &Word, rest: &[Word]) -> Error {
     word.error(format!("unknown statement {}{near}", word.name()))
 }
 
-/// The place behind the last word.
+/// Returns the position after the last word.
 fn behind(words: &[Word]) -> Span {
     let last = words.last().map_or(Span { column: 1, length: 0 }, |word| word.span);
     Span { column: last.column + last.length, length: 1 }

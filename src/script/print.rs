@@ -1,4 +1,4 @@
-//! Statements as one writes them: what is printed parses to the same statement again.
+//! Prints statements. Parsing the output gives the same statement.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -104,7 +104,7 @@ impl Display for Statement {
     }
 }
 
-/// Changes of membership and leadership, with the leader that is asked.
+/// Prints a membership change or a transfer, with its `@` suffix.
 fn change(statement: &Statement, f: &mut Formatter<'_>) -> fmt::Result {
     let at = match statement {
         Statement::Transfer { to, at } => {
@@ -216,7 +216,7 @@ impl Display for Field {
     }
 }
 
-/// All fields of a message, as a pattern names them: `term=2 voteGranted=true`.
+/// Formats all fields of a message as in a pattern: `term=2 voteGranted=true`.
 pub fn fields_of(message: &Message) -> String {
     let names = KINDS.iter().find(|(kind, _)| *kind == message.kind()).map_or(&[][..], |(_, names)| names);
     joined(names.iter().zip(message.fields()).map(|((name, _), value)| format!("{name}={value}")), " ")
@@ -302,7 +302,7 @@ impl Display for Item {
     }
 }
 
-/// Its key in quotes, so that it is nothing else.
+/// Quotes the key, so that it cannot be taken for a keyword.
 impl Display for Tiding {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let word = |word: &[u8]| text::word(word);
@@ -322,7 +322,7 @@ impl Display for Tiding {
     }
 }
 
-/// A key: in quotes also where a `.` or `/` in it would begin a field or a member.
+/// Formats a key, in quotes if it contains `.` or `/`.
 fn place(key: &[u8]) -> String {
     if key.iter().any(|byte| matches!(byte, b'.' | b'/')) { text::quoted(key) } else { text::word(key) }
 }

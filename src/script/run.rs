@@ -1,4 +1,4 @@
-//! Running a script without a browser: each of its cases from its first line to its last.
+//! Runs the cases of a script and reports the results.
 
 use super::condition::broken;
 use super::error::Error;
@@ -10,7 +10,7 @@ use crate::raft::rules::Rules;
 use crate::sim::event::Event;
 use crate::words::{modified, moment};
 
-/// What became of a script.
+/// The result of running a script.
 #[derive(Clone, Debug, Default)]
 pub struct Report {
     /// How many expectations held.
@@ -30,14 +30,13 @@ pub struct Failure {
     pub source: String,
     /// The run in which it failed, if it has a name.
     pub case: Option<String>,
-    /// The rules of that run then.
+    /// The rules in force at the failure.
     pub rules: Rules,
 }
 
-/// An invariant that broke though nobody expected it.
+/// A violation that no `expect violated` announced.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unexpected {
-    /// What broke.
     pub violation: Violation,
     /// The run in which it broke, if it has a name.
     pub case: Option<String>,
@@ -45,38 +44,38 @@ pub struct Unexpected {
     pub rules: Rules,
 }
 
-/// Watches a script run.
+/// Callbacks for observing a script as it runs.
 pub trait Audience {
-    /// A run begins.
+    /// Called at the start of each case.
     fn case(&mut self, _name: Option<&str>) {}
-    /// A line is about to be done.
+    /// Called before each line.
     fn line(&mut self, _source: &Source) {}
-    /// Something happened.
+    /// Called after each event.
     fn event(&mut self, _event: &Event, _watched: &Watched) {}
-    /// An expectation failed.
+    /// Called when an expectation fails.
     fn failure(&mut self, _failure: &Failure) {}
-    /// Its cluster is there, and nothing has happened in it.
+    /// Called once the cluster is built, before its first event.
     fn began(&mut self, _watched: &Watched) {}
-    /// A run ended so.
+    /// Called at the end of each case.
     fn ended(&mut self, _name: Option<&str>, _watched: &Watched) {}
-    /// A run ended in which an invariant broke though nobody expected it.
+    /// Called at the end of a case for each unexpected violation.
     fn violation(&mut self, _unexpected: &Unexpected) {}
 }
 
-/// Nobody watches.
+/// An observer that does nothing.
 pub struct Nobody;
 
 impl Audience for Nobody {}
 
 impl Report {
-    /// Whether all that was expected holds and nothing else broke.
+    /// Returns whether there are no failures and no unexpected violations.
     pub fn is_fine(&self) -> bool {
         self.failures.is_empty() && self.violations.is_empty()
     }
 }
 
 impl Failure {
-    /// As a terminal prints it.
+    /// Formats the failure for a terminal.
     pub fn explain(&self, file: &str) -> String {
         let message = format!("{}{}", self.error.message, of_run(self.case.as_deref(), self.rules));
         Error { message, ..self.error.clone() }.explain(file, &self.source)
@@ -84,14 +83,14 @@ impl Failure {
 }
 
 impl Unexpected {
-    /// As a terminal prints it.
+    /// Formats the violation for a terminal.
     pub fn explain(&self, file: &str) -> String {
         let (at, run) = (moment(self.violation.at), of_run(self.case.as_deref(), self.rules));
         format!("{}: at {at} {}{run}", super::error::escaped(file), broken(&self.violation))
     }
 }
 
-/// Which run it was, if that has to be said: ` (in case "x") (Modified Raft without pre-vote)`.
+/// Returns a suffix that identifies the run: ` (in case "x") (Modified Raft without pre-vote)`.
 fn of_run(case: Option<&str>, rules: Rules) -> String {
     let case = case.map(|name| format!("in case {}", crate::store::text::quoted(name.as_bytes())));
     case.into_iter().chain(modified(rules)).map(|said| format!(" ({said})")).collect()
@@ -120,7 +119,7 @@ pub(crate) fn run_case(
     (runner.session, runner.acts)
 }
 
-/// One case under way.
+/// The state of a running case.
 struct Runner<'a> {
     case: &'a Case,
     lines: Vec<&'a Source>,
@@ -147,7 +146,7 @@ impl Runner<'_> {
 
     fn say(&mut self, place: usize) -> Said {
         let Source { line, text, .. } = self.lines[place];
-        // Before the cluster is there, a later line may yet make it larger.
+        // Names cannot be checked during the set-up, because a later line may add servers.
         let is_known = self.session.has_begun() || self.refusal_is_expected(place);
         let line = match line {
             Ok(line) if is_known => self.session.names().check(line, text).map(|()| line),
@@ -163,7 +162,7 @@ impl Runner<'_> {
         }
     }
 
-    /// Builds the cluster before the line at `place`. What could not be given was refused at its own line.
+    /// Builds the cluster before the line at `place`. An invalid `given` is reported at its own line.
     fn begin(&mut self, place: usize) {
         let fresh = !self.session.has_begun();
         for (given, refused) in self.session.begin() {
@@ -203,7 +202,7 @@ impl Runner<'_> {
         self.report.failures.push(failure);
     }
 
-    /// Invariants that broke must have been expected.
+    /// Ends the case and reports unexpected violations.
     fn end(&mut self) {
         let rules = self.session.rules();
         let name = self.case.name.as_deref();

@@ -1,7 +1,6 @@
-//! One run, told line by line: what it begins with, what is done, how time passes, what is expected.
+//! Executes a run line by line.
 //!
-//! The cluster is built when the first line needs it. Whoever drives a session sees every event as it
-//! happens; what became of a line is the answer.
+//! The cluster is built when the first line needs it. The caller sees each event through a callback.
 
 mod time;
 
@@ -14,16 +13,16 @@ use crate::raft::{Micros, Time};
 use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, Given, Party, Refused, Setup, Statement};
 
-/// A run as far as it has been told.
+/// A run in progress.
 #[derive(Clone, Debug, Default)]
 pub struct Session {
-    /// What it begins with.
+    /// The initial configuration of the run.
     pub setup: Setup,
-    /// The cluster and its judge; none before the first line that needs them.
+    /// The cluster and its checker, or `None` during the set-up.
     pub watched: Option<Watched>,
-    /// What happened during the latest statement that is no expectation.
+    /// The effects of the latest statement other than `expect`.
     pub deeds: Deeds,
-    /// Who asked the latest operation.
+    /// The client of the latest operation.
     pub asker: Option<ClientId>,
     /// How many `expect violated …` held.
     pub violations_expected: usize,
@@ -32,7 +31,6 @@ pub struct Session {
 /// A statement and its moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timed {
-    /// The moment.
     pub at: Time,
     /// After how many events of that moment.
     pub nth: u32,
@@ -40,7 +38,7 @@ pub struct Timed {
     pub statement: Statement,
 }
 
-/// What became of a line.
+/// The result of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Said {
     /// It is done.
@@ -49,31 +47,31 @@ pub enum Said {
     Refused(String),
     /// The expectation holds.
     Held,
-    /// It does not; what was found instead.
+    /// The expectation failed. Holds what was found instead.
     Failed(String),
 }
 
-/// Sees every event, with the cluster after it.
+/// A callback for each event, with the cluster after it.
 pub type Eyes<'a> = dyn FnMut(&Event, &Watched) + 'a;
 
 impl Session {
-    /// Whether anything has happened yet.
+    /// Returns whether anything has happened yet.
     pub fn has_begun(&self) -> bool {
         self.watched.is_some()
     }
 
-    /// Whether a line can only be said once there is a cluster.
+    /// Returns whether a line needs the cluster to be built.
     pub fn needs_cluster(&self, line: &Line) -> bool {
         !line.is_set_up() && (self.has_begun() || !line.sets())
     }
 
-    /// Who is there.
+    /// Returns the servers and clients that exist.
     pub fn names(&self) -> Names {
         let built = self.watched.as_ref().map(|watched| Names::of(&watched.cluster));
         built.unwrap_or_else(|| Names::of_cluster(self.setup.servers))
     }
 
-    /// Builds the cluster, if there is none yet. What servers are given and cannot hold is left out and told.
+    /// Builds the cluster if there is none yet. Returns the invalid `given` lines, which are left out.
     pub fn begin(&mut self) -> Vec<(Given, Refused)> {
         let mut left_out = Vec::new();
         while self.watched.is_none() {
@@ -85,7 +83,7 @@ impl Session {
         left_out
     }
 
-    /// Takes out what is to blame for the refusal: the last given without which the others are possible.
+    /// Removes the last `given` whose removal makes the set-up valid.
     fn leave_one_out(&mut self) -> Given {
         let possible_without = |place: &usize| {
             let mut setup = self.setup.clone();
@@ -97,7 +95,7 @@ impl Session {
         self.setup.given.remove(place)
     }
 
-    /// Does what a line says.
+    /// Runs a line.
     ///
     /// # Panics
     /// If the line needs a cluster and [`begin`](Session::begin) was not called.
@@ -147,7 +145,7 @@ impl Session {
         }
     }
 
-    /// Takes note of a statement that is refused whole, before it came to the cluster.
+    /// Records a refusal that happened before the statement reached the cluster.
     pub fn refuse(&mut self, why: String) -> Said {
         self.deeds = Deeds { refused: Some(why.clone()), ..Deeds::default() };
         Said::Refused(why)
@@ -158,7 +156,7 @@ impl Session {
         self.run_until(condition, within, eyes)
     }
 
-    /// What a condition can be asked of now.
+    /// Returns the state on which conditions are evaluated.
     pub fn scene(&self) -> Scene<'_> {
         let watched = self.watched();
         Scene {
@@ -170,12 +168,11 @@ impl Session {
         }
     }
 
-    /// The moment.
     pub fn now(&self) -> Time {
         self.watched.as_ref().map_or(Time(0), |watched| watched.cluster.now)
     }
 
-    /// The rules in force.
+    /// Returns the rules in force.
     pub fn rules(&self) -> Rules {
         self.watched.as_ref().map_or(self.setup.rules, |watched| watched.cluster.rules)
     }
@@ -191,7 +188,7 @@ impl Session {
 
 // Set-up, statements and expectations.
 impl Session {
-    /// Settings and rules of a run that has not begun.
+    /// Applies settings or rules to the set-up.
     fn set_up(&mut self, statement: &Statement) -> Said {
         match statement {
             Statement::Set(settings) => {

@@ -1,4 +1,4 @@
-//! The one table of settings: it reads them, and help, completion and the reference are made from it.
+//! The table of settings, used by the parser, help, completion and the reference.
 
 use std::fmt;
 
@@ -25,7 +25,7 @@ pub struct SettingInfo {
     values: Values,
 }
 
-/// What values a setting takes, and the setting they make.
+/// The type and bounds of a setting, with its constructor.
 #[derive(Clone, Copy, Debug)]
 enum Values {
     Switch(fn(bool) -> Setting),
@@ -188,26 +188,26 @@ const fn of_link(
 }
 
 impl SettingInfo {
-    /// The setting of that name, in either case, with or without its dashes.
+    /// Finds a setting by name, ignoring case and dashes.
     pub fn named(name: &str) -> Option<&'static SettingInfo> {
         let plain = |name: &str| name.replace(['-', '_'], "").to_ascii_lowercase();
         let exact = SETTINGS.iter().find(|info| info.name.eq_ignore_ascii_case(name));
         exact.or_else(|| SETTINGS.iter().find(|info| plain(info.name) == plain(name)))
     }
 
-    /// The setting of that name, or else the first whose name begins so.
+    /// Finds a setting by name, or else by prefix.
     pub(super) fn beginning(name: &str) -> Option<&'static SettingInfo> {
         let begins = |info: &&SettingInfo| info.name.starts_with(&name.to_ascii_lowercase());
         SettingInfo::named(name).or_else(|| SETTINGS.iter().filter(|_| !name.is_empty()).find(begins))
     }
 
-    /// Whether there are only a few values to choose from.
+    /// Returns whether there are only a few values to choose from.
     #[deprecated(since = "0.2.0", note = "use `choices`")]
     pub fn is_choice(&self) -> bool {
         matches!(self.values, Values::Switch(_) | Values::Choice(_))
     }
 
-    /// The values that are allowed.
+    /// Returns the values that are allowed.
     pub fn allowed(&self) -> String {
         match self.values {
             Values::Switch(_) => "on, off".into(),
@@ -221,7 +221,7 @@ impl SettingInfo {
         }
     }
 
-    /// Values to offer while one is typed: the choices, or the default.
+    /// Returns the values for completion: the choices, or the default.
     pub fn offers(&self) -> Vec<&'static str> {
         match self.values {
             Values::Switch(_) => vec!["on", "off"],
@@ -273,7 +273,7 @@ impl SettingInfo {
     }
 }
 
-/// `NAME=VALUE`, of a link or of the whole run.
+/// Parses `NAME=VALUE`, for a link or for the whole run.
 pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
     let known = || SETTINGS.iter().filter(|info| info.of_link || !of_link).map(|info| info.name);
     let Some((name, value)) = word.split_once(b'=') else {
@@ -297,13 +297,13 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
     })
 }
 
-/// The settings that are not what a run begins with.
+/// Returns the settings that differ from their defaults.
 pub(crate) fn changed(settings: &Settings) -> Vec<Setting> {
     let (all, usual) = (all(settings), all(&Settings::default()));
     all.into_iter().zip(usual).filter(|(is, usual)| is != usual).map(|(is, _)| is).collect()
 }
 
-/// Every setting with its value, in the order of the table.
+/// Returns every setting with its value, in the order of the table.
 pub(crate) fn all(settings: &Settings) -> [Setting; SETTINGS.len()] {
     let Settings { server, link, .. } = settings;
     [

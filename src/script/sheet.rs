@@ -1,13 +1,12 @@
-//! Text that went through a spreadsheet: lines with a quote or a separator in them came back in quotes, `"SET x ""a b"""`, and
-//! all lines with as many separators as the longest, `heal,,`.
+//! Undoes what a spreadsheet does to lines of text: quoting (`"SET x ""a b"""`) and padding with separators (`heal,,`).
 
-/// What programs put between cells.
+/// Cell separators.
 const SEPARATORS: [char; 3] = [',', ';', '\t'];
 
 /// Returns the text that was in the sheet. `None` if the text does not come from one.
 pub fn text_of_sheet(text: &str) -> Option<String> {
     SEPARATORS.into_iter().find_map(|separator| {
-        // Without one of the two there is nothing to undo.
+        // Without quoting or padding there is nothing to undo.
         let is_changed = |line: &str| line.starts_with('"') || line.ends_with(separator);
         if !text.lines().any(is_changed) {
             return None;
@@ -23,7 +22,7 @@ pub fn text_of_sheet(text: &str) -> Option<String> {
     })
 }
 
-/// Takes a line apart. `None` if no spreadsheet writes such a line: it puts cells with a quote in them in quotes.
+/// Splits a line into cells. Returns `None` if it is not valid CSV.
 fn cells(line: &str, separator: char) -> Option<Vec<String>> {
     let mut cells = Vec::new();
     let mut rest = line;

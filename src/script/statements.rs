@@ -1,7 +1,7 @@
-//! The one table of statements: it parses them, and help, completion and the reference are made from it.
+//! The table of statements, used by the parser, help, completion and the reference.
 //!
-//! The store's commands stand in [`crate::store::USAGES`], the settings in
-//! [`SETTINGS`](super::settings::SETTINGS), the rules in [`crate::raft::rules::RULES`].
+//! Store commands are in [`crate::store::USAGES`], settings in [`SETTINGS`](super::settings::SETTINGS), and rules in
+//! [`crate::raft::rules::RULES`].
 
 use super::cursor::Cursor;
 use super::error::Error;
@@ -13,15 +13,15 @@ use crate::sim::statement::Statement;
 pub struct StatementInfo {
     /// Its first word.
     pub name: &'static str,
-    /// How it is written; what stands in brackets may be left out.
+    /// The syntax, with optional parts in brackets.
     pub usage: &'static str,
     /// What it does, in one or two sentences.
     pub summary: &'static str,
     /// Lines to try.
     pub examples: &'static [&'static str],
-    /// Where the reference tells of it.
+    /// Its chapter in the reference.
     pub chapter: Chapter,
-    /// What words may stand in it, for completion.
+    /// The kinds of argument, for completion.
     pub(super) takes: &'static [Takes],
     pub(super) parse: fn(&mut Cursor) -> Result<Line, Error>,
 }
@@ -29,24 +29,24 @@ pub struct StatementInfo {
 /// The chapters of the reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Chapter {
-    /// What a run begins with.
+    /// The initial state.
     SetUp,
-    /// What is done to servers, clocks and links.
+    /// Faults of servers, clocks and links.
     Faults,
     /// Changes of membership and leadership.
     Membership,
-    /// What is done to messages.
+    /// Handling single messages.
     Messages,
-    /// What lets time pass.
+    /// Advancing time.
     Time,
-    /// What is expected.
+    /// Checking conditions.
     Expectations,
 }
 
 /// A kind of word that a statement takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Takes {
-    /// A certain word, once.
+    /// A keyword that may appear once.
     Word(&'static str),
     /// A number or a duration, such as these.
     Sample(&'static [&'static str]),
@@ -58,7 +58,7 @@ pub(super) enum Takes {
     Client,
     /// A client that did not ask yet.
     NewClient,
-    /// `->` or `-` behind the first end of a link.
+    /// `->` or `-` after the first end of a link.
     Arrow,
     /// `@S1`
     At,
@@ -68,9 +68,9 @@ pub(super) enum Takes {
     Setting,
     /// `NAME=VALUE` of a link.
     LinkSetting,
-    /// What a server is given.
+    /// A field of `given`.
     Given,
-    /// How often a client asks, and what.
+    /// An option of `load`.
     Load,
     /// A kind of message and its fields.
     Message,
@@ -506,7 +506,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
 ];
 
 impl StatementInfo {
-    /// The statement of that name, in either case.
+    /// Finds a statement by name, ignoring case.
     pub fn named(name: &str) -> Option<&'static StatementInfo> {
         STATEMENTS.iter().find(|info| info.name.eq_ignore_ascii_case(name))
     }

@@ -1,15 +1,15 @@
-//! "Did you mean …?": the known word that a mistyped one is nearest to.
+//! Suggests the known word that is closest to a mistyped one.
 
 use strsim::osa_distance;
 
 use super::text::Word;
 
-/// `; did you mean kill?`, or else all that there are.
+/// Returns `; did you mean kill?`, or a list of all known words if none is close.
 pub(super) fn did_you_mean(word: &Word, known: &[&str]) -> String {
     or_else(word, known, || format!("; expected one of {}", known.join(", ")))
 }
 
-/// `; did you mean kill?`, or else this advice.
+/// Returns `; did you mean kill?`, or the advice if no word is close.
 pub(super) fn did_you_mean_or(word: &Word, known: &[&str], advice: &str) -> String {
     or_else(word, known, || format!("; {advice}"))
 }

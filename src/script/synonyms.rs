@@ -1,5 +1,4 @@
-//! What others call the same thing: other words for statements, other stores' names of commands, and a setting
-//! that was written like a key.
+//! Synonyms for statements and commands, and hints for valid lines that probably mean something else.
 
 use super::parse::{ask, parse_line};
 use super::settings::SettingInfo;
@@ -8,7 +7,7 @@ use super::text::{self, Word};
 use crate::store::Usage;
 use crate::store::text::quoted;
 
-/// A statement or a command, and words for it.
+/// Each statement or command with its synonyms.
 const SYNONYMS: &[(&str, &[&str])] = &[
     ("kill", &["crash", "stop", "halt", "shutdown", "down", "fail"]),
     ("start", &["restart", "reboot", "boot", "recover", "up"]),
@@ -43,7 +42,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("KEYS", &["list", "ls"]),
 ];
 
-/// Behind these stands something else than behind ours: `isolate S3` is no `partition S3`.
+/// Statements whose synonyms take other arguments: `isolate S3` does not mean `partition S3`.
 const OTHERWISE: [&str; 3] = ["partition", "link", "transfer"];
 
 /// Words that only a prompt understands, and what they do there.
@@ -61,17 +60,17 @@ pub fn synonyms() -> impl Iterator<Item = &'static str> {
     SYNONYMS.iter().flat_map(|(_, others)| others.iter().copied())
 }
 
-/// Says what a word is for that only a prompt understands.
+/// Explains a command that only the prompt understands.
 pub(super) fn of_prompt(word: &Word) -> Option<&'static str> {
     OF_PROMPT.iter().find(|(name, _)| word.is(name)).map(|(_, why)| *why)
 }
 
-/// Returns the statement for which this is another word, with the same words after it.
+/// Returns the statement that this synonym can replace directly.
 pub(super) fn of_statement(word: &Word) -> Option<&'static str> {
     named(word).filter(|name| StatementInfo::named(name).is_some_and(|info| info.name == *name))
 }
 
-/// Returns the store's command for which this is another word.
+/// Returns the store command for a synonym.
 pub(super) fn of_store(word: &Word) -> Option<&'static str> {
     named(word).filter(|name| Usage::of(name.as_bytes()).is_some_and(|usage| usage.name == *name))
 }
@@ -81,7 +80,7 @@ fn named(word: &Word) -> Option<&'static str> {
     Some(*name).filter(|name| !OTHERWISE.contains(name))
 }
 
-/// How that is said here which others call so: with what stands behind it, where that fits, or else in general.
+/// Returns the corrected line for a synonym, or the usage if its arguments do not fit.
 pub(super) fn ours(word: &Word, rest: &[Word]) -> Option<String> {
     let (name, _) = SYNONYMS.iter().find(|(_, others)| others.iter().any(|other| word.is(other)))?;
     let words: Vec<String> = rest.iter().map(Word::name).collect();
@@ -94,7 +93,7 @@ pub(super) fn ours(word: &Word, rest: &[Word]) -> Option<String> {
     statement.or_else(command).map(String::from)
 }
 
-/// What else was perhaps meant by a line that was understood: `set latency 60ms` goes to the store.
+/// Returns a hint if a valid line probably means something else: `set latency 60ms` writes a key.
 pub fn hint(line: &str) -> Option<String> {
     let words = text::words(line).ok()?;
     if let [keys, pattern] = words.as_slice()

@@ -1,4 +1,4 @@
-//! The language as a whole: what is printed is read again, and whatever is typed gets a statement or an error.
+//! Tests of the whole language: printing and parsing agree, and no input causes a panic.
 
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
@@ -20,14 +20,14 @@ fn parse(line: &str) -> Line {
     }
 }
 
-/// A line, and how it is printed.
+/// Checks how a line is printed, and that the output parses to the same line.
 fn check(line: &str, printed: &str) {
     let parsed = parse(line);
     assert_eq!(parsed.to_string(), printed, "{line}");
     assert_eq!(parse(printed), parsed, "{printed}");
 }
 
-/// Every example of the tables.
+/// Returns every example of the tables.
 fn examples() -> Vec<String> {
     let statements = STATEMENTS.iter().flat_map(|info| info.examples).map(|example| (*example).into());
     let conditions =
@@ -346,7 +346,7 @@ proptest! {
     }
 }
 
-/// The same line, with not too much time passing in it.
+/// Limits the time that a line advances.
 fn short(line: Line) -> Line {
     let shortened = |span: Micros| Micros(span.0 % 300_000);
     match line {
@@ -382,10 +382,10 @@ proptest! {
     }
 }
 
-/// How many random runs are told.
+/// Number of random runs.
 const RUNS: u32 = 64;
 
-/// No panic, an error within the line, and what is read is read again when printed.
+/// Checks that an error points into the line, and that a parsed line survives printing.
 fn judge(line: &str) -> Result<(), TestCaseError> {
     match parse_line(line) {
         Ok(None) => {}

@@ -1,10 +1,9 @@
-//! The words of a line, each with its place: what the parser sees instead of characters.
+//! Words, the tokens of the language.
 //!
-//! Words are separated by white space; a `#` at the beginning of one begins a comment. A word, or what follows a `=`, `:`,
-//! `,` or the like in it, may be in quotes, and what was quoted means itself: an `=` or a `,` in quotes separates nothing,
-//! and a quoted word is never a keyword. Escapes in quotes are `\"` `\\` `\n` `\t` `\u{…}`, and `\xHH` for a byte that is no
-//! UTF-8, so a word is bytes. Single quotes and those of other languages are read too, and JSON keeps its quotes. How words
-//! are printed is in [`crate::store::text`], where values are printed too.
+//! White space separates words, and a `#` at the start of a word begins a comment. A word, or its part after `=`, `:`
+//! or `,`, can be quoted. Quoted text is never a separator or a keyword. The escapes are `\"` `\\` `\n` `\r` `\t`
+//! `\u{…}` and `\xHH`, so a word need not be UTF-8. Single and typographic quotes work too, and JSON keeps its quotes.
+//! [`crate::store::text`] prints words.
 
 mod quotes;
 mod reader;
@@ -17,10 +16,9 @@ use crate::sim::packet::Comparison;
 /// One word: its bytes, and which of them were quoted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Word {
-    /// Where it stands.
     pub span: Span,
     letters: Vec<Letter>,
-    /// Whether any quotes belong to it, be they empty.
+    /// Whether it contains quotes, even empty ones.
     quoted: bool,
     /// The line that it is in.
     source: Rc<[char]>,
@@ -36,7 +34,7 @@ struct Letter {
 
 pub(super) use reader::{comment, words};
 
-/// The words between `;` outside quotes: at least one stretch, each of which may be empty.
+/// Splits words at each unquoted `;`. Returns at least one part; parts may be empty.
 pub(super) fn stretches(words: &[Word]) -> Vec<Vec<Word>> {
     let mut all = vec![Vec::new()];
     for word in words {
@@ -52,13 +50,13 @@ pub(super) fn stretches(words: &[Word]) -> Vec<Vec<Word>> {
 }
 
 impl Word {
-    /// Makes a word that was written in another way, at the place of that.
+    /// Creates an unquoted word that replaces the text at `span`.
     pub fn typed(text: &str, span: Span) -> Word {
         let letter = |byte| Letter { byte, quoted: false, column: span.column };
         Word { span, letters: text.bytes().map(letter).collect(), quoted: false, source: Rc::new([]) }
     }
 
-    /// This word with the next at its end, as if there were no space between them.
+    /// Concatenates two words.
     pub fn followed_by(&self, next: &Word) -> Word {
         let letters = [self.letters.as_slice(), next.letters.as_slice()].concat();
         Word {
@@ -69,7 +67,7 @@ impl Word {
         }
     }
 
-    /// All from this word to the last as one text, with the spaces between them.
+    /// Returns the source from this word to `last` as one quoted word.
     pub fn up_to(&self, last: &Word) -> Word {
         let span = self.span.to(last.span);
         let from = span.column - 1;
@@ -80,18 +78,18 @@ impl Word {
         word
     }
 
-    /// Whether it ends with such a character outside quotes.
+    /// Returns whether it ends with an unquoted character that matches.
     pub fn ends_bare(&self, is_meant: impl Fn(char) -> bool) -> bool {
         self.letters.last().is_some_and(|l| !l.quoted && is_meant(l.byte.into()))
     }
 
-    /// The text of a word without any quotes: what may be a keyword, a number or a name of the language.
+    /// Returns the text, or `None` if the word has quotes or is not UTF-8.
     pub fn bare(&self) -> Option<String> {
         let text = if self.quoted { None } else { String::from_utf8(self.bytes()).ok() };
         text.map(|text| if text.is_ascii() { text } else { text.replace(is_invisible, "") })
     }
 
-    /// Whether it is this keyword, in either case.
+    /// Returns whether it is this keyword, in either case.
     pub fn is(&self, keyword: &str) -> bool {
         let is_same = self.letters.iter().map(|l| l.byte.to_ascii_lowercase()).eq(keyword.bytes());
         let is_ascii = self.letters.iter().all(|l| l.byte.is_ascii());
@@ -99,17 +97,17 @@ impl Word {
             && (is_same || !is_ascii && self.bare().is_some_and(|text| text.eq_ignore_ascii_case(keyword)))
     }
 
-    /// Whether it begins with this character outside quotes.
+    /// Returns whether it begins with this character outside quotes.
     pub fn begins_bare(&self, byte: u8) -> bool {
         self.letters.first().is_some_and(|l| l.byte == byte && !l.quoted)
     }
 
-    /// Whether any part of it stood in quotes.
+    /// Returns whether any part of it is quoted.
     pub fn is_quoted(&self) -> bool {
         self.quoted
     }
 
-    /// What it says as a value: without its quotes if they are around all of it, and otherwise as it was typed, `?q="a"`.
+    /// Returns the word as a value. Quotes around all of it are removed; others stay, as in `?q="a"`.
     pub fn value(&self) -> Vec<u8> {
         if self.letters.iter().all(|l| l.quoted) || !self.quoted {
             return self.bytes();
@@ -118,44 +116,44 @@ impl Word {
         self.source[from..from + self.span.length].iter().collect::<String>().into_bytes()
     }
 
-    /// What it says, quotes and escapes resolved.
+    /// Returns the bytes, with quotes and escapes resolved.
     pub fn bytes(&self) -> Vec<u8> {
         self.letters.iter().map(|l| l.byte).collect()
     }
 
-    /// What it says, if that is text.
+    /// Returns the text, or an error if it is not UTF-8.
     pub fn text(&self) -> Result<String, Error> {
         String::from_utf8(self.bytes()).map_err(|_| self.error("this is no UTF-8 text"))
     }
 
-    /// The word as a sentence quotes it.
+    /// Formats the word for use in a message.
     pub fn name(&self) -> String {
         crate::store::text::name(&self.bytes())
     }
 
-    /// An error at this word.
+    /// Creates an error that points at this word.
     pub fn error(&self, message: impl Into<String>) -> Error {
         Error::new(self.span, message)
     }
 
-    /// The part before the first `#` outside quotes. `None` if there is no `#`.
+    /// Returns the part before the first `#` outside quotes. `None` if there is no `#`.
     pub fn before_comment(&self) -> Option<Word> {
         self.split_once(b'#').map(|(before, _)| before)
     }
 
-    /// The parts before and behind the first of these characters outside quotes.
+    /// Splits at the first unquoted `byte`.
     pub fn split_once(&self, byte: u8) -> Option<(Word, Word)> {
         let at = self.find(|l| l.byte == byte)?;
         Some((self.part(0, at), self.part(at + 1, self.letters.len())))
     }
 
-    /// What stands before it, the character itself, and what stands behind it.
+    /// Splits at the first unquoted `byte`, and keeps it as the middle word.
     pub fn split_around(&self, byte: u8) -> Option<[Word; 3]> {
         let at = self.find(|l| l.byte == byte)?;
         Some([self.part(0, at), self.part(at, at + 1), self.part(at + 1, self.letters.len())])
     }
 
-    /// The parts between these characters outside quotes; at least one.
+    /// Splits at each unquoted `byte`. Returns at least one part.
     pub fn split(&self, byte: u8) -> Vec<Word> {
         let mut parts = Vec::new();
         let mut from = 0;
@@ -167,7 +165,7 @@ impl Word {
         parts
     }
 
-    /// A name, how it is compared, and with what: `term>=2`.
+    /// Splits `term>=2` into name, comparison and value.
     pub fn split_comparison(&self) -> Option<(Word, Comparison, Word)> {
         let at = self.find(|l| matches!(l.byte, b'=' | b'!' | b'<' | b'>'))?;
         let equals = self.letters.get(at + 1).is_some_and(|l| l.byte == b'=' && !l.quoted);
@@ -183,7 +181,7 @@ impl Word {
         Some((self.part(0, at), comparison, self.part(at + length, self.letters.len())))
     }
 
-    /// The same words with `->` and `|` parted from what they touch: `S1->S2`, `S1 S2|S3`.
+    /// Splits off `->` and `|` as separate words: `S1->S2`, `S2|S3`.
     pub fn unglued(&self) -> Vec<Word> {
         if self.quoted {
             return vec![self.clone()];
@@ -211,12 +209,12 @@ impl Word {
         self.letters.iter().position(|l| !l.quoted && wanted(l))
     }
 
-    /// The letters from one place up to another, as a word of its own. Before `from` stands an operator.
+    /// Returns a range of letters as a word. `from` is 0 or follows an operator.
     fn part(&self, from: usize, to: usize) -> Word {
         let start = if from == 0 { self.span.column } else { self.letters[from - 1].column + 1 };
         let end = self.letters.get(to).map_or(self.span.column + self.span.length, |l| l.column);
         let letters = self.letters[from..to].to_vec();
-        // Quotes around nothing leave no letter, only their room.
+        // Empty quotes have no letters, but they take up columns.
         let quoted =
             letters.iter().any(|l| l.quoted) || letters.is_empty() && end > start && !self.source.is_empty();
         let span = Span { column: start, length: end.saturating_sub(start).max(1) };
@@ -224,7 +222,7 @@ impl Word {
     }
 }
 
-/// Characters that take no room or only turn the direction of writing: no name of the language has one.
+/// Returns whether this is a zero-width character or a direction mark.
 fn is_invisible(c: char) -> bool {
     reader::is_zero_width(c)
         || matches!(c, '\u{200c}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')

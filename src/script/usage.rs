@@ -1,5 +1,5 @@
-//! How what is being typed is written: one line, from the tables, that goes along with the typing. First the
-//! statement's usage; once a setting, a field, a rule or a condition is reached, what that is and takes.
+//! The usage hint shown while typing. It describes the statement first, and then the setting, field, rule or condition
+//! being typed.
 
 use super::conditions::CONDITIONS;
 use super::fields::{FIELDS, FieldInfo};
@@ -12,7 +12,7 @@ use super::values;
 use crate::raft::rules::RULES;
 use crate::store::Usage;
 
-/// How the statement at the beginning of this line is written, and what its last word takes.
+/// Returns the hint for an unfinished line.
 pub fn usage(line: &str) -> Option<String> {
     let words = text::words(line).or_else(|_| text::words(&format!("{line}\""))).ok()?;
     let (first, rest) = words.split_first()?;
@@ -36,7 +36,7 @@ fn of_client(client: &Word, command: Option<&Word>) -> Option<String> {
     }
 }
 
-/// What a statement is, and of which form the message is that it takes.
+/// Returns a statement's usage, with the syntax of its message pattern if it takes one.
 fn of_statement(info: &StatementInfo) -> String {
     match info.usage.contains("MSG") {
         true => format!("{} · MSG is m17, or any part of S1 -> S2 AppendEntries term=2", info.usage),
@@ -44,8 +44,7 @@ fn of_statement(info: &StatementInfo) -> String {
     }
 }
 
-/// `set` and `SET` are one word to the parser; who writes capitals means the store, and who begins the name
-/// of a setting means that.
+/// Returns the hint for `SET` or `set`. Capitals mean the store; the start of a setting's name means the setting.
 fn of_set(info: &StatementInfo, name: &str, rest: &[Word]) -> String {
     let store = Usage::of(b"SET").map_or("", |usage| usage.usage);
     let Some(first) = rest.first() else {
@@ -59,7 +58,7 @@ fn of_set(info: &StatementInfo, name: &str, rest: &[Word]) -> String {
     }
 }
 
-/// What the last word of a statement takes, where that can be told.
+/// Returns the hint for the last word, if there is one.
 fn of_words(info: &StatementInfo, rest: &[Word]) -> Option<String> {
     let takes = |takes: Takes| info.takes.contains(&takes);
     match () {
@@ -83,7 +82,7 @@ fn of_rule(word: &Word) -> Option<String> {
     Some(format!("{} · {} ({})", info.id, info.text, info.source))
 }
 
-/// The form of the condition that is begun, or what the field is whose value is typed.
+/// Returns the hint for an unfinished condition or field.
 fn of_condition(info: &StatementInfo, rest: &[Word]) -> Option<String> {
     let compared = rest.last().and_then(Word::split_comparison).and_then(|(name, ..)| name.bare());
     let is_field =
@@ -96,7 +95,7 @@ fn of_condition(info: &StatementInfo, rest: &[Word]) -> Option<String> {
     forms(rest).map(|forms| format!("{before} {forms}"))
 }
 
-/// The conditions in whose usage a keyword stands that was said; of who is named only, all that there are.
+/// Returns the conditions that use a keyword already typed, or all that fit the named server or client.
 fn forms(rest: &[Word]) -> Option<String> {
     let usages = || CONDITIONS.iter().map(|info| info.usage);
     let said = rest.iter().filter(|word| !values::is_party(word));

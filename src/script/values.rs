@@ -1,6 +1,6 @@
-//! The small things that statements are made of: servers, clients, numbers, lists of terms.
+//! Parses and prints servers, clients, numbers and lists of terms.
 //!
-//! Each is read from a word and refused with what was expected; each has one way to be printed.
+//! Each error says what was expected. Each value has one printed form.
 
 use super::error::Error;
 use super::text::Word;
@@ -12,7 +12,7 @@ use crate::sim::statement::{ClientId, Party};
 pub const MOST_CLIENTS: u32 = 9999;
 /// The highest term, index or other number in a statement.
 pub const MOST: u64 = 1_000_000_000_000;
-/// The most entries that a list of terms may have.
+/// Maximum length of a list of terms.
 pub const MOST_ENTRIES: usize = 10_000;
 
 /// `S3`
@@ -45,17 +45,17 @@ fn named(word: &Word, expected: &str) -> Result<Party, Error> {
     }
 }
 
-/// Whether the word looks like a server or a client, of whatever number.
+/// Returns whether the word looks like a server or a client, of whatever number.
 pub(super) fn is_party(word: &Word) -> bool {
     named_number(word).is_some_and(|(letter, _)| letter != 'm')
 }
 
-/// Whether the word looks like an end of a link: a server, the leader or a client.
+/// Returns whether the word looks like an end of a link: a server, the leader or a client.
 pub(super) fn is_end(word: &Word) -> bool {
     is_party(word) || word.is("leader")
 }
 
-/// Whether a word is the sign between the ends of a link.
+/// Returns whether a word is `->` or `-`.
 pub(super) fn is_arrow(word: &Word) -> bool {
     word.is("->") || word.is("-")
 }
@@ -65,7 +65,7 @@ pub(super) fn message_number(word: &Word) -> Option<u64> {
     named_number(word).and_then(|(letter, number)| (letter == 'm').then_some(number?.into()))
 }
 
-/// The letter of `S3`, `c1` or `m17` in lower case and its number, none if that is out of all bounds.
+/// Splits `S3`, `c1` or `m17` into a lower-case letter and a number, which is `None` on overflow.
 fn named_number(word: &Word) -> Option<(char, Option<u32>)> {
     let text = word.bare()?.to_ascii_lowercase();
     let digits = text.strip_prefix(['s', 'c', 'm'])?;
@@ -73,7 +73,7 @@ fn named_number(word: &Word) -> Option<(char, Option<u32>)> {
     is_number.then(|| (text.as_bytes()[0].into(), digits.parse().ok()))
 }
 
-/// A whole number from `least` to `most`.
+/// Parses an integer from `least` to `most`.
 pub(super) fn number(word: &Word, least: u64, most: u64) -> Result<u64, Error> {
     let text = word.bare().filter(|text| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit()));
     let found = text.as_ref().and_then(|text| text.parse().ok()).filter(|n| (least..=most).contains(n));
@@ -83,7 +83,7 @@ pub(super) fn number(word: &Word, least: u64, most: u64) -> Result<u64, Error> {
     })
 }
 
-/// `S1,S2,S3`, or nothing for `none`.
+/// Parses `S1,S2,S3` or `none`.
 pub(super) fn servers(word: &Word) -> Result<Vec<ServerId>, Error> {
     if word.is("none") {
         return Ok(Vec::new());
@@ -100,7 +100,7 @@ pub(super) fn truth(word: &Word) -> Result<bool, Error> {
     }
 }
 
-/// `1,1,2`, `1,2*99`, or nothing for `none`.
+/// Parses `1,1,2`, `1,2*99` or `none`.
 pub(super) fn terms(word: &Word) -> Result<Vec<Term>, Error> {
     let mut terms = Vec::new();
     if word.is("none") {
@@ -129,7 +129,7 @@ pub(super) fn repeated_term(word: &Word) -> Result<(Term, usize), Error> {
     }
 }
 
-/// Terms as one writes them: three and more of one term are counted.
+/// Formats terms, writing three or more equal ones as `2*3`.
 pub(super) fn print_terms(terms: &[Term]) -> String {
     let runs = terms.chunk_by(|a, b| a == b).flat_map(|run| match run.len() {
         1 | 2 => run.iter().map(Term::to_string).collect(),
@@ -138,7 +138,7 @@ pub(super) fn print_terms(terms: &[Term]) -> String {
     list(runs.collect())
 }
 
-/// Servers as one writes them.
+/// Formats servers as `S1,S2`, or `none`.
 pub(super) fn print_servers<'a>(servers: impl IntoIterator<Item = &'a ServerId>) -> String {
     list(servers.into_iter().map(ServerId::to_string).collect())
 }

@@ -1,4 +1,4 @@
-//! Two servers, or two clients, that take each other's place in what is done.
+//! Swaps two servers, or two clients, in the steps of a search.
 
 use super::play::Deed;
 use crate::raft::ServerId;
@@ -13,7 +13,7 @@ pub(super) struct Swap {
 }
 
 impl Swap {
-    /// The deed with `a` for `b` and `b` for `a`.
+    /// Returns the step with `a` and `b` swapped.
     pub fn deed(self, deed: &Deed) -> Deed {
         match deed {
             Deed::Do(statement) => Deed::Do(self.statement(statement)),

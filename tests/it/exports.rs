@@ -18,7 +18,7 @@ fn a_run_is_told_in_each_form() {
     assert!(events.lines().count() > 50 && events.lines().all(|line| line.starts_with("{\"")));
     assert!(log.starts_with("(?<host>\\S+) (?<time>\\S+) (?<clock>\\{.*\\})\\n(?<event>.*)\n\n"), "{log}");
     assert!(trace.lines().all(|line| line.ends_with("\"tag\":\"trace\"}")), "{trace}");
-    // A script with what only a script has is told as well, and its events are those that `run` prints.
+    // A handwritten script can be exported too, with the same events that `run` prints.
     let script = "cluster 3\nrun until leader\nexpect leader\n";
     let printed = raftarium(&["run", "--json", "-"], script);
     let printed: String = text(&printed.stdout)
@@ -75,7 +75,7 @@ fn a_run_that_another_version_made_is_played_and_said_to_be_one() {
     let said = "-: A later version of Raftarium made this run and may have played it differently.\n";
     assert_eq!((text(&output.stderr).as_str(), output.status.code()), (said, Some(0)));
     assert_eq!(text(&output.stdout), exported("jsonl", RUN));
-    // Its link is one of that version, too.
+    // A link made from it keeps that version.
     let link = text(&raftarium(&["link", "-"], &run).stdout).trim().to_owned();
     assert_eq!(Link::decode_with_origin(&link).map(|(_, origin)| origin.core), Ok(CORE + 1));
     let again = text(&raftarium(&["link", &link], "").stdout).trim().to_owned();

@@ -2,7 +2,7 @@
 
 use crate::command_line::{raftarium, text};
 
-/// Judges one history, and tells what is printed and the status.
+/// Judges a history, and returns standard output, standard error and the exit status.
 fn judged(history: &str) -> (String, String, Option<i32>) {
     let output = raftarium(&["linearize", "-"], history);
     (text(&output.stdout), text(&output.stderr), output.status.code())
@@ -44,7 +44,7 @@ fn a_register() {
          \x20   lines 2 to 4, process 0: write 1 -> ok\n    lines 5 to 6, process 1: write 2 -> ok\n\
          \x20   lines 7 to 8, process 2: read -> 1\n",
     );
-    // What is not known to have happened may have, but not what is known not to have.
+    // A write with an unknown outcome may be read, but a failed one may not.
     let read_after = |end| format!("0 :invoke :write 5\n0 {end}\n1 :invoke :read nil\n1 :ok :read 5\n");
     check(&read_after(":info :write :timed-out"), "-: linearizable\n");
     check(

@@ -1,4 +1,4 @@
-//! What is recorded is the run: played again, gone through to and fro, or printed and read, it is the same.
+//! Tests that replaying, seeking, and printing and parsing all reproduce the same run.
 
 use std::rc::Rc;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
@@ -15,7 +15,7 @@ use raftarium::sim::event::Event;
 use raftarium::sim::statement::{Party, Refused, Setup, Statement};
 use raftarium::world::World;
 
-/// A player into which someone types for a while.
+/// Returns a player after a number of random statements.
 fn played(seed: u64, steps: usize) -> Player {
     let mut world = World::new(seed);
     let mut player = Player::new(world.setup.clone()).unwrap();
@@ -30,7 +30,7 @@ fn played(seed: u64, steps: usize) -> Player {
     player
 }
 
-/// All there is to see of a moment.
+/// Dumps the visible state, for comparison.
 fn picture(player: &Player) -> String {
     let latest = player.events().last();
     format!("{:?} {:?} {:?}", player.watched().cluster, player.watched().witness, latest)
@@ -141,7 +141,7 @@ fn a_settle_without_end_is_refused_and_recorded() {
     replays(player);
 }
 
-/// Played again from the beginning it is the same.
+/// Checks that a replay from the start gives the same run.
 fn replays(mut player: Player) {
     player.run_to(player.now());
     let mut again = Player::open(player.recording().clone()).unwrap();
@@ -172,7 +172,7 @@ proptest! {
                 break;
             }
         }
-        // Time that passed behind the last event is not an event.
+        // Skip the time that passed after the last event.
         let pictures: Vec<String> = pictures.into_iter().skip(1).rev().collect();
         for expected in pictures {
             prop_assert!(player.step());
@@ -228,7 +228,7 @@ proptest! {
     }
 }
 
-/// Printed and run it is the same run, event for event.
+/// Checks that the printed script produces the same events.
 fn is_a_script(mut player: Player) -> Result<(), TestCaseError> {
     player.run_to(player.now());
     let text = player.recording().to_script(player.now());

@@ -1,7 +1,7 @@
-//! `docs/script.md`, the language's reference: its tables are those that parse, and its examples hold.
+//! Tests that the tables in `docs/script.md` match the parser's, and that its examples pass.
 //!
-//! The tables stand between `<!-- table NAME -->` and `<!-- end -->`. After a change of the language
-//! `UPDATE=1 cargo test --test it reference` writes them anew.
+//! The tables are between `<!-- table NAME -->` and `<!-- end -->`. `UPDATE=1 cargo test --test it reference` rewrites
+//! them.
 
 use std::fs;
 use std::path::PathBuf;
@@ -17,7 +17,7 @@ fn path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/script.md")
 }
 
-/// The rows of a table, by the name it has in the reference.
+/// Returns the rows of the table with this name.
 fn rows(name: &str) -> Vec<[String; 3]> {
     let row =
         |usage: &str, summary: &str, examples: &[&str]| [usage.into(), summary.into(), quoted(examples)];
@@ -32,7 +32,7 @@ fn rows(name: &str) -> Vec<[String; 3]> {
             USAGES.iter().map(|usage| row(usage.usage, &full(usage), usage.examples)).collect()
         }
         "conditions" => CONDITIONS.iter().map(|info| row(info.usage, info.summary, info.examples)).collect(),
-        // The chapter on messages is called so already.
+        // The name `messages` is taken by a chapter.
         topic => {
             let list = list(if topic == "kinds" { "messages" } else { topic })
                 .unwrap_or_else(|| panic!("there is no table {topic}"));
@@ -60,7 +60,7 @@ fn table(name: &str) -> String {
     std::iter::once(head.into()).chain(rows.iter().map(line)).collect::<Vec<_>>().join("\n")
 }
 
-/// The reference with its tables as they should be.
+/// Returns the reference with up-to-date tables.
 fn with_tables(text: &str) -> String {
     let mut lines = Vec::new();
     let mut is_inside = false;
@@ -94,7 +94,7 @@ fn its_tables_are_those_that_parse() {
     }
 }
 
-/// The blocks of code of one language, with the line where each begins.
+/// Returns the blocks of code of one language, with the line where each begins.
 fn blocks(text: &str, language: &str) -> Vec<(usize, String)> {
     let mut blocks = Vec::new();
     let mut block: Option<(usize, String)> = None;

@@ -1,5 +1,4 @@
-//! The benchmarks: of the core (`benches/`), built with what it is compared with, natively and for
-//! WebAssembly, and run; and of the page, in a browser (`tests/journeys/src/bin/bench-ui`).
+//! Builds and runs the benchmarks of the core (`benches/`) and of the page (`tests/journeys/src/bin`).
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -11,7 +10,7 @@ use crate::page;
 
 const MANIFEST: [&str; 3] = ["--locked", "--manifest-path", "benches/Cargo.toml"];
 
-/// Its own, so that a workspace of other profiles and locks rebuilds nothing.
+/// A separate target folder, because the benchmarks have their own profiles and lock file.
 const TARGET: &str = "target/benches";
 
 /// Measures the rows whose title contains all of these words.
@@ -29,7 +28,7 @@ pub fn rows(words: &[&str]) -> Outcome {
     run(&mut bench)
 }
 
-/// Measures frames of the page as it is given away, and of other pages by their addresses.
+/// Measures the frames of the release page, and of other pages given by address.
 pub fn page(others: &[&str]) -> Outcome {
     let browser = Browser::find()?;
     let folder = root().join("target/given");
@@ -39,7 +38,7 @@ pub fn page(others: &[&str]) -> Outcome {
     run(&mut bench)
 }
 
-/// What a first visit of the page as it is given away weighs, and how long it takes.
+/// Measures the size and duration of a first visit to the release page.
 pub fn load() -> Outcome {
     let browser = Browser::find()?;
     let folder = root().join("target/given");
@@ -49,7 +48,7 @@ pub fn load() -> Outcome {
     run(&mut bench)
 }
 
-/// Records an hour in WebAssembly and goes to places all over it: memory, and how long a seek takes.
+/// Records a long run in WebAssembly, and measures memory use and seek times.
 pub fn seek(seconds: &str) -> Outcome {
     run(&mut build(&["--lib", "--target", "wasm32-unknown-unknown"]))?;
     let mut node = command("node");
@@ -68,8 +67,7 @@ fn built(file: &str) -> String {
     root().join(TARGET).join(file).display().to_string()
 }
 
-/// raft-rs is built with Google's protoc. One that the reader names, or the one that a crate which
-/// raft-rs is built with carries.
+/// Finds protoc, which raft-rs needs: from `PROTOC`, or the copy in the crate protobuf-build.
 fn protoc() -> Outcome<PathBuf> {
     if let Some(named) = env::var_os("PROTOC") {
         return Ok(named.into());

@@ -1,7 +1,6 @@
-//! Chromium and its driver, the program that steers it for a test; and Firefox, if it is there.
+//! Finds Chromium, chromedriver and Firefox.
 //!
-//! `CHROME` and `CHROMEDRIVER` name them, else they are looked for on the path. The driver finds
-//! a browser in its usual place by itself, so only another one is passed on.
+//! `CHROME` and `CHROMEDRIVER` override the search on the path. The driver finds a standard installation by itself.
 
 use std::env;
 use std::fs;
@@ -13,12 +12,12 @@ use crate::command::{find, root};
 
 pub struct Browser {
     driver: PathBuf,
-    /// As named by `CHROME`, or without windows.
+    /// The browser from `CHROME`, or the headless shell. `None` lets the driver choose.
     program: Option<PathBuf>,
 }
 
-/// Debian's Chromium without all that is around a page, which nobody sees in a test: a fifth less work. Not the script of
-/// that name on the path: the driver would end that, and not the browser.
+/// Debian's headless shell, which needs a fifth less CPU time. This is the binary: with the wrapper script, the driver
+/// could not end the browser.
 const WITHOUT_WINDOWS: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 const NAMES: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
@@ -36,7 +35,7 @@ impl Browser {
         }
     }
 
-    /// The same for tests, which measure nothing.
+    /// Finds a browser for tests, preferring the headless shell.
     pub fn find_for_tests() -> Outcome<Browser> {
         let Browser { driver, program } = Browser::find()?;
         let program =
@@ -44,7 +43,7 @@ impl Browser {
         Ok(Browser { driver, program })
     }
 
-    /// Tells a test where they are.
+    /// Passes the paths of browser and driver to a command.
     pub fn steer(&self, command: &mut Command) -> Outcome {
         command.env("CHROMEDRIVER", &self.driver);
         if let Some(program) = &self.program {
@@ -53,7 +52,7 @@ impl Browser {
             let said = |error| format!("{}: {error}", settings.display());
             let text = fs::read_to_string(root().join("webdriver.json")).map_err(said)?;
             let text = with_binary(&text, &program.to_string_lossy());
-            // Left alone where it is right: a test beside this one may be reading it.
+            // Only write if it changed, because another test may be reading it.
             if fs::read_to_string(&settings).ok().as_ref() != Some(&text) {
                 fs::write(&settings, text).map_err(said)?;
             }
@@ -63,7 +62,7 @@ impl Browser {
     }
 }
 
-/// Firefox, of which the driver finds the place by itself.
+/// Returns whether Firefox is installed.
 pub fn has_firefox() -> bool {
     ["firefox", "firefox-esr"].iter().any(|name| find(name).is_some())
 }
@@ -75,12 +74,12 @@ fn is_there(named: Option<&PathBuf>) -> bool {
     }
 }
 
-/// Where no browser is on the path because none ever is.
+/// Returns whether Chrome can be expected outside the path, as on Windows and macOS.
 fn in_its_usual_place() -> bool {
     cfg!(windows) || PathBuf::from("/Applications/Google Chrome.app").is_dir()
 }
 
-/// The driver's settings with the browser's place in them.
+/// Adds the browser's path to the driver's settings.
 fn with_binary(settings: &str, program: &str) -> String {
     let program = program.replace('\\', "\\\\").replace('"', "\\\"");
     settings.replacen("\"args\"", &format!("\"binary\": \"{program}\",\n    \"args\""), 1)

@@ -1,8 +1,7 @@
 //! Running a folder of scripts, `cargo xtask cases FOLDER`.
 //!
-//! `tests/cases.txt` lists those that hold, by their paths below the folder; one of these that
-//! fails, or is not there, is a failure. The others are run and counted, and those of them that
-//! hold are named, so that the list can grow; it never shrinks.
+//! `tests/cases.txt` lists the scripts that must exist and pass. The others are run too, and those that pass are named
+//! so that they can be added. The list never shrinks.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -13,7 +12,7 @@ use std::time::{Duration, Instant};
 use crate::Outcome;
 use crate::command::{cargo, command, root, run};
 
-/// No case needs a second; one that needs this long hangs.
+/// The timeout for one script. Normally a script takes less than a second.
 const LIMIT: Duration = Duration::from_secs(60);
 
 pub fn all_below(folder: &Path) -> Outcome {
@@ -45,7 +44,7 @@ fn listed() -> Outcome<BTreeSet<String>> {
     Ok(names.filter(|name| !name.is_empty()).map(str::to_owned).collect())
 }
 
-/// The names of all `.raft` files below a folder, with `/` between their parts.
+/// Returns the names of all `.raft` files below a folder, with `/` between their parts.
 fn scripts_below(folder: &Path) -> Outcome<BTreeSet<String>> {
     let mut found = BTreeSet::new();
     let mut folders = vec![folder.to_owned()];
@@ -68,7 +67,7 @@ fn name_below(folder: &Path, path: &Path) -> String {
     parts.collect::<Vec<_>>().join("/")
 }
 
-/// Does the script hold? What it prints goes where `print` says.
+/// Runs a script and returns whether it passes. Its output goes to `print`.
 fn holds(script: &Path, print: fn() -> Stdio) -> bool {
     let script = script.canonicalize().unwrap_or_else(|_| script.to_owned());
     let mut raftarium = command(&program().to_string_lossy());

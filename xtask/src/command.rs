@@ -9,37 +9,36 @@ use std::thread::{self, JoinHandle};
 
 use crate::Outcome;
 
-/// The repository's root.
 pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("xtask is a folder of the repository")
 }
 
-/// The folder of the tools that only this repository uses; git ignores it.
+/// Returns the folder of the tools that only this repository uses; git ignores it.
 pub fn tools_folder() -> PathBuf {
     root().join(".tools")
 }
 
-/// The folders of [`tools_folder`] in which programs are.
+/// Returns the folders in [`tools_folder`] that hold programs.
 pub fn program_folders() -> [PathBuf; 2] {
     let tools = tools_folder();
     [tools.join("bin"), tools.join("npm/node_modules/.bin")]
 }
 
-/// A command in the root with our tools first on its path.
+/// Creates a command that runs in the repository's root, with our tools first on the path.
 pub fn command(program: &str) -> Command {
     let mut command = Command::new(find(program).unwrap_or_else(|| program.into()));
     command.current_dir(root()).env("PATH", search_path());
     command
 }
 
-/// The cargo that runs us.
+/// Creates a command for the cargo that started this program.
 pub fn cargo(arguments: &[&str]) -> Command {
     let mut cargo = command(&env::var("CARGO").unwrap_or_else(|_| "cargo".into()));
     cargo.args(arguments);
     cargo
 }
 
-/// Runs it before the reader's eyes.
+/// Runs a command with visible output.
 pub fn run(command: &mut Command) -> Outcome {
     let name = spelled(command);
     let status = command.status().map_err(|error| format!("{name}: {error}"))?;
@@ -49,7 +48,7 @@ pub fn run(command: &mut Command) -> Outcome {
     Err(format!("`{name}` failed ({status})"))
 }
 
-/// Runs it in our place: who ends us ends it. On Windows it runs below us, and Ctrl-C reaches both.
+/// Replaces this process by the command. On Windows it runs as a child, and Ctrl-C reaches both.
 pub fn replace_us(command: &mut Command) -> Outcome {
     #[cfg(unix)]
     return Err(format!("{}: {}", spelled(command), std::os::unix::process::CommandExt::exec(command)));
@@ -57,13 +56,13 @@ pub fn replace_us(command: &mut Command) -> Outcome {
     run(command)
 }
 
-/// What runs beside something else; what it says goes into a file, and is shown once it has ended.
+/// A background job. Its output goes to a file and is shown when it ends.
 pub struct Aside {
     ended: JoinHandle<Outcome>,
     said: PathBuf,
 }
 
-/// Runs these one after the other, beside what comes next; one that fails does not keep the others from running.
+/// Runs commands in sequence in the background, continuing after a failure.
 pub fn run_aside(commands: Vec<Command>, said: &str) -> Outcome<Aside> {
     let said = root().join(said);
     let folder = said.parent().map_or(Ok(()), fs::create_dir_all);
@@ -88,7 +87,7 @@ fn run_into(file: &File, command: &mut Command) -> Outcome {
 }
 
 impl Aside {
-    /// Waits for its end, and shows what it said.
+    /// Waits for the job and prints its output.
     pub fn end(self) -> Outcome {
         let ended = self.ended.join();
         print!("{}", fs::read_to_string(&self.said).unwrap_or_default());
@@ -96,14 +95,14 @@ impl Aside {
     }
 }
 
-/// Runs it silently; what it printed, if it was there and content.
+/// Returns a command's output, or `None` if it is missing or fails.
 pub fn ask(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     output.status.success().then_some(text)
 }
 
-/// Where a program of that name is, in our folders or else on the path.
+/// Finds a program in our tool folders or on the path.
 pub fn find(program: &str) -> Option<PathBuf> {
     let endings: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
     env::split_paths(&search_path())
@@ -117,7 +116,7 @@ fn search_path() -> OsString {
     env::join_paths(folders).unwrap_or(given)
 }
 
-/// The command as one would type it.
+/// Formats a command for messages.
 fn spelled(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let name = program.file_stem().unwrap_or_default().to_string_lossy();

@@ -1,7 +1,6 @@
-//! What is given away, made smaller than trunk leaves it: one stylesheet, and WebAssembly in three parts.
+//! Post-processes a release: joins the stylesheets and splits the WebAssembly into three parts.
 //!
-//! What of it a page needs until a cluster moves, and soon after, is seen in a browser. Without one the page stays in one
-//! part.
+//! Splitting profiles the page in a browser. Without a browser, the module stays in one part.
 
 use std::env;
 use std::fs;
@@ -13,11 +12,11 @@ use crate::browser::Browser;
 use crate::command::{ask, cargo, command, root, run};
 use crate::page::copy;
 
-/// Has the linker say what it knows of the data, which is divided too. wasm-opt warns that it carries that along as it
-/// was; it is read from what the linker wrote, and is in neither part.
+/// Makes the linker emit relocations, which splitting the data needs. wasm-opt's warning about them is harmless: they
+/// are read from the linker's output and not shipped.
 pub const LINKED: &str = "-C link-arg=--emit-relocs";
 
-/// Builds the programs that divide, one by one: together they would be built upon other editions of the same crates.
+/// Builds the splitting tools one at a time. Built together, their features would unify and recompile dependencies.
 pub fn prepare() -> Outcome {
     let build = |what: [&str; 2]| run(cargo(&["build", "--locked", "--quiet", "--package"]).args(what));
     build(["split", "--bins"])?;
@@ -43,14 +42,14 @@ fn write(file: &Path, text: &str) -> Outcome {
     fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))
 }
 
-/// Stylesheets of what nobody sees until a cluster moves.
+/// Stylesheets that are not needed until the cluster moves.
 const LATER: [&str; 20] = [
     "frame", "phone", "story", "touch", "console", "dialogs", "dials", "embed", "events", "faults",
     "figures", "history", "lesson", "marks", "new-run", "palette", "panels", "present", "rules", "why",
 ];
 
-/// Puts all stylesheets into one, in their order: one request, and they compress better together. The page begins with
-/// another, which lacks some, and changes it for the whole.
+/// Joins the stylesheets into a small one for the first screen and a complete one that replaces it. This saves requests
+/// and compresses better.
 fn join_styles(page: &Path) -> Outcome {
     let index = page.join("index.html");
     let html = read(&index)?;
@@ -73,7 +72,7 @@ fn join_styles(page: &Path) -> Outcome {
     write(&index, &html.replace(" data-wasm=", &format!(" data-style=\"./{}\" data-wasm=", whole?)))
 }
 
-/// A stylesheet without what only people read.
+/// Strips comments and indentation from a stylesheet.
 fn without_comments(style: &str) -> String {
     let mut parts = style.split("/*");
     let begin = parts.next().unwrap_or_default().to_owned();
@@ -84,7 +83,7 @@ fn without_comments(style: &str) -> String {
         .fold(String::new(), |all, line| all + line + "\n")
 }
 
-/// A script that wasm-bindgen wrote, without what only people read.
+/// Strips comment lines and indentation from a script.
 fn without_remarks(script: &str) -> String {
     let lines = script.lines().map(str::trim);
     let said = lines.filter(|line| !["", "*", "*/"].contains(line));
@@ -92,13 +91,13 @@ fn without_remarks(script: &str) -> String {
     said.fold(String::new(), |all, line| all + line + "\n")
 }
 
-/// The file that a line of the page links as a stylesheet.
+/// Returns the file that a line of the page links as a stylesheet.
 fn sheet(line: &str) -> Option<&str> {
     let rest = line.trim().strip_prefix("<link rel=\"stylesheet\" href=\"./")?;
     rest.split('"').next()
 }
 
-/// Divides the WebAssembly, and tells the page of its later parts.
+/// Splits the WebAssembly, and adds the later parts to `index.html`.
 fn divide(page: &Path, browser: &Browser) -> Outcome {
     let html = read(&page.join("index.html"))?;
     let built =
@@ -116,7 +115,7 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
     browser.steer(look.env("RAFTARIUM_PAGE", work.join("page")))?;
     run(look.arg(&needed))?;
 
-    // What stands in a file is what its name says, or a browser might join parts of two builds.
+    // The name must change with the contents, or a browser might mix parts of two builds.
     let name = format!("app-{}", digest(&format!("{built} {}", read(&needed)?)));
     let part = |end: &str| page.join(format!("{name}_{end}.wasm"));
     let linked = root().join("target/wasm32-unknown-unknown/web/app.wasm");
@@ -130,7 +129,7 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
     write(&page.join("index.html"), &html.replace(built, &name))
 }
 
-/// wasm-bindgen's script for the first part, which imports the rest's loading too, and all else by its number.
+/// Adapts wasm-bindgen's script to the first part: numbers the imports and adds the loaders.
 fn joining(script: &str, imports: &str) -> Outcome<String> {
     let mut script = without_remarks(script);
     for (number, name) in imports.lines().enumerate() {
@@ -147,25 +146,25 @@ fn joining(script: &str, imports: &str) -> Outcome<String> {
     }
 }
 
-/// The program that divides.
+/// Creates a command for `xtask/split`.
 fn split(what: &str) -> Outcome<Command> {
     let mut split = program("split")?;
     split.arg(what);
     Ok(split)
 }
 
-/// One of the programs that [`prepare`] built: cargo puts them beside this one.
+/// Creates a command for a tool that [`prepare`] built next to this program.
 fn program(name: &str) -> Outcome<Command> {
     let this = env::current_exe().map_err(|error| format!("where xtask is: {error}"))?;
     Ok(command(&this.with_file_name(name).to_string_lossy()))
 }
 
-/// The file that an attribute of the page names.
+/// Returns the file that an attribute of the page names.
 fn attribute<'a>(html: &'a str, name: &str) -> Option<&'a str> {
     html.split_once(&format!(" {name}=\"./"))?.1.split('"').next()
 }
 
-/// FNV-1a in 64 bits: names files by what is in them, and protects from nobody.
+/// Returns the FNV-1a hash of a text, for a file name.
 fn digest(text: &str) -> String {
     let fold = |sum: u64, byte: u8| (sum ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
     format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, fold))

@@ -1,7 +1,7 @@
 //! Judging recorded histories, `cargo xtask histories FOLDER`.
 //!
-//! The folder's `verdicts.json` says of each file whether it is linearizable, one `"name": true` a line; each
-//! is judged by itself, and may take a second.
+//! The folder's `verdicts.json` has one line per file, `"name": true` if it is linearizable. Each file is judged
+//! separately, within a second.
 
 use std::fs;
 use std::path::Path;
@@ -29,7 +29,7 @@ pub fn all_below(folder: &Path) -> Outcome {
     }
 }
 
-/// The line `"register/etcd_000.log": false,`.
+/// Parses a line such as `"register/etcd_000.log": false,`.
 fn verdict(line: &str) -> Option<(&str, bool)> {
     let (name, is) = line.trim().strip_prefix('"')?.split_once('"')?;
     Some((name, is.trim_start_matches([':', ' ']).starts_with("true")))

@@ -1,4 +1,4 @@
-//! The command line as people install it: packed with the page, and from a git URL.
+//! Packages the command line with the page, and tests installing it from the package and from git.
 
 use std::env;
 use std::fs;
@@ -19,7 +19,7 @@ pub fn package() -> Outcome<PathBuf> {
     pack()
 }
 
-/// Packs what is in `dist/`. That it compiles, `cargo install` will tell.
+/// Packages the crate with `dist/`. It is not compiled until `cargo install`.
 fn pack() -> Outcome<PathBuf> {
     let mut pack = cargo(&["package", "--locked", "--package", "raftarium", "--no-verify", "--allow-dirty"]);
     run(pack.args(["--target-dir", TARGET]))?;
@@ -69,7 +69,7 @@ fn install(folder: &Path, from: &[&str]) -> Outcome<PathBuf> {
     Ok(folder.join("bin").join(format!("raftarium{}", env::consts::EXE_SUFFIX)))
 }
 
-/// The version that `Cargo.toml` names.
+/// Returns the version that `Cargo.toml` names.
 fn version() -> Outcome<String> {
     let text =
         fs::read_to_string(root().join("Cargo.toml")).map_err(|error| format!("Cargo.toml: {error}"))?;

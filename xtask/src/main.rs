@@ -1,8 +1,7 @@
-//! `cargo xtask`: everything one does with this repository, on a machine that has only Rust.
+//! `cargo xtask`: builds, serves, tests and measures the project. It only needs Rust.
 //!
-//! An xtask is a program of the repository that cargo builds and runs (`.cargo/config.toml` has
-//! the alias), so it needs no make, no shell and no script of each operating system. It knows
-//! no library but Rust's own, so that it is built in a second, before anything is installed.
+//! The alias is in `.cargo/config.toml`. This program has no dependencies, so it compiles in a second and needs no make
+//! or shell scripts.
 //!
 //! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds and
 //! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] tests, [`cases`] runs scripts by the folder,
@@ -25,7 +24,7 @@ use std::process::ExitCode;
 use command::root;
 use tools::Profile;
 
-/// What a task ends with: nothing to say, or why it could not be done.
+/// The result of a task, with an error message for the user.
 type Outcome<T = ()> = Result<T, String>;
 
 const USAGE: &str = "\

@@ -1,4 +1,4 @@
-//! The page: making and serving it with `xtask/page`, and the lessons beside it.
+//! Builds and serves the page with `xtask/page`, and renders the lessons.
 
 use std::env;
 use std::fs;
@@ -13,7 +13,7 @@ use crate::finish;
 use crate::pins;
 use crate::tools::{self, Profile};
 
-/// What `cargo xtask serve` was asked for.
+/// The options of `cargo xtask serve`.
 pub struct Serve {
     profile: Profile,
     port: Option<u16>,
@@ -57,9 +57,8 @@ pub fn build(profile: Profile) -> Outcome {
     lessons_into(&dist, true)
 }
 
-/// Renders the lessons beside the page: the data that it loads, and plain pages. Trunk asks for it in each build and
-/// says where the page is put together; by hand, they go into `dist/`. While one works on the page, what was rendered is
-/// used again until a lesson changes, or the program would be built natively at each change of the page.
+/// Renders the lessons into Trunk's staging folder, or else into `dist/`. Debug builds reuse the output until a lesson
+/// changes, which avoids a native build after each edit.
 pub fn lessons() -> Outcome {
     let page = env::var_os("TRUNK_STAGING_DIR").map_or_else(|| root().join("dist"), PathBuf::from);
     lessons_into(&page, env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug"))
@@ -79,14 +78,14 @@ fn lessons_into(page: &Path, working: bool) -> Outcome {
     copy(&rendered, &page.join("lessons"))
 }
 
-/// When something in a folder was changed last; long ago if it is not there.
+/// Returns the latest modification time in a folder, or the epoch if it is missing.
 fn latest_change(path: &Path) -> SystemTime {
     let changed = fs::metadata(path).and_then(|about| about.modified()).unwrap_or(SystemTime::UNIX_EPOCH);
     let within = fs::read_dir(path).into_iter().flatten().flatten();
     within.map(|entry| latest_change(&entry.path())).chain([changed]).max().unwrap_or(changed)
 }
 
-/// Copies a folder and all in it.
+/// Copies a folder recursively.
 pub fn copy(from: &Path, to: &Path) -> Outcome {
     let said = |error: std::io::Error| format!("{}: {error}", to.display());
     fs::create_dir_all(to).map_err(said)?;
@@ -101,15 +100,14 @@ pub fn copy(from: &Path, to: &Path) -> Outcome {
     Ok(())
 }
 
-/// Builds the page as it would be given away, but in the profile that checks more and compiles
-/// faster, for the journeys of `cargo xtask test`.
+/// Builds the page with release settings but the debug profile, for the journeys of `cargo xtask test`.
 pub fn build_for_journeys(folder: &Path) -> Outcome {
     tools::add_target()?;
     run(page(&["make", "--given", "--to"]).arg(folder))?;
     lessons_into(folder, true)
 }
 
-/// Builds the page as it is given away.
+/// Builds the release page.
 pub fn build_release_into(folder: &Path) -> Outcome {
     tools::add_target()?;
     println!(
@@ -144,7 +142,7 @@ pub fn serve(asked: &Serve) -> Outcome {
     replace_us(&mut serve)
 }
 
-/// Says where wasm-opt is, if it is to be had.
+/// Passes the path of wasm-opt, if it is available.
 fn optimize(page: &mut Command) -> Outcome<&mut Command> {
     if let Some(wasm_opt) = tools::add_wasm_opt()? {
         page.arg("--optimize").arg(wasm_opt);
@@ -152,7 +150,7 @@ fn optimize(page: &mut Command) -> Outcome<&mut Command> {
     Ok(page)
 }
 
-/// The program that makes the page: `xtask/page`.
+/// Creates a command for `xtask/page`.
 fn page(arguments: &[&str]) -> Command {
     let mut page = cargo(&["run", "--locked", "--package", "page", "--"]);
     page.args(arguments);

@@ -1,8 +1,8 @@
-//! Which versions of the tools: read where they are pinned, so that nothing has to agree by hand.
+//! Reads tool versions from the files that pin them.
 //!
-//! - trunk and wasm-opt: `Trunk.toml`, where trunk itself looks.
-//! - axe-core, which the journeys ask about accessibility: `tests/journeys/package.json`.
-//! - wasm-bindgen: `Cargo.lock`, for its command line must equal the library to the last digit.
+//! - Trunk and wasm-opt: `Trunk.toml`.
+//! - axe-core: `tests/journeys/package.json`.
+//! - wasm-bindgen: `Cargo.lock`, because the tool must match the library exactly.
 
 use std::fs;
 
@@ -12,10 +12,10 @@ use crate::command::root;
 pub struct Pins {
     pub trunk: String,
     pub wasm_bindgen: String,
-    /// Binaryen counts in whole numbers.
+    /// The Binaryen version, a single number.
     pub binaryen: String,
     pub axe: String,
-    /// Where `trunk serve` listens if not told otherwise.
+    /// The default port of `trunk serve`.
     pub port: u16,
 }
 
@@ -38,7 +38,7 @@ fn parse(trunk: &str, lock: &str, npm: &str) -> Outcome<Pins> {
     })
 }
 
-/// The value of the first `key = value` or `key = "value"` in a TOML text.
+/// Returns the value of the first `key = value` or `key = "value"` in a TOML text.
 fn value<'a>(toml: &'a str, key: &str) -> Option<&'a str> {
     toml.lines().find_map(|line| {
         let (name, value) = line.split_once('=')?;

@@ -1,4 +1,4 @@
-//! Every test there is, section by section; a section that fails does not keep the rest from running.
+//! Runs all tests in sections, continuing after a failed one.
 
 use std::env;
 use std::fs;
@@ -41,11 +41,11 @@ pub fn all(browser: Browser) -> Outcome {
             })?;
             tools::add_target()?;
             let is_optimized = tools::add_wasm_opt()?.is_some();
-            // The linker and wasm-opt leave a core to the tests beside them.
+            // The linker and wasm-opt use one core, so tests can run meanwhile.
             let page = build_given();
             scripts(&mut sections);
             sections.add("Chromium: the WebAssembly build", || run(&mut web_tests(&found)?));
-            // Last what takes any core that is free: the page's end leaves one.
+            // Unit tests come last, when the page build frees its core.
             units(&mut sections);
             sections.add("The page as it is given away, built beside the above", || page?.end());
             // A browser waits for its page most of the time: two of them keep two cores busy.
@@ -62,8 +62,8 @@ pub fn all(browser: Browser) -> Outcome {
 }
 
 fn scripts(sections: &mut Sections) {
-    // First, for the page that is built beside this needs the command line too. Without the interface, which would take
-    // longest to compile a second time.
+    // First, because the page build needs the command line too. The UI is left out, because it takes longest to
+    // compile.
     sections.add("Native: scripts, properties, the command line", || {
         run(&mut cargo(&["test", "--locked", "--bins", "--test", "*"]))?;
         run(&mut cargo(&["test", "--locked", "--doc"]))
@@ -83,15 +83,15 @@ fn units(sections: &mut Sections) {
     });
 }
 
-/// Compiles our own part in a fifth of the time; for tests that run for seconds.
+/// Turns off optimisation for our crate, which then compiles five times as fast.
 fn unoptimised(cargo: &mut Command) -> &mut Command {
     cargo.args(["opt-level=0", "debug=0"].map(|set| format!("--config=profile.test.package.raftarium.{set}")))
 }
 
-/// Where the page lies over which journeys go.
+/// The folder of the page that the journeys test.
 const GIVEN: &str = "target/given";
 
-/// Starts building the page as it is given away. What was built before is gone: no journey shall go over that.
+/// Deletes the previous page, and starts the release build in the background.
 fn build_given() -> Outcome<Aside> {
     let _ = fs::remove_dir_all(root().join(GIVEN));
     let this = env::current_exe().map_err(|error| format!("where xtask is: {error}"))?;
@@ -100,7 +100,7 @@ fn build_given() -> Outcome<Aside> {
     run_aside(vec![build], "target/given.log")
 }
 
-/// The journeys over the page that everybody gets: under its policy, in parts, with what works offline.
+/// Runs the journeys on the release page, with its security policy, parts and service worker.
 fn given(browser: &browser::Browser, is_optimized: bool) -> Outcome {
     let mut journeys = journeys(browser, GIVEN)?;
     journeys.args(AXE_BESIDE.iter().flat_map(|journey| ["--skip", journey]));
@@ -118,12 +118,11 @@ fn given(browser: &browser::Browser, is_optimized: bool) -> Outcome {
     run(&mut in_one_browser(&journeys))
 }
 
-/// The journeys in which axe looks at everything, and those of them that are walked after Firefox: so both browsers end
-/// at about the same time.
+/// The accessibility journeys. Some run after Firefox, so that both browsers finish at about the same time.
 const AXE: &str = "axe::";
 const AXE_BESIDE: [&str; 2] = ["axe::nothing_at_a_desk", "axe::nothing_in_a_lecture_hall"];
 
-/// What takes as long as the journeys in Chromium.
+/// Starts the tests that run in parallel with the Chromium journeys.
 fn beside(browser: &browser::Browser) -> Outcome<Aside> {
     let mut commands = Vec::new();
     match browser::has_firefox() {
@@ -138,12 +137,11 @@ fn beside(browser: &browser::Browser) -> Outcome<Aside> {
     run_aside(commands, "target/beside.log")
 }
 
-/// What needs Chromium's own instruments: axe in many states, other screens, touch, a mouse that drags, a slow network, and
-/// bytes, which are the same anywhere.
+/// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling) or only count bytes.
 const NOT_IN_FIREFOX: [&str; 7] =
     [AXE, "screens::", "touch::", "hands::a_finger", "hands::what_a_hand", "slow", "bytes"];
 
-/// The journeys over the page that Chromium walks too.
+/// Creates the command that runs the journeys in Firefox.
 fn firefox() -> Outcome<Command> {
     let mut journeys = journeys_over(GIVEN);
     journeys.args(NOT_IN_FIREFOX.iter().flat_map(|journey| ["--skip", journey]));
@@ -151,7 +149,7 @@ fn firefox() -> Outcome<Command> {
     Ok(in_one_browser(&journeys))
 }
 
-/// The same in a window each, and not in a browser each: a browser takes longer to start than most of them last.
+/// Makes the journeys share one browser, because starting it takes longer than most of them.
 fn in_one_browser(journeys: &Command) -> Command {
     let mut one =
         cargo(&["run", "--locked", "--quiet", "--package", "journeys", "--bin", "in-one-browser", "--"]);
@@ -160,13 +158,13 @@ fn in_one_browser(journeys: &Command) -> Command {
     one
 }
 
-/// All journeys that Firefox can walk, and nothing else.
+/// Runs all journeys that work in Firefox.
 pub fn all_in_firefox() -> Outcome {
     page::build_release_into(&root().join(GIVEN))?;
     run(&mut firefox()?)
 }
 
-/// The command line as people install it, with the page as it was given away last.
+/// Tests installing the command line, with the last release page.
 pub fn installed() -> Outcome {
     if !root().join(GIVEN).join("index.html").is_file() {
         page::build_release_into(&root().join(GIVEN))?;
@@ -174,7 +172,7 @@ pub fn installed() -> Outcome {
     installed::test(&browser::Browser::find_for_tests()?, GIVEN)
 }
 
-/// Trunk makes the page too, with the settings in `Trunk.toml`.
+/// Checks that Trunk can build the page from `Trunk.toml`.
 pub fn trunk() -> Outcome {
     tools::set_up()?;
     let mut trunk = command("trunk");
@@ -184,7 +182,7 @@ pub fn trunk() -> Outcome {
     run(journeys(&browser, "target/trunk")?.arg("the_rest_comes_when_there_is_time"))
 }
 
-/// The page's looks beside the pictures in tests/screens; or new pictures of them.
+/// Compares screenshots with those in `tests/screens`, or updates them.
 pub fn screens(update: bool) -> Outcome {
     let browser = browser::Browser::find_for_tests()?;
     page::build_for_journeys(&root().join("target/journeys"))?;
@@ -205,7 +203,7 @@ pub fn pictures() -> Outcome {
     run(&mut pictures)
 }
 
-/// Not `--quiet`: cargo hands that on to the runner, which does not know it.
+/// Creates the command for the browser tests. It omits `--quiet`, which the runner rejects.
 fn web_tests(browser: &browser::Browser) -> Outcome<Command> {
     let mut cargo = cargo(&["test", "--locked", "--target", "wasm32-unknown-unknown"]);
     cargo.args(["--no-default-features", "--features", "app", "--test", "web"]);
@@ -213,7 +211,7 @@ fn web_tests(browser: &browser::Browser) -> Outcome<Command> {
     browser.steer(&mut cargo).map(|()| cargo)
 }
 
-/// One after the other: two browsers at once make each other's deadlines a matter of luck.
+/// Creates the command for the journeys. They run in sequence, because parallel browsers cause timeouts.
 fn journeys_over(page: &str) -> Command {
     let mut cargo = cargo(&["test", "--locked", "--package", "journeys", "--", "--test-threads", "1"]);
     cargo.env("RAFTARIUM_PAGE", root().join(page));
@@ -225,7 +223,7 @@ fn journeys(browser: &browser::Browser, page: &str) -> Outcome<Command> {
     browser.steer(&mut journeys).map(|()| journeys)
 }
 
-/// What was run, and what of it failed.
+/// The sections run so far, and their failures.
 #[derive(Default)]
 struct Sections {
     passed: usize,

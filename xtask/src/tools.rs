@@ -1,8 +1,7 @@
-//! Programs that are not in this repository: is the pinned version there, and if not, getting it.
+//! Installs external tools in their pinned versions.
 //!
-//! What is missing goes where `cargo install` puts programs. Where a program of that name is there in another version it
-//! stays as it is, and ours goes into `.tools/`, a folder of this repository that git ignores. wasm-opt goes there in any
-//! case.
+//! A missing tool goes where `cargo install` puts it. If another version is installed, ours goes into `.tools/`, which
+//! git ignores. wasm-opt always goes there.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -14,19 +13,18 @@ use crate::pins;
 
 const TARGET: &str = "wasm32-unknown-unknown";
 
-/// The program that steers Firefox.
+/// The version of Firefox's WebDriver.
 const GECKODRIVER: &str = "0.37.1";
 
-/// How to build.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Profile {
-    /// A build to look at and to test.
+    /// For development and tests.
     Dev,
-    /// A build to give away, which wasm-opt makes smaller.
+    /// For publishing, shrunk by wasm-opt.
     Release,
 }
 
-/// Gets what plain `trunk serve` needs. All else in this repository does without Trunk.
+/// Installs what plain `trunk serve` needs. Nothing else here needs Trunk.
 pub fn set_up() -> Outcome {
     let pins = pins::read()?;
     add_target()?;
@@ -63,13 +61,13 @@ fn install(package: &str, program: &str, version: &str, time: &str) -> Outcome {
     }
 }
 
-/// Is this version of a program in our folders or on the path?
+/// Returns whether this version of a program is installed.
 fn has(program: &str, version: &str) -> bool {
     let told = ask(command(program).arg("--version")).unwrap_or_default();
     told.lines().next().unwrap_or_default().split_whitespace().any(|word| word == version)
 }
 
-/// Gets the crate's programs as built by its authors, where `cargo binstall` is installed.
+/// Downloads prebuilt binaries, if `cargo binstall` is available.
 fn fetch_built(wanted: &str, place: Option<&Path>) -> Option<()> {
     find("cargo-binstall")?;
     say(&format!("Downloading {wanted} with cargo binstall"));
@@ -77,7 +75,7 @@ fn fetch_built(wanted: &str, place: Option<&Path>) -> Option<()> {
     run(binstall.args(root_option(place)).arg(wanted)).ok()
 }
 
-/// Where cargo shall install: its own place, unless another is named.
+/// Returns the `--root` option for an install folder, if one is given.
 fn root_option(place: Option<&Path>) -> Vec<&OsStr> {
     place.map_or_else(Vec::new, |place| vec![OsStr::new("--root"), place.as_os_str()])
 }
@@ -108,13 +106,13 @@ pub fn add_wasm_opt() -> Outcome<Option<PathBuf>> {
     Ok(there.then(|| find("wasm-opt")).flatten())
 }
 
-/// What steers Firefox, where it is.
+/// Installs geckodriver if necessary, and returns its path.
 pub fn geckodriver() -> Outcome<PathBuf> {
     install("geckodriver", "geckodriver", GECKODRIVER, "2 to 4 minutes")?;
     find("geckodriver").ok_or_else(|| "geckodriver was installed, yet is not found".to_owned())
 }
 
-/// What says whether a page can be used by everybody: npm's package `axe-core`, one file. Where it is, if there is npm.
+/// Installs the accessibility checker axe-core and returns its path, or `None` without npm.
 pub fn axe() -> Outcome<Option<PathBuf>> {
     let version = pins::read()?.axe;
     let package = tools_folder().join("npm/node_modules/axe-core");
@@ -140,7 +138,7 @@ fn npm_install(package: &str, what: &str) -> Option<()> {
     run(npm.arg(package)).ok()
 }
 
-/// Plain `trunk serve` works in a shell that finds what we installed.
+/// Prints how to add the installed tools to the path, if that is needed.
 pub fn say_how_to_reach_them() {
     let given = std::env::var_os("PATH").unwrap_or_default();
     let [bin, npm] = program_folders();

@@ -44,7 +44,7 @@ impl fmt::Display for Edn {
     }
 }
 
-/// A place in a text.
+/// A cursor in a text.
 pub struct Reader<'a> {
     text: &'a str,
     /// The byte offset of the next character.
@@ -111,7 +111,7 @@ impl<'a> Reader<'a> {
             }
             Some(found) => match self.word() {
                 "" => Err(format!("unexpected {}", shown(&found.to_string()))),
-                // A tag says nothing that is needed here.
+                // Skip tags.
                 word if word.starts_with('#') && !word.starts_with("##") && depth < MAX_DEPTH => {
                     self.value(depth + 1)
                 }

@@ -1,9 +1,9 @@
-//! Where the prompt keeps what was typed, for the next session.
+//! Locates the file that holds the prompt's input history.
 
 use std::env;
 use std::path::{Path, PathBuf};
 
-/// Returns the file of earlier lines, or `None` if this machine names no place for it.
+/// Returns the history file, or `None` if the environment names no folder for it.
 pub fn file() -> Option<PathBuf> {
     let named = |name: &str| env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
     let folder = named("XDG_STATE_HOME")
@@ -12,7 +12,7 @@ pub fn file() -> Option<PathBuf> {
     Some(folder.join("raftarium").join("history"))
 }
 
-/// Makes the folder of a file, if it is not there.
+/// Creates the file's folder if it is missing.
 pub fn make_room(file: &Path) -> std::io::Result<()> {
     file.parent().map_or(Ok(()), std::fs::create_dir_all)
 }

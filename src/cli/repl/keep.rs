@@ -1,4 +1,4 @@
-//! The run of a prompt in a file or a link, and back.
+//! The prompt's commands `save`, `open`, `link` and `status`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ use crate::script::line::Line;
 use crate::words::moment;
 
 impl Prompt {
-    /// Does what a word for the prompt itself says.
+    /// Runs one of the prompt's own commands.
     pub(super) fn do_for_prompt(&mut self, word: &Word) {
         let done = match word {
             Word::Exit => Ok(String::new()),
@@ -81,13 +81,13 @@ impl Prompt {
         Ok(watched.map_or_else(String::new, |watched| status::describe(&watched.cluster)))
     }
 
-    /// Does a recorded line and prints nothing.
+    /// Replays a recorded line silently.
     fn play(&mut self, line: &Line) {
         self.session.record(line, &mut self.acts, &mut |_, _| {});
     }
 }
 
-/// Whether a file may be replaced: it is empty, or holds a recording.
+/// Returns whether a file may be replaced: it is empty, or holds a recording.
 fn is_recording(path: &Path) -> bool {
     file::text(path, MOST_BYTES)
         .is_ok_and(|text| text.trim().is_empty() || Origin::of_script(&text).is_some())

@@ -5,7 +5,7 @@ use crate::raft::log::Log;
 use crate::sim::cluster::Cluster;
 use crate::words;
 
-/// The most entries that are listed for each server.
+/// Maximum number of entries listed per server.
 const MAX_ENTRIES: usize = 4;
 
 /// Describes the cluster in a sentence, and each server in a line with its latest entries.

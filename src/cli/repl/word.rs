@@ -1,6 +1,6 @@
-//! What only the prompt understands, beside the language: it is no part of the run.
+//! Parses the prompt's own commands, which are not recorded in the run.
 
-/// A word for the prompt itself.
+/// A command that only the prompt understands.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Word<'a> {
     Exit,
@@ -13,7 +13,7 @@ pub enum Word<'a> {
     Link(&'a str),
 }
 
-/// Reads a line. `None` if it is one of the language: `link S1 - S2 loss=20%` is.
+/// Parses a prompt command. Returns `None` for a script statement, such as `link S1 - S2 loss=20%`.
 pub fn read(line: &str) -> Option<Word<'_>> {
     let line = line.trim_start_matches('\u{feff}').trim().trim_end_matches(';');
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
@@ -30,7 +30,7 @@ pub fn read(line: &str) -> Option<Word<'_>> {
     }
 }
 
-/// `load FILE` is no load of a client: `load c2 rate=20/s`.
+/// Distinguishes `load FILE` from the statement `load c2 rate=20/s`.
 fn is_file(name: &str) -> bool {
     name.ends_with(".raft") || name.starts_with("http")
 }

@@ -1,4 +1,4 @@
-//! Reading: any text whatever, from the file down to the steps of its runs.
+//! Parses a history file into runs and steps. The input is untrusted.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,15 +16,15 @@ use crate::raft::Time;
 use crate::sim::watching::Heard;
 use crate::store::{self, Watched};
 
-/// The histories that a text holds, judged anew.
+/// Parses and checks the histories in a text.
 ///
 /// # Errors
-/// What cannot be understood, where, and what was expected.
+/// If the text is malformed. The message says where, and what was expected.
 pub fn read(text: &str) -> Result<Vec<Told>, String> {
     read_within(text, usize::MAX)
 }
 
-/// The same, judged in no more than so many steps for each search.
+/// Works like [`read`], but limits each search to `steps` steps.
 ///
 /// # Errors
 /// As [`read`].
@@ -72,7 +72,7 @@ fn run(value: &Value, steps: usize) -> Result<Told, String> {
     Ok(told)
 }
 
-/// What the steps so far tell of calls, watches and revisions.
+/// The calls, watches and revisions seen so far.
 #[derive(Default)]
 struct Known {
     /// The calls, and whether they have ended.

@@ -39,7 +39,7 @@ fn what_is_read_is_what_was_written_and_the_verdict_is_the_same() {
         assert_eq!(told.history.verdict(), live.verdict(), "seed {seed}");
         assert!(told.history.moments().eq(live.moments()), "seed {seed}");
         assert_eq!(told.history.beginning(), live.beginning());
-        // The judge of a run says beside it how reads were served.
+        // The live checker also mentions how reads were served.
         assert!(
             broken.iter().all(|live| told.broken.iter().any(|read| live.starts_with(read))),
             "seed {seed}"

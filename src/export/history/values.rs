@@ -1,4 +1,4 @@
-//! Reading what steps are made of: operations, answers, values, bytes.
+//! Parses the parts of a step: operations, answers, values and bytes.
 
 use std::sync::Arc;
 
@@ -32,7 +32,7 @@ pub fn outcome(step: &Object) -> Result<Outcome, String> {
     }
 }
 
-/// What a client asks, as in a script.
+/// Parses an operation written as in a script.
 pub fn operation(line: &str) -> Result<Operation, String> {
     let why = match parse_line(&format!("c1: {line}")) {
         Ok(Some(Line::Act(Statement::Ask { operation, .. }))) => return Ok(operation),
@@ -121,7 +121,7 @@ pub fn in_store(held: &Held) -> store::Value {
     }
 }
 
-/// A text, or `{"hex":"ff00"}`.
+/// Parses a string or `{"hex":"ff00"}`.
 pub fn bytes(value: &Value) -> Result<Bytes, String> {
     let wrong = || format!("{} is neither a text nor {{\"hex\":\"…\"}}", shown(value));
     if let Value::String(text) = value {

@@ -1,4 +1,4 @@
-//! Writing.
+//! Writes histories as JSON.
 
 use serde_json::{Map, Value, json};
 
@@ -10,7 +10,7 @@ use crate::sim::settings::Reads;
 use crate::sim::watching::Heard;
 use crate::store::{self, Command, Response, Watched};
 
-/// The histories of some runs, each with its name, one step a line.
+/// Formats the histories of several runs, one step per line.
 pub fn write<'a>(runs: impl IntoIterator<Item = (Option<&'a str>, &'a History)>) -> String {
     let runs: Vec<String> = runs.into_iter().map(|(name, history)| run(name, history)).collect();
     format!("{{\"{MARK}\":{VERSION},\"runs\":[\n{}\n]}}\n", runs.join(",\n"))
@@ -116,7 +116,7 @@ fn held(held: &Held) -> Value {
     Value::Object(Map::from_iter([(name.to_owned(), value)]))
 }
 
-/// Text as it is, other bytes in hexadecimal.
+/// Encodes UTF-8 as a string, and other bytes in hexadecimal.
 fn bytes(bytes: &store::Bytes) -> Value {
     match std::str::from_utf8(bytes) {
         Ok(text) => text.into(),

@@ -9,7 +9,7 @@ use crate::raft::log::Payload;
 use crate::raft::server::Server;
 use crate::raft::{Index, ServerId};
 
-/// How a server of etcd begins: in term 1, with one entry for each member, in their order.
+/// Returns the records of an etcd server's start: term 1, and one entry per member.
 pub(super) fn bootstrap(server: &Server) -> Vec<Value> {
     let members = ids(&server.configuration().voters);
     let count = members.len() as u64;
@@ -33,12 +33,12 @@ pub(super) fn bootstrap(server: &Server) -> Vec<Value> {
     first.into_iter().chain(joined).map(tagged).collect()
 }
 
-/// An event as a line of the trace has it.
+/// Wraps an event in a trace record.
 pub(super) fn tagged(event: Value) -> Value {
     json!({ "tag": "trace", "event": event })
 }
 
-/// Who comes and goes with a configuration. `None` if nobody does.
+/// Returns the servers that a configuration adds or removes, or `None` if there are none.
 pub(super) fn changes(new: &Configuration, server: &Server, index: Index) -> Option<Value> {
     let before =
         server.log.iter().take_while(|(at, _)| *at < index).filter_map(|(_, entry)| match &entry.payload {
@@ -54,7 +54,7 @@ pub(super) fn changes(new: &Configuration, server: &Server, index: Index) -> Opt
     (!changes.is_empty()).then(|| json!({ "cc": { "changes": changes } }))
 }
 
-/// What a message says, in the terms and indexes of there.
+/// The fields of an etcd message, with offsets applied.
 #[derive(Default)]
 pub(super) struct Fields {
     pub(super) term: u64,
@@ -84,12 +84,12 @@ impl Fields {
     }
 }
 
-/// Servers as numbers in quotes.
+/// Returns server numbers as strings.
 pub(super) fn ids(servers: &BTreeSet<ServerId>) -> Vec<String> {
     servers.iter().map(|id| id.0.to_string()).collect()
 }
 
-/// Voters, and outgoing ones of a joint configuration.
+/// Returns the voters and the outgoing voters.
 pub(super) fn conf(configuration: &Configuration) -> [Vec<String>; 2] {
     let outgoing = configuration.outgoing.iter().flatten();
     [ids(&configuration.voters), outgoing.map(|id| id.0.to_string()).collect()]

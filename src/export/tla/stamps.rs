@@ -1,4 +1,4 @@
-//! What a line of the trace begins with: a level and a timestamp, as in etcd's own.
+//! Prefixes each trace line with a level and a timestamp, as etcd does.
 //!
 //! etcd's `tla/validate.sh` sorts the lines by what follows their second colon. That is the timestamp, so each is greater than
 //! the one before it, and all have the same length.
@@ -7,19 +7,19 @@ use serde_json::Value;
 
 use crate::raft::Time;
 
-/// In seconds: the run begins so long after 1970.
+/// The Unix time at which the run starts, in seconds.
 const START: u64 = 1_000_000_000;
 
 /// Gives each line its timestamp.
 #[derive(Clone, Debug, Default)]
 pub struct Stamps {
     latest: Time,
-    /// The number of lines of that moment.
+    /// Number of lines in the current microsecond.
     count: u32,
 }
 
 impl Stamps {
-    /// Returns a record as a line. Behind the microseconds of its timestamp is its number among those of that moment.
+    /// Formats a record as a line. The timestamp ends with a counter that orders lines within one microsecond.
     pub fn line(&mut self, at: Time, record: &Value) -> String {
         self.count = if at == self.latest { self.count + 1 } else { 0 };
         self.latest = at;

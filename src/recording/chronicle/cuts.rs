@@ -1,31 +1,30 @@
-//! When links were cut, and which. One stretch ends where the next begins, so that what is said of two never
-//! stands in one place.
+//! Tracks which links were cut when. Periods never overlap, so neither do their labels.
 
 use crate::raft::Time;
 use crate::sim::statement::{Ends, Statement};
 
-/// A stretch in which the same links were cut.
+/// A period in which the same links were cut.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cut {
-    /// From when on.
+    /// The start of the period.
     pub from: Time,
-    /// Until when, if it is over.
+    /// The end, or `None` if it still lasts.
     pub to: Option<Time>,
-    /// What keeps servers apart.
+    /// The partitions and cuts in force.
     pub parts: Vec<Part>,
 }
 
-/// What keeps servers apart.
+/// A partition or a cut link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// A partition, as it was said.
+    /// The text of a `partition` statement.
     Partition(String),
     /// The cut of one link.
     Link(Ends),
 }
 
 impl Cut {
-    /// What was said: `partition S1 | S2 S3`, `cut S1 -> S2, S1 - S3`.
+    /// Returns the label: `partition S1 | S2 S3`, `cut S1 -> S2, S1 - S3`.
     pub fn text(&self) -> String {
         let said = |part: &Part| match part {
             Part::Partition(text) => text.clone(),
@@ -36,7 +35,7 @@ impl Cut {
     }
 }
 
-/// Takes over what was done at this moment.
+/// Updates the periods for a statement executed at this time.
 pub fn take(cuts: &mut Vec<Cut>, statement: &Statement, at: Time) {
     let open = cuts.last().filter(|cut| cut.to.is_none()).map_or_else(Vec::new, |cut| cut.parts.clone());
     let parts = match statement {
@@ -59,7 +58,7 @@ pub fn take(cuts: &mut Vec<Cut>, statement: &Statement, at: Time) {
     }
 }
 
-/// What is left of a cut when a link, or one direction of it, is healed.
+/// Returns what remains of a cut when a link, or one direction of it, is healed.
 fn left(part: &Part, healed: Ends) -> Option<Part> {
     let Part::Link(ends) = part else { return Some(part.clone()) };
     let there = ends.cover(ends.from, ends.to) && !healed.cover(ends.from, ends.to);
@@ -77,7 +76,7 @@ mod tests {
     use super::*;
     use crate::script::{self, Line};
 
-    /// What stands above the lanes after these statements, a millisecond apart.
+    /// Checks the periods that result from these statements, a millisecond apart.
     fn check(lines: &[&str], expected: &[(u64, Option<u64>, &str)]) {
         let mut cuts = Vec::new();
         for (ms, line) in lines.iter().enumerate() {

@@ -1,53 +1,53 @@
-//! One server's lane: the stretches of its terms and roles.
+//! One server's lane in the timeline.
 
 use crate::raft::note::Note;
 use crate::raft::{Term, Time};
 use crate::sim::event::{Event, EventId};
 
-/// What a server was through.
+/// A server's terms and roles over time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lane {
-    /// Its stretches, one behind the other.
+    /// The periods, oldest first.
     pub spans: Vec<Span>,
     /// When it won an election.
     pub crowns: Vec<(EventId, Time)>,
 }
 
-/// A stretch in one term and role, or down.
+/// A period with one term and role, or one in which the server is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     /// The event with which it begins.
     pub event: EventId,
-    /// From when on. It lasts until the next one.
+    /// The start. A period lasts until the next one.
     pub from: Time,
-    /// The term; none: the server is down.
+    /// The term, or `None` if the server is down.
     pub term: Option<Term>,
-    /// What it is in that term.
+    /// The role.
     pub part: Part,
-    /// Whether the process stalls.
+    /// Whether the process is paused.
     pub paused: bool,
 }
 
-/// What a server is in its term.
+/// A server's role, as the timeline shows it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Part {
-    /// It follows, or learns.
+    /// Follower or learner.
     #[default]
     Follows,
-    /// It wants to be elected, or asks whether it could be.
+    /// Candidate or pre-candidate.
     Stands,
-    /// It leads.
+    /// Leader.
     Leads,
 }
 
 impl Lane {
-    /// A server that begins in this term; none: it is down.
+    /// Starts a lane in this term, or with the server down if `None`.
     pub fn new(term: Option<Term>) -> Lane {
         let first = Span { event: EventId(0), from: Time(0), term, part: Part::Follows, paused: false };
         Lane { spans: vec![first], crowns: Vec::new() }
     }
 
-    /// The stretch at a moment.
+    /// Returns the period that contains this time.
     pub fn at(&self, time: Time) -> Option<&Span> {
         self.spans[..self.spans.partition_point(|span| span.from <= time)].last()
     }
@@ -57,7 +57,7 @@ impl Lane {
             Note::ElectionStarted { term, .. } => self.becomes(event, Some(*term), Part::Stands),
             Note::PreVoteStarted { .. } => self.becomes(event, None, Part::Stands),
             Note::TermAdopted { term, .. } => {
-                // The change of role may be switched off; that of the term not.
+                // Keep the role: with a rule off, a server can adopt a term without stepping down.
                 let part = self.latest(event).part;
                 self.becomes(event, Some(*term), part);
             }
@@ -76,7 +76,7 @@ impl Lane {
         self.begin(event, Span { term: None, part: Part::Follows, paused: false, ..before });
     }
 
-    /// A server starts in the term of its disk: the one it was in when it last ran.
+    /// Records a restart, in the term that the server had before its crash.
     pub(super) fn start(&mut self, event: &Event) {
         let term = self.spans.iter().rev().find_map(|span| span.term);
         self.becomes(event, Some(term.unwrap_or_default()), Part::Follows);
@@ -97,7 +97,7 @@ impl Lane {
         self.spans.last().copied().unwrap_or(never)
     }
 
-    /// A stretch begins, unless it is as the one before.
+    /// Starts a new period, unless nothing changed.
     fn begin(&mut self, event: &Event, span: Span) {
         let span = Span { event: event.id, from: event.at, ..span };
         let is_as = |last: &Span| (last.term, last.part, last.paused) == (span.term, span.part, span.paused);

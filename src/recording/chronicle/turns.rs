@@ -1,4 +1,4 @@
-//! Turning points: what someone who looks through a run stops at.
+//! Turning points: the events worth stopping at when skimming a run.
 
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Index, ServerId, Term, Time};
@@ -8,15 +8,12 @@ use crate::sim::statement::Statement;
 /// A turning point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Turn {
-    /// The event.
     pub event: EventId,
-    /// When.
     pub at: Time,
-    /// What turned.
     pub kind: Kind,
 }
 
-/// What makes an event a turning point; of several, the first in this order.
+/// The reason for a turning point. If several apply, the first in this list wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     /// An invariant broke.
@@ -27,17 +24,17 @@ pub enum Kind {
     Conflict,
     /// A server crashed.
     Crash,
-    /// One started, stalled or went on.
+    /// A server started, paused or resumed.
     Start,
     /// Links were cut or healed, or a rule was switched.
     Cut,
-    /// A leader found entries up to here committed.
+    /// A leader committed up to this index.
     Commit(ServerId, Index),
     /// A client's operation ended.
     Answer,
 }
 
-/// Turning points told apart by what one looks for.
+/// The kinds of turning point without their data, for filtering.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sort {
     /// An invariant broke.
@@ -48,7 +45,7 @@ pub enum Sort {
     Conflict,
     /// A server crashed.
     Crash,
-    /// One started, stalled or went on.
+    /// A server started, paused or resumed.
     Start,
     /// Links were cut or healed, or a rule was switched.
     Cut,
@@ -59,7 +56,6 @@ pub enum Sort {
 }
 
 impl Sort {
-    /// All of them.
     pub const ALL: [Sort; 8] = [
         Sort::Election,
         Sort::Commit,
@@ -71,7 +67,7 @@ impl Sort {
         Sort::Violation,
     ];
 
-    /// What one is called.
+    /// Returns the name shown to users.
     pub fn name(self) -> &'static str {
         match self {
             Sort::Violation => "violation",
@@ -87,7 +83,7 @@ impl Sort {
 }
 
 impl Kind {
-    /// What one looks for who finds it.
+    /// Returns the kind without its data.
     pub fn sort(self) -> Sort {
         match self {
             Kind::Violation => Sort::Violation,
@@ -102,7 +98,7 @@ impl Kind {
     }
 }
 
-/// What an event turned, if anything.
+/// Returns the event's turning point, or `None` if it is not one.
 pub(super) fn of(event: &Event, broke: bool) -> Option<Turn> {
     let kind = match &event.trigger {
         _ if broke => Some(Kind::Violation),

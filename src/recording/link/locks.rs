@@ -1,7 +1,7 @@
-//! What a link leaves out of its reader's hands: a lecturer's assignment is a link with some of these.
+//! Locks disable parts of the page. A link with locks is an assignment.
 //!
-//! They guard against slips and temptation, not against cunning: whoever takes them out of the address is rid of them.
-//! What proves that a challenge was done is its result code.
+//! They are not a security measure: anyone can remove them from the address. The result code proves that a challenge
+//! was solved.
 
 use crate::sim::statement::Statement;
 
@@ -10,7 +10,7 @@ use crate::sim::statement::Statement;
 pub enum Lock {
     /// Settings and rules stay as they are.
     Settings,
-    /// Servers, links and messages are left alone.
+    /// Servers, links and messages cannot be disturbed.
     Faults,
     /// Nothing can be typed.
     Console,
@@ -20,15 +20,14 @@ pub enum Lock {
     Solutions,
 }
 
-/// What is locked.
+/// A set of locks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Locks(u8);
 
 impl Lock {
-    /// All there are.
     pub const ALL: [Lock; 5] = [Lock::Settings, Lock::Faults, Lock::Console, Lock::Hints, Lock::Solutions];
 
-    /// Its name in a link.
+    /// Returns the name used in links.
     pub fn name(self) -> &'static str {
         match self {
             Lock::Settings => "settings",
@@ -39,7 +38,7 @@ impl Lock {
         }
     }
 
-    /// What it means to the reader.
+    /// Returns the explanation shown to users.
     pub fn sentence(self) -> &'static str {
         match self {
             Lock::Settings => "settings and rules are fixed",
@@ -52,45 +51,45 @@ impl Lock {
 }
 
 impl Locks {
-    /// Whether this is locked.
+    /// Returns whether this is locked.
     pub fn has(self, lock: Lock) -> bool {
         self.0 & 1 << lock as u8 != 0
     }
 
-    /// Whether nothing is.
+    /// Returns whether nothing is locked.
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Locks this, or opens it if it is locked.
+    /// Toggles a lock.
     pub fn switch(&mut self, lock: Lock) {
         self.0 ^= 1 << lock as u8;
     }
 
-    /// With this locked.
+    /// Returns the set with this lock added.
     pub fn with(self, lock: Lock) -> Locks {
         Locks(self.0 | 1 << lock as u8)
     }
 
-    /// The names of all that is locked, parted by commas.
+    /// Returns the names of the locks, separated by commas.
     pub fn print(self) -> String {
         let names: Vec<&str> = self.all().map(Lock::name).collect();
         names.join(",")
     }
 
-    /// What the names say is locked. A name that is not known is left out.
+    /// Parses a list of names, ignoring unknown ones.
     pub fn read(names: &str) -> Locks {
         let named = |name: &str| Lock::ALL.into_iter().find(|lock| lock.name() == name);
         names.split(',').filter_map(named).fold(Locks::default(), Locks::with)
     }
 
-    /// What it all means to the reader, as one sentence; none if nothing is locked.
+    /// Explains all locks in one sentence, or returns `None` if there are none.
     pub fn sentence(self) -> Option<String> {
         let said: Vec<&str> = self.all().map(Lock::sentence).collect();
         (!said.is_empty()).then(|| format!("This is an assignment: {}.", said.join(", ")))
     }
 
-    /// The lock that keeps a statement from being said, if one does.
+    /// Returns the lock that forbids a statement, if any.
     pub fn against(self, statement: &Statement) -> Option<Lock> {
         let said = statement.to_string();
         let word = said.split(' ').next().unwrap_or_default();

@@ -1,5 +1,5 @@
-//! How a link opens, in the words of its first line. Which words there are may grow: one that is not known is left
-//! out, so that links open in older and in newer versions alike.
+//! The first line of a link's text, which says how it opens. Unknown words are ignored, so that old and new versions
+//! can open each other's links.
 
 use std::str::FromStr;
 
@@ -10,28 +10,28 @@ use crate::recording::Moment;
 /// How a link opens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// It plays on from there.
+    /// Whether playback starts at once.
     pub playing: bool,
-    /// Without the frame of the page, to stand within another.
+    /// Whether to use the reduced layout for an iframe.
     pub embedded: bool,
-    /// Large, for a projector.
+    /// Whether to use the large layout for a projector.
     pub presenting: bool,
-    /// Without the console.
+    /// Whether the console is hidden.
     pub without_console: bool,
-    /// What is not in its reader's hands.
+    /// The parts of the page that are disabled.
     pub locks: Locks,
 }
 
-/// What is seen of the run, so that who opens the link sees what was sent. What is not said is as it always is.
+/// The sender's view of the run. `None` leaves a field at its default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// The stretch of the history: from when on, and how long, in microseconds.
+    /// Start and length of the visible part of the timeline, in microseconds.
     pub seen: Option<(u64, u64)>,
-    /// How many times slower than life it is played.
+    /// The slow-motion factor.
     pub slowed: Option<u32>,
-    /// The event that is told of.
+    /// The event that the caption describes.
     pub told: Option<u64>,
-    /// What is selected, by the name that it has on the page: `data-server=S3`.
+    /// The selection, as a DOM attribute: `data-server=S3`.
     pub selected: Option<String>,
 }
 
@@ -45,7 +45,7 @@ const OPTIONS: [Named; 4] = [
     ("without-console", |options| &mut options.without_console),
 ];
 
-/// The first line of a link's text.
+/// Formats the first line.
 pub(super) fn write(now: Moment, options: Options, view: &View) -> String {
     let mut options = options;
     let mut words: Vec<String> = now.after.iter().map(|after| format!("after={after}")).collect();
@@ -59,7 +59,7 @@ pub(super) fn write(now: Moment, options: Options, view: &View) -> String {
     format!("{} us {}", now.at.0, words.join(" "))
 }
 
-/// What a first line says; none if it is none.
+/// Parses the first line, or returns `None` if it is invalid.
 pub(super) fn read(line: &str) -> Option<(Moment, Options, View)> {
     let (at, words) = line.split_once(" us ").or_else(|| Some((line.strip_suffix(" us")?, "")))?;
     let at = at.parse().map(Time).ok()?;

@@ -1,4 +1,4 @@
-//! Links as mails, chats and web pages hand them on: with line breaks and quote marks in them, and with other text around them.
+//! Recovers links that mails, chats and web pages have wrapped, escaped or surrounded with text.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -51,7 +51,7 @@ fn unwrapped(text: &str) -> String {
     ESCAPES.iter().fold(joined, |text: String, (escape, meant)| text.replace(escape, meant))
 }
 
-/// A line without the marks by which mails quote, and without spaces around it.
+/// Strips a mail's quote marks and surrounding spaces from a line.
 fn unquoted(line: &str) -> &str {
     line.trim_start_matches(|c: char| c.is_whitespace() || c == '>').trim_end()
 }

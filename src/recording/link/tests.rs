@@ -6,7 +6,7 @@ use crate::recording::Player;
 use crate::sim::statement::{Setup, Statement};
 use crate::world::World;
 
-/// What came of living in a random world, and where it was left.
+/// Plays a random world for a number of steps.
 fn lived(seed: u64, steps: usize) -> Player {
     let mut world = World::new(seed);
     let mut player = Player::new(world.setup.clone()).unwrap();
@@ -26,7 +26,7 @@ fn link_of(player: &Player) -> Link {
     Link { recording: player.recording().clone(), end, now, options: Options::default(), view }
 }
 
-/// All events of a run, as they print.
+/// Returns all events of a run as text.
 fn told(player: &Player) -> String {
     format!("{:?}", player.events())
 }
@@ -47,7 +47,7 @@ fn a_run_comes_out_of_its_link_as_it_went_in() {
     }
 }
 
-/// Links of version 1: they keep opening.
+/// Version 1 links, which must keep opening.
 const FIXTURES: [(&str, &str); 2] = include!("fixtures.in");
 
 #[test]
@@ -61,7 +61,7 @@ fn links_of_the_first_version_open() {
     assert!(Link::decode(FIXTURES[1].0).unwrap().options.playing);
 }
 
-/// An assignment of version 2: it keeps its locks.
+/// A version 2 assignment, which must keep its locks.
 const ASSIGNMENT: (&str, &str) = include!("assignment.in");
 
 #[test]
@@ -221,7 +221,7 @@ proptest! {
         let at = MARK.len() + at.index(link.len() - MARK.len());
         let mut altered = link.clone();
         altered.replace_range(at..=at, &letter);
-        // Some bits fill a byte and mean nothing.
+        // Changing a padding bit changes nothing.
         prop_assert!(Link::decode(&altered).is_ok_and(|read| Ok(read) == Link::decode(&link)) || Link::decode(&altered).is_err());
     }
 

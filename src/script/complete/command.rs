@@ -1,16 +1,16 @@
-//! What the words of a store command could be: keys and what they hold, by the command's usage.
+//! Completes store commands with existing keys, fields and values.
 
 use super::super::Known;
 use super::super::text::{self, Word};
 use super::Candidate;
 use crate::store::{USAGES, Usage, text as stored};
 
-/// The commands' names.
+/// Returns the command names.
 pub fn names() -> impl Iterator<Item = Candidate> {
     USAGES.iter().map(|usage| Candidate::begun(usage.name, usage.examples[0]))
 }
 
-/// What could stand behind these words, of which the first may name a command.
+/// Returns the candidates after these words, the first of which may be a command.
 pub fn behind(words: &[Word], known: &Known) -> Vec<Candidate> {
     let Some((first, rest)) = words.split_first() else { return names().collect() };
     if let Some(last) = rest.last().filter(|_| rest.iter().any(|word| word.begins_bare(b'@'))) {
@@ -27,7 +27,7 @@ pub fn behind(words: &[Word], known: &Known) -> Vec<Candidate> {
     }
 }
 
-/// What the usage calls the word behind these.
+/// Returns the name that the usage gives the next argument.
 fn argument(usage: &Usage, before: &[Word]) -> Option<&'static str> {
     let watches_prefix = usage.name == "WATCH" && before.first().is_some_and(|word| word.is("prefix"));
     let last = usage.arguments().last().filter(|_| usage.usage.ends_with('…'));
@@ -56,7 +56,7 @@ fn named(argument: &str, before: &[Word], known: &Known) -> Vec<Candidate> {
     }
 }
 
-/// The text that a key holds.
+/// Returns the string value of a key.
 fn held(key: &[u8], known: &Known) -> Option<String> {
     match &known.store.get(key)?.value {
         crate::store::value::Value::String(text) => Some(stored::word(text)),
@@ -64,7 +64,7 @@ fn held(key: &[u8], known: &Known) -> Option<String> {
     }
 }
 
-/// Commands between `MULTI` and `EXEC`: what could go on with the last of them.
+/// Completes the last command of a `MULTI`.
 fn several(words: &[Word], known: &Known) -> Vec<Candidate> {
     let stretches = text::stretches(words);
     let last = stretches.last().map_or(&[][..], Vec::as_slice);
@@ -75,7 +75,7 @@ fn several(words: &[Word], known: &Known) -> Vec<Candidate> {
         .collect()
 }
 
-/// Who is asked, or of which revision, wherever the parser takes it.
+/// Returns the `@` suffixes that name a server or a revision.
 fn addressed(known: &Known) -> impl Iterator<Item = Candidate> {
     let servers = known.names.servers.iter().map(|id| format!("@{id}"));
     let revision = Some(known.store.revision()).filter(|revision| *revision > 0).map(|at| format!("@{at}"));

@@ -1,4 +1,4 @@
-//! The words that a statement takes, from the tables.
+//! Lists completion candidates from the statement tables.
 
 use super::super::Known;
 use super::super::fields::FIELDS;
@@ -19,13 +19,13 @@ use crate::sim::packet::all_kinds;
 use crate::sim::statement::ClientId;
 use crate::store::value::Value;
 
-/// What there is to offer.
+/// The source of candidates for one cluster.
 pub struct Offers<'a> {
     pub known: &'a Known,
 }
 
 impl Offers<'_> {
-    /// What could stand behind `before`, where so much is typed already.
+    /// Returns the candidates after `before`. `typed` is the unfinished word.
     pub fn behind(&self, before: &str, typed: &str) -> Vec<Candidate> {
         let Ok(words) = text::words(before) else { return Vec::new() };
         let Some((first, rest)) = words.split_first() else { return self.beginnings() };
@@ -40,16 +40,16 @@ impl Offers<'_> {
         }
     }
 
-    /// What a line may begin with.
+    /// Returns the words that can start a line.
     fn beginnings(&self) -> Vec<Candidate> {
-        // Not every statement may stand behind `at`: whether one may, a whole one shows.
+        // Test a full example, because not every statement can follow `at`.
         let whole = |info: &StatementInfo| info.examples.first().copied().unwrap_or(info.name);
         let statements = STATEMENTS.iter().map(|info| Candidate::begun(info.name, whole(info)));
         let askers = self.clients().chain([self.new_client()]).map(|id| format!("{id}:"));
         statements.chain(command::names()).chain(askers.map(Candidate::free)).collect()
     }
 
-    /// `set` and `SET` are one word to the parser; who writes capitals means the store.
+    /// Offers keys after `SET` and settings after `set`, although the parser ignores case.
     fn setting_or_key(
         &self,
         info: &StatementInfo,
@@ -139,7 +139,7 @@ impl Offers<'_> {
         GIVEN.iter().map(|name| pair(name)).collect()
     }
 
-    /// Kinds of message, or once one stands there, its fields; and those in flight by their numbers.
+    /// Offers message kinds and ids, or the fields of a kind already typed.
     fn messages(&self, rest: &[Word], typed: &str) -> Vec<Candidate> {
         let kind = all_kinds().find(|(kind, _)| {
             rest.iter().any(|word| word.bare().is_some_and(|bare| bare.eq_ignore_ascii_case(kind)))
@@ -162,7 +162,7 @@ impl Offers<'_> {
         kinds.chain(numbers).chain(pairs(typed, fields.map(pair).collect())).collect()
     }
 
-    /// The words of conditions; which of them may stand where, the parser knows.
+    /// Offers all words used in conditions; the parser filters them.
     fn conditions(&self, rest: &[Word], typed: &str) -> Vec<Candidate> {
         let of_server = FIELDS.iter().flat_map(|info| {
             let names = info.names(&self.known.names);
@@ -184,7 +184,7 @@ impl Offers<'_> {
             .collect()
     }
 
-    /// Where a condition takes whatever a store may hold: what this one does. None elsewhere.
+    /// Offers the store's contents where a condition takes an item. Returns `None` elsewhere.
     fn items(&self, rest: &[Word]) -> Option<Vec<Candidate>> {
         let told = rest.iter().any(|word| word.is("told"));
         let last = rest.last()?;
@@ -198,7 +198,7 @@ impl Offers<'_> {
     }
 }
 
-/// All that one key holds; of what may lack, without its value.
+/// Returns the items under one key, without their values if `bare`.
 fn items(key: &[u8], value: &Value, bare: bool) -> Vec<Item> {
     let value_of = |value: &[u8]| (!bare).then(|| value.to_vec());
     match value {
@@ -213,7 +213,7 @@ fn items(key: &[u8], value: &Value, bare: bool) -> Vec<Item> {
     }
 }
 
-/// What conditions are made of, beside those that are one word.
+/// The keywords of conditions that have several words.
 const WORDS: [&str; 13] = [
     "not", "leader", "all", "reply", "sent", "fired", "violated", "holds", "lacks", "told", "fate", "at",
     "error",

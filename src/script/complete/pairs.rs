@@ -4,14 +4,14 @@ use super::super::settings::SETTINGS;
 use super::Candidate;
 use crate::sim::load::Kind;
 
-/// A `NAME=VALUE`: its name, and the values it may have; where those are without end, one.
+/// A name and its possible values, or one sample if there are too many.
 pub struct Pair {
     pub name: String,
     pub values: Vec<String>,
     pub sample: &'static str,
 }
 
-/// The names, or once one stands there with its comparison, its values.
+/// Completes the name; after `NAME=`, completes the value.
 pub fn pairs(typed: &str, pairs: Vec<Pair>) -> Vec<Candidate> {
     let Some(at) = typed.find(['=', '!', '<', '>']) else {
         let begun = |Pair { name, values, sample }: &Pair| {
@@ -27,14 +27,14 @@ pub fn pairs(typed: &str, pairs: Vec<Pair>) -> Vec<Candidate> {
     of_name.flat_map(|pair| pair.values).map(|value| Candidate::of(format!("{compared}{value}"))).collect()
 }
 
-/// Settings, of the whole run or of a link.
+/// Returns the settings of the run, or of a link.
 pub fn settings(of_link: bool) -> Vec<Pair> {
     let infos = SETTINGS.iter().filter(|info| info.of_link || !of_link);
     let values = |offers: Vec<&str>| offers.into_iter().map(String::from).collect();
     infos.map(|info| Pair { name: info.name.into(), values: values(info.offers()), sample: "" }).collect()
 }
 
-/// How a client asks by itself.
+/// Returns the options of `load`.
 pub fn load() -> Vec<Pair> {
     let pair = |name: &str, values: Vec<String>| Pair { name: name.into(), values, sample: "" };
     vec![

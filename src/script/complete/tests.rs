@@ -1,4 +1,4 @@
-//! Every place of every statement and command has something to offer, and nothing that the parser refuses.
+//! Tests that completion offers something at every position, and nothing that the parser refuses.
 
 use proptest::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::script::statements::STATEMENTS;
 use crate::script::{Names, Session, parse_line};
 use crate::store::USAGES;
 
-/// A cluster of three in which some things are stored and others on their way.
+/// Returns a cluster of three with stored keys and messages in flight.
 fn known() -> Known {
     let mut session = Session::default();
     let script = "run until leader\nSET x 1\nHSET user home:a name:b\nSSET tag m\nSET greeting \"hello, world\"\nrun 500ms\nc2: GET x";
@@ -132,7 +132,7 @@ fn messages_in_flight_are_offered_by_number_and_the_moment_as_it_is() {
     assert_eq!(complete("at ", &known).words, ["1862ms"]);
 }
 
-/// What follows these is anyone's own.
+/// Prefixes that are followed by free text.
 const FREE: [&str; 5] = ["case ", "note ", "seed ", "reply ", "\""];
 
 #[test]

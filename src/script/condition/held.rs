@@ -1,4 +1,4 @@
-//! What a server's own state machine holds.
+//! The conditions `holds` and `lacks`, which inspect a server's store.
 
 use super::Found;
 use crate::raft::ServerId;
@@ -6,7 +6,7 @@ use crate::script::line::Item;
 use crate::sim::machine::Machine;
 use crate::store::{Store, Value, text};
 
-/// Whether it holds this.
+/// Checks that the store holds the item.
 pub fn holds(id: ServerId, machine: &Machine, item: &Item) -> Found {
     let Some(host) = &machine.host else { return Err(format!("{id} is crashed")) };
     match look(&host.store, item) {
@@ -16,7 +16,7 @@ pub fn holds(id: ServerId, machine: &Machine, item: &Item) -> Found {
     }
 }
 
-/// Whether it lacks this.
+/// Checks that the store lacks the item.
 pub fn lacks(id: ServerId, machine: &Machine, item: &Item) -> Found {
     let Some(host) = &machine.host else { return Err(format!("{id} is crashed")) };
     match look(&host.store, item) {
@@ -25,15 +25,15 @@ pub fn lacks(id: ServerId, machine: &Machine, item: &Item) -> Found {
     }
 }
 
-/// What a store has where an item is looked for.
+/// The result of looking up an item.
 enum Looked {
     There,
-    /// Something else, as it would be written.
+    /// A different value, in printed form.
     Other(String),
     Missing,
 }
 
-/// What looks like a field or a member may as well be a key that is written so.
+/// Looks up an item. `a.b` and `a/b` may also be plain keys.
 fn look(store: &Store, item: &Item) -> Looked {
     match item {
         Item::Key(key, expected) => at_key(store, key, expected.as_ref()),

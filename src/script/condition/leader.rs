@@ -1,4 +1,4 @@
-//! `expect leader commit>=3`: a condition may name whoever leads when it is asked.
+//! Resolves `leader` in conditions such as `expect leader commit>=3`.
 
 use std::borrow::Cow;
 
@@ -7,10 +7,10 @@ use crate::raft::ServerId;
 use crate::script::line::{Claim, FieldClaim, ServerField, Value, Who};
 
 impl Scene<'_> {
-    /// Returns the claim with the leader's own name in it, where it says `leader`.
+    /// Replaces `leader` in a claim by the current leader.
     ///
     /// # Errors
-    /// If it does, and no server leads.
+    /// If the claim names the leader and there is none.
     pub(super) fn named<'a>(&self, claim: &'a Claim) -> Result<Cow<'a, Claim>, String> {
         let mut says_leader = false;
         let leader = self.cluster.leader();

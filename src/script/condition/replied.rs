@@ -1,10 +1,10 @@
-//! What a client was told, and whether that was expected.
+//! The condition `reply`.
 
 use crate::script::line::Reply;
 use crate::sim::event::Outcome;
 use crate::store::Response;
 
-/// An outcome as answers are printed.
+/// Formats an outcome as an answer.
 pub fn printed(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Answered(response) => response.to_string(),
@@ -14,7 +14,7 @@ pub fn printed(outcome: &Outcome) -> String {
     }
 }
 
-/// Whether this is the answer; none: there is none yet.
+/// Returns whether an outcome matches. `None` is a pending operation.
 pub fn fits(outcome: Option<&Outcome>, expected: &Reply) -> bool {
     match (outcome, expected) {
         (None, expected) => *expected == Reply::Pending,

@@ -1,4 +1,4 @@
-//! What a server is asked for: of a crashed one, what is on its disk.
+//! Conditions on a server's fields. For a crashed server they read its disk.
 
 use super::{Found, sign, sorted};
 use crate::raft::progress::Progress;
@@ -8,12 +8,12 @@ use crate::script::line::{FieldClaim, ServerField, Value};
 use crate::sim::machine::Machine;
 use crate::sim::packet::Comparison;
 
-/// The server, if its process is there.
+/// Returns the server, or `None` if it has crashed.
 pub fn of(machine: &Machine) -> Option<&Server> {
     machine.host.as_ref().map(|host| &host.server)
 }
 
-/// Whether every field is as claimed.
+/// Checks each field against its claim.
 pub fn fields(id: ServerId, machine: &Machine, claims: &[FieldClaim]) -> Found {
     let (held, failed) = sorted(claims.iter().map(|claim| of_field(machine, claim)));
     let told = |parts: Vec<String>| format!("{id} {}", parts.join("; "));
@@ -35,7 +35,7 @@ fn of_field(machine: &Machine, claim: &FieldClaim) -> Found {
     }
 }
 
-/// What is not there is unlike everything, and neither above nor below it.
+/// Compares two values. A missing value satisfies only `!=`.
 fn compared(value: Option<&Value>, comparison: Comparison, expected: &Value) -> bool {
     match (value, expected) {
         (None, _) => comparison == Comparison::IsNot,
@@ -44,7 +44,7 @@ fn compared(value: Option<&Value>, comparison: Comparison, expected: &Value) -> 
     }
 }
 
-/// What a server's field is now: of a crashed server what is on its disk, if that tells.
+/// Returns a field's value, from the disk if the server has crashed. `None` if it has no value.
 fn value(machine: &Machine, field: ServerField) -> Option<Value> {
     let running = of(machine);
     let durable = &machine.disk.durable;

@@ -1,10 +1,10 @@
-//! What a watching client was told, and whether that was expected.
+//! The condition `told`, which checks a client's watch events.
 
 use crate::script::line::{Item, Tiding};
 use crate::sim::watching::Heard;
 use crate::store::Value;
 
-/// All of it, as expectations are written.
+/// Formats watch events as an expectation writes them.
 pub fn printed<'a>(heard: impl Iterator<Item = &'a Heard>) -> String {
     let words: Vec<String> = heard
         .map(|heard| match heard {
@@ -15,7 +15,7 @@ pub fn printed<'a>(heard: impl Iterator<Item = &'a Heard>) -> String {
     if words.is_empty() { "none".into() } else { words.join(" ") }
 }
 
-/// Whether this is what was expected.
+/// Returns whether a watch event matches.
 pub fn fits(heard: &Heard, expected: &Tiding) -> bool {
     match (heard, expected) {
         (Heard::Missed { .. }, expected) => *expected == Tiding::Compacted,

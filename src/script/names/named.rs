@@ -1,4 +1,4 @@
-//! Whom a line names: a walk over all that a line can say.
+//! Collects the servers and clients that a line names.
 
 use crate::raft::ServerId;
 use crate::script::line::{Claim, Condition, Line};
@@ -7,14 +7,14 @@ use crate::sim::statement::{Given, Party, Statement};
 /// What a line names, in order.
 #[derive(Default)]
 pub struct Named {
-    /// Those who have to be there.
+    /// Those that must already exist.
     pub needed: Vec<Party>,
-    /// Those whom the line brings into being.
+    /// Those that the line creates.
     pub new: Vec<Party>,
 }
 
 impl Named {
-    /// Takes up what a line names.
+    /// Adds the names in a line.
     pub fn line(&mut self, line: &Line) {
         match line {
             Line::Given(given) => self.given(given),

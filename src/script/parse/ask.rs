@@ -1,4 +1,4 @@
-//! Store commands, and how a client asks: which client, which server, how a read is served.
+//! Parses store commands with their client, target server and read mode.
 
 use super::redis;
 use crate::script::cursor::Cursor;
@@ -9,17 +9,17 @@ use crate::script::values;
 use crate::sim::statement::{ClientId, How, Operation, Party, Statement};
 use crate::store::{Bytes, Command, Usage};
 
-/// Who asks if nobody is named.
+/// The default client.
 pub const FIRST: ClientId = ClientId(1);
 
-/// `c2:` before a command, or `c2:GET`, where the rest of the word begins the command.
+/// Splits `c2:` or `c2:GET` into the client and the rest.
 pub fn asker(word: &Word) -> Option<(Word, Word)> {
     let (client, rest) = word.split_once(b':')?;
     let looks = values::is_party(&client) && !client.bare()?.starts_with(['s', 'S']);
     looks.then_some((client, rest))
 }
 
-/// A command with its client before it.
+/// Parses a command that follows a client's name.
 pub fn by(client: &Word, words: &[Word], end: Span) -> Result<Line, Error> {
     let Party::Client(id) = values::party(client)? else {
         return Err(client.error("expected a client such as c1"));
@@ -30,7 +30,7 @@ pub fn by(client: &Word, words: &[Word], end: Span) -> Result<Line, Error> {
     ask(id, words, end)
 }
 
-/// A command and what stands behind its `@`.
+/// Parses a command and its `@` suffixes.
 pub fn ask(client: ClientId, words: &[Word], end: Span) -> Result<Line, Error> {
     let split = words.iter().position(|word| word.begins_bare(b'@')).unwrap_or(words.len());
     let (asked, behind) = words.split_at(split);
@@ -53,7 +53,7 @@ pub fn ask(client: ClientId, words: &[Word], end: Span) -> Result<Line, Error> {
     Ok(Line::Act(Statement::Ask { client, operation }))
 }
 
-/// How a question is addressed.
+/// The usage shown for errors in `@` suffixes.
 const ASKED: &str = "GET x [@S3 [local | follower]] [@5]";
 
 /// `@S3`, `@S3 local`, `@5`
@@ -97,7 +97,7 @@ fn reads_only(words: &Cursor, word: &Word, operation: &Operation) -> Result<(), 
     if operation.command.reads_only() { Ok(()) } else { Err(words.explained(error())) }
 }
 
-/// A command, in the store's words or in those of Redis.
+/// Parses a command in our syntax or in that of Redis.
 pub fn command(words: &[Word], end: Span) -> Result<Command, Error> {
     own_command(words, end).or_else(|error| match redis::ours(words) {
         None => Err(error),
@@ -105,7 +105,7 @@ pub fn command(words: &[Word], end: Span) -> Result<Command, Error> {
     })
 }
 
-/// The store's own parser, with its error at the word it names.
+/// Calls the store's parser, and maps its error to a position.
 fn own_command(words: &[Word], end: Span) -> Result<Command, Error> {
     if let [first, body @ .., last] = words
         && first.is("multi")
@@ -137,7 +137,7 @@ fn own_command(words: &[Word], end: Span) -> Result<Command, Error> {
 /// One of a command's words, and where it is in the line.
 type Argument = (Bytes, Span);
 
-/// The fields of a hash: `field:value` in each word; or, if a word has no colon, fields and values by turns, as in Redis.
+/// Reads hash fields as `field:value`, or as alternating fields and values if any word has no colon.
 fn hash(words: &[Word]) -> Vec<Argument> {
     let whole = |word: &Word| (word.value(), word.span);
     let is_pair = |word: &Word| word.bytes().contains(&b':');
@@ -163,7 +163,7 @@ fn hash(words: &[Word]) -> Vec<Argument> {
     [(Bytes::new(), words[0].span)].into_iter().chain(turns).collect()
 }
 
-/// `field:value` without the quotes around either.
+/// Returns `field:value` without quotes.
 fn pair(word: &Word) -> Bytes {
     match word.split_once(b':') {
         Some((field, value)) => [field.value(), value.value()].join(&b':'),
@@ -171,7 +171,7 @@ fn pair(word: &Word) -> Bytes {
     }
 }
 
-/// What `KEYS` lists: `user:*` is a pattern of Redis, and the prefix `user:` here.
+/// Converts a Redis pattern such as `user:*` to a prefix.
 fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
     let text = pattern.bare().unwrap_or_default();
     match text.trim_end_matches('*') {
@@ -184,7 +184,7 @@ fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
     }
 }
 
-/// The commands between `MULTI` and `EXEC`; here a `;` in quotes parts nothing.
+/// Parses the commands between `MULTI` and `EXEC`. A quoted `;` does not separate them.
 fn several(body: &[Word], exec: Span) -> Result<Command, Error> {
     let parts = text::stretches(body);
     let places: Vec<Span> = parts.iter().map(|part| part.first().map_or(exec, |word| word.span)).collect();
@@ -200,13 +200,13 @@ fn several(body: &[Word], exec: Span) -> Result<Command, Error> {
         .map_err(|(nth, message)| Error::new(places[nth], message))
 }
 
-/// The command that a text is.
+/// Parses a text as one command.
 pub fn command_in(line: &str) -> Result<Command, Error> {
     let words = text::words(line)?;
     command(&words, Span { column: 1, length: 1 })
 }
 
-/// Whether a word names a store command, or one of Redis that is read as one.
+/// Returns whether a word is a store command or a known Redis command.
 pub fn is_command(word: &Word) -> bool {
     redis::is_command(word) || word.bare().is_some_and(|name| Usage::of(name.as_bytes()).is_some())
 }

@@ -1,4 +1,4 @@
-//! What can be expected: the table of conditions, and how each is read.
+//! Parses conditions.
 
 use crate::check::invariants::Invariant;
 use crate::raft::rules::{RULES, Rule};
@@ -15,7 +15,7 @@ use crate::store::duration;
 
 use super::message;
 
-/// `not` and what it may stand before.
+/// Parses a claim with an optional `not`.
 pub fn condition(words: &mut Cursor) -> Result<Condition, Error> {
     let negated = words.keyword("not");
     let claim = claim(words)?;
@@ -64,7 +64,7 @@ fn unknown(word: &Word) -> Error {
     word.error(format!("unknown condition {}{}", word.name(), did_you_mean(word, &known)))
 }
 
-/// `leader`, `leader S2`, or what is claimed of the leader: `leader commit>=3`.
+/// Parses `leader`, `leader S2` or `leader commit>=3`.
 fn leader(words: &mut Cursor) -> Result<Claim, Error> {
     let claims = |word: &Word| word.is("holds") || word.is("lacks") || word.split_comparison().is_some();
     if words.peek().is_some_and(claims) {
@@ -88,7 +88,7 @@ fn fate(word: &Word) -> Result<FateIs, Error> {
     found.ok_or_else(|| word.error(format!("unknown fate {}{}", word.name(), did_you_mean(word, &known))))
 }
 
-/// What a watching client was told: `x=1 -y`, or `none`.
+/// Parses watch events: `x=1 -y`, or `none`.
 fn told(words: &mut Cursor) -> Result<Vec<Tiding>, Error> {
     if words.keyword("none") {
         return Ok(Vec::new());
@@ -103,7 +103,7 @@ fn told(words: &mut Cursor) -> Result<Vec<Tiding>, Error> {
     })
 }
 
-/// `x=1`, `h.k=v`, `s/v`, or a key alone.
+/// Parses `x=1`, `h.k=v`, `s/v`, or a key alone.
 fn item(word: &Word) -> Result<Item, Error> {
     let (place, value) = match word.split_once(b'=') {
         Some((place, value)) => (place, Some(value.value())),
@@ -122,7 +122,7 @@ fn item(word: &Word) -> Result<Item, Error> {
     if key.is_empty() { Err(word.error("expected a key")) } else { Ok(item) }
 }
 
-/// What errors there are to expect.
+/// The error codes that `reply error` accepts.
 pub const ERRORS: [&str; 9] = [
     "WRONGTYPE",
     "NOTANUMBER",
@@ -135,7 +135,7 @@ pub const ERRORS: [&str; 9] = [
     "BUSY",
 ];
 
-/// An answer; several stand between `;`.
+/// Parses an answer, or several separated by `;`.
 fn reply(words: &mut Cursor) -> Result<Reply, Error> {
     let parts = text::stretches(words.rest());
     let end = words.place();
@@ -210,7 +210,7 @@ fn fired(words: &mut Cursor) -> Result<Claim, Error> {
     Ok(Claim::Fired(rule, words.server()?))
 }
 
-/// A rule by its id.
+/// Parses a rule id.
 pub fn rule(word: &Word) -> Result<Rule, Error> {
     let found = RULES.iter().find(|info| word.is(info.id)).map(|info| info.rule);
     found.ok_or_else(|| {

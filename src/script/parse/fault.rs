@@ -1,4 +1,4 @@
-//! Faults and operations on servers, clocks and links, and the switches that go with them.
+//! Parses statements about servers, clocks, links, settings and rules.
 
 use std::collections::BTreeSet;
 
@@ -33,7 +33,7 @@ pub fn rules(words: &mut Cursor, make: fn(Vec<Rule>) -> Statement) -> Result<Lin
     Ok(Line::Act(make(words.many("a rule", switchable)?)))
 }
 
-/// `kill S1` and what else is done to one server.
+/// Parses a statement that takes one server, such as `kill S1`.
 pub fn server(words: &mut Cursor, make: fn(ServerId) -> Statement) -> Result<Line, Error> {
     Ok(Line::Act(make(words.server()?)))
 }

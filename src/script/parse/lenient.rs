@@ -1,7 +1,7 @@
-//! How people write statements who do not know them by heart: `run 10 ms`, `cut S1 S2`, `partition S1,S2 | S3`.
+//! Rewrites other spellings to the exact syntax: `run 10 ms`, `cut S1 S2`, `partition S1,S2 | S3`.
 //!
-//! Words are rewritten only where they are no statement as they are, so that what is one keeps its meaning. What can be
-//! meant in one way only is accepted.
+//! This only happens after exact parsing has failed, so valid lines keep their meaning. Ambiguous forms are not
+//! accepted.
 
 use super::ask;
 use crate::script::fields;
@@ -12,7 +12,7 @@ use crate::script::synonyms;
 use crate::script::text::Word;
 use crate::script::values;
 
-/// What is done to one server.
+/// The statements that take one server.
 const TO_SERVERS: [&str; 14] = [
     "kill", "start", "wipe", "pause", "resume", "timeout", "beat", "sync", "snapshot", "transfer", "add",
     "promote", "demote", "remove",
@@ -21,10 +21,10 @@ const TO_SERVERS: [&str; 14] = [
 /// A line with more words was not written by hand.
 const MAX_WORDS: usize = 500;
 
-/// Words that say nothing here.
+/// Words that are ignored.
 const FILLERS: [&str; 8] = ["the", "server", "servers", "node", "nodes", "is", "between", "link"];
 
-/// Returns the words with which the language says the same. `None` if they are those already, or nothing is known of them.
+/// Rewrites a statement to the exact syntax. Returns `None` if no rewriting applies.
 pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
     let (first, rest) = words.split_first().filter(|_| words.len() <= MAX_WORDS)?;
     if first.is("at") {
@@ -87,7 +87,7 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
     Some([vec![Word::typed(name, first.span)], rest].concat())
 }
 
-/// Returns several statements that stand in one line: `kill S1, S2`, or `kill S1; heal`. Empty if it is not so.
+/// Splits `kill S1, S2` or `kill S1; heal` into statements. Empty if the line is not of that form.
 pub fn several(words: &[Word]) -> Vec<Vec<Word>> {
     let stretches = crate::script::text::stretches(words);
     if stretches.len() > 1 {
@@ -124,7 +124,7 @@ fn without_punctuation(words: &[Word], commas: bool) -> Vec<Word> {
     words.iter().enumerate().map(clean).collect()
 }
 
-/// Puts together what belongs to one word: `10 ms`, `20 %`, `loss = 20%`, `term >= 3`.
+/// Joins words that belong together: `10 ms`, `20 %`, `loss = 20%`, `term >= 3`.
 fn joined(words: &[Word]) -> Vec<Word> {
     let mut all: Vec<Word> = Vec::new();
     let is_sign = |c: char| matches!(c, '=' | '!' | '<' | '>');
@@ -158,12 +158,12 @@ fn joined(words: &[Word]) -> Vec<Word> {
     all
 }
 
-/// The servers of a list with commas, brackets or `and` between them, as words.
+/// Splits a list of servers at commas, brackets and `and`.
 fn servers(words: &[Word]) -> Vec<Word> {
     parts(words, |text| text.replace([',', ';', '[', ']', '(', ')', '{', '}', '&'], " "))
 }
 
-/// Each word in pieces, as the text says after a change; names of servers in our form, and fillers left out.
+/// Applies `change` to each word and splits it at spaces. Normalizes server names and drops fillers.
 fn parts(words: &[Word], change: impl Fn(&str) -> String) -> Vec<Word> {
     let pieces = |word: &Word| match word.bare() {
         None => vec![word.clone()],
@@ -180,7 +180,7 @@ fn is_filler(word: &str) -> bool {
     word.eq_ignore_ascii_case("and") || FILLERS.iter().any(|filler| word.eq_ignore_ascii_case(filler))
 }
 
-/// `2`, `server2` and `n2` are S2.
+/// Converts `2`, `server2` and `n2` to `S2`.
 fn server_name(word: &str) -> String {
     let small = word.to_ascii_lowercase();
     let digits = ["server", "node", "n"].iter().find_map(|name| small.strip_prefix(name)).unwrap_or(&small);
@@ -217,7 +217,7 @@ fn groups(words: &[Word]) -> Vec<Word> {
     all
 }
 
-/// Two ends with a sign between them that is ours: `S1 → S2`, `S1 to S2`, `S1 S2`; `usual` stands where there is none.
+/// Normalizes `S1 → S2`, `S1 to S2` and `S1 S2`. Inserts `usual` if there is no arrow.
 fn linked(words: &[Word], usual: &str) -> Vec<Word> {
     if let [to, arrow, from, rest @ ..] = words
         && (arrow.is("<-") || arrow.is("←"))
@@ -309,7 +309,7 @@ fn condition(words: &[Word]) -> Vec<Word> {
 const ROLES: [&str; 5] = ["follower", "candidate", "precandidate", "leader", "learner"];
 const STATES: [&str; 3] = ["running", "crashed", "paused"];
 
-/// A text that was written without quotes.
+/// Joins unquoted words into one text.
 fn one_text(words: &[Word]) -> Vec<Word> {
     match words {
         [first, .., last] if !words.iter().any(Word::is_quoted) => vec![first.up_to(last)],

@@ -9,7 +9,7 @@ use crate::script::values;
 use crate::sim::load::{Kind, Load, MOST_KEYS, MOST_RATE};
 use crate::sim::statement::{Party, Statement};
 
-/// The most that one kind weighs.
+/// Maximum weight of one kind of command.
 const HEAVIEST: u64 = 1_000;
 
 /// `load c2 rate=20/s mix=get:4,set:1`, `load c2 off`
@@ -36,7 +36,7 @@ pub fn load(words: &mut Cursor) -> Result<Line, Error> {
     Ok(Line::Act(Statement::Load { client, load: Some(load) }))
 }
 
-/// Takes up one `NAME=VALUE`, and tells which.
+/// Applies one `NAME=VALUE`, and returns the name.
 fn put(word: &Word, load: &mut Load) -> Result<&'static str, Error> {
     let expected = || word.error(format!("expected rate=, mix=, keys= or off, found {}", word.name()));
     let (name, value) = word.split_once(b'=').ok_or_else(expected)?;
@@ -63,7 +63,7 @@ fn put(word: &Word, load: &mut Load) -> Result<&'static str, Error> {
     }
 }
 
-/// `get:4,set:1`; a kind alone weighs 1.
+/// Parses `get:4,set:1`. The default weight is 1.
 fn mix(word: &Word) -> Result<Vec<(Kind, u32)>, Error> {
     let mut all: Vec<(Kind, u32)> = Vec::new();
     for part in word.split(b',') {

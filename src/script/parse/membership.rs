@@ -1,4 +1,4 @@
-//! Changes of membership and of leadership: each may name the leader that is asked, `@S1`.
+//! Parses membership changes and leadership transfers. `@S1` names the leader to ask.
 
 use crate::raft::ServerId;
 use crate::script::cursor::Cursor;
@@ -54,7 +54,7 @@ pub fn reconfigure(words: &mut Cursor) -> Result<Line, Error> {
     Ok(Line::Act(Statement::Reconfigure { voters, at: at(words)? }))
 }
 
-/// `@S1`, if it comes next.
+/// Parses an optional `@S1`.
 fn at(words: &mut Cursor) -> Result<Option<ServerId>, Error> {
     match words.peek() {
         Some(word) if word.begins_bare(b'@') => words.one("@S1", server_at).map(Some),

@@ -1,4 +1,4 @@
-//! Messages: how one is named, how many are, and how one is made by hand.
+//! Parses message patterns, counts and handmade messages.
 
 use crate::raft::Micros;
 use crate::raft::message::{Field, FieldKind, KINDS};
@@ -15,7 +15,7 @@ use crate::sim::statement::{Ends, HandMade, Party, Statement};
 /// A kind of message with its fields.
 type Kind = (&'static str, &'static [(&'static str, FieldKind)]);
 
-/// `m17`, `S1 -> S2 AppendEntries term=2`, or any part of that.
+/// Parses `m17`, `S1 -> S2 AppendEntries term=2`, or any part of that.
 pub fn pattern(words: &mut Cursor) -> Result<Pattern, Error> {
     if let Some(id) = words.peek().and_then(values::message_number) {
         words.next("a message")?;
@@ -33,7 +33,7 @@ pub fn pattern(words: &mut Cursor) -> Result<Pattern, Error> {
     Ok(Pattern::Fits { between, kind: kind.map(|(name, _)| name), fields })
 }
 
-/// `count<=3`, if it comes next.
+/// Parses an optional `count<=3`.
 pub fn count(words: &mut Cursor) -> Result<Option<(Comparison, u64)>, Error> {
     let test = words.peek().filter(|word| is_count(word)).and_then(Word::split_comparison);
     let Some((_, comparison, value)) = test else { return Ok(None) };
@@ -41,7 +41,7 @@ pub fn count(words: &mut Cursor) -> Result<Option<(Comparison, u64)>, Error> {
     Ok(Some((comparison, values::number(&value, 0, MOST)?)))
 }
 
-/// What begins with a digit is neither a kind of message nor a field: `20ms`, behind a pattern.
+/// Returns whether a word starts with a digit, like the `20ms` after a pattern.
 fn is_measure(word: &Word) -> bool {
     word.bare().is_some_and(|text| text.starts_with(|first: char| first.is_ascii_digit()))
 }
@@ -50,7 +50,7 @@ fn is_count(word: &Word) -> bool {
     word.split_comparison().is_some_and(|(name, ..)| name.is("count"))
 }
 
-/// `hold MSG` and what else is done to messages in flight.
+/// Parses a statement that takes a pattern, such as `hold MSG`.
 pub fn handling(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, Error> {
     pattern(words).map(make).map(Line::Act)
 }
@@ -63,7 +63,7 @@ pub fn delay(words: &mut Cursor) -> Result<Line, Error> {
     Ok(Line::Act(Statement::Delay(which, by)))
 }
 
-/// `release MSG`; alone, all.
+/// Parses `release MSG`, or `release` for all messages.
 pub fn release(words: &mut Cursor) -> Result<Line, Error> {
     let which = if words.peek().is_some() { Some(pattern(words)?) } else { None };
     Ok(Line::Act(Statement::Release(which)))
@@ -112,7 +112,7 @@ fn kind(word: &Word) -> Result<Kind, Error> {
     })
 }
 
-/// `term>=2`: a field that this kind of message has, or if none is named, any.
+/// Parses `term>=2`. The field must exist in this kind of message, or in any kind if `of` is `None`.
 fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, Error> {
     let Some((name, comparison, value)) = word.split_comparison() else {
         return Err(word.error(format!("expected FIELD=VALUE, found {}", word.name())));
@@ -140,7 +140,7 @@ fn field(name: &Word, of: Option<Kind>) -> Result<(&'static str, FieldKind), Err
 
 fn field_value(value: &Word, kind: FieldKind, name: &str) -> Result<Field, Error> {
     match kind {
-        // A client may be named as everywhere else.
+        // Accept `c2` as well as `2`.
         FieldKind::Number if name == "clientId" && values::is_party(value) => match values::party(value)? {
             Party::Client(id) => Ok(Field::Number(id.0.into())),
             Party::Server(_) => Err(value.error("expected a client such as c1")),

@@ -1,8 +1,6 @@
-//! Redis' words for what this store can do, in this store's own: `SADD tag a` is `SSET tag a`, `SET x 1 EX 10` is
-//! `SET x 1 TTL 10s`.
+//! Translates Redis commands: `SADD tag a` becomes `SSET tag a`, and `SET x 1 EX 10` becomes `SET x 1 TTL 10s`.
 //!
-//! They are read only where the words are no command as they are. What the store cannot do is answered with what comes
-//! nearest.
+//! This only happens after our own syntax has failed. For an unsupported command, the error names the closest one.
 
 use crate::script::error::{Error, Span};
 use crate::script::measures;
@@ -10,18 +8,18 @@ use crate::script::settings::SettingInfo;
 use crate::script::text::Word;
 use crate::store::{duration, text};
 
-/// How the arguments of a command differ.
+/// How a Redis command is translated.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
-    /// Only the name is another.
+    /// Only the name differs.
     Same(&'static str),
-    /// One command for each argument after the first so many, all done as one.
+    /// A `MULTI` with one command per argument. The number says how many leading arguments they share.
     Each(&'static str, usize),
-    /// A time in this unit, if none is written.
+    /// A command that takes a time, and its default unit.
     Time(&'static str, &'static str),
-    /// Something of its own.
+    /// A special case with its own code.
     Own,
-    /// The store has nothing that answers the same; this comes nearest.
+    /// Unsupported; holds the closest command.
     Near(&'static str),
 }
 
@@ -68,12 +66,12 @@ const COMMANDS: &[(&str, Form)] = &[
     ("psubscribe", Form::Near("WATCH PREFIX prefix")),
 ];
 
-/// Whether a word names a command of Redis that is read here.
+/// Returns whether a word is a known Redis command.
 pub fn is_command(word: &Word) -> bool {
     COMMANDS.iter().any(|(name, _)| word.is(name))
 }
 
-/// Returns the words with which this store says the same. `None` if they are nothing that Redis knows.
+/// Translates a Redis command, or returns `None` if it is not one.
 pub fn ours(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let (first, rest) = words.split_first()?;
     let (_, form) = COMMANDS.iter().find(|(name, _)| first.is(name))?;
@@ -98,7 +96,7 @@ pub fn ours(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     })
 }
 
-/// Several commands as one.
+/// Wraps several commands in a `MULTI`.
 fn multi(first: &Word, commands: impl Iterator<Item = Vec<Word>>) -> Vec<Word> {
     let typed = |text: &str| Word::typed(text, first.span);
     let parts: Vec<Vec<Word>> = commands.collect();
@@ -161,7 +159,7 @@ fn own(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     }))
 }
 
-/// `SET key value` with what Redis takes after it: `EX 10`, `PX 500`, `NX`, `XX`.
+/// Translates the options of `SET`: `EX 10`, `PX 500`, `NX`, `XX`.
 fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let typed = |text: &str| Word::typed(text, first.span);
     let (mut time, mut only): (Option<Vec<Word>>, Option<&Word>) = (None, None);
@@ -194,7 +192,7 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
     Some(Ok([typed("SET"), key.clone(), value.clone()].into_iter().chain(ttl).chain(only.cloned()).collect()))
 }
 
-/// A time as this language writes it; a bare number gets the unit that Redis means.
+/// Normalizes a duration. A bare number gets `unit`.
 fn with_unit(words: &[Word], unit: &str) -> Vec<Word> {
     let Some((first, last)) = words.first().zip(words.last()) else { return Vec::new() };
     let span: Span = first.span.to(last.span);

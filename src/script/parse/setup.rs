@@ -1,4 +1,4 @@
-//! What a run begins with: its size, its seed, and what servers hold.
+//! Parses the set-up: cluster size, seed and initial server state.
 
 use super::ask;
 use crate::raft::{Index, ServerId, Term};
@@ -46,7 +46,7 @@ pub fn given(words: &mut Cursor) -> Result<Line, Error> {
     Ok(Line::Given(given))
 }
 
-/// A server by its own name: before a run begins, none leads.
+/// Parses a server. `leader` is refused, because there is none before the start.
 fn a_server(word: &Word) -> Result<ServerId, Error> {
     match values::server(word)? {
         ServerId::LEADER => Err(word.error("no server leads at the beginning; expected a server such as S1")),
@@ -54,7 +54,7 @@ fn a_server(word: &Word) -> Result<ServerId, Error> {
     }
 }
 
-/// What a server can be given.
+/// The fields of `given`.
 pub const GIVEN: [&str; 5] = ["term", "vote", "log", "commit", "snapshot"];
 
 fn named(word: &Word) -> Result<(&'static str, Word), Error> {
@@ -77,7 +77,7 @@ fn put(given: &mut Given, name: &str, value: &Word) -> Result<(), Error> {
     Ok(())
 }
 
-/// `5:2`: a snapshot up to index 5, whose entry was of term 2.
+/// Parses `5:2`, the last index and term of a snapshot.
 fn snapshot(value: &Word) -> Result<(Index, Term), Error> {
     let Some((index, term)) = value.split_once(b':') else {
         return Err(value.error(format!("expected INDEX:TERM such as 5:2, found {}", value.name())));
@@ -115,7 +115,7 @@ fn entries(part: &Word) -> Result<GivenEntries, Error> {
     Ok(GivenEntries { term, command: Some(command), times })
 }
 
-/// Inside the quotes stands a line of its own, with a term before it.
+/// Parses a quoted entry: `"2:SET x 1"`.
 fn command_entry(part: &Word) -> Result<(Term, Command), Error> {
     let text = part.text()?;
     let (term, command) =

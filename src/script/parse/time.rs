@@ -1,4 +1,4 @@
-//! What lets time pass, and what is expected of it.
+//! Parses the statements that advance time.
 
 use super::condition::condition;
 use super::statement;
@@ -12,7 +12,7 @@ use crate::script::values;
 
 /// The last moment that `at` reaches.
 pub const LAST: Micros = Micros(1_000_000_000_000);
-/// The most steps at once.
+/// Maximum count of `step`.
 pub const MOST_STEPS: u64 = 1_000_000;
 
 /// `run 500ms`, `run until CONDITION within 5s`
@@ -57,10 +57,10 @@ pub fn at(words: &mut Cursor) -> Result<Line, Error> {
     Ok(Line::At { time, nth, line })
 }
 
-/// What can be done at a moment: whatever acts, and expectations.
+/// Parses the statement or expectation after `at TIME`.
 fn done_then(first: &Word, words: &[Word]) -> Result<Line, Error> {
     let refused = || first.error(format!("`{}` cannot stand behind `at`", first.name()));
-    // An `at` behind an `at` is not even read: there might be any number of them.
+    // Refuse a nested `at` before parsing it, to bound the recursion.
     match if first.is("at") { Err(refused()) } else { statement(words) }? {
         line @ (Line::Act(_) | Line::Expect(_)) => Ok(line),
         _ => Err(refused()),

@@ -1,4 +1,4 @@
-//! How time passes: up to a moment, up to an event, or until something holds.
+//! Advances a session to a time, by a number of events, or until a condition holds.
 
 use super::{Eyes, Said, Session, Timed};
 use crate::raft::{Micros, Time};
@@ -6,11 +6,11 @@ use crate::script::condition::Deeds;
 use crate::script::line::{Condition, Line};
 use crate::words::moment;
 
-/// The most events of one moment; beyond it, time stands still.
+/// Maximum number of events in one microsecond, as a guard against endless loops.
 const MOST_AT_ONCE: u32 = 100_000;
 
 impl Session {
-    /// Lets everything happen that is due up to a moment, and the clock stand there. An error if it never gets there.
+    /// Plays everything up to this time, and advances the clock to it. Fails if time stops advancing.
     pub(super) fn run_to(&mut self, to: Time, eyes: &mut Eyes) -> Result<(), String> {
         while self.watched().cluster.next_at().is_some_and(|at| at <= to) {
             self.step_once(eyes)?;
@@ -19,7 +19,7 @@ impl Session {
         Ok(())
     }
 
-    /// Lets the next event happen; false if nothing is ever due.
+    /// Plays the next event. Returns false if there is none.
     fn step_once(&mut self, eyes: &mut Eyes) -> Result<bool, String> {
         let cluster = &self.watched().cluster;
         if cluster.events_now() > MOST_AT_ONCE {
@@ -58,7 +58,7 @@ impl Session {
         }
     }
 
-    /// Lets time pass up to a moment, or up to just after so many events of it.
+    /// Advances to a time, or to just after the `nth` event at that time.
     pub(super) fn reach(&mut self, time: Time, nth: Option<u32>, eyes: &mut Eyes) -> Said {
         if time < self.now() {
             return Said::Refused(format!("that is past: it is {} already", moment(self.now())));
@@ -108,7 +108,7 @@ impl Session {
     }
 }
 
-/// What became of a line that only lets time pass.
+/// Converts the result of advancing time to the result of a line.
 pub(super) fn told(done: Result<(), String>) -> Said {
     done.map_or_else(Said::Failed, |()| Said::Done)
 }

@@ -1,6 +1,6 @@
-//! What stands for `"` in other languages and editors, and JSON, which brings its own quotes.
+//! Finds the ends of single and typographic quotes, and of JSON values.
 
-/// A stretch in quote marks other than two `"`.
+/// The position of a text in quotes other than `"…"`.
 pub struct Quoted {
     /// Its first character.
     pub from: usize,
@@ -8,7 +8,7 @@ pub struct Quoted {
     pub to: usize,
     /// The place after its closing mark.
     pub end: usize,
-    /// Whether a backslash in it means itself.
+    /// Whether backslashes are literal.
     pub is_plain: bool,
 }
 
@@ -29,15 +29,15 @@ const MARKS: &[(char, &[char])] = &[
 /// These marks are apostrophes too.
 const SINGLE: [char; 4] = ['\'', '‘', '’', '‚'];
 
-/// What may follow a closing single mark: `it's` has none.
+/// Characters that may follow a closing single quote. Before a letter it is an apostrophe.
 const AFTER: [char; 10] = ['=', ':', ',', '.', ';', '/', '*', ')', ']', '}'];
 
-/// Whether a quotation or a JSON value may begin with this character.
+/// Returns whether a quotation or a JSON value may begin with this character.
 pub fn is_opening(c: char) -> bool {
     matches!(c, '{' | '[') || MARKS.iter().any(|(mark, _)| *mark == c)
 }
 
-/// Returns the stretch that the mark at this place opens. `None` if it is no such mark, or nothing closes it.
+/// Returns the quotation that starts at `at`, or `None` if none starts there or it is not closed.
 pub fn closing(line: &[char], at: usize) -> Option<Quoted> {
     let opening = line[at];
     let (_, closers) = MARKS.iter().find(|(mark, _)| *mark == opening)?;
@@ -54,8 +54,8 @@ pub fn closing(line: &[char], at: usize) -> Option<Quoted> {
     Some(Quoted { from: at + 1 + space, to: end - space, end: end + 1, is_plain })
 }
 
-/// Returns the place after the JSON object or array that begins here. `None` if there is none with a text in it: without
-/// quotes, brackets are characters like any other.
+/// Returns the index after the JSON object or array that starts at `at`. `None` if there is none, or if it contains no
+/// string.
 pub fn json_end(line: &[char], at: usize) -> Option<usize> {
     let mut open = Vec::new();
     let (mut in_text, mut has_text, mut is_escaped) = (false, false, false);

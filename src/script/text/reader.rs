@@ -1,4 +1,4 @@
-//! From characters to words: white space, comments, quotes and escapes.
+//! Splits a line into words, handling comments, quotes and escapes.
 
 use std::rc::Rc;
 
@@ -6,7 +6,7 @@ use super::quotes::{closing, is_opening, json_end};
 use super::{Letter, Word};
 use crate::script::error::{Error, Span};
 
-/// The words of one line.
+/// Returns the words of a line.
 pub fn words(line: &str) -> Result<Vec<Word>, Error> {
     Reader::new(line).words()
 }
@@ -18,18 +18,18 @@ pub fn comment(line: &str) -> Option<Span> {
     reader.peek().map(|_| at(reader.at + 1).to(at(reader.line.len())))
 }
 
-/// After these a quoted stretch may begin within a word: `home:"St James's"`, `log=1,"2:SET x 1"`.
+/// Characters after which a quotation can start inside a word: `home:"St James's"`, `log=1,"2:SET x 1"`.
 const SEPARATORS: [char; 10] = ['=', ':', ',', '.', '/', '-', ';', '<', '>', '*'];
 
 /// Reads a line from left to right.
 struct Reader {
     line: Rc<[char]>,
     at: usize,
-    /// How many characters were searched in vain for the end of a quotation.
+    /// Number of characters scanned without finding a closing quote.
     searched: usize,
 }
 
-/// The most characters that are searched in vain in one line, so that no line takes long.
+/// The limit for `searched`, which avoids quadratic time.
 const MAX_SEARCHED: usize = 1_000_000;
 
 impl Reader {
@@ -74,7 +74,7 @@ impl Reader {
         Ok(Some(word))
     }
 
-    /// Reads a quoted stretch or a JSON value that begins here. False if none does: then the character means itself.
+    /// Reads a quotation or a JSON value. Returns false if none starts here.
     fn quotation(&mut self, opening: char, word: &mut Word) -> Result<bool, Error> {
         let is_mark = opening == '"' || is_opening(opening);
         if !is_mark || opening != '"' && self.searched > MAX_SEARCHED {
@@ -194,7 +194,7 @@ impl Reader {
     }
 }
 
-/// Whether a character takes no room and joins nothing: it comes along when text is copied from pages and mails.
+/// Returns whether this is an invisible character that copying from pages and mails leaves behind.
 pub fn is_zero_width(c: char) -> bool {
     matches!(c, '\u{200b}' | '\u{2060}' | '\u{feff}' | '\u{ad}')
 }

@@ -1,6 +1,6 @@
-//! The settings tab: what speaks against a stable cluster, presets, and a dial for each setting that people turn.
+//! The settings tab: stability warnings, presets, and a control for each common setting.
 //!
-//! A dial says one statement when it is let go. While it is turned it shows where it would be set.
+//! A slider previews its value while it is dragged, and sends one statement on release.
 
 pub(crate) mod choices;
 pub(crate) mod concerns;
@@ -18,16 +18,12 @@ use crate::ui::view::dials::choices::{CHOICES, Choice};
 use crate::ui::view::dials::concerns::Concerns;
 use crate::ui::view::dials::slider::{SLIDERS, Slider};
 
-/// What the dials show.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment.
     pub moment: Moment,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// All dials.
 #[component]
 pub fn Dials(props: &Props) -> Html {
     let (settings, send) = (&props.moment.cluster.settings, &props.send);
@@ -66,7 +62,7 @@ fn info(name: &str) -> &'static SettingInfo {
     SettingInfo::named(name).expect("a dial turns a setting that there is")
 }
 
-/// What it does, and what it is if nobody set it: that has its room before it is said, so that no dial moves.
+/// Draws a setting's summary and default. The default takes up space even while hidden, so that nothing shifts.
 fn explained(info: &SettingInfo, now: &str) -> Html {
     let unsaid = (now == info.default).then_some("unsaid");
     html! { <small>{ info.summary }<b class={classes!(unsaid)}>{ format!(" Usually {}.", info.default) }</b></small> }

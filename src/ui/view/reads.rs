@@ -8,7 +8,7 @@ use crate::ui::state::find::reads::{Comparison, Tried};
 use crate::ui::state::msg::Msg;
 use crate::words;
 
-/// What such a read may miss.
+/// Explains whether this kind of read can be stale.
 fn may_miss(way: Reads) -> &'static str {
     match way {
         Reads::Log => "Never stale: it goes through the log, like a write.",
@@ -18,18 +18,15 @@ fn may_miss(way: Reads) -> &'static str {
     }
 }
 
-/// What the comparison shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// What was compared last.
+    /// The latest results.
     pub comparison: std::rc::Rc<Comparison>,
-    /// The moment.
     pub moment: Moment,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
-/// Four ways to read, side by side.
+/// Draws the four ways to read.
 #[component]
 pub fn SideBySide(props: &Props) -> Html {
     let compare = props.send.reform(|event: SubmitEvent| {

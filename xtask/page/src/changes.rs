@@ -1,4 +1,4 @@
-//! Notices that files change. It looks at their times: a few hundred files take a millisecond.
+//! Detects changed files by polling their modification times. A few hundred files take a millisecond.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 
 const PAUSE: Duration = Duration::from_millis(300);
 
-/// When something in these files and folders changed last.
+/// Returns when something in these files and folders changed last.
 pub fn latest_change(paths: &[PathBuf]) -> SystemTime {
     paths.iter().map(|path| latest_below(path)).max().unwrap_or(SystemTime::UNIX_EPOCH)
 }

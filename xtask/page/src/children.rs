@@ -1,4 +1,4 @@
-//! Programs that this one starts. None outlives it.
+//! Runs child processes, and makes sure that none outlives this one.
 
 use std::io;
 use std::process::{Command, exit};
@@ -14,7 +14,7 @@ pub struct Children {
 }
 
 impl Children {
-    /// From now on Ctrl-C, or a request to end, also ends the program that is running, with all that it started.
+    /// Makes Ctrl-C and termination signals also end the running child and its descendants.
     pub fn end_with_us(&self) -> Outcome {
         let children = self.clone();
         let end = move || {
@@ -26,7 +26,7 @@ impl Children {
         ctrlc::set_handler(end).map_err(|error| format!("Ctrl-C can't be handled: {error}"))
     }
 
-    /// Runs a program to its end; it prints where we print.
+    /// Runs a program to completion, with our standard output.
     pub fn run(&self, command: &mut Command) -> Outcome {
         let name = command.get_program().to_string_lossy().into_owned();
         let failed = |error: io::Error| format!("{name}: {error}");

@@ -1,4 +1,4 @@
-//! Makes the page out of `index.html`, and serves it while somebody works on it.
+//! Builds the page from `index.html`, and serves it during development.
 //!
 //! `index.html` and Trunk's settings say what belongs to the page. This program reads them as Trunk does, so plain
 //! `trunk serve` makes the same page. It exists because it compiles in a minute and Trunk in seven, and because
@@ -30,7 +30,7 @@ page serve --to FOLDER --port N [--release] [--optimize WASM-OPT] [--open]
 --given      with the content security policy, and working offline
 --optimize   let this program make it smaller";
 
-/// What the command line asks for.
+/// The command-line arguments.
 #[derive(Default)]
 struct Arguments {
     to: PathBuf,
@@ -61,7 +61,7 @@ fn run(words: &[&str]) -> Outcome {
     match *action {
         "make" => make::make(&settings, &asked.to, &Children::default()),
         "serve" => {
-            // What works offline is answered from what the browser keeps, so it would never see the new page.
+            // A release is served from the service worker's cache, so reloading would not show the change.
             settings.reloads = !asked.release;
             serve::serve(&settings, &asked.to, asked.port, asked.open)
         }
@@ -86,7 +86,6 @@ fn parse(flags: &[&str]) -> Outcome<Arguments> {
     if asked.to.as_os_str().is_empty() { Err(USAGE.to_owned()) } else { Ok(asked) }
 }
 
-/// The repository's root.
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("xtask/page is two folders deep")
 }

@@ -15,7 +15,7 @@ use crate::children::Children;
 use crate::markup::{Link, links};
 use crate::settings::{Profile, Settings};
 
-/// Cargo's name of the platform.
+/// The target triple.
 const WASM: &str = "wasm32-unknown-unknown";
 
 /// Makes the page in the folder `to`. Files that an earlier build left there are removed, other folders stay.
@@ -52,7 +52,7 @@ pub fn make(settings: &Settings, to: &Path, children: &Children) -> Outcome {
     Ok(())
 }
 
-/// Renders the lessons into the page's folder, as Trunk's hook does, which tells where that is in these variables.
+/// Renders the lessons into the page's folder, with the environment variables that Trunk gives its hook.
 pub fn lessons(settings: &Settings, to: &Path, children: &Children) -> Outcome {
     let profile = if settings.profile == Profile::Dev { "debug" } else { "release" };
     let mut render = cargo(settings);
@@ -66,12 +66,12 @@ fn cargo(settings: &Settings) -> Command {
     cargo
 }
 
-/// What was made until now.
+/// The output of the build so far.
 struct Made<'a> {
     folder: &'a Path,
-    /// The names of the files that belong there.
+    /// The names of the files written.
     files: BTreeSet<String>,
-    /// What the page's head ends with.
+    /// HTML to insert before `</head>`.
     end_of_head: String,
 }
 
@@ -91,7 +91,7 @@ impl Made<'_> {
         self.write(&name, &content).map(|()| name)
     }
 
-    /// Copies the file that a link names under its own name. Nothing stands in its place in the page.
+    /// Copies the file that a link names. Returns an empty replacement for the link.
     fn copy(&mut self, settings: &Settings, link: &Link) -> Outcome<String> {
         let path = settings.root.join(link.attribute("href")?);
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
@@ -123,7 +123,7 @@ impl Made<'_> {
     }
 }
 
-/// Compiles the program that a link names. Returns what stands in the page for it.
+/// Compiles the program that a link names. Returns the HTML that replaces the link.
 fn program(settings: &Settings, link: &Link, made: &mut Made, children: &Children) -> Outcome<String> {
     let name = link.attribute("data-bin")?;
     let compiled = compile(settings, link, name, children)?;
@@ -149,7 +149,7 @@ fn program(settings: &Settings, link: &Link, made: &mut Made, children: &Childre
     Ok(named(&settings.script))
 }
 
-/// Runs cargo as the link says. Returns where the WebAssembly is.
+/// Runs cargo with the link's options. Returns the path of the WebAssembly file.
 fn compile(settings: &Settings, link: &Link, name: &str, children: &Children) -> Outcome<PathBuf> {
     let profile = link.attribute(match settings.profile {
         Profile::Dev => "data-cargo-profile-dev",
@@ -166,12 +166,12 @@ fn compile(settings: &Settings, link: &Link, name: &str, children: &Children) ->
     Ok(target.join(WASM).join(profile).join(format!("{name}.wasm")))
 }
 
-/// Where cargo puts what it builds.
+/// Returns where cargo puts what it builds.
 fn target_folder(root: &Path) -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), |folder| root.join(folder))
 }
 
-/// Lets wasm-opt make it smaller.
+/// Shrinks the module with wasm-opt.
 fn optimized(wasm_opt: &Path, link: &Link, wasm: &Path, children: &Children) -> Outcome<PathBuf> {
     let smaller = wasm.with_extension("opt.wasm");
     let mut wasm_opt = Command::new(wasm_opt);
@@ -188,7 +188,7 @@ fn read_text(path: &Path) -> Outcome<String> {
     fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// Sixteen digits by which browsers tell one content from another.
+/// Returns a content hash for a file name.
 fn hash(contents: &[&[u8]]) -> String {
     let mut hasher = DefaultHasher::new();
     contents.iter().for_each(|content| hasher.write(content));

@@ -2,7 +2,7 @@
 
 use crate::Outcome;
 
-/// One of these elements.
+/// A `<link data-trunk …>` element.
 pub struct Link<'a> {
     /// The element as written, from `<` to `>`.
     pub element: &'a str,
@@ -10,7 +10,7 @@ pub struct Link<'a> {
 }
 
 impl<'a> Link<'a> {
-    /// The value of an attribute.
+    /// Returns the value of an attribute.
     pub fn attribute(&self, name: &str) -> Outcome<&'a str> {
         let found = self.attributes.iter().find(|(known, _)| *known == name);
         found.map(|(_, value)| *value).ok_or_else(|| format!("index.html: no `{name}` in {}", self.element))
@@ -21,14 +21,14 @@ impl<'a> Link<'a> {
     }
 }
 
-/// All of them, in their order.
+/// Returns all such elements, in document order.
 pub fn links(html: &str) -> Vec<Link<'_>> {
     let starts = html.match_indices("<link data-trunk ").map(|(start, _)| &html[start..]);
     let elements = starts.filter_map(|rest| rest.find('>').map(|end| &rest[..=end]));
     elements.map(|element| Link { element, attributes: attributes(element) }).collect()
 }
 
-/// The attributes of an element: `name` or `name="value"`.
+/// Returns the attributes of an element: `name` or `name="value"`.
 fn attributes(element: &str) -> Vec<(&str, &str)> {
     let mut found = Vec::new();
     let mut rest = element.trim_start_matches("<link").trim_end_matches(['/', '>']).trim();

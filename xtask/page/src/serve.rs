@@ -35,7 +35,7 @@ pub fn serve(settings: &Settings, to: &Path, port: u16, open: bool) -> Outcome {
     }
 }
 
-/// Says where the page is, and opens a browser if asked to.
+/// Prints the address, and opens a browser if asked to.
 fn show(port: u16, open: bool) {
     let address = format!("http://127.0.0.1:{port}/");
     println!("\nRaftarium is at {address} (Ctrl-C ends it)\n");

@@ -18,20 +18,20 @@ pub enum Profile {
 pub struct Settings {
     pub root: PathBuf,
     pub profile: Profile,
-    /// The program wasm-opt, if it is to make the result smaller.
+    /// The path of wasm-opt, or `None` to skip it.
     pub optimize: Option<PathBuf>,
-    /// Whether the page reloads itself once it was made again.
+    /// Whether the page reloads itself after a rebuild.
     pub reloads: bool,
-    /// What stands in the page for its script.
+    /// The HTML template that loads the script.
     pub script: String,
-    /// What stands in the page so that the browser fetches its parts early.
+    /// The HTML template for preload links.
     pub preload: String,
-    /// Files and folders whose changes ask for a new build.
+    /// Files and folders whose changes trigger a rebuild.
     pub watched: Vec<PathBuf>,
 }
 
 impl Settings {
-    /// Reads `Trunk.release.toml` if the page is to be given away, else `Trunk.toml`.
+    /// Reads `Trunk.release.toml` if `given`, and otherwise `Trunk.toml`.
     pub fn read(root: &Path, profile: Profile, given: bool, optimize: Option<PathBuf>) -> Outcome<Settings> {
         let name = if given { "Trunk.release.toml" } else { "Trunk.toml" };
         let text = fs::read_to_string(root.join(name)).map_err(|error| format!("{name}: {error}"))?;

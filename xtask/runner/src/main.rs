@@ -1,5 +1,5 @@
-//! Runs the tests that are compiled to WebAssembly, in a browser: what `wasm-bindgen-test-runner` is, built with the other
-//! programs of this repository instead of installed. `.cargo/config.toml` names it.
+//! Runs WebAssembly tests in a browser. This is `wasm-bindgen-test-runner`, built here so that it need not be
+//! installed. `.cargo/config.toml` names it.
 
 use std::env;
 use std::process::ExitCode;

@@ -1,5 +1,4 @@
-//! A function's body as it has to be known to take a piece out of it: where its blocks end, how full the stack is, and
-//! which stretches ran.
+//! Analyses a function body for outlining: block ends, stack heights and basic blocks.
 
 use wasmparser::{
     FuncToValidate, FuncType, FuncValidatorAllocations, FunctionBody, Operator, ValType, ValidatorResources,
@@ -7,24 +6,23 @@ use wasmparser::{
 
 use crate::Outcome;
 
-/// Does another stretch begin after this instruction: may it run although what stands before it ran, or the reverse?
-/// A stretch is what runs from its begin to its end, if it runs at all; a body begins with one.
+/// Returns whether this instruction ends a stretch. A stretch is a basic block: it runs completely or not at all.
 pub fn ends_stretch(operator: &Operator) -> bool {
     matches!(operator, Operator::If { .. } | Operator::Else | Operator::End | Operator::BrIf { .. })
 }
 
-/// One instruction and what is so before it.
+/// An instruction and the state before it.
 pub struct Place<'a> {
     pub operator: Operator<'a>,
-    /// The stretch that it is in, by its number in the body.
+    /// The index of its basic block within the body.
     pub stretch: u32,
     /// Values on the stack, counted from where the block around it began.
     pub height: usize,
-    /// It stands behind an unconditional branch.
+    /// Whether it follows an unconditional branch.
     pub dead: bool,
-    /// Of what opens a block: where that block's `End` stands.
+    /// For an instruction that opens a block, the index of the `End`.
     pub end: usize,
-    /// Of an `If`: where its `Else` stands, or its `End`.
+    /// For an `If`, the index of its `Else` or `End`.
     pub middle: usize,
     /// Where its bytes begin.
     pub offset: usize,
@@ -32,7 +30,7 @@ pub struct Place<'a> {
 
 pub struct Body<'a> {
     pub places: Vec<Place<'a>>,
-    /// Types, the parameters' first.
+    /// The types of the locals, parameters first.
     pub locals: Vec<ValType>,
     /// How many of the locals are parameters.
     pub params: usize,
@@ -78,7 +76,7 @@ impl<'a> Body<'a> {
         Ok(Body { places, locals, params, results })
     }
 
-    /// Where the instruction after this one stands in the same block.
+    /// Returns the index of the next instruction in the same block.
     pub fn next(&self, place: usize) -> usize {
         match self.places[place].end {
             0 => place + 1,
@@ -86,7 +84,7 @@ impl<'a> Body<'a> {
         }
     }
 
-    /// The lists of instructions directly inside of one that opens a block: from, to.
+    /// Returns the instruction ranges directly inside the block that opens here.
     pub fn within(&self, place: usize) -> Vec<(usize, usize)> {
         let Place { end, middle, .. } = self.places[place];
         match end {

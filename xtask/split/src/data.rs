@@ -1,5 +1,5 @@
-//! Which data goes where: each part brings what its functions can reach, through whatever they point to, unless an earlier
-//! one did. Nothing of that can be read before it is there.
+//! Assigns static data to parts. Each object goes to the first part whose functions can reach it, so it is loaded
+//! before it is read.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
@@ -12,28 +12,29 @@ use crate::Outcome;
 use crate::linked::{Linked, Object};
 use crate::whole::Whole;
 
-/// How Rust writes that there is no `char`, or none of whatever holds one. These may be addresses too, but hardly ever are.
+/// The values that Rust uses for `None` in an `Option<char>` and similar types. They are hardly ever addresses.
 const NO_CHAR: std::ops::Range<u32> = 0x11_0000..0x11_0008;
 
-/// No data is as far in the memory as this, nor is any as long: a number with larger halves is, say, half of a type's.
+/// An upper bound on data addresses and lengths. A 64-bit constant with a larger half is something else, such as a type
+/// id.
 const BEYOND: u32 = 1 << 24;
 
-/// Bytes and where they go.
+/// A data segment: bytes and their address.
 pub struct Chunk {
     pub at: u32,
     pub bytes: Vec<u8>,
 }
 
-/// A gap as short as this costs no more than what begins another chunk.
+/// Gaps up to this size cost less than the header of a new segment.
 const GAP: u32 = 8;
 
-/// Divides the data between as many parts, given the functions whose bodies each has. What no object has, the linker's or
-/// the allocator's, is the first part's; what no function reaches, the last one's.
+/// Divides the data, given each part's functions. Bytes outside any object go to the first part, and unreachable
+/// objects to the last.
 pub fn divide(whole: &Whole, parts: &[&[u32]], linked: &Linked) -> Outcome<Vec<Vec<Chunk>>> {
     let mut reach = Reach { linked, objects: BTreeSet::new() };
     linked.loose.iter().for_each(|object| reach.object(object.clone()));
     let last = parts.len() - 1;
-    // What is reached by when each part is there.
+    // The objects reachable once each part has loaded.
     let mut reached = Vec::new();
     for functions in &parts[..last] {
         for &function in *functions {
@@ -65,7 +66,7 @@ pub fn divide(whole: &Whole, parts: &[&[u32]], linked: &Linked) -> Outcome<Vec<V
     Ok(data)
 }
 
-/// Objects that overlap or nearly touch, as one.
+/// Merges objects that overlap or nearly touch.
 fn joined(objects: &BTreeSet<(u32, u32)>) -> Vec<Object> {
     let mut joined: Vec<Object> = Vec::new();
     for &(begin, end) in objects {
@@ -84,7 +85,7 @@ struct Reach<'a> {
 }
 
 impl Reach<'_> {
-    /// A number in the code that may be an address: one that the linker wrote, or one that wasm-opt made of it.
+    /// Marks the objects that a constant may point to, whether the linker wrote it or wasm-opt derived it.
     fn number(&mut self, number: u32) {
         let known = self.linked.pointers.get(&number).into_iter().flatten().cloned();
         let likely = self.linked.object_at(number).filter(|_| !NO_CHAR.contains(&number));
@@ -95,7 +96,7 @@ impl Reach<'_> {
     fn object(&mut self, object: Object) {
         let mut waiting = vec![object];
         while let Some(object) = waiting.pop() {
-            // The whole of it, where it overlaps with others.
+            // Include the objects that it overlaps.
             let whole = self.linked.object_at(object.start).unwrap_or(object);
             if self.objects.insert((whole.start, whole.end)) {
                 waiting.extend(self.linked.within.get(&whole.start).into_iter().flatten().cloned());
@@ -104,14 +105,14 @@ impl Reach<'_> {
     }
 }
 
-/// All numbers in a function that may be addresses.
+/// Returns all numbers in a function that may be addresses.
 fn numbers(whole: &Whole, function: u32) -> Outcome<BTreeSet<u32>> {
     let mut numbers = Numbers(BTreeSet::new());
     for operator in whole.body(function).get_operators_reader()? {
         let operator = operator?;
         match operator {
             Operator::I32Const { value } => drop(numbers.0.insert(value as u32)),
-            // An address and a length, or two addresses, put together.
+            // Two 32-bit values packed together: an address and a length, or two addresses.
             Operator::I64Const { value } => {
                 let halves = [value as u32, (value >> 32) as u32];
                 numbers.0.extend(halves.iter().filter(|_| halves.iter().all(|half| *half < BEYOND)));
@@ -153,7 +154,7 @@ fn chunks(whole: &Whole) -> Outcome<Vec<Chunk>> {
     Ok(chunks)
 }
 
-/// The section that puts them into the memory.
+/// Builds the data section for these chunks.
 pub fn section(chunks: &[Chunk]) -> DataSection {
     let mut section = DataSection::new();
     for chunk in chunks {

@@ -1,4 +1,4 @@
-//! The first part: the whole, with stubs in place of what later parts have.
+//! Writes the first part: the original module, with stubs for the functions that load later.
 
 use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasm_encoder::{
@@ -26,7 +26,7 @@ pub fn part(whole: &Whole, plan: &Plan, data: &[Chunk]) -> Outcome<Vec<u8>> {
 type Written = Result<(), Error>;
 
 impl First<'_> {
-    /// The type of `rest.load1` and its like, put after all others.
+    /// Returns the type index of the loaders `rest.loadN`, which is the last one.
     fn load_type(&self) -> u32 {
         self.whole.types.len() as u32
     }
@@ -35,7 +35,7 @@ impl First<'_> {
         &self.plan.parts[0]
     }
 
-    /// The numbers of the parts that come later.
+    /// Returns the numbers of the later parts.
     fn later(&self) -> std::ops::Range<usize> {
         1..self.plan.parts.len()
     }
@@ -84,8 +84,7 @@ impl Reencode for First<'_> {
         Ok(())
     }
 
-    /// The table grows by the places of what one part calls of another: hundreds of exports would take longer to read and
-    /// to make.
+    /// Grows the table for calls between parts. Hundreds of exports would be slower to instantiate.
     fn parse_table_section(
         &mut self,
         tables: &mut TableSection,
@@ -175,7 +174,7 @@ impl Reencode for First<'_> {
         Ok(())
     }
 
-    /// Names help nobody who only opens the page.
+    /// Drops custom sections, such as debug names.
     fn parse_custom_section(&mut self, _: &mut Module, _: wasmparser::CustomSectionReader<'_>) -> Written {
         Ok(())
     }

@@ -1,5 +1,5 @@
-//! What the linker knows of the data, and wasm-opt no more: where each object begins and ends, and which of them a
-//! number in the code or in another object points to. It says so in what it has linked, asked by `--emit-relocs`.
+//! Reads the bounds of data objects and the pointers to them from the linker's output (`--emit-relocs`). wasm-opt does
+//! not preserve this information.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -10,28 +10,28 @@ use wasmparser::{
 
 use crate::Outcome;
 
-/// An object's place in the memory.
+/// The address range of a data object.
 pub type Object = Range<u32>;
 
 #[derive(Default)]
 pub struct Linked {
     /// All objects, by where they begin.
     pub objects: BTreeMap<u32, Object>,
-    /// What numbers in the code point to: for the most part an object's begin, but also a place near it.
+    /// The objects that each constant in the code points to. It is usually the start address, but may be near it.
     pub pointers: BTreeMap<u32, Vec<Object>>,
-    /// What each object points to, by where it begins.
+    /// The objects that each object points to, by its start address.
     pub within: BTreeMap<u32, Vec<Object>>,
-    /// What is pointed to from places that no object has.
+    /// The objects pointed to from outside any object.
     pub loose: Vec<Object>,
 }
 
-/// As the sections tell it.
+/// The raw contents of the relevant sections.
 #[derive(Default)]
 struct Read {
-    /// The number of the data section among all; where its parts lie in it, and where in the memory.
+    /// The index of the data section.
     section: u32,
     parts: Vec<(Range<usize>, u32)>,
-    /// By their numbers; those of data that is there.
+    /// The defined data symbols, by index.
     symbols: BTreeMap<u32, Object>,
     relocations: Vec<(u32, RelocationEntry)>,
 }
@@ -64,7 +64,7 @@ impl Linked {
         Ok(linked)
     }
 
-    /// Objects that overlap are one. They come in order.
+    /// Adds an object, merging overlaps. Objects must be added in address order.
     fn add(&mut self, object: Object) {
         match self.objects.last_entry() {
             Some(mut last) if object.start < last.get().end => {
@@ -95,7 +95,7 @@ impl Linked {
         }
     }
 
-    /// The object that has the byte there.
+    /// Returns the object that contains this address.
     pub fn object_at(&self, address: u32) -> Option<Object> {
         let (_, object) = self.objects.range(..=address).next_back()?;
         object.contains(&address).then(|| object.clone())

@@ -1,4 +1,4 @@
-//! Which locals' values may still be read: before each instruction of a body.
+//! Liveness analysis: which locals may still be read at each instruction.
 
 use wasmparser::Operator;
 
@@ -37,7 +37,7 @@ impl Locals {
     }
 }
 
-/// The live locals before each instruction.
+/// Returns the live locals before each instruction.
 pub fn live(body: &Body) -> Vec<Locals> {
     let mut flow = Flow { body, before: vec![Locals::default(); body.places.len()], labels: Vec::new() };
     flow.labels.push(Locals::default());
@@ -48,12 +48,12 @@ pub fn live(body: &Body) -> Vec<Locals> {
 struct Flow<'a> {
     body: &'a Body<'a>,
     before: Vec<Locals>,
-    /// What is live where a branch to each label goes, the outermost first.
+    /// The live locals at each branch target, outermost first.
     labels: Vec<Locals>,
 }
 
 impl Flow<'_> {
-    /// Goes backwards through a list of instructions, behind which `after` is live.
+    /// Walks backwards through a range of instructions. `after` is live at its end.
     fn list(&mut self, from: usize, to: usize, after: Locals) -> Locals {
         let mut places = Vec::new();
         let mut place = from;
@@ -120,7 +120,7 @@ impl Flow<'_> {
         live
     }
 
-    /// A loop's label is its begin: again until nothing comes to it.
+    /// Iterates over a loop until its live set stops growing.
     fn round(&mut self, place: usize, after: &Locals) -> Locals {
         self.labels.push(Locals::default());
         loop {

@@ -1,21 +1,19 @@
-//! Divides the page's WebAssembly into parts, by when what is in them ran: before a cluster moved, soon after, or not.
+//! Splits the page's WebAssembly into three parts: code that runs before the cluster moves, code that runs soon after,
+//! and the rest.
 //!
-//! `split trace IN OUT` writes a module whose stretches of instructions leave a mark when they run: `cargo xtask build
-//! --release` opens a page with it in a browser and reads the marks. `split divide IN LINKED RAN FIRST LATER...` then
-//! writes the parts; RAN is a file of the marked stretches' numbers, a line for each part but the last, LINKED what the
-//! linker wrote, with relocations. `split imports IN` says what the functions that the page provides were called; in the
-//! first part they have numbers.
+//! - `split trace IN OUT` instruments each basic block ("stretch"). The release build runs this module in a browser.
+//! - `split divide IN LINKED RAN FIRST LATER...` writes the parts. RAN lists the blocks that ran, one line for each
+//!   part but the last. LINKED is the linker's output, with relocations.
+//! - `split imports IN` prints the names of the imports, which the first part replaces by numbers.
 //!
-//! In this order: [`trace`] marks the stretches that [`body`] finds. [`outline`] makes functions of what did not run when
-//! what stands around it did: [`region`] finds such pieces, by [`live`] what they take and give, [`piece`] writes them.
-//! [`whole`] plans which function goes where, and [`order`] who stands beside whom; [`data`] what data, by what the linker
-//! knew ([`linked`]); [`first`] and [`rest`] write the parts.
+//! [`trace`] instruments the blocks that [`body`] finds. [`outline`] moves cold code into new functions, using
+//! [`region`], [`live`] and [`piece`]. [`whole`] assigns functions to parts, [`order`] sorts them, and [`data`] assigns
+//! data with the help of [`linked`]. [`first`] and [`rest`] write the parts.
 //!
-//! In place of a function that comes later stands a [`stub`]: it asks `rest.load1` (or `load2`, ...), which the page
-//! provides, for the part that has it, if that has not come yet, and goes on through the table. A later part takes memory,
-//! tables and globals of the first from the module `first`, where the page also puts the functions of earlier parts, which
-//! it gets from the table, and writes its own into the table where the stubs look for them.
-//! It is what Binaryen's wasm-split does with whole functions; npm's `binaryen`, from which wasm-opt comes, does not have it.
+//! A [`stub`] replaces each function that loads later. It calls `rest.loadN`, which the page provides, and then calls
+//! through the table. A later part imports memory, tables, globals and earlier functions from the module `first`, and
+//! adds its own functions to the table. Binaryen's wasm-split works similarly, but only moves whole functions and is
+//! not in npm's `binaryen`.
 
 mod body;
 mod data;
@@ -79,7 +77,7 @@ fn run(words: &[&str]) -> Outcome {
     }
 }
 
-/// The parts. Each line tells the numbers of the stretches that ran by when another of them was there; the last has the rest.
+/// Returns the parts. Each line of `ran` lists the blocks that one part needs; the last part gets the rest.
 fn divide(bytes: &[u8], linked: &Linked, ran: &str) -> Outcome<Vec<Vec<u8>>> {
     let whole = Whole::read(bytes)?;
     let stretches = whole.stretches()?;
@@ -104,7 +102,7 @@ fn divide(bytes: &[u8], linked: &Linked, ran: &str) -> Outcome<Vec<Vec<u8>>> {
     data.iter().enumerate().map(part).collect()
 }
 
-/// Writes a module that is valid.
+/// Validates a module and writes it.
 fn write(file: &str, module: &[u8]) -> Outcome {
     wasmparser::validate(module).map_err(|error| format!("{file} would be no valid module: {error}"))?;
     Ok(fs::write(file, module)?)

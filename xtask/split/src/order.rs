@@ -1,20 +1,20 @@
-//! In which order functions stand. gzip finds again only what is near, so each is followed by the one that has most in
-//! common with what stands before it: either part is a twelfth smaller for that.
+//! Orders functions so that similar ones are close together. gzip only finds nearby matches, so this saves about a
+//! twelfth.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
-/// So many bytes make a word.
+/// Length of the byte sequences ("words") that are compared.
 const WORD: usize = 6;
-/// What stands in more functions than these is everywhere.
+/// Words that occur in more functions than this are ignored.
 const COMMON: usize = 100;
-/// How far back gzip looks, nearly.
+/// Roughly the size of gzip's window.
 const NEAR: usize = 30_000;
 
-/// The places of the bodies in a better order.
+/// Returns the indexes of the bodies in an order that compresses better.
 pub fn alike(bodies: &[&[u8]]) -> Vec<usize> {
     let (words, holders) = words(bodies);
-    // How often each word stands near, and how many of its words each body finds there.
+    // How often each word occurs in the window, and how many of each body's words are in it.
     let (mut near, mut found) = (vec![0; holders.len()], vec![0; bodies.len()]);
     let (mut before, mut length) = (VecDeque::new(), 0);
     let mut left: BTreeSet<usize> = (0..bodies.len()).collect();
@@ -45,7 +45,7 @@ pub fn alike(bodies: &[&[u8]]) -> Vec<usize> {
     order
 }
 
-/// The words of each body, by numbers, but those that are everywhere or nowhere else; and in which bodies each stands.
+/// Returns the word ids of each body, and the bodies that contain each word. Common and unique words are left out.
 fn words(bodies: &[&[u8]]) -> (Vec<Vec<usize>>, Vec<Vec<usize>>) {
     let mut numbers = HashMap::new();
     let mut holders: Vec<Vec<usize>> = Vec::new();

@@ -1,8 +1,7 @@
-//! The whole with what did not run taken out of its functions: each piece becomes a function of its own, put after all
-//! others, and a call stands in its place.
+//! Outlining: replaces cold pieces of functions by calls to new functions.
 //!
-//! A piece gets the values of the locals that it needs and gives back those that it changes, after a number that says
-//! where it goes: 0 to what stands behind it, n to its n-th exit.
+//! A piece takes the locals that it reads. It returns an exit number (0 to fall through, n for its n-th exit), followed
+//! by the locals that it changes.
 
 use std::collections::BTreeMap;
 
@@ -17,8 +16,8 @@ use crate::piece::{Piece, chooses, type_of_result, types};
 use crate::region::{Exit, Region, regions};
 use crate::whole::Whole;
 
-/// The module with a function for each piece that ran later than the function it is in began to, given the part of which
-/// each stretch of each body is; and the part of each body in it.
+/// Outlines each piece that is needed later than its function. `home` gives the part of each basic block. Returns the
+/// new module and the part of each body.
 pub fn outlined(whole: &Whole, home: impl Fn(usize, u32) -> usize) -> Outcome<(Vec<u8>, Vec<usize>)> {
     let mut outline = Outline {
         types: Vec::new(),
@@ -42,11 +41,11 @@ pub fn outlined(whole: &Whole, home: impl Fn(usize, u32) -> usize) -> Outcome<(V
 }
 
 struct Outline {
-    /// The pieces' types, put after all others.
+    /// The types of the new functions, appended to the module's.
     types: Vec<(Vec<ValType>, Vec<ValType>)>,
     first_type: u32,
     first_function: u32,
-    /// Each with its type.
+    /// The new functions with their type indexes.
     pieces: Vec<(u32, Function)>,
     /// The bodies in which something changed.
     bodies: BTreeMap<usize, Function>,
@@ -71,7 +70,7 @@ impl Outline {
         }
         let types = types(&body.locals)?;
         let result = type_of_result(body)?;
-        // Two locals more: where a piece goes, and the value that it returns.
+        // Two extra locals hold a piece's exit number and return value.
         let params = body.params;
         let more = [ValType::I32].into_iter().chain(result);
         let mut function = Function::new_with_locals_types(types[params..].iter().copied().chain(more));
@@ -86,7 +85,7 @@ impl Outline {
         Ok(())
     }
 
-    /// Makes a function of a piece, and writes the call of it.
+    /// Creates the function for a piece, and emits a call to it.
     fn call(&mut self, function: &mut Function, body: &Body, types: &[ValType], region: &Region) -> Written {
         let piece = Piece::new(body, region, types)?;
         let ty = self.type_of(piece.takes(), piece.gives());
@@ -108,7 +107,7 @@ impl Outline {
     }
 }
 
-/// Goes where the piece says.
+/// Emits the branch to the exit that the piece returned.
 fn leave(function: &mut Function, region: &Region, value: Option<u32>, way: u32) {
     let Some((last, others)) = region.exits.split_last() else {
         if !region.falls {

@@ -1,4 +1,4 @@
-//! A piece of a body as a function of its own.
+//! Writes an outlined piece as a function.
 
 use std::collections::BTreeMap;
 
@@ -16,9 +16,9 @@ pub struct Piece<'a> {
     body: &'a Body<'a>,
     region: &'a Region,
     types: &'a [ValType],
-    /// Its locals by those of the body.
+    /// Maps the original function's locals to the piece's.
     locals: BTreeMap<u32, u32>,
-    /// The type of the value that it returns for the body, if it may do that.
+    /// The original function's result type, if the piece can return from it.
     pub returned: Option<ValType>,
 }
 
@@ -45,7 +45,7 @@ impl<'a> Piece<'a> {
         way.into_iter().chain(given).chain(self.returned).collect()
     }
 
-    /// A local for which way a table chose, after all others; and one for the value that is returned.
+    /// Returns the extra local for a `br_table` index. Another one holds the return value.
     fn way(&self) -> u32 {
         self.locals.len() as u32
     }
@@ -98,7 +98,7 @@ impl<'a> Piece<'a> {
         Ok(())
     }
 
-    /// The exit of a label around the piece.
+    /// Returns the exit for a label outside the piece.
     fn outer(&self, label: u32) -> Exit {
         match self.region.exits.contains(&Exit::Label(label)) {
             true => Exit::Label(label),
@@ -106,7 +106,7 @@ impl<'a> Piece<'a> {
         }
     }
 
-    /// A table some of whose ways lead out goes to a block for each of them, behind which it leaves.
+    /// Rewrites a `br_table`, with one extra block for each target outside the piece.
     fn table(&self, function: &mut Function, targets: &wasmparser::BrTable, depth: u32) -> Written {
         let labels: Vec<u32> = targets.targets().chain([Ok(targets.default())]).collect::<Result<_, _>>()?;
         let mut out: Vec<u32> = labels.iter().copied().filter(|label| *label >= depth).collect();
@@ -156,7 +156,7 @@ impl<'a> Piece<'a> {
     }
 }
 
-/// Is there more than one way out of the piece?
+/// Returns whether the piece has more than one way out.
 pub fn chooses(region: &Region) -> bool {
     region.exits.len() + usize::from(region.falls) > 1
 }

@@ -1,5 +1,4 @@
-//! Which pieces of a body can be taken out of it: stretches that did not run, from one moment at which the stack holds
-//! nothing of the block to another such.
+//! Finds the pieces that can be outlined: cold code that starts and ends with an empty block stack.
 
 use std::collections::BTreeSet;
 
@@ -14,24 +13,24 @@ pub struct Region {
     pub to: usize,
     /// The locals whose values it needs.
     pub takes: Vec<u32>,
-    /// The locals whose values it changes for what comes after it.
+    /// The locals that it writes and later code reads.
     pub gives: Vec<u32>,
-    /// Where it goes other than to what stands behind it.
+    /// Its branches to outside code.
     pub exits: Vec<Exit>,
-    /// It may also go to what stands behind it.
+    /// Whether it can fall through.
     pub falls: bool,
-    /// It uses these locals.
+    /// All locals that it uses.
     pub uses: BTreeSet<u32>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Exit {
-    /// To a label, counted from the list of instructions in which the piece stands.
+    /// A branch to a label, relative to the block that contains the piece.
     Label(u32),
     Return,
 }
 
-/// Fewer bytes than these are not worth a call and a stub, and less still that they are fetched when they run after all.
+/// Minimum size of a piece in bytes. Smaller ones do not pay for a call, a stub and the risk of a blocking fetch.
 const LEAST: usize = 60;
 
 pub fn regions(body: &Body, ran: impl Fn(u32) -> bool) -> Vec<Region> {
@@ -44,7 +43,7 @@ struct Search<'a, F> {
     body: &'a Body<'a>,
     ran: F,
     live: Vec<Locals>,
-    /// What opened the blocks around a list, the outermost first.
+    /// The instructions that opened the enclosing blocks, outermost first.
     around: Vec<usize>,
     found: Vec<Region>,
 }
@@ -72,13 +71,13 @@ impl<F: Fn(u32) -> bool> Search<'_, F> {
         self.around.pop();
     }
 
-    /// Could a piece begin or end here?
+    /// Returns whether a piece can start or end here.
     fn is_cut(&self, place: usize) -> bool {
         let here = &self.body.places[place];
         here.dead || here.height == 0
     }
 
-    /// The farthest end of a piece that begins here and did not run; here, if there is none.
+    /// Returns the end of the longest cold piece that starts at `from`, or `from` if there is none.
     fn cold_until(&self, from: usize, to: usize) -> usize {
         let (mut place, mut end) = (from, from);
         let begins = self.is_cut(from) && !self.body.places[from].dead;
@@ -91,7 +90,7 @@ impl<F: Fn(u32) -> bool> Search<'_, F> {
         end
     }
 
-    /// Takes a piece out, or as much of it as can be.
+    /// Outlines as much of a range as possible.
     fn take(&mut self, from: usize, to: usize) {
         let mut start = from;
         while start < to {
@@ -113,7 +112,7 @@ impl<F: Fn(u32) -> bool> Search<'_, F> {
             .collect()
     }
 
-    /// Where a piece that begins here could end.
+    /// Returns the possible ends of a piece that starts at `from`.
     fn cuts(&self, from: usize, to: usize) -> Vec<usize> {
         let inner = self.places(from, to).into_iter().skip(1).filter(|&place| self.is_cut(place));
         inner.chain([to]).collect()
@@ -126,7 +125,7 @@ impl<F: Fn(u32) -> bool> Search<'_, F> {
         bytes > LEAST + passed
     }
 
-    /// The piece between two cuts; or where a branch out of it takes a value along, which it may not.
+    /// Returns the piece for a range, or the index of a branch that leaves it with a value, which is not supported.
     fn region(&self, from: usize, to: usize) -> Result<Region, usize> {
         let exits = self.exits(from, to)?;
         let falls = !self.body.places[to].dead;
@@ -177,7 +176,7 @@ impl<F: Fn(u32) -> bool> Search<'_, F> {
         Ok(exits)
     }
 
-    /// The way out to a label around the piece. Only what returns may take a value along.
+    /// Returns the exit for a branch out of the piece. Only a return may carry a value.
     fn exit(&self, label: u32, operator: &Operator) -> Option<Exit> {
         let Some(outer) = self.around.len().checked_sub(1 + label as usize) else {
             let goes_always = matches!(operator, Operator::Br { .. } | Operator::Return);

@@ -1,4 +1,4 @@
-//! A later part: functions and what only they read, which use the first part's memory, tables and globals.
+//! Writes a later part. It shares the first part's memory, tables and globals.
 
 use wasm_encoder::reencode::{Error, Reencode, RoundtripReencoder, utils};
 use wasm_encoder::{
@@ -48,7 +48,7 @@ pub fn part(whole: &Whole, plan: &Plan, number: usize, data: &[Chunk]) -> Outcom
     Ok(module.finish())
 }
 
-/// Those of the whole, and that of `rest.load1` and its like.
+/// Returns the original types, plus that of the loaders.
 fn types(whole: &Whole) -> Outcome<TypeSection> {
     let mut types = TypeSection::new();
     for ty in &whole.types {
@@ -58,7 +58,7 @@ fn types(whole: &Whole) -> Outcome<TypeSection> {
     Ok(types)
 }
 
-/// All of the first part's memories, tables and globals, so that each keeps its number, and the functions.
+/// Imports the needed functions, and all memories, tables and globals so that they keep their indexes.
 fn imports(whole: &Whole, plan: &Plan, number: usize) -> Outcome<ImportSection> {
     let mut imports = ImportSection::new();
     let mut import = |letter: &str, number: usize, what: EntityType| {
@@ -68,8 +68,7 @@ fn imports(whole: &Whole, plan: &Plan, number: usize) -> Outcome<ImportSection> 
         import("m", number, EntityType::Memory(utils::memory_type(&mut RoundtripReencoder, *memory)));
     }
     for (number, table) in whole.tables.iter().enumerate() {
-        // As the table was before others' places: it may only be larger than what is asked for, and have no limit that is
-        // not asked for.
+        // Import the table with its original minimum size, which the grown table satisfies.
         let mut ty = utils::table_type(&mut RoundtripReencoder, *table)?;
         ty.maximum = None;
         import("t", number, EntityType::Table(ty));

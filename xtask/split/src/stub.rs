@@ -1,15 +1,15 @@
-//! What stands in a part in place of a function that a later one has.
+//! Stubs for functions that are in a later part.
 
 use wasm_encoder::{BlockType, Function, Instruction};
 
 use crate::whole::{Plan, Whole};
 
-/// The global that is 1 once a part is there: put after those of the whole, one for each part but the first.
+/// Returns the index of the global that becomes 1 once this part has loaded.
 pub fn here(whole: &Whole, part: usize) -> u32 {
     (whole.globals.len() + part - 1) as u32
 }
 
-/// The stubs of a part: each gets the part that has the function, if that has not come yet, and goes on through the table.
+/// Returns a part's stubs. Each loads the target's part if necessary, and then calls through the table.
 pub fn stubs(whole: &Whole, plan: &Plan, part: usize) -> Vec<Function> {
     let write = |function: &u32| {
         let (home, ty) = (plan.home(*function), whole.functions[*function as usize]);

@@ -1,4 +1,4 @@
-//! What is taken out of a body, and where data goes, on modules of a few instructions.
+//! Tests of outlining and data placement on tiny modules.
 
 use std::collections::BTreeSet;
 
@@ -14,12 +14,12 @@ use crate::outline::outlined;
 use crate::region::{Exit, regions};
 use crate::whole::Whole;
 
-/// A module of one such function, and a page of memory with `0123456789` in it.
+/// Builds a module with one function, and a memory that holds `0123456789`.
 fn module(body: &[I]) -> Vec<u8> {
     module_of(&[body])
 }
 
-/// A module of functions from i32 to i32 with a second local.
+/// Builds a module of functions from i32 to i32, each with one extra local.
 fn module_of(bodies: &[&[I]]) -> Vec<u8> {
     let (mut types, mut functions) = (TypeSection::new(), FunctionSection::new());
     types.ty().function([ValType::I32], [ValType::I32]);
@@ -46,7 +46,7 @@ fn module_of(bodies: &[&[I]]) -> Vec<u8> {
     module.finish()
 }
 
-/// If the parameter is 0, the second local gets a sum, and 7 is returned unless that is 0; then the second local is.
+/// Returns a body whose cold branch writes a local and may return 7 early.
 fn cold() -> Vec<I<'static>> {
     let mut body = vec![I::LocalGet(0), I::I32Eqz, I::If(BlockType::Empty)];
     for _ in 0..20 {
@@ -80,7 +80,7 @@ fn a_piece_becomes_a_function_and_the_module_stays_valid() {
     let divided = Whole::read(&divided).unwrap();
     assert_eq!(divided.bodies.len(), 2);
     let piece = &divided.types[divided.functions[1] as usize];
-    // Which way, the second local, and what is returned.
+    // The results are the exit number, the local and the return value.
     assert_eq!((piece.params().len(), piece.results().len()), (1, 3));
     assert!(divided.bodies[0].range().len() < whole.bodies[0].range().len() / 2);
 }

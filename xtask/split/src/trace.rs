@@ -1,4 +1,4 @@
-//! The module that leaves marks: the n-th stretch of its functions' bodies sets the global `ranN` to 1.
+//! Instruments a module: the n-th basic block sets the exported global `ranN` to 1.
 
 use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasm_encoder::{
@@ -74,7 +74,7 @@ impl Reencode for Trace {
                 self.mark(&mut function);
             }
         }
-        // The stretch after the body's end, which is none.
+        // Skip the empty block after the final `End`.
         self.written += 1;
         code.function(&function);
         Ok(())

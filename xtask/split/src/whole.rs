@@ -1,4 +1,4 @@
-//! The module that is divided, and which of its functions go where.
+//! Reads the original module, and assigns its functions to parts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use crate::Outcome;
 use crate::body::{Body, ends_stretch};
 use crate::order;
 
-/// What has to be known of a module. Functions are meant by their numbers in it, the imported ones first.
+/// The parsed module. Function indexes count the imports first.
 #[derive(Default)]
 pub struct Whole<'a> {
     pub bytes: &'a [u8],
@@ -20,38 +20,38 @@ pub struct Whole<'a> {
     pub functions: Vec<u32>,
     /// How many of the functions are imported.
     pub imported: u32,
-    /// What they are called.
+    /// The names of the imports.
     pub imports: Vec<&'a str>,
     pub bodies: Vec<FunctionBody<'a>>,
     pub globals: Vec<wasmparser::GlobalType>,
     pub tables: Vec<wasmparser::TableType>,
     pub memories: Vec<wasmparser::MemoryType>,
-    /// What is reached from outside or through a table.
+    /// The functions that are exported or in a table.
     roots: BTreeSet<u32>,
 }
 
-/// A body of as many bytes or fewer stays with what calls it.
+/// Functions up to this size in bytes stay with their callers.
 const SMALL: usize = 60;
 
 /// Which function goes where.
 pub struct Plan {
-    /// The part of each function: the first, 0, has the imported ones.
+    /// The part of each function. Imports belong to part 0.
     homes: Vec<usize>,
-    /// The place in the table of each function that another part calls: behind those that the whole fills.
+    /// The table slot of each function that another part calls. These follow the original slots.
     pub places: BTreeMap<u32, u32>,
     pub parts: Vec<Part>,
 }
 
-/// The functions of a part, in this order. Between the first two stand those by which it gets later parts.
+/// The functions of a part, in index order. The loaders come between `imported` and `own`.
 #[derive(Default)]
 pub struct Part {
-    /// What it imports: the first part what the whole does, others what they call of earlier parts.
+    /// The original imports for the first part; for later parts, the earlier functions that they call.
     pub imported: Vec<u32>,
-    /// Those whose bodies it has.
+    /// The functions that it defines.
     pub own: Vec<u32>,
-    /// What it calls of later parts.
+    /// The functions of later parts that it calls.
     pub stubs: Vec<u32>,
-    /// The number that each of these has in it.
+    /// Maps original function indexes to indexes in this part.
     pub numbers: BTreeMap<u32, u32>,
 }
 
@@ -60,7 +60,7 @@ impl Plan {
         self.homes[function as usize]
     }
 
-    /// The functions of a part that others call, by their numbers in it, and the place in the table of the first of them.
+    /// Returns the first table slot and the local indexes of the functions that other parts call.
     pub fn called(&self, part: usize) -> (u32, Vec<u32>) {
         let of_part = self.places.iter().filter(|(function, _)| self.home(**function) == part);
         let numbers = &self.parts[part].numbers;
@@ -146,7 +146,7 @@ impl<'a> Whole<'a> {
         &self.bodies[(function - self.imported) as usize]
     }
 
-    /// How many stretches are in the bodies before each, and in all.
+    /// Returns the number of basic blocks before each body, followed by the total.
     pub fn stretches(&self) -> Outcome<Vec<u32>> {
         let mut sums = vec![0];
         for body in &self.bodies {
@@ -171,7 +171,7 @@ impl<'a> Whole<'a> {
         Ok(bodies)
     }
 
-    /// The functions that it calls by their numbers.
+    /// Returns the functions that it calls directly.
     fn called_by(&self, function: u32) -> Outcome<Vec<u32>> {
         let mut called = Vec::new();
         for operator in self.body(function).get_operators_reader()? {
@@ -186,8 +186,8 @@ impl<'a> Whole<'a> {
         Ok(called)
     }
 
-    /// The part of each function without the imported ones, given those of what ran: what that calls and weighs little more
-    /// than a stub comes with it. Whether it runs is often chance, and then all would wait for the rest.
+    /// Moves small functions into their caller's part. They cost little more than a stub, and missing one would block
+    /// the page on a fetch.
     pub fn with_small(&self, homes: &[usize]) -> Outcome<Vec<usize>> {
         let mut with_small = homes.to_vec();
         for (function, home) in (self.imported..).zip(homes) {
@@ -206,7 +206,7 @@ impl<'a> Whole<'a> {
         order::alike(&bodies).into_iter().map(|place| functions[place]).collect()
     }
 
-    /// What each of so many parts has, given the part of each function without the imported ones.
+    /// Plans the parts, given the part of each defined function.
     pub fn plan(&self, parts: usize, own_homes: &[usize]) -> Outcome<Plan> {
         let homes: Vec<usize> =
             std::iter::repeat_n(0, self.imported as usize).chain(own_homes.iter().copied()).collect();
@@ -223,7 +223,7 @@ impl<'a> Whole<'a> {
                 called.extend(self.called_by(function)?);
             }
             let mut stubs: Vec<u32> = called.iter().copied().filter(|called| home(called) > number).collect();
-            // Those of one type differ in a number.
+            // Stubs of one type are almost identical, so they compress well together.
             stubs.sort_by_key(|stub| (home(stub), ty(stub), *stub));
             let earlier = called.into_iter().filter(|called| home(called) < number);
             let imported: Vec<u32> =
@@ -236,7 +236,7 @@ impl<'a> Whole<'a> {
             let numbers = numbers.chain(behind).collect();
             plan.parts.push(Part { imported, own, stubs, numbers });
         }
-        // So that the first part's stubs count through their places, and its own functions stand there in their order.
+        // Assign slots in the order of the first part's stubs and functions.
         let first = &plan.parts[0];
         let mut called: Vec<u32> = called_elsewhere.into_iter().collect();
         called.sort_by_key(|function| match home(function) {

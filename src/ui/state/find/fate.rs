@@ -1,5 +1,4 @@
-//! What became of a client's write, whatever its client was told: the answer to *was my write lost?*, read off
-//! the servers' logs and disks, their stores' sessions, and the messages in flight.
+//! Answers "was my write lost?" from the servers' logs, disks and sessions and the messages in flight.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,10 +10,10 @@ use crate::sim::packet::Body;
 use crate::sim::statement::ClientId;
 use crate::{store, words};
 
-/// How far back in a log one looks for an operation.
+/// Number of entries searched at the end of each log.
 const RECENT: usize = 200;
 
-/// One operation: whose, and its number.
+/// A client and a sequence number.
 pub type Operation = (ClientId, u64);
 
 /// What became of a write.
@@ -24,9 +23,9 @@ pub enum Fate {
     Happened(Index),
     /// A store applied it; its entry is compacted away.
     Applied,
-    /// It stands at this index on these servers, and is not committed: it may yet happen, or be overwritten.
+    /// These servers hold it at this index, uncommitted. It may still be committed or overwritten.
     Waits { index: Index, on: Vec<ServerId>, needed: usize },
-    /// It stands at this index on these servers, where another entry is committed: it never happened.
+    /// These servers hold it at an index where another entry is committed, so it never happened.
     Overruled { index: Index, on: Vec<ServerId> },
     /// It is in no log yet, but a message carries it.
     Travels,
@@ -34,7 +33,7 @@ pub enum Fate {
     Lost,
 }
 
-/// All that is known of the operations in a cluster at one moment.
+/// An index of where each operation is at one moment.
 #[derive(Clone, Debug, Default)]
 pub struct Fates {
     stands: BTreeMap<Operation, Vec<(Index, Term, ServerId)>>,
@@ -44,7 +43,7 @@ pub struct Fates {
     applied: BTreeMap<ClientId, u64>,
     travels: BTreeSet<Operation>,
     needed: usize,
-    /// Whether some log has more than was looked at.
+    /// Whether any log has entries that were compacted or not searched.
     cut_off: bool,
 }
 
@@ -88,14 +87,14 @@ impl Fates {
             let Some(operation) = operation(entry) else { continue };
             self.stands.entry(operation).or_default().push((index, entry.term, id));
             if index <= commit {
-                // The first entry does it; those of later attempts find it done.
+                // Only the first entry takes effect; retries are deduplicated.
                 let first = self.committed.entry(operation).or_insert(index);
                 *first = index.min(*first);
             }
         }
     }
 
-    /// What became of one; none if it is too long ago to be seen.
+    /// Returns the fate of an operation, or `None` if it is too old to find.
     pub fn find(&self, operation: Operation) -> Option<Fate> {
         let (client, sequence) = operation;
         if let Some(index) = self.committed.get(&operation) {
@@ -105,7 +104,7 @@ impl Fates {
         let travels = self.travels.contains(&operation);
         Some(match self.place(operation) {
             Some((index, on, true)) => Fate::Waits { index, on, needed: self.needed },
-            // A client has one operation after the other: what a session saw last is it, or came later.
+            // A client's operations are sequential, so its session shows whether this one was applied last.
             _ if applied == Some(sequence) => Fate::Applied,
             _ if self.cut_off && applied > Some(sequence) => return None,
             _ if travels => Fate::Travels,
@@ -114,7 +113,8 @@ impl Fates {
         })
     }
 
-    /// The farthest index at which an operation stands, on whom, and whether it may yet be committed there.
+    /// Returns an operation's highest index, the servers that hold it there, and whether it can still be committed
+    /// there.
     fn place(&self, operation: Operation) -> Option<(Index, Vec<ServerId>, bool)> {
         let places = self.stands.get(&operation)?;
         let may = |(index, term, _): &(Index, Term, ServerId)| {
@@ -127,7 +127,7 @@ impl Fates {
     }
 }
 
-/// Whose operation an entry carries.
+/// Returns the operation that an entry carries, if any.
 fn operation(entry: &Entry) -> Option<Operation> {
     let Payload::Command(bytes) = &entry.payload else { return None };
     let (request, _) = store::decode_command(bytes).ok()?;
@@ -135,7 +135,7 @@ fn operation(entry: &Entry) -> Option<Operation> {
 }
 
 impl Fate {
-    /// In one sentence.
+    /// Describes the fate for the user.
     pub fn told(&self) -> String {
         match self {
             Fate::Happened(index) => format!("It happened: entry {index} is committed and stays."),
@@ -162,7 +162,7 @@ impl Fate {
         }
     }
 
-    /// In a word, beside *unknown*.
+    /// Returns a short label to show next to *unknown*.
     pub fn word(&self) -> &'static str {
         match self {
             Fate::Happened(_) | Fate::Applied => "it happened",

@@ -1,5 +1,4 @@
-//! The same GET served in four ways from this very moment, each in a copy of the cluster, so that the run itself
-//! does not know of it: what it answers, what it costs, and what it may miss.
+//! Compares four ways to serve the same GET. Each runs in a copy of the cluster, so the run is not affected.
 
 use std::collections::BTreeSet;
 
@@ -12,29 +11,27 @@ use crate::sim::statement::{ClientId, How, Operation, Party, Statement};
 use crate::store::{Bytes, Command};
 use crate::why;
 
-/// No read is waited for longer.
+/// Maximum time to wait for a read.
 const PATIENCE: Micros = Micros::millis(3_000);
 
-/// One way to serve a read, tried.
+/// The result of one way to read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tried {
-    /// Which way.
     pub way: Reads,
-    /// Who was asked.
+    /// The server that was asked.
     pub asked: ServerId,
-    /// What it answered; none: it did not.
+    /// The answer, or `None` if there was none.
     pub answer: Option<String>,
     /// Why there was no answer; `None` if there was one.
     pub failure: Option<String>,
-    /// How long it took.
     pub took: Micros,
-    /// How many messages it set off, its own two included.
+    /// Number of messages caused, including the request and the reply.
     pub messages: usize,
-    /// By how many revisions the server that answered was behind when it did.
+    /// Number of revisions that the answering server was behind.
     pub behind: u64,
 }
 
-/// Reads a key in all four ways. A lease is given time to be there; the local read asks whoever is furthest behind.
+/// Reads a key in all four ways. The lease read first waits for a lease, and the local read asks the stalest server.
 pub fn compare(cluster: &Cluster, key: &Bytes) -> Vec<Tried> {
     [Reads::Log, Reads::Index, Reads::Lease, Reads::Local]
         .into_iter()
@@ -103,13 +100,13 @@ fn explain_failure(before: &Cluster, after: &Cluster, asked: ServerId) -> String
     }
 }
 
-/// Whoever runs and has the oldest state.
+/// Returns the running server with the oldest state.
 fn hindmost(cluster: &Cluster) -> Option<ServerId> {
     let running = cluster.machines.iter().filter_map(|(id, machine)| Some((*id, machine.host.as_ref()?)));
     running.min_by_key(|(_, host)| (host.store.revision(), host.server.is_leader())).map(|(id, _)| id)
 }
 
-/// Counts what one read sets off.
+/// Counts the messages that one read causes.
 struct Watch {
     client: ClientId,
     caused: BTreeSet<EventId>,
@@ -136,21 +133,20 @@ impl Watch {
     }
 }
 
-/// By how many revisions a server's store is behind the newest.
+/// Returns the number of revisions that a server's store is behind the newest.
 fn behind(cluster: &Cluster, id: ServerId) -> u64 {
     let revision = |id: &ServerId| Some(cluster.machines.get(id)?.host.as_ref()?.store.revision());
     let newest = cluster.machines.keys().filter_map(revision).max().unwrap_or(0);
     newest - revision(&id).unwrap_or(newest)
 }
 
-/// What was tried, as a table.
+/// The results of the latest comparison.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
-    /// Which key.
     pub key: String,
-    /// At which moment.
+    /// When the reads were tried.
     pub at: Time,
-    /// Each way.
+    /// One result for each way to read.
     pub tried: Vec<Tried>,
 }
 

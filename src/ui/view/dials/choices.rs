@@ -1,4 +1,4 @@
-//! Settings of which there are a few to choose from.
+//! Drop-down lists for settings with few values.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -21,16 +21,12 @@ pub const CHOICES: &[(&str, &[u64])] = &[
     ("max-inflight", &[1, 4, 16]),
 ];
 
-/// What a choice shows.
 #[derive(Properties)]
 pub struct Props {
-    /// Which setting.
     pub info: &'static SettingInfo,
-    /// What there is to choose.
+    /// The values to offer for a numeric setting; otherwise empty.
     pub counts: &'static [u64],
-    /// What it is set to.
     pub value: Setting,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
@@ -40,7 +36,7 @@ impl PartialEq for Props {
     }
 }
 
-/// A choice.
+/// Draws a drop-down list for one setting.
 #[component]
 pub fn Choice(props: &Props) -> Html {
     let (info, current) = (props.info, props.value);

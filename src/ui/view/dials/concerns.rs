@@ -1,5 +1,5 @@
-//! What speaks against the settings, one reason at a time: each is to be read whole, and the box is as high for a
-//! long one as for a short one, so that no dial moves under the hand that turns it.
+//! Shows why the cluster is unstable or slow, one reason at a time. The box has a fixed height, so that sliders do not
+//! shift during a drag.
 
 use yew::prelude::*;
 
@@ -15,20 +15,18 @@ const RECENT_TIMEOUTS: u64 = 10;
 /// Number of new terms in that time that counts as unstable. A crash and a split vote make two.
 const MIN_NEW_TERMS: u64 = 3;
 
-/// Of which moment.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment.
     pub moment: Moment,
 }
 
-/// The box.
+/// Draws the stability box.
 #[component]
 pub fn Concerns(props: &Props) -> Html {
     let turned = use_state(|| 0_usize);
     let cluster = &props.moment.cluster;
     let all = concerns(&props.moment);
-    // The gravest stands first; of other reasons than before, the first that is new is what was just done.
+    // Show the first new reason, because the latest change caused it. Otherwise show the most serious.
     let before = use_mut_ref(Vec::<Concern>::new);
     use_effect_with(all.clone(), {
         let turned = turned.clone();
@@ -96,7 +94,7 @@ fn said(concern: Option<&Concern>, settings: &Settings) -> Html {
     html! { <><b>{ head }</b>{ text }</> }
 }
 
-/// What of the settings is not as a run begins.
+/// Lists the settings that differ from their defaults.
 fn summary(settings: &Settings) -> String {
     let changed: Vec<String> = changed(settings).iter().map(Setting::to_string).collect();
     match (changed.is_empty(), settings.timers) {

@@ -1,4 +1,4 @@
-//! A dial: a slider for a rough turn, a number for an exact one; of a range, one for each end.
+//! A slider and a number field for a setting. A range has both for each end.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -12,14 +12,14 @@ use crate::ui::state::msg::Msg;
 use crate::ui::view::dials::explained;
 use crate::words::span;
 
-/// What a dial sets, each in its own parts: microseconds, or parts per million.
+/// The kind of value that a slider sets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Turn {
-    /// One span of time.
+    /// A duration in microseconds.
     Span,
     /// A range of times.
     Range,
-    /// A share of at most so many percent.
+    /// A share in parts per million.
     Share,
 }
 
@@ -35,13 +35,13 @@ pub const SLIDERS: &[(&str, Turn)] = &[
     ("client-timeout", Turn::Span),
 ];
 
-/// Where a slider for times stops, in microseconds; what may be no time at all has a stop before them.
+/// Slider positions for durations, in microseconds.
 const TIMES: &[u64] = &[
     0, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 7_000, 10_000, 12_000, 15_000, 20_000, 25_000, 30_000,
     40_000, 50_000, 60_000, 80_000, 100_000, 120_000, 150_000, 200_000, 250_000, 300_000, 400_000, 500_000,
     600_000, 800_000, 1_000_000, 1_500_000, 2_000_000, 3_000_000, 5_000_000,
 ];
-/// Where a slider for shares stops, in parts per million.
+/// Slider positions for shares, in parts per million.
 const SHARES: &[u64] = &[
     0, 1_000, 5_000, 10_000, 20_000, 30_000, 50_000, 70_000, 100_000, 150_000, 200_000, 250_000, 300_000,
     400_000, 500_000, 600_000, 700_000, 800_000, 900_000, 1_000_000,
@@ -54,7 +54,7 @@ impl Turn {
         all.iter().copied().filter(|stop| info.with_bounds(*stop, *stop).is_some()).collect()
     }
 
-    /// How many parts one of the number's unit is: a millisecond, a percent.
+    /// Returns the size and symbol of the number field's unit.
     fn unit(self) -> (u64, &'static str) {
         match self {
             Turn::Share => (10_000, "%"),
@@ -70,7 +70,7 @@ impl Turn {
     }
 }
 
-/// Both ends of what is set; of one value, it twice.
+/// Returns both ends of a range, or a single value twice.
 fn ends(setting: Setting) -> (u64, u64) {
     match setting {
         Setting::ElectionTimeout(low, high) | Setting::Latency(low, high) | Setting::Fsync(low, high) => {
@@ -84,7 +84,7 @@ fn ends(setting: Setting) -> (u64, u64) {
     }
 }
 
-/// A range with one end put elsewhere; the other goes along where it must.
+/// Moves one end of a range, pushing the other along if they would cross.
 fn put((low, high): (u64, u64), end: End, to: u64) -> (u64, u64) {
     match end {
         End::Low => (to, high.max(to)),
@@ -101,16 +101,11 @@ enum End {
     Only,
 }
 
-/// What a dial shows.
 #[derive(Properties)]
 pub struct Props {
-    /// Which setting.
     pub info: &'static SettingInfo,
-    /// What it sets.
     pub turn: Turn,
-    /// What it is set to, as the language writes it.
     pub value: Setting,
-    /// Where messages go.
     pub send: Callback<Msg>,
 }
 
@@ -120,7 +115,7 @@ impl PartialEq for Props {
     }
 }
 
-/// A dial.
+/// Draws the sliders and number fields of one setting.
 #[component]
 pub fn Slider(props: &Props) -> Html {
     let turned = use_state(|| None::<(u64, u64)>);
@@ -138,13 +133,13 @@ pub fn Slider(props: &Props) -> Html {
     }
 }
 
-/// One end in the hand.
+/// The controls for one end of a range.
 struct Grip<'a> {
     props: &'a Props,
     end: End,
-    /// Both ends as they are set.
+    /// The current values of both ends.
     set: (u64, u64),
-    /// Both ends as they will be, while one is turned.
+    /// The previewed values during a drag.
     turned: &'a UseStateHandle<Option<(u64, u64)>>,
 }
 
@@ -165,7 +160,7 @@ impl Grip<'_> {
         }
     }
 
-    /// Puts this end there.
+    /// Returns a callback that sets this end.
     fn say(&self) -> Callback<u64> {
         let (props, end, set, turned) = (self.props, self.end, self.set, self.turned.clone());
         let (info, send) = (props.info, props.send.clone());
@@ -201,7 +196,7 @@ impl Grip<'_> {
                 to => say.emit(to),
             })
         };
-        // A finger that went on to scroll has turned nothing.
+        // A touch that turns into scrolling must not change the value.
         let scrolled = {
             let turned = self.turned.clone();
             Callback::from(move |event: PointerEvent| {
@@ -221,7 +216,7 @@ impl Grip<'_> {
             let field: HtmlInputElement = event.target_unchecked_into();
             let number = field.value_as_number();
             match number.is_finite() && number >= 0.0 {
-                // As exact as the language: a microsecond, a part in a million.
+                // Round to a microsecond or a part per million.
                 true => say.emit((number * unit as f64).round() as u64),
                 false => field.set_value(&in_unit(parts, unit)),
             }
@@ -239,7 +234,7 @@ fn in_unit(parts: u64, unit: u64) -> String {
     (parts as f64 / unit as f64).to_string()
 }
 
-/// The stop that is closest from below.
+/// Returns the index of the last position at or below a value.
 fn nearest(stops: &[u64], parts: u64) -> usize {
     stops.partition_point(|stop| *stop <= parts).saturating_sub(1)
 }
