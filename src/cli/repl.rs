@@ -30,14 +30,14 @@ use crate::words::{Weight, caption, modified, moment, weight};
 const PROMPT: &str = "> ";
 const MODIFIED_PROMPT: &str = "modified Raft> ";
 const WAITING: &str =
-    "Time passes by `run`, `step` and `at` only; a store command waits for its answer, 10 s at most.";
-const LEAVING: &str = "`help` lists what can be said, Tab completes it, Ctrl-D leaves.";
+    "Time passes only with `run`, `step` and `at`. A store command waits up to 10 s for its answer.";
+const LEAVING: &str = "`help` lists the statements, Tab completes them, Ctrl-D exits.";
 const OF_PROMPT: &str = "At this prompt
-  status     Who leads, and what the logs hold.
+  status     Shows the leader and each server's log.
   save FILE  Writes the run to a file that `open`, the page and `raftarium run` read.
-  open FILE  Goes on with a run that was saved, with a script or with a link.
-  link       The run as a link; behind it may stand the address of the page.
-  exit       Leaves, as do quit and Ctrl-D.";
+  open FILE  Continues a saved run, a script or a link.
+  link [URL] Prints the run as a link to the page at URL.
+  exit       Exits, like quit and Ctrl-D.";
 
 /// Reads lines until there are no more.
 pub fn repl(arguments: &Repl) -> ExitCode {
@@ -109,7 +109,7 @@ fn converse(mut editor: Lines, prompt: &mut Prompt) -> ExitCode {
         && let Err(error) =
             history::make_room(&file).map_err(Into::into).and_then(|()| editor.append_history(&file))
     {
-        eprintln!("what was typed cannot be kept in {}: {error}", file.display());
+        eprintln!("cannot save the command history to {}: {error}", file.display());
     }
     status
 }
@@ -131,7 +131,7 @@ fn converse_on(editor: &mut Lines, prompt: &mut Prompt) -> ExitCode {
             }
             Err(ReadlineError::Eof) => return ExitCode::SUCCESS,
             // Ctrl-C clears the line and keeps the run.
-            Err(ReadlineError::Interrupted) => prompt.output.line("Ctrl-D leaves."),
+            Err(ReadlineError::Interrupted) => prompt.output.line("Press Ctrl-D to exit."),
             Err(error) => {
                 eprintln!("{error}");
                 return ExitCode::FAILURE;
@@ -324,10 +324,10 @@ impl Prompt {
         }
         match self.session.scene().answer(Some(client)) {
             Some(answer) => self.output.line(answer),
-            None if timers => self.output.line("No answer yet; `run` waits on."),
+            None if timers => self.output.line("No answer yet; use `run` to wait longer."),
             None => self
                 .output
-                .line("No answer yet; timers are off: `settle`, `deliver`, `step` or `run` let it go on."),
+                .line("No answer yet; timers are off: continue with `settle`, `deliver`, `step` or `run`."),
         }
     }
 

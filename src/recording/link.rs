@@ -142,7 +142,7 @@ fn packed(bytes: &[u8], version: u8) -> Result<&[u8], NoLink> {
 }
 
 fn read(text: &str) -> Result<(Link, Origin), NoLink> {
-    let unread = || NoLink::Unread(Unread::NoScript("its first line is no moment".into()));
+    let unread = || NoLink::Unread(Unread::NoScript("its first line is not a time".into()));
     let (first, script) = text.split_once('\n').ok_or_else(unread)?;
     let (now, options, view) = opening::read(first).ok_or_else(unread)?;
     let (recording, end) = Recording::from_script(script).map_err(NoLink::Unread)?;
@@ -153,7 +153,7 @@ fn read(text: &str) -> Result<(Link, Origin), NoLink> {
 impl fmt::Display for NoLink {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            NoLink::Foreign => f.write_str("This is no link to a run."),
+            NoLink::Foreign => f.write_str("This is not a link to a run."),
             NoLink::CutShort => f.write_str("This link is cut short: its end is missing."),
             NoLink::Altered => f.write_str("This link was altered on its way."),
             NoLink::Newer(version) => {
@@ -162,10 +162,10 @@ impl fmt::Display for NoLink {
                     "This link is from a newer version: it has format {version}, and {VERSION} is known here."
                 )
             }
-            NoLink::TooLarge => f.write_str("This link holds more than a run may have."),
+            NoLink::TooLarge => f.write_str("The run in this link is too large."),
             NoLink::Unread(Unread::NoScript(why)) => write!(f, "This link holds no recording: {why}."),
             NoLink::Unread(Unread::OnlyScript(line)) => {
-                write!(f, "This link holds no recording: line {line} stands in none.")
+                write!(f, "This link holds no recording: line {line} is not allowed in one.")
             }
         }
     }

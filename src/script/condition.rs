@@ -161,7 +161,7 @@ impl Scene<'_> {
     fn fate(&self, id: ClientId, expected: FateIs) -> Found {
         let mut closed = self.cluster.clients.get(&id).into_iter().flat_map(|c| c.closed.iter().rev());
         let Some(call) = closed.find(|call| call.is_unknown()) else {
-            return Err(format!("{id} knows what became of all that it asked"));
+            return Err(format!("{id} has no operation with an unknown outcome"));
         };
         let (is, found) = match call.fate {
             None => (FateIs::Open, "it is open whether it happened".into()),

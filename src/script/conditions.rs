@@ -14,12 +14,12 @@ pub struct ConditionInfo {
 pub const CONDITIONS: &[ConditionInfo] = &[
     ConditionInfo {
         usage: "leader [S2]",
-        summary: "Some running server leads, in the highest term any running server has; or S2 does.",
+        summary: "A running server leads in the highest term of any running server; with S2, that server is S2.",
         examples: &["leader", "leader S2"],
     },
     ConditionInfo {
         usage: "S1 FIELD=VALUE …",
-        summary: "Every field named is as given; = may be != and, for numbers, <, <=, >, >=.",
+        summary: "Each named field has this value. You can also use != and, for numbers, <, <=, > and >=.",
         examples: &[
             "S1 role=follower term=3 log=1,1,2",
             "S1 next(S2)=4 match(S2)=3",
@@ -29,22 +29,23 @@ pub const CONDITIONS: &[ConditionInfo] = &[
     },
     ConditionInfo {
         usage: "S1 holds ITEM",
-        summary: "Its own state machine holds a STRING x=1, a hash's field h.k=v or a set's member s/v.",
+        summary: "The server's store holds a string x=1, a hash field h.k=v or a set member s/v.",
         examples: &["S1 holds x=1", "S1 holds h.k=v", "S1 holds s/v", "S1 holds \"a key\"=\"a value\""],
     },
     ConditionInfo {
         usage: "S1 lacks ITEM",
-        summary: "Its own state machine lacks that.",
+        summary: "The server's store does not hold the item.",
         examples: &["S1 lacks x", "S1 lacks h.k", "S1 lacks s/v"],
     },
     ConditionInfo {
         usage: "all FIELD=VALUE …",
-        summary: "The same of every running server; so are `all holds` and `all lacks`.",
+        summary: "The same for every running server. There are also `all holds` and `all lacks`.",
         examples: &["all term=3", "all holds x=1", "all lacks x"],
     },
     ConditionInfo {
         usage: "[c2] reply ANSWER",
-        summary: "The latest operation's answer, or the client's, as printed: strings in quotes, a list item by item, or pending, or unknown.",
+        summary: "The answer to the latest operation, of one client if named. Write strings in quotes and lists \
+                  item by item, or pending, or unknown.",
         examples: &[
             "reply OK",
             "reply \"1\"",
@@ -61,22 +62,23 @@ pub const CONDITIONS: &[ConditionInfo] = &[
     },
     ConditionInfo {
         usage: "c1 fate FATE",
-        summary: "What became of the client's latest write that ended as unknown, which the client cannot know: `open`, `happened`, or `ruled-out` if it can no longer happen.",
+        summary: "The real fate of the client's latest write that ended as unknown: `open`, `happened`, or \
+                  `ruled-out` if it can no longer happen.",
         examples: &["c1 fate open", "c1 fate happened", "c1 fate ruled-out"],
     },
     ConditionInfo {
         usage: "c2 told ITEM …",
-        summary: "All that a client was told of what it watches, in order: x=1 as with `holds`, -x for a key that is gone, `compacted` where nobody could tell; or `none`.",
+        summary: "All watch events that a client received, in order: x=1 as in `holds`, -x for a deleted key, `compacted` for a gap, or `none`.",
         examples: &["c2 told x=1 x=2 -x", "c2 told none", "c2 told compacted x"],
     },
     ConditionInfo {
         usage: "sent [MSG] [count<=3]",
-        summary: "During the latest statement that is no expectation such a message was sent, lost or not; or so many.",
+        summary: "The latest statement other than `expect` sent a matching message, or this many. Lost messages count.",
         examples: &["sent", "sent S1 -> S2 AppendEntries entries=none", "sent RequestVote count<=3"],
     },
     ConditionInfo {
         usage: "fired RULE at S1",
-        summary: "During that statement the rule forbade the server something or made it act.",
+        summary: "During that statement, the rule made the server do or refuse something.",
         examples: &["fired commit-own-term at S1"],
     },
     ConditionInfo { usage: "refused", summary: "That statement was refused.", examples: &["refused"] },

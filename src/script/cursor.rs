@@ -137,7 +137,7 @@ impl<'a> Cursor<'a> {
 
     /// Reports an unexpected word.
     pub fn unexpected(&self, word: &Word) -> Error {
-        word.error(format!("{} is too much here: `{}`", word.name(), self.usage))
+        word.error(format!("unexpected {}: `{}`", word.name(), self.usage))
     }
 
     /// Appends the statement's usage to an error.

@@ -157,7 +157,7 @@ pub(super) fn claim(word: &Word) -> Result<FieldClaim, Error> {
     };
     let (info, field) = field(&name)?;
     if info.values != Values::Number && !matches!(comparison, Comparison::Is | Comparison::IsNot) {
-        return Err(word.error(format!("{} is no number: compare it with = or !=", info.name)));
+        return Err(word.error(format!("{} is not a number: compare it with = or !=", info.name)));
     }
     Ok(FieldClaim { field, comparison, value: info.value(&value)? })
 }

@@ -210,5 +210,5 @@ fn check(case: &Case, lines: &[Source], errors: &mut Vec<(Error, String)>) {
 fn comes_too_late(source: &Source, line: &Line) -> Error {
     let name = line.to_string();
     let name = name.split(' ').next().unwrap_or_default();
-    Error::new(source.span(), format!("`{name}` comes before anything happens in a run"))
+    Error::new(source.span(), format!("`{name}` must come before anything happens in a run"))
 }

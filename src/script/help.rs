@@ -67,7 +67,7 @@ fn overview() -> String {
     }
     let commands: Vec<(String, String)> =
         USAGES.iter().map(|usage| (usage.usage.into(), usage.summary.into())).collect();
-    text + &format!("The store, asked by client c1 or, behind c2:, by another\n{}", table(&commands))
+    text + &format!("Store commands (sent by client c1, or by c2 after c2:)\n{}", table(&commands))
 }
 
 fn first_sentence(text: &str) -> &str {
@@ -95,7 +95,7 @@ fn of_command(usage: &Usage) -> String {
         usage.answer,
         examples(usage.examples)
     );
-    format!("{text}\n  Behind @S3 only that server is asked, once; c2: before it lets client c2 ask.")
+    format!("{text}\n  Add @S3 to ask only that server, once. Start with c2: to send it from client c2.")
 }
 
 fn examples(all: &[&str]) -> String {

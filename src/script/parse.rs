@@ -160,7 +160,7 @@ fn sets_settings(first: &Word, rest: &[Word]) -> bool {
 
 fn unknown(word: &Word, rest: &[Word]) -> Error {
     if let Ok(Party::Client(id)) = values::party(word) {
-        return word.error(format!("what a client asks stands behind a colon, such as `{id}: GET x`"));
+        return word.error(format!("put a colon after the client, as in `{id}: GET x`"));
     }
     if let Some(why) = synonyms::of_prompt(word) {
         return word.error(why);

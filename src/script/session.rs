@@ -28,13 +28,12 @@ pub struct Session {
     pub violations_expected: usize,
 }
 
-/// A statement and its moment.
+/// A statement and the moment at which it ran.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timed {
     pub at: Time,
-    /// After how many events of that moment.
+    /// Number of events at that time that came before it.
     pub nth: u32,
-    /// What was done.
     pub statement: Statement,
 }
 
@@ -127,7 +126,7 @@ impl Session {
             }
             Line::Step(count) => self.step(*count, eyes),
             Line::At { time, nth, .. } => self.reach(*time, *nth, eyes),
-            _ if self.has_begun() => Said::Refused("this comes before anything happens in a run".into()),
+            _ if self.has_begun() => Said::Refused("this must come before anything happens in a run".into()),
             Line::Cluster(servers) => {
                 self.setup.servers = *servers;
                 Said::Done

@@ -89,13 +89,18 @@ pub const SETTINGS: &[SettingInfo] = {
             Percent(Share(500_000), Setting::ClockDrift),
             "How far each clock may run fast or slow; leases allow for it.",
         ),
-        row("timers", "on", Switch(Setting::Timers), "Off: no timer fires by itself, nor a client's."),
+        row(
+            "timers",
+            "on",
+            Switch(Setting::Timers),
+            "With off, no timer of a server or client fires by itself.",
+        ),
         row("prevote", "off", Switch(Setting::Prevote), "Ask before an election whether it could be won."),
         row(
             "stickiness",
             "off",
             Switch(Setting::Stickiness),
-            "Refuse votes and pre-votes while a leader is near.",
+            "Refuse votes and pre-votes after recently hearing from a leader.",
         ),
         row(
             "checkquorum",
@@ -127,20 +132,21 @@ pub const SETTINGS: &[SettingInfo] = {
             "snapshot-every",
             "0",
             Count(0, 1_000_000, Setting::SnapshotEvery),
-            "A server compacts its log every so many entries; 0 is never. A leader still sends the old entries to followers that lag a little.",
+            "Number of entries between snapshots; 0 means never. A leader still sends old entries to followers that lag a little.",
         ),
         row(
             "snapshot-chunk",
             "0",
             Count(0, 1 << 20, Setting::SnapshotChunk),
-            "The most bytes of a snapshot in one message; 0 is all.",
+            "Maximum bytes of a snapshot per message; 0 means no limit.",
         ),
-        row("max-batch", "16", Count(1, 10_000, Setting::MaxBatch), "The most entries in one message."),
+        row("max-batch", "16", Count(1, 10_000, Setting::MaxBatch), "Maximum number of entries per message."),
         row(
             "max-inflight",
             "1",
             Count(1, 10_000, Setting::MaxInflight),
-            "The most unanswered messages with entries to one server; more than 1 is pipelining; one at a time to a server that refused and has taken none since.",
+            "Maximum number of unanswered messages with entries per follower. More than 1 is pipelining. \
+                  After a rejection it is 1 until the follower accepts one.",
         ),
         row(
             "client-timeout",
@@ -152,13 +158,13 @@ pub const SETTINGS: &[SettingInfo] = {
             "max-uncommitted",
             "1000",
             Count(1, 1_000_000, Setting::MaxUncommitted),
-            "The most entries of its own term that a leader holds uncommitted; beyond it clients are told BUSY.",
+            "Maximum number of uncommitted entries of the leader's term. Above it, clients get BUSY.",
         ),
         row(
             "session-timeout",
             "0ms",
             Span(ZERO, Setting::SessionTimeout),
-            "How long a silent session lives in log time; 0ms is for ever.",
+            "How long an idle session is kept, in log time; 0ms means forever.",
         ),
         row(
             "revisions",

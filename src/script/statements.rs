@@ -96,7 +96,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "case",
         usage: "case \"name\"",
-        summary: "Begins a new run, from nothing. The lines before a file's first case begin each of its runs.",
+        summary: "Starts a new run. The lines before a file's first case apply to every case.",
         examples: &["case \"the leader crashes\""],
         chapter: Chapter::SetUp,
         takes: &[],
@@ -105,7 +105,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "cluster",
         usage: "cluster 5",
-        summary: "Servers S1 to S5, all voters, term 0, empty disks. Without it there are 3.",
+        summary: "Creates servers S1 to S5: all voters, term 0, empty disks. The default is 3.",
         examples: &["cluster 5"],
         chapter: Chapter::SetUp,
         takes: &[Sample(&["3", "5", "7"])],
@@ -114,7 +114,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "seed",
         usage: "seed 42",
-        summary: "The seed of all chance in the run. Without it, 1.",
+        summary: "Seeds the random numbers of the run. The default is 1.",
         examples: &["seed 42"],
         chapter: Chapter::SetUp,
         takes: &[Sample(&["42"])],
@@ -145,7 +145,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "break",
         usage: "break RULE …",
-        summary: "Switches rules of the protocol off: what they forbid is done, what they wait for is not awaited, what they do is left undone.",
+        summary: "Switches rules of the protocol off. Servers then skip the check or action that the rule requires.",
         examples: &["break commit-own-term", "break persist-term persist-vote"],
         chapter: Chapter::SetUp,
         takes: &[Rule],
@@ -163,7 +163,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "kill",
         usage: "kill S1",
-        summary: "Crashes a server: what was only in memory and what was not yet written is lost, the disk stays.",
+        summary: "Crashes a server: it loses its memory and unfinished writes, and keeps its disk.",
         examples: &["kill S1"],
         chapter: Chapter::Faults,
         takes: &[Server],
@@ -199,7 +199,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "resume",
         usage: "resume S1",
-        summary: "Lets a stalled server go on.",
+        summary: "Resumes a paused server.",
         examples: &["resume S1"],
         chapter: Chapter::Faults,
         takes: &[Server],
@@ -208,7 +208,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "clock",
         usage: "clock S1 50% | +5s | -5s",
-        summary: "How fast a server's clock runs from now on; or it jumps ahead or back. What the server waits for comes earlier or later then, and leases are not safe.",
+        summary: "Sets the speed of a server's clock, or makes it jump. Its timers then fire earlier or later, and leases are not safe.",
         examples: &["clock S1 50%", "clock S2 100%", "clock S1 +5s", "clock S3 -200ms"],
         chapter: Chapter::Faults,
         takes: &[Server, Sample(&["50%", "100%", "200%", "+5s", "-5s"])],
@@ -217,7 +217,11 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "disk",
         usage: "disk S1 200ms | usual | fails | full | forgets | blocks [500ms]",
-        summary: "How long a write takes on one server's disk from now on, from and to; one that takes an hour is as good as stuck. With usual it is as fsync says. If it fails, the server crashes at its next write. If it is full, writes wait until there is room. If it forgets, a crash loses what it confirmed since then, and Raft promises nothing any more. If it blocks, the whole server waits for each write, as for a slow fsync, 500 ms if no time is given: it reads no message, and none of its timers fires. With a time or usual it works again.",
+        summary: "Makes a server's disk slow or faulty. A time or a range sets how long a write takes; usual goes \
+                  back to the fsync setting. Either one also ends a fault. With fails, the server crashes at its \
+                  next write. With full, writes wait. With forgets, a crash loses all writes since then, which \
+                  voids Raft's guarantees. With blocks, the whole server waits for each write (500 ms by default) \
+                  and handles no message or timer.",
         examples: &[
             "disk S1 100..200ms",
             "disk S2 3600s",
@@ -242,7 +246,8 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "partition",
         usage: "partition S1 S2 | S3 …",
-        summary: "Sets all links between servers anew: only those of one group hear each other. A server that is not named is alone.",
+        summary: "Splits the servers into groups that cannot reach each other. This replaces earlier cuts between \
+                  servers. A server that is not named is alone.",
         examples: &["partition S1 S2 | S3 S4 S5", "partition S2 S3"],
         chapter: Chapter::Faults,
         takes: &[Server, Word("|")],
@@ -251,7 +256,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "cut",
         usage: "cut S1 -> S2",
-        summary: "Stops one direction of a link, or with - instead of -> both. One end may be a client.",
+        summary: "Cuts one direction of a link, or both with - instead of ->. One end may be a client.",
         examples: &["cut S1 -> S2", "cut S1 - S2", "cut c1 - S2"],
         chapter: Chapter::Faults,
         takes: LINK,
@@ -269,7 +274,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "link",
         usage: "link S1 -> S2 NAME=VALUE …",
-        summary: "Settings of one link only, or with - of both directions: latency, loss, duplicate.",
+        summary: "Sets latency, loss or duplicate for one direction of a link, or for both with -.",
         examples: &["link S1 -> S2 latency=100ms loss=20%", "link S1 - S3 duplicate=10%"],
         chapter: Chapter::Faults,
         takes: &[Server, Client, Arrow, LinkSetting],
@@ -296,7 +301,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "sync",
         usage: "sync S1",
-        summary: "The write that a server waits for is done now.",
+        summary: "Finishes a server's pending write now.",
         examples: &["sync S1"],
         chapter: Chapter::Faults,
         takes: &[Server],
@@ -314,7 +319,9 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "load",
         usage: "load c2 [rate=20/s] [mix=get:4,set:1] [keys=3] | off",
-        summary: "A client asks by itself, so often a second, commands drawn in these proportions on so many keys of each type; a turn that comes while it still waits is left out. The kinds: get set del incr append cas hset hget sset shas multi. Without more it is rate=10/s mix=get:1,set:1 keys=3.",
+        summary: "Makes a client send random commands. Set the rate, the mix of commands, and the number of keys \
+                  per type. The client skips a turn while it waits for an answer. Commands: get set del incr \
+                  append cas hset hget sset shas multi. The default is rate=10/s mix=get:1,set:1 keys=3.",
         examples: &["load c2 rate=20/s mix=get:4,set:1", "load c3 mix=incr,multi:2 keys=1", "load c2 off"],
         chapter: Chapter::Faults,
         takes: &[Client, NewClient, Word("off"), Takes::Load],
@@ -359,7 +366,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "remove",
         usage: "remove S2 [@S1]",
-        summary: "Takes a server out of the configuration. It runs on untold.",
+        summary: "Takes a server out of the configuration. It keeps running and is not told.",
         examples: &["remove S2", "remove S1 @S1"],
         chapter: Chapter::Membership,
         takes: CHANGE,
@@ -368,7 +375,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "reconfigure",
         usage: "reconfigure S1 S2 S6 … [@S1]",
-        summary: "One change to any set of voters; new ones are caught up as learners first. With membership=single it changes one voter.",
+        summary: "Changes to any set of voters; new ones catch up as learners first. With membership=single, only one voter may change.",
         examples: &["reconfigure S1 S2 S6", "reconfigure S2 S3 @S1"],
         chapter: Chapter::Membership,
         takes: &[Server, NewServer, At],
@@ -377,7 +384,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "hold",
         usage: "hold [MSG]",
-        summary: "Messages that fit and are sent from now on stay in flight until they are delivered by hand. One that is named by its number is held where it is.",
+        summary: "Holds matching messages from now on, until you deliver or release them. A message named by its number is held where it is.",
         examples: &["hold AppendEntries", "hold S1 -> S2", "hold m17", "hold"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
@@ -386,7 +393,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "release",
         usage: "release [MSG]",
-        summary: "Lets held messages go on; without a message, all.",
+        summary: "Releases matching held messages, or all of them.",
         examples: &["release", "release S1 -> S2"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
@@ -395,7 +402,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "drop",
         usage: "drop [MSG]",
-        summary: "Loses the oldest message in flight that fits.",
+        summary: "Drops the oldest matching message in flight.",
         examples: &["drop S1 -> S2 AppendEntries", "drop m17"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
@@ -404,7 +411,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "deliver",
         usage: "deliver [MSG]",
-        summary: "Delivers the oldest message in flight that fits, now.",
+        summary: "Delivers the oldest matching message now.",
         examples: &["deliver S1 -> S2 AppendEntries term=2", "deliver c1 -> S1", "deliver"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
@@ -413,7 +420,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "delay",
         usage: "delay [MSG] 20ms",
-        summary: "The oldest message in flight that fits arrives so much later. What was sent after it may overtake it.",
+        summary: "Delays the oldest matching message. Later messages may overtake it.",
         examples: &["delay m17 20ms", "delay S1 -> S2 AppendEntries 20ms", "delay 5ms"],
         chapter: Chapter::Messages,
         takes: &[Server, Client, Arrow, Takes::Message, Sample(&["20ms"])],
@@ -422,7 +429,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "duplicate",
         usage: "duplicate [MSG]",
-        summary: "Puts a copy of the oldest message in flight that fits in flight too.",
+        summary: "Duplicates the oldest matching message.",
         examples: &["duplicate S1 -> S2 AppendEntries entries!=none"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
@@ -431,7 +438,8 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "send",
         usage: "send S2 -> S1 KIND [FIELD=VALUE …]",
-        summary: "Delivers a hand-made message now. Left out, `term` is the receiver's, ids are the sender's, the rest is 0, false or empty.",
+        summary: "Delivers a handmade message now. By default `term` is the receiver's, ids are the sender's, and \
+                  other fields are 0, false or empty.",
         examples: &[
             "send S2 -> S1 RequestVote term=5 lastLogIndex=3",
             "send S2 -> S1 AppendEntries term=2 entries=1,2",
@@ -443,7 +451,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "run",
         usage: "run 500ms | run until CONDITION [within 5s]",
-        summary: "Lets virtual time pass; or until a condition holds, for 10 s at most or as long as is said.",
+        summary: "Advances time, by a duration or until a condition holds. The default limit is 10 s.",
         examples: &["run 500ms", "run until leader", "run until c2 reply OK within 5s"],
         chapter: Chapter::Time,
         takes: &[Sample(&["500ms", "5s"]), Word("until"), Takes::Condition, Word("within")],
@@ -452,7 +460,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "step",
         usage: "step [10]",
-        summary: "Lets the next event, or so many, happen: a message arrives, a write ends, a timer fires.",
+        summary: "Plays the next event, or several: a message arrives, a write ends or a timer fires.",
         examples: &["step", "step 10"],
         chapter: Chapter::Time,
         takes: &[Sample(&["10"])],
@@ -461,7 +469,8 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "settle",
         usage: "settle [S1 S2 c1 …]",
-        summary: "The clock stands and no timer fires: ends all writes and delivers message after message until only held ones are left; or among these servers and clients only.",
+        summary: "Finishes all writes and delivers all messages that are not held, without advancing time. You can \
+                  limit it to some servers and clients.",
         examples: &["settle", "settle S1 S2 c1"],
         chapter: Chapter::Time,
         takes: PARTIES,
@@ -470,7 +479,8 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "at",
         usage: "at 1500ms [STATEMENT]",
-        summary: "Does it at that moment of the run, after all that is due then; at 1500ms/2 after two events of that moment. Alone it only lets time pass.",
+        summary: "Runs a statement at this time, after all events due then. With 1500ms/2 it runs after two of \
+                  them. Without a statement it only advances time.",
         examples: &["at 1500ms kill S1", "at 1500ms/2 SET x 1", "at 1862ms"],
         chapter: Chapter::Time,
         takes: &[Takes::Moment, Takes::Statement],
@@ -497,7 +507,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "help",
         usage: "help [STATEMENT]",
-        summary: "Tells of all statements, of one, or of `conditions`, `fields`, `messages`, `settings`, `rules` or `invariants`.",
+        summary: "Describes all statements, one of them, or `conditions`, `fields`, `messages`, `settings`, `rules` or `invariants`.",
         examples: &["help", "help kill", "help SET", "help rules"],
         chapter: Chapter::Expectations,
         takes: &[Takes::Topic],

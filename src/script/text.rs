@@ -123,7 +123,7 @@ impl Word {
 
     /// Returns the text, or an error if it is not UTF-8.
     pub fn text(&self) -> Result<String, Error> {
-        String::from_utf8(self.bytes()).map_err(|_| self.error("this is no UTF-8 text"))
+        String::from_utf8(self.bytes()).map_err(|_| self.error("this is not UTF-8 text"))
     }
 
     /// Formats the word for use in a message.

@@ -91,7 +91,7 @@ impl Aside {
     pub fn end(self) -> Outcome {
         let ended = self.ended.join();
         print!("{}", fs::read_to_string(&self.said).unwrap_or_default());
-        ended.unwrap_or_else(|_| Err("what ran beside the rest broke off".into()))
+        ended.unwrap_or_else(|_| Err("a background job panicked".into()))
     }
 }
 

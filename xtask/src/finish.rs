@@ -109,7 +109,7 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
     copy(page, &work.join("page"))?;
     fs::rename(&wasm, &whole).map_err(|error| format!("{}: {error}", wasm.display()))?;
 
-    println!("xtask: Looking what the page needs until a cluster moves, and soon after");
+    println!("xtask: Profiling the page's start, to split its WebAssembly");
     run(split("trace")?.arg(&whole).arg(work.join("page").join(format!("{built}_bg.wasm"))))?;
     let mut look = program("needed")?;
     browser.steer(look.env("RAFTARIUM_PAGE", work.join("page")))?;
@@ -120,7 +120,7 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
     let part = |end: &str| page.join(format!("{name}_{end}.wasm"));
     let linked = root().join("target/wasm32-unknown-unknown/web/app.wasm");
     run(split("divide")?.arg(&whole).arg(linked).arg(&needed).args(["bg", "more", "rest"].map(part)))?;
-    let imports = ask(split("imports")?.arg(&whole)).ok_or("split does not tell the imports")?;
+    let imports = ask(split("imports")?.arg(&whole)).ok_or("`split imports` failed")?;
     let js = page.join(format!("{built}.js"));
     write(&page.join(format!("{name}.js")), &joining(&read(&js)?, &imports)?)?;
     fs::remove_file(&js).map_err(|error| format!("{built}.js: {error}"))?;

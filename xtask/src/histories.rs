@@ -21,11 +21,11 @@ pub fn all_below(folder: &Path) -> Outcome {
     let verdicts: Vec<(&str, bool)> = text.lines().filter_map(verdict).collect();
     let wrong: Vec<String> =
         verdicts.iter().filter_map(|(name, is)| judge(folder, name, *is).err()).collect();
-    println!("{} of {} histories are judged as they should be", verdicts.len() - wrong.len(), verdicts.len());
+    println!("{} of {} histories get the expected verdict", verdicts.len() - wrong.len(), verdicts.len());
     wrong.iter().for_each(|wrong| println!("  {wrong}"));
     match wrong.is_empty() && !verdicts.is_empty() {
         true => Ok(()),
-        false => Err(format!("{}: not all histories are judged as it says", file.display())),
+        false => Err(format!("{}: some verdicts differ", file.display())),
     }
 }
 

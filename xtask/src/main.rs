@@ -32,10 +32,10 @@ cargo xtask serve [--release] [--port N] [--open]   set up what is missing, buil
 cargo xtask build [--release]                       set up what is missing, build the page into dist/
 cargo xtask build --release --dist FOLDER           the same, into another folder
 cargo xtask test [--no-browser]                     every test; --no-browser leaves out what needs one
-cargo xtask firefox                                 all journeys that Firefox can walk
-cargo xtask screens [--update]                      the page's looks beside tests/screens; or take those anew
-cargo xtask lessons                                 the lessons anew, beside the page in dist/
-cargo xtask pictures                                take the pictures in the README anew
+cargo xtask firefox                                 all journeys that work in Firefox
+cargo xtask screens [--update]                      compare screenshots with tests/screens, or update them
+cargo xtask lessons                                 render the lessons into dist/
+cargo xtask pictures                                update the pictures in the README
 cargo xtask package                                 pack the command line with the page, for `cargo install`
 cargo xtask installed                               install the command line in the ways that people do, and open the page
 cargo xtask trunk                                   install Trunk, and see that it makes a page that opens
@@ -43,7 +43,7 @@ cargo xtask setup                                   install what plain `trunk se
 cargo xtask cases FOLDER                            run the scripts below FOLDER, judged by tests/cases.txt
 cargo xtask histories FOLDER                        judge the recorded histories in FOLDER by its verdicts.json
 cargo xtask bench [WORD...]                         measure the core (against raft-rs) and the simulator
-cargo xtask bench seek [SECONDS]                    record an hour, and measure its memory and going to any place of it
+cargo xtask bench seek [SECONDS]                    record an hour, and measure its memory and seek times
 cargo xtask bench-load                              measure what a first visit of the page weighs and how long it takes
 cargo xtask bench-ui [WORD...] [ADDRESS...]         measure the page's frames and memory in headless Chromium";
 

@@ -110,9 +110,7 @@ pub fn build_for_journeys(folder: &Path) -> Outcome {
 /// Builds the release page.
 pub fn build_release_into(folder: &Path) -> Outcome {
     tools::add_target()?;
-    println!(
-        "xtask: Building the page as it is given away (about five minutes the first time, on two cores)"
-    );
+    println!("xtask: Building the release page (about five minutes the first time, on two cores)");
     let browser = Browser::find_for_tests();
     let mut make = page(&["make", "--release"]);
     optimize(&mut make)?.arg("--to").arg(folder);
@@ -132,7 +130,7 @@ pub fn serve(asked: &Serve) -> Outcome {
     tools::add_target()?;
     let port = asked.port.map_or_else(|| pins::read().map(|pins| pins.port), Ok)?;
     println!(
-        "xtask: Compiling what makes the page (about a minute, once), then the page (about two, the first time)"
+        "xtask: Compiling the page builder (about a minute, once), then the page (about two, the first time)"
     );
     let mut serve = page(&["serve", "--to", "dist", "--port", &port.to_string()]);
     serve.args(asked.open.then_some("--open"));

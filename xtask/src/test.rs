@@ -47,11 +47,10 @@ pub fn all(browser: Browser) -> Outcome {
             sections.add("Chromium: the WebAssembly build", || run(&mut web_tests(&found)?));
             // Unit tests come last, when the page build frees its core.
             units(&mut sections);
-            sections.add("The page as it is given away, built beside the above", || page?.end());
+            sections.add("The release page, built in the background", || page?.end());
             // A browser waits for its page most of the time: two of them keep two cores busy.
             let beside = beside(&found);
-            sections
-                .add("Chromium: journeys over the page as it is given away", || given(&found, is_optimized));
+            sections.add("Chromium: journeys on the release page", || given(&found, is_optimized));
             sections.add("Beside them: the same in Firefox, then axe in Chromium", || beside?.end());
             sections.add("Installed from the packed crate, and from a git URL", || {
                 installed::test(&found, GIVEN)
@@ -112,7 +111,7 @@ fn given(browser: &browser::Browser, is_optimized: bool) -> Outcome {
         }
     }
     if !is_optimized {
-        println!("xtask: Skipped: what it weighs, for without wasm-opt that says nothing");
+        println!("xtask: Skipped: the size limits, which need wasm-opt");
         journeys.args(["--skip", "bytes"]);
     }
     run(&mut in_one_browser(&journeys))

@@ -52,7 +52,7 @@ impl Prompt {
         }
         let shown = escaped(&path.display().to_string());
         if path.exists() && !is_recording(&path) {
-            return Err(format!("{shown} is there, and is no recording: choose another name"));
+            return Err(format!("{shown} already exists and is not a recording: choose another name"));
         }
         let (recording, end) = self.recorded()?;
         let text = format!("{}{}", file::origin(&recording, end).comment(), recording.to_script(end));

@@ -31,7 +31,7 @@ pub fn read(text: &str) -> Result<Vec<Told>, String> {
 pub fn read_within(text: &str, steps: usize) -> Result<Vec<Told>, String> {
     let value: Value = serde_json::from_str(text).map_err(|error| format!("is no JSON: {error}"))?;
     let file =
-        value.as_object().ok_or_else(|| format!("is no history: expected {{\"{MARK}\":{VERSION},…}}"))?;
+        value.as_object().ok_or_else(|| format!("is not a history: expected {{\"{MARK}\":{VERSION},…}}"))?;
     match file.get(MARK).map(Value::as_u64) {
         None => return Err(format!("is JSON, but no history: it has no \"{MARK}\"")),
         Some(Some(VERSION)) => {}

@@ -83,7 +83,7 @@ fn what_cannot_be_read_is_said() {
     let check = |text: &str, said: &str| assert_eq!(read(text).unwrap_err(), said, "{text}");
     let steps = |steps: &str| format!(r#"{{"{MARK}":1,"runs":[{{"revisions":true,"steps":[{steps}]}}]}}"#);
     check("{", "is no JSON: EOF while parsing an object at line 1 column 1");
-    check("[]", "is no history: expected {\"raftarium-history\":1,…}");
+    check("[]", "is not a history: expected {\"raftarium-history\":1,…}");
     check("{}", "is JSON, but no history: it has no \"raftarium-history\"");
     check(r#"{"raftarium-history":2}"#, "is a history of version 2, and only 1 is known");
     check(r#"{"raftarium-history":1}"#, "expected \"runs\"");

@@ -48,7 +48,7 @@ fn response(value: &Value, may_hold_others: bool) -> Result<Response, String> {
         Value::Bool(true) => Response::Yes,
         Value::Bool(false) => Response::No,
         Value::Number(count) => {
-            Response::Count(count.as_i64().ok_or_else(|| format!("{count} is no whole number of 64 bits"))?)
+            Response::Count(count.as_i64().ok_or_else(|| format!("{count} is not a 64-bit integer"))?)
         }
         Value::String(ok) if ok == "OK" => Response::Ok,
         Value::Array(each) if may_hold_others => {
@@ -70,7 +70,7 @@ fn response(value: &Value, may_hold_others: bool) -> Result<Response, String> {
 
 fn no_response(value: &Value) -> String {
     format!(
-        "{} is no answer: expected \"OK\", null, true, false, a number, {{\"value\":…}}, {{\"list\":[…]}}, \
+        "{} is not an answer: expected \"OK\", null, true, false, a number, {{\"value\":…}}, {{\"list\":[…]}}, \
          {{\"lasts\":…}}, {{\"error\":…}} or several of these in […]",
         shown(value)
     )
@@ -105,7 +105,7 @@ pub fn kept(value: &Value) -> Result<Kept, String> {
         }
         _ => {
             return Err(format!(
-                "{} is no value: expected a \"string\", a \"hash\" or a \"set\"",
+                "{} is not a value: expected a \"string\", a \"hash\" or a \"set\"",
                 shown(value)
             ));
         }

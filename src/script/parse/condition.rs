@@ -184,7 +184,7 @@ fn values_of(first: &Word, words: &mut Cursor) -> Result<Reply, Error> {
     while words.peek().is_some() {
         all.push(words.one("a value in quotes", |word| match word.is_quoted() {
             true => Ok(word.value()),
-            false => Err(word.error(format!("each value stands in quotes, found {}", word.name()))),
+            false => Err(word.error(format!("each value needs quotes, found {}", word.name()))),
         })?);
     }
     Ok(Reply::Values(all))

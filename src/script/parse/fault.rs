@@ -106,7 +106,7 @@ pub fn partition(words: &mut Cursor) -> Result<Line, Error> {
     }
     match (groups.last(), parts.last()) {
         (Some(group), Some(bar)) if group.is_empty() => {
-            Err(words.explained(bar.error("the group behind it is empty")))
+            Err(words.explained(bar.error("the group after it is empty")))
         }
         _ => Ok(Line::Act(Statement::Partition(groups))),
     }

@@ -120,7 +120,7 @@ fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, Error> {
     let (known, kind) = field(&name, of)?;
     let value = field_value(&value, kind, known)?;
     if kind != FieldKind::Number && !matches!(comparison, Comparison::Is | Comparison::IsNot) {
-        return Err(word.error(format!("{known} is no number: compare it with = or !=")));
+        return Err(word.error(format!("{known} is not a number: compare it with = or !=")));
     }
     Ok(FieldTest { name: known, comparison, value })
 }

@@ -61,7 +61,7 @@ fn named(word: &Word) -> Result<(&'static str, Word), Error> {
     let (name, value) = word.split_once(b'=').unwrap_or((word.clone(), word.clone()));
     let found = GIVEN.into_iter().find(|known| name.is(known) && word.split_once(b'=').is_some());
     let unknown =
-        || name.error(format!("a server is not given {}{}", name.name(), did_you_mean(&name, &GIVEN)));
+        || name.error(format!("`given` has no field {}{}", name.name(), did_you_mean(&name, &GIVEN)));
     Ok((found.ok_or_else(unknown)?, value))
 }
 

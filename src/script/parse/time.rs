@@ -59,7 +59,7 @@ pub fn at(words: &mut Cursor) -> Result<Line, Error> {
 
 /// Parses the statement or expectation after `at TIME`.
 fn done_then(first: &Word, words: &[Word]) -> Result<Line, Error> {
-    let refused = || first.error(format!("`{}` cannot stand behind `at`", first.name()));
+    let refused = || first.error(format!("`{}` cannot follow `at`", first.name()));
     // Refuse a nested `at` before parsing it, to bound the recursion.
     match if first.is("at") { Err(refused()) } else { statement(words) }? {
         line @ (Line::Act(_) | Line::Expect(_)) => Ok(line),
