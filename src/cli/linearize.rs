@@ -25,10 +25,10 @@ use crate::store::text::quoted;
 use objects::Object;
 use steps::{Action, Kind, Step};
 
-const MOST_BYTES: usize = 64 << 20;
+const MAX_FILE_BYTES: usize = 64 << 20;
 
 /// Maximum number of search steps spent on finding the calls to blame.
-const EFFORT: usize = 2_000_000;
+const MAX_BLAME_STEPS: usize = 2_000_000;
 
 /// The arguments of `raftarium linearize`.
 #[derive(Debug, Args)]
@@ -60,7 +60,7 @@ pub fn linearize(arguments: &Linearize) -> ExitCode {
         match judge(path, arguments) {
             Ok(Judgement { verdict, why }) => {
                 is_fine &= verdict == Verdict::Linearizable;
-                output.line(format!("{name}: {}", in_words(verdict)));
+                output.line(format!("{name}: {}", describe_verdict(verdict)));
                 why.iter().for_each(|line| output.line(format!("  {line}")));
             }
             Err(why) => {
@@ -76,7 +76,7 @@ pub fn linearize(arguments: &Linearize) -> ExitCode {
     })
 }
 
-fn in_words(verdict: Verdict) -> &'static str {
+fn describe_verdict(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Linearizable => "linearizable",
         Verdict::NotDecided => "not decided",
@@ -86,7 +86,7 @@ fn in_words(verdict: Verdict) -> &'static str {
 
 fn judge(path: &Path, arguments: &Linearize) -> Result<Judgement, String> {
     let budget = arguments.budget;
-    let text = &file::text(path, MOST_BYTES)?;
+    let text = &file::text(path, MAX_FILE_BYTES)?;
     let steps = match (maps::detect(text), text.trim_start().chars().next()) {
         (Some(reader), _) => maps::read(text, reader)?,
         (None, None) => return Err("is empty; expected a recorded history".into()),
@@ -140,7 +140,7 @@ fn judge_runs(runs: &[history::Told], budget: usize) -> Judgement {
         let of = name.map_or_else(String::new, |name| format!("{}: ", quoted(name.as_bytes())));
         judgement.why.extend(run.broken.iter().map(|why| format!("{of}{why}")));
         if verdict == Verdict::NotDecided {
-            judgement.why.push(format!("{of}{}", not_enough(budget)));
+            judgement.why.push(format!("{of}{}", describe_exhausted_budget(budget)));
         }
     }
     judgement
@@ -164,21 +164,23 @@ impl Judgement {
         self.verdict = self.verdict.max(verdict);
         match verdict {
             Verdict::Linearizable => {}
-            Verdict::NotDecided => self.why.push(format!("{}{}", object.prefix(), not_enough(budget))),
+            Verdict::NotDecided => {
+                self.why.push(format!("{}{}", object.prefix(), describe_exhausted_budget(budget)))
+            }
             Verdict::NotLinearizable => {
-                let blamed = smallest(calls, EFFORT);
-                self.why.push(format!("{}{}", object.prefix(), cannot_be_ordered(blamed.len())));
+                let blamed = smallest(calls, MAX_BLAME_STEPS);
+                self.why.push(format!("{}{}", object.prefix(), describe_conflict(blamed.len())));
                 self.why.extend(blamed.into_iter().map(|index| format!("  {}", object.describe(index))));
             }
         }
     }
 }
 
-fn not_enough(budget: usize) -> String {
+fn describe_exhausted_budget(budget: usize) -> String {
     format!("{budget} steps did not suffice to find an order, nor to rule it out")
 }
 
-fn cannot_be_ordered(calls: usize) -> String {
+fn describe_conflict(calls: usize) -> String {
     match calls {
         1 => "no order explains this answer, whatever else happened:".into(),
         calls => format!("no order explains these {calls} answers, whatever else happened:"),

@@ -29,10 +29,10 @@ use crate::words::{Weight, caption, modified, moment, weight};
 
 const PROMPT: &str = "> ";
 const MODIFIED_PROMPT: &str = "modified Raft> ";
-const WAITING: &str =
+const TIME_HELP: &str =
     "Time passes only with `run`, `step` and `at`. A store command waits up to 10 s for its answer.";
-const LEAVING: &str = "`help` lists the statements, Tab completes them, Ctrl-D exits.";
-const OF_PROMPT: &str = "At this prompt
+const KEYS_HELP: &str = "`help` lists the statements, Tab completes them, Ctrl-D exits.";
+const PROMPT_HELP: &str = "At this prompt
   status     Shows the leader and each server's log.
   save FILE  Writes the run to a file that `open`, the page and `raftarium run` read.
   open FILE  Continues a saved run, a script or a link.
@@ -46,7 +46,7 @@ pub fn repl(arguments: &Repl) -> ExitCode {
         return read_pipe(&mut prompt);
     }
     match editor() {
-        Ok(editor) => converse(editor, &mut prompt),
+        Ok(editor) => run_interactive(editor, &mut prompt),
         Err(error) => {
             eprintln!("this terminal cannot be used: {error}");
             ExitCode::FAILURE
@@ -58,16 +58,16 @@ pub fn repl(arguments: &Repl) -> ExitCode {
 fn read_pipe(prompt: &mut Prompt) -> ExitCode {
     for (text, number) in piped_texts().zip(1..) {
         match text {
-            Some(text) if text.split(['\n', '\r']).any(|line| prompt.answer(line) == Go::Away) => break,
+            Some(text) if text.split(['\n', '\r']).any(|line| prompt.answer(line) == Flow::Exit) => break,
             Some(_) => {}
             None => {
-                prompt.is_misread = true;
+                prompt.had_error = true;
                 prompt.output.line(format!("line {number} is not UTF-8 text"));
             }
         }
     }
     prompt.output.flush();
-    if prompt.is_misread { ExitCode::from(2) } else { ExitCode::SUCCESS }
+    if prompt.had_error { ExitCode::from(2) } else { ExitCode::SUCCESS }
 }
 
 /// Returns the standard input line by line as it arrives, or in one piece if it is UTF-16. `None` is a piece that is not text.
@@ -85,9 +85,9 @@ fn piped_texts() -> Box<dyn Iterator<Item = Option<String>>> {
 
 /// What the prompt does after a line.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Go {
-    On,
-    Away,
+enum Flow {
+    Continue,
+    Exit,
 }
 
 type Lines = Editor<Helper, DefaultHistory>;
@@ -99,15 +99,15 @@ fn editor() -> rustyline::Result<Lines> {
     Ok(editor)
 }
 
-fn converse(mut editor: Lines, prompt: &mut Prompt) -> ExitCode {
+fn run_interactive(mut editor: Lines, prompt: &mut Prompt) -> ExitCode {
     let file = history::file();
     // The file does not exist on first use.
     file.iter().for_each(|file| drop(editor.load_history(file)));
-    prompt.output.line(format!("{WAITING}\n{LEAVING}"));
-    let status = converse_on(&mut editor, prompt);
+    prompt.output.line(format!("{TIME_HELP}\n{KEYS_HELP}"));
+    let status = read_lines(&mut editor, prompt);
     if let Some(file) = file
         && let Err(error) =
-            history::make_room(&file).map_err(Into::into).and_then(|()| editor.append_history(&file))
+            history::create_parent(&file).map_err(Into::into).and_then(|()| editor.append_history(&file))
     {
         eprintln!("cannot save the command history to {}: {error}", file.display());
     }
@@ -115,7 +115,7 @@ fn converse(mut editor: Lines, prompt: &mut Prompt) -> ExitCode {
 }
 
 /// Answers lines until the user exits.
-fn converse_on(editor: &mut Lines, prompt: &mut Prompt) -> ExitCode {
+fn read_lines(editor: &mut Lines, prompt: &mut Prompt) -> ExitCode {
     loop {
         prompt.output.flush();
         if let Some(helper) = editor.helper_mut() {
@@ -125,7 +125,7 @@ fn converse_on(editor: &mut Lines, prompt: &mut Prompt) -> ExitCode {
         match editor.readline(prompt_text) {
             // Several lines that were pasted are several statements.
             Ok(lines) => {
-                if lines.split(['\n', '\r']).any(|line| prompt.answer(line) == Go::Away) {
+                if lines.split(['\n', '\r']).any(|line| prompt.answer(line) == Flow::Exit) {
                     return ExitCode::SUCCESS;
                 }
             }
@@ -188,9 +188,9 @@ struct Prompt {
     trace: bool,
     output: Output,
     /// Number of violations already reported.
-    told: usize,
+    reported_violations: usize,
     /// Whether a line could not be read.
-    is_misread: bool,
+    had_error: bool,
 }
 
 impl Prompt {
@@ -202,8 +202,8 @@ impl Prompt {
             acts: Vec::new(),
             trace: arguments.trace,
             output: Output::new(),
-            told: 0,
-            is_misread: false,
+            reported_violations: 0,
+            had_error: false,
         }
     }
 
@@ -216,19 +216,19 @@ impl Prompt {
     }
 
     /// Runs a line and prints the result.
-    fn answer(&mut self, text: &str) -> Go {
+    fn answer(&mut self, text: &str) -> Flow {
         // Text copied from this prompt starts with the prompt sign.
         let text =
             [MODIFIED_PROMPT, PROMPT].iter().find_map(|prompt| text.strip_prefix(prompt)).unwrap_or(text);
         let go = match word::read(text) {
-            Some(word::Word::Exit) => Go::Away,
+            Some(word::PromptCommand::Exit) => Flow::Exit,
             Some(word) => {
-                self.do_for_prompt(&word);
-                Go::On
+                self.run_prompt_command(&word);
+                Flow::Continue
             }
             None => {
-                self.say_all(text);
-                Go::On
+                self.run_statements(text);
+                Flow::Continue
             }
         };
         self.output.flush();
@@ -236,10 +236,10 @@ impl Prompt {
     }
 
     /// Runs all statements of a line.
-    fn say_all(&mut self, text: &str) {
+    fn run_statements(&mut self, text: &str) {
         match parse_lines(text) {
             Ok(lines) => {
-                let is_done = lines.iter().all(|line| self.hear(line, text));
+                let is_done = lines.iter().all(|line| self.run_statement(line, text));
                 hint(text).filter(|_| is_done).into_iter().for_each(|hint| self.output.line(hint));
             }
             Err(error) => self.refuse(&error, text),
@@ -247,21 +247,21 @@ impl Prompt {
     }
 
     /// Runs one statement. Returns false if it names an unknown server or client.
-    fn hear(&mut self, line: &Line, text: &str) -> bool {
+    fn run_statement(&mut self, line: &Line, text: &str) -> bool {
         match line {
             Line::Help(topic) => match help(topic.as_deref()) {
                 Ok(help) if topic.is_none() => {
-                    self.output.line(format!("{help}\n\n{OF_PROMPT}\n\n{WAITING}"))
+                    self.output.line(format!("{help}\n\n{PROMPT_HELP}\n\n{TIME_HELP}"))
                 }
                 Ok(help) => self.output.line(help),
                 Err(why) => self.output.line(why),
             },
             Line::Case(name) => {
-                self.begin_anew(self.session.setup.servers);
+                self.reset(self.session.setup.servers);
                 self.output.line(format!("A new run: {name}"));
             }
             line => match self.session.names().check(line, text) {
-                Ok(()) => self.say(line),
+                Ok(()) => self.execute(line),
                 Err(error) => {
                     self.refuse(&error, text);
                     return false;
@@ -271,18 +271,18 @@ impl Prompt {
         true
     }
 
-    fn begin_anew(&mut self, servers: u16) {
+    fn reset(&mut self, servers: u16) {
         self.session = Session::default();
         self.session.setup.servers = servers;
-        (self.acts, self.told) = (Vec::new(), 0);
+        (self.acts, self.reported_violations) = (Vec::new(), 0);
     }
 
     fn refuse(&mut self, error: &Error, text: &str) {
-        self.is_misread = true;
+        self.had_error = true;
         self.output.line(error.explain("repl", text));
     }
 
-    fn say(&mut self, line: &Line) {
+    fn execute(&mut self, line: &Line) {
         if self.session.needs_cluster(line) {
             self.begin();
         }
@@ -305,7 +305,7 @@ impl Prompt {
         if let (Some(mark), true) = (modified(self.session.rules()), changes_rules(line)) {
             self.output.line(format!("{mark}."));
         }
-        self.tell_violations();
+        self.print_violations();
     }
 
     /// Builds the cluster, if there is none yet.
@@ -351,12 +351,12 @@ impl Prompt {
         })
     }
 
-    fn tell_violations(&mut self) {
+    fn print_violations(&mut self) {
         let Some(watched) = &self.session.watched else { return };
-        for violation in &watched.witness.violations()[self.told..] {
+        for violation in &watched.witness.violations()[self.reported_violations..] {
             self.output.line(format!("BROKEN: {violation}."));
         }
-        self.told = watched.witness.violations().len();
+        self.reported_violations = watched.witness.violations().len();
     }
 }
 

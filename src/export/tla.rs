@@ -39,16 +39,16 @@ pub use self::stamps::Stamps;
 #[derive(Clone, Debug)]
 pub struct Tracer {
     /// The offsets added to terms and indexes.
-    ahead: (u64, u64),
-    servers: BTreeMap<ServerId, Told>,
+    offsets: (u64, u64),
+    servers: BTreeMap<ServerId, TracedServer>,
     /// The traced form of each message in flight.
-    in_flight: BTreeMap<MessageId, Said>,
+    in_flight: BTreeMap<MessageId, TracedMessage>,
     traces: Vec<Value>,
 }
 
 /// A server's last traced state, with offsets applied.
 #[derive(Clone, Debug)]
-struct Told {
+struct TracedServer {
     term: u64,
     vote: u64,
     role: &'static str,
@@ -61,13 +61,13 @@ struct Told {
     /// The last index that it acknowledges.
     matched: u64,
     /// Replies to itself, each with the term and index that must be on disk before it is received.
-    own: VecDeque<(Term, Index, Said)>,
+    own: VecDeque<(Term, Index, TracedMessage)>,
     /// Messages that wait for its disk.
-    waiting: Vec<(ServerId, Message, Said)>,
+    waiting: Vec<(ServerId, Message, TracedMessage)>,
 }
 
 /// A message's record name without `Send` or `Receive`, and its fields.
-type Said = (&'static str, Value);
+type TracedMessage = (&'static str, Value);
 
 impl Tracer {
     /// Starts a trace before the first event. Also returns the records of the initial state.
@@ -77,17 +77,17 @@ impl Tracer {
             |server: &Server| server.current_term == Term(0) && server.log.last_index() == Index(0);
         let fresh = hosts().all(|host| is_fresh(&host.server));
         let members = hosts().next().map_or(0, |host| host.server.configuration().voters.len() as u64);
-        let ahead = if fresh { (1, members) } else { (0, 0) };
+        let offsets = if fresh { (1, members) } else { (0, 0) };
         let mut tracer =
-            Tracer { ahead, servers: BTreeMap::new(), in_flight: BTreeMap::new(), traces: Vec::new() };
+            Tracer { offsets, servers: BTreeMap::new(), in_flight: BTreeMap::new(), traces: Vec::new() };
         for host in hosts() {
             if fresh {
-                tracer.servers.insert(host.server.id, tracer.as_is(&host.server));
+                tracer.servers.insert(host.server.id, tracer.current_state(&host.server));
                 tracer.traces.extend(bootstrap(&host.server));
             } else {
-                tracer.started(&host.server);
+                tracer.trace_start(&host.server);
             }
-            tracer.tell(host.server.id, "Ready", None, None);
+            tracer.push_record(host.server.id, "Ready", None, None);
         }
         let traces = std::mem::take(&mut tracer.traces);
         (tracer, traces)
@@ -95,33 +95,33 @@ impl Tracer {
 
     /// Returns the records for an event. `now` is the cluster after it.
     pub fn traces(&mut self, event: &Event, now: &Cluster) -> Vec<Value> {
-        let arrived = self.arrived(event, now);
+        let arrived = self.trace_arrival(event, now);
         for news in &event.news {
             match news {
-                News::Server(id, note) => self.noted(*id, note, arrived.as_ref(), now),
+                News::Server(id, note) => self.trace_note(*id, note, arrived.as_ref(), now),
                 News::Started { server } => {
                     if let Some(server) = in_cluster(now, *server) {
-                        self.started(server);
+                        self.trace_start(server);
                     }
                 }
                 News::WriteEnded { server } => self.ready(*server, now),
                 News::Applied { server, payload: Payload::Configuration(configuration), .. } => {
                     let prop = json!({ "cc": { "newconf": ids(&configuration.voters) } });
-                    self.tell(*server, "ApplyConfChange", None, Some(prop));
-                    if let Some(told) = self.servers.get_mut(server) {
-                        told.conf = conf(configuration);
+                    self.push_record(*server, "ApplyConfChange", None, Some(prop));
+                    if let Some(traced) = self.servers.get_mut(server) {
+                        traced.conf = conf(configuration);
                     }
                 }
                 _ => {}
             }
         }
         let ids: Vec<ServerId> = self.servers.keys().copied().collect();
-        ids.into_iter().for_each(|id| self.sent(id, event, now));
+        ids.into_iter().for_each(|id| self.trace_sends(id, event, now));
         std::mem::take(&mut self.traces)
     }
 
     /// Traces the receipt of a message, with the server's state before it.
-    fn arrived(&mut self, event: &Event, now: &Cluster) -> Option<Value> {
+    fn trace_arrival(&mut self, event: &Event, now: &Cluster) -> Option<Value> {
         let packet = match &event.trigger {
             Trigger::Arrival(packet) => packet,
             Trigger::Act(act) if matches!(**act, Statement::Deliver(_)) => event.handled.as_ref()?,
@@ -133,84 +133,84 @@ impl Tracer {
         if event.news.iter().any(|news| matches!(news, News::Queued(_))) {
             return None;
         }
-        self.tell(to, &format!("Receive{name}"), Some(message.clone()), None);
+        self.push_record(to, &format!("Receive{name}"), Some(message.clone()), None);
         Some(message)
     }
 
-    fn noted(&mut self, id: ServerId, note: &Note, arrived: Option<&Value>, now: &Cluster) {
+    fn trace_note(&mut self, id: ServerId, note: &Note, arrived: Option<&Value>, now: &Cluster) {
         if let Note::Elected { .. } | Note::Committed { by: CommittedBy::Majority, .. } = note {
             // With `fsync=0ms` no event marks the end of the write.
-            if self.servers.get(&id).is_some_and(|told| !told.own.is_empty()) && is_idle(now, id) {
+            if self.servers.get(&id).is_some_and(|traced| !traced.own.is_empty()) && is_idle(now, id) {
                 self.ready(id, now);
             }
         }
-        let (terms, indexes) = self.ahead;
-        let Some(told) = self.servers.get_mut(&id) else { return };
+        let (terms, indexes) = self.offsets;
+        let Some(traced) = self.servers.get_mut(&id) else { return };
         let name = match note {
             Note::ElectionStarted { term, .. } => {
-                (told.term, told.vote, told.role) = (term.0 + terms, id.0.into(), "StateCandidate");
+                (traced.term, traced.vote, traced.role) = (term.0 + terms, id.0.into(), "StateCandidate");
                 "BecomeCandidate"
             }
             Note::TermAdopted { term, .. } => {
-                (told.term, told.vote, told.role) = (term.0 + terms, 0, "StateFollower");
+                (traced.term, traced.vote, traced.role) = (term.0 + terms, 0, "StateFollower");
                 "BecomeFollower"
             }
-            Note::SteppedDown { .. } if told.role != "StateFollower" => {
-                told.role = "StateFollower";
+            Note::SteppedDown { .. } if traced.role != "StateFollower" => {
+                traced.role = "StateFollower";
                 "BecomeFollower"
             }
             Note::Elected { .. } => {
-                told.role = "StateLeader";
+                traced.role = "StateLeader";
                 "BecomeLeader"
             }
             Note::Committed { index, by: CommittedBy::Majority } => {
-                told.commit = told.commit.max(index.0 + indexes);
+                traced.commit = traced.commit.max(index.0 + indexes);
                 "Commit"
             }
             Note::Appended { index, .. } => {
-                told.log = index.0 + indexes;
-                return self.appended(id, *index, now);
+                traced.log = index.0 + indexes;
+                return self.trace_append(id, *index, now);
             }
-            Note::VoteGranted { to, pre: false, .. } => return told.vote = to.0.into(),
+            Note::VoteGranted { to, pre: false, .. } => return traced.vote = to.0.into(),
             Note::Accepted { prev, last, end, .. } => {
                 let leaders = arrived.and_then(|message| message["commit"].as_u64()).unwrap_or(0);
                 let last = last.0 + indexes;
                 // etcd answers with its commit index if the message starts below it.
-                let known = prev.0 + indexes < told.commit;
-                told.matched = if known { told.commit } else { last };
-                told.commit = told.commit.max(leaders.min(last));
-                return told.log = end.0 + indexes;
+                let known = prev.0 + indexes < traced.commit;
+                traced.matched = if known { traced.commit } else { last };
+                traced.commit = traced.commit.max(leaders.min(last));
+                return traced.log = end.0 + indexes;
             }
             Note::SnapshotInstalled { index, kept, .. } => {
-                told.commit = told.commit.max(index.0 + indexes);
-                return told.log = index.0 + indexes + *kept as u64;
+                traced.commit = traced.commit.max(index.0 + indexes);
+                return traced.log = index.0 + indexes + *kept as u64;
             }
             _ => return,
         };
-        self.tell(id, name, None, None);
+        self.push_record(id, name, None, None);
         if let Note::ElectionStarted { term, .. } = note {
-            self.answer_own(id, *term, Index(0));
+            self.send_to_self(id, *term, Index(0));
         }
     }
 
     /// Traces a leader's append and its acknowledgement to itself.
-    fn appended(&mut self, id: ServerId, index: Index, now: &Cluster) {
+    fn trace_append(&mut self, id: ServerId, index: Index, now: &Cluster) {
         let Some(server) = in_cluster(now, id) else { return };
         match server.log.get(index).map(|entry| &entry.payload) {
             Some(Payload::Configuration(configuration)) => {
                 // Leaving a joint configuration adds and removes no server, so there is no change to record.
                 if let Some(changes) = changes(configuration, server, index) {
-                    self.tell(id, "ChangeConf", None, Some(changes));
+                    self.push_record(id, "ChangeConf", None, Some(changes));
                 }
             }
-            _ => self.tell(id, "Replicate", None, None),
+            _ => self.push_record(id, "Replicate", None, None),
         }
-        self.answer_own(id, server.current_term, index);
+        self.send_to_self(id, server.current_term, index);
     }
 
     /// Traces a candidate's vote for itself, or a leader's acknowledgement of its entry at `index`.
-    fn answer_own(&mut self, id: ServerId, term: Term, index: Index) {
-        let (terms, indexes) = self.ahead;
+    fn send_to_self(&mut self, id: ServerId, term: Term, index: Index) {
+        let (terms, indexes) = self.offsets;
         let fields = Fields { term: term.0 + terms, ..Fields::default() };
         let (name, message) = if index == Index(0) {
             ("RequestVoteResponse", fields.message("MsgVoteResp", id, id))
@@ -218,29 +218,29 @@ impl Tracer {
             let fields = Fields { index: index.0 + indexes, ..fields };
             ("AppendEntriesResponse", fields.message("MsgAppResp", id, id))
         };
-        self.tell(id, &format!("Send{name}"), Some(message.clone()), None);
-        if let Some(told) = self.servers.get_mut(&id) {
-            told.own.push_back((term, index, (name, message)));
+        self.push_record(id, &format!("Send{name}"), Some(message.clone()), None);
+        if let Some(traced) = self.servers.get_mut(&id) {
+            traced.own.push_back((term, index, (name, message)));
         }
     }
 }
 
 impl Tracer {
     /// Traces a start or restart.
-    fn started(&mut self, server: &Server) {
-        let mut told = self.as_is(server);
+    fn trace_start(&mut self, server: &Server) {
+        let mut traced = self.current_state(server);
         if let Some(before) = self.servers.get(&server.id) {
-            (told.commit, told.commit_on_disk) = (before.commit_on_disk, before.commit_on_disk);
-            told.conf = before.conf.clone();
+            (traced.commit, traced.commit_on_disk) = (before.commit_on_disk, before.commit_on_disk);
+            traced.conf = before.conf.clone();
         }
-        self.servers.insert(server.id, told);
-        self.tell(server.id, "InitState", None, None);
+        self.servers.insert(server.id, traced);
+        self.push_record(server.id, "InitState", None, None);
     }
 
-    fn as_is(&self, server: &Server) -> Told {
-        let (terms, indexes) = self.ahead;
+    fn current_state(&self, server: &Server) -> TracedServer {
+        let (terms, indexes) = self.offsets;
         let commit = server.commit_index.0 + indexes;
-        Told {
+        TracedServer {
             term: server.current_term.0 + terms,
             vote: server.voted_for.map_or(0, |id| id.0.into()),
             role: "StateFollower",
@@ -255,7 +255,7 @@ impl Tracer {
     }
 
     /// Traces the messages that a server created, and `Ready` if they left at once.
-    fn sent(&mut self, id: ServerId, event: &Event, now: &Cluster) {
+    fn trace_sends(&mut self, id: ServerId, event: &Event, now: &Cluster) {
         let left = event.news.iter().filter_map(|news| match news {
             News::Sent(packet) if packet.from == id.into() && packet.copy_of.is_none() => {
                 let Party::Server(to) = packet.to else { return None };
@@ -268,24 +268,24 @@ impl Tracer {
             Effect::Send { to, message, .. } => Some((*to, message, None)),
             _ => None,
         });
-        let Some(told) = self.servers.get_mut(&id) else { return };
-        let mut waited = std::mem::take(&mut told.waiting);
+        let Some(traced) = self.servers.get_mut(&id) else { return };
+        let mut waited = std::mem::take(&mut traced.waiting);
         let mut ready = false;
         for (to, message, packet) in left.chain(held_back) {
             let known = waited.iter().position(|(other, known, _)| *other == to && known == message);
             let said = match known {
                 Some(place) => waited.remove(place).2,
                 None => {
-                    let Some((name, fields)) = self.said(id, to, message) else { continue };
-                    self.tell(id, &format!("Send{name}"), Some(fields.clone()), None);
+                    let Some((name, fields)) = self.convert_message(id, to, message) else { continue };
+                    self.push_record(id, &format!("Send{name}"), Some(fields.clone()), None);
                     ready |= packet.is_some();
                     (name, fields)
                 }
             };
             if let Some(packet) = packet {
                 self.in_flight.insert(packet, said);
-            } else if let Some(told) = self.servers.get_mut(&id) {
-                told.waiting.push((to, message.clone(), said));
+            } else if let Some(traced) = self.servers.get_mut(&id) {
+                traced.waiting.push((to, message.clone(), said));
             }
         }
         if ready {
@@ -295,32 +295,32 @@ impl Tracer {
 
     /// Traces `Ready`: all changes are persisted and all messages sent.
     fn ready(&mut self, id: ServerId, now: &Cluster) {
-        self.tell(id, "Ready", None, None);
-        if let Some(told) = self.servers.get_mut(&id) {
-            told.commit_on_disk = told.commit;
+        self.push_record(id, "Ready", None, None);
+        if let Some(traced) = self.servers.get_mut(&id) {
+            traced.commit_on_disk = traced.commit;
         }
-        self.hear_own(id, now);
+        self.receive_from_self(id, now);
     }
 
     /// Traces the receipt of a server's replies to itself whose data is on disk.
-    fn hear_own(&mut self, id: ServerId, now: &Cluster) {
+    fn receive_from_self(&mut self, id: ServerId, now: &Cluster) {
         let Some(machine) = now.machines.get(&id) else { return };
         let disk = &machine.disk.durable;
-        let has = |(term, index, _): &mut (Term, Index, Said)| {
+        let has = |(term, index, _): &mut (Term, Index, TracedMessage)| {
             disk.current_term >= *term && disk.log.last_index() >= *index
         };
-        while let Some(told) = self.servers.get_mut(&id)
-            && let Some((.., (name, message))) = told.own.pop_front_if(has)
+        while let Some(traced) = self.servers.get_mut(&id)
+            && let Some((.., (name, message))) = traced.own.pop_front_if(has)
         {
-            self.tell(id, &format!("Receive{name}"), Some(message), None);
+            self.push_record(id, &format!("Receive{name}"), Some(message), None);
         }
     }
 
     /// Converts a message to etcd's form, or returns `None` if it has no counterpart.
-    fn said(&self, from: ServerId, to: ServerId, message: &Message) -> Option<Said> {
-        let (terms, indexes) = self.ahead;
+    fn convert_message(&self, from: ServerId, to: ServerId, message: &Message) -> Option<TracedMessage> {
+        let (terms, indexes) = self.offsets;
         let (index, log_term) = (|index: Index| index.0 + indexes, |term: Term| term.0 + terms);
-        let told = self.servers.get(&from)?;
+        let traced = self.servers.get(&from)?;
         let fields = Fields { term: log_term(message.term()), ..Fields::default() };
         let (name, kind, fields) = match message {
             Message::RequestVote(m) => {
@@ -333,11 +333,11 @@ impl Tracer {
             Message::AppendEntries(m) => {
                 let (log_term, index, entries) =
                     (log_term(m.prev_log_term), index(m.prev_log_index), m.entries.len() as u64);
-                let commit = told.commit.min(index + entries);
+                let commit = traced.commit.min(index + entries);
                 ("AppendEntriesRequest", "MsgApp", Fields { log_term, index, entries, commit, ..fields })
             }
             Message::AppendEntriesReply(m) if m.success => {
-                ("AppendEntriesResponse", "MsgAppResp", Fields { index: told.matched, ..fields })
+                ("AppendEntriesResponse", "MsgAppResp", Fields { index: traced.matched, ..fields })
             }
             Message::AppendEntriesReply(m) => {
                 let (index, reject_hint) = (index(m.prev_log_index), index(m.conflict_index));
@@ -362,15 +362,15 @@ impl Tracer {
     }
 
     /// Appends a record with the server's current traced state.
-    fn tell(&mut self, id: ServerId, name: &str, message: Option<Value>, prop: Option<Value>) {
-        let Some(told) = self.servers.get(&id) else { return };
+    fn push_record(&mut self, id: ServerId, name: &str, message: Option<Value>, prop: Option<Value>) {
+        let Some(traced) = self.servers.get(&id) else { return };
         let mut event = json!({
             "name": name,
             "nid": id.0.to_string(),
-            "state": { "term": told.term, "vote": told.vote.to_string(), "commit": told.commit },
-            "role": told.role,
-            "log": told.log,
-            "conf": told.conf,
+            "state": { "term": traced.term, "vote": traced.vote.to_string(), "commit": traced.commit },
+            "role": traced.role,
+            "log": traced.log,
+            "conf": traced.conf,
         });
         message.into_iter().for_each(|message| event["msg"] = message);
         prop.into_iter().for_each(|prop| event["prop"] = prop);

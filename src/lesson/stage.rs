@@ -52,10 +52,10 @@ impl Stage {
         let lines: Vec<&Source> =
             script.lines.iter().filter(|source| source.number > known && !is_case(source)).collect();
         let mut faults: Vec<Fault> =
-            (0..lines.len()).flat_map(|place| self.say(place, &lines).err()).collect();
+            (0..lines.len()).flat_map(|place| self.run_source(place, &lines).err()).collect();
         // Start the run now, so that a later `set` is recorded instead of changing the set-up.
         faults.extend(self.begin().err().map(|why| piece.fault(why)));
-        faults.extend(self.unexpected().map(|message| piece.fault(message)));
+        faults.extend(self.unexpected_violation().map(|message| piece.fault(message)));
         faults
     }
 
@@ -114,7 +114,7 @@ impl Stage {
         let line = Line::Act(act.statement.clone());
         self.session.names().check(&line, &line.to_string()).map_err(|error| error.message)?;
         self.reach(act.at, act.nth)?;
-        done(self.say_line(&line))
+        into_result(self.record_line(&line))
     }
 
     /// Advances to just after the `nth` event at time `at`.
@@ -123,11 +123,11 @@ impl Stage {
     /// If that moment is past, or never comes.
     pub fn reach(&mut self, at: Time, nth: u32) -> Result<(), String> {
         self.begin()?;
-        done(self.say_line(&Line::At { time: at, nth: Some(nth), line: None }))
+        into_result(self.record_line(&Line::At { time: at, nth: Some(nth), line: None }))
     }
 
     /// Runs a line and records its events.
-    fn say_line(&mut self, line: &Line) -> Said {
+    fn record_line(&mut self, line: &Line) -> Said {
         self.session.record(line, &mut self.acts, &mut |event, watched| {
             self.events.push(event.at);
             self.trail.take(event.id, &watched.cluster);
@@ -135,20 +135,20 @@ impl Stage {
     }
 
     /// Runs the line at index `place` of a block.
-    fn say(&mut self, place: usize, lines: &[&Source]) -> Result<(), Fault> {
+    fn run_source(&mut self, place: usize, lines: &[&Source]) -> Result<(), Fault> {
         let source = lines[place];
         let is_expected = lines.get(place + 1).is_some_and(|next| next.expects_refusal());
         let said = match &source.line {
-            Ok(line) => self.do_line(line, &source.text, is_expected),
+            Ok(line) => self.run_line(line, &source.text, is_expected),
             Err(error) => self.session.refuse(error.message.clone()),
         };
         match said {
             Said::Refused(_) if is_expected => Ok(()),
-            said => done(said).map_err(|why| self.fault(source.number, why)),
+            said => into_result(said).map_err(|why| self.fault(source.number, why)),
         }
     }
 
-    fn do_line(&mut self, line: &Line, text: &str, may_be_refused: bool) -> Said {
+    fn run_line(&mut self, line: &Line, text: &str, may_be_refused: bool) -> Said {
         if self.session.needs_cluster(line)
             && let Err(why) = self.begin()
         {
@@ -159,7 +159,7 @@ impl Stage {
         {
             return self.session.refuse(error.message);
         }
-        self.say_line(line)
+        self.record_line(line)
     }
 
     fn begin(&mut self) -> Result<(), String> {
@@ -170,7 +170,7 @@ impl Stage {
     }
 
     /// Describes the first unexpected violation, if any.
-    fn unexpected(&self) -> Option<String> {
+    fn unexpected_violation(&self) -> Option<String> {
         let watched = self.session.watched.as_ref().filter(|_| self.session.violations_expected == 0)?;
         let first = watched.witness.violations().first()?;
         Some(format!("{}, and no `expect violated …` says so", broken(first)))
@@ -193,7 +193,7 @@ pub fn begins_anew(text: &str) -> bool {
     matches!(lines.next(), Some(Line::Case(_)))
 }
 
-fn done(said: Said) -> Result<(), String> {
+fn into_result(said: Said) -> Result<(), String> {
     match said {
         Said::Done | Said::Held => Ok(()),
         Said::Refused(why) => Err(format!("refused: {why}")),

@@ -63,7 +63,7 @@ impl Chronicle {
 
     /// Reserves space for a busy hour's turning points. Untouched pages cost no memory, while growing the list later
     /// would copy it.
-    pub(super) fn expect_an_hour(&mut self) {
+    pub(super) fn reserve_for_an_hour(&mut self) {
         self.turns.reserve(1 << 17);
     }
 
@@ -88,10 +88,10 @@ impl Chronicle {
         if let Trigger::Act(statement) = &event.trigger {
             cuts::take(&mut self.cuts, statement, event.at);
         }
-        event.news.iter().for_each(|news| self.hear(event, news));
+        event.news.iter().for_each(|news| self.add_news(event, news));
     }
 
-    fn hear(&mut self, event: &Event, news: &News) {
+    fn add_news(&mut self, event: &Event, news: &News) {
         match news {
             News::Sent(_) => self.busy(event.at).sent += 1,
             News::Lost(..) => self.busy(event.at).lost += 1,
@@ -134,7 +134,7 @@ impl Chronicle {
     }
 
     /// Shifts the ids of all events after this one.
-    pub(super) fn renumber_behind(&mut self, event: EventId, by: i64) {
+    pub(super) fn renumber_after(&mut self, event: EventId, by: i64) {
         let renumber = |id: &mut EventId| {
             if *id > event {
                 id.0 = id.0.saturating_add_signed(by);

@@ -32,19 +32,19 @@ pub(super) struct Keyframes {
 }
 
 /// Minimum number of events between two keyframes.
-const CLOSE: u64 = 128;
+const MIN_SPACING: u64 = 128;
 
 /// Initial spacing of old keyframes, in events. It doubles whenever memory runs short.
-const APART: u64 = 2_048;
+const INITIAL_OLD_SPACING: u64 = 2_048;
 
 /// Largest spacing of old keyframes, so that seeking stays fast.
-const FARTHEST: u64 = 8 * APART;
+const MAX_SPACING: u64 = 8 * INITIAL_OLD_SPACING;
 
 /// The age at which a keyframe counts as old.
 const RECENT: Micros = Micros(10_000_000);
 
 /// A keyframe also counts as old once this many newer ones exist.
-const MOST_RECENT: usize = 96;
+const MAX_RECENT_KEYFRAMES: usize = 96;
 
 impl Keyframe {
     /// Returns the number of its latest event.
@@ -64,7 +64,7 @@ impl Keyframe {
 
 impl Keyframes {
     pub fn new(first: Keyframe) -> Keyframes {
-        Keyframes { kept: vec![first], thinned: 0, apart: APART, grow: true }
+        Keyframes { kept: vec![first], thinned: 0, apart: INITIAL_OLD_SPACING, grow: true }
     }
 
     /// Creates a list that never grows, for a run that only plays forward.
@@ -89,7 +89,7 @@ impl Keyframes {
     }
 
     /// Returns the latest event of the first keyframe after this event, if there is one.
-    pub fn behind(&self, event: EventId) -> Option<EventId> {
+    pub fn next_after(&self, event: EventId) -> Option<EventId> {
         let behind = self.kept.partition_point(|keyframe| keyframe.last() <= event);
         self.kept.get(behind).map(Keyframe::last)
     }
@@ -102,7 +102,7 @@ impl Keyframes {
 
     /// Returns whether a new keyframe is due after this event.
     pub fn want(&self, last: EventId) -> bool {
-        self.grow && self.kept.last().is_some_and(|newest| newest.last().0 + CLOSE <= last.0)
+        self.grow && self.kept.last().is_some_and(|newest| newest.last().0 + MIN_SPACING <= last.0)
     }
 
     pub fn keep(&mut self, keyframe: Keyframe) {
@@ -118,23 +118,23 @@ impl Keyframes {
     }
 
     /// Frees memory by doubling the spacing of old keyframes, up to its limit.
-    pub fn make_room(&mut self) {
-        if self.apart < FARTHEST {
+    pub fn free_memory(&mut self) {
+        if self.apart < MAX_SPACING {
             (self.apart, self.thinned) = (2 * self.apart, 0);
             self.thin();
         }
     }
 
     /// Returns whether the spacing has reached its limit.
-    pub fn are_few(&self) -> bool {
-        self.apart == FARTHEST
+    pub fn is_fully_thinned(&self) -> bool {
+        self.apart == MAX_SPACING
     }
 
     /// Removes the old keyframes that the spacing does not need.
     fn thin(&mut self) {
         while let [before, _, behind, ..] = &self.kept[self.thinned..]
             && (behind.now() + RECENT < self.kept[self.kept.len() - 1].now()
-                || self.kept.len() - self.thinned > MOST_RECENT)
+                || self.kept.len() - self.thinned > MAX_RECENT_KEYFRAMES)
         {
             if behind.last().0 - before.last().0 <= self.apart {
                 self.kept.remove(self.thinned + 1);

@@ -43,10 +43,10 @@ pub const MARK: &str = "#run=";
 pub const MOST: usize = 8_000;
 
 /// Maximum unpacked size, in bytes.
-const MOST_TEXT: usize = 1 << 20;
+const MAX_UNPACKED_BYTES: usize = 1 << 20;
 
 /// The highest compression level.
-const LEVEL: u8 = 10;
+const COMPRESSION_LEVEL: u8 = 10;
 
 /// The contents of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -92,7 +92,7 @@ impl Link {
         let comment = if *origin == Origin::default() { String::new() } else { origin.comment() };
         let text = format!("{first}\n{comment}{}", self.recording.to_script(self.end));
         let mut writer = Writer::new(if self.options.locks.is_empty() { WITHOUT_LOCKS } else { VERSION });
-        writer.bytes(&compress_to_vec_zlib(text.as_bytes(), LEVEL));
+        writer.bytes(&compress_to_vec_zlib(text.as_bytes(), COMPRESSION_LEVEL));
         format!("{MARK}{}", URL_SAFE_NO_PAD.encode(&writer.bytes))
     }
 
@@ -125,9 +125,11 @@ impl Link {
             _ => return Err(NoLink::Foreign),
         };
         let text =
-            decompress_to_vec_zlib_with_limit(packed, MOST_TEXT).map_err(|error| match error.status {
-                miniz_oxide::inflate::TINFLStatus::HasMoreOutput => NoLink::TooLarge,
-                _ => NoLink::Altered,
+            decompress_to_vec_zlib_with_limit(packed, MAX_UNPACKED_BYTES).map_err(|error| {
+                match error.status {
+                    miniz_oxide::inflate::TINFLStatus::HasMoreOutput => NoLink::TooLarge,
+                    _ => NoLink::Altered,
+                }
             })?;
         let text = String::from_utf8(text).map_err(|_| NoLink::Altered)?;
         read(&text)

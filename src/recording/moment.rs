@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::onward::MOST_AT_ONCE;
+use super::onward::MAX_EVENTS_AT_ONCE;
 use super::player::Player;
 use crate::raft::Time;
 
@@ -65,7 +65,7 @@ impl Player {
         self.jump(moment, (self.now(), events_now) > (moment.at, after));
         while self
             .next_in()
-            .is_some_and(|(next, before)| (next, before) < (moment.at, after) && before <= MOST_AT_ONCE)
+            .is_some_and(|(next, before)| (next, before) < (moment.at, after) && before <= MAX_EVENTS_AT_ONCE)
             && self.step()
         {}
         self.watched.cluster.pass_to(moment.at);

@@ -17,7 +17,7 @@ impl Player {
         let mut whole = take(&mut self.chronicle);
         let noted = self.slip_in(Statement::Note(text.into()));
         if noted.is_ok() {
-            whole.renumber_behind(before, 1);
+            whole.renumber_after(before, 1);
         }
         self.chronicle = whole;
         noted
@@ -34,8 +34,8 @@ impl Player {
         let mut later: Vec<Timed> = self.recording.acts.from(place).cloned().collect();
         let note = later.remove(0);
         let mut whole = take(&mut self.chronicle);
-        self.forget_what_lies_ahead();
-        whole.renumber_behind(event, -1);
+        self.discard_future();
+        whole.renumber_after(event, -1);
         self.chronicle = whole;
         for act in later.iter_mut().filter(|act| act.at == note.at) {
             act.nth = act.nth.saturating_sub(1);

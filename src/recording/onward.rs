@@ -15,10 +15,10 @@ pub(super) enum Progress {
 }
 
 /// Maximum number of events kept. It is lower in tests, which run unoptimised.
-const MOST_EVENTS: usize = if cfg!(test) { 6_000 } else { 20_000 };
+const MAX_KEPT_EVENTS: usize = if cfg!(test) { 6_000 } else { 20_000 };
 
 /// Maximum number of events in one microsecond, as a guard against endless loops.
-pub(super) const MOST_AT_ONCE: u32 = 100_000;
+pub(super) const MAX_EVENTS_AT_ONCE: u32 = 100_000;
 
 impl Player {
     /// Returns the time of the next event or recorded statement, or `None` if there is none.
@@ -31,7 +31,7 @@ impl Player {
     /// Plays the next event or recorded statement. Returns false if there is none.
     pub fn step(&mut self) -> bool {
         loop {
-            match self.go_on() {
+            match self.advance() {
                 Some(Progress::Event) => return true,
                 Some(Progress::Nothing) => {}
                 None => return false,
@@ -42,7 +42,7 @@ impl Player {
     /// Plays everything up to this time, and advances the clock to it.
     pub fn run_to(&mut self, to: Time) {
         while self.next_at().is_some_and(|at| at <= to) {
-            if self.watched.cluster.events_now() > MOST_AT_ONCE || self.go_on().is_none() {
+            if self.watched.cluster.events_now() > MAX_EVENTS_AT_ONCE || self.advance().is_none() {
                 return;
             }
         }
@@ -50,7 +50,7 @@ impl Player {
         self.chronicle.reach(self.now());
     }
 
-    fn go_on(&mut self) -> Option<Progress> {
+    fn advance(&mut self) -> Option<Progress> {
         if self.settling.is_none() && self.act_is_due() {
             return Some(self.do_next_act());
         }
@@ -58,7 +58,7 @@ impl Player {
             Some(settling) => self.settle_once(settling),
             None => self.watched.step(),
         };
-        event.map(|event| self.happens(event))
+        event.map(|event| self.record_event(event))
     }
 
     /// Returns whether a recorded statement is due before the next event, and if so advances the clock to it.
@@ -81,7 +81,7 @@ impl Player {
         {
             let begun = Settling { messages: 0, since: self.last() };
             let event = self.settle_once(begun);
-            return event.map_or(Progress::Nothing, |event| self.happens(event));
+            return event.map_or(Progress::Nothing, |event| self.record_event(event));
         }
         self.acts_done += 1;
         let events = self.watched.act(&statement).unwrap_or_else(|why| {
@@ -89,7 +89,7 @@ impl Player {
             self.chronicle.refused.get_or_insert((now, statement, why));
             Vec::new()
         });
-        events.into_iter().fold(Progress::Nothing, |_, event| self.happens(event))
+        events.into_iter().fold(Progress::Nothing, |_, event| self.record_event(event))
     }
 
     fn settle_once(&mut self, settling: Settling) -> Option<Event> {
@@ -105,7 +105,7 @@ impl Player {
         Some(event)
     }
 
-    fn happens(&mut self, event: Event) -> Progress {
+    fn record_event(&mut self, event: Event) -> Progress {
         let broke = self.watched.witness.violations().last().is_some_and(|latest| latest.event == event.id);
         self.chronicle.take(&event, broke);
         self.take_digest(event.id, event.at);
@@ -114,27 +114,27 @@ impl Player {
             self.events.push(event);
         }
         self.happened += 1;
-        if self.events.len() > MOST_EVENTS && self.happened == self.events.len() {
-            self.events.drain(..MOST_EVENTS / 4);
+        if self.events.len() > MAX_KEPT_EVENTS && self.happened == self.events.len() {
+            self.events.drain(..MAX_KEPT_EVENTS / 4);
             self.happened = self.events.len();
         }
         *self.frame.borrow_mut() = None;
         if self.settling.is_none() && self.keyframes.want(self.last()) {
             self.watched.share();
             self.keyframes.keep(self.copy());
-            self.make_room();
+            self.free_memory();
         }
-        self.look();
+        self.check_wanted();
         Progress::Event
     }
 
     /// Drops keyframes if the memory limit is exceeded.
-    fn make_room(&mut self) {
+    fn free_memory(&mut self) {
         let Some(bound) = &mut self.bound else { return };
         let taken = (bound.taken)();
         if taken > bound.most {
             bound.most = taken;
-            self.keyframes.make_room();
+            self.keyframes.free_memory();
         }
     }
 }

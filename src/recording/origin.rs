@@ -124,7 +124,7 @@ impl Player {
     }
 
     /// Saves the final digest before the player seeks back from the end.
-    pub(super) fn note_end(&mut self) {
+    pub(super) fn save_final_digest(&mut self) {
         let last = self.last();
         if last == self.chronicle.last() && self.trail.end() != Some(last) {
             self.trail.end_with(last, self.digest());

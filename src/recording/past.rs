@@ -52,7 +52,7 @@ impl Player {
     pub fn seek_event(&mut self, event: EventId) {
         let copy = self.keyframes.at_event(event);
         if event < self.last() || copy.last() > self.last() {
-            self.take_up(copy.clone());
+            self.restore_keyframe(copy.clone());
         }
         while self.last() < event && self.step() {}
     }
@@ -77,7 +77,7 @@ impl Player {
         } else {
             (self.keyframes.at(Moment { at: from, after: Some(0) }).clone(), Vec::new())
         };
-        let mut beside = self.beside(copy);
+        let mut beside = self.temporary_player(copy);
         while found.len() < most && beside.next_at().is_some_and(|at| at <= to) && beside.step() {
             found.extend(beside.events.last().filter(|event| event.at >= from).cloned());
         }
@@ -88,14 +88,15 @@ impl Player {
     pub fn stretch(&self, event: EventId) -> Vec<Event> {
         let before = EventId(event.0.saturating_sub(1));
         let copy = self.keyframes.at_event(before);
-        let end = self.keyframes.behind(before).unwrap_or(self.chronicle.last()).min(self.chronicle.last());
-        let mut beside = self.beside(copy.clone());
+        let end =
+            self.keyframes.next_after(before).unwrap_or(self.chronicle.last()).min(self.chronicle.last());
+        let mut beside = self.temporary_player(copy.clone());
         while beside.last().max(copy.last()) < end && beside.step() {}
         beside.events
     }
 
     /// Returns a temporary player at a keyframe. It takes no keyframes of its own.
-    fn beside(&self, copy: Keyframe) -> Player {
+    fn temporary_player(&self, copy: Keyframe) -> Player {
         Player {
             recording: self.recording.clone(),
             chronicle: Chronicle::default(),
@@ -126,18 +127,18 @@ impl Player {
     pub(super) fn jump(&mut self, to: Moment, back: bool) {
         let copy = self.keyframes.at(to);
         if back || copy.last() > self.last() {
-            self.take_up(copy.clone());
+            self.restore_keyframe(copy.clone());
         }
     }
 
     fn go_back_to_event(&mut self, last: EventId) {
-        self.take_up(self.keyframes.at_event(last).clone());
+        self.restore_keyframe(self.keyframes.at_event(last).clone());
         while self.last() < last && self.step() {}
     }
 
     /// Restores a keyframe.
-    fn take_up(&mut self, keyframe: Keyframe) {
-        self.note_end();
+    fn restore_keyframe(&mut self, keyframe: Keyframe) {
+        self.save_final_digest();
         let last = keyframe.last();
         let place = self.events.binary_search_by_key(&last, |event| event.id);
         self.happened = match place {
@@ -170,8 +171,8 @@ impl Player {
         if !matches!(statement, Statement::Settle(_)) {
             self.watched.clone().act(&statement)?;
         }
-        self.spell_out_settle();
-        self.forget_what_lies_ahead();
+        self.expand_settle();
+        self.discard_future();
         let (at, nth) = (self.now(), self.watched.cluster.events_now());
         self.recording.acts.push(Timed { at, nth, statement });
         self.do_next_act();
@@ -192,8 +193,8 @@ impl Player {
         let statement = self.watched.cluster.named(&statement)?.into_owned();
         self.watched.clone().act(&statement)?;
         let mut later: Vec<Timed> = self.recording.acts.from(self.acts_done).cloned().collect();
-        self.spell_out_settle();
-        self.forget_what_lies_ahead();
+        self.expand_settle();
+        self.discard_future();
         let (at, nth) = (self.now(), self.watched.cluster.events_now());
         for act in later.iter_mut().filter(|act| act.at == at) {
             act.nth = act.nth.max(nth) + 1;
@@ -204,7 +205,7 @@ impl Player {
         Ok(())
     }
 
-    pub(super) fn forget_what_lies_ahead(&mut self) {
+    pub(super) fn discard_future(&mut self) {
         (self.edition, self.unchanged) = (self.edition + 1, self.last());
         self.recording.acts.truncate(self.acts_done);
         self.events.truncate(self.happened);
@@ -238,7 +239,7 @@ impl Player {
             *self = Player { bound, edition, ..Player::open(recording)? };
             return Ok(());
         };
-        self.take_up(copy.clone());
+        self.restore_keyframe(copy.clone());
         (self.edition, self.unchanged) = (self.edition + 1, self.last());
         self.recording = recording;
         self.events.truncate(self.happened);
@@ -249,23 +250,23 @@ impl Player {
     }
 
     /// Replaces an unfinished `settle` in the recording by the steps it has taken so far.
-    fn spell_out_settle(&mut self) {
+    fn expand_settle(&mut self) {
         let Some(Settling { since, .. }) = self.settling else { return };
         let (settle, last) = (self.recording.acts[self.acts_done].clone(), self.last());
         let done = self.events().iter().filter(|event| event.id > since);
         let spelt_out = done.zip(settle.nth..).filter_map(|(event, nth)| {
-            Some(Timed { at: settle.at, nth, statement: by_hand(&event.trigger)? })
+            Some(Timed { at: settle.at, nth, statement: statement_for(&event.trigger)? })
         });
         let spelt_out: Vec<Timed> = spelt_out.collect();
         self.go_back_to_event(since);
-        self.forget_what_lies_ahead();
+        self.discard_future();
         self.recording.acts.extend(spelt_out);
         while self.last() < last && self.step() {}
     }
 }
 
 /// Returns the statement that reproduces one step of a `settle`.
-fn by_hand(trigger: &Trigger) -> Option<Statement> {
+fn statement_for(trigger: &Trigger) -> Option<Statement> {
     match trigger {
         Trigger::Arrival(packet) => Some(Statement::Deliver(Pattern::Number(packet.id))),
         Trigger::Written(id) => Some(Statement::Sync(*id)),

@@ -136,7 +136,7 @@ impl Player {
     /// Sets the memory limit.
     pub fn keep_within(&mut self, bound: Bound) {
         self.bound = Some(bound);
-        self.chronicle.expect_an_hour();
+        self.chronicle.reserve_for_an_hour();
     }
 
     /// Returns the memory limit, if one is set.
@@ -146,7 +146,7 @@ impl Player {
 
     /// Returns whether the run is over its memory limit and no more keyframes can be dropped.
     pub fn is_large(&self) -> bool {
-        self.keyframes.are_few()
+        self.keyframes.is_fully_thinned()
     }
 
     /// Returns the number of keyframes.

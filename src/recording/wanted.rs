@@ -17,7 +17,7 @@ impl Player {
     /// Starts waiting for these conditions. An empty list stops waiting.
     pub fn want(&mut self, all: Vec<Condition>) {
         self.wanted = Wanted { all, met: None };
-        self.look();
+        self.check_wanted();
     }
 
     /// Returns whether anything is waited for.
@@ -52,7 +52,7 @@ impl Player {
     }
 
     /// Checks the conditions again, except during a `settle`, which counts as one step.
-    pub(super) fn look(&mut self) {
+    pub(super) fn check_wanted(&mut self) {
         let is_done = self.wanted.met.is_some() || self.settling.is_some();
         if self.waits() && !is_done && self.wanted.all.iter().all(|one| self.holds(one)) {
             self.wanted.met = Some(self.place());

@@ -37,7 +37,7 @@ pub fn complete(line: &str, known: &Known) -> Completion {
         word.len() >= typed.len() && word.as_bytes()[..typed.len()].eq_ignore_ascii_case(typed.as_bytes())
     };
     let mut words: Vec<String> = Vec::new();
-    for Candidate { word, probe } in (Offers { known }).behind(before, typed) {
+    for Candidate { word, probe } in (Offers { known }).candidates_after(before, typed) {
         if begins(&word) && !words.contains(&word) && probe.is_none_or(|probe| fits(before, &probe)) {
             words.push(word);
         }
@@ -82,12 +82,12 @@ impl Candidate {
     }
 
     /// Creates a partial word, with a complete one for the parser to test.
-    fn begun(word: impl Into<String>, whole: impl Into<String>) -> Candidate {
+    fn partial(word: impl Into<String>, whole: impl Into<String>) -> Candidate {
         Candidate { word: word.into(), probe: Some(whole.into()) }
     }
 
     /// Creates a candidate that is not tested.
-    fn free(word: impl Into<String>) -> Candidate {
+    fn unchecked(word: impl Into<String>) -> Candidate {
         Candidate { word: word.into(), probe: None }
     }
 }

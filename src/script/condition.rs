@@ -215,14 +215,14 @@ impl Scene<'_> {
         for packet in &self.deeds.sent {
             *kinds.entry(format!("{} -> {} {}", packet.from, packet.to, packet.kind())).or_default() += 1;
         }
-        let some = kinds.iter().take(MOST_LISTED).map(|(kind, count)| match count {
+        let some = kinds.iter().take(MAX_LISTED_KINDS).map(|(kind, count)| match count {
             1 => kind.clone(),
             count => format!("{count} {kind}"),
         });
         let list = some.collect::<Vec<_>>().join(", ");
         match kinds.len() {
             0 => "none".into(),
-            1..=MOST_LISTED => list,
+            1..=MAX_LISTED_KINDS => list,
             _ => format!("{list}, …"),
         }
     }
@@ -259,7 +259,7 @@ impl Scene<'_> {
 }
 
 /// Maximum number of message kinds listed.
-const MOST_LISTED: usize = 6;
+const MAX_LISTED_KINDS: usize = 6;
 
 /// Describes a violation, for the end of a sentence.
 pub(crate) fn broken(violation: &Violation) -> String {

@@ -82,7 +82,7 @@ impl<'a> Cursor<'a> {
     pub fn ends(&mut self) -> Result<Ends, Error> {
         let mut parts = pieces(self.next("the two ends of a link")?);
         while parts.len() < 3 {
-            parts.extend(pieces(self.next(BEHIND[parts.len() - 1])?));
+            parts.extend(pieces(self.next(MISSING_LINK_PART[parts.len() - 1])?));
             if let Some(other) = parts.get(1).filter(|part| !is_arrow(part)) {
                 let message = format!("expected -> or -, found {}", other.name());
                 return Err(self.explained(other.error(message)));
@@ -148,7 +148,7 @@ impl<'a> Cursor<'a> {
 }
 
 /// What is missing after one part of a link, and after two.
-const BEHIND: [&str; 2] = ["-> or -", "the other end"];
+const MISSING_LINK_PART: [&str; 2] = ["-> or -", "the other end"];
 
 fn ends(from: &Word, arrow: &Word, to: &Word) -> Result<Ends, Error> {
     let (from_id, to_id) = (values::party(from)?, values::party(to)?);
@@ -174,7 +174,7 @@ fn begins_between(parts: &[Word]) -> bool {
 
 /// Splits `S1->S2` or `S1-S2` at the arrow. Other words with a dash stay whole.
 fn pieces(word: &Word) -> Vec<Word> {
-    let parts = word.unglued();
+    let parts = word.split_operators();
     match word.split_around(b'-') {
         Some(dashed) if parts.len() == 1 && values::is_end(&dashed[0]) && values::is_end(&dashed[2]) => {
             dashed.into()

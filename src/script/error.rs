@@ -115,7 +115,7 @@ fn shown(c: char) -> String {
     let mut text = String::new();
     match c {
         '\t' => text.push(' '),
-        c if is_unseen(c) => {
+        c if needs_escape(c) => {
             let _ = write!(text, "{}", c.escape_unicode());
         }
         c => text.push(c),
@@ -124,7 +124,7 @@ fn shown(c: char) -> String {
 }
 
 /// Returns whether this is a control character, a line separator or a direction mark.
-fn is_unseen(c: char) -> bool {
+fn needs_escape(c: char) -> bool {
     let turns = matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     c.is_control() || turns || matches!(c, '\u{2028}' | '\u{2029}' | '\u{feff}')
 }

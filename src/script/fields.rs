@@ -7,7 +7,7 @@ use super::line::{FieldClaim, ServerField, Value};
 use super::names::Names;
 use super::suggest::did_you_mean;
 use super::text::Word;
-use super::values::{self, MOST, print_servers, print_terms};
+use super::values::{self, MAX_NUMBER, print_servers, print_terms};
 use crate::sim::packet::Comparison;
 
 /// A server field.
@@ -67,7 +67,7 @@ pub const FIELDS: &[FieldInfo] = &[
 ];
 
 /// Aliases in lower case, including the names in Figure 2.
-const OTHER_NAMES: &[(&str, &str)] = &[
+const ALIASES: &[(&str, &str)] = &[
     ("currentterm", "term"),
     ("votedfor", "vote"),
     ("commitindex", "commit"),
@@ -86,11 +86,11 @@ const OTHER_NAMES: &[(&str, &str)] = &[
 ];
 
 /// Resolves field aliases: `commitIndex=1` becomes `commit=1`, and `nextIndex[S2]=3` becomes `next(S2)=3`.
-pub(super) fn in_our_words(claim: &str) -> String {
+pub(super) fn normalize_spelling(claim: &str) -> String {
     let end = claim.find(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).unwrap_or(claim.len());
     let (name, rest) = claim.split_at(end);
     let small = name.to_ascii_lowercase();
-    let ours = OTHER_NAMES.iter().find(|(other, _)| *other == small).map_or(name, |(_, name)| name);
+    let ours = ALIASES.iter().find(|(other, _)| *other == small).map_or(name, |(_, name)| name);
     match rest.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         Some((server, rest)) => format!("{ours}({server}){rest}"),
         None => format!("{ours}{rest}"),
@@ -141,7 +141,7 @@ impl FieldInfo {
                     value.error(format!("{} is {}, not {}", self.name, self.summary, value.name()))
                 })
             }
-            Values::Number => values::number(value, 0, MOST).map(Value::Number),
+            Values::Number => values::number(value, 0, MAX_NUMBER).map(Value::Number),
             Values::Server if none => Ok(Value::Server(None)),
             Values::Server => values::server(value).map(|id| Value::Server(Some(id))),
             Values::Terms => values::terms(value).map(Value::Terms),

@@ -13,11 +13,11 @@ use super::parse::parse_lines;
 /// Maximum size of a script.
 pub const MOST_BYTES: usize = 16 << 20;
 /// Maximum number of wrapped lines that are joined to one statement.
-const MOST_BREAKS: usize = 5;
+const MAX_JOINED_LINES: usize = 5;
 /// Minimum length of a line that a mail may have wrapped.
-const MIN_BROKEN: usize = 50;
+const MIN_WRAPPED_LENGTH: usize = 50;
 /// Maximum number of errors reported per file.
-const MOST_ERRORS: usize = 20;
+const MAX_REPORTED_ERRORS: usize = 20;
 
 /// A script that can be run.
 #[derive(Clone, Debug)]
@@ -97,10 +97,11 @@ impl Unreadable {
 
     /// Formats all errors for a terminal.
     pub fn explain(&self, file: &str) -> String {
-        let shown = self.errors.iter().take(MOST_ERRORS).map(|(error, source)| error.explain(file, source));
+        let shown =
+            self.errors.iter().take(MAX_REPORTED_ERRORS).map(|(error, source)| error.explain(file, source));
         let mut parts: Vec<String> = shown.collect();
-        if self.errors.len() > MOST_ERRORS {
-            parts.push(format!("… and {} more", self.errors.len() - MOST_ERRORS));
+        if self.errors.len() > MAX_REPORTED_ERRORS {
+            parts.push(format!("… and {} more", self.errors.len() - MAX_REPORTED_ERRORS));
         }
         parts.join("\n")
     }
@@ -117,7 +118,7 @@ fn read(text: &str, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
         place += taken;
         let source = |line| Source { number, text: text.clone(), line };
         match said {
-            Ok(lines) => parsed.extend(lines.into_iter().map(|line| source(not_for_a_prompt(line, &text)))),
+            Ok(lines) => parsed.extend(lines.into_iter().map(|line| source(reject_help(line, &text)))),
             Err(error) => parsed.push(source(Err(error))),
         }
         parsed.iter_mut().rev().take_while(|source| source.number == number).for_each(|source| {
@@ -138,9 +139,9 @@ fn read(text: &str, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
 /// Parses the first line, joined with the next ones if a mail wrapped it. Also returns the number of lines used.
 fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
     let first = parse_lines(lines[0]);
-    if first.is_err() && lines[0].chars().count() >= MIN_BROKEN {
+    if first.is_err() && lines[0].chars().count() >= MIN_WRAPPED_LENGTH {
         let mut text = lines[0].trim_end().to_owned();
-        for (taken, next) in lines.iter().enumerate().skip(1).take(MOST_BREAKS) {
+        for (taken, next) in lines.iter().enumerate().skip(1).take(MAX_JOINED_LINES) {
             if next.trim().is_empty() || parse_lines(next).is_ok() {
                 break;
             }
@@ -154,7 +155,7 @@ fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
     (lines[0].to_owned(), first, 1)
 }
 
-fn not_for_a_prompt(line: Line, text: &str) -> Result<Line, Error> {
+fn reject_help(line: Line, text: &str) -> Result<Line, Error> {
     match line {
         Line::Help(_) => Err(Error::new(extent(text), "`help` is for a prompt, not for a script")),
         line => Ok(line),
@@ -198,7 +199,7 @@ fn check(case: &Case, lines: &[Source], errors: &mut Vec<(Error, String)>) {
         let Ok(line) = &source.line else { continue };
         let refusal = all.get(place + 1).is_some_and(|next| next.expects_refusal());
         let found = match place > begins && line.is_set_up() {
-            true => Err(comes_too_late(source, line)),
+            true => Err(late_set_up_error(source, line)),
             false if refusal => Ok(()),
             false => names.check(line, &source.text),
         };
@@ -207,7 +208,7 @@ fn check(case: &Case, lines: &[Source], errors: &mut Vec<(Error, String)>) {
     }
 }
 
-fn comes_too_late(source: &Source, line: &Line) -> Error {
+fn late_set_up_error(source: &Source, line: &Line) -> Error {
     let name = line.to_string();
     let name = name.split(' ').next().unwrap_or_default();
     Error::new(source.span(), format!("`{name}` must come before anything happens in a run"))

@@ -127,14 +127,18 @@ fn names<T>(fields: &[(&str, T)]) -> String {
 }
 
 fn table(rows: &[(String, String)]) -> String {
-    let width =
-        rows.iter().map(|(left, _)| left.chars().count()).filter(|width| *width <= WIDEST).max().unwrap_or(0);
+    let width = rows
+        .iter()
+        .map(|(left, _)| left.chars().count())
+        .filter(|width| *width <= MAX_COLUMN_WIDTH)
+        .max()
+        .unwrap_or(0);
     let line = |(left, right): &(String, String)| format!("  {left:width$}  {right}").trim_end().to_string();
     rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
 /// Maximum width of the first column.
-const WIDEST: usize = 44;
+const MAX_COLUMN_WIDTH: usize = 44;
 
 /// Returns the line without its first `words` words.
 pub(super) fn rest_of(line: &str, words: usize) -> Option<&str> {

@@ -7,7 +7,7 @@ use crate::sim::settings::Share;
 use crate::store::duration::{self, decimal, unit_for};
 
 /// Maximum duration in a statement or setting.
-pub const LONGEST: Micros = Micros::millis(3_600_000);
+pub const MAX_DURATION: Micros = Micros::millis(3_600_000);
 
 /// Parses a duration from `least` to `most`. `0` needs no unit.
 pub(super) fn duration(word: &Word, least: Micros, most: Micros) -> Result<Micros, Error> {
@@ -136,7 +136,7 @@ mod tests {
     #[test]
     fn durations_are_whole_microseconds_and_print_short() {
         let check = |text: &str, micros: u64, printed: &str| {
-            let span = duration(&word(text), Micros(0), LONGEST).unwrap();
+            let span = duration(&word(text), Micros(0), MAX_DURATION).unwrap();
             assert_eq!((span, print_span(span).as_str()), (Micros(micros), printed));
         };
         check("500ms", 500_000, "500ms");
@@ -164,14 +164,14 @@ mod tests {
             "99999999999999999999s",
             "\"1s\"",
         ] {
-            assert!(duration(&word(wrong), Micros(0), LONGEST).is_err(), "{wrong}");
+            assert!(duration(&word(wrong), Micros(0), MAX_DURATION).is_err(), "{wrong}");
         }
     }
 
     #[test]
     fn ranges_share_their_unit() {
         let check = |text: &str, low: u64, high: u64, printed: &str| {
-            let (from, to) = range(&word(text), Micros(0), LONGEST).unwrap();
+            let (from, to) = range(&word(text), Micros(0), MAX_DURATION).unwrap();
             assert_eq!((from.0, to.0, print_range(from, to).as_str()), (low, high, printed));
         };
         check("1..3ms", 1_000, 3_000, "1..3ms");
@@ -183,7 +183,7 @@ mod tests {
         check("1-3ms", 1_000, 3_000, "1..3ms");
         check("1ms–3msec", 1_000, 3_000, "1..3ms");
         for wrong in ["1..3", "..3ms", "1..ms", "1ms..3601s"] {
-            assert!(range(&word(wrong), Micros(0), LONGEST).is_err(), "{wrong}");
+            assert!(range(&word(wrong), Micros(0), MAX_DURATION).is_err(), "{wrong}");
         }
     }
 

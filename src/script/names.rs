@@ -11,7 +11,7 @@ use named::Named;
 
 use super::error::{Error, Span};
 use super::line::Line;
-use super::parse::ask::FIRST;
+use super::parse::ask::DEFAULT_CLIENT;
 use super::text::{self, Word};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
@@ -29,13 +29,13 @@ pub struct Names {
 impl Names {
     /// Returns the names in a new cluster of this size.
     pub fn of_cluster(servers: u16) -> Names {
-        Names { servers: (1..=servers).map(ServerId).collect(), clients: BTreeSet::from([FIRST]) }
+        Names { servers: (1..=servers).map(ServerId).collect(), clients: BTreeSet::from([DEFAULT_CLIENT]) }
     }
 
     /// Returns the names in a running cluster.
     pub fn of(cluster: &Cluster) -> Names {
         // A client with a `load` exists before its first request.
-        let clients = cluster.clients.keys().chain(cluster.loads.keys()).copied().chain([FIRST]);
+        let clients = cluster.clients.keys().chain(cluster.loads.keys()).copied().chain([DEFAULT_CLIENT]);
         Names { servers: cluster.machines.keys().copied().collect(), clients: clients.collect() }
     }
 
@@ -45,7 +45,7 @@ impl Names {
         named.line(line);
         let unknown = named.needed.iter().find(|party| !self.has(**party));
         unknown.map_or(Ok(()), |party| {
-            Err(Error::new(place(*party, line, source), self.message(*party)).of_content())
+            Err(Error::new(find_in_line(*party, line, source), self.message(*party)).of_content())
         })
     }
 
@@ -77,7 +77,7 @@ impl Names {
                 let servers: Vec<String> = self.servers.iter().map(ServerId::to_string).collect();
                 format!(
                     "unknown server {id} (this cluster has {})",
-                    shortened(servers, |id| self.follows(id))
+                    shortened(servers, |id| self.has_both_neighbours(id))
                 )
             }
             Party::Client(id) => {
@@ -88,7 +88,7 @@ impl Names {
     }
 
     /// Returns whether both neighbouring numbers exist, so that `…` can replace this server.
-    fn follows(&self, place: usize) -> bool {
+    fn has_both_neighbours(&self, place: usize) -> bool {
         let all: Vec<u16> = self.servers.iter().map(|id| id.0).collect();
         let near = place.checked_sub(1).and_then(|before| Some((all.get(before)?, all.get(place + 1)?)));
         near.is_some_and(|(before, after)| before + 2 == *after)
@@ -113,10 +113,10 @@ fn shortened(names: Vec<String>, in_middle: impl Fn(usize) -> bool) -> String {
 }
 
 /// Finds a name in the line, outside quotes: its last occurrence in a store command, and otherwise its first.
-fn place(party: Party, line: &Line, source: &str) -> Span {
+fn find_in_line(party: Party, line: &Line, source: &str) -> Span {
     let words = text::words(source).unwrap_or_default();
     let mut places =
-        words.iter().filter(|word| !word.is_quoted()).flat_map(|word| places(word, &party.to_string()));
+        words.iter().filter(|word| !word.is_quoted()).flat_map(|word| find_in_word(word, &party.to_string()));
     let asks = |line: &Line| matches!(line, Line::Act(Statement::Ask { .. }));
     let is_asked = match line {
         Line::At { line: Some(inner), .. } => asks(inner),
@@ -127,7 +127,7 @@ fn place(party: Party, line: &Line, source: &str) -> Span {
 }
 
 /// Finds a whole name within a word: `S2` in `vote=S2` and `S1->S2`, but not in `S21`.
-fn places(word: &Word, name: &str) -> Vec<Span> {
+fn find_in_word(word: &Word, name: &str) -> Vec<Span> {
     let text: Vec<char> = word.bare().unwrap_or_default().to_ascii_lowercase().chars().collect();
     let name: Vec<char> = name.to_ascii_lowercase().chars().collect();
     let is_letter = |place: Option<&char>| place.is_some_and(|c| c.is_alphanumeric());

@@ -43,12 +43,12 @@ pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
         };
         let words = without_prompt(&words);
         let read = |words: &[Word]| statement(words).ok();
-        let in_our_words = |words: &[Word]| lenient::rewritten(words).and_then(|words| read(&words));
-        let found = in_our_words(&words).or_else(|| {
+        let normalize_spelling = |words: &[Word]| lenient::rewritten(words).and_then(|words| read(&words));
+        let found = normalize_spelling(&words).or_else(|| {
             let before = before_comment(&words)?;
-            read(&before).or_else(|| in_our_words(&before))
+            read(&before).or_else(|| normalize_spelling(&before))
         });
-        found.map(Some).ok_or_else(|| explained(error, line))
+        found.map(Some).ok_or_else(|| add_comment_hint(error, line))
     })
 }
 
@@ -114,7 +114,7 @@ fn before_comment(words: &[Word]) -> Option<Vec<Word>> {
 }
 
 /// Adds a hint to the error if a `#` may have turned a value into a comment.
-fn explained(error: Error, line: &str) -> Error {
+fn add_comment_hint(error: Error, line: &str) -> Error {
     match text::comment(line) {
         Some(comment)
             if !line.contains("# ")
@@ -134,7 +134,7 @@ fn explained(error: Error, line: &str) -> Error {
 /// Parses a statement from one or more words.
 pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
     let (first, rest) = words.split_first().expect("a statement has a word");
-    let end = behind(words);
+    let end = end_of(words);
     if let Some((client, command)) = ask::asker(first) {
         return if command.bytes().is_empty() {
             ask::by(&client, rest, end)
@@ -143,7 +143,7 @@ pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
         };
     }
     if ask::is_command(first) && !sets_settings(first, rest) {
-        return ask::ask(ask::FIRST, words, end);
+        return ask::ask(ask::DEFAULT_CLIENT, words, end);
     }
     let info =
         first.bare().and_then(|name| StatementInfo::named(&name)).ok_or_else(|| unknown(first, rest))?;
@@ -165,7 +165,7 @@ fn unknown(word: &Word, rest: &[Word]) -> Error {
     if let Some(why) = synonyms::of_prompt(word) {
         return word.error(why);
     }
-    if let Some(ours) = synonyms::ours(word, rest) {
+    if let Some(ours) = synonyms::translate(word, rest) {
         return word.error(format!("unknown statement {}; that is `{ours}`", word.name()));
     }
     let statements = STATEMENTS.iter().map(|info| info.name);
@@ -175,7 +175,7 @@ fn unknown(word: &Word, rest: &[Word]) -> Error {
 }
 
 /// Returns the position after the last word.
-fn behind(words: &[Word]) -> Span {
+fn end_of(words: &[Word]) -> Span {
     let last = words.last().map_or(Span { column: 1, length: 0 }, |word| word.span);
     Span { column: last.column + last.length, length: 1 }
 }

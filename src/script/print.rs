@@ -4,7 +4,7 @@ use std::fmt::{self, Display, Formatter};
 
 use super::line::{Claim, Condition, Item, Line, Reply, Tiding, Who};
 use super::measures::{print_range, print_share, print_span};
-use super::parse::ask::FIRST;
+use super::parse::ask::DEFAULT_CLIENT;
 use super::values::print_terms;
 use crate::raft::message::{Field, KINDS, Message};
 use crate::raft::{Micros, ServerId};
@@ -84,7 +84,7 @@ impl Display for Statement {
             }
             Statement::Duplicate(pattern) => handling(f, "duplicate", pattern),
             Statement::Send(message) => write!(f, "send {message}"),
-            Statement::Ask { client, operation } if *client == FIRST => operation.fmt(f),
+            Statement::Ask { client, operation } if *client == DEFAULT_CLIENT => operation.fmt(f),
             Statement::Ask { client, operation } => write!(f, "{client}: {operation}"),
             Statement::Load { client, load: None } => write!(f, "load {client} off"),
             Statement::Load { client, load: Some(Load { rate, mix, keys }) } => {

@@ -77,7 +77,7 @@ impl Report {
 impl Failure {
     /// Formats the failure for a terminal.
     pub fn explain(&self, file: &str) -> String {
-        let message = format!("{}{}", self.error.message, of_run(self.case.as_deref(), self.rules));
+        let message = format!("{}{}", self.error.message, describe_run(self.case.as_deref(), self.rules));
         Error { message, ..self.error.clone() }.explain(file, &self.source)
     }
 }
@@ -85,13 +85,13 @@ impl Failure {
 impl Unexpected {
     /// Formats the violation for a terminal.
     pub fn explain(&self, file: &str) -> String {
-        let (at, run) = (moment(self.violation.at), of_run(self.case.as_deref(), self.rules));
+        let (at, run) = (moment(self.violation.at), describe_run(self.case.as_deref(), self.rules));
         format!("{}: at {at} {}{run}", super::error::escaped(file), broken(&self.violation))
     }
 }
 
 /// Returns a suffix that identifies the run: ` (in case "x") (Modified Raft without pre-vote)`.
-fn of_run(case: Option<&str>, rules: Rules) -> String {
+fn describe_run(case: Option<&str>, rules: Rules) -> String {
     let case = case.map(|name| format!("in case {}", crate::store::text::quoted(name.as_bytes())));
     case.into_iter().chain(modified(rules)).map(|said| format!(" ({said})")).collect()
 }
@@ -137,14 +137,14 @@ impl Runner<'_> {
                 self.begin(place);
             }
             self.audience.line(source);
-            let said = self.say(place);
-            self.judge(place, said);
+            let said = self.run_line(place);
+            self.report_result(place, said);
         }
         self.begin(self.lines.len());
         self.end();
     }
 
-    fn say(&mut self, place: usize) -> Said {
+    fn run_line(&mut self, place: usize) -> Said {
         let Source { line, text, .. } = self.lines[place];
         // Names cannot be checked during the set-up, because a later line may add servers.
         let is_known = self.session.has_begun() || self.refusal_is_expected(place);
@@ -171,7 +171,7 @@ impl Runner<'_> {
                 if at + 1 == place {
                     self.session.deeds.refused = Some(refused.0.clone());
                 }
-                self.judge(at, Said::Refused(refused.0));
+                self.report_result(at, Said::Refused(refused.0));
             }
         }
         if let Some(watched) = self.session.watched.as_ref().filter(|_| fresh) {
@@ -179,7 +179,7 @@ impl Runner<'_> {
         }
     }
 
-    fn judge(&mut self, place: usize, said: Said) {
+    fn report_result(&mut self, place: usize, said: Said) {
         match said {
             Said::Done => {}
             Said::Held => self.report.passed += 1,

@@ -76,14 +76,14 @@ impl Session {
         while self.watched.is_none() {
             match Watched::new(&self.setup) {
                 Ok(watched) => self.watched = Some(watched),
-                Err(refused) => left_out.push((self.leave_one_out(), refused)),
+                Err(refused) => left_out.push((self.remove_invalid_given(), refused)),
             }
         }
         left_out
     }
 
     /// Removes the last `given` whose removal makes the set-up valid.
-    fn leave_one_out(&mut self) -> Given {
+    fn remove_invalid_given(&mut self) -> Given {
         let possible_without = |place: &usize| {
             let mut setup = self.setup.clone();
             setup.given.remove(*place);
@@ -98,34 +98,34 @@ impl Session {
     ///
     /// # Panics
     /// If the line needs a cluster and [`begin`](Session::begin) was not called.
-    pub fn say(&mut self, line: &Line, eyes: &mut Eyes) -> Said {
-        self.record(line, &mut Vec::new(), eyes)
+    pub fn say(&mut self, line: &Line, observer: &mut Eyes) -> Said {
+        self.record(line, &mut Vec::new(), observer)
     }
 
     /// Runs a line like [`say`](Session::say), and appends its statement to `acts` if it caused an event.
-    pub fn record(&mut self, line: &Line, acts: &mut Vec<Timed>, eyes: &mut Eyes) -> Said {
+    pub fn record(&mut self, line: &Line, acts: &mut Vec<Timed>, observer: &mut Eyes) -> Said {
         match line {
             Line::Expect(condition) => return self.expect(condition),
-            Line::At { time, nth, line: Some(inner) } => return self.at(*time, *nth, inner, acts, eyes),
+            Line::At { time, nth, line: Some(inner) } => return self.at(*time, *nth, inner, acts, observer),
             _ => self.deeds = Deeds::default(),
         }
-        let said = self.do_now(line, acts, eyes);
+        let said = self.execute(line, acts, observer);
         if let Said::Refused(why) = &said {
             self.deeds.refused = Some(why.clone());
         }
         said
     }
 
-    fn do_now(&mut self, line: &Line, acts: &mut Vec<Timed>, eyes: &mut Eyes) -> Said {
+    fn execute(&mut self, line: &Line, acts: &mut Vec<Timed>, observer: &mut Eyes) -> Said {
         match line {
             Line::Act(statement) if !self.has_begun() => self.set_up(statement),
-            Line::Act(statement) => self.act_and_record(statement, acts, eyes),
-            Line::Run(span) => time::told(self.run_to(self.now() + *span, eyes)),
+            Line::Act(statement) => self.act_and_record(statement, acts, observer),
+            Line::Run(span) => time::line_result(self.run_to(self.now() + *span, observer)),
             Line::RunUntil { condition, within } => {
-                self.run_until(condition, within.unwrap_or(PATIENCE), eyes)
+                self.run_until(condition, within.unwrap_or(PATIENCE), observer)
             }
-            Line::Step(count) => self.step(*count, eyes),
-            Line::At { time, nth, .. } => self.reach(*time, *nth, eyes),
+            Line::Step(count) => self.step(*count, observer),
+            Line::At { time, nth, .. } => self.reach(*time, *nth, observer),
             _ if self.has_begun() => Said::Refused("this must come before anything happens in a run".into()),
             Line::Cluster(servers) => {
                 self.setup.servers = *servers;
@@ -151,8 +151,8 @@ impl Session {
     }
 
     /// Lets time pass until a condition holds, as part of the latest statement.
-    pub fn wait(&mut self, condition: &Condition, within: Micros, eyes: &mut Eyes) -> Said {
-        self.run_until(condition, within, eyes)
+    pub fn wait(&mut self, condition: &Condition, within: Micros, observer: &mut Eyes) -> Said {
+        self.run_until(condition, within, observer)
     }
 
     /// Returns the state on which conditions are evaluated.
@@ -202,7 +202,7 @@ impl Session {
         Said::Done
     }
 
-    fn act_and_record(&mut self, statement: &Statement, acts: &mut Vec<Timed>, eyes: &mut Eyes) -> Said {
+    fn act_and_record(&mut self, statement: &Statement, acts: &mut Vec<Timed>, observer: &mut Eyes) -> Said {
         let cluster = &self.watched().cluster;
         let (at, nth) = (cluster.now, cluster.events_now());
         // Resolve `leader` first, because another server may lead afterwards.
@@ -210,16 +210,16 @@ impl Session {
             Ok(statement) => statement.into_owned(),
             Err(Refused(why)) => return Said::Refused(why),
         };
-        let said = self.act(&statement, eyes);
+        let said = self.act(&statement, observer);
         if (self.now(), self.watched().cluster.events_now()) != (at, nth) {
             acts.push(Timed { at, nth, statement });
         }
         said
     }
 
-    fn act(&mut self, statement: &Statement, eyes: &mut Eyes) -> Said {
+    fn act(&mut self, statement: &Statement, observer: &mut Eyes) -> Said {
         if let Statement::Settle(among) = statement {
-            return self.settle(among, eyes);
+            return self.settle(among, observer);
         }
         match self.watched_mut().act(statement) {
             Err(Refused(why)) => {
@@ -231,17 +231,17 @@ impl Session {
                 if let Statement::Ask { client, .. } = statement {
                     self.asker = Some(*client);
                 }
-                events.iter().for_each(|event| self.see(event, eyes));
+                events.iter().for_each(|event| self.observe(event, observer));
                 Said::Done
             }
         }
     }
 
-    fn settle(&mut self, among: &[Party], eyes: &mut Eyes) -> Said {
+    fn settle(&mut self, among: &[Party], observer: &mut Eyes) -> Said {
         let mut messages = 0;
         while let Some(event) = self.watched_mut().settle_once(among) {
             messages += usize::from(event.arrival().is_some());
-            self.see(&event, eyes);
+            self.observe(&event, observer);
             if messages > MOST_SETTLED {
                 return Said::Failed(format!("after {MOST_SETTLED} messages it has not settled"));
             }
@@ -261,8 +261,8 @@ impl Session {
         }
     }
 
-    fn see(&mut self, event: &Event, eyes: &mut Eyes) {
+    fn observe(&mut self, event: &Event, observer: &mut Eyes) {
         self.deeds.take(event, self.watched().cluster.rules);
-        eyes(event, self.watched());
+        observer(event, self.watched());
     }
 }

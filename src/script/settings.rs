@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::error::Error;
-use super::measures::{self, LONGEST, print_range, print_share, print_span};
+use super::measures::{self, MAX_DURATION, print_range, print_share, print_span};
 use super::suggest::{did_you_mean, did_you_mean_or};
 use super::text::Word;
 use super::values;
@@ -36,7 +36,7 @@ enum Values {
     Choice(&'static [(&'static str, Setting)]),
 }
 
-const SHORTEST: Micros = Micros::millis(1);
+const MIN_TIMEOUT: Micros = Micros::millis(1);
 const ZERO: Micros = Micros(0);
 const ALL: Share = Share(1_000_000);
 const READS: &[(&str, Setting)] = &[
@@ -55,13 +55,13 @@ pub const SETTINGS: &[SettingInfo] = {
         row(
             "election-timeout",
             "150..300ms",
-            Range(SHORTEST, Setting::ElectionTimeout),
+            Range(MIN_TIMEOUT, Setting::ElectionTimeout),
             "Each election timeout is drawn from this range.",
         ),
         row(
             "heartbeat",
             "50ms",
-            Span(SHORTEST, Setting::Heartbeat),
+            Span(MIN_TIMEOUT, Setting::Heartbeat),
             "How long a leader waits between two heartbeats.",
         ),
         of_link(
@@ -151,7 +151,7 @@ pub const SETTINGS: &[SettingInfo] = {
         row(
             "client-timeout",
             "500ms",
-            Span(SHORTEST, Setting::ClientTimeout),
+            Span(MIN_TIMEOUT, Setting::ClientTimeout),
             "How long a client waits before it asks the next server.",
         ),
         row(
@@ -217,9 +217,9 @@ impl SettingInfo {
     pub fn allowed(&self) -> String {
         match self.values {
             Values::Switch(_) => "on, off".into(),
-            Values::Span(least, _) => format!("{} to {}", print_span(least), print_span(LONGEST)),
+            Values::Span(least, _) => format!("{} to {}", print_span(least), print_span(MAX_DURATION)),
             Values::Range(least, _) => {
-                format!("{} to {}, or a range", print_span(least), print_span(LONGEST))
+                format!("{} to {}, or a range", print_span(least), print_span(MAX_DURATION))
             }
             Values::Share(most, _) => format!("0% to {}", print_share(most)),
             Values::Count(least, most, _) => format!("{least} to {most}"),
@@ -250,8 +250,10 @@ impl SettingInfo {
     pub fn with_bounds(&self, low: u64, high: u64) -> Option<Setting> {
         let within = |min: u64, max: u64| min <= low && low <= high && high <= max;
         match self.values {
-            Values::Span(min, make) => within(min.0, LONGEST.0).then(|| make(Micros(low))),
-            Values::Range(min, make) => within(min.0, LONGEST.0).then(|| make(Micros(low), Micros(high))),
+            Values::Span(min, make) => within(min.0, MAX_DURATION.0).then(|| make(Micros(low))),
+            Values::Range(min, make) => {
+                within(min.0, MAX_DURATION.0).then(|| make(Micros(low), Micros(high)))
+            }
             Values::Share(max, make) => within(0, max.0.into()).then(|| make(Share(low as u32))),
             Values::Count(min, max, make) => within(min, max).then(|| make(low)),
             Values::Switch(_) | Values::Choice(_) => None,
@@ -265,9 +267,9 @@ impl SettingInfo {
                 () if ["off", "false", "no", "0"].iter().any(|off| value.is(off)) => Ok(make(false)),
                 () => Err(value.error("not on or off")),
             },
-            Values::Span(least, make) => measures::duration(value, least, LONGEST).map(make),
+            Values::Span(least, make) => measures::duration(value, least, MAX_DURATION).map(make),
             Values::Range(least, make) => {
-                measures::range(value, least, LONGEST).map(|(low, high)| make(low, high))
+                measures::range(value, least, MAX_DURATION).map(|(low, high)| make(low, high))
             }
             Values::Share(most, make) => measures::share(value, Share(0), most).map(make),
             Values::Count(least, most, make) => values::number(value, least, most).map(make),

@@ -43,10 +43,10 @@ const SYNONYMS: &[(&str, &[&str])] = &[
 ];
 
 /// Statements whose synonyms take other arguments: `isolate S3` does not mean `partition S3`.
-const OTHERWISE: [&str; 3] = ["partition", "link", "transfer"];
+const OTHER_ARGUMENTS: [&str; 3] = ["partition", "link", "transfer"];
 
 /// Words that only a prompt understands, and what they do there.
-const OF_PROMPT: [(&str, &str); 6] = [
+const PROMPT_COMMANDS: [(&str, &str); 6] = [
     ("exit", "`exit` leaves the prompt; a script ends with its last line"),
     ("quit", "`quit` leaves the prompt; a script ends with its last line"),
     ("status", "`status` is for the prompt; a script asks with `expect`"),
@@ -62,7 +62,7 @@ pub fn synonyms() -> impl Iterator<Item = &'static str> {
 
 /// Explains a command that only the prompt understands.
 pub(super) fn of_prompt(word: &Word) -> Option<&'static str> {
-    OF_PROMPT.iter().find(|(name, _)| word.is(name)).map(|(_, why)| *why)
+    PROMPT_COMMANDS.iter().find(|(name, _)| word.is(name)).map(|(_, why)| *why)
 }
 
 /// Returns the statement that this synonym can replace directly.
@@ -77,15 +77,15 @@ pub(super) fn of_store(word: &Word) -> Option<&'static str> {
 
 fn named(word: &Word) -> Option<&'static str> {
     let (name, _) = SYNONYMS.iter().find(|(_, others)| others.iter().any(|other| word.is(other)))?;
-    Some(*name).filter(|name| !OTHERWISE.contains(name))
+    Some(*name).filter(|name| !OTHER_ARGUMENTS.contains(name))
 }
 
 /// Returns the corrected line for a synonym, or the usage if its arguments do not fit.
-pub(super) fn ours(word: &Word, rest: &[Word]) -> Option<String> {
+pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
     let (name, _) = SYNONYMS.iter().find(|(_, others)| others.iter().any(|other| word.is(other)))?;
     let words: Vec<String> = rest.iter().map(Word::name).collect();
     let same = format!("{name} {}", words.join(" "));
-    if !OTHERWISE.contains(name) && !rest.is_empty() && parse_line(&same).is_ok() {
+    if !OTHER_ARGUMENTS.contains(name) && !rest.is_empty() && parse_line(&same).is_ok() {
         return Some(same);
     }
     let command = || Usage::of(name.as_bytes()).map(|usage| usage.usage);
@@ -141,7 +141,7 @@ mod tests {
         for (name, others) in SYNONYMS {
             for other in *others {
                 let word = &text::words(other).unwrap()[0];
-                assert!(ours(word, &[]).is_some_and(|usage| usage.starts_with(name)), "{other}");
+                assert!(translate(word, &[]).is_some_and(|usage| usage.starts_with(name)), "{other}");
                 assert!(
                     StatementInfo::named(other).is_none() && Usage::of(other.as_bytes()).is_none(),
                     "{other}"

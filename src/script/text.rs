@@ -35,7 +35,7 @@ struct Letter {
 pub(super) use reader::{comment, words};
 
 /// Splits words at each unquoted `;`. Returns at least one part; parts may be empty.
-pub(super) fn stretches(words: &[Word]) -> Vec<Vec<Word>> {
+pub(super) fn split_at_semicolons(words: &[Word]) -> Vec<Vec<Word>> {
     let mut all = vec![Vec::new()];
     for word in words {
         for (nth, part) in word.split(b';').into_iter().enumerate() {
@@ -182,7 +182,7 @@ impl Word {
     }
 
     /// Splits off `->` and `|` as separate words: `S1->S2`, `S2|S3`.
-    pub fn unglued(&self) -> Vec<Word> {
+    pub fn split_operators(&self) -> Vec<Word> {
         if self.quoted {
             return vec![self.clone()];
         }
@@ -347,7 +347,7 @@ mod tests {
     #[test]
     fn arrows_and_bars_stand_alone() {
         let check = |word: &str, parts: &[&str]| {
-            let found = words(word).unwrap()[0].unglued();
+            let found = words(word).unwrap()[0].split_operators();
             assert_eq!(found.iter().map(|w| w.bare().unwrap()).collect::<Vec<_>>(), parts);
         };
         check("S1->S2", &["S1", "->", "S2"]);

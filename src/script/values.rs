@@ -9,11 +9,11 @@ use crate::sim::setup::MOST_SERVERS;
 use crate::sim::statement::{ClientId, Party};
 
 /// The highest number that a client may have.
-pub const MOST_CLIENTS: u32 = 9999;
+pub const MAX_CLIENT_ID: u32 = 9999;
 /// The highest term, index or other number in a statement.
-pub const MOST: u64 = 1_000_000_000_000;
+pub const MAX_NUMBER: u64 = 1_000_000_000_000;
 /// Maximum length of a list of terms.
-pub const MOST_ENTRIES: usize = 10_000;
+pub const MAX_ENTRIES: usize = 10_000;
 
 /// `S3`
 pub(super) fn server(word: &Word) -> Result<ServerId, Error> {
@@ -40,8 +40,8 @@ fn named(word: &Word, expected: &str) -> Result<Party, Error> {
     match number {
         ('s', Some(n @ 1..)) if n <= MOST_SERVERS.into() => Ok(ServerId(n as u16).into()),
         ('s', _) => Err(word.error(format!("servers are S1 to S{MOST_SERVERS}")).of_content()),
-        (_, Some(n @ 1..)) if n <= MOST_CLIENTS => Ok(ClientId(n).into()),
-        _ => Err(word.error(format!("clients are c1 to c{MOST_CLIENTS}")).of_content()),
+        (_, Some(n @ 1..)) if n <= MAX_CLIENT_ID => Ok(ClientId(n).into()),
+        _ => Err(word.error(format!("clients are c1 to c{MAX_CLIENT_ID}")).of_content()),
     }
 }
 
@@ -108,8 +108,8 @@ pub(super) fn terms(word: &Word) -> Result<Vec<Term>, Error> {
     }
     for part in word.split(b',') {
         let (term, times) = repeated_term(&part)?;
-        if terms.len() + times > MOST_ENTRIES {
-            return Err(part.error(format!("at most {MOST_ENTRIES} entries are allowed")));
+        if terms.len() + times > MAX_ENTRIES {
+            return Err(part.error(format!("at most {MAX_ENTRIES} entries are allowed")));
         }
         terms.extend(std::iter::repeat_n(term, times));
     }
@@ -119,13 +119,13 @@ pub(super) fn terms(word: &Word) -> Result<Vec<Term>, Error> {
 /// `2` or `2*99`
 pub(super) fn repeated_term(word: &Word) -> Result<(Term, usize), Error> {
     let term = |word: &Word| {
-        number(word, 1, MOST).map(Term).map_err(|_| {
+        number(word, 1, MAX_NUMBER).map(Term).map_err(|_| {
             word.error(format!("expected the terms of entries such as 1,1,2 or 2*99, found {}", word.name()))
         })
     };
     match word.split_once(b'*') {
         None => Ok((term(word)?, 1)),
-        Some((first, times)) => Ok((term(&first)?, number(&times, 1, MOST_ENTRIES as u64)? as usize)),
+        Some((first, times)) => Ok((term(&first)?, number(&times, 1, MAX_ENTRIES as u64)? as usize)),
     }
 }
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{ask, cargo, command, find, root, run};
+use crate::command::{cargo, command, find, output_of, root, run};
 use crate::page;
 
 const MANIFEST: [&str; 3] = ["--locked", "--manifest-path", "benches/Cargo.toml"];
@@ -34,7 +34,7 @@ pub fn page(others: &[&str]) -> Outcome {
     let folder = root().join("target/given");
     page::build_release_into(&folder)?;
     let mut bench = cargo(&["run", "--locked", "--package", "journeys", "--bin", "bench-ui", "--"]);
-    browser.steer(bench.args(others).env("RAFTARIUM_PAGE", folder))?;
+    browser.configure(bench.args(others).env("RAFTARIUM_PAGE", folder))?;
     run(&mut bench)
 }
 
@@ -44,7 +44,7 @@ pub fn load() -> Outcome {
     let folder = root().join("target/given");
     page::build_release_into(&folder)?;
     let mut bench = cargo(&["run", "--locked", "--package", "journeys", "--bin", "bench-load"]);
-    browser.steer(bench.env("RAFTARIUM_PAGE", folder))?;
+    browser.configure(bench.env("RAFTARIUM_PAGE", folder))?;
     run(&mut bench)
 }
 
@@ -72,7 +72,7 @@ fn protoc() -> Outcome<PathBuf> {
     if let Some(named) = env::var_os("PROTOC") {
         return Ok(named.into());
     }
-    let metadata = ask(cargo(&["metadata", "--format-version", "1"]).args(MANIFEST));
+    let metadata = output_of(cargo(&["metadata", "--format-version", "1"]).args(MANIFEST));
     let metadata = metadata.ok_or("cargo metadata says nothing of benches/Cargo.toml")?;
     let is_carrier = |word: &&str| word.contains("protobuf-build-") && word.ends_with("Cargo.toml");
     let carrier = metadata.split('"').find(is_carrier).ok_or("no protobuf-build under raft-rs")?;

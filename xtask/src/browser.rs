@@ -18,11 +18,11 @@ pub struct Browser {
 
 /// Debian's headless shell, which needs a fifth less CPU time. This is the binary: with the wrapper script, the driver
 /// could not end the browser.
-const WITHOUT_WINDOWS: &str = "/usr/lib/chromium/chromium-headless-shell";
+const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 const NAMES: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
-const HOW_TO_GET_THEM: &str = "install Chromium and chromedriver (Debian: `apt-get install chromium chromium-driver`; \
+const INSTALL_HINT: &str = "install Chromium and chromedriver (Debian: `apt-get install chromium chromium-driver`; \
     elsewhere: Chrome and the chromedriver of the same version on the path), or name them in CHROME and CHROMEDRIVER";
 
 impl Browser {
@@ -31,20 +31,19 @@ impl Browser {
         let driver = env::var_os("CHROMEDRIVER").map(PathBuf::from).or_else(|| find("chromedriver"));
         match driver {
             Some(driver) if driver.is_file() && is_there(program.as_ref()) => Ok(Browser { driver, program }),
-            _ => Err(format!("no browser to test in: {HOW_TO_GET_THEM}")),
+            _ => Err(format!("no browser to test in: {INSTALL_HINT}")),
         }
     }
 
     /// Finds a browser for tests, preferring the headless shell.
     pub fn find_for_tests() -> Outcome<Browser> {
         let Browser { driver, program } = Browser::find()?;
-        let program =
-            program.or_else(|| Some(PathBuf::from(WITHOUT_WINDOWS)).filter(|light| light.is_file()));
+        let program = program.or_else(|| Some(PathBuf::from(HEADLESS_SHELL)).filter(|light| light.is_file()));
         Ok(Browser { driver, program })
     }
 
     /// Passes the paths of browser and driver to a command.
-    pub fn steer(&self, command: &mut Command) -> Outcome {
+    pub fn configure(&self, command: &mut Command) -> Outcome {
         command.env("CHROMEDRIVER", &self.driver);
         if let Some(program) = &self.program {
             command.env("CHROME", program);

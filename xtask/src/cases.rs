@@ -72,7 +72,7 @@ fn holds(script: &Path, print: fn() -> Stdio) -> bool {
     let script = script.canonicalize().unwrap_or_else(|_| script.to_owned());
     let mut raftarium = command(&program().to_string_lossy());
     raftarium.arg("run").arg(script).stdin(Stdio::null()).stdout(print()).stderr(print());
-    raftarium.spawn().is_ok_and(ends_well)
+    raftarium.spawn().is_ok_and(succeeds_in_time)
 }
 
 pub fn program() -> PathBuf {
@@ -80,7 +80,7 @@ pub fn program() -> PathBuf {
     own.with_file_name(format!("raftarium{}", std::env::consts::EXE_SUFFIX))
 }
 
-fn ends_well(mut child: Child) -> bool {
+fn succeeds_in_time(mut child: Child) -> bool {
     let start = Instant::now();
     loop {
         match child.try_wait() {

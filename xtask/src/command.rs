@@ -40,7 +40,7 @@ pub fn cargo(arguments: &[&str]) -> Command {
 
 /// Runs a command with visible output.
 pub fn run(command: &mut Command) -> Outcome {
-    let name = spelled(command);
+    let name = describe_command(command);
     let status = command.status().map_err(|error| format!("{name}: {error}"))?;
     if status.success() {
         return Ok(());
@@ -49,21 +49,25 @@ pub fn run(command: &mut Command) -> Outcome {
 }
 
 /// Replaces this process by the command. On Windows it runs as a child, and Ctrl-C reaches both.
-pub fn replace_us(command: &mut Command) -> Outcome {
+pub fn replace_process(command: &mut Command) -> Outcome {
     #[cfg(unix)]
-    return Err(format!("{}: {}", spelled(command), std::os::unix::process::CommandExt::exec(command)));
+    return Err(format!(
+        "{}: {}",
+        describe_command(command),
+        std::os::unix::process::CommandExt::exec(command)
+    ));
     #[cfg(not(unix))]
     run(command)
 }
 
 /// A background job. Its output goes to a file and is shown when it ends.
-pub struct Aside {
+pub struct BackgroundJob {
     ended: JoinHandle<Outcome>,
     said: PathBuf,
 }
 
 /// Runs commands in sequence in the background, continuing after a failure.
-pub fn run_aside(commands: Vec<Command>, said: &str) -> Outcome<Aside> {
+pub fn run_in_background(commands: Vec<Command>, said: &str) -> Outcome<BackgroundJob> {
     let said = root().join(said);
     let folder = said.parent().map_or(Ok(()), fs::create_dir_all);
     let file = folder.and_then(|()| File::create(&said));
@@ -73,11 +77,11 @@ pub fn run_aside(commands: Vec<Command>, said: &str) -> Outcome<Aside> {
         let failed: Vec<String> = commands.into_iter().filter_map(fails).collect();
         if failed.is_empty() { Ok(()) } else { Err(failed.join("\n       ")) }
     });
-    Ok(Aside { ended, said })
+    Ok(BackgroundJob { ended, said })
 }
 
 fn run_into(file: &File, command: &mut Command) -> Outcome {
-    let name = spelled(command);
+    let name = describe_command(command);
     let both = file.try_clone().and_then(|out| Ok((out, file.try_clone()?)));
     let ended = both.and_then(|(out, err)| command.stdin(Stdio::null()).stdout(out).stderr(err).status());
     match ended.map_err(|error| format!("{name}: {error}"))? {
@@ -86,7 +90,7 @@ fn run_into(file: &File, command: &mut Command) -> Outcome {
     }
 }
 
-impl Aside {
+impl BackgroundJob {
     /// Waits for the job and prints its output.
     pub fn end(self) -> Outcome {
         let ended = self.ended.join();
@@ -96,7 +100,7 @@ impl Aside {
 }
 
 /// Returns a command's output, or `None` if it is missing or fails.
-pub fn ask(command: &mut Command) -> Option<String> {
+pub fn output_of(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     output.status.success().then_some(text)
@@ -117,7 +121,7 @@ fn search_path() -> OsString {
 }
 
 /// Formats a command for messages.
-fn spelled(command: &Command) -> String {
+fn describe_command(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let name = program.file_stem().unwrap_or_default().to_string_lossy();
     command.get_args().fold(name.into_owned(), |line, word| line + " " + &word.to_string_lossy())

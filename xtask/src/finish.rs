@@ -9,7 +9,7 @@ use std::process::Command;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{ask, cargo, command, root, run};
+use crate::command::{cargo, command, output_of, root, run};
 use crate::page::copy;
 
 /// Makes the linker emit relocations, which splitting the data needs. wasm-opt's warning about them is harmless: they
@@ -84,7 +84,7 @@ fn without_comments(style: &str) -> String {
 }
 
 /// Strips comment lines and indentation from a script.
-fn without_remarks(script: &str) -> String {
+fn strip_script(script: &str) -> String {
     let lines = script.lines().map(str::trim);
     let said = lines.filter(|line| !["", "*", "*/"].contains(line));
     let said = said.filter(|line| !["//", "/*", "* "].iter().any(|mark| line.starts_with(mark)));
@@ -112,7 +112,7 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
     println!("xtask: Profiling the page's start, to split its WebAssembly");
     run(split("trace")?.arg(&whole).arg(work.join("page").join(format!("{built}_bg.wasm"))))?;
     let mut look = program("needed")?;
-    browser.steer(look.env("RAFTARIUM_PAGE", work.join("page")))?;
+    browser.configure(look.env("RAFTARIUM_PAGE", work.join("page")))?;
     run(look.arg(&needed))?;
 
     // The name must change with the contents, or a browser might mix parts of two builds.
@@ -120,9 +120,9 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
     let part = |end: &str| page.join(format!("{name}_{end}.wasm"));
     let linked = root().join("target/wasm32-unknown-unknown/web/app.wasm");
     run(split("divide")?.arg(&whole).arg(linked).arg(&needed).args(["bg", "more", "rest"].map(part)))?;
-    let imports = ask(split("imports")?.arg(&whole)).ok_or("`split imports` failed")?;
+    let imports = output_of(split("imports")?.arg(&whole)).ok_or("`split imports` failed")?;
     let js = page.join(format!("{built}.js"));
-    write(&page.join(format!("{name}.js")), &joining(&read(&js)?, &imports)?)?;
+    write(&page.join(format!("{name}.js")), &adapt_bindings(&read(&js)?, &imports)?)?;
     fs::remove_file(&js).map_err(|error| format!("{built}.js: {error}"))?;
     let later = format!(" data-rest=\"./{name}_more.wasm ./{name}_rest.wasm\" data-wasm=");
     let html = html.replace(" data-wasm=", &later);
@@ -130,8 +130,8 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
 }
 
 /// Adapts wasm-bindgen's script to the first part: numbers the imports and adds the loaders.
-fn joining(script: &str, imports: &str) -> Outcome<String> {
-    let mut script = without_remarks(script);
+fn adapt_bindings(script: &str, imports: &str) -> Outcome<String> {
+    let mut script = strip_script(script);
     for (number, name) in imports.lines().enumerate() {
         let (long, short) = (format!("\n{name}: "), format!("\ni{number}: "));
         if script.matches(&long).count() != 1 {
@@ -186,7 +186,7 @@ mod tests {
     fn what_only_people_read_is_left_out() {
         assert_eq!(without_comments("/* a */\np { b: c; /* d\n */ }\n\n  q {}"), "p { b: c;  }\nq {}\n");
         let script = "/**\n * Says.\n */\nfunction a() {\n    // no\n    return 1;\n}\n";
-        assert_eq!(without_remarks(script), "function a() {\nreturn 1;\n}\n");
+        assert_eq!(strip_script(script), "function a() {\nreturn 1;\n}\n");
     }
 
     #[test]
@@ -198,10 +198,10 @@ mod tests {
     #[test]
     fn imports_go_by_their_numbers() {
         let script = "const import0 = {\n  say_1f: function() {},\n  hear_2f: h,\n};\nreturn { \"./app_bg.js\": import0, };\n";
-        let joined = joining(script, "hear_2f\nsay_1f").unwrap();
+        let joined = adapt_bindings(script, "hear_2f\nsay_1f").unwrap();
         assert!(joined.contains("i1: function() {},\ni0: h,"), "{joined}");
         assert!(joined.contains("import0, rest: globalThis.rest,"), "{joined}");
-        assert!(joining(script, "see_3f").unwrap_err().contains("see_3f"));
+        assert!(adapt_bindings(script, "see_3f").unwrap_err().contains("see_3f"));
     }
 
     #[test]

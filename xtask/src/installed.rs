@@ -53,8 +53,9 @@ fn install_and_open(browser: &Browser, packed: &Path, empty: &Path) -> Outcome {
     for program in [from_crate, from_git] {
         let mut journey =
             cargo(&["test", "--locked", "--package", "journeys", "--", "--ignored", "installed::"]);
-        browser
-            .steer(journey.env("RAFTARIUM_INSTALLED", program).env("RAFTARIUM_PAGE", root().join("dist")))?;
+        browser.configure(
+            journey.env("RAFTARIUM_INSTALLED", program).env("RAFTARIUM_PAGE", root().join("dist")),
+        )?;
         run(&mut journey)?;
     }
     Ok(())

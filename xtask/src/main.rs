@@ -81,7 +81,7 @@ fn run(words: &[&str]) -> Outcome {
         ["trunk"] => test::trunk(),
         ["setup"] => {
             tools::set_up()?;
-            tools::say_how_to_reach_them();
+            tools::print_path_hint();
             Ok(())
         }
         ["bench", "seek"] => bench::seek("3600"),

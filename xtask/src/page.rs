@@ -8,7 +8,7 @@ use std::time::SystemTime;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{cargo, replace_us, root, run};
+use crate::command::{cargo, replace_process, root, run};
 use crate::finish;
 use crate::pins;
 use crate::tools::{self, Profile};
@@ -137,7 +137,7 @@ pub fn serve(asked: &Serve) -> Outcome {
     if asked.profile == Profile::Release {
         optimize(serve.arg("--release"))?;
     }
-    replace_us(&mut serve)
+    replace_process(&mut serve)
 }
 
 /// Passes the path of wasm-opt, if it is available.

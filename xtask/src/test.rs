@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use crate::Outcome;
 use crate::browser;
-use crate::command::{Aside, cargo, command, root, run, run_aside};
+use crate::command::{BackgroundJob, cargo, command, root, run, run_in_background};
 use crate::installed;
 use crate::page;
 use crate::tools;
@@ -42,18 +42,18 @@ pub fn all(browser: Browser) -> Outcome {
             tools::add_target()?;
             let is_optimized = tools::add_wasm_opt()?.is_some();
             // The linker and wasm-opt use one core, so tests can run meanwhile.
-            let page = build_given();
+            let page = start_release_build();
             scripts(&mut sections);
             sections.add("Chromium: the WebAssembly build", || run(&mut web_tests(&found)?));
             // Unit tests come last, when the page build frees its core.
             units(&mut sections);
             sections.add("The release page, built in the background", || page?.end());
             // A browser waits for its page most of the time: two of them keep two cores busy.
-            let beside = beside(&found);
-            sections.add("Chromium: journeys on the release page", || given(&found, is_optimized));
+            let beside = start_parallel_tests(&found);
+            sections.add("Chromium: journeys on the release page", || test_release(&found, is_optimized));
             sections.add("Beside them: the same in Firefox, then axe in Chromium", || beside?.end());
             sections.add("Installed from the packed crate, and from a git URL", || {
-                installed::test(&found, GIVEN)
+                installed::test(&found, RELEASE_FOLDER)
             });
         }
     }
@@ -88,20 +88,20 @@ fn unoptimised(cargo: &mut Command) -> &mut Command {
 }
 
 /// The folder of the page that the journeys test.
-const GIVEN: &str = "target/given";
+const RELEASE_FOLDER: &str = "target/given";
 
 /// Deletes the previous page, and starts the release build in the background.
-fn build_given() -> Outcome<Aside> {
-    let _ = fs::remove_dir_all(root().join(GIVEN));
+fn start_release_build() -> Outcome<BackgroundJob> {
+    let _ = fs::remove_dir_all(root().join(RELEASE_FOLDER));
     let this = env::current_exe().map_err(|error| format!("where xtask is: {error}"))?;
     let mut build = command(&this.to_string_lossy());
-    build.args(["build", "--release", "--dist", GIVEN]);
-    run_aside(vec![build], "target/given.log")
+    build.args(["build", "--release", "--dist", RELEASE_FOLDER]);
+    run_in_background(vec![build], "target/given.log")
 }
 
 /// Runs the journeys on the release page, with its security policy, parts and service worker.
-fn given(browser: &browser::Browser, is_optimized: bool) -> Outcome {
-    let mut journeys = journeys(browser, GIVEN)?;
+fn test_release(browser: &browser::Browser, is_optimized: bool) -> Outcome {
+    let mut journeys = journeys(browser, RELEASE_FOLDER)?;
     journeys.args(AXE_BESIDE.iter().flat_map(|journey| ["--skip", journey]));
     match tools::axe()? {
         Some(axe) => drop(journeys.env("RAFTARIUM_AXE", axe)),
@@ -122,18 +122,18 @@ const AXE: &str = "axe::";
 const AXE_BESIDE: [&str; 2] = ["axe::nothing_at_a_desk", "axe::nothing_in_a_lecture_hall"];
 
 /// Starts the tests that run in parallel with the Chromium journeys.
-fn beside(browser: &browser::Browser) -> Outcome<Aside> {
+fn start_parallel_tests(browser: &browser::Browser) -> Outcome<BackgroundJob> {
     let mut commands = Vec::new();
     match browser::has_firefox() {
         true => commands.push(firefox()?),
         false => println!("\n== Skipped: the journeys in Firefox, which is not on the path"),
     }
     if let Some(axe) = tools::axe()? {
-        let mut journeys = journeys(browser, GIVEN)?;
+        let mut journeys = journeys(browser, RELEASE_FOLDER)?;
         journeys.args(AXE_BESIDE).env("RAFTARIUM_AXE", axe);
         commands.push(in_one_browser(&journeys));
     }
-    run_aside(commands, "target/beside.log")
+    run_in_background(commands, "target/beside.log")
 }
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling) or only count bytes.
@@ -142,7 +142,7 @@ const NOT_IN_FIREFOX: [&str; 7] =
 
 /// Creates the command that runs the journeys in Firefox.
 fn firefox() -> Outcome<Command> {
-    let mut journeys = journeys_over(GIVEN);
+    let mut journeys = journeys_over(RELEASE_FOLDER);
     journeys.args(NOT_IN_FIREFOX.iter().flat_map(|journey| ["--skip", journey]));
     journeys.env("GECKODRIVER", tools::geckodriver()?);
     Ok(in_one_browser(&journeys))
@@ -159,16 +159,16 @@ fn in_one_browser(journeys: &Command) -> Command {
 
 /// Runs all journeys that work in Firefox.
 pub fn all_in_firefox() -> Outcome {
-    page::build_release_into(&root().join(GIVEN))?;
+    page::build_release_into(&root().join(RELEASE_FOLDER))?;
     run(&mut firefox()?)
 }
 
 /// Tests installing the command line, with the last release page.
 pub fn installed() -> Outcome {
-    if !root().join(GIVEN).join("index.html").is_file() {
-        page::build_release_into(&root().join(GIVEN))?;
+    if !root().join(RELEASE_FOLDER).join("index.html").is_file() {
+        page::build_release_into(&root().join(RELEASE_FOLDER))?;
     }
-    installed::test(&browser::Browser::find_for_tests()?, GIVEN)
+    installed::test(&browser::Browser::find_for_tests()?, RELEASE_FOLDER)
 }
 
 /// Checks that Trunk can build the page from `Trunk.toml`.
@@ -198,7 +198,7 @@ pub fn pictures() -> Outcome {
     let folder = root().join("target/journeys");
     page::build_for_journeys(&folder)?;
     let mut pictures = cargo(&["run", "--locked", "--package", "journeys", "--bin", "pictures"]);
-    browser.steer(pictures.env("RAFTARIUM_PAGE", folder))?;
+    browser.configure(pictures.env("RAFTARIUM_PAGE", folder))?;
     run(&mut pictures)
 }
 
@@ -207,7 +207,7 @@ fn web_tests(browser: &browser::Browser) -> Outcome<Command> {
     let mut cargo = cargo(&["test", "--locked", "--target", "wasm32-unknown-unknown"]);
     cargo.args(["--no-default-features", "--features", "app", "--test", "web"]);
     unoptimised(&mut cargo).env("WASM_BINDGEN_TEST_TIMEOUT", "300"); // seconds; the runner's own 20 are few on a busy machine
-    browser.steer(&mut cargo).map(|()| cargo)
+    browser.configure(&mut cargo).map(|()| cargo)
 }
 
 /// Creates the command for the journeys. They run in sequence, because parallel browsers cause timeouts.
@@ -219,7 +219,7 @@ fn journeys_over(page: &str) -> Command {
 
 fn journeys(browser: &browser::Browser, page: &str) -> Outcome<Command> {
     let mut journeys = journeys_over(page);
-    browser.steer(&mut journeys).map(|()| journeys)
+    browser.configure(&mut journeys).map(|()| journeys)
 }
 
 /// The sections run so far, and their failures.

@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::Outcome;
-use crate::command::{ask, cargo, command, find, program_folders, root, run, tools_folder};
+use crate::command::{cargo, command, find, output_of, program_folders, root, run, tools_folder};
 use crate::pins;
 
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -36,11 +36,11 @@ pub fn set_up() -> Outcome {
 /// Adds the platform that the page is compiled for, if it is missing.
 pub fn add_target() -> Outcome {
     let mut rustc = command("rustc");
-    let folder = ask(rustc.args(["--print", "target-libdir", "--target", TARGET]));
+    let folder = output_of(rustc.args(["--print", "target-libdir", "--target", TARGET]));
     if folder.is_some_and(|folder| Path::new(&folder).is_dir()) {
         return Ok(());
     }
-    say(&format!("Adding Rust's target {TARGET} (20 MB)"));
+    report(&format!("Adding Rust's target {TARGET} (20 MB)"));
     run(command("rustup").args(["target", "add", TARGET]))
 }
 
@@ -52,7 +52,7 @@ fn install(package: &str, program: &str, version: &str, time: &str) -> Outcome {
     let wanted = format!("{package}@{version}");
     let place = if find(program).is_some() { Some(tools_folder()) } else { None };
     if fetch_built(&wanted, place.as_deref()).is_none() {
-        say(&format!("Compiling {wanted}, once; takes {time} on two cores"));
+        report(&format!("Compiling {wanted}, once; takes {time} on two cores"));
         compile(&wanted, place.as_deref())?;
     }
     match has(program, version) {
@@ -63,14 +63,14 @@ fn install(package: &str, program: &str, version: &str, time: &str) -> Outcome {
 
 /// Returns whether this version of a program is installed.
 fn has(program: &str, version: &str) -> bool {
-    let told = ask(command(program).arg("--version")).unwrap_or_default();
+    let told = output_of(command(program).arg("--version")).unwrap_or_default();
     told.lines().next().unwrap_or_default().split_whitespace().any(|word| word == version)
 }
 
 /// Downloads prebuilt binaries, if `cargo binstall` is available.
 fn fetch_built(wanted: &str, place: Option<&Path>) -> Option<()> {
     find("cargo-binstall")?;
-    say(&format!("Downloading {wanted} with cargo binstall"));
+    report(&format!("Downloading {wanted} with cargo binstall"));
     let mut binstall = cargo(&["binstall", "--no-confirm", "--disable-strategies", "compile"]);
     run(binstall.args(root_option(place)).arg(wanted)).ok()
 }
@@ -97,7 +97,7 @@ pub fn add_wasm_opt() -> Outcome<Option<PathBuf>> {
     let version = &pins::read()?.binaryen;
     let there = has("wasm-opt", version) || (npm_installs(version).is_some() && has("wasm-opt", version));
     if !there {
-        say(&format!(
+        report(&format!(
             "No wasm-opt: the release goes on without it, and its WebAssembly is half as large again \
              (a third more to download). To have it, install Node.js, or put Binaryen's wasm-opt, \
              version {version}, on the path"
@@ -132,14 +132,14 @@ fn npm_installs(version: &str) -> Option<()> {
 
 fn npm_install(package: &str, what: &str) -> Option<()> {
     find("npm")?;
-    say(&format!("Installing {what}"));
+    report(&format!("Installing {what}"));
     let mut npm = command("npm");
     npm.args(["install", "--no-audit", "--no-fund", "--prefix"]).arg(tools_folder().join("npm"));
     run(npm.arg(package)).ok()
 }
 
 /// Prints how to add the installed tools to the path, if that is needed.
-pub fn say_how_to_reach_them() {
+pub fn print_path_hint() {
     let given = std::env::var_os("PATH").unwrap_or_default();
     let [bin, npm] = program_folders();
     let reached = std::env::split_paths(&given).any(|folder| folder == bin);
@@ -149,10 +149,10 @@ pub fn say_how_to_reach_them() {
     }
     let from_here =
         |folder: &Path| format!("$PWD/{}", folder.strip_prefix(root()).unwrap_or(folder).display());
-    say("The tools are in .tools/. For plain `trunk serve` put them on this shell's path:");
+    report("The tools are in .tools/. For plain `trunk serve` put them on this shell's path:");
     println!("    export PATH=\"{}:{}:$PATH\"", from_here(&bin), from_here(&npm));
 }
 
-fn say(what: &str) {
+fn report(what: &str) {
     println!("xtask: {what}");
 }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::word::Word;
+use super::word::PromptCommand;
 use super::{Prompt, status};
 use crate::cli::file;
 use crate::raft::Time;
@@ -17,24 +17,24 @@ use crate::words::moment;
 
 impl Prompt {
     /// Runs one of the prompt's own commands.
-    pub(super) fn do_for_prompt(&mut self, word: &Word) {
+    pub(super) fn run_prompt_command(&mut self, word: &PromptCommand) {
         let done = match word {
-            Word::Exit => Ok(String::new()),
-            Word::Status => {
+            PromptCommand::Exit => Ok(String::new()),
+            PromptCommand::Status => {
                 self.begin();
                 let watched = self.session.watched.as_ref();
                 Ok(watched.map_or_else(String::new, |watched| status::describe(&watched.cluster)))
             }
-            Word::Save("") => Err("a file is expected: `save first.raft`".into()),
-            Word::Save(name) => self.save(name),
-            Word::Open("") => Err("a file or a link is expected: `open first.raft`".into()),
-            Word::Open(name) => self.open(name),
-            Word::Link(page) => self.recorded().map(|(recording, end)| link(page, recording, end)),
+            PromptCommand::Save("") => Err("a file is expected: `save first.raft`".into()),
+            PromptCommand::Save(name) => self.save(name),
+            PromptCommand::Open("") => Err("a file or a link is expected: `open first.raft`".into()),
+            PromptCommand::Open(name) => self.open(name),
+            PromptCommand::Link(page) => self.recorded().map(|(recording, end)| link(page, recording, end)),
         };
         match done {
             Ok(text) => self.output.line(text),
             Err(why) => {
-                self.is_misread = true;
+                self.had_error = true;
                 self.output.line(why);
             }
         }
@@ -69,7 +69,7 @@ impl Prompt {
             Ok(recorded) => recorded,
             Err(_) => Recording::of_script(&script).map_err(|why| format!("{shown}: {why}"))?,
         };
-        self.begin_anew(recording.setup.servers);
+        self.reset(recording.setup.servers);
         self.session.setup = recording.setup.clone();
         self.begin();
         for act in recording.acts.iter() {

@@ -2,7 +2,7 @@
 
 /// A command that only the prompt understands.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Word<'a> {
+pub enum PromptCommand<'a> {
     Exit,
     Status,
     /// `save FILE`; empty if no file is named.
@@ -14,18 +14,18 @@ pub enum Word<'a> {
 }
 
 /// Parses a prompt command. Returns `None` for a script statement, such as `link S1 - S2 loss=20%`.
-pub fn read(line: &str) -> Option<Word<'_>> {
+pub fn read(line: &str) -> Option<PromptCommand<'_>> {
     let line = line.trim_start_matches('\u{feff}').trim().trim_end_matches(';');
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
     let rest = without_quotes(rest.trim());
     match (word.to_ascii_lowercase().as_str(), rest) {
-        ("exit" | "quit" | "bye" | "exit()" | "quit()" | ":q" | "\\q", "") => Some(Word::Exit),
-        ("status" | "info", "") => Some(Word::Status),
-        ("save", file) => Some(Word::Save(file)),
+        ("exit" | "quit" | "bye" | "exit()" | "quit()" | ":q" | "\\q", "") => Some(PromptCommand::Exit),
+        ("status" | "info", "") => Some(PromptCommand::Status),
+        ("save", file) => Some(PromptCommand::Save(file)),
         ("open" | "load", file) if word.eq_ignore_ascii_case("open") || is_file(file) => {
-            Some(Word::Open(file))
+            Some(PromptCommand::Open(file))
         }
-        ("link", page) if page.is_empty() || page.starts_with("http") => Some(Word::Link(page)),
+        ("link", page) if page.is_empty() || page.starts_with("http") => Some(PromptCommand::Link(page)),
         _ => None,
     }
 }
@@ -42,20 +42,20 @@ fn without_quotes(text: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use super::{Word, read};
+    use super::{PromptCommand, read};
 
     #[test]
     fn the_language_keeps_its_own_words() {
-        let check = |line: &str, word: Option<Word>| assert_eq!(read(line), word, "{line}");
-        check(" Exit ", Some(Word::Exit));
-        check("quit;", Some(Word::Exit));
-        check("status", Some(Word::Status));
-        check("save \"my run.raft\"", Some(Word::Save("my run.raft")));
-        check("open", Some(Word::Open("")));
-        check("load first.raft", Some(Word::Open("first.raft")));
+        let check = |line: &str, word: Option<PromptCommand>| assert_eq!(read(line), word, "{line}");
+        check(" Exit ", Some(PromptCommand::Exit));
+        check("quit;", Some(PromptCommand::Exit));
+        check("status", Some(PromptCommand::Status));
+        check("save \"my run.raft\"", Some(PromptCommand::Save("my run.raft")));
+        check("open", Some(PromptCommand::Open("")));
+        check("load first.raft", Some(PromptCommand::Open("first.raft")));
         check("load c2 off", None);
-        check("link", Some(Word::Link("")));
-        check("link https://a.example/", Some(Word::Link("https://a.example/")));
+        check("link", Some(PromptCommand::Link("")));
+        check("link https://a.example/", Some(PromptCommand::Link("https://a.example/")));
         check("link S1 - S2 loss=20%", None);
         check("exit S1", None);
         check("SET x 1", None);

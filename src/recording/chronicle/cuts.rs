@@ -42,7 +42,9 @@ pub fn take(cuts: &mut Vec<Cut>, statement: &Statement, at: Time) {
         Statement::Partition(_) => vec![Part::Partition(statement.to_string())],
         Statement::Cut(ends) => open.iter().cloned().chain([Part::Link(*ends)]).collect(),
         Statement::Heal(None) => Vec::new(),
-        Statement::Heal(Some(healed)) => open.iter().filter_map(|part| left(part, *healed)).collect(),
+        Statement::Heal(Some(healed)) => {
+            open.iter().filter_map(|part| remaining_cut(part, *healed)).collect()
+        }
         _ => return,
     };
     if parts == open {
@@ -59,7 +61,7 @@ pub fn take(cuts: &mut Vec<Cut>, statement: &Statement, at: Time) {
 }
 
 /// Returns what remains of a cut when a link, or one direction of it, is healed.
-fn left(part: &Part, healed: Ends) -> Option<Part> {
+fn remaining_cut(part: &Part, healed: Ends) -> Option<Part> {
     let Part::Link(ends) = part else { return Some(part.clone()) };
     let there = ends.cover(ends.from, ends.to) && !healed.cover(ends.from, ends.to);
     let back = ends.cover(ends.to, ends.from) && !healed.cover(ends.to, ends.from);

@@ -145,7 +145,7 @@ fn what_is_no_link_gets_a_sentence() {
         "This link holds no recording: line 1: unknown statement frob; `help` lists them all.",
     );
     check(&packed("5 us \nrun 1s\n"), "This link holds no recording: line 1 stands in none.");
-    check(&packed(&"x".repeat(MOST_TEXT + 1)), "This link holds more than a run may have.");
+    check(&packed(&"x".repeat(MAX_UNPACKED_BYTES + 1)), "This link holds more than a run may have.");
     let bomb = packed(&"x".repeat(50 << 20));
     assert!(bomb.len() < 100_000, "{}", bomb.len());
     check(&bomb, "This link holds more than a run may have.");

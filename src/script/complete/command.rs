@@ -7,22 +7,22 @@ use crate::store::{USAGES, Usage, text as stored};
 
 /// Returns the command names.
 pub fn names() -> impl Iterator<Item = Candidate> {
-    USAGES.iter().map(|usage| Candidate::begun(usage.name, usage.examples[0]))
+    USAGES.iter().map(|usage| Candidate::partial(usage.name, usage.examples[0]))
 }
 
 /// Returns the candidates after these words, the first of which may be a command.
-pub fn behind(words: &[Word], known: &Known) -> Vec<Candidate> {
+pub fn candidates_after(words: &[Word], known: &Known) -> Vec<Candidate> {
     let Some((first, rest)) = words.split_first() else { return names().collect() };
     if let Some(last) = rest.last().filter(|_| rest.iter().any(|word| word.begins_bare(b'@'))) {
         let how = ["local", "follower"].map(Candidate::of);
-        return addressed(known).chain(how.into_iter().filter(|_| last.begins_bare(b'@'))).collect();
+        return addresses(known).chain(how.into_iter().filter(|_| last.begins_bare(b'@'))).collect();
     }
     match first.bare().and_then(|name| Usage::of(name.as_bytes())) {
         None => Vec::new(),
-        Some(usage) if usage.name == "MULTI" => several(rest, known),
+        Some(usage) if usage.name == "MULTI" => in_multi(rest, known),
         Some(usage) => {
             let argument = argument(usage, rest).map_or_else(Vec::new, |name| named(name, rest, known));
-            argument.into_iter().chain(addressed(known)).collect()
+            argument.into_iter().chain(addresses(known)).collect()
         }
     }
 }
@@ -41,17 +41,17 @@ fn argument(usage: &Usage, before: &[Word]) -> Option<&'static str> {
 fn named(argument: &str, before: &[Word], known: &Known) -> Vec<Candidate> {
     let key = before.first().map(Word::bytes).unwrap_or_default();
     match argument {
-        "key" | "prefix" => known.keys().map(Candidate::free).collect(),
+        "key" | "prefix" => known.keys().map(Candidate::unchecked).collect(),
         "key | PREFIX" => {
-            known.keys().map(Candidate::free).chain([Candidate::begun("PREFIX", "PREFIX x")]).collect()
+            known.keys().map(Candidate::unchecked).chain([Candidate::partial("PREFIX", "PREFIX x")]).collect()
         }
-        "field" | "member" => known.parts(&key).into_iter().map(Candidate::free).collect(),
+        "field" | "member" => known.parts(&key).into_iter().map(Candidate::unchecked).collect(),
         "field:value" => {
-            known.parts(&key).into_iter().map(|field| Candidate::free(format!("{field}:"))).collect()
+            known.parts(&key).into_iter().map(|field| Candidate::unchecked(format!("{field}:"))).collect()
         }
-        "expected" => ["nil".into()].into_iter().chain(held(&key, known)).map(Candidate::free).collect(),
+        "expected" => ["nil".into()].into_iter().chain(held(&key, known)).map(Candidate::unchecked).collect(),
         "duration" => vec![Candidate::of("500ms")],
-        "TTL" => vec![Candidate::begun("TTL", "TTL 500ms")],
+        "TTL" => vec![Candidate::partial("TTL", "TTL 500ms")],
         _ => Vec::new(),
     }
 }
@@ -65,18 +65,19 @@ fn held(key: &[u8], known: &Known) -> Option<String> {
 }
 
 /// Completes the last command of a `MULTI`.
-fn several(words: &[Word], known: &Known) -> Vec<Candidate> {
-    let stretches = text::stretches(words);
+fn in_multi(words: &[Word], known: &Known) -> Vec<Candidate> {
+    let stretches = text::split_at_semicolons(words);
     let last = stretches.last().map_or(&[][..], Vec::as_slice);
-    let inner = behind(last, known).into_iter().filter(|candidate| !candidate.word.starts_with('@'));
-    let free = inner.map(|candidate| Candidate::free(candidate.word));
+    let inner =
+        candidates_after(last, known).into_iter().filter(|candidate| !candidate.word.starts_with('@'));
+    let free = inner.map(|candidate| Candidate::unchecked(candidate.word));
     free.filter(|candidate| !["MULTI", "WATCH", "UNWATCH"].contains(&candidate.word.as_str()))
         .chain([Candidate::of("EXEC")])
         .collect()
 }
 
 /// Returns the `@` suffixes that name a server or a revision.
-fn addressed(known: &Known) -> impl Iterator<Item = Candidate> {
+fn addresses(known: &Known) -> impl Iterator<Item = Candidate> {
     let servers = known.names.servers.iter().map(|id| format!("@{id}"));
     let revision = Some(known.store.revision()).filter(|revision| *revision > 0).map(|at| format!("@{at}"));
     servers.chain(revision).map(Candidate::of)

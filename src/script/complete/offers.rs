@@ -26,13 +26,13 @@ pub struct Offers<'a> {
 
 impl Offers<'_> {
     /// Returns the candidates after `before`. `typed` is the unfinished word.
-    pub fn behind(&self, before: &str, typed: &str) -> Vec<Candidate> {
+    pub fn candidates_after(&self, before: &str, typed: &str) -> Vec<Candidate> {
         let Ok(words) = text::words(before) else { return Vec::new() };
-        let Some((first, rest)) = words.split_first() else { return self.beginnings() };
+        let Some((first, rest)) = words.split_first() else { return self.first_words() };
         if first.bare().is_some_and(|name| name.ends_with(':')) {
-            return command::behind(rest, self.known);
+            return command::candidates_after(rest, self.known);
         }
-        let of_command = || command::behind(&words, self.known);
+        let of_command = || command::candidates_after(&words, self.known);
         match first.bare().and_then(|name| StatementInfo::named(&name)) {
             Some(info) if info.name == "set" => self.setting_or_key(info, &words, before, typed),
             Some(info) => self.words(info, rest, before, typed),
@@ -41,12 +41,12 @@ impl Offers<'_> {
     }
 
     /// Returns the words that can start a line.
-    fn beginnings(&self) -> Vec<Candidate> {
+    fn first_words(&self) -> Vec<Candidate> {
         // Test a full example, because not every statement can follow `at`.
         let whole = |info: &StatementInfo| info.examples.first().copied().unwrap_or(info.name);
-        let statements = STATEMENTS.iter().map(|info| Candidate::begun(info.name, whole(info)));
+        let statements = STATEMENTS.iter().map(|info| Candidate::partial(info.name, whole(info)));
         let askers = self.clients().chain([self.new_client()]).map(|id| format!("{id}:"));
-        statements.chain(command::names()).chain(askers.map(Candidate::free)).collect()
+        statements.chain(command::names()).chain(askers.map(Candidate::unchecked)).collect()
     }
 
     /// Offers keys after `SET` and settings after `set`, although the parser ignores case.
@@ -58,7 +58,7 @@ impl Offers<'_> {
         typed: &str,
     ) -> Vec<Candidate> {
         let settings = || self.words(info, &words[1..], before, typed);
-        let of_store = || command::behind(words, self.known);
+        let of_store = || command::candidates_after(words, self.known);
         match words {
             [_, word, ..] if word.split_once(b'=').is_some() => settings(),
             [_, _, ..] => of_store(),
@@ -79,7 +79,7 @@ impl Offers<'_> {
 
     fn taken(&self, takes: Takes, rest: &[Word], before: &str, typed: &str) -> Vec<Candidate> {
         match takes {
-            Takes::Word("|") => vec![Candidate::begun("|", "| S25")],
+            Takes::Word("|") => vec![Candidate::partial("|", "| S25")],
             Takes::Word(word) => vec![Candidate::of(word)],
             Takes::Sample(words) => all(words),
             Takes::Server => self.servers(""),
@@ -103,7 +103,7 @@ impl Offers<'_> {
                 vec![Candidate::of(print_span(next))]
             }
             Takes::Statement => match rest_of(&format!("{before}x"), 2) {
-                Some(inner) => self.behind(&inner[..inner.len() - 1], typed),
+                Some(inner) => self.candidates_after(&inner[..inner.len() - 1], typed),
                 None => Vec::new(),
             },
             Takes::Topic if rest.is_empty() => {
@@ -180,7 +180,7 @@ impl Offers<'_> {
             .chain(rules)
             .chain(all(&["->", "-"]))
             .chain(self.messages(rest, typed))
-            .chain([Candidate::begun("count=", "count=1")])
+            .chain([Candidate::partial("count=", "count=1")])
             .collect()
     }
 
@@ -194,7 +194,7 @@ impl Offers<'_> {
         let words = if told { all(&["none", "compacted"]) } else { Vec::new() };
         let records = self.known.store.records();
         let items = records.flat_map(|(key, record)| items(key, &record.value, last.is("lacks")));
-        Some(items.map(|item| Candidate::free(item.to_string())).chain(words).collect())
+        Some(items.map(|item| Candidate::unchecked(item.to_string())).chain(words).collect())
     }
 }
 

@@ -16,7 +16,7 @@ pub fn pairs(typed: &str, pairs: Vec<Pair>) -> Vec<Candidate> {
     let Some(at) = typed.find(['=', '!', '<', '>']) else {
         let begun = |Pair { name, values, sample }: &Pair| {
             let value = values.first().map_or(*sample, String::as_str);
-            Candidate::begun(format!("{name}="), format!("{name}={value}"))
+            Candidate::partial(format!("{name}="), format!("{name}={value}"))
         };
         return pairs.iter().map(begun).collect();
     };

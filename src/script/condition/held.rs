@@ -9,24 +9,24 @@ use crate::store::{Store, Value, text};
 /// Checks that the store holds the item.
 pub fn holds(id: ServerId, machine: &Machine, item: &Item) -> Found {
     let Some(host) = &machine.host else { return Err(format!("{id} is crashed")) };
-    match look(&host.store, item) {
-        Looked::There => Ok(format!("{id} holds {item}")),
-        Looked::Other(other) => Err(format!("{id} holds {other}, expected {item}")),
-        Looked::Missing => Err(format!("{id} lacks {item}")),
+    match look_up(&host.store, item) {
+        Lookup::There => Ok(format!("{id} holds {item}")),
+        Lookup::Other(other) => Err(format!("{id} holds {other}, expected {item}")),
+        Lookup::Missing => Err(format!("{id} lacks {item}")),
     }
 }
 
 /// Checks that the store lacks the item.
 pub fn lacks(id: ServerId, machine: &Machine, item: &Item) -> Found {
     let Some(host) = &machine.host else { return Err(format!("{id} is crashed")) };
-    match look(&host.store, item) {
-        Looked::There => Err(format!("{id} holds {item}")),
-        Looked::Other(_) | Looked::Missing => Ok(format!("{id} lacks {item}")),
+    match look_up(&host.store, item) {
+        Lookup::There => Err(format!("{id} holds {item}")),
+        Lookup::Other(_) | Lookup::Missing => Ok(format!("{id} lacks {item}")),
     }
 }
 
 /// The result of looking up an item.
-enum Looked {
+enum Lookup {
     There,
     /// A different value, in printed form.
     Other(String),
@@ -34,36 +34,36 @@ enum Looked {
 }
 
 /// Looks up an item. `a.b` and `a/b` may also be plain keys.
-fn look(store: &Store, item: &Item) -> Looked {
+fn look_up(store: &Store, item: &Item) -> Lookup {
     match item {
         Item::Key(key, expected) => at_key(store, key, expected.as_ref()),
         Item::Field(key, field, expected) => match at_field(store, key, field, expected.as_ref()) {
-            Looked::Missing => at_key(store, &[key, &b"."[..], field].concat(), expected.as_ref()),
+            Lookup::Missing => at_key(store, &[key, &b"."[..], field].concat(), expected.as_ref()),
             found => found,
         },
         Item::Member(key, member) => match value(store, key).and_then(Value::set) {
-            Some(members) if members.contains(member) => Looked::There,
+            Some(members) if members.contains(member) => Lookup::There,
             _ => at_key(store, &[key, &b"/"[..], member].concat(), None),
         },
     }
 }
 
-fn at_key(store: &Store, key: &[u8], expected: Option<&Vec<u8>>) -> Looked {
+fn at_key(store: &Store, key: &[u8], expected: Option<&Vec<u8>>) -> Lookup {
     match (value(store, key), expected) {
-        (None, _) => Looked::Missing,
-        (Some(_), None) => Looked::There,
-        (Some(value), expected) if value.string() == expected => Looked::There,
-        (Some(Value::String(other)), _) => Looked::Other(written(key, other)),
-        (Some(other), _) => Looked::Other(format!("a {} at {}", other.kind(), text::name(key))),
+        (None, _) => Lookup::Missing,
+        (Some(_), None) => Lookup::There,
+        (Some(value), expected) if value.string() == expected => Lookup::There,
+        (Some(Value::String(other)), _) => Lookup::Other(written(key, other)),
+        (Some(other), _) => Lookup::Other(format!("a {} at {}", other.kind(), text::name(key))),
     }
 }
 
-fn at_field(store: &Store, key: &[u8], field: &[u8], expected: Option<&Vec<u8>>) -> Looked {
+fn at_field(store: &Store, key: &[u8], field: &[u8], expected: Option<&Vec<u8>>) -> Lookup {
     let found = value(store, key).and_then(Value::hash).and_then(|fields| fields.get(field));
     match found {
-        None => Looked::Missing,
-        Some(value) if expected.is_none_or(|expected| expected == value) => Looked::There,
-        Some(other) => Looked::Other(written(&[key, &b"."[..], field].concat(), other)),
+        None => Lookup::Missing,
+        Some(value) if expected.is_none_or(|expected| expected == value) => Lookup::There,
+        Some(other) => Lookup::Other(written(&[key, &b"."[..], field].concat(), other)),
     }
 }
 

@@ -10,7 +10,7 @@ use crate::sim::statement::{ClientId, How, Operation, Party, Statement};
 use crate::store::{Bytes, Command, Usage};
 
 /// The default client.
-pub const FIRST: ClientId = ClientId(1);
+pub const DEFAULT_CLIENT: ClientId = ClientId(1);
 
 /// Splits `c2:` or `c2:GET` into the client and the rest.
 pub fn asker(word: &Word) -> Option<(Word, Word)> {
@@ -46,18 +46,18 @@ pub fn ask(client: ClientId, words: &[Word], end: Span) -> Result<Line, Error> {
         }
     })?;
     let mut operation = Operation { command, at: None, how: How::AsSet, revision: None };
-    let mut cursor = Cursor::new(behind, ASKED, end);
+    let mut cursor = Cursor::new(behind, ADDRESS_USAGE, end);
     while cursor.peek().is_some() {
-        addressed(&mut cursor, &mut operation)?;
+        parse_address(&mut cursor, &mut operation)?;
     }
     Ok(Line::Act(Statement::Ask { client, operation }))
 }
 
 /// The usage shown for errors in `@` suffixes.
-const ASKED: &str = "GET x [@S3 [local | follower]] [@5]";
+const ADDRESS_USAGE: &str = "GET x [@S3 [local | follower]] [@5]";
 
 /// `@S3`, `@S3 local`, `@5`
-fn addressed(words: &mut Cursor, operation: &mut Operation) -> Result<(), Error> {
+fn parse_address(words: &mut Cursor, operation: &mut Operation) -> Result<(), Error> {
     let word = words.next("@S3")?;
     let Some((before, name)) = word.split_once(b'@').filter(|(before, _)| before.bytes().is_empty()) else {
         return Err(words.unexpected(word));
@@ -70,7 +70,7 @@ fn addressed(words: &mut Cursor, operation: &mut Operation) -> Result<(), Error>
         return Err(words.unexpected(word));
     }
     reads_only(words, word, operation)?;
-    let revision = values::number(&name, 0, values::MOST);
+    let revision = values::number(&name, 0, values::MAX_NUMBER);
     operation.revision = Some(revision.map_err(|_| {
         words.explained(name.error(format!("expected @S3, or @5 for a revision, found {}", word.name())))
     })?);
@@ -99,7 +99,7 @@ fn reads_only(words: &Cursor, word: &Word, operation: &Operation) -> Result<(), 
 
 /// Parses a command in our syntax or in that of Redis.
 pub fn command(words: &[Word], end: Span) -> Result<Command, Error> {
-    own_command(words, end).or_else(|error| match redis::ours(words) {
+    own_command(words, end).or_else(|error| match redis::translate(words) {
         None => Err(error),
         Some(ours) => own_command(&ours?, end),
     })
@@ -112,7 +112,7 @@ fn own_command(words: &[Word], end: Span) -> Result<Command, Error> {
         && last.is("exec")
         && !body.is_empty()
     {
-        return several(body, last.span);
+        return parse_multi(body, last.span);
     }
     let mut arguments: Vec<Argument> = words.iter().map(|word| (word.value(), word.span)).collect();
     match words {
@@ -185,8 +185,8 @@ fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
 }
 
 /// Parses the commands between `MULTI` and `EXEC`. A quoted `;` does not separate them.
-fn several(body: &[Word], exec: Span) -> Result<Command, Error> {
-    let parts = text::stretches(body);
+fn parse_multi(body: &[Word], exec: Span) -> Result<Command, Error> {
+    let parts = text::split_at_semicolons(body);
     let places: Vec<Span> = parts.iter().map(|part| part.first().map_or(exec, |word| word.span)).collect();
     if let Some(nth) = parts.iter().position(Vec::is_empty) {
         return Err(Error::new(

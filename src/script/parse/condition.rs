@@ -137,7 +137,7 @@ pub const ERRORS: [&str; 9] = [
 
 /// Parses an answer, or several separated by `;`.
 fn reply(words: &mut Cursor) -> Result<Reply, Error> {
-    let parts = text::stretches(words.rest());
+    let parts = text::split_at_semicolons(words.rest());
     let end = words.place();
     if let [one] = parts.as_slice() {
         let mut words = words.part(one, end);

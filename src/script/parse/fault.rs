@@ -8,15 +8,15 @@ use crate::raft::{Micros, ServerId};
 use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::line::Line;
-use crate::script::measures::LONGEST;
+use crate::script::measures::MAX_DURATION;
 use crate::script::text::Word;
 use crate::script::{measures, settings, values};
 use crate::sim::settings::Share;
 use crate::sim::statement::{DiskFault, Party, Statement};
 
 /// The slowest and the fastest a clock may run.
-const SLOWEST: Share = Share(10_000);
-const FASTEST: Share = Share(10_000_000);
+const MIN_CLOCK_RATE: Share = Share(10_000);
+const MAX_CLOCK_RATE: Share = Share(10_000_000);
 
 /// `set NAME=VALUE …`
 pub fn set(words: &mut Cursor) -> Result<Line, Error> {
@@ -50,10 +50,11 @@ pub fn clock(words: &mut Cursor) -> Result<Line, Error> {
         let back = word.begins_bare(b'-');
         match word.split_once(if back { b'-' } else { b'+' }).filter(|(sign, _)| sign.bytes().is_empty()) {
             Some((_, span)) => {
-                let by = measures::duration(&span, Micros(1), LONGEST)?;
+                let by = measures::duration(&span, Micros(1), MAX_DURATION)?;
                 Ok(Statement::ClockJump { server, by, back })
             }
-            None => measures::share(word, SLOWEST, FASTEST).map(|speed| Statement::Clock(server, speed)),
+            None => measures::share(word, MIN_CLOCK_RATE, MAX_CLOCK_RATE)
+                .map(|speed| Statement::Clock(server, speed)),
         }
     })?;
     Ok(Line::Act(statement))
@@ -68,13 +69,16 @@ pub fn disk(words: &mut Cursor) -> Result<Line, Error> {
         match fault {
             Some((fault, _)) => Ok(Statement::DiskFault(server, *fault)),
             None if word.is("usual") => Ok(Statement::Disk(server, None)),
-            None => measures::range(word, Micros(0), LONGEST).map(|time| Statement::Disk(server, Some(time))),
+            None => {
+                measures::range(word, Micros(0), MAX_DURATION).map(|time| Statement::Disk(server, Some(time)))
+            }
         }
     })?;
     let blocks = matches!(statement, Statement::DiskFault(_, DiskFault::Blocks(..)));
     if blocks && words.peek().is_some() {
-        let (low, high) = words
-            .one("how long a write takes, such as 500ms", |word| measures::range(word, Micros(0), LONGEST))?;
+        let (low, high) = words.one("how long a write takes, such as 500ms", |word| {
+            measures::range(word, Micros(0), MAX_DURATION)
+        })?;
         return Ok(Line::Act(Statement::DiskFault(server, DiskFault::Blocks(low, high))));
     }
     Ok(Line::Act(statement))
@@ -82,7 +86,7 @@ pub fn disk(words: &mut Cursor) -> Result<Line, Error> {
 
 /// `partition S1 S2 | S3 S4 S5`
 pub fn partition(words: &mut Cursor) -> Result<Line, Error> {
-    let parts: Vec<Word> = words.rest().iter().flat_map(Word::unglued).collect();
+    let parts: Vec<Word> = words.rest().iter().flat_map(Word::split_operators).collect();
     if parts.is_empty() {
         return Err(words.missing("the servers of a group"));
     }

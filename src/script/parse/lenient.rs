@@ -13,7 +13,7 @@ use crate::script::text::Word;
 use crate::script::values;
 
 /// The statements that take one server.
-const TO_SERVERS: [&str; 14] = [
+const SERVER_STATEMENTS: [&str; 14] = [
     "kill", "start", "wipe", "pause", "resume", "timeout", "beat", "sync", "snapshot", "transfer", "add",
     "promote", "demote", "remove",
 ];
@@ -28,7 +28,7 @@ const FILLERS: [&str; 8] = ["the", "server", "servers", "node", "nodes", "is", "
 pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
     let (first, rest) = words.split_first().filter(|_| words.len() <= MAX_WORDS)?;
     if first.is("at") {
-        let rest = joined(rest);
+        let rest = join_split_words(rest);
         let (time, inner) = rest.split_first()?;
         if inner.first().is_some_and(|word| word.is("at")) {
             return None;
@@ -55,20 +55,24 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
         },
     };
     let rest = match name {
-        "set" if !joined(rest).first().is_some_and(|word| word.split_once(b'=').is_some()) => return None,
+        "set" if !join_split_words(rest).first().is_some_and(|word| word.split_once(b'=').is_some()) => {
+            return None;
+        }
         // Values and texts stay as they were typed.
         _ if matches!(name, "case" | "note") || synonyms::of_store(first).is_some() => rest.to_vec(),
         _ if rest.iter().any(|word| ["holds", "lacks", "reply", "told"].iter().any(|name| word.is(name))) => {
-            joined(rest)
+            join_split_words(rest)
         }
-        _ => joined(&without_punctuation(rest, name != "partition")),
+        _ => join_split_words(&without_punctuation(rest, name != "partition")),
     };
     let rest = match name {
         "heal" if matches!(&rest[..], [all] if all.is("all") || all.is("network")) => Vec::new(),
         "transfer" if rest.first().is_some_and(|word| word.is("to")) => servers(&rest[1..]),
         "partition" => groups(&rest),
-        "cut" | "heal" | "link" => linked(&rest, "-"),
-        "hold" | "release" | "drop" | "deliver" | "delay" | "duplicate" | "send" => linked(&rest, "->"),
+        "cut" | "heal" | "link" => normalize_link(&rest, "-"),
+        "hold" | "release" | "drop" | "deliver" | "delay" | "duplicate" | "send" => {
+            normalize_link(&rest, "->")
+        }
         "reconfigure" | "settle" => servers(&rest),
         "expect" => condition(&rest),
         "run" => match rest.split_first() {
@@ -77,7 +81,7 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
             _ => rest,
         },
         "case" | "note" => one_text(&rest),
-        name if TO_SERVERS.contains(&name) => servers(&rest),
+        name if SERVER_STATEMENTS.contains(&name) => servers(&rest),
         "clock" | "disk" => match rest.split_first() {
             Some((server, rest)) => [servers(std::slice::from_ref(server)), rest.to_vec()].concat(),
             None => rest,
@@ -89,13 +93,13 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
 
 /// Splits `kill S1, S2` or `kill S1; heal` into statements. Empty if the line is not of that form.
 pub fn several(words: &[Word]) -> Vec<Vec<Word>> {
-    let stretches = crate::script::text::stretches(words);
+    let stretches = crate::script::text::split_at_semicolons(words);
     if stretches.len() > 1 {
         return stretches.into_iter().filter(|stretch| !stretch.is_empty()).collect();
     }
     let Some((first, rest)) = words.split_first() else { return Vec::new() };
     if first.is("at")
-        && let [time, inner @ ..] = &joined(rest)[..]
+        && let [time, inner @ ..] = &join_split_words(rest)[..]
         && !inner.iter().any(|word| word.is("at"))
     {
         let mut all = several(inner);
@@ -107,7 +111,7 @@ pub fn several(words: &[Word]) -> Vec<Vec<Word>> {
     let name = first.bare().and_then(|name| StatementInfo::named(&name)).map(|info| info.name);
     let name = name.or_else(|| synonyms::of_statement(first)).unwrap_or_default();
     let servers = servers(rest);
-    match TO_SERVERS.contains(&name) && servers.len() > 1 && servers.iter().all(values::is_end) {
+    match SERVER_STATEMENTS.contains(&name) && servers.len() > 1 && servers.iter().all(values::is_end) {
         true => servers.into_iter().map(|server| vec![Word::typed(name, first.span), server]).collect(),
         false => Vec::new(),
     }
@@ -125,7 +129,7 @@ fn without_punctuation(words: &[Word], commas: bool) -> Vec<Word> {
 }
 
 /// Joins words that belong together: `10 ms`, `20 %`, `loss = 20%`, `term >= 3`.
-fn joined(words: &[Word]) -> Vec<Word> {
+fn join_split_words(words: &[Word]) -> Vec<Word> {
     let mut all: Vec<Word> = Vec::new();
     let is_sign = |c: char| matches!(c, '=' | '!' | '<' | '>');
     for word in words {
@@ -160,11 +164,11 @@ fn joined(words: &[Word]) -> Vec<Word> {
 
 /// Splits a list of servers at commas, brackets and `and`.
 fn servers(words: &[Word]) -> Vec<Word> {
-    parts(words, |text| text.replace([',', ';', '[', ']', '(', ')', '{', '}', '&'], " "))
+    split_and_normalize(words, |text| text.replace([',', ';', '[', ']', '(', ')', '{', '}', '&'], " "))
 }
 
 /// Applies `change` to each word and splits it at spaces. Normalizes server names and drops fillers.
-fn parts(words: &[Word], change: impl Fn(&str) -> String) -> Vec<Word> {
+fn split_and_normalize(words: &[Word], change: impl Fn(&str) -> String) -> Vec<Word> {
     let pieces = |word: &Word| match word.bare() {
         None => vec![word.clone()],
         Some(text) => {
@@ -204,7 +208,7 @@ fn groups(words: &[Word]) -> Vec<Word> {
         if by_words && !all.is_empty() {
             all.push(bar(word));
         }
-        all.extend(parts(std::slice::from_ref(word), |text| {
+        all.extend(split_and_normalize(std::slice::from_ref(word), |text| {
             let text = if text.eq_ignore_ascii_case("vs") { "|" } else { text };
             let text = text.replace(['|', '/', ';'], " | ").replace([',', '[', '{', '(', '&'], " ");
             text.replace([']', '}', ')'], " | ")
@@ -218,11 +222,14 @@ fn groups(words: &[Word]) -> Vec<Word> {
 }
 
 /// Normalizes `S1 → S2`, `S1 to S2` and `S1 S2`. Inserts `usual` if there is no arrow.
-fn linked(words: &[Word], usual: &str) -> Vec<Word> {
+fn normalize_link(words: &[Word], usual: &str) -> Vec<Word> {
     if let [to, arrow, from, rest @ ..] = words
         && (arrow.is("<-") || arrow.is("←"))
     {
-        return linked(&[&[from.clone(), Word::typed("->", arrow.span), to.clone()], rest].concat(), usual);
+        return normalize_link(
+            &[&[from.clone(), Word::typed("->", arrow.span), to.clone()], rest].concat(),
+            usual,
+        );
     }
     let mut all: Vec<Word> = Vec::new();
     let mut ends = 0;
@@ -231,7 +238,7 @@ fn linked(words: &[Word], usual: &str) -> Vec<Word> {
             all.extend_from_slice(&words[place..]);
             break;
         }
-        for part in parts(std::slice::from_ref(word), with_our_arrows) {
+        for part in split_and_normalize(std::slice::from_ref(word), normalize_arrows) {
             let is_end = values::is_end(&part);
             if is_end && all.last().is_some_and(values::is_end) {
                 all.push(Word::typed(usual, part.span));
@@ -244,10 +251,10 @@ fn linked(words: &[Word], usual: &str) -> Vec<Word> {
 }
 
 fn has_arrow(word: &Word) -> bool {
-    word.bare().is_some_and(|text| with_our_arrows(&text) != text)
+    word.bare().is_some_and(|text| normalize_arrows(&text) != text)
 }
 
-fn with_our_arrows(text: &str) -> String {
+fn normalize_arrows(text: &str) -> String {
     match text.to_ascii_lowercase().as_str() {
         "to" => return "->".into(),
         "from" | "and" | "&" => return "-".into(),
@@ -297,13 +304,13 @@ fn condition(words: &[Word]) -> Vec<Word> {
             None if of_server && STATES.iter().any(|state| word.is(state)) => all.push(field("state")),
             None => {
                 match word.bare().filter(|_| word.split_comparison().is_some() && !values::is_arrow(word)) {
-                    Some(claim) => all.push(Word::typed(&fields::in_our_words(&claim), word.span)),
+                    Some(claim) => all.push(Word::typed(&fields::normalize_spelling(&claim), word.span)),
                     None => all.push(word.clone()),
                 }
             }
         }
     }
-    if all.iter().any(|word| word.is("sent")) { linked(&all, "->") } else { all }
+    if all.iter().any(|word| word.is("sent")) { normalize_link(&all, "->") } else { all }
 }
 
 const ROLES: [&str; 5] = ["follower", "candidate", "precandidate", "leader", "learner"];

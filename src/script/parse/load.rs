@@ -10,7 +10,7 @@ use crate::sim::load::{Kind, Load, MOST_KEYS, MOST_RATE};
 use crate::sim::statement::{Party, Statement};
 
 /// Maximum weight of one kind of command.
-const HEAVIEST: u64 = 1_000;
+const MAX_WEIGHT: u64 = 1_000;
 
 /// `load c2 rate=20/s mix=get:4,set:1`, `load c2 off`
 pub fn load(words: &mut Cursor) -> Result<Line, Error> {
@@ -68,7 +68,7 @@ fn mix(word: &Word) -> Result<Vec<(Kind, u32)>, Error> {
     let mut all: Vec<(Kind, u32)> = Vec::new();
     for part in word.split(b',') {
         let (name, weight) = match part.split_once(b':') {
-            Some((name, weight)) => (name, values::number(&weight, 1, HEAVIEST)? as u32),
+            Some((name, weight)) => (name, values::number(&weight, 1, MAX_WEIGHT)? as u32),
             None => (part, 1),
         };
         let kind = kind(&name)?;

@@ -5,10 +5,10 @@ use crate::raft::message::{Field, FieldKind, KINDS};
 use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::line::Line;
-use crate::script::measures::{self, LONGEST};
+use crate::script::measures::{self, MAX_DURATION};
 use crate::script::suggest::did_you_mean;
 use crate::script::text::Word;
-use crate::script::values::{self, MOST};
+use crate::script::values::{self, MAX_NUMBER};
 use crate::sim::packet::{Comparison, FieldTest, MessageId, Pattern, all_kinds};
 use crate::sim::statement::{Ends, HandMade, Party, Statement};
 
@@ -38,7 +38,7 @@ pub fn count(words: &mut Cursor) -> Result<Option<(Comparison, u64)>, Error> {
     let test = words.peek().filter(|word| is_count(word)).and_then(Word::split_comparison);
     let Some((_, comparison, value)) = test else { return Ok(None) };
     words.next("count")?;
-    Ok(Some((comparison, values::number(&value, 0, MOST)?)))
+    Ok(Some((comparison, values::number(&value, 0, MAX_NUMBER)?)))
 }
 
 /// Returns whether a word starts with a digit, like the `20ms` after a pattern.
@@ -58,8 +58,8 @@ pub fn handling(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Li
 /// `delay MSG 20ms`
 pub fn delay(words: &mut Cursor) -> Result<Line, Error> {
     let which = pattern(words)?;
-    let by =
-        words.one("how much later, such as 20ms", |word| measures::duration(word, Micros(0), LONGEST))?;
+    let by = words
+        .one("how much later, such as 20ms", |word| measures::duration(word, Micros(0), MAX_DURATION))?;
     Ok(Line::Act(Statement::Delay(which, by)))
 }
 
@@ -145,7 +145,7 @@ fn field_value(value: &Word, kind: FieldKind, name: &str) -> Result<Field, Error
             Party::Client(id) => Ok(Field::Number(id.0.into())),
             Party::Server(_) => Err(value.error("expected a client such as c1")),
         },
-        FieldKind::Number => values::number(value, 0, MOST).map(Field::Number),
+        FieldKind::Number => values::number(value, 0, MAX_NUMBER).map(Field::Number),
         FieldKind::Bool => values::truth(value).map(Field::Bool),
         FieldKind::Server => values::server(value).map(Field::Server),
         FieldKind::Terms => values::terms(value).map(Field::Terms),

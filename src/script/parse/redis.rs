@@ -12,58 +12,58 @@ use crate::store::{duration, text};
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
     /// Only the name differs.
-    Same(&'static str),
+    Renamed(&'static str),
     /// A `MULTI` with one command per argument. The number says how many leading arguments they share.
     Each(&'static str, usize),
     /// A command that takes a time, and its default unit.
     Time(&'static str, &'static str),
     /// A special case with its own code.
-    Own,
+    Special,
     /// Unsupported; holds the closest command.
-    Near(&'static str),
+    Unsupported(&'static str),
 }
 
 const COMMANDS: &[(&str, Form)] = &[
-    ("sadd", Form::Same("SSET")),
-    ("srem", Form::Same("SDEL")),
-    ("sismember", Form::Same("SHAS")),
+    ("sadd", Form::Renamed("SSET")),
+    ("srem", Form::Renamed("SDEL")),
+    ("sismember", Form::Renamed("SHAS")),
     ("smismember", Form::Each("SHAS", 1)),
-    ("hmset", Form::Same("HSET")),
+    ("hmset", Form::Renamed("HSET")),
     ("hmget", Form::Each("HGET", 1)),
     ("mget", Form::Each("GET", 0)),
-    ("mset", Form::Own),
-    ("unlink", Form::Same("DEL")),
-    ("delete", Form::Same("DEL")),
-    ("incrby", Form::Same("INCR")),
-    ("decr", Form::Own),
-    ("decrby", Form::Own),
-    ("pttl", Form::Same("TTL")),
+    ("mset", Form::Special),
+    ("unlink", Form::Renamed("DEL")),
+    ("delete", Form::Renamed("DEL")),
+    ("incrby", Form::Renamed("INCR")),
+    ("decr", Form::Special),
+    ("decrby", Form::Special),
+    ("pttl", Form::Renamed("TTL")),
     ("expire", Form::Time("EXPIRE", "s")),
     ("pexpire", Form::Time("EXPIRE", "ms")),
-    ("set", Form::Own),
-    ("setnx", Form::Own),
-    ("setex", Form::Own),
-    ("psetex", Form::Own),
-    ("getset", Form::Own),
-    ("scan", Form::Own),
-    ("hexists", Form::Near("HGET key field")),
-    ("hvals", Form::Near("HGETALL key")),
-    ("hsetnx", Form::Near("HSET key field:value")),
-    ("hincrby", Form::Near("INCR key n")),
-    ("msetnx", Form::Near("MULTI CAS x nil 1; CAS y nil 2 EXEC")),
-    ("rename", Form::Near("MULTI DEL old; SET new value EXEC")),
-    ("lpush", Form::Near("APPEND key value")),
-    ("rpush", Form::Near("APPEND key value")),
-    ("zadd", Form::Near("HSET key field:value")),
-    ("spop", Form::Near("SDEL key member")),
-    ("ping", Form::Near("GET key")),
-    ("dbsize", Form::Near("KEYS")),
-    ("exec", Form::Near("MULTI SET x 1; INCR n EXEC")),
-    ("discard", Form::Near("MULTI SET x 1; INCR n EXEC")),
-    ("flushall", Form::Near("DEL key …")),
-    ("flushdb", Form::Near("DEL key …")),
-    ("subscribe", Form::Near("WATCH key")),
-    ("psubscribe", Form::Near("WATCH PREFIX prefix")),
+    ("set", Form::Special),
+    ("setnx", Form::Special),
+    ("setex", Form::Special),
+    ("psetex", Form::Special),
+    ("getset", Form::Special),
+    ("scan", Form::Special),
+    ("hexists", Form::Unsupported("HGET key field")),
+    ("hvals", Form::Unsupported("HGETALL key")),
+    ("hsetnx", Form::Unsupported("HSET key field:value")),
+    ("hincrby", Form::Unsupported("INCR key n")),
+    ("msetnx", Form::Unsupported("MULTI CAS x nil 1; CAS y nil 2 EXEC")),
+    ("rename", Form::Unsupported("MULTI DEL old; SET new value EXEC")),
+    ("lpush", Form::Unsupported("APPEND key value")),
+    ("rpush", Form::Unsupported("APPEND key value")),
+    ("zadd", Form::Unsupported("HSET key field:value")),
+    ("spop", Form::Unsupported("SDEL key member")),
+    ("ping", Form::Unsupported("GET key")),
+    ("dbsize", Form::Unsupported("KEYS")),
+    ("exec", Form::Unsupported("MULTI SET x 1; INCR n EXEC")),
+    ("discard", Form::Unsupported("MULTI SET x 1; INCR n EXEC")),
+    ("flushall", Form::Unsupported("DEL key …")),
+    ("flushdb", Form::Unsupported("DEL key …")),
+    ("subscribe", Form::Unsupported("WATCH key")),
+    ("psubscribe", Form::Unsupported("WATCH PREFIX prefix")),
 ];
 
 /// Returns whether a word is a known Redis command.
@@ -72,12 +72,12 @@ pub fn is_command(word: &Word) -> bool {
 }
 
 /// Translates a Redis command, or returns `None` if it is not one.
-pub fn ours(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
+pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let (first, rest) = words.split_first()?;
     let (_, form) = COMMANDS.iter().find(|(name, _)| first.is(name))?;
     let name = |name: &str| Word::typed(name, first.span);
     Some(match *form {
-        Form::Same(ours) => Ok([vec![name(ours)], rest.to_vec()].concat()),
+        Form::Renamed(ours) => Ok([vec![name(ours)], rest.to_vec()].concat()),
         Form::Each(ours, before) if rest.len() > before => Ok(multi(
             first,
             rest[before..]
@@ -89,10 +89,10 @@ pub fn ours(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
             let [key, time @ ..] = rest else { return Some(Ok(vec![name(ours)])) };
             Ok([vec![name(ours), key.clone()], with_unit(time, unit)].concat())
         }
-        Form::Near(near) => {
+        Form::Unsupported(near) => {
             Err(first.error(format!("the store has no {}; the closest is `{near}`", first.name())))
         }
-        Form::Own => return own(first, rest),
+        Form::Special => return translate_special(first, rest),
     })
 }
 
@@ -106,7 +106,7 @@ fn multi(first: &Word, commands: impl Iterator<Item = Vec<Word>>) -> Vec<Word> {
     [vec![typed("MULTI")], parts.join(&typed(";")), vec![typed("EXEC")]].concat()
 }
 
-fn own(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Error>> {
+fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let typed = |text: &str| Word::typed(text, first.span);
     let name = first.bare()?.to_ascii_lowercase();
     Some(Ok(match (name.as_str(), rest) {
@@ -115,7 +115,9 @@ fn own(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Error>> {
         {
             vec![typed("SET"), key.clone(), value.clone()]
         }
-        ("set", [_, _, option]) if option.is("get") => return own(&typed("getset"), &rest[..2]),
+        ("set", [_, _, option]) if option.is("get") => {
+            return translate_special(&typed("getset"), &rest[..2]);
+        }
         ("set", [_, _, option, ..]) if ["keepttl", "exat", "pxat"].iter().any(|name| option.is(name)) => {
             return Some(Err(
                 option.error(format!("the store has no {}; use `SET key value TTL 10s`", option.name()))

@@ -7,7 +7,7 @@ use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::suggest::did_you_mean;
 use crate::script::text::Word;
-use crate::script::values::{self, MOST, MOST_ENTRIES};
+use crate::script::values::{self, MAX_ENTRIES, MAX_NUMBER};
 use crate::sim::setup::MOST_SERVERS;
 use crate::sim::statement::{Given, GivenEntries};
 use crate::store::Command;
@@ -30,7 +30,7 @@ pub fn seed(words: &mut Cursor) -> Result<Line, Error> {
 
 /// `given S1 term=6 log=1,1,4 vote=S2 commit=2`
 pub fn given(words: &mut Cursor) -> Result<Line, Error> {
-    let server = words.one("a server", a_server)?;
+    let server = words.one("a server", numbered_server)?;
     let mut given = Given { server, term: None, vote: None, snapshot: None, log: Vec::new(), commit: None };
     let mut seen = Vec::new();
     while words.peek().is_some() {
@@ -47,7 +47,7 @@ pub fn given(words: &mut Cursor) -> Result<Line, Error> {
 }
 
 /// Parses a server. `leader` is refused, because there is none before the start.
-fn a_server(word: &Word) -> Result<ServerId, Error> {
+fn numbered_server(word: &Word) -> Result<ServerId, Error> {
     match values::server(word)? {
         ServerId::LEADER => Err(word.error("no server leads at the beginning; expected a server such as S1")),
         id => Ok(id),
@@ -67,10 +67,10 @@ fn named(word: &Word) -> Result<(&'static str, Word), Error> {
 
 fn put(given: &mut Given, name: &str, value: &Word) -> Result<(), Error> {
     match name {
-        "term" => given.term = Some(Term(values::number(value, 0, MOST)?)),
+        "term" => given.term = Some(Term(values::number(value, 0, MAX_NUMBER)?)),
         "vote" if value.is("none") => given.vote = None,
-        "vote" => given.vote = Some(a_server(value)?),
-        "commit" => given.commit = Some(Index(values::number(value, 0, MOST)?)),
+        "vote" => given.vote = Some(numbered_server(value)?),
+        "commit" => given.commit = Some(Index(values::number(value, 0, MAX_NUMBER)?)),
         "snapshot" => given.snapshot = Some(snapshot(value)?),
         _ => log(given, value)?,
     }
@@ -82,7 +82,7 @@ fn snapshot(value: &Word) -> Result<(Index, Term), Error> {
     let Some((index, term)) = value.split_once(b':') else {
         return Err(value.error(format!("expected INDEX:TERM such as 5:2, found {}", value.name())));
     };
-    Ok((Index(values::number(&index, 1, MOST)?), Term(values::number(&term, 1, MOST)?)))
+    Ok((Index(values::number(&index, 1, MAX_NUMBER)?), Term(values::number(&term, 1, MAX_NUMBER)?)))
 }
 
 /// `1,1,4`, `2*99`, `"1:SET x 1"`
@@ -94,8 +94,8 @@ fn log(given: &mut Given, value: &Word) -> Result<(), Error> {
     for part in value.split(b',') {
         let entries = entries(&part)?;
         count += entries.times;
-        if count > MOST_ENTRIES {
-            return Err(part.error(format!("at most {MOST_ENTRIES} entries are allowed")));
+        if count > MAX_ENTRIES {
+            return Err(part.error(format!("at most {MAX_ENTRIES} entries are allowed")));
         }
         given.push(entries);
     }
@@ -108,7 +108,7 @@ fn entries(part: &Word) -> Result<GivenEntries, Error> {
         let (term, times) = values::repeated_term(part)?;
         return Ok(GivenEntries { term, command: None, times });
     }
-    let times = |times: &Word| values::number(times, 1, MOST_ENTRIES as u64).map(|times| times as usize);
+    let times = |times: &Word| values::number(times, 1, MAX_ENTRIES as u64).map(|times| times as usize);
     let (one, times) =
         part.split_once(b'*').map_or(Ok((part.clone(), 1)), |(one, n)| Ok((one, times(&n)?)))?;
     let (term, command) = command_entry(&one)?;
@@ -120,7 +120,7 @@ fn command_entry(part: &Word) -> Result<(Term, Command), Error> {
     let text = part.text()?;
     let (term, command) =
         text.split_once(':').ok_or_else(|| part.error("expected an entry such as \"1:SET x 1\""))?;
-    let term = term.parse().ok().filter(|term| (1..=MOST).contains(term));
+    let term = term.parse().ok().filter(|term| (1..=MAX_NUMBER).contains(term));
     let term = term.ok_or_else(|| part.error("expected a term before the `:`, as in \"1:SET x 1\""))?;
     let command = ask::command_in(command).map_err(|error| part.error(error.message))?;
     Ok((Term(term), command))

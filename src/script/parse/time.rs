@@ -6,20 +6,20 @@ use crate::raft::{Micros, Time};
 use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::line::Line;
-use crate::script::measures::{self, LONGEST};
+use crate::script::measures::{self, MAX_DURATION};
 use crate::script::text::Word;
 use crate::script::values;
 
 /// The last moment that `at` reaches.
-pub const LAST: Micros = Micros(1_000_000_000_000);
+pub const MAX_TIME: Micros = Micros(1_000_000_000_000);
 /// Maximum count of `step`.
-pub const MOST_STEPS: u64 = 1_000_000;
+pub const MAX_STEPS: u64 = 1_000_000;
 
 /// `run 500ms`, `run until CONDITION within 5s`
 pub fn run(words: &mut Cursor) -> Result<Line, Error> {
     if !words.keyword("until") {
         let span = words.one("a duration such as 500ms, or `until`", |word| {
-            measures::duration(word, Micros(0), LONGEST)
+            measures::duration(word, Micros(0), MAX_DURATION)
         })?;
         return Ok(Line::Run(span));
     }
@@ -27,11 +27,13 @@ pub fn run(words: &mut Cursor) -> Result<Line, Error> {
     let all = words.rest();
     let split = all.iter().rposition(|word| word.is("within"));
     let (asked, within) = split.map_or((all, &[][..]), |at| all.split_at(at));
-    let end = if asked.is_empty() { start } else { super::behind(asked) };
+    let end = if asked.is_empty() { start } else { super::end_of(asked) };
     let condition = condition(&mut words.part(asked, end))?;
-    let mut rest = words.part(within, super::behind(all));
+    let mut rest = words.part(within, super::end_of(all));
     let within = match rest.keyword("within") {
-        true => Some(rest.one("a duration such as 5s", |word| measures::duration(word, Micros(0), LONGEST))?),
+        true => {
+            Some(rest.one("a duration such as 5s", |word| measures::duration(word, Micros(0), MAX_DURATION))?)
+        }
         false => None,
     };
     rest.end()?;
@@ -43,7 +45,7 @@ pub fn step(words: &mut Cursor) -> Result<Line, Error> {
     if words.peek().is_none() {
         return Ok(Line::Step(1));
     }
-    words.one("how many events", |word| values::number(word, 1, MOST_STEPS)).map(Line::Step)
+    words.one("how many events", |word| values::number(word, 1, MAX_STEPS)).map(Line::Step)
 }
 
 /// `at 1500ms/2 STATEMENT`
@@ -52,13 +54,13 @@ pub fn at(words: &mut Cursor) -> Result<Line, Error> {
     let inner = words.rest();
     let line = match inner.first() {
         None => None,
-        Some(first) => Some(Box::new(done_then(first, inner)?)),
+        Some(first) => Some(Box::new(timed_line(first, inner)?)),
     };
     Ok(Line::At { time, nth, line })
 }
 
 /// Parses the statement or expectation after `at TIME`.
-fn done_then(first: &Word, words: &[Word]) -> Result<Line, Error> {
+fn timed_line(first: &Word, words: &[Word]) -> Result<Line, Error> {
     let refused = || first.error(format!("`{}` cannot follow `at`", first.name()));
     // Refuse a nested `at` before parsing it, to bound the recursion.
     match if first.is("at") { Err(refused()) } else { statement(words) }? {
@@ -69,8 +71,8 @@ fn done_then(first: &Word, words: &[Word]) -> Result<Line, Error> {
 
 fn moment(word: &Word) -> Result<(Time, Option<u32>), Error> {
     let (time, nth) = word.split_once(b'/').map_or((word.clone(), None), |(time, nth)| (time, Some(nth)));
-    let time = measures::duration(&time, Micros(0), LAST)?;
-    let nth = nth.map(|nth| values::number(&nth, 0, MOST_STEPS)).transpose()?;
+    let time = measures::duration(&time, Micros(0), MAX_TIME)?;
+    let nth = nth.map(|nth| values::number(&nth, 0, MAX_STEPS)).transpose()?;
     Ok((Time(time.0), nth.map(|nth| nth as u32)))
 }
 

@@ -7,34 +7,34 @@ use crate::script::line::{Condition, Line};
 use crate::words::moment;
 
 /// Maximum number of events in one microsecond, as a guard against endless loops.
-const MOST_AT_ONCE: u32 = 100_000;
+const MAX_EVENTS_AT_ONCE: u32 = 100_000;
 
 impl Session {
     /// Plays everything up to this time, and advances the clock to it. Fails if time stops advancing.
-    pub(super) fn run_to(&mut self, to: Time, eyes: &mut Eyes) -> Result<(), String> {
+    pub(super) fn run_to(&mut self, to: Time, observer: &mut Eyes) -> Result<(), String> {
         while self.watched().cluster.next_at().is_some_and(|at| at <= to) {
-            self.step_once(eyes)?;
+            self.step_once(observer)?;
         }
         self.watched_mut().cluster.pass_to(to);
         Ok(())
     }
 
     /// Plays the next event. Returns false if there is none.
-    fn step_once(&mut self, eyes: &mut Eyes) -> Result<bool, String> {
+    fn step_once(&mut self, observer: &mut Eyes) -> Result<bool, String> {
         let cluster = &self.watched().cluster;
-        if cluster.events_now() > MOST_AT_ONCE {
-            return Err(format!("time stands still: {MOST_AT_ONCE} events at {}", moment(cluster.now)));
+        if cluster.events_now() > MAX_EVENTS_AT_ONCE {
+            return Err(format!("time stands still: {MAX_EVENTS_AT_ONCE} events at {}", moment(cluster.now)));
         }
         let event = self.watched_mut().step();
         if let Some(event) = &event {
-            self.see(event, eyes);
+            self.observe(event, observer);
         }
         Ok(event.is_some())
     }
 
-    pub(super) fn step(&mut self, count: u64, eyes: &mut Eyes) -> Said {
+    pub(super) fn step(&mut self, count: u64, observer: &mut Eyes) -> Said {
         for done in 0..count {
-            match self.step_once(eyes) {
+            match self.step_once(observer) {
                 Ok(true) => {}
                 Ok(false) if done == 0 => return Said::Refused("nothing is due".into()),
                 Ok(false) => return Said::Done,
@@ -44,7 +44,7 @@ impl Session {
         Said::Done
     }
 
-    pub(super) fn run_until(&mut self, condition: &Condition, within: Micros, eyes: &mut Eyes) -> Said {
+    pub(super) fn run_until(&mut self, condition: &Condition, within: Micros, observer: &mut Eyes) -> Said {
         let end = self.now() + within;
         loop {
             let Err(found) = self.scene().check(condition) else { return Said::Done };
@@ -52,20 +52,20 @@ impl Session {
                 self.watched_mut().cluster.pass_to(end);
                 return Said::Failed(format!("{found}, until {}", moment(end)));
             }
-            if let Err(why) = self.step_once(eyes) {
+            if let Err(why) = self.step_once(observer) {
                 return Said::Failed(why);
             }
         }
     }
 
     /// Advances to a time, or to just after the `nth` event at that time.
-    pub(super) fn reach(&mut self, time: Time, nth: Option<u32>, eyes: &mut Eyes) -> Said {
+    pub(super) fn reach(&mut self, time: Time, nth: Option<u32>, observer: &mut Eyes) -> Said {
         if time < self.now() {
             return Said::Refused(format!("that is past: it is {} already", moment(self.now())));
         }
-        let Some(nth) = nth else { return told(self.run_to(time, eyes)) };
+        let Some(nth) = nth else { return line_result(self.run_to(time, observer)) };
         while self.watched().cluster.next_at().is_some_and(|at| at < time) {
-            if let Err(why) = self.step_once(eyes) {
+            if let Err(why) = self.step_once(observer) {
                 return Said::Failed(why);
             }
         }
@@ -79,7 +79,7 @@ impl Session {
                     return Said::Refused(format!("{happened} events happen at {}, not {nth}", moment(time)));
                 }
             }
-            if let Err(why) = self.step_once(eyes) {
+            if let Err(why) = self.step_once(observer) {
                 return Said::Failed(why);
             }
         }
@@ -91,13 +91,13 @@ impl Session {
         nth: Option<u32>,
         inner: &Line,
         acts: &mut Vec<Timed>,
-        eyes: &mut Eyes,
+        observer: &mut Eyes,
     ) -> Said {
         self.deeds = Deeds::default();
-        let said = match self.reach(time, nth, eyes) {
+        let said = match self.reach(time, nth, observer) {
             Said::Done => match inner {
                 Line::Expect(condition) => return self.expect(condition),
-                line => self.do_now(line, acts, eyes),
+                line => self.execute(line, acts, observer),
             },
             early => early,
         };
@@ -109,6 +109,6 @@ impl Session {
 }
 
 /// Converts the result of advancing time to the result of a line.
-pub(super) fn told(done: Result<(), String>) -> Said {
+pub(super) fn line_result(done: Result<(), String>) -> Said {
     done.map_or_else(Said::Failed, |()| Said::Done)
 }

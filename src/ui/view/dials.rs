@@ -27,7 +27,7 @@ pub struct Props {
 #[component]
 pub fn Dials(props: &Props) -> Html {
     let (settings, send) = (&props.moment.cluster.settings, &props.send);
-    let slider = |(name, turn): &(&'static str, slider::Turn)| {
+    let slider = |(name, turn): &(&'static str, slider::Scale)| {
         html! { <Slider key={*name} info={info(name)} turn={*turn} value={value(settings, name)} send={send.clone()} /> }
     };
     let choice = |(name, counts): &(&'static str, &'static [u64])| {
@@ -63,7 +63,7 @@ fn info(name: &str) -> &'static SettingInfo {
 }
 
 /// Draws a setting's summary and default. The default takes up space even while hidden, so that nothing shifts.
-fn explained(info: &SettingInfo, now: &str) -> Html {
+fn help_text(info: &SettingInfo, now: &str) -> Html {
     let unsaid = (now == info.default).then_some("unsaid");
     html! { <small>{ info.summary }<b class={classes!(unsaid)}>{ format!(" Usually {}.", info.default) }</b></small> }
 }

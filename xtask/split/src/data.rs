@@ -17,7 +17,7 @@ const NO_CHAR: std::ops::Range<u32> = 0x11_0000..0x11_0008;
 
 /// An upper bound on data addresses and lengths. A 64-bit constant with a larger half is something else, such as a type
 /// id.
-const BEYOND: u32 = 1 << 24;
+const MAX_DATA_ADDRESS: u32 = 1 << 24;
 
 /// A data segment: bytes and their address.
 pub struct Chunk {
@@ -26,7 +26,7 @@ pub struct Chunk {
 }
 
 /// Gaps up to this size cost less than the header of a new segment.
-const GAP: u32 = 8;
+const MAX_GAP: u32 = 8;
 
 /// Divides the data, given each part's functions. Bytes outside any object go to the first part, and unreachable
 /// objects to the last.
@@ -71,7 +71,7 @@ fn joined(objects: &BTreeSet<(u32, u32)>) -> Vec<Object> {
     let mut joined: Vec<Object> = Vec::new();
     for &(begin, end) in objects {
         match joined.last_mut() {
-            Some(last) if begin <= last.end + GAP => last.end = last.end.max(end),
+            Some(last) if begin <= last.end + MAX_GAP => last.end = last.end.max(end),
             _ => joined.push(begin..end),
         }
     }
@@ -115,7 +115,9 @@ fn numbers(whole: &Whole, function: u32) -> Outcome<BTreeSet<u32>> {
             // Two 32-bit values packed together: an address and a length, or two addresses.
             Operator::I64Const { value } => {
                 let halves = [value as u32, (value >> 32) as u32];
-                numbers.0.extend(halves.iter().filter(|_| halves.iter().all(|half| *half < BEYOND)));
+                numbers
+                    .0
+                    .extend(halves.iter().filter(|_| halves.iter().all(|half| *half < MAX_DATA_ADDRESS)));
             }
             _ => {}
         }

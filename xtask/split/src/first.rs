@@ -122,7 +122,7 @@ impl Reencode for First<'_> {
     ) -> Written {
         utils::parse_export_section(self, exports, section)?;
         for part in self.later() {
-            exports.export(&format!("here{part}"), ExportKind::Global, here(self.whole, part));
+            exports.export(&format!("here{part}"), ExportKind::Global, loaded_flag(self.whole, part));
         }
         let mut all = |letter: &str, kind, count: usize| {
             for number in 0..count as u32 {

@@ -92,7 +92,7 @@ fn divide(bytes: &[u8], linked: &Linked, ran: &str) -> Outcome<Vec<Vec<u8>>> {
     let (outlined, homes) = outline::outlined(&whole, home)?;
     wasmparser::validate(&outlined)?;
     let whole = Whole::read(&outlined)?;
-    let plan = whole.plan(last + 1, &whole.with_small(&homes)?)?;
+    let plan = whole.plan(last + 1, &whole.keep_small_with_callers(&homes)?)?;
     let own: Vec<&[u32]> = plan.parts.iter().map(|part| &part.own[..]).collect();
     let data = data::divide(&whole, &own, linked)?;
     let part = |(number, data): (usize, &Vec<data::Chunk>)| match number {

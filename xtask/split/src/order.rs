@@ -7,12 +7,12 @@ use std::collections::{BTreeSet, HashMap, VecDeque};
 /// Length of the byte sequences ("words") that are compared.
 const WORD: usize = 6;
 /// Words that occur in more functions than this are ignored.
-const COMMON: usize = 100;
+const MAX_WORD_FREQUENCY: usize = 100;
 /// Roughly the size of gzip's window.
-const NEAR: usize = 30_000;
+const GZIP_WINDOW: usize = 30_000;
 
 /// Returns the indexes of the bodies in an order that compresses better.
-pub fn alike(bodies: &[&[u8]]) -> Vec<usize> {
+pub fn order_by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
     let (words, holders) = words(bodies);
     // How often each word occurs in the window, and how many of each body's words are in it.
     let (mut near, mut found) = (vec![0; holders.len()], vec![0; bodies.len()]);
@@ -31,7 +31,7 @@ pub fn alike(bodies: &[&[u8]]) -> Vec<usize> {
                 holders[word].iter().for_each(|&body| found[body] += 1);
             }
         }
-        while length > NEAR && before.len() > 1 {
+        while length > GZIP_WINDOW && before.len() > 1 {
             let Some(gone) = before.pop_front() else { break };
             length -= bodies[gone].len();
             for &word in &words[gone] {
@@ -63,7 +63,7 @@ fn words(bodies: &[&[u8]]) -> (Vec<Vec<usize>>, Vec<Vec<usize>>) {
         words.push(own.into_iter().map(number).collect::<Vec<usize>>());
     }
     for own in &mut words {
-        own.retain(|&word| (2..=COMMON).contains(&holders[word].len()));
+        own.retain(|&word| (2..=MAX_WORD_FREQUENCY).contains(&holders[word].len()));
     }
     (words, holders)
 }

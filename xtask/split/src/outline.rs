@@ -12,7 +12,7 @@ use wasm_encoder::{
 
 use crate::Outcome;
 use crate::body::Body;
-use crate::piece::{Piece, chooses, type_of_result, types};
+use crate::piece::{Piece, has_several_exits, type_of_result, types};
 use crate::region::{Exit, Region, regions};
 use crate::whole::Whole;
 
@@ -115,7 +115,7 @@ fn leave(function: &mut Function, region: &Region, value: Option<u32>, way: u32)
         }
         return;
     };
-    if chooses(region) {
+    if has_several_exits(region) {
         function.instruction(&Instruction::LocalSet(way));
     }
     let sure = (!region.falls).then_some(last);

@@ -40,7 +40,7 @@ impl<'a> Piece<'a> {
     }
 
     pub fn gives(&self) -> Vec<ValType> {
-        let way = chooses(self.region).then_some(ValType::I32);
+        let way = has_several_exits(self.region).then_some(ValType::I32);
         let given = self.region.gives.iter().map(|local| self.type_of(local));
         way.into_iter().chain(given).chain(self.returned).collect()
     }
@@ -144,7 +144,7 @@ impl<'a> Piece<'a> {
     }
 
     fn give(&self, function: &mut Function, way: i32) {
-        if chooses(self.region) {
+        if has_several_exits(self.region) {
             function.instruction(&Instruction::I32Const(way));
         }
         for local in &self.region.gives {
@@ -157,7 +157,7 @@ impl<'a> Piece<'a> {
 }
 
 /// Returns whether the piece has more than one way out.
-pub fn chooses(region: &Region) -> bool {
+pub fn has_several_exits(region: &Region) -> bool {
     region.exits.len() + usize::from(region.falls) > 1
 }
 

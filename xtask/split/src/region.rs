@@ -31,7 +31,7 @@ pub enum Exit {
 }
 
 /// Minimum size of a piece in bytes. Smaller ones do not pay for a call, a stub and the risk of a blocking fetch.
-const LEAST: usize = 60;
+const MIN_PIECE_BYTES: usize = 60;
 
 pub fn regions(body: &Body, ran: impl Fn(u32) -> bool) -> Vec<Region> {
     let mut search = Search { body, ran, live: live(body), around: Vec::new(), found: Vec::new() };
@@ -122,7 +122,7 @@ impl<F: Fn(u32) -> bool> Search<'_, F> {
         let places = &self.body.places;
         let bytes = places[region.to].offset - places[region.from].offset;
         let passed = region.takes.len() * 2 + region.gives.len() * 3 + region.exits.len() * 4;
-        bytes > LEAST + passed
+        bytes > MIN_PIECE_BYTES + passed
     }
 
     /// Returns the piece for a range, or the index of a branch that leaves it with a value, which is not supported.

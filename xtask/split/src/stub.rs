@@ -5,7 +5,7 @@ use wasm_encoder::{BlockType, Function, Instruction};
 use crate::whole::{Plan, Whole};
 
 /// Returns the index of the global that becomes 1 once this part has loaded.
-pub fn here(whole: &Whole, part: usize) -> u32 {
+pub fn loaded_flag(whole: &Whole, part: usize) -> u32 {
     (whole.globals.len() + part - 1) as u32
 }
 
@@ -14,7 +14,7 @@ pub fn stubs(whole: &Whole, plan: &Plan, part: usize) -> Vec<Function> {
     let write = |function: &u32| {
         let (home, ty) = (plan.home(*function), whole.functions[*function as usize]);
         let mut stub = Function::new([]);
-        stub.instruction(&Instruction::GlobalGet(here(whole, home)));
+        stub.instruction(&Instruction::GlobalGet(loaded_flag(whole, home)));
         stub.instruction(&Instruction::I32Eqz);
         stub.instruction(&Instruction::If(BlockType::Empty));
         stub.instruction(&Instruction::Call((plan.parts[part].imported.len() + home - part - 1) as u32));

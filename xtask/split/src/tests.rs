@@ -9,7 +9,7 @@ use wasm_encoder::{
 
 use crate::data::{Chunk, divide};
 use crate::linked::Linked;
-use crate::order::alike;
+use crate::order::order_by_similarity;
 use crate::outline::outlined;
 use crate::region::{Exit, regions};
 use crate::whole::Whole;
@@ -90,7 +90,7 @@ fn what_is_called_and_small_stays_with_what_calls_it() {
     let (small, large) = ([I::LocalGet(0), I::End], cold());
     let calls = [I::LocalGet(0), I::Call(1), I::Call(2), I::End];
     let bytes = module_of(&[&calls, &small, &large, &small]);
-    let homes = Whole::read(&bytes).unwrap().with_small(&[0, 1, 2, 2]).unwrap();
+    let homes = Whole::read(&bytes).unwrap().keep_small_with_callers(&[0, 1, 2, 2]).unwrap();
     assert_eq!(homes, [0, 0, 2, 2], "not the large one, and not what nobody calls");
 }
 
@@ -130,5 +130,5 @@ fn what_data_points_to_is_reached_too() {
 #[test]
 fn who_is_alike_stands_near() {
     let bodies: [&[u8]; 4] = [b"one of a kind", b"quite another", b"one of a kin", b"quite another one"];
-    assert_eq!(alike(&bodies), [0, 2, 1, 3]);
+    assert_eq!(order_by_similarity(&bodies), [0, 2, 1, 3]);
 }

@@ -31,7 +31,7 @@ pub struct Whole<'a> {
 }
 
 /// Functions up to this size in bytes stay with their callers.
-const SMALL: usize = 60;
+const MAX_SMALL_BODY: usize = 60;
 
 /// Which function goes where.
 pub struct Plan {
@@ -188,22 +188,22 @@ impl<'a> Whole<'a> {
 
     /// Moves small functions into their caller's part. They cost little more than a stub, and missing one would block
     /// the page on a fetch.
-    pub fn with_small(&self, homes: &[usize]) -> Outcome<Vec<usize>> {
-        let mut with_small = homes.to_vec();
+    pub fn keep_small_with_callers(&self, homes: &[usize]) -> Outcome<Vec<usize>> {
+        let mut keep_small_with_callers = homes.to_vec();
         for (function, home) in (self.imported..).zip(homes) {
             for called in self.called_by(function)? {
                 let Some(own) = called.checked_sub(self.imported).map(|own| own as usize) else { continue };
-                if self.bodies[own].range().len() <= SMALL {
-                    with_small[own] = with_small[own].min(*home);
+                if self.bodies[own].range().len() <= MAX_SMALL_BODY {
+                    keep_small_with_callers[own] = keep_small_with_callers[own].min(*home);
                 }
             }
         }
-        Ok(with_small)
+        Ok(keep_small_with_callers)
     }
 
-    fn with_alike_near(&self, functions: &[u32]) -> Vec<u32> {
+    fn sort_by_similarity(&self, functions: &[u32]) -> Vec<u32> {
         let bodies: Vec<&[u8]> = functions.iter().map(|&function| self.body(function).as_bytes()).collect();
-        order::alike(&bodies).into_iter().map(|place| functions[place]).collect()
+        order::order_by_similarity(&bodies).into_iter().map(|place| functions[place]).collect()
     }
 
     /// Plans the parts, given the part of each defined function.
@@ -217,7 +217,7 @@ impl<'a> Whole<'a> {
         for number in 0..parts {
             let own: Vec<u32> =
                 (self.imported..homes.len() as u32).filter(|own| home(own) == number).collect();
-            let own = self.with_alike_near(&own);
+            let own = self.sort_by_similarity(&own);
             let mut called = if number == 0 { self.roots.clone() } else { BTreeSet::new() };
             for &function in &own {
                 called.extend(self.called_by(function)?);

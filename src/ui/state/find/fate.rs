@@ -11,7 +11,7 @@ use crate::sim::statement::ClientId;
 use crate::{store, words};
 
 /// Number of entries searched at the end of each log.
-const RECENT: usize = 200;
+const MAX_SEARCHED_ENTRIES: usize = 200;
 
 /// A client and a sequence number.
 pub type Operation = (ClientId, u64);
@@ -36,7 +36,7 @@ pub enum Fate {
 /// An index of where each operation is at one moment.
 #[derive(Clone, Debug, Default)]
 pub struct Fates {
-    stands: BTreeMap<Operation, Vec<(Index, Term, ServerId)>>,
+    positions: BTreeMap<Operation, Vec<(Index, Term, ServerId)>>,
     committed: BTreeMap<Operation, Index>,
     /// The terms of the entries that are committed.
     decided: BTreeMap<Index, Term>,
@@ -55,13 +55,13 @@ impl Fates {
         for (id, machine) in &cluster.machines {
             match &machine.host {
                 Some(host) => {
-                    fates.take_log(*id, &host.server.log, host.server.commit_index);
+                    fates.index_log(*id, &host.server.log, host.server.commit_index);
                     for (client, session) in host.store.sessions() {
                         let last = fates.applied.entry(ClientId(client)).or_default();
                         *last = session.last_sequence.max(*last);
                     }
                 }
-                None => fates.take_log(*id, &machine.disk.durable.log, Index(0)),
+                None => fates.index_log(*id, &machine.disk.durable.log, Index(0)),
             }
         }
         for flight in cluster.network.in_flight.values() {
@@ -78,14 +78,14 @@ impl Fates {
         fates
     }
 
-    fn take_log(&mut self, id: ServerId, log: &Log, commit: Index) {
-        self.cut_off |= log.prefix.index.0 > 0 || log.last_index().0 > RECENT as u64;
-        for (index, entry) in log.iter().rev().take(RECENT) {
+    fn index_log(&mut self, id: ServerId, log: &Log, commit: Index) {
+        self.cut_off |= log.prefix.index.0 > 0 || log.last_index().0 > MAX_SEARCHED_ENTRIES as u64;
+        for (index, entry) in log.iter().rev().take(MAX_SEARCHED_ENTRIES) {
             if index <= commit {
                 self.decided.insert(index, entry.term);
             }
             let Some(operation) = operation(entry) else { continue };
-            self.stands.entry(operation).or_default().push((index, entry.term, id));
+            self.positions.entry(operation).or_default().push((index, entry.term, id));
             if index <= commit {
                 // Only the first entry takes effect; retries are deduplicated.
                 let first = self.committed.entry(operation).or_insert(index);
@@ -116,7 +116,7 @@ impl Fates {
     /// Returns an operation's highest index, the servers that hold it there, and whether it can still be committed
     /// there.
     fn place(&self, operation: Operation) -> Option<(Index, Vec<ServerId>, bool)> {
-        let places = self.stands.get(&operation)?;
+        let places = self.positions.get(&operation)?;
         let may = |(index, term, _): &(Index, Term, ServerId)| {
             self.decided.get(index).is_none_or(|decided| decided == term)
         };

@@ -12,7 +12,7 @@ use crate::store::{Bytes, Command};
 use crate::why;
 
 /// Maximum time to wait for a read.
-const PATIENCE: Micros = Micros::millis(3_000);
+const MAX_WAIT: Micros = Micros::millis(3_000);
 
 /// The result of one way to read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,11 +35,11 @@ pub struct Tried {
 pub fn compare(cluster: &Cluster, key: &Bytes) -> Vec<Tried> {
     [Reads::Log, Reads::Index, Reads::Lease, Reads::Local]
         .into_iter()
-        .filter_map(|way| one(cluster, key, way))
+        .filter_map(|way| try_read(cluster, key, way))
         .collect()
 }
 
-fn one(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<Tried> {
+fn try_read(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<Tried> {
     let mut world = cluster.clone();
     let settings = match way {
         Reads::Lease => vec![Setting::Stickiness(true), Setting::Reads(way)],
@@ -50,7 +50,11 @@ fn one(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<Tried> {
         let settled = world.now + Micros(2 * world.settings.server.heartbeat.0);
         while world.next_at().is_some_and(|at| at <= settled) && world.step() {}
     }
-    let asked = if way == Reads::Local { hindmost(&world)? } else { world.leader().or(hindmost(&world))? };
+    let asked = if way == Reads::Local {
+        stalest_server(&world)?
+    } else {
+        world.leader().or(stalest_server(&world))?
+    };
     let client = ClientId(world.clients.keys().last().map_or(1, |id| id.0 + 1));
     let how = if way == Reads::Local { How::Local } else { How::AsSet };
     let command = Command::Get { key: key.clone() };
@@ -58,7 +62,7 @@ fn one(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<Tried> {
     world.take_events();
     let asked_at = world.now;
     world.act(&Statement::Ask { client, operation }).ok()?;
-    let mut watch = Watch { client, caused: BTreeSet::new(), messages: 0, behind: 0 };
+    let mut watch = CostCounter { client, caused: BTreeSet::new(), messages: 0, behind: 0 };
     let (outcome, took) = loop {
         for event in world.take_events() {
             watch.see(&event, &world);
@@ -67,8 +71,8 @@ fn one(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<Tried> {
         if let Some(end) = closed.and_then(|call| call.end.as_ref()) {
             break (end.outcome.clone(), end.at - asked_at);
         }
-        if world.next_at().is_none_or(|at| at > asked_at + PATIENCE) || !world.step() {
-            break (Outcome::Unknown, PATIENCE);
+        if world.next_at().is_none_or(|at| at > asked_at + MAX_WAIT) || !world.step() {
+            break (Outcome::Unknown, MAX_WAIT);
         }
     };
     let (answer, failure) = match outcome {
@@ -101,20 +105,20 @@ fn explain_failure(before: &Cluster, after: &Cluster, asked: ServerId) -> String
 }
 
 /// Returns the running server with the oldest state.
-fn hindmost(cluster: &Cluster) -> Option<ServerId> {
+fn stalest_server(cluster: &Cluster) -> Option<ServerId> {
     let running = cluster.machines.iter().filter_map(|(id, machine)| Some((*id, machine.host.as_ref()?)));
     running.min_by_key(|(_, host)| (host.store.revision(), host.server.is_leader())).map(|(id, _)| id)
 }
 
 /// Counts the messages that one read causes.
-struct Watch {
+struct CostCounter {
     client: ClientId,
     caused: BTreeSet<EventId>,
     messages: usize,
     behind: u64,
 }
 
-impl Watch {
+impl CostCounter {
     fn see(&mut self, event: &Event, world: &Cluster) {
         let of_it = event.cause.is_some_and(|cause| self.caused.contains(&cause));
         let by_timer = matches!(event.trigger, Trigger::Timer(_));
@@ -127,14 +131,14 @@ impl Watch {
             let answers =
                 matches!(&packet.body, Body::Reply(reply) if matches!(reply.answer, Answer::Done(_)));
             if let (Party::Server(by), true) = (packet.from, answers && packet.to == self.client.into()) {
-                self.behind = behind(world, by);
+                self.behind = revisions_behind(world, by);
             }
         }
     }
 }
 
 /// Returns the number of revisions that a server's store is behind the newest.
-fn behind(cluster: &Cluster, id: ServerId) -> u64 {
+fn revisions_behind(cluster: &Cluster, id: ServerId) -> u64 {
     let revision = |id: &ServerId| Some(cluster.machines.get(id)?.host.as_ref()?.store.revision());
     let newest = cluster.machines.keys().filter_map(revision).max().unwrap_or(0);
     newest - revision(&id).unwrap_or(newest)

@@ -7,7 +7,7 @@ use crate::script::settings::{SettingInfo, printed};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::dials::explained;
+use crate::ui::view::dials::help_text;
 
 /// The settings that have a drop-down list, with the values to offer for those that are numbers.
 pub const CHOICES: &[(&str, &[u64])] = &[
@@ -64,7 +64,7 @@ pub fn Choice(props: &Props) -> Html {
         <div class="dial choice">
             <label for={id.clone()}>{ info.name }</label>
             <select class="btn" {id} {onchange}>{ list }</select>
-            { explained(info, &printed(current).1) }
+            { help_text(info, &printed(current).1) }
         </div>
     }
 }

@@ -23,24 +23,24 @@ pub struct Props {
 /// Draws the stability box.
 #[component]
 pub fn Concerns(props: &Props) -> Html {
-    let turned = use_state(|| 0_usize);
+    let page = use_state(|| 0_usize);
     let cluster = &props.moment.cluster;
     let all = concerns(&props.moment);
     // Show the first new reason, because the latest change caused it. Otherwise show the most serious.
     let before = use_mut_ref(Vec::<Concern>::new);
     use_effect_with(all.clone(), {
-        let turned = turned.clone();
+        let page = page.clone();
         move |all: &Vec<Concern>| {
             let before = before.replace(all.clone());
-            turned.set(all.iter().position(|concern| !before.contains(concern)).unwrap_or(0));
+            page.set(all.iter().position(|concern| !before.contains(concern)).unwrap_or(0));
         }
     });
-    let place = *turned % all.len().max(1);
-    let next = Callback::from(move |_: MouseEvent| turned.set(place + 1));
+    let place = *page % all.len().max(1);
+    let next = Callback::from(move |_: MouseEvent| page.set(place + 1));
     html! {
         <div class="concerns">
             <p role="status" class={classes!(all.get(place).is_some_and(|one| one.grave).then_some("grave"))}>
-                { said(all.get(place), &cluster.settings) }
+                { draw_concern(all.get(place), &cluster.settings) }
             </p>
             if all.len() > 1 {
                 <div class="concern-pages">
@@ -85,7 +85,7 @@ fn repeated_elections(Frame { cluster, figures, .. }: &Frame) -> Option<String> 
     })
 }
 
-fn said(concern: Option<&Concern>, settings: &Settings) -> Html {
+fn draw_concern(concern: Option<&Concern>, settings: &Settings) -> Html {
     let (head, text) = match concern {
         None => ("Stable ", summary(settings)),
         Some(concern) if concern.grave => ("Unstable ", concern.text.clone()),

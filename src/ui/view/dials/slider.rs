@@ -9,12 +9,12 @@ use crate::script::settings::{SettingInfo, printed};
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::dials::explained;
+use crate::ui::view::dials::help_text;
 use crate::words::span;
 
 /// The kind of value that a slider sets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Turn {
+pub enum Scale {
     /// A duration in microseconds.
     Span,
     /// A range of times.
@@ -24,15 +24,15 @@ pub enum Turn {
 }
 
 /// All dials, in reading order.
-pub const SLIDERS: &[(&str, Turn)] = &[
-    ("latency", Turn::Range),
-    ("loss", Turn::Share),
-    ("duplicate", Turn::Share),
-    ("election-timeout", Turn::Range),
-    ("heartbeat", Turn::Span),
-    ("fsync", Turn::Range),
-    ("clock-drift", Turn::Share),
-    ("client-timeout", Turn::Span),
+pub const SLIDERS: &[(&str, Scale)] = &[
+    ("latency", Scale::Range),
+    ("loss", Scale::Share),
+    ("duplicate", Scale::Share),
+    ("election-timeout", Scale::Range),
+    ("heartbeat", Scale::Span),
+    ("fsync", Scale::Range),
+    ("clock-drift", Scale::Share),
+    ("client-timeout", Scale::Span),
 ];
 
 /// Slider positions for durations, in microseconds.
@@ -47,25 +47,25 @@ const SHARES: &[u64] = &[
     400_000, 500_000, 600_000, 700_000, 800_000, 900_000, 1_000_000,
 ];
 
-impl Turn {
+impl Scale {
     /// Returns the slider positions that the setting allows.
     fn stops(self, info: &SettingInfo) -> Vec<u64> {
-        let all = if self == Turn::Share { SHARES } else { TIMES };
+        let all = if self == Scale::Share { SHARES } else { TIMES };
         all.iter().copied().filter(|stop| info.with_bounds(*stop, *stop).is_some()).collect()
     }
 
     /// Returns the size and symbol of the number field's unit.
     fn unit(self) -> (u64, &'static str) {
         match self {
-            Turn::Share => (10_000, "%"),
-            Turn::Span | Turn::Range => (1_000, "ms"),
+            Scale::Share => (10_000, "%"),
+            Scale::Span | Scale::Range => (1_000, "ms"),
         }
     }
 
-    fn said(self, parts: u64) -> String {
+    fn format_value(self, parts: u64) -> String {
         match self {
-            Turn::Share => format!("{}%", parts as f64 / 10_000.0),
-            Turn::Span | Turn::Range => span(Micros(parts)),
+            Scale::Share => format!("{}%", parts as f64 / 10_000.0),
+            Scale::Span | Scale::Range => span(Micros(parts)),
         }
     }
 }
@@ -85,7 +85,7 @@ fn ends(setting: Setting) -> (u64, u64) {
 }
 
 /// Moves one end of a range, pushing the other along if they would cross.
-fn put((low, high): (u64, u64), end: End, to: u64) -> (u64, u64) {
+fn move_end((low, high): (u64, u64), end: End, to: u64) -> (u64, u64) {
     match end {
         End::Low => (to, high.max(to)),
         End::High => (low.min(to), to),
@@ -104,7 +104,7 @@ enum End {
 #[derive(Properties)]
 pub struct Props {
     pub info: &'static SettingInfo,
-    pub turn: Turn,
+    pub turn: Scale,
     pub value: Setting,
     pub send: Callback<Msg>,
 }
@@ -118,32 +118,32 @@ impl PartialEq for Props {
 /// Draws the sliders and number fields of one setting.
 #[component]
 pub fn Slider(props: &Props) -> Html {
-    let turned = use_state(|| None::<(u64, u64)>);
+    let preview = use_state(|| None::<(u64, u64)>);
     let (info, turn) = (props.info, props.turn);
     let set = ends(props.value);
-    let shown = turned.unwrap_or(set);
+    let shown = preview.unwrap_or(set);
     let (_, value) = &printed(info.with_bounds(shown.0, shown.1).unwrap_or(props.value));
-    let which: &[End] = if turn == Turn::Range { &[End::Low, End::High] } else { &[End::Only] };
+    let which: &[End] = if turn == Scale::Range { &[End::Low, End::High] } else { &[End::Only] };
     html! {
         <div class="dial" role="group" aria-label={info.name}>
             <div class="dial-head"><b>{ info.name }</b><output>{ value }</output></div>
-            { for which.iter().map(|end| Grip { props, end: *end, set, turned: &turned }.view(shown)) }
-            { explained(info, value) }
+            { for which.iter().map(|end| EndControls { props, end: *end, set, preview: &preview }.view(shown)) }
+            { help_text(info, value) }
         </div>
     }
 }
 
 /// The controls for one end of a range.
-struct Grip<'a> {
+struct EndControls<'a> {
     props: &'a Props,
     end: End,
     /// The current values of both ends.
     set: (u64, u64),
     /// The previewed values during a drag.
-    turned: &'a UseStateHandle<Option<(u64, u64)>>,
+    preview: &'a UseStateHandle<Option<(u64, u64)>>,
 }
 
-impl Grip<'_> {
+impl EndControls<'_> {
     fn view(&self, shown: (u64, u64)) -> Html {
         let (parts, word) = match self.end {
             End::Low => (shown.0, "from"),
@@ -161,12 +161,12 @@ impl Grip<'_> {
     }
 
     /// Returns a callback that sets this end.
-    fn say(&self) -> Callback<u64> {
-        let (props, end, set, turned) = (self.props, self.end, self.set, self.turned.clone());
+    fn setter(&self) -> Callback<u64> {
+        let (props, end, set, preview) = (self.props, self.end, self.set, self.preview.clone());
         let (info, send) = (props.info, props.send.clone());
         Callback::from(move |to: u64| {
-            turned.set(None);
-            let (low, high) = put(set, end, to);
+            preview.set(None);
+            let (low, high) = move_end(set, end, to);
             if let Some(setting) = info.with_bounds(low, high) {
                 send.emit(Msg::Say(Statement::Set(vec![setting])));
             }
@@ -174,7 +174,7 @@ impl Grip<'_> {
     }
 
     fn range(&self, parts: u64, label: &str) -> Html {
-        let Grip { end, set, .. } = *self;
+        let EndControls { end, set, .. } = *self;
         let turn = self.props.turn;
         let stops = turn.stops(self.props.info);
         let (place, last) = (nearest(&stops, parts), stops.len() - 1);
@@ -186,32 +186,32 @@ impl Grip<'_> {
             stops[place.min(last)]
         };
         let moved = {
-            let (turned, at) = (self.turned.clone(), at.clone());
-            Callback::from(move |event: InputEvent| turned.set(Some(put(set, end, at(&event)))))
+            let (preview, at) = (self.preview.clone(), at.clone());
+            Callback::from(move |event: InputEvent| preview.set(Some(move_end(set, end, at(&event)))))
         };
         let let_go = {
-            let (say, turned) = (self.say(), self.turned.clone());
+            let (say, preview) = (self.setter(), self.preview.clone());
             Callback::from(move |event: Event| match at(&event) {
-                to if to == before => turned.set(None),
+                to if to == before => preview.set(None),
                 to => say.emit(to),
             })
         };
         // A touch that turns into scrolling must not change the value.
         let scrolled = {
-            let turned = self.turned.clone();
+            let preview = self.preview.clone();
             Callback::from(move |event: PointerEvent| {
                 event.target_unchecked_into::<HtmlInputElement>().set_value(&stood.to_string());
-                turned.set(None);
+                preview.set(None);
             })
         };
         html! {
             <input type="range" min="0" max={last.to_string()} step="1" value={place.to_string()} aria-label={label.to_string()}
-                aria-valuetext={turn.said(parts)} oninput={moved} onchange={let_go} onpointercancel={scrolled} />
+                aria-valuetext={turn.format_value(parts)} oninput={moved} onchange={let_go} onpointercancel={scrolled} />
         }
     }
 
     fn number(&self, parts: u64, label: &str) -> Html {
-        let (say, (unit, sign)) = (self.say(), self.props.turn.unit());
+        let (say, (unit, sign)) = (self.setter(), self.props.turn.unit());
         let typed = Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let number = field.value_as_number();
@@ -270,9 +270,9 @@ mod tests {
 
     #[test]
     fn the_ends_of_a_range_never_cross() {
-        assert_eq!(put((10, 15), End::Low, 20), (20, 20));
-        assert_eq!(put((10, 15), End::High, 5), (5, 5));
-        assert_eq!(put((10, 15), End::Low, 12), (12, 15));
-        assert_eq!(put((10, 10), End::Only, 3), (3, 3));
+        assert_eq!(move_end((10, 15), End::Low, 20), (20, 20));
+        assert_eq!(move_end((10, 15), End::High, 5), (5, 5));
+        assert_eq!(move_end((10, 15), End::Low, 12), (12, 15));
+        assert_eq!(move_end((10, 10), End::Only, 3), (3, 3));
     }
 }
