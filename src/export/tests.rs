@@ -264,3 +264,14 @@ fn who_hears_a_message_has_learned_of_it_and_who_is_down_has_not() {
         assert!(last.starts_with("S2 ") && last.contains("\"S1\""), "its answer alone is lost: {last}");
     }
 }
+
+#[test]
+fn every_entry_of_a_joint_change_has_a_record() {
+    let script = "cluster 3\nset membership=joint\ntimeout S1\nrun 100ms\nreconfigure S1 S2\nrun 100ms";
+    let (recording, end) = Recording::of_text(script).unwrap();
+    let text = export(&recording, end, Form::Tla).unwrap();
+    let appends = text
+        .lines()
+        .filter_map(|line| ["Replicate", "ChangeConf"].into_iter().find(|name| line.contains(name)));
+    assert_eq!(appends.collect::<Vec<_>>(), ["Replicate", "ChangeConf", "Replicate"]);
+}

@@ -196,15 +196,13 @@ impl Tracer {
     /// Traces a leader's append and its acknowledgement to itself.
     fn trace_append(&mut self, id: ServerId, index: Index, now: &Cluster) {
         let Some(server) = in_cluster(now, id) else { return };
-        match server.log.get(index).map(|entry| &entry.payload) {
-            Some(Payload::Configuration(configuration)) => {
-                // Leaving a joint configuration adds and removes no server, so there is no change to record.
-                if let Some(changes) = changes(configuration, server, index) {
-                    self.push_record(id, "ChangeConf", None, Some(changes));
-                }
-            }
-            _ => self.push_record(id, "Replicate", None, None),
-        }
+        let change = match server.log.get(index).map(|entry| &entry.payload) {
+            Some(Payload::Configuration(configuration)) => changes(configuration, server, index),
+            Some(Payload::Noop | Payload::Command(_)) | None => None,
+        };
+        // The entry that ends a joint configuration adds and removes no server. It is traced as an ordinary entry, so
+        // that the specification's log stays as long as ours.
+        self.push_record(id, if change.is_some() { "ChangeConf" } else { "Replicate" }, None, change);
         self.send_to_self(id, server.current_term, index);
     }
 
