@@ -137,7 +137,7 @@ fn values_out_of_range() {
 #[test]
 fn missing_and_extra_arguments() {
     check("kill", "5: expected a server: `kill S1`", "    ^");
-    check("kill S1 frob", "9: frob is too much here: `kill S1`", "        ^^^^");
+    check("kill S1 frob", "9: unexpected frob: `kill S1`", "        ^^^^");
     check("cut S1", "7: expected -> or -: `cut S1 -> S2`", "      ^");
     check("cut S1 of S2", "8: expected -> or -, found of: `cut S1 -> S2`", "       ^^");
     check("cut S1 -> S1", "11: a link has two ends, S1 is both: `cut S1 -> S2`", "          ^^");
@@ -160,8 +160,8 @@ fn missing_and_extra_arguments() {
         "23: expected `at` and a server, found S1: `expect [not] CONDITION`",
         "                      ^^",
     );
-    check("at 1s run 1s", "7: `run` cannot stand behind `at`", "      ^^^");
-    check("at 1s at 2s", "7: `at` cannot stand behind `at`", "      ^^");
+    check("at 1s run 1s", "7: `run` cannot follow `at`", "      ^^^");
+    check("at 1s at 2s", "7: `at` cannot follow `at`", "      ^^");
     check(
         "given S1 term=1 term=2",
         "17: term is given twice: `given S1 [term=6] [log=1,1,4] [vote=S2] [commit=2] [snapshot=5:2]`",
@@ -170,7 +170,7 @@ fn missing_and_extra_arguments() {
     check("help kill", "1: `help` is for a prompt, not for a script", "^^^^^^^^^");
     check_all(
         "run 1s\ncluster 5",
-        "test:2:1: `cluster` comes before anything happens in a run\n  2 | cluster 5\n    | ^^^^^^^^^",
+        "test:2:1: `cluster` must come before anything happens in a run\n  2 | cluster 5\n    | ^^^^^^^^^",
     );
 }
 
@@ -252,7 +252,7 @@ fn quotes_and_escapes() {
         "7: unknown escape: there are `\\\"` `\\\\` `\\n` `\\t` `\\u{…}` `\\xHH`",
         "      ^^",
     );
-    check("note \"\\xff\"", "6: this is no UTF-8 text: `note \"text\"`", "     ^^^^^^");
+    check("note \"\\xff\"", "6: this is not UTF-8 text: `note \"text\"`", "     ^^^^^^");
     check(
         "set \"timers\"=off",
         "5: unknown setting timers; `help settings` lists them all; `SET key value` sets a key: `set NAME=VALUE …`",

@@ -128,7 +128,7 @@ fn the_first_line_may_say_nothing_but_the_moment() {
 fn what_is_no_link_gets_a_sentence() {
     let check =
         |text: &str, said: &str| assert_eq!(Link::decode(text).unwrap_err().to_string(), said, "{text}");
-    let foreign = "This is no link to a run.";
+    let foreign = "This is not a link to a run.";
     for text in ["", "hello", "https://example.org/", "#theme=dark", "%%%", "AAAA", "a picture.png"] {
         check(text, foreign);
     }
@@ -139,16 +139,16 @@ fn what_is_no_link_gets_a_sentence() {
         writer.bytes(&compress_to_vec_zlib(text.as_bytes(), 6));
         URL_SAFE_NO_PAD.encode(&writer.bytes)
     };
-    check(&packed("hello"), "This link holds no recording: its first line is no moment.");
+    check(&packed("hello"), "This link holds no recording: its first line is not a time.");
     check(
         &packed("5 us \nfrob\n"),
         "This link holds no recording: line 1: unknown statement frob; `help` lists them all.",
     );
-    check(&packed("5 us \nrun 1s\n"), "This link holds no recording: line 1 stands in none.");
-    check(&packed(&"x".repeat(MAX_UNPACKED_BYTES + 1)), "This link holds more than a run may have.");
+    check(&packed("5 us \nrun 1s\n"), "This link holds no recording: line 1 is not allowed in one.");
+    check(&packed(&"x".repeat(MAX_UNPACKED_BYTES + 1)), "The run in this link is too large.");
     let bomb = packed(&"x".repeat(50 << 20));
     assert!(bomb.len() < 100_000, "{}", bomb.len());
-    check(&bomb, "This link holds more than a run may have.");
+    check(&bomb, "The run in this link is too large.");
 }
 
 #[test]
