@@ -12,7 +12,7 @@ function fail(id) {
   document.getElementById(id).hidden = false;
 }
 
-// Until the cluster is seen to move; or, where none does, for as long as that might take.
+// Waits until the cluster moves, for two seconds at most.
 const moving = () => new Promise(done => {
   const began = performance.now();
   const look = () => {
@@ -23,8 +23,8 @@ const moving = () => new Promise(done => {
   look();
 });
 
-// What is given away begins with the styles of what is seen at first; all of them take their place.
-const dress = () => new Promise(done => {
+// Replaces a release's small first stylesheet by the complete one.
+const loadStyles = () => new Promise(done => {
   const first = document.getElementById('first');
   if (!first) return done();
   const whole = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: at(style), onerror: done });
@@ -35,8 +35,7 @@ const dress = () => new Promise(done => {
   first.after(whole);
 });
 
-// After a panic the app cannot be asked any more: nothing that happens to the page reaches it. These listeners
-// are the first on the window, so they come before the app's own.
+// After a panic, keep events away from the app. These listeners are registered first, so they run before the app's.
 const broken = () => 'broken' in page.dataset;
 for (const type of ['keydown', 'mousedown', 'pointerdown', 'pagehide', 'beforeunload', 'hashchange']) {
   addEventListener(type, event => { if (broken()) event.stopImmediatePropagation(); }, true);
@@ -51,21 +50,21 @@ document.getElementById('broken-fresh').addEventListener('click', () => {
 if (typeof WebAssembly === 'undefined') {
   fail('no-wasm');
 } else {
-  const typefaces = () => { document.getElementById('fonts').media = 'all'; };
+  const loadFonts = () => { document.getElementById('fonts').media = 'all'; };
   const kept = isKept();
-  if (kept) typefaces(); // Nothing waits for them.
+  if (kept) loadFonts(); // They are cached, so they delay nothing.
   try {
-    // An address that says more may begin with anything.
-    if (kept || location.search || location.hash) await dress();
+    // A query or fragment can open any view, so it needs all styles.
+    if (kept || location.search || location.hash) await loadStyles();
     if (later.length > 0 && !kept && !location.search && !location.hash) page.dataset.begins = '';
     const [more, all] = await start(at(js), at(wasm), later);
     dispatchEvent(new Event('TrunkApplicationStarted'));
-    await Promise.all([more?.(), dress()]);
+    await Promise.all([more?.(), loadStyles()]);
     delete page.dataset.begins;
     dispatchEvent(new Event('more'));
     await moving();
-    typefaces();
-    // If it cannot be had, whoever needs it asks again.
+    loadFonts();
+    // If this fails, the part is fetched again when it is needed.
     const whole = () => {
       page.dataset.whole = '';
       dispatchEvent(new Event('whole'));

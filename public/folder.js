@@ -1,14 +1,14 @@
-// Reads a folder of lessons that is dropped on the page or chosen, and again whenever a text in it changes: what one
-// writes in an editor is seen beside it. The folder is read here; what it says is judged by the app.
+// Reads a folder of lessons that is dropped or chosen, and reads it again when a file changes, for a live preview. The app
+// checks and renders the texts.
 
-const MOST_BYTES = 1 << 20;
-const MOST_FILES = 500;
+const MAX_BYTES = 1 << 20;
+const MAX_FILES = 500;
 const isText = path => /\.(md|raft)$/.test(path) && !path.split('/').some(part => part.startsWith('.'));
 
 let look = null; // reads the folder once more
 let seen = '';
 
-// What the course lends to a folder that has no words of its own.
+// The course's files that are used if the folder lacks its own.
 const LISTS = ['glossary.md', 'misconceptions.md'];
 let lists = null;
 async function lent() {
@@ -20,11 +20,11 @@ async function lent() {
   return lists;
 }
 
-const tell = detail => dispatchEvent(new CustomEvent('folder', { detail: JSON.stringify(detail) }));
+const report = detail => dispatchEvent(new CustomEvent('folder', { detail: JSON.stringify(detail) }));
 
-// Reads it now, and from now on when the page is seen, once a second. `lost` says what to do where a text that has
-// changed can never be read again.
-async function follow(name, read, lost) {
+// Reads the folder now, and once a second while the page is visible. `lost` is the message for browsers that cannot read a
+// file again after it changed.
+async function watch(name, read, lost) {
   seen = '';
   look = async () => {
     const files = await read();
@@ -33,14 +33,14 @@ async function follow(name, read, lost) {
     const within = path => (alone ? `${name}/${path}` : path);
     const texts = Object.fromEntries(Object.entries(files).map(([path, text]) => [within(path), text]));
     const now = JSON.stringify(texts);
-    if (now !== seen) tell({ name, texts, lent: await lent() });
+    if (now !== seen) report({ name, texts, lent: await lent() });
     seen = now;
   };
   const mine = look;
   try {
     await look();
   } catch (error) {
-    tell({ name, error: String(error.message ?? error) });
+    report({ name, error: String(error.message ?? error) });
   }
   const timer = setInterval(async () => {
     if (look !== mine) return clearInterval(timer);
@@ -48,21 +48,32 @@ async function follow(name, read, lost) {
     try {
       await look();
     } catch {
-      // A text that is being written cannot be read for a moment; the next look will do.
+      // A file can be unreadable while it is being saved. Try again next time.
       if (!lost || look !== mine) return;
       look = null;
-      tell({ name, error: lost });
+      report({ name, error: lost });
     }
   }, 1000);
 }
 
 async function add(files, path, file) {
-  if (file.size > MOST_BYTES) throw new Error(`${path} is larger than 1 MB`);
-  if (Object.keys(files).length >= MOST_FILES) throw new Error(`it has more than ${MOST_FILES} texts`);
-  files[path] = await file.text();
+  if (file.size > MAX_BYTES) throw new Error(`${path} is larger than 1 MB`);
+  if (Object.keys(files).length >= MAX_FILES) throw new Error(`it has more than ${MAX_FILES} texts`);
+  files[path] = decode(new Uint8Array(await file.arrayBuffer()), path);
 }
 
-// What was dropped can be read as often as one likes.
+// Decodes UTF-8 or UTF-16, and normalizes line ends.
+function decode(bytes, path) {
+  const [first, second] = bytes;
+  const encoding = first === 0xff || second === 0 ? 'utf-16le' : first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
+  } catch {
+    throw new Error(`${path} is not UTF-8 text; save it as UTF-8`);
+  }
+}
+
+// Reads a dropped file or folder.
 async function walk(entry, path, files) {
   if (entry.isFile) {
     if (isText(path)) await add(files, path, await new Promise((done, failed) => entry.file(done, failed)));
@@ -75,7 +86,7 @@ async function walk(entry, path, files) {
   }
 }
 
-// What was chosen, too, where the browser has a picker of its own for folders.
+// Reads a folder from the browser's directory picker.
 async function enter(folder, path, files) {
   for await (const [name, handle] of folder.entries()) {
     const inner = path ? `${path}/${name}` : name;
@@ -97,19 +108,20 @@ addEventListener('drop', event => {
   event.preventDefault();
   event.stopImmediatePropagation();
   const path = folder.isFile ? 'lesson.md' : '';
-  follow(folder.name.replace(/\.md$/, ''), reading(files => walk(folder, path, files)));
+  watch(folder.name.replace(/\.md$/, ''), reading(files => walk(folder, path, files)));
 }, true);
 
 async function choose() {
-  if ('showDirectoryPicker' in window) {
+  // Browsers forbid the picker in a frame of another site.
+  if ('showDirectoryPicker' in window && window === top) {
     const folder = await window.showDirectoryPicker();
-    return follow(folder.name, reading(files => enter(folder, '', files)));
+    return watch(folder.name, reading(files => enter(folder, '', files)));
   }
   const input = Object.assign(document.createElement('input'), { type: 'file', webkitdirectory: true });
   input.addEventListener('change', () => {
     const name = input.files[0]?.webkitRelativePath.split('/')[0] ?? 'lessons';
     const inner = file => file.webkitRelativePath.slice(name.length + 1);
-    follow(name, reading(async files => {
+    watch(name, reading(async files => {
       for (const file of input.files) if (isText(inner(file))) await add(files, inner(file), file);
     }), 'a text has changed since; drop the folder on the page, and this browser reads it whenever you save');
   });
@@ -118,7 +130,7 @@ async function choose() {
 
 addEventListener('click', event => {
   if (!event.target.closest?.('[data-open-folder]')) return;
-  // Whoever closes the picker has changed their mind.
-  choose().catch(error => { if (error.name !== 'AbortError') tell({ name: 'lessons', error: error.message }); });
+  // Closing the picker is not an error.
+  choose().catch(error => { if (error.name !== 'AbortError') report({ name: 'lessons', error: error.message }); });
 });
 addEventListener('close-folder', () => { look = null; });

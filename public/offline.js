@@ -1,5 +1,5 @@
-// Once seen, the page works without a network, and says when a new version waits. Only in what is given away: while
-// one works on the page, what is kept would be yesterday's.
+// Registers the service worker, and shows when a new version is ready. Only releases load this, because cached files would
+// hide changes during development.
 const serviceWorker = (() => {
   try { return navigator.serviceWorker; } catch { return undefined; } // in a sandboxed frame
 })();

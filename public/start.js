@@ -1,13 +1,12 @@
-// Whether the page works without a network. In a sandboxed frame a browser refuses even to answer that.
+// Returns whether the service worker serves this page. In a sandboxed frame, even asking throws.
 export function isKept() {
   try { return Boolean(navigator.serviceWorker?.controller); } catch { return false; }
 }
 
-// Starts the WebAssembly, in the page and in its worker. What is given away is in parts (xtask/split): what runs until a
-// cluster moves, what does soon after, and the rest. Returns, for each part that comes later, what gets it; who needs one
-// before waits for it then and there.
+// Starts the WebAssembly, in the page or its worker. A release has three parts (xtask/split). Returns a loader for each
+// later part. Calling into a part that has not loaded yet fetches it synchronously.
 export async function start(js, wasm, later) {
-  // A browser compiles while it loads, but only what the host calls WebAssembly.
+  // Streaming compilation needs the right content type.
   const compiled = async url => {
     const response = await fetch(url);
     if (!response.ok) throw new Error(`${url} answers ${response.status}`);
@@ -23,11 +22,11 @@ export async function start(js, wasm, later) {
     return coming[part];
   };
   const join = part => {
-    const first = { ...app.initSync() }; // what runs by now
+    const first = { ...app.initSync() }; // the exports of the running instance
     const here = first[`here${part}`];
     if (here.value) return;
     if (part > 1) join(part - 1);
-    const module = modules[part] ?? new WebAssembly.Module(fetched(later[part - 1]));
+    const module = modules[part] ?? new WebAssembly.Module(fetchSync(later[part - 1]));
     // Functions of earlier parts are named by their places in the table.
     const places = WebAssembly.Module.imports(module).filter(({ name }) => /^f\d/.test(name));
     for (const { name } of places) first[name] = first.t0.get(Number(name.slice(1)));
@@ -37,14 +36,14 @@ export async function start(js, wasm, later) {
   const parts = later.map((_, place) => place + 1);
   const rest = Object.fromEntries(parts.map(part => [`load${part}`, () => join(part)]));
   globalThis.rest = rest;
-  // A worker can wait for all, and a link needs nearly all at once. A request that blocks reaches nothing that is kept for
-  // offline.
-  const near = typeof document === 'undefined' || location.hash || isKept();
-  const first = near ? parts : parts.slice(0, location.search ? 1 : 0); // in another page it begins with other things
+  // Load all parts first in a worker, for a link (which needs most of them), and with a service worker (which synchronous
+  // requests bypass).
+  const needsAll = typeof document === 'undefined' || location.hash || isKept();
+  const first = needsAll ? parts : parts.slice(0, location.search ? 1 : 0); // an embedded page needs the second part
   await Promise.all(first.map(compile)).catch(error => console.warn(error));
   const module = await compiled(wasm);
-  // By now there is nothing else to fetch.
-  if (later.length) compile(1).catch(() => { /* who waits for it is told */ });
+  // The network is idle now, so start on the next part.
+  if (later.length) compile(1).catch(() => { /* The loader below retries. */ });
   await app.default({ module_or_path: module });
   return parts.map(part => async () => {
     await compile(part).catch(() => compile(part)); // a network may fail once
@@ -52,8 +51,8 @@ export async function start(js, wasm, later) {
   });
 }
 
-// WebAssembly cannot wait, so nor can this. The encoding leaves each byte as it is.
-function fetched(url) {
+// Fetches synchronously, because WebAssembly cannot await. This charset leaves each byte unchanged.
+function fetchSync(url) {
   const request = new XMLHttpRequest();
   request.open('GET', url, false);
   request.overrideMimeType('text/plain; charset=x-user-defined');

@@ -1,91 +1,110 @@
-// Makes the page work without a network once it was seen.
+// Makes the page work offline after the first visit.
 //
-// A version is index.html, all that it names and the lessons, kept together. The page is answered from the newest version that is
-// kept, at once. Once it runs it asks whether that is still the newest there is; a new one is fetched whole before it
-// takes the old one's place, and the page is told that it waits.
+// A version is index.html, the files that it names and the lessons, in one cache. A page opens from the newest complete
+// version and stays with it. Meanwhile a newer one is downloaded, and the page is told when it is ready.
 
 const here = new URL('./', self.location.href);
-// The names of caches contain the page's path, so that releases side by side on one origin keep their own. Release 0.1.0
-// had names without; they are read, because a page of it may still be open, and stay as they are.
+// Cache names contain the page's path, so that copies on one origin stay apart. Release 0.1.0 had no path in them. Its caches
+// are read but never changed, because one of its pages may still be open.
 const PREFIX = `raftarium:${here.pathname}: `;
 const OLD = 'raftarium ';
 const texts = new URL('lessons/', here);
+// An empty cache entry ties an open page to its version. A variable would be lost when the browser stops this worker.
+const PIN = `${here}.client/`;
+
+let update;
+const renew = () => update ??= download().finally(() => { update = null; });
 
 addEventListener('install', event => event.waitUntil(renew().then(() => skipWaiting())));
 addEventListener('activate', event => event.waitUntil(clients.claim()));
 
 addEventListener('fetch', event => {
   const { request } = event;
-  if (request.method === 'GET' && request.url.startsWith(here.href)) event.respondWith(answer(request));
+  if (request.method === 'GET' && request.url.startsWith(here.href)) event.respondWith(answer(event));
 });
 
-// A page says which script it runs.
+// A page sends the name of its script to ask for updates.
 addEventListener('message', event => event.waitUntil((async () => {
-  await renew().catch(() => { /* no network: what is kept will do */ });
-  const newest = (await versions())[0];
-  const page = newest && await (await caches.open(newest)).match(here);
-  if (page && !(await page.text()).includes(event.data)) event.source.postMessage('a new version waits');
+  const { source, data } = event;
+  let own = await pinned(source.id);
+  const [cached] = await versions();
+  // On a first visit the page came from the network and has no pin yet.
+  if (!own && cached && (await (await find(cached, here)).text()).includes(data)) await pin(own = cached, source.id);
+  await renew().catch(() => { /* Offline: keep the cached version. */ });
+  const [newest] = await versions();
+  if (newest && newest !== own && cached) source.postMessage('a new version waits');
 })()));
 
-async function answer(request) {
-  const wanted = request.mode === 'navigate' && isPage(request.url) ? here.href : request.url;
-  for (const version of [...await versions(), ...await versions(OLD)]) {
-    const hit = await (await caches.open(version)).match(wanted, { ignoreSearch: true });
-    // A kept answer has an address of its own, and a worker's would lose its query: so only what it holds.
-    if (hit) return new Response(hit.body, { status: hit.status, headers: hit.headers });
+async function answer({ request, clientId, resultingClientId }) {
+  const navigates = request.mode === 'navigate';
+  const wanted = navigates && isPage(request.url) ? here : request.url;
+  const own = !navigates && await pinned(clientId);
+  for (const version of [own, ...await versions(), ...await versions(OLD)].filter(Boolean)) {
+    const hit = await find(version, wanted) ?? await find(version, wanted, true);
+    if (!hit) continue;
+    if (resultingClientId && version.startsWith(PREFIX)) await pin(version, resultingClientId);
+    // Copy the response: its own URL would replace a worker's, which needs its query.
+    return new Response(hit.body, { status: hit.status, headers: hit.headers });
   }
   return fetch(request);
 }
 
 const isPage = url => ['', 'index.html'].includes(new URL(url).pathname.slice(here.pathname.length));
+const find = (cacheName, url, ignoreSearch) => caches.match(url, { cacheName, ignoreSearch });
+const names = async prefix => (await caches.keys()).filter(name => name.startsWith(prefix)).sort().reverse();
+const pin = async (version, client) => (await caches.open(version)).put(PIN + client, new Response()).catch(() => { /* Storage is full. */ });
+const pinned = async client => (await versions(PREFIX, PIN + client))[0];
 
-// The newest first.
-async function versions(prefix = PREFIX) {
-  const names = (await caches.keys()).filter(name => name.startsWith(prefix));
-  return names.sort().reverse();
+// Returns the caches that hold this URL, newest first. index.html is stored last, so by default these are the complete ones.
+async function versions(prefix = PREFIX, url = here) {
+  const all = await names(prefix);
+  const hits = await Promise.all(all.map(name => find(name, url)));
+  return all.filter((_, index) => hits[index]);
 }
 
-// Keeps the version that the network has now, if it is another than the newest that is kept.
-async function renew() {
+// Caches the host's current version, unless it is the newest one already.
+async function download() {
   const response = await fetch(here, { cache: 'no-cache' });
   if (!response.ok) throw new Error(`${here} answers ${response.status}`);
   const html = await response.clone().text();
   const list = await lessons();
   const id = await digest(html + list);
-  const kept = await versions();
-  if (kept[0]?.endsWith(id)) return;
+  const [previous] = await versions();
+  if (previous?.endsWith(id)) return;
   // Names sort by time: thirteen digits until the year 2286.
   const name = `${PREFIX}${Date.now()} ${id}`;
   const cache = await caches.open(name);
   try {
-    await cache.put(here, response);
     const named = [...html.matchAll(/(?:href|src|data-js|data-wasm|data-rest|data-style|data-also)="(\.\/[^"]+)"/g)].flatMap(m => m[1].split(' '));
     const files = [...new Set(named)].map(path => new URL(path, here).href);
-    // The icon of the plain pages has a name of its own.
-    await keep(cache, [...files, new URL('favicon.svg', here).href]);
-    await keep(cache, list.split('\n').filter(Boolean).map(line => new URL(line.split(' ')[0], texts).href));
+    // The plain lesson pages use the icon without a hash in its name.
+    await store(cache, [...files, new URL('favicon.svg', here).href]);
+    await store(cache, list.split('\n').filter(Boolean).map(line => new URL(line.split(' ')[0], texts).href));
     const sheets = files.filter(file => new URL(file).pathname.endsWith('.css'));
-    const drawn = await Promise.all(sheets.map(async sheet => {
+    const assets = await Promise.all(sheets.map(async sheet => {
       const css = await (await cache.match(sheet)).text();
       return [...css.matchAll(/url\("?([^"#)]+)"?\)/g)].map(m => new URL(m[1], sheet).href);
     }));
-    await keep(cache, [...new Set(drawn.flat())].filter(url => url.startsWith(here.href)));
-    // The host may have been given another version meanwhile. Then this one is a mixture, and the next look gets the new one.
-    if (await lessons() !== list || await (await fetch(here, { cache: 'no-cache' })).text() !== html) throw new Error('it changes');
+    await store(cache, [...new Set(assets.flat())].filter(url => url.startsWith(here.href)));
+    // A deployment during the download would leave a mixture. The next check starts again.
+    if (await lessons() !== list || await (await fetch(here, { cache: 'no-cache' })).text() !== html) throw new Error('the site changed');
+    await cache.put(here, response);
   } catch (error) {
     await caches.delete(name);
     throw error;
   }
-  // The version before stays for the pages that still show it.
-  await Promise.all(kept.slice(1).map(old => caches.delete(old)));
+  // Delete older and unfinished versions, except those that a page may still use.
+  const used = [previous, ...await Promise.all((await clients.matchAll()).map(client => pinned(client.id)))];
+  await Promise.all((await names(PREFIX)).filter(old => old < name && !used.includes(old)).map(old => caches.delete(old)));
 }
 
-// Asks the host for each file, whatever it said about how long the browser may keep the one of before.
-const keep = (cache, urls) => cache.addAll(urls.map(url => new Request(url, { cache: 'no-cache' })));
+// Revalidates each file with the host, whatever its Cache-Control says.
+const store = (cache, urls) => cache.addAll(urls.map(url => new Request(url, { cache: 'no-cache' })));
 
-// The list of the lessons' files: a name and a checksum a line, so that it is another list when one of them is.
+// Returns the list of lesson files. It has a checksum for each, so it changes whenever one of them does.
 async function lessons() {
   const response = await fetch(new URL('files.txt', texts), { cache: 'no-cache' });
+  if (response.status >= 500) throw new Error(`${response.url} answers ${response.status}`);
   return response.ok ? response.text() : '';
 }
 

@@ -25,6 +25,9 @@ pub fn prepare() -> Outcome {
 
 pub fn finish(page: &Path, browser: Outcome<Browser>) -> Outcome {
     join_styles(page)?;
+    for script in ["boot.js", "start.js", "offline.js"].map(|name| page.join(name)) {
+        write(&script, &strip_script(&read(&script)?))?;
+    }
     match browser {
         Ok(browser) => divide(page, &browser),
         Err(why) => {

@@ -121,14 +121,16 @@ fn after_one_visit_it_works_without_a_network_and_says_when_a_new_version_waits(
             (page.count("#new-version:not([hidden])").await == 1).then_some(())
         })
         .await;
+        let glossary =
+            "const done = arguments[0]; fetch('lessons/glossary.json').then(file => file.text()).then(done)";
+        let old: String = page.ask_and_wait(glossary, vec![]).await;
+        assert!(!old.ends_with('\n'), "an open page keeps the lessons of its own version");
         page.press("Reload").await;
         page.see("the new version", async |page| {
             (page.count("script[data-js*=later]").await == 1).then_some(())
         })
         .await;
         page.see("a leader, anew", async |page| page.leader().await).await;
-        let glossary =
-            "const done = arguments[0]; fetch('lessons/glossary.json').then(file => file.text()).then(done)";
         let glossary: String = page.ask_and_wait(glossary, vec![]).await;
         assert!(glossary.ends_with('\n'), "the corrected lesson came with the new version");
     });
