@@ -208,6 +208,7 @@ pub enum Msg {
     /// Sets the hovered item from a DOM attribute and its value, or clears it.
     PointAt(Option<(&'static str, String)>),
     /// Sets or clears the hovered item.
+    #[deprecated(since = "0.2.0", note = "send `PointAt`")]
     Point(Option<Selection>),
     /// A "Why?" question.
     Ask(Wish),

@@ -148,6 +148,7 @@ fn carry_out(model: &mut Model, msg: Msg) {
         }
         // `change` has done these.
         Msg::PointAt(_) | Msg::Hover { .. } => {}
+        #[allow(deprecated)]
         Msg::Point(at) => model.pointed = at,
         Msg::List(browse) => listing::browse(model, browse),
         Msg::Ask(wish) => asking::ask(model, wish),

@@ -1,7 +1,7 @@
 //! Creates and opens links that contain a whole run.
 
 use crate::recording::link::locks::{Lock, Locks};
-use crate::recording::link::{Link, MARK, Options, View};
+use crate::recording::link::{Link, Options, View, has_link};
 use crate::recording::{Digest, Moment, Origin};
 use crate::sim::event::EventId;
 use crate::ui::state::find::linking;
@@ -153,7 +153,7 @@ pub fn open(model: &mut Model, fragment: &str) {
         return assigning::lock(model, assigning::of_fragment(fragment));
     }
     // Other fragments are ordinary anchors in the page.
-    if !fragment.starts_with(MARK) {
+    if !has_link(fragment) {
         return;
     }
     match Link::decode_with_origin(fragment) {
@@ -184,7 +184,7 @@ fn show(model: &mut Model, Link { recording, end, now, options, view }: Link, or
 /// applied.
 pub fn come_back(model: &mut Model, fragment: &str) {
     match Link::decode(fragment) {
-        Ok(link) if fragment.starts_with(MARK) => open_so(model, link.options),
+        Ok(link) if has_link(fragment) => open_so(model, link.options),
         _ => open(model, fragment),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::recording::link::MARK;
+use crate::recording::link::is_link;
 use crate::recording::{Origin, Player, Recording, Unread};
 use crate::script::Script;
 use crate::sim::event::{Event, EventId, Trigger};
@@ -68,7 +68,7 @@ pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>
     if text.as_ref().is_ok_and(|text| Progress::is_in(text)) {
         return learning::take_up(model, text);
     }
-    if let Some(link) = text.as_ref().ok().and_then(|text| link_in(text)) {
+    if let Some(link) = text.as_ref().ok().filter(|text| is_link(text)) {
         return sharing::open(model, link);
     }
     let kept = model.runs.kept.iter().any(|kept| kept.name == name);
@@ -94,13 +94,6 @@ pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>
             say(model, Words::Refused(model.runs.said.clone()));
         }
     }
-}
-
-/// Returns the fragment if the text consists of a single link to a run.
-fn link_in(text: &str) -> Option<&str> {
-    let (before, _) = text.split_once(MARK)?;
-    let is_one = before.starts_with("http") || before.trim().is_empty();
-    text.trim().get(before.trim_start().len()..).filter(|link| is_one && !link.contains(char::is_whitespace))
 }
 
 /// Opens a text as a run. On an error, the model is unchanged.
