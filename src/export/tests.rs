@@ -67,7 +67,7 @@ fn shown(text: &str) -> Vec<(String, Clock, String)> {
 }
 
 #[test]
-fn shiviz_takes_the_log_apart_and_its_clocks_are_clocks() {
+fn the_shiviz_log_parses_and_has_valid_vector_clocks() {
     let events = shown(&exported(Form::ShiViz));
     assert!(events.len() > 500);
     let mut known: BTreeMap<String, Clock> = BTreeMap::new();
@@ -203,7 +203,7 @@ fn the_trace_begins_as_a_cluster_of_etcd_does() {
 /// The specification requires a send, then the sender's `Ready`, then the receive. This includes a server's replies to
 /// itself.
 #[test]
-fn the_trace_lets_messages_go_before_they_arrive() {
+fn messages_are_sent_before_they_are_received() {
     let text = exported(Form::Tla);
     let (mut said, mut gone): (Vec<Value>, Vec<Value>) = (Vec::new(), Vec::new());
     let mut own = BTreeSet::new();
@@ -256,7 +256,7 @@ fn asked(fault: &str, arrives: &str) -> String {
 }
 
 #[test]
-fn who_hears_a_message_has_learned_of_it_and_who_is_down_has_not() {
+fn only_a_received_message_advances_the_vector_clock() {
     for arrives in ["settle", "deliver RequestVote"] {
         let last = asked("kill S2", arrives);
         assert!(last.starts_with("S2 ") && !last.contains("\"S1\""), "{last}");

@@ -26,7 +26,7 @@ mod tests {
     use crate::raft::Time;
 
     #[test]
-    fn a_recording_is_whole_up_to_its_last_letter_only() {
+    fn truncation_is_detected_at_every_position() {
         let script = Recording::default().to_script(Time(1_862_000));
         for mark in ["# Core 2\n", "# A run of Raftarium, left at 1862000 us, speed 2, 0 statements\n"] {
             let text = format!("{mark}{script}");

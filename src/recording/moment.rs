@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn every_event_leaves_a_moment_of_its_own_that_can_be_gone_to() {
+    fn every_event_has_a_moment_that_can_be_sought() {
         let mut player = crowded();
         let (recording, last) = (player.recording().clone(), player.now());
         let mut left = Vec::new();
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn a_moment_that_never_comes_is_gone_to_as_near_as_can_be() {
+    fn seeking_an_impossible_moment_stops_at_the_nearest_one() {
         let mut player = crowded();
         player.go_to(Moment { at: Time(0), after: Some(1_000) });
         assert_eq!(player.moment(), Moment::end_of(Time(0)));

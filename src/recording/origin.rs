@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_another_version_played_alike_is_opened_without_a_word() {
+    fn an_identical_replay_of_another_version_gives_no_warning() {
         let player = played(&LINES);
         let again = opened(player.recording(), player.origin().trail);
         assert!(again.is_foreign());

@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn a_script_becomes_what_it_does() {
+    fn a_script_is_recorded_as_its_statements() {
         check("cluster 3\nrun 1s\nkill S1\nexpect safe\n", &["kill S1"]);
         check(
             "cluster 3\nbreak pre-vote\nmend pre-vote\ntimeout S2\nsettle\nSET x 1\nrun 50ms\nsettle\nrun 1s\n",
@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_set_up_is_no_recording() {
+    fn an_invalid_set_up_cannot_be_recorded() {
         let script = Script::parse("cluster 3\ngiven S1 term=1 log=3\nkill S1\n").unwrap();
         assert!(Recording::of_script(&script).is_err());
     }

@@ -249,7 +249,7 @@ mod tests {
         }
 
         #[test]
-        fn any_text_is_survived(text in "[0-9a-fg: é]{0,40}") {
+        fn no_text_causes_a_panic(text in "[0-9a-fg: é]{0,40}") {
             let _ = Trail::read(&text);
         }
     }

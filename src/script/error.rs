@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_unseen_is_escaped_and_the_carets_follow() {
+    fn carets_stay_aligned_after_escapes() {
         check(3, 1, "a\u{7}b", "  4 | a\\u{7}b\n    |       ^");
         check(3, 1, "\tab", "  4 |  ab\n    |   ^");
         check(2, 1, "a\u{202e}", "  4 | a\\u{202e}\n    |  ^^^^^^^^");

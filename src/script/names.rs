@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn servers_and_clients_come_into_being() {
+    fn statements_create_servers_and_clients() {
         let mut names = Names::of_cluster(2);
         check(&names, "kill S4", Some((6, 2, "unknown server S4 (this cluster has S1, S2)")));
         check(&names, "expect c2 reply OK", Some((8, 2, "unknown client c2 (there are c1)")));

@@ -398,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn every_default_is_what_a_run_begins_with_and_prints_as_it_stands() {
+    fn documented_defaults_match_the_real_ones() {
         for info in SETTINGS {
             let text = format!("{}={}", info.name, info.default);
             let setting = parse(&text).unwrap();

@@ -66,7 +66,7 @@ mod tests {
     use super::text_of_sheet;
 
     #[test]
-    fn a_sheet_gives_its_text_back_and_other_text_is_none() {
+    fn only_spreadsheet_output_is_unquoted() {
         let text = "cluster 5\nSET x \"a, b\"\npartition S1,S2 | S3\n";
         let one_column = "cluster 5\n\"SET x \"\"a, b\"\"\"\n\"partition S1,S2 | S3\"\n";
         assert_eq!(text_of_sheet(one_column).as_deref(), Some(text));

@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slip_is_near_and_another_word_is_not() {
+    fn only_close_words_are_suggested() {
         let known = ["kill", "pause", "partition"];
         let check = |typed: &str, found: Option<&str>| assert_eq!(nearest(typed, &known), found, "{typed}");
         check("kil", Some("kill"));

@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn other_words_lead_to_ours_and_none_of_them_is_one_itself() {
+    fn synonyms_resolve_and_shadow_no_keyword() {
         let check =
             |line: &str, said: &str| assert_eq!(parse_line(line).unwrap_err().message, said, "{line}");
         check("Restart", "unknown statement Restart; that is `start S1`");
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn a_setting_that_is_written_like_a_key_is_told() {
+    fn a_setting_written_like_a_key_gets_a_hint() {
         let said = |line: &str| hint(line).unwrap_or_default();
         assert!(said("set latency 60ms").ends_with("`set latency=60ms`."), "{}", said("set latency 60ms"));
         assert!(said("SET loss high").ends_with("`set loss=0%`."));

@@ -93,7 +93,7 @@ fn statements_print_the_short_way() {
 }
 
 #[test]
-fn what_can_be_meant_in_one_way_only_is_read() {
+fn unambiguous_spellings_are_accepted() {
     // Durations, shares and settings.
     for run in ["run 10 ms", "run 10msec", "run for 10 ms", "run 0,01s", "run 10 milliseconds", "wait 10ms"] {
         check(run, "run 10ms");
@@ -330,7 +330,7 @@ proptest! {
     }
 
     #[test]
-    fn so_is_a_real_line_with_something_changed(
+    fn a_mutated_line_parses_or_gets_an_error_within_it(
         line in select(examples()),
         other in select(examples()),
         changes in prop::collection::vec((any::<Index>(), any::<Index>(), select(vec!["", " ", "\"", "=", "S9", "-", "@", "9", ",", "none", "*", "\\", "("])), 1..4),
@@ -364,7 +364,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(RUNS))]
 
     #[test]
-    fn whatever_is_said_a_run_goes_on(lines in prop::collection::vec(random::line().prop_map(short), 1..60)) {
+    fn a_session_survives_any_lines(lines in prop::collection::vec(random::line().prop_map(short), 1..60)) {
         let mut session = Session::default();
         let mut events = 0;
         for line in &lines {

@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_line_of_marks_that_close_nothing_is_read_at_once() {
+    fn many_unclosed_quotes_take_linear_time() {
         for mark in ["'a ", "{ ", "[\" ", "“ "] {
             assert!(words(&mark.repeat(200_000)).is_ok_and(|words| words.len() > 1_000), "{mark}");
         }
@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_quoted_parts_nothing() {
+    fn quoted_separators_do_not_split() {
         let split = |line: &str| {
             words(line).unwrap()[0]
                 .split_comparison()

@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn capitals_mean_the_store_and_the_beginning_of_a_setting_that() {
+    fn the_hint_for_set_depends_on_case_and_argument() {
         let check = |line: &str, expected: &str| {
             let found = usage(line).unwrap();
             assert!(found.starts_with(expected), "{line}: {found}");

@@ -13,7 +13,7 @@ fn exported(form: &str, run: &str) -> String {
 }
 
 #[test]
-fn a_run_is_told_in_each_form() {
+fn a_run_exports_in_each_format() {
     let (events, log, trace) = (exported("jsonl", RUN), exported("shiviz", RUN), exported("tla", RUN));
     assert!(events.lines().count() > 50 && events.lines().all(|line| line.starts_with("{\"")));
     assert!(log.starts_with("(?<host>\\S+) (?<time>\\S+) (?<clock>\\{.*\\})\\n(?<event>.*)\n\n"), "{log}");
@@ -56,7 +56,7 @@ fn what_a_script_does_has_a_link() {
 }
 
 #[test]
-fn what_has_no_form_and_no_link_is_said() {
+fn invalid_exports_and_links_get_clear_errors() {
     let check = |arguments: &[&str], input: &str, said: &str| {
         let output = raftarium(arguments, input);
         assert_eq!((text(&output.stderr).trim(), output.status.code()), (said, Some(2)));
@@ -69,7 +69,7 @@ fn what_has_no_form_and_no_link_is_said() {
 }
 
 #[test]
-fn a_run_that_another_version_made_is_played_and_said_to_be_one() {
+fn a_run_of_another_version_plays_with_a_warning() {
     let run = format!("# Core {}\n{RUN}", CORE + 1);
     let output = raftarium(&["export", "--as", "jsonl", "-"], &run);
     let said = "-: A later version of Raftarium made this run and may have played it differently.\n";

@@ -147,7 +147,7 @@ fn keys_within_values() {
 }
 
 #[test]
-fn what_cannot_be_read_is_said_with_its_line() {
+fn errors_name_their_line() {
     check_unreadable("", "is empty; expected a recorded history");
     check_unreadable(" \n\n", "is empty; expected a recorded history");
     check_unreadable("INFO  jepsen.core - begins\n", "holds no call; expected a recorded history");

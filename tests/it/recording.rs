@@ -48,7 +48,7 @@ fn five() -> Player {
 }
 
 #[test]
-fn what_is_done_in_the_past_forgets_what_was_done_later() {
+fn acting_in_the_past_discards_later_statements() {
     let mut player = five();
     player.seek(Time(1_000_000));
     assert_eq!(player.recording().acts.len(), 3);
@@ -162,7 +162,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(12))]
 
     #[test]
-    fn back_and_onward_again_is_where_one_was(seed in any::<u64>(), steps in 1..900usize, back in 1..400usize) {
+    fn stepping_back_and_forward_restores_the_state(seed in any::<u64>(), steps in 1..900usize, back in 1..400usize) {
         let mut player = played(seed, steps);
         let mut pictures = Vec::new();
         for _ in 0..back {
@@ -242,7 +242,7 @@ fn is_a_script(mut player: Player) -> Result<(), TestCaseError> {
 }
 
 #[test]
-fn a_text_that_nobody_recorded_is_known_as_such() {
+fn a_handwritten_script_is_not_taken_for_a_recording() {
     let check = |text: &str, expected: Unread| assert_eq!(Recording::from_script(text), Err(expected));
     check("cluster 3\nkill S1\n", Unread::OnlyScript(2));
     check("at 2ms/0 kill S1\nat 1ms/0 start S1\n", Unread::OnlyScript(2));
@@ -251,7 +251,7 @@ fn a_text_that_nobody_recorded_is_known_as_such() {
 }
 
 #[test]
-fn another_recording_is_taken_over_from_what_both_have_in_common() {
+fn switching_recordings_resumes_at_their_common_prefix() {
     let mut player = five();
     let recording = player.recording().clone();
     let whole = picture(&player);
@@ -269,7 +269,7 @@ fn another_recording_is_taken_over_from_what_both_have_in_common() {
 }
 
 #[test]
-fn one_gets_anywhere_in_small_steps_and_to_any_event() {
+fn seeking_works_in_small_steps_and_by_event() {
     let mut player = five();
     player.run_to(Time(20_000_000));
     let end = picture(&player);
@@ -290,7 +290,7 @@ fn one_gets_anywhere_in_small_steps_and_to_any_event() {
 }
 
 #[test]
-fn what_happens_around_a_moment_far_back_is_told_as_it_was() {
+fn old_events_are_replayed_exactly() {
     let mut player = five();
     player.run_to(Time(50_100_000));
     let (from, to) = (Time(49_900_000), player.now());
@@ -304,7 +304,7 @@ fn what_happens_around_a_moment_far_back_is_told_as_it_was() {
 }
 
 #[test]
-fn at_its_bound_a_run_has_fewer_copies_and_all_of_it_can_still_be_gone_to() {
+fn the_memory_limit_drops_keyframes_but_seeking_still_works() {
     static TAKEN: AtomicUsize = AtomicUsize::new(2);
     let mut player = five();
     player.run_to(Time(300_000_000));
@@ -328,7 +328,7 @@ fn at_its_bound_a_run_has_fewer_copies_and_all_of_it_can_still_be_gone_to() {
 }
 
 #[test]
-fn what_turned_is_known_from_the_beginning_to_the_farthest_moment() {
+fn turning_points_cover_the_whole_run() {
     let mut player = five();
     let turns = player.chronicle().turns.clone();
     assert!(turns.iter().any(|turn| matches!(turn.kind, Kind::Election(_))));

@@ -79,7 +79,7 @@ fn with_tables(text: &str) -> String {
 }
 
 #[test]
-fn its_tables_are_those_that_parse() {
+fn its_tables_match_the_parser() {
     let text = fs::read_to_string(path()).unwrap();
     let expected = with_tables(&text);
     if std::env::var_os("UPDATE").is_some() {
@@ -142,7 +142,7 @@ fn every_example_in_its_tables_is_read() {
 }
 
 #[test]
-fn its_errors_are_what_is_answered() {
+fn its_error_examples_match_the_real_output() {
     let text = fs::read_to_string(path()).unwrap();
     for (_, block) in blocks(&text, "text").iter().filter(|(_, block)| block.contains("bug.raft:")) {
         let source = block.lines().nth(1).unwrap().split_once("| ").unwrap().1;

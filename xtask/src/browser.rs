@@ -89,7 +89,7 @@ mod tests {
     use super::with_binary;
 
     #[test]
-    fn a_named_browser_stands_in_the_settings() {
+    fn the_browser_path_is_added_to_the_settings() {
         let settings = with_binary(include_str!("../../webdriver.json"), r"C:\a b\chrome.exe");
         assert!(settings.contains(r#""binary": "C:\\a b\\chrome.exe","#), "{settings}");
     }

@@ -178,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_page_says_what_was_built() {
+    fn file_names_are_read_from_the_html() {
         let line = "  <link rel=\"stylesheet\" href=\"./base-1f.css\"/>";
         assert_eq!(sheet(line), Some("base-1f.css"));
         assert_eq!(sheet("<link rel=\"icon\" href=\"./base-1f.css\"/>"), None);
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_people_read_is_left_out() {
+    fn comments_are_stripped() {
         assert_eq!(without_comments("/* a */\np { b: c; /* d\n */ }\n\n  q {}"), "p { b: c;  }\nq {}\n");
         let script = "/**\n * Says.\n */\nfunction a() {\n    // no\n    return 1;\n}\n";
         assert_eq!(strip_script(script), "function a() {\nreturn 1;\n}\n");

@@ -45,7 +45,7 @@ mod tests {
     use super::{PromptCommand, read};
 
     #[test]
-    fn the_language_keeps_its_own_words() {
+    fn statements_are_not_mistaken_for_prompt_commands() {
         let check = |line: &str, word: Option<PromptCommand>| assert_eq!(read(line), word, "{line}");
         check(" Exit ", Some(PromptCommand::Exit));
         check("quit;", Some(PromptCommand::Exit));

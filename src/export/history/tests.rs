@@ -52,7 +52,7 @@ fn what_is_read_is_what_was_written_and_the_verdict_is_the_same() {
 }
 
 #[test]
-fn the_answers_of_all_kinds_come_back() {
+fn all_kinds_of_answer_round_trip() {
     let step = |ok: &str| {
         format!(
             r#"{{"{MARK}":1,"runs":[{{"steps":[{{"client":1,"call":1,"invoke":"GET x"}},{{"client":1,"call":1,"ok":{ok}}}]}}]}}"#
@@ -79,7 +79,7 @@ fn the_answers_of_all_kinds_come_back() {
 }
 
 #[test]
-fn what_cannot_be_read_is_said() {
+fn invalid_files_get_clear_errors() {
     let check = |text: &str, said: &str| assert_eq!(read(text).unwrap_err(), said, "{text}");
     let steps = |steps: &str| format!(r#"{{"{MARK}":1,"runs":[{{"revisions":true,"steps":[{steps}]}}]}}"#);
     check("{", "is no JSON: EOF while parsing an object at line 1 column 1");

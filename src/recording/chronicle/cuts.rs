@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn one_cut_after_the_other_is_told_together() {
+    fn overlapping_cuts_share_one_label() {
         check(
             &["cut S1 -> S2", "cut S1 - S3", "heal S1 -> S3"],
             &[

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lock_keeps_from_what_it_is_for_and_from_nothing_else() {
+    fn a_lock_forbids_only_its_own_statements() {
         let check = |locks: &str, line: &str, expected: Option<Lock>| {
             let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
             assert_eq!(Locks::read(locks).against(&statement), expected, "{locks}: {line}");

@@ -81,7 +81,7 @@ fn without_locks_a_link_is_one_of_the_first_version() {
 }
 
 #[test]
-fn the_origin_travels_in_few_characters() {
+fn the_origin_adds_few_characters() {
     for seed in 0..10 {
         let player = lived(seed, 400);
         let (link, origin) = (link_of(&player), player.origin());
@@ -94,7 +94,7 @@ fn the_origin_travels_in_few_characters() {
 }
 
 #[test]
-fn the_options_travel() {
+fn options_round_trip() {
     for mask in 0..32 {
         let chosen = |bit: u32| mask >> bit & 1 == 1;
         let options = Options {
@@ -125,7 +125,7 @@ fn the_first_line_may_say_nothing_but_the_moment() {
 }
 
 #[test]
-fn what_is_no_link_gets_a_sentence() {
+fn invalid_links_get_clear_errors() {
     let check =
         |text: &str, said: &str| assert_eq!(Link::decode(text).unwrap_err().to_string(), said, "{text}");
     let foreign = "This is not a link to a run.";
@@ -152,7 +152,7 @@ fn what_is_no_link_gets_a_sentence() {
 }
 
 #[test]
-fn of_a_link_that_is_cut_short_it_is_said() {
+fn a_truncated_link_is_reported() {
     let link = link_of(&lived(3, 300)).encode();
     for end in MARK.len()..link.len() {
         assert_eq!(Link::decode(&link[..end]), Err(NoLink::CutShort), "{end} of {}", link.len());
@@ -203,7 +203,7 @@ fn a_link_survives_mail_and_chat() {
 }
 
 #[test]
-fn a_script_that_names_a_link_is_none() {
+fn a_script_that_mentions_a_link_is_not_a_link() {
     let link = a_link();
     assert!(is_link(&format!("\n  {link}\n")) && is_link(&format!("https://raft.example/{link}")));
     assert!(!is_link(&format!("# from https://raft.example/{link}\nkill S1")) && !is_link("kill S1"));
@@ -226,7 +226,7 @@ proptest! {
     }
 
     #[test]
-    fn any_text_is_survived(text: String, coded in "[A-Za-z0-9_-]{0,200}") {
+    fn no_text_causes_a_panic(text: String, coded in "[A-Za-z0-9_-]{0,200}") {
         let _ = Link::decode(&text);
         let _ = Link::decode(&coded);
         let _ = Link::decode(&format!("#run=AQ{coded}"));

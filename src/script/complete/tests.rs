@@ -122,7 +122,7 @@ fn conditions_and_messages_are_completed_word_by_word() {
 }
 
 #[test]
-fn messages_in_flight_are_offered_by_number_and_the_moment_as_it_is() {
+fn message_ids_and_the_current_time_are_offered() {
     let known = known();
     let numbers: Vec<String> = known.messages.iter().map(ToString::to_string).collect();
     assert!(!numbers.is_empty());

@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn a_load_prints_in_full_and_what_is_wrong_is_said() {
+    fn a_load_prints_in_full_and_reports_bad_options() {
         let printed = |line: &str| parse_line(line).unwrap().unwrap().to_string();
         assert_eq!(printed("LOAD c2 rate=20/s"), "load c2 rate=20/s mix=get:1,set:1 keys=3");
         assert_eq!(printed("load c2"), "load c2 rate=10/s mix=get:1,set:1 keys=3");

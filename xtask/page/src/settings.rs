@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_given_away_has_a_policy() {
+    fn only_a_release_has_a_security_policy() {
         let script = |given| Settings::read(crate::root(), Profile::Dev, given, None).unwrap().script;
         assert!(script(true).contains("default-src 'none'"), "{}", script(true));
         assert!(!script(false).contains("Content-Security-Policy"), "{}", script(false));

@@ -58,7 +58,7 @@ fn cold() -> Vec<I<'static>> {
 }
 
 #[test]
-fn a_piece_takes_what_it_reads_gives_what_is_read_behind_it_and_says_where_it_goes() {
+fn a_piece_has_the_right_inputs_outputs_and_exits() {
     let bytes = module(&cold());
     let whole = Whole::read(&bytes).unwrap();
     let bodies = whole.read_bodies().unwrap();
@@ -86,7 +86,7 @@ fn a_piece_becomes_a_function_and_the_module_stays_valid() {
 }
 
 #[test]
-fn what_is_called_and_small_stays_with_what_calls_it() {
+fn small_functions_stay_with_their_callers() {
     let (small, large) = ([I::LocalGet(0), I::End], cold());
     let calls = [I::LocalGet(0), I::Call(1), I::Call(2), I::End];
     let bytes = module_of(&[&calls, &small, &large, &small]);
@@ -128,7 +128,7 @@ fn what_data_points_to_is_reached_too() {
 }
 
 #[test]
-fn who_is_alike_stands_near() {
+fn similar_functions_are_adjacent() {
     let bodies: [&[u8]; 4] = [b"one of a kind", b"quite another", b"one of a kin", b"quite another one"];
     assert_eq!(order_by_similarity(&bodies), [0, 2, 1, 3]);
 }

@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn each_way_costs_what_it_costs() {
+    fn read_modes_differ_in_messages_and_time() {
         let cluster = run(&["timeout S1", "run 200ms", "SET x 1", "run 300ms"]);
         let tried = compare(&cluster, &b"x".to_vec());
         assert!(tried.iter().all(|tried| tried.answer.as_deref() == Some("\"1\"")), "{tried:?}");

@@ -246,7 +246,7 @@ mod tests {
     use crate::ui::view::dials::{info, value};
 
     #[test]
-    fn every_stop_can_be_said_and_is_read_back() {
+    fn every_slider_position_is_a_valid_setting() {
         for (name, turn) in SLIDERS {
             for stop in turn.stops(info(name)) {
                 let made = info(name).with_bounds(stop, stop).unwrap_or_else(|| panic!("{name} at {stop}"));
