@@ -181,7 +181,7 @@ fn errors_name_their_line() {
     );
     check_unreadable("{:process 0, :f :get}", "line 1: a step without :type");
     check_unreadable(&"{:a ".repeat(100_000), "line 1: unexpected \"{\"");
-    check_unreadable(&format!("{{:a {}", "#tag ".repeat(100_000)), "line 1: its closing } is missing");
+    check_unreadable(&format!("{{:a {}", "#tag ".repeat(100_000)), "line 1: the text ends too early");
 }
 
 #[test]

@@ -111,7 +111,7 @@ mod tests {
 
     fn concerns_after(script: &str) -> Vec<Concern> {
         let (recording, end) =
-            Recording::of_text(&format!("cluster 3\ntimeout S3\nrun 300ms\n{script}")).unwrap();
+            Recording::of_text(&format!("cluster 3\ntimeout S3\nrun until leader\n{script}")).unwrap();
         let mut player = Player::open(recording).unwrap();
         player.run_to(end);
         concerns(&player.frame())
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn a_cluster_is_unstable_while_elections_repeat() {
-        let outage = "load c1 rate=5/s\ncut S1 - S3\nclock S2 60%\nrun 5s\n";
+        let outage = "cut S1 - S3\nclock S2 60%\nload c1 rate=5/s\nrun 5s\n";
         let found = concerns_after(outage);
         assert!(found[0].grave && found[0].text.contains("between S1 and S3 is cut"), "{found:?}");
         assert_eq!(concerns_after(&format!("{outage}heal\nrun 5s")), []);
