@@ -71,8 +71,8 @@ impl Layout {
         let preferred = Point { x: server.x + scale.radius, y: server.y - scale.radius / 2.0 };
         let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
         let cost = |rect: Rect| {
-            10.0 * self.covered_by(rect)
-                + rect.circle_overlap(middle, field.height / 4.0)
+            4.0 * self.covered_by(rect)
+                + 4.0 * rect.circle_overlap(middle, field.height / 4.0)
                 + rect.nearest(preferred).distance(preferred) / 4.0
                 + (rect.at.y - preferred.y).abs() / 8.0
         };

@@ -1,8 +1,7 @@
-//! Frames: the main thread's time for each, counted by the browser in time on the CPU, so that a busy machine
-//! changes them little.
+//! Measures the main thread's CPU time per frame, which a busy machine hardly changes.
 //!
-//! How many there are is counted afterwards: who counts them asks for each, and the page does not. How often the screen is
-//! drawn is another thing: what the browser leads along by itself moves on while the main thread is busy.
+//! Frames are counted in a second pass, because counting requests every frame and the page doesn't. Screen updates are
+//! counted in a third: browser animations continue while the main thread is busy.
 
 use std::time::Duration;
 
@@ -13,9 +12,9 @@ use serde_json::{Value, json};
 #[derive(Clone, Copy)]
 pub struct Row {
     pub title: &'static str,
-    /// The stop of the page's speed.
+    /// The position of the speed slider.
     pub speed: usize,
-    /// Lines said before.
+    /// Lines to run first.
     pub setup: &'static [&'static str],
 }
 
@@ -29,7 +28,7 @@ struct Counted {
 
 /// How long frames are counted.
 const WHILE: Duration = Duration::from_secs(4);
-/// How long the page is given to come to rest after the setup, and to be compiled for good.
+/// Time for the page to settle and for the browser to optimize its code.
 const WARM_UP: Duration = Duration::from_secs(2);
 /// A frame that took longer than this missed its turn, at 60 in a second.
 const BUDGET: f64 = 1_000.0 / 60.0 * 1.5;
@@ -38,7 +37,11 @@ pub const HEADING: &str = "\
 | what | CPU | script ms | task ms | layouts | styles | frames/s | over budget | drawn/s | messages |
 |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|";
 
-/// Notes when frames are.
+/// Opens all panels, so that loaded clusters are measured in the most expensive layout.
+const OPEN_WORKBENCH: &str = "for (const button of document.querySelectorAll('.dock [aria-pressed=false]'))
+    if (button.checkVisibility()) button.click()";
+
+/// Records the time of each frame.
 const RECORDER: &str = "const at = window.framesAt = []; let last = 0;
     const note = now => { at.push(now); last = requestAnimationFrame(note) };
     requestAnimationFrame(note); window.noteNoMore = () => cancelAnimationFrame(last)";
@@ -83,9 +86,10 @@ async fn prepare(page: &Page, row: &Row) {
     }
     if !row.setup.is_empty() {
         page.say("run until leader").await;
-        // Until as much is in flight as will be from then on.
+        // Reach the steady number of messages in flight.
         page.say("run 300ms").await;
         page.see("a leader", async |page| page.leader().await).await;
+        let _: Value = page.ask(OPEN_WORKBENCH, vec![]).await;
     }
     choose_speed(page, row.speed).await;
 }
@@ -123,7 +127,7 @@ async fn print_frames(page: &Page, title: &str, throttle: u32) {
     );
 }
 
-/// How often the screen was drawn, by the browser's own record.
+/// Counts the screen updates in the browser's trace.
 async fn drawn(page: &Page) -> usize {
     let of_what =
         json!({ "transferMode": "ReturnAsStream", "traceConfig": { "includedCategories": ["viz"] } });
@@ -133,7 +137,7 @@ async fn drawn(page: &Page) -> usize {
     tokio::time::sleep(WHILE / 4).await;
     let mut record = String::new();
     loop {
-        // An event tells which stream it is, and events do not come this way. It is the browser's first.
+        // WebDriver doesn't pass on the event with the stream's handle, but the first is always 1.
         let part = page.devtools("IO.read", json!({ "handle": "1" })).await;
         record += part["data"].as_str().unwrap_or_default();
         if part["eof"] == true {
@@ -142,7 +146,7 @@ async fn drawn(page: &Page) -> usize {
     }
 }
 
-/// How many messages are in flight; none on a page that is not ours.
+/// Returns the number of messages in flight; zero on other pages.
 async fn in_flight(page: &Page) -> u64 {
     page.ask("return Number(document.querySelector('[data-flights]')?.dataset.flights ?? 0)", vec![]).await
 }
