@@ -47,6 +47,26 @@ document.getElementById('broken-fresh').addEventListener('click', () => {
   location.replace(location.pathname);
 });
 
+// The first screen's buttons need the last part of the WebAssembly. A click waits for it here, while the cluster keeps
+// moving; inside the app it would freeze the page.
+function deferClicks(load) {
+  const defer = event => {
+    const button = event.target.closest('.act, .scenario-card');
+    if (!button) return;
+    event.stopImmediatePropagation();
+    if (button.ariaBusy) return;
+    button.ariaBusy = 'true';
+    load().catch(error => console.warn(error)).then(() => {
+      stop();
+      button.ariaBusy = null;
+      button.click();
+    });
+  };
+  const stop = () => removeEventListener('click', defer, true);
+  addEventListener('click', defer, true);
+  addEventListener('whole', stop);
+}
+
 if (typeof WebAssembly === 'undefined') {
   fail('no-wasm');
 } else {
@@ -58,6 +78,7 @@ if (typeof WebAssembly === 'undefined') {
     if (kept || location.search || location.hash) await loadStyles();
     if (later.length > 0 && !kept && !location.search && !location.hash) page.dataset.begins = '';
     const [more, all] = await start(at(js), at(wasm), later);
+    if (all) deferClicks(all);
     dispatchEvent(new Event('TrunkApplicationStarted'));
     await Promise.all([more?.(), loadStyles()]);
     delete page.dataset.begins;

@@ -139,11 +139,14 @@ async fn for_other_eyes(page: &Page) -> Vec<String> {
 async fn on_the_first_screen(page: &Page, screen: &Screen) -> Vec<String> {
     page.see_text("Healthy.").await;
     page.press("Pause").await;
-    let mut against = look(page, &format!("{}, the first screen", screen.name)).await;
-    for button in ["One slow disk", "Split the network"] {
+    // Where the messages are depends on the moment of the pause.
+    let around_the_ring = ".top, .now, .acts, .logs, .guide, .time";
+    let mut against = look_at(page, around_the_ring, &format!("{}, the first screen", screen.name)).await;
+    for button in ["Split the network", "One slow disk"] {
+        page.press("Start over").await;
         page.press(button).await;
         page.press("Pause").await;
-        against.extend(look(page, &format!("{}, {button}", screen.name)).await);
+        against.extend(look_at(page, around_the_ring, &format!("{}, {button}", screen.name)).await);
     }
     against
 }

@@ -68,6 +68,18 @@ const MOVED: &str = "const done = arguments[arguments.length - 1];
 const VISITS: usize = 3;
 
 #[test]
+fn on_a_slow_network_an_early_press_does_not_freeze_the_page() {
+    journey_packed("an early press", async |page: Page| {
+        page.visit_slowly(&page.address().await, WAITS).await;
+        page.see_text("Healthy.").await;
+        let press = "const before = waits.length; document.querySelectorAll('.act')[1].click();
+            setTimeout(() => arguments[0](waits.length - before))";
+        assert_eq!(page.ask_and_wait::<u32>(press, vec![]).await, 0);
+        page.see_text("Start S1 again").await;
+    });
+}
+
+#[test]
 fn on_a_slow_phone_and_a_slow_desk_a_leader_is_elected_without_the_rest() {
     journey_packed("without the rest", async |page: Page| {
         let here = page.address().await;
