@@ -57,17 +57,18 @@ pub fn remembered() -> Remembered {
     let here = if embedded { None } else { shelf::left_here() };
     Remembered {
         look: Look {
-            theme: recall(THEME).map_or(Theme::System, |theme| Theme::named(&theme)),
-            letters: recall(LETTERS).is_none_or(|letters| letters != OFF),
+            theme: load_setting(THEME).map_or(Theme::System, |theme| Theme::named(&theme)),
+            letters: load_setting(LETTERS).is_none_or(|letters| letters != OFF),
         },
-        dark_system: asks_for(DARK),
-        history: recall(HISTORY).map_or_else(Vec::new, |lines| lines.lines().map(String::from).collect()),
-        still: asks_for(LESS_MOTION),
+        dark_system: matches_media(DARK),
+        history: load_setting(HISTORY)
+            .map_or_else(Vec::new, |lines| lines.lines().map(String::from).collect()),
+        still: matches_media(LESS_MOTION),
         runs: shelf::all(),
         progress: lessons::progress(),
         returns: here.is_some(),
         left_open: if embedded { None } else { here.or_else(shelf::left_open) },
-        panes: recall(PANES).filter(|_| !embedded).map(|panes| Panes::read(&panes)).unwrap_or_default(),
+        panes: load_setting(PANES).filter(|_| !embedded).map(|panes| Panes::read(&panes)).unwrap_or_default(),
         embedded,
         fragment: current_fragment(),
     }
@@ -87,7 +88,7 @@ fn push_address(fragment: &str) {
     }
 }
 
-fn asks_for(query: &str) -> bool {
+fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
@@ -95,28 +96,28 @@ fn asks_for(query: &str) -> bool {
 pub fn run(errand: Errand, model: &Model, send: &Callback<Msg>) {
     match errand {
         Errand::FillLine => {
-            on(COMMAND, |line| {
+            with_element(COMMAND, |line| {
                 line.unchecked_ref::<HtmlTextAreaElement>().set_value(&model.talk.input);
                 Ok(())
             });
         }
-        Errand::FocusCommand => on(COMMAND, HtmlElement::focus),
-        Errand::FocusNote => on(NOTE, HtmlElement::focus),
-        Errand::FocusRail => on(OPEN, HtmlElement::focus),
+        Errand::FocusCommand => with_element(COMMAND, HtmlElement::focus),
+        Errand::FocusNote => with_element(NOTE, HtmlElement::focus),
+        Errand::FocusRail => with_element(OPEN, HtmlElement::focus),
         Errand::Paint => paint(&model.screen),
         // If copying is forbidden, the user can still select the text.
         Errand::Copy(text) => clipboard::copy(&text, |_| {}),
         Errand::KeepLook => {
-            keep(THEME, model.screen.look.theme.name());
-            keep(LETTERS, letters(&model.screen));
+            save_setting(THEME, model.screen.look.theme.name());
+            save_setting(LETTERS, letters(&model.screen));
         }
         Errand::CopyAddress { fragment, frame } => copy(&fragment, frame, send),
-        Errand::KeepHistory => keep(HISTORY, &model.talk.history.join("\n")),
+        Errand::KeepHistory => save_setting(HISTORY, &model.talk.history.join("\n")),
         Errand::HandOver { name, text } => files::hand_over(&name, &text),
         Errand::SavePicture(view, format) => files::save_picture(model, view, format, send),
         Errand::KeepRun | Errand::RenameRun(_) | Errand::KeepText { .. } | Errand::OpenNoRun
             if model.screen.embedded => {}
-        Errand::KeepPanes => keep(PANES, &model.screen.lasting_panes().write()),
+        Errand::KeepPanes => save_setting(PANES, &model.screen.lasting_panes().write()),
         Errand::OpenNoRun => shelf::open_none(),
         Errand::PushAddress(fragment) => push_address(&fragment),
         Errand::DropAddress(fragment) => {
@@ -167,11 +168,11 @@ pub fn paint(screen: &Screen) {
     }
 }
 
-fn on(id: &str, deed: impl FnOnce(&HtmlElement) -> Result<(), JsValue>) {
+fn with_element(id: &str, handler: impl FnOnce(&HtmlElement) -> Result<(), JsValue>) {
     let line = document().get_element_by_id(id).and_then(|line| line.dyn_into::<HtmlElement>().ok());
     if let Some(line) = line {
         // None of the operations fails for an element in the document.
-        let _ = deed(&line);
+        let _ = handler(&line);
     }
 }
 
@@ -181,19 +182,19 @@ pub(crate) fn may_remember() -> bool {
 }
 
 /// Reads a setting, which is kept as JSON.
-fn recall(name: &str) -> Option<String> {
+fn load_setting(name: &str) -> Option<String> {
     serde_json::from_str(&storage::get(name)?).ok()
 }
 
-fn keep(name: &str, value: &str) {
+fn save_setting(name: &str, value: &str) {
     // If storage is full, only a preference is lost.
     storage::set(name, &serde_json::Value::from(value).to_string());
 }
 
 /// Installs the global event listeners. `left` is called when the page is closed.
 pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
-    let still = send.reform(|()| Msg::Still(asks_for(LESS_MOTION)));
-    let dark = send.reform(|()| Msg::DarkSystem(asks_for(DARK)));
+    let still = send.reform(|()| Msg::Still(matches_media(LESS_MOTION)));
+    let dark = send.reform(|()| Msg::DarkSystem(matches_media(DARK)));
     let keeper = send.clone();
     let send = send.clone();
     let pressed = move |event: &Event| {
@@ -214,11 +215,11 @@ pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
         }
     };
     let mut listeners = vec![
-        hear("keydown", pressed),
-        hear("mousedown", leave_the_focus),
-        hear("pagehide", move |_| left.emit(())),
+        on_window("keydown", pressed),
+        on_window("mousedown", blur_after_click),
+        on_window("pagehide", move |_| left.emit(())),
     ];
-    listeners.extend(["pointerover", "focusin"].map(|name| point(name, keeper.clone())));
+    listeners.extend(["pointerover", "focusin"].map(|name| on_hover(name, keeper.clone())));
     for (query, told) in [(LESS_MOTION, still), (DARK, dark)] {
         let list = window().match_media(query).ok().flatten();
         listeners.extend(list.map(|list| EventListener::new(&list, "change", move |_| told.emit(()))));
@@ -228,11 +229,11 @@ pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
         move |_: &Event| send.emit(Msg::Linked(current_fragment()))
     };
     let folder = keeper.clone();
-    listeners.push(hear("folder", move |event| {
+    listeners.push(on_window("folder", move |event| {
         let told = Reflect::get(event, &"detail".into()).ok().and_then(|told| told.as_string());
         told.into_iter().for_each(|told| folder.emit(Msg::Draft(Draft::Read(told))));
     }));
-    listeners.push(hear("hashchange", linked));
+    listeners.push(on_window("hashchange", linked));
     listeners.extend(drop_files(&keeper));
     listeners
 }
@@ -243,10 +244,10 @@ fn are_letters_on() -> bool {
 }
 
 /// Sends a message whenever the hovered or focused item changes.
-fn point(name: &'static str, send: Callback<Msg>) -> EventListener {
+fn on_hover(name: &'static str, send: Callback<Msg>) -> EventListener {
     let mut before = Some(None);
-    hear(name, move |event| {
-        let at = pointed(event);
+    on_window(name, move |event| {
+        let at = hovered_item(event);
         if at.is_none() && is_within(event, ".history") {
             // The history's marks are not separate elements, so it reports hovering itself.
             before = None;
@@ -280,7 +281,7 @@ fn drop_files(send: &Callback<Msg>) -> [EventListener; 2] {
             shelf::import(file, send.clone());
         }
     };
-    [hear("dragover", |event| event.prevent_default()), hear("drop", dropped)]
+    [on_window("dragover", |event| event.prevent_default()), on_window("drop", dropped)]
 }
 
 /// Returns the size of the WebAssembly memory in bytes. It never shrinks.
@@ -299,13 +300,16 @@ pub fn now() -> f64 {
 
 /// Makes the browser ask for confirmation before the page is closed.
 pub fn ask_before_leaving() -> EventListener {
-    hear("beforeunload", |event| event.prevent_default())
+    on_window("beforeunload", |event| event.prevent_default())
 }
 
 /// Highlights exactly the elements that match these selectors.
 pub fn light(lit: &[String]) {
-    let rule =
-        if lit.is_empty() { String::new() } else { format!(":is({}) {{ --lit: 1; {LIT} }}", lit.join(",")) };
+    let rule = if lit.is_empty() {
+        String::new()
+    } else {
+        format!(":is({}) {{ --lit: 1; {HIGHLIGHT_STYLE} }}", lit.join(","))
+    };
     // A browser without constructable stylesheets shows no highlights.
     let replaced = own_stylesheet().and_then(|sheet| {
         let replace: Function = Reflect::get(&sheet, &"replaceSync".into())?.dyn_into()?;
@@ -326,7 +330,7 @@ fn own_stylesheet() -> Result<JsValue, JsValue> {
 }
 
 /// An outline, because it does not affect the layout.
-const LIT: &str = "outline: 2px solid var(--ink-2); outline-offset: -1px";
+const HIGHLIGHT_STYLE: &str = "outline: 2px solid var(--ink-2); outline-offset: -1px";
 
 fn is_within(event: &Event, selector: &str) -> bool {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -334,7 +338,7 @@ fn is_within(event: &Event, selector: &str) -> bool {
 }
 
 /// Returns the identifying attribute and value of the event's target or its nearest ancestor that has one.
-fn pointed(event: &Event) -> Option<(&'static str, String)> {
+fn hovered_item(event: &Event) -> Option<(&'static str, String)> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
     let named = ATTRIBUTES.map(|attribute| format!("[{attribute}]")).join(",");
     let element = element.closest(&named).ok().flatten()?;
@@ -348,14 +352,14 @@ pub fn when_more_is_here(told: Callback<()>) -> Option<EventListener> {
     begins.then(|| EventListener::once(&window(), "more", move |_| told.emit(())))
 }
 
-fn hear(event: &'static str, deed: impl FnMut(&Event) + 'static) -> EventListener {
+fn on_window(event: &'static str, handler: impl FnMut(&Event) + 'static) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&window(), event, options, deed)
+    EventListener::new_with_options(&window(), event, options, handler)
 }
 
 /// Removes the focus from a clicked button or log, so that Space and the arrows keep controlling playback.
 /// Activation by a screen reader keeps the focus.
-fn leave_the_focus(event: &Event) {
+fn blur_after_click(event: &Event) {
     if event.unchecked_ref::<UiEvent>().detail() == 0 {
         return;
     }

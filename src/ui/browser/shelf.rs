@@ -13,54 +13,54 @@ use crate::ui::state::run::kept;
 use crate::ui::state::run::runs::{Change, Runs, Shelved, mark};
 
 /// Prefix of a run's storage key.
-const RUN: &str = "run.";
-const OPEN: &str = "open";
+const RUN_KEY_PREFIX: &str = "run.";
+const OPEN_RUN_KEY: &str = "open";
 /// Session storage key for this tab's URL fragment and open run.
-const HERE: &str = "here";
+const TAB_RUN_KEY: &str = "here";
 
 /// Lists the saved runs.
 pub fn all() -> Vec<Shelved> {
-    let runs = storage::all(RUN).into_iter();
+    let runs = storage::all(RUN_KEY_PREFIX).into_iter();
     runs.map(|(name, text)| Shelved { name, size: text.len(), modified: kept::is_modified(&text) }).collect()
 }
 
 /// Returns the name and text of the run that was last open in any tab.
 pub fn left_open() -> Option<(String, String)> {
-    let name = storage::get(OPEN)?;
-    let text = fetch(&name)?;
+    let name = storage::get(OPEN_RUN_KEY)?;
+    let text = load_run(&name)?;
     Some((name, text))
 }
 
 /// Returns the name and text of the run that was last open in this tab, unless the URL fragment has changed.
 pub fn left_here() -> Option<(String, String)> {
-    let left = storage::get_here(HERE)?;
+    let left = storage::get_here(TAB_RUN_KEY)?;
     let (address, name) = left.split_once('\n')?;
-    let text = fetch(name).filter(|_| address == fragment())?;
+    let text = load_run(name).filter(|_| address == fragment())?;
     Some((name.to_string(), text))
 }
 
 /// Forgets which run was open. The run itself stays.
 pub(crate) fn open_none() {
-    storage::set(OPEN, "");
-    storage::set_here(HERE, "");
+    storage::set(OPEN_RUN_KEY, "");
+    storage::set_here(TAB_RUN_KEY, "");
 }
 
 fn fragment() -> String {
     web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
-fn fetch(name: &str) -> Option<String> {
-    storage::get(&format!("{RUN}{name}")).filter(|text| !text.is_empty())
+fn load_run(name: &str) -> Option<String> {
+    storage::get(&format!("{RUN_KEY_PREFIX}{name}")).filter(|text| !text.is_empty())
 }
 
 /// Saves a run that the user has just closed.
 pub(crate) fn keep_text(name: &str, text: &str, model: &Model, send: &Callback<Msg>) {
-    send.emit(Msg::Runs(Change::Kept(put(name, text, model))));
+    send.emit(Msg::Runs(Change::Kept(store_run(name, text, model))));
 }
 
 /// Loads and opens a saved run.
 pub(crate) fn bring(name: String, send: &Callback<Msg>) {
-    let text = fetch(&name).ok_or_else(|| "it is not there any more".to_string());
+    let text = load_run(&name).ok_or_else(|| "it no longer exists".to_string());
     send.emit(Msg::Runs(Change::Opened { name, text }));
 }
 
@@ -78,12 +78,12 @@ pub(crate) fn choose_and_open(send: Callback<Msg>) {
 pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
     let (name, text) = (files::file_name(&format!("{}.raft", model.runs.name)), kept::write(model));
     spawn_local(async move {
-        let said = match picker::save(&name, text).await {
+        let message = match picker::save(&name, text).await {
             Ok(true) => format!("{name} is saved."),
             Ok(false) => String::new(),
             Err(why) => format!("It was not saved: {why}"),
         };
-        send.emit(Msg::Runs(Change::Saved(said)));
+        send.emit(Msg::Runs(Change::Saved(message)));
     });
 }
 
@@ -106,47 +106,49 @@ pub(crate) fn forget(name: &str, send: &Callback<Msg>) {
     if !may_remember() {
         return;
     }
-    storage::remove(&format!("{RUN}{name}"));
+    storage::remove(&format!("{RUN_KEY_PREFIX}{name}"));
     send.emit(Msg::Runs(Change::Kept(Ok(all()))));
 }
 
 /// Saves the open run and sends the result to the model. Returns whether it succeeded.
 pub(crate) fn keep_and_tell(model: &Model, send: &Callback<Msg>) -> bool {
-    let kept = keep(model);
+    let kept = save_open_run(model);
     if let Ok((_, name)) = &kept
         && *name != model.runs.name
     {
         send.emit(Msg::Runs(Change::Moved(name.clone())));
     }
-    let could = kept.is_ok();
+    let succeeded = kept.is_ok();
     send.emit(Msg::Runs(Change::Kept(kept.map(|(all, _)| all))));
-    could
+    succeeded
 }
 
 /// Saves the open run. Returns all saved runs and the name that was used.
-fn keep(model: &Model) -> Result<(Vec<Shelved>, String), String> {
+fn save_open_run(model: &Model) -> Result<(Vec<Shelved>, String), String> {
     let runs = Runs { kept: all(), ..model.runs.clone() };
-    let (name, text) = (runs.place(fetch(&runs.name).as_deref()), kept::write(model));
-    let kept = put(&name, &text, model)?;
+    let (name, text) = (runs.place(load_run(&runs.name).as_deref()), kept::write(model));
+    let kept = store_run(&name, &text, model)?;
     model.runs.seen.set(Some(mark(&text)));
     // A failure is harmless: the page then starts with a new run next time.
-    storage::set(OPEN, &name);
-    storage::set_here(HERE, &format!("{}\n{name}", fragment()));
+    storage::set(OPEN_RUN_KEY, &name);
+    storage::set_here(TAB_RUN_KEY, &format!("{}\n{name}", fragment()));
     Ok((kept, name))
 }
 
-fn put(name: &str, text: &str, model: &Model) -> Result<Vec<Shelved>, String> {
+fn store_run(name: &str, text: &str, model: &Model) -> Result<Vec<Shelved>, String> {
     if !may_remember() {
-        return Err("This browser lets the page keep nothing: export the run before you leave.".into());
+        return Err(
+            "This browser doesn't let the page save anything. Export the run before you leave.".into()
+        );
     }
-    storage::set(&format!("{RUN}{name}"), text).then(all).ok_or_else(|| {
+    storage::set(&format!("{RUN_KEY_PREFIX}{name}"), text).then(all).ok_or_else(|| {
         let (size, others) = (text.len() / 1_000 + 1, model.runs.kept.len());
-        let lost = "It goes on here, but would be lost with the page: export it";
+        let lost = "You can keep working, but the run is lost when you close the page. Export it";
         match others {
-            0 => format!("{name}, {size} kB, can't be kept: other pages at this address fill the browser's storage. {lost}."),
+            0 => format!("{name}, {size} kB, can't be saved: other pages at this address fill the browser's storage. {lost}."),
             _ => format!(
-                "{name}, {size} kB, does not fit into what the browser keeps for a page, about 5,000 kB for all {others} \
-                 runs. {lost}, or forget another run."
+                "{name}, {size} kB, does not fit into the browser's storage, about 5,000 kB for all {others} \
+                 runs. {lost}, or delete another run."
             ),
         }
     })

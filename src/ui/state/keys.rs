@@ -201,7 +201,8 @@ pub fn meaning(press: &Press) -> Option<Msg> {
     if let (false, Ok(place @ 1..=9)) = (press.command, key.parse::<usize>()) {
         return Some(Msg::SelectNth(place - 1));
     }
-    let found = ACTIONS.iter().find(|action| action.keys.iter().any(|chord| is(chord, key, press)));
+    let found =
+        ACTIONS.iter().find(|action| action.keys.iter().any(|chord| matches_chord(chord, key, press)));
     found.map(|action| action.msg.clone())
 }
 
@@ -215,7 +216,7 @@ pub(crate) fn may_be_text(press: &Press) -> bool {
 
 /// Returns whether a key press matches `chord`. Shift is ignored for characters, which may need it to be
 /// typed.
-fn is(chord: &str, key: &str, press: &Press) -> bool {
+fn matches_chord(chord: &str, key: &str, press: &Press) -> bool {
     let (command, chord) = chord.strip_prefix("Mod+").map_or((false, chord), |rest| (true, rest));
     let (shift, chord) = chord.strip_prefix("Shift+").map_or((false, chord), |rest| (true, rest));
     let shifts = is_character(key) && !command || shift == press.shift || key == "Escape";
@@ -269,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn a_letter_means_something_unless_it_is_typed() {
+    fn letters_are_shortcuts_except_in_text_fields() {
         check("x", Focus::Page, Some(Msg::Do(Deed::CrashOrStart)));
         check("X", Focus::Button, Some(Msg::Do(Deed::CrashOrStart)));
         check("x", Focus::Text, None);
@@ -282,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn with_ctrl_only_what_is_meant_for_it() {
+    fn ctrl_matches_only_its_own_shortcuts() {
         let with_ctrl = |key: &str, on| meaning(&Press { command: true, ..press(key, on) });
         assert_eq!(with_ctrl("k", Focus::Text), Some(Msg::Show(Dialog::Palette)));
         assert_eq!(with_ctrl("K", Focus::Page), Some(Msg::Show(Dialog::Palette)));
@@ -319,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn no_key_does_two_things_and_no_name_stands_twice() {
+    fn shortcuts_and_names_are_unique() {
         let keys: Vec<&str> = ACTIONS.iter().flat_map(|action| action.keys).copied().collect();
         let names: Vec<&str> = ACTIONS.iter().map(|action| action.name).collect();
         for all in [keys, names] {

@@ -91,13 +91,13 @@ fn said(model: &Model) -> Vec<String> {
 }
 
 #[test]
-fn who_stops_time_is_told_what_just_happened() {
+fn pausing_shows_the_latest_caption() {
     let (model, _) = with_a_leader();
     assert!(model.reading.told.text.contains("it leads term"), "{:?}", model.reading.told);
 }
 
 #[test]
-fn a_leader_stands_within_two_seconds_and_then_time_is_slow() {
+fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
     let mut model = fresh();
     assert_eq!(model.pace(), playback::Pace::UntilLeader);
     let wall = play_until(&mut model, leads);
@@ -113,7 +113,7 @@ fn a_leader_stands_within_two_seconds_and_then_time_is_slow() {
 }
 
 #[test]
-fn at_real_time_there_is_something_else_to_read_ten_times_a_second_and_at_once_when_it_stops() {
+fn text_updates_are_throttled_until_paused() {
     let mut model = fresh();
     play_until(&mut model, leads);
     update(&mut model, Msg::Speed(playback::STOPS.len() - 1));
@@ -153,7 +153,7 @@ fn a_tab_that_was_hidden_does_not_jump() {
 }
 
 #[test]
-fn healing_whole_links_costs_no_future() {
+fn healing_without_a_cut_keeps_the_future() {
     let (mut model, _) = with_a_leader();
     let latest = model.latest;
     update(&mut model, Msg::Start);
@@ -162,7 +162,7 @@ fn healing_whole_links_costs_no_future() {
 }
 
 #[test]
-fn while_time_stands_a_frame_changes_nothing() {
+fn tick_does_nothing_while_paused() {
     let (mut model, _) = with_a_leader();
     let before = model.now;
     update(&mut model, Msg::Tick(16_000.0));
@@ -185,7 +185,7 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
 }
 
 #[test]
-fn stepping_stops_time_and_goes_to_and_fro() {
+fn stepping_pauses_and_works_in_both_directions() {
     let mut model = fresh();
     play_until(&mut model, leads);
     update(&mut model, Msg::Step(Direction::Onward));
@@ -213,7 +213,7 @@ fn a_turning_point_is_found_in_both_directions() {
 }
 
 #[test]
-fn one_goes_to_the_moment_before_an_invariant_broke() {
+fn seeks_to_just_before_a_violation() {
     let mut model = fresh();
     play_until(&mut model, leads);
     for line in ["break majority-elects one-vote-a-term", "timeout S3", "timeout S2", "run 50ms"] {
@@ -227,7 +227,7 @@ fn one_goes_to_the_moment_before_an_invariant_broke() {
 }
 
 #[test]
-fn a_setting_that_cannot_be_is_told_where_it_is_seen() {
+fn invalid_setting_is_reported_in_the_caption() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Rail(Rail::Settings));
     update(&mut model, Msg::Try("set loss=20%".into()));
@@ -238,7 +238,7 @@ fn a_setting_that_cannot_be_is_told_where_it_is_seen() {
 }
 
 #[test]
-fn a_click_says_its_statement() {
+fn click_echoes_its_statement() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(Deed::CrashOrStart));
     assert!(model.frame.cluster.machines[&leader].host.is_none());
@@ -256,7 +256,7 @@ fn a_refused_statement_says_why_and_changes_nothing() {
 }
 
 #[test]
-fn nothing_selected_nothing_crashes() {
+fn crash_without_a_selection_asks_for_one() {
     let mut model = fresh();
     update(&mut model, Msg::Do(Deed::CrashOrStart));
     assert_eq!(said(&model), ["Select a server first: press it, or its number."]);
@@ -281,7 +281,7 @@ fn a_link_is_cut_by_key_one_way_both_ways_the_other_way() {
 }
 
 #[test]
-fn who_looks_at_a_message_stops_time() {
+fn selecting_a_message_pauses() {
     let mut model = fresh();
     play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
     update(&mut model, Msg::SelectNext(Kind::Message));
@@ -311,7 +311,7 @@ fn a_message_can_be_delayed_and_delivered_by_key() {
 }
 
 #[test]
-fn what_is_selected_stays_so_where_no_message_flies() {
+fn selection_is_kept_if_no_message_is_in_flight() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Start);
     update(&mut model, Msg::SelectNext(Kind::Message));
@@ -320,7 +320,7 @@ fn what_is_selected_stays_so_where_no_message_flies() {
 }
 
 #[test]
-fn who_takes_the_leader_away_is_told_what_comes_of_it() {
+fn crashing_the_leader_shows_the_consequence() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(Deed::CrashOrStart));
     let told = model.telling.told.text.clone();
@@ -328,7 +328,7 @@ fn who_takes_the_leader_away_is_told_what_comes_of_it() {
 }
 
 #[test]
-fn time_stands_while_a_message_is_in_the_hand() {
+fn time_waits_while_a_message_is_dragged() {
     let mut model = fresh();
     play_until(&mut model, leads);
     update(&mut model, Msg::Grasp(true));
@@ -341,14 +341,14 @@ fn time_stands_while_a_message_is_in_the_hand() {
 }
 
 #[test]
-fn what_is_refused_is_told_where_it_is_seen() {
+fn refusal_is_shown_in_the_caption() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Do(Deed::Promote));
     assert!(model.telling.told.text.starts_with("Refused: "), "{:?}", model.telling.told);
 }
 
 #[test]
-fn an_answer_is_heard_and_the_next_value_is_another() {
+fn set_button_is_answered_and_increments_its_value() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Do(Deed::SetX));
     assert_eq!(said(&model), ["SET x 1", "…"]);
@@ -368,7 +368,7 @@ fn an_answer_is_heard_and_the_next_value_is_another() {
 }
 
 #[test]
-fn at_a_slow_and_even_pace_the_browser_can_lead_messages_along() {
+fn slow_steady_playback_uses_browser_animations() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::PlayOrPause);
     play_until(&mut model, |model| model.glides().is_some());
@@ -406,7 +406,7 @@ fn the_past_can_be_changed_and_what_came_later_is_undone() {
 }
 
 #[test]
-fn what_is_dragged_in_the_history_is_the_time() {
+fn dragging_the_history_seeks() {
     let (mut model, _) = with_a_leader();
     let x = model.window.playhead(Time(50_000));
     update(&mut model, Msg::Grab { x, y: 1e6 });
@@ -416,8 +416,7 @@ fn what_is_dragged_in_the_history_is_the_time() {
 }
 
 #[test]
-fn while_time_is_dragged_there_is_something_else_to_read_ten_times_a_second_and_at_last_what_lies_under_the_hand()
- {
+fn text_updates_are_throttled_during_a_drag_and_then_catch_up() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::PlayOrPause);
     let x = model.window.playhead(Time(170_000));
@@ -450,7 +449,7 @@ fn a_dialog_that_is_closed_late_closes_no_other() {
 }
 
 #[test]
-fn two_fingers_move_what_is_seen_and_not_the_time() {
+fn pinch_does_not_seek() {
     let (mut model, _) = with_a_leader();
     let now = model.now;
     for touched in [50_000, 20_000] {

@@ -38,7 +38,7 @@ pub fn Console(props: &Props) -> Html {
             { tools(talk, send) }
             <div class="output" role="group" aria-label="Console" tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
                 if talk.lines.is_empty() { { welcome(send) } }
-                <div role="log">{ for talk.lines.iter().enumerate().map(|(place, line)| shown(talk.gone + place, line)) }</div>
+                <div role="log">{ for talk.lines.iter().enumerate().map(|(place, line)| transcript_line(talk.gone + place, line)) }</div>
             </div>
             { line::offers(talk, send) }
             <p class="usage" id="usage">{ line::usage(talk) }</p>
@@ -71,7 +71,7 @@ fn welcome(send: &Callback<Msg>) -> Html {
     html! { <div class="welcome"><b>{ "Commands to try" }</b><ul>{ for examples.into_iter().map(example) }</ul></div> }
 }
 
-fn shown(number: usize, line: &Line) -> Html {
+fn transcript_line(number: usize, line: &Line) -> Html {
     let undone = line.undone.then_some("undone");
     let later = line.later.then_some("later");
     match &line.words {

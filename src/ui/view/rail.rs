@@ -106,7 +106,7 @@ pub fn Rail(props: &Props) -> Html {
     html! {
         <section class={classes!("rail", (props.tab == Tab::Learn).then_some("learning"))} aria-label="Lessons and tools">
             <div class="rail-head">
-                <div class="tabs" role="tablist" onkeydown={Callback::from(walk)}>
+                <div class="tabs" role="tablist" onkeydown={Callback::from(on_tab_key)}>
                     { for GROUPS.iter().map(|(name, tabs)| group_button(props, name, tabs)) }
                 </div>
                 { icon_button("btn plain square", icons::close(), "Close the panel", Msg::Close(Pane::Console), &props.send) }
@@ -173,7 +173,7 @@ fn name_of(tab: Tab) -> &'static str {
 }
 
 /// Moves between tabs with the arrow keys, Home and End, and opens the focused tab.
-fn walk(event: KeyboardEvent) {
+fn on_tab_key(event: KeyboardEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let neighbour = target.and_then(|tab| match &*event.key() {
         "ArrowRight" => tab.next_element_sibling(),

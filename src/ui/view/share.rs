@@ -21,7 +21,7 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
     let long = sharing.is_long();
     html! {
         <div class="share">
-            <p>{ what(sharing) }{ " " }{ modified_tag() }</p>
+            <p>{ description(sharing) }{ " " }{ modified_tag() }</p>
             <textarea id="share-address" aria-label="Link" readonly=true rows="2" value={address} />
             if long {
                 <p>{ format!("This link is longer than {} kB, and some programs would cut it off. Send the file instead.", MOST / 1_000) }</p>
@@ -32,7 +32,7 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
             </div>
             <details>
                 <summary>{ "How it opens" }</summary>
-                if in_lesson { { leads_to(sharing, send) } }
+                if in_lesson { { link_target(sharing, send) } }
                 if !sharing.of_lesson {
                     <fieldset>
                         <legend>{ "It opens" }</legend>
@@ -47,7 +47,7 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn what(sharing: &Sharing) -> &'static str {
+fn description(sharing: &Sharing) -> &'static str {
     match sharing.of_lesson {
         true => "This link opens what you have open now.",
         false => "This link contains the whole run. The part after # never leaves the browser.",
@@ -65,7 +65,7 @@ fn digest(sharing: &Sharing) -> Html {
 }
 
 /// Renders the choice between linking to the lesson and to the run.
-fn leads_to(sharing: &Sharing, send: &Callback<Msg>) -> Html {
+fn link_target(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let choice = |(of_lesson, word): (bool, &'static str)| {
         let choose = send.reform(move |_: Event| Msg::Share(Share::OfLesson(of_lesson)));
         html! { <label key={word} class="choice"><input type="radio" name="leads-to" checked={sharing.of_lesson == of_lesson} onchange={choose} />{ word }</label> }

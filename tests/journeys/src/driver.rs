@@ -41,38 +41,38 @@ impl Driver {
     /// Starts the driver. Retries, because chromedriver exits if its random port is already in use on IPv6.
     pub fn start() -> Driver {
         let program = Browser::asked_for().driver();
-        let mut said = String::new();
+        let mut output = String::new();
         for _ in 0..TRIES {
-            match Driver::once(&program) {
+            match Driver::try_start(&program) {
                 Ok(driver) => return driver,
-                Err(words) => said = words,
+                Err(text) => output = text,
             }
         }
-        panic!("{} ended {TRIES} times without saying a port; last it said: {said}", program.display());
+        panic!("{} ended {TRIES} times without saying a port; last it said: {output}", program.display());
     }
 
     /// Starts the driver once. If it exits without printing a port, the error is its output.
-    fn once(program: &OsStr) -> Result<Driver, String> {
-        let (hears, says) = io::pipe().expect("a pipe");
+    fn try_start(program: &OsStr) -> Result<Driver, String> {
+        let (reader, writer) = io::pipe().expect("a pipe");
         let mut process = Command::new(program)
             .arg("--port=0")
             .stdin(Stdio::null())
-            .stdout(says.try_clone().expect("a pipe's end"))
-            .stderr(says)
+            .stdout(writer.try_clone().expect("a pipe's end"))
+            .stderr(writer)
             .spawn()
             .unwrap_or_else(|error| panic!("{}: {error}", program.display()));
-        let mut hears = BufReader::new(hears);
-        let mut said = String::new();
-        let port = hears.by_ref().lines().map_while(Result::ok).find_map(|line| {
-            said += &format!("{line}\n");
+        let mut reader = BufReader::new(reader);
+        let mut output = String::new();
+        let port = reader.by_ref().lines().map_while(Result::ok).find_map(|line| {
+            output += &format!("{line}\n");
             port_in(&line)
         });
         let Some(port) = port else {
             let _ = process.wait();
-            return Err(said);
+            return Err(output);
         };
         // Keep draining the pipe, or the driver and the browser would stop when they write to it.
-        thread::spawn(move || io::copy(&mut hears, &mut io::sink()));
+        thread::spawn(move || io::copy(&mut reader, &mut io::sink()));
         Ok(Driver { process, address: format!("http://127.0.0.1:{port}") })
     }
 }
@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_port_is_found_in_what_either_driver_says() {
+    fn parses_the_port_from_either_drivers_output() {
         assert_eq!(port_in("ChromeDriver was started successfully on port 41675."), Some(41675));
         assert_eq!(port_in("1763\tgeckodriver\tINFO\tListening on 127.0.0.1:4444"), Some(4444));
         assert_eq!(port_in("IPv6 port not available. Exiting..."), None);
@@ -105,7 +105,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn a_driver_that_ends_without_a_port_is_quoted() {
-        assert_eq!(Driver::once(OsStr::new("echo")).err().as_deref(), Some("--port=0\n"));
+    fn exit_without_a_port_returns_the_output() {
+        assert_eq!(Driver::try_start(OsStr::new("echo")).err().as_deref(), Some("--port=0\n"));
     }
 }

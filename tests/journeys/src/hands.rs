@@ -8,7 +8,7 @@ use crate::driver::Browser;
 use crate::page::Page;
 
 /// The DOM name, legacy key code and WebDriver key of each non-printing key.
-const NAMED: [(&str, u32, Key); 10] = [
+const SPECIAL_KEYS: [(&str, u32, Key); 10] = [
     ("Tab", 9, Key::Tab),
     ("Enter", 13, Key::Enter),
     ("Escape", 27, Key::Escape),
@@ -22,7 +22,7 @@ const NAMED: [(&str, u32, Key); 10] = [
 ];
 
 /// A script that waits for the next paint.
-const FRAME: &str =
+const WAIT_FOR_FRAME: &str =
     "const done = arguments[arguments.length - 1]; requestAnimationFrame(() => setTimeout(done, 0))";
 
 impl Page {
@@ -31,21 +31,21 @@ impl Page {
         let (held, key) = chord.rsplit_once('+').unwrap_or(("", chord));
         let key = if key == "Space" { " " } else { key };
         match Browser::asked_for() {
-            Browser::Chromium => self.strike(held, key).await,
-            Browser::Firefox => self.press_keys(held, key).await,
+            Browser::Chromium => self.press_via_devtools(held, key).await,
+            Browser::Firefox => self.press_via_webdriver(held, key).await,
         }
         // Wait for a frame, because a dialog's `close` event fires after the dialog has gone.
-        self.ask_and_wait::<()>(FRAME, vec![]).await;
+        self.ask_and_wait::<()>(WAIT_FOR_FRAME, vec![]).await;
     }
 
     /// Presses a key through DevTools, because chromedriver loses keys while the page is busy.
-    async fn strike(&self, held: &str, key: &str) {
+    async fn press_via_devtools(&self, held: &str, key: &str) {
         let modifiers = match held {
             "Ctrl" => 2,
             "Shift" => 8,
             _ => 0,
         };
-        let number = NAMED.iter().find(|(name, ..)| *name == key).map(|(_, number, _)| *number);
+        let number = SPECIAL_KEYS.iter().find(|(name, ..)| *name == key).map(|(_, number, _)| *number);
         let code = if key == " " { "Space" } else { key };
         let letter = key.chars().next().map_or(0, |letter| letter.to_ascii_uppercase() as u32);
         let text = match key {
@@ -67,8 +67,8 @@ impl Page {
     }
 
     /// Presses a key through WebDriver.
-    async fn press_keys(&self, held: &str, key: &str) {
-        let named = NAMED.iter().find(|(name, ..)| *name == key).map(|(_, _, key)| char::from(*key));
+    async fn press_via_webdriver(&self, held: &str, key: &str) {
+        let named = SPECIAL_KEYS.iter().find(|(name, ..)| *name == key).map(|(_, _, key)| char::from(*key));
         let key = named.or_else(|| key.chars().next()).expect("a key");
         let held = match held {
             "Ctrl" => Some(Key::Control.into()),
@@ -77,10 +77,10 @@ impl Page {
         };
         let down = held.into_iter().chain([key]).map(|value| KeyAction::Down { value });
         let up = [key].into_iter().chain(held).map(|value| KeyAction::Up { value });
-        self.act(down.chain(up)).await;
+        self.perform_key_actions(down.chain(up)).await;
     }
 
-    async fn act(&self, actions: impl Iterator<Item = KeyAction>) {
+    async fn perform_key_actions(&self, actions: impl Iterator<Item = KeyAction>) {
         let all = actions.fold(KeyActions::new("keyboard".into()), KeyActions::then);
         self.client().perform_actions(all).await.expect("the keys can be pressed");
     }
@@ -91,7 +91,7 @@ impl Page {
             Browser::Chromium => drop(self.devtools("Input.insertText", json!({ "text": text })).await),
             Browser::Firefox => {
                 let down = |value| [KeyAction::Down { value }, KeyAction::Up { value }];
-                self.act(text.chars().flat_map(down)).await;
+                self.perform_key_actions(text.chars().flat_map(down)).await;
             }
         }
     }
@@ -116,14 +116,14 @@ impl Page {
         let event =
             json!({ "type": what, "x": x, "y": y, "button": "left", "buttons": buttons, "clickCount": 1 });
         self.devtools("Input.dispatchMouseEvent", event).await;
-        self.ask_and_wait::<()>(FRAME, vec![]).await;
+        self.ask_and_wait::<()>(WAIT_FOR_FRAME, vec![]).await;
     }
 
     /// Sends `touchStart`, `touchMove` or `touchEnd`.
     pub async fn finger(&self, what: &str, [x, y]: [f64; 2]) {
         let points = if what == "touchEnd" { json!([]) } else { json!([{ "x": x, "y": y }]) };
         self.devtools("Input.dispatchTouchEvent", json!({ "type": what, "touchPoints": points })).await;
-        self.ask_and_wait::<()>(FRAME, vec![]).await;
+        self.ask_and_wait::<()>(WAIT_FOR_FRAME, vec![]).await;
     }
 
     /// Returns the centre of the element that a JavaScript expression evaluates to.

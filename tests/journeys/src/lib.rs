@@ -26,7 +26,7 @@ use std::panic::resume_unwind;
 use std::time::Duration;
 
 /// A journey that takes longer than this is considered hung.
-const LIMIT: Duration = Duration::from_secs(600);
+const TIMEOUT: Duration = Duration::from_secs(600);
 
 /// Runs a journey in a new window. Any error in the browser's console fails it, including a violation of the
 /// content security policy.
@@ -35,7 +35,7 @@ where
     F: FnOnce(Page) -> Walk + Send + 'static,
     Walk: Future<Output = ()> + Send + 'static,
 {
-    travel(name, &Way::default(), |page, _| walk(page));
+    run_journey(name, &Options::default(), |page, _| walk(page));
 }
 
 /// Like [`journey`], with a longer timeout for benchmarks.
@@ -44,7 +44,7 @@ where
     F: FnOnce(Page) -> Walk + Send + 'static,
     Walk: Future<Output = ()> + Send + 'static,
 {
-    travel(name, &Way { limit: 3 * LIMIT, ..Way::default() }, |page, _| walk(page));
+    run_journey(name, &Options { limit: 3 * TIMEOUT, ..Options::default() }, |page, _| walk(page));
 }
 
 /// Like [`journey`], with WebAssembly disabled. Console errors are allowed.
@@ -53,7 +53,11 @@ where
     F: FnOnce(Page) -> Walk + Send + 'static,
     Walk: Future<Output = ()> + Send + 'static,
 {
-    travel(name, &Way { wasm: false, errors: Errors::Any, ..Way::default() }, |page, _| walk(page));
+    run_journey(
+        name,
+        &Options { wasm: false, errors: AllowedErrors::Any, ..Options::default() },
+        |page, _| walk(page),
+    );
 }
 
 /// Like [`journey`], but console errors are allowed, for tests that break the page on purpose.
@@ -62,7 +66,7 @@ where
     F: FnOnce(Page) -> Walk + Send + 'static,
     Walk: Future<Output = ()> + Send + 'static,
 {
-    travel(name, &Way { errors: Errors::Any, ..Way::default() }, |page, _| walk(page));
+    run_journey(name, &Options { errors: AllowedErrors::Any, ..Options::default() }, |page, _| walk(page));
 }
 
 /// Like [`journey`], with control of the web server so that it can be taken offline. Console errors are
@@ -72,7 +76,7 @@ where
     F: FnOnce(Page, Site) -> Walk + Send + 'static,
     Walk: Future<Output = ()> + Send + 'static,
 {
-    travel(name, &Way { errors: Errors::Any, ..Way::default() }, walk);
+    run_journey(name, &Options { errors: AllowedErrors::Any, ..Options::default() }, walk);
 }
 
 /// Like [`journey`], with gzip compression, so that load times match those of a real host.
@@ -81,50 +85,53 @@ where
     F: FnOnce(Page) -> Walk + Send + 'static,
     Walk: Future<Output = ()> + Send + 'static,
 {
-    travel(name, &Way { packs: true, ..Way::default() }, |page, _| walk(page));
+    run_journey(name, &Options { gzip: true, ..Options::default() }, |page, _| walk(page));
 }
 
 #[derive(PartialEq, Eq)]
-enum Errors {
+enum AllowedErrors {
     None,
     Any,
 }
 
 /// How to run a journey.
-struct Way {
+struct Options {
     wasm: bool,
-    errors: Errors,
+    errors: AllowedErrors,
     limit: Duration,
-    packs: bool,
+    gzip: bool,
 }
 
-impl Default for Way {
-    fn default() -> Way {
-        Way { wasm: true, errors: Errors::None, limit: LIMIT, packs: false }
+impl Default for Options {
+    fn default() -> Options {
+        Options { wasm: true, errors: AllowedErrors::None, limit: TIMEOUT, gzip: false }
     }
 }
 
-fn travel<F, Walk>(name: &str, way: &Way, walk: F)
+fn run_journey<F, Walk>(name: &str, options: &Options, walk: F)
 where
     F: FnOnce(Page, Site) -> Walk + Send + 'static,
     Walk: Future<Output = ()> + Send + 'static,
 {
-    let &Way { wasm, limit, .. } = way;
-    let site = Site::start(way.packs);
+    let &Options { wasm, limit, .. } = options;
+    let site = Site::start(options.gzip);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.expect("a runtime").block_on(async {
         let (driver, page) = Page::open(&site.address, wasm).await;
         let end = tokio::spawn(tokio::time::timeout(limit, walk(page.clone(), site))).await;
-        let said = page.errors().await;
+        let errors = page.errors().await;
         if !matches!(end, Ok(Ok(()))) {
             page.leave_a_picture(name).await;
-            eprintln!("the browser's console says {said:#?}");
+            eprintln!("the browser's console says {errors:#?}");
         }
         if driver.is_some() {
             let _ = page.client().clone().close().await;
         }
         match end {
-            Ok(Ok(())) => assert!(way.errors == Errors::Any || said.is_empty(), "the console says {said:#?}"),
+            Ok(Ok(())) => assert!(
+                options.errors == AllowedErrors::Any || errors.is_empty(),
+                "the console says {errors:#?}"
+            ),
             Ok(Err(_)) => panic!("the journey took more than {limit:?}"),
             Err(failure) => resume_unwind(failure.into_panic()),
         }

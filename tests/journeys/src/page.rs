@@ -18,9 +18,9 @@ use crate::driver::{Browser, Driver, TRIES};
 use crate::shared;
 
 /// How long to wait for a condition. It is generous, to allow for slow or busy machines.
-const PATIENCE: Duration = Duration::from_secs(90);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(90);
 /// Time between two checks of a condition.
-const GLANCE: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// A server as drawn.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -132,8 +132,12 @@ impl Page {
             if let Some(seen) = look(self.clone()).await {
                 return seen;
             }
-            assert!(start.elapsed() < PATIENCE, "{what}: not seen in {PATIENCE:?}; {}", self.summary().await);
-            tokio::time::sleep(GLANCE).await;
+            assert!(
+                start.elapsed() < WAIT_TIMEOUT,
+                "{what}: not seen in {WAIT_TIMEOUT:?}; {}",
+                self.summary().await
+            );
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 
@@ -203,8 +207,8 @@ impl Page {
 // Frames, windows, keys.
 impl Page {
     /// Switches to the iframe with the given zero-based index.
-    pub async fn enter_frame(&self, place: u16) {
-        self.client.enter_frame(place).await.expect("there is such a frame");
+    pub async fn enter_frame(&self, index: u16) {
+        self.client.enter_frame(index).await.expect("there is such a frame");
     }
 
     /// Switches to the parent frame.
@@ -213,10 +217,10 @@ impl Page {
     }
 
     /// Waits for the window with the given index, in opening order, and switches to it.
-    pub async fn to_window(&self, place: usize) {
+    pub async fn to_window(&self, index: usize) {
         let window = self
             .see("the window", |page| async move {
-                page.client.windows().await.expect("there are windows").get(place).cloned()
+                page.client.windows().await.expect("there are windows").get(index).cloned()
             })
             .await;
         self.client.switch_to_window(window).await.expect("the window is open");
@@ -331,18 +335,18 @@ fn capabilities(wasm: bool) -> Capabilities {
         Browser::Firefox => firefox(wasm),
         Browser::Chromium => chromium(wasm),
     };
-    settings.insert("timeouts".into(), json!({ "script": PATIENCE.as_millis() as u64 }));
+    settings.insert("timeouts".into(), json!({ "script": WAIT_TIMEOUT.as_millis() as u64 }));
     settings
 }
 
 fn firefox(wasm: bool) -> Capabilities {
-    let wishes = json!({
+    let preferences = json!({
         "dom.serviceWorkers.testing.enabled": true,
         "javascript.options.wasm": wasm,
         // Rendering without a GPU is expensive, and these journeys do not measure frames.
         "layout.frame_rate": 20,
     });
-    let options = json!({ "args": ["-headless"], "prefs": wishes });
+    let options = json!({ "args": ["-headless"], "prefs": preferences });
     Capabilities::from_iter([("moz:firefoxOptions".to_owned(), options)])
 }
 

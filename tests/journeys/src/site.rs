@@ -19,7 +19,7 @@ const BASE: &str = "/some/sub/path/";
 const HEADERS: &str = "Cache-Control: max-age=600\r\nAccess-Control-Allow-Origin: *\r\n";
 
 /// File name prefixes before and after a simulated upgrade. The contents stay the same.
-const LATER: [&str; 2] = ["app-", "app-later-"];
+const ASSET_PREFIXES: [&str; 2] = ["app-", "app-later-"];
 
 #[derive(Clone)]
 pub struct Site {
@@ -30,15 +30,15 @@ pub struct Site {
 
 struct State {
     folder: PathBuf,
-    gone: AtomicBool,
-    later: AtomicBool,
+    offline: AtomicBool,
+    upgraded: AtomicBool,
     /// Whether to compress responses with gzip.
-    packs: bool,
+    gzip: bool,
 }
 
 impl Site {
     /// Serves `RAFTARIUM_PAGE`, or `dist/` if that is unset, until the program exits.
-    pub(crate) fn start(packs: bool) -> Site {
+    pub(crate) fn start(gzip: bool) -> Site {
         let folder = folder();
         assert!(
             folder.join("index.html").is_file(),
@@ -47,13 +47,17 @@ impl Site {
         );
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
         let address = format!("http://{}{BASE}", listener.local_addr().expect("its own address"));
-        let state =
-            Arc::new(State { folder, gone: AtomicBool::new(false), later: AtomicBool::new(false), packs });
+        let state = Arc::new(State {
+            folder,
+            offline: AtomicBool::new(false),
+            upgraded: AtomicBool::new(false),
+            gzip,
+        });
         let serving = Arc::clone(&state);
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let state = Arc::clone(&serving);
-                thread::spawn(move || answer(stream, &state));
+                thread::spawn(move || handle_request(stream, &state));
             }
         });
         Site { address, state }
@@ -61,13 +65,13 @@ impl Site {
 
     /// Stops answering requests, as if the network were down.
     pub fn go_away(&self) {
-        self.state.gone.store(true, Ordering::SeqCst);
+        self.state.offline.store(true, Ordering::SeqCst);
     }
 
     /// Resumes answering, with a simulated newer version of the page.
     pub fn come_back_later(&self) {
-        self.state.later.store(true, Ordering::SeqCst);
-        self.state.gone.store(false, Ordering::SeqCst);
+        self.state.upgraded.store(true, Ordering::SeqCst);
+        self.state.offline.store(false, Ordering::SeqCst);
     }
 }
 
@@ -79,8 +83,8 @@ pub fn folder() -> PathBuf {
     }
 }
 
-fn answer(mut stream: TcpStream, state: &State) -> io::Result<()> {
-    if state.gone.load(Ordering::SeqCst) {
+fn handle_request(mut stream: TcpStream, state: &State) -> io::Result<()> {
+    if state.offline.load(Ordering::SeqCst) {
         return Ok(());
     }
     let mut lines = BufReader::new(stream.try_clone()?).lines();
@@ -88,20 +92,22 @@ fn answer(mut stream: TcpStream, state: &State) -> io::Result<()> {
     while lines.next().transpose()?.is_some_and(|header| !header.is_empty()) {}
 
     let path = request.split(' ').nth(1).unwrap_or_default();
-    let later = state.later.load(Ordering::SeqCst);
-    let path = if later { path.replace(LATER[1], LATER[0]) } else { path.to_owned() };
+    let upgraded = state.upgraded.load(Ordering::SeqCst);
+    let path = if upgraded { path.replace(ASSET_PREFIXES[1], ASSET_PREFIXES[0]) } else { path.to_owned() };
     let file = file_at(&state.folder, &path);
     let (status, mut body) = match file.as_ref().and_then(|file| fs::read(file).ok()) {
         Some(body) => ("200 OK", body),
         None => ("404 Not Found", Vec::new()),
     };
-    match file.as_ref().and_then(|file| file.file_name()?.to_str()).filter(|_| later) {
-        Some("index.html") => body = String::from_utf8_lossy(&body).replace(LATER[0], LATER[1]).into_bytes(),
+    match file.as_ref().and_then(|file| file.file_name()?.to_str()).filter(|_| upgraded) {
+        Some("index.html") => {
+            body = String::from_utf8_lossy(&body).replace(ASSET_PREFIXES[0], ASSET_PREFIXES[1]).into_bytes()
+        }
         // Simulate a lesson file that changed without being renamed.
         Some("glossary.json" | "files.txt") => body.push(b'\n'),
         _ => {}
     }
-    let packing = match file.as_ref().filter(|_| state.packs) {
+    let encoding = match file.as_ref().filter(|_| state.gzip) {
         Some(file) => {
             body = gzipped(file, &body);
             "Content-Encoding: gzip\r\n"
@@ -111,7 +117,7 @@ fn answer(mut stream: TcpStream, state: &State) -> io::Result<()> {
     let kind = file.as_deref().map_or("text/plain", content_type);
     write!(
         stream,
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n{packing}{HEADERS}Connection: close\r\n\r\n",
+        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n{encoding}{HEADERS}Connection: close\r\n\r\n",
         body.len()
     )?;
     stream.write_all(&body)

@@ -31,16 +31,16 @@ pub fn hear(model: &mut Model, text: &str) -> bool {
         return heard;
     }
     let said = model.talk.said();
-    let understood = script::parse_lines(text).and_then(|lines| {
+    let parsed = script::parse_lines(text).and_then(|lines| {
         let known = names(&model.player.watched().cluster);
         lines.iter().try_for_each(|line| known.check(line, text))?;
         Ok(lines)
     });
-    match understood {
+    match parsed {
         Ok(lines) if lines.is_empty() => {}
         Ok(lines) => {
             say(model, Words::Typed { text: text.into(), fault: None });
-            lines.into_iter().for_each(|line| obey(model, line));
+            lines.into_iter().for_each(|line| execute(model, line));
             script::hint(text).into_iter().for_each(|hint| say(model, Words::Remark(hint)));
         }
         Err(error) => {
@@ -51,8 +51,8 @@ pub fn hear(model: &mut Model, text: &str) -> bool {
             }
             let is_unknown = error.message.ends_with(script::NOTHING_NEAR);
             say(model, Words::Error(error.message));
-            let meant = Some(text).filter(|_| is_unknown).and_then(|text| palette::first(model, text));
-            if let Some(name) = meant {
+            let suggestion = Some(text).filter(|_| is_unknown).and_then(|text| palette::first(model, text));
+            if let Some(name) = suggestion {
                 say(
                     model,
                     Words::Remark(format!("The page can do something like it: Ctrl K finds “{name}”.")),
@@ -63,7 +63,7 @@ pub fn hear(model: &mut Model, text: &str) -> bool {
     model.talk.is_fine_since(said)
 }
 
-fn obey(model: &mut Model, line: Line) {
+fn execute(model: &mut Model, line: Line) {
     learning::consequence::finish_delivery(model);
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
         model.heard = Heard { asker: model.heard.asker, ..Heard::since(&model.player) };
@@ -85,13 +85,13 @@ fn obey(model: &mut Model, line: Line) {
                         "The run is still on its way there: enter the rest of the line once it has arrived.";
                     say(model, Words::Refused(far.into()));
                 }
-                line => line.into_iter().for_each(|line| obey(model, *line)),
+                line => line.into_iter().for_each(|line| execute(model, *line)),
             }
         }
         Line::Cluster(servers) => begin(model, Setup { servers, ..setup(model) }),
         Line::Seed(seed) => begin(model, Setup { seed, ..setup(model) }),
         Line::Case(_) => begin(model, setup(model)),
-        Line::Given(given) => give(model, given),
+        Line::Given(given) => set_initial_state(model, given),
         Line::Expect(condition) => expect(model, &condition),
         Line::Help(topic) => help(model, topic.as_deref()),
     }
@@ -141,7 +141,7 @@ fn expect(model: &mut Model, condition: &Condition) {
 }
 
 /// Restarts the run with the given initial state for one server.
-fn give(model: &mut Model, given: Given) {
+fn set_initial_state(model: &mut Model, given: Given) {
     let mut setup = setup(model);
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);

@@ -20,16 +20,16 @@ pub use crate::ui::state::types::asking::{Asked, Wish};
 /// Applies a user action to the "Why?" view.
 pub fn ask(model: &mut Model, wish: Wish) {
     match wish {
-        Wish::Selected => match model.selection.and_then(subject).or(told(model)) {
+        Wish::Selected => match model.selection.and_then(subject).or(caption_subject(model)) {
             Some(subject) if !is_asked(model, subject) => answer(model, subject),
             // The inspector shows nothing else for an event, so keep the answer open.
             Some(Subject::Event(_)) => {}
             Some(_) => close(model),
             None => {}
         },
-        Wish::Told => told(model).into_iter().for_each(|subject| answer(model, subject)),
+        Wish::Told => caption_subject(model).into_iter().for_each(|subject| answer(model, subject)),
         Wish::Of(subject) => answer(model, subject),
-        Wish::Go(event) => go(model, event),
+        Wish::Go(event) => seek_to_cause(model, event),
         Wish::WhatIfNot(rule) => what_if_not(model, rule),
         Wish::Close => close(model),
     }
@@ -39,7 +39,7 @@ fn is_asked(model: &Model, subject: Subject) -> bool {
     model.asked.as_ref().is_some_and(|asked| asked.why.subject == subject)
 }
 
-fn told(model: &Model) -> Option<Subject> {
+fn caption_subject(model: &Model) -> Option<Subject> {
     model.telling.event().map(Subject::Event)
 }
 
@@ -85,7 +85,7 @@ fn close(model: &mut Model) {
 }
 
 /// Seeks to an event while keeping the answer open.
-fn go(model: &mut Model, event: EventId) {
+fn seek_to_cause(model: &mut Model, event: EventId) {
     model.playback.playing = false;
     let asked = model.asked.clone();
     model.player.seek_event(event);

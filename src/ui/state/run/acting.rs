@@ -30,10 +30,10 @@ pub(crate) fn act(model: &mut Model, statement: Statement) {
     }
     arrive_at_goal(model);
     let is_note = matches!(statement, Statement::Note(_));
-    let forked = !is_note && (model.now < model.latest || is_before_its_like(model));
+    let forked = !is_note && (model.now < model.latest || has_simultaneous_statement_ahead(model));
     branches::remember(model);
     let name = statement.clone();
-    let asks = match &statement {
+    let asking_client = match &statement {
         Statement::Ask { client, .. } => Some(*client),
         _ => None,
     };
@@ -51,7 +51,7 @@ pub(crate) fn act(model: &mut Model, statement: Statement) {
     let talk = Rc::make_mut(&mut model.talk);
     match done {
         Ok(()) => {
-            model.heard.asker = asks.or(model.heard.asker);
+            model.heard.asker = asking_client.or(model.heard.asker);
             if forked {
                 talk.undo_after(model.now);
                 model.asked = None;
@@ -61,7 +61,7 @@ pub(crate) fn act(model: &mut Model, statement: Statement) {
                 model.latest = model.now;
             }
             talk.happened(model.player.events().last().map_or(EventId(0), |event| event.id));
-            if let Some(client) = asks {
+            if let Some(client) = asking_client {
                 talk.ask(model.now, &model.player.watched().cluster, client);
             }
             branches::done_here(model);
@@ -76,7 +76,7 @@ pub(crate) fn act(model: &mut Model, statement: Statement) {
 }
 
 /// Returns whether the next event is a statement with the same timestamp as the playhead.
-fn is_before_its_like(model: &Model) -> bool {
+fn has_simultaneous_statement_ahead(model: &Model) -> bool {
     let next = model.player.known().get(model.player.events().len());
     next.is_some_and(|next| next.at == model.now && matches!(next.trigger, Trigger::Act(_)))
 }

@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn locks_stand_in_the_open_in_a_link_to_a_lesson() {
+    fn locks_round_trip_through_a_lesson_link() {
         let locks = Locks::read("hints,solutions");
         let fragment = locked("#challenge=elect-s3", locks);
         assert_eq!(fragment, "#challenge=elect-s3&locks=hints,solutions");

@@ -24,7 +24,7 @@ pub use crate::ui::state::types::runs::{Change, Mark, Runs, Shelved, mark};
 /// Applies a user action or a storage result to the runs.
 pub fn change(model: &mut Model, change: Change) {
     match change {
-        Change::Kept(kept) => take_note(model, kept),
+        Change::Kept(kept) => on_saved(model, kept),
         Change::Moved(name) => {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
@@ -53,13 +53,13 @@ pub fn change(model: &mut Model, change: Change) {
         Change::SaveAs => model.errands.push(Errand::SaveAs),
         Change::Saved(said) => model.runs.said = said,
         Change::Export => model.errands.push(Errand::Export),
-        Change::Tell(form) => tell(model, form),
+        Change::Tell(form) => export_trace(model, form),
         Change::ExportHistory => model.errands.push(Errand::ExportHistory),
     }
 }
 
 /// Downloads the whole run in another program's format.
-fn tell(model: &mut Model, form: Form) {
+fn export_trace(model: &mut Model, form: Form) {
     match export::export(model.player.recording(), model.latest, form) {
         Ok(text) => {
             let name = format!("{} {}", model.runs.name, form.file());
@@ -69,7 +69,7 @@ fn tell(model: &mut Model, form: Form) {
     }
 }
 
-fn take_note(model: &mut Model, kept: Result<Vec<Shelved>, String>) {
+fn on_saved(model: &mut Model, kept: Result<Vec<Shelved>, String>) {
     match kept {
         Ok(kept) => {
             model.runs.kept = kept;

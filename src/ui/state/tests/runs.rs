@@ -15,7 +15,7 @@ fn shelved(name: &str) -> Shelved {
 }
 
 #[test]
-fn a_run_in_which_a_rule_was_off_is_kept_as_modified_for_good() {
+fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
     let (mut model, text) = a_kept_run();
     assert!(!kept::is_modified(&text));
     hearing::hear(&mut model, "break persist-vote");
@@ -40,7 +40,7 @@ fn a_kept_run() -> (Model, String) {
 }
 
 #[test]
-fn what_is_kept_is_the_same_run_at_the_same_moment() {
+fn saved_run_reopens_at_the_same_position() {
     let (model, text) = a_kept_run();
     let remembered = Remembered {
         runs: vec![shelved("Mine")],
@@ -58,7 +58,7 @@ fn what_is_kept_is_the_same_run_at_the_same_moment() {
 }
 
 #[test]
-fn a_run_is_kept_once_something_was_done_to_it() {
+fn run_is_saved_after_its_first_change() {
     let mut model = fresh();
     assert!(!is_to_be_kept(&model));
     update(&mut model, Msg::Do(Deed::SetX));
@@ -67,7 +67,7 @@ fn a_run_is_kept_once_something_was_done_to_it() {
 }
 
 #[test]
-fn what_cannot_be_read_is_told_and_nothing_changes() {
+fn unreadable_file_is_reported_and_changes_nothing() {
     let (mut model, text) = a_kept_run();
     let before = kept::write(&model);
     let cut: Vec<&str> = (60..text.len()).map(|length| &text[..length]).collect();
@@ -81,7 +81,7 @@ fn what_cannot_be_read_is_told_and_nothing_changes() {
 }
 
 #[test]
-fn a_recording_that_was_altered_is_opened_and_says_what_cannot_be_done() {
+fn altered_recording_opens_with_a_warning() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Say(Statement::Kill(leader)));
     update(&mut model, Msg::Say(Statement::Start(leader)));
@@ -95,7 +95,7 @@ fn a_recording_that_was_altered_is_opened_and_says_what_cannot_be_done() {
 }
 
 #[test]
-fn a_script_is_opened_by_saying_its_lines() {
+fn opening_a_script_runs_its_lines() {
     let mut model = fresh();
     let text = "cluster 3\nset reads=log\ngiven S1 term=1 log=1\ntimeout S1\nrun 100ms\nexpect leader S1\n";
     change(&mut model, Change::Opened { name: "story".into(), text: Ok(text.into()) });
@@ -119,7 +119,7 @@ fn a_script_is_opened_by_saying_its_lines() {
 }
 
 #[test]
-fn a_run_that_is_not_kept_is_not_left() {
+fn unsaved_run_cannot_be_closed() {
     let (mut model, text) = a_kept_run();
     change(&mut model, Change::Kept(Err("It does not fit.".into())));
     assert_eq!(model.telling.told.text, "Refused: It does not fit.");
@@ -141,7 +141,7 @@ fn a_run_that_is_not_kept_is_not_left() {
 }
 
 #[test]
-fn a_name_is_given_once() {
+fn run_names_are_unique() {
     let (mut model, _) = a_kept_run();
     let kept = vec![shelved("Mine"), shelved("Run 1")];
     change(&mut model, Change::Kept(Ok(kept)));
@@ -155,7 +155,7 @@ fn a_name_is_given_once() {
 }
 
 #[test]
-fn what_another_page_kept_is_not_overwritten() {
+fn run_saved_by_another_tab_is_not_overwritten() {
     let runs = Runs {
         name: "Mine".into(),
         kept: vec![Shelved { name: "Mine".into(), size: 3, modified: false }],

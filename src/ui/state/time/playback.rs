@@ -12,22 +12,22 @@ use crate::sim::statement::Statement;
 /// The available speeds, as slowdown factors relative to real time.
 pub const STOPS: [u32; 6] = [1000, 300, 100, 30, 10, 1];
 /// From this slowdown on, there are many frames between two events.
-const SLOW: u32 = 100;
+const MIN_ANIMATED_SLOWDOWN: u32 = 100;
 /// Index of the default speed, 1/100.
 pub const FIRST_STOP: usize = 2;
 
 /// Maximum real time for a period with nothing in flight, in microseconds.
-const QUIET: f64 = 600_000.0;
+const QUIET_DURATION: f64 = 600_000.0;
 /// Real time until the first election starts, in microseconds.
 const FIRST_ELECTION: f64 = 850_000.0;
 /// With repeated split votes, the initial speed-up ends after this multiple of the first election timeout.
-const ELECTIONS: u64 = 4;
+const MAX_FIRST_ELECTIONS: u64 = 4;
 /// Maximum real microseconds counted for one frame, so that a hidden tab resumes where it was.
-const LONGEST_FRAME: f64 = 100_000.0;
+const MAX_FRAME_DURATION: f64 = 100_000.0;
 /// Keeps the page responsive even if very many events have the same timestamp.
-const BUSY: u32 = 2_000;
+const MAX_EVENTS_PER_FRAME: u32 = 2_000;
 /// Real microseconds between events with reduced motion.
-const STILL_BEAT: f64 = 800_000.0;
+const REDUCED_MOTION_INTERVAL: f64 = 800_000.0;
 /// How long a scenario waits at a note, in microseconds for each character.
 const READING_TIME: f64 = 55_000.0;
 /// How many times faster slow time passes while the visitor only waits for an election timer.
@@ -46,9 +46,9 @@ pub struct Playback {
     /// The rate to use until the first leader is elected, and the time at which to give up.
     until_leader: Option<(f64, Time)>,
     /// The fraction of a simulated microsecond carried over from the last frame.
-    rest: f64,
+    remainder: f64,
     /// With reduced motion, the real microseconds since the last step.
-    seen: f64,
+    event_age: f64,
     /// Whether a scenario plays: time waits at each note, and doesn't stop at a broken invariant.
     pub(crate) narrates: bool,
     /// Microseconds that are left to read the current note.
@@ -76,15 +76,15 @@ impl Playback {
     /// Starts playing a new run, sped up until it has a leader.
     pub fn new(player: &Player, still: bool) -> Playback {
         let until_leader = first_election(&player.watched().cluster)
-            .map(|at| (at.0 as f64 / FIRST_ELECTION, Time(at.0.saturating_mul(ELECTIONS))));
+            .map(|at| (at.0 as f64 / FIRST_ELECTION, Time(at.0.saturating_mul(MAX_FIRST_ELECTIONS))));
         Playback {
             playing: true,
             held: false,
             stop: FIRST_STOP,
             still,
             until_leader,
-            rest: 0.0,
-            seen: 0.0,
+            remainder: 0.0,
+            event_age: 0.0,
             narrates: false,
             reading: 0.0,
             fast_forwards: false,
@@ -99,7 +99,7 @@ impl Playback {
     /// Returns the rate until the next event if it is slow and steady enough for browser animations.
     pub fn glides(&self, player: &Player) -> Option<f64> {
         let is_even = matches!(self.pace(player), Pace::Chosen | Pace::Quiet) && self.reading <= 0.0;
-        (self.moves() && self.slowed() >= SLOW && is_even).then(|| self.rate(player))
+        (self.moves() && self.slowed() >= MIN_ANIMATED_SLOWDOWN && is_even).then(|| self.rate(player))
     }
 
     /// Selects the next slower speed, if there is one.
@@ -124,7 +124,8 @@ impl Playback {
 
     /// Returns the real microseconds until the next event.
     pub fn until_next(&self, player: &Player) -> f64 {
-        let ahead = player.next_at().map_or(f64::INFINITY, |at| (at - player.now()).0 as f64 - self.rest);
+        let ahead =
+            player.next_at().map_or(f64::INFINITY, |at| (at - player.now()).0 as f64 - self.remainder);
         ahead / self.rate(player)
     }
 
@@ -134,14 +135,14 @@ impl Playback {
             self.reading -= wall;
             return;
         }
-        let wall = wall.clamp(0.0, LONGEST_FRAME);
-        let violations = broken(player);
+        let wall = wall.clamp(0.0, MAX_FRAME_DURATION);
+        let violations = violation_count(player);
         if self.pace(player) == Pace::Still {
-            self.beat(player, wall);
+            self.advance_stepwise(player, wall);
         } else {
-            self.flow(player, wall, violations);
+            self.advance_smoothly(player, wall, violations);
         }
-        if broken(player) > violations && !self.narrates {
+        if violation_count(player) > violations && !self.narrates {
             self.playing = false;
         }
     }
@@ -156,33 +157,37 @@ impl Playback {
         }
     }
 
-    fn beat(&mut self, player: &mut Player, wall: f64) {
-        self.seen += wall;
-        if self.seen >= STILL_BEAT {
-            self.seen = 0.0;
+    fn advance_stepwise(&mut self, player: &mut Player, wall: f64) {
+        self.event_age += wall;
+        if self.event_age >= REDUCED_MOTION_INTERVAL {
+            self.event_age = 0.0;
             player.step();
             self.wait_at_note(player);
         }
     }
 
     /// Advances one event at a time, because each event may change the pace.
-    fn flow(&mut self, player: &mut Player, wall: f64, violations: usize) {
+    fn advance_smoothly(&mut self, player: &mut Player, wall: f64, violations: usize) {
         let mut left = wall;
         let mut events = 0;
-        while left > 0.0 && events < BUSY && broken(player) == violations && self.reading <= 0.0 {
+        while left > 0.0
+            && events < MAX_EVENTS_PER_FRAME
+            && violation_count(player) == violations
+            && self.reading <= 0.0
+        {
             let rate = self.rate(player);
-            let reach = self.rest + left * rate;
+            let reach = self.remainder + left * rate;
             match player.next_at().map(|at| (at - player.now()).0 as f64) {
                 Some(ahead) if ahead <= reach => {
-                    left -= ((ahead - self.rest) / rate).max(0.0);
-                    self.rest = 0.0;
+                    left -= ((ahead - self.remainder) / rate).max(0.0);
+                    self.remainder = 0.0;
                     events += 1;
                     player.step();
                     self.wait_at_note(player);
                     self.look_for_a_leader(player);
                 }
                 _ => {
-                    self.rest = reach.fract();
+                    self.remainder = reach.fract();
                     left = 0.0;
                     player.run_to(player.now() + Micros(reach as u64));
                 }
@@ -198,7 +203,7 @@ impl Playback {
     }
 
     /// Returns whether the speed-up before the first leader applies.
-    fn hurries(&self, player: &Player) -> bool {
+    fn awaits_first_leader(&self, player: &Player) -> bool {
         self.until_leader.is_some_and(|(rate, end)| rate > self.chosen() && player.now() < end)
             && player.watched().cluster.leader().is_none()
     }
@@ -206,10 +211,10 @@ impl Playback {
     /// Returns the current pace.
     pub fn pace(&self, player: &Player) -> Pace {
         match quiet_stretch(player) {
-            _ if self.hurries(player) => Pace::UntilLeader,
+            _ if self.awaits_first_leader(player) => Pace::UntilLeader,
             _ if self.still => Pace::Still,
-            Some(stretch) if stretch / QUIET > self.chosen() => Pace::Quiet,
-            _ if self.fast_forwards && self.slowed() >= SLOW => Pace::Quiet,
+            Some(stretch) if stretch / QUIET_DURATION > self.chosen() => Pace::Quiet,
+            _ if self.fast_forwards && self.slowed() >= MIN_ANIMATED_SLOWDOWN => Pace::Quiet,
             _ => Pace::Chosen,
         }
     }
@@ -220,7 +225,7 @@ impl Playback {
             Pace::UntilLeader => self.until_leader.map_or(1.0, |(rate, _)| rate),
             Pace::Quiet => {
                 let least = if self.fast_forwards { FAST_FORWARD * self.chosen() } else { 0.0 };
-                least.max(quiet_stretch(player).unwrap_or_default() / QUIET)
+                least.max(quiet_stretch(player).unwrap_or_default() / QUIET_DURATION)
             }
             Pace::Chosen | Pace::Still | Pace::Toward(_) => self.chosen(),
         }
@@ -232,7 +237,7 @@ impl Playback {
 }
 
 /// Returns the number of invariant violations so far.
-fn broken(player: &Player) -> usize {
+fn violation_count(player: &Player) -> usize {
     player.watched().witness.violations().len()
 }
 

@@ -16,45 +16,45 @@ use crate::ui::state::run::origins;
 use crate::ui::state::time::lost::{LostMark, lost_in};
 
 /// How far past the end of the run to search for a turning point.
-const FAR: Micros = Micros(10_000_000);
-const MOST_LOOKED_AT: usize = 5_000;
+const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
+const MAX_LOOKAHEAD_EVENTS: usize = 5_000;
 
 /// Events replayed per frame during a seek: few while the pointer moves, because the target will change; more
 /// while it rests; and most after it is released.
-const WHILE_IT_MOVES: u32 = 50;
-const WHERE_IT_RESTS: u32 = 1_000;
-const WHERE_NONE_IS: u32 = 4_000;
+const BUDGET_WHILE_DRAGGING: u32 = 50;
+const BUDGET_WHILE_HELD: u32 = 1_000;
+const BUDGET_WHEN_RELEASED: u32 = 4_000;
 
 /// Events that a seek replays at once before it continues frame by frame. Lower in tests, which are not
 /// optimized.
-const AT_ONCE: u32 = if cfg!(test) { 10_000 } else { 100_000 };
+const MAX_SYNCHRONOUS_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000 };
 
-const LOSSES: usize = 12;
+const MAX_SHOWN_LOSSES: usize = 12;
 
 /// Moves the player towards `goal` by one frame's budget of events.
 pub(crate) fn approach(model: &mut Model, goal: Time) {
-    let most = match (std::mem::take(&mut model.hand_moved), model.window.held()) {
-        (true, _) => WHILE_IT_MOVES,
-        (false, Some(_)) => WHERE_IT_RESTS,
-        (false, None) => WHERE_NONE_IS,
+    let budget = match (std::mem::take(&mut model.hand_moved), model.window.held()) {
+        (true, _) => BUDGET_WHILE_DRAGGING,
+        (false, Some(_)) => BUDGET_WHILE_HELD,
+        (false, None) => BUDGET_WHEN_RELEASED,
     };
-    let there = model.player.approach(goal, most);
-    model.goal = (!there).then_some(goal);
+    let reached = model.player.approach(goal, budget);
+    model.goal = (!reached).then_some(goal);
     arrived(model);
 }
 
 /// Starts a seek. A long one continues in later frames, because a shared run can have any length.
 pub(crate) fn head_for(model: &mut Model, to: Moment) {
-    let there = model.player.approach(to.at, AT_ONCE);
-    model.goal = (!there).then_some(to.at);
-    if there {
+    let reached = model.player.approach(to.at, MAX_SYNCHRONOUS_EVENTS);
+    model.goal = (!reached).then_some(to.at);
+    if reached {
         model.player.go_to(to);
     }
 }
 
 /// Restores a run's playhead, first replaying its future unless that is very long.
 pub(crate) fn take_up(model: &mut Model, now: Moment, latest: Time) {
-    model.player.approach(latest, 2 * AT_ONCE);
+    model.player.approach(latest, 2 * MAX_SYNCHRONOUS_EVENTS);
     model.latest = latest.max(now.at);
     head_for(model, now);
 }
@@ -62,7 +62,7 @@ pub(crate) fn take_up(model: &mut Model, now: Moment, latest: Time) {
 /// Replays the future to rebuild the timeline, unless it is very long, and returns to `here`.
 pub(crate) fn know_again(model: &mut Model, here: Moment) {
     if here.at < model.latest {
-        model.player.approach(model.latest, AT_ONCE);
+        model.player.approach(model.latest, MAX_SYNCHRONOUS_EVENTS);
     }
     model.player.go_to(here);
 }
@@ -71,7 +71,7 @@ pub(crate) fn know_again(model: &mut Model, here: Moment) {
 /// the player stops short.
 pub(crate) fn arrive_at_goal(model: &mut Model) {
     if let Some(goal) = model.dragged_to() {
-        model.player.approach(goal, AT_ONCE);
+        model.player.approach(goal, MAX_SYNCHRONOUS_EVENTS);
         model.now = model.player.now();
     }
     model.goal = None;
@@ -88,7 +88,7 @@ pub(crate) fn play_or_pause(model: &mut Model) {
 }
 
 /// Pauses and ends any unfinished seek.
-fn depart(model: &mut Model) {
+fn prepare_seek(model: &mut Model) {
     model.playback.playing = false;
     // After the seek, something else will be under the pointer.
     model.pointed = None;
@@ -97,7 +97,7 @@ fn depart(model: &mut Model) {
 
 /// Steps forward or back by one event.
 pub(crate) fn step(model: &mut Model, direction: Direction) {
-    depart(model);
+    prepare_seek(model);
     // At either end of the run there is no further event, and nothing changes.
     let _ = match direction {
         Direction::Onward => model.player.step(),
@@ -108,42 +108,42 @@ pub(crate) fn step(model: &mut Model, direction: Direction) {
 
 /// Goes to the next or previous turning point.
 pub(crate) fn go_to_turn(model: &mut Model, direction: Direction) {
-    depart(model);
-    turned(model, direction, None);
+    prepare_seek(model);
+    seek_turn_and_report(model, direction, None);
 }
 
 /// Goes to the start of the run.
 pub(crate) fn go_to_start(model: &mut Model) {
-    depart(model);
+    prepare_seek(model);
     model.player.seek(Time(0));
     arrived(model);
 }
 
 /// Goes to the latest moment reached.
 pub(crate) fn go_to_latest(model: &mut Model) {
-    depart(model);
+    prepare_seek(model);
     head_for(model, Moment::end_of(model.latest));
     arrived(model);
 }
 
 /// Seeks to `time`, after all events with that timestamp.
 pub(crate) fn seek(model: &mut Model, time: Time) {
-    depart(model);
+    prepare_seek(model);
     head_for(model, Moment::end_of(time));
     arrived(model);
 }
 
 /// Goes to a moment, and describes the event that led to it.
 pub(crate) fn go_to_event(model: &mut Model, moment: Moment) {
-    depart(model);
+    prepare_seek(model);
     head_for(model, moment);
     arrived(model);
-    tell_of_it(model);
+    show_current_caption(model);
 }
 
 /// Goes to the moment before an invariant first broke.
 pub(crate) fn go_before_violation(model: &mut Model) {
-    depart(model);
+    prepare_seek(model);
     before_violation(&mut model.player);
     arrived(model);
 }
@@ -152,7 +152,7 @@ pub(crate) fn go_before_violation(model: &mut Model) {
 pub(crate) fn go_to(model: &mut Model, place: Place) {
     model.playback.playing = false;
     arrive_at_goal(model);
-    let gone = match place {
+    let result = match place {
         Place::Moment(time) => {
             head_for(model, Moment::end_of(time.min(model.latest)));
             match time <= model.latest {
@@ -160,28 +160,28 @@ pub(crate) fn go_to(model: &mut Model, place: Place) {
                 false => Err(format!("The run goes up to {} so far.", clock::seconds(model.latest))),
             }
         }
-        Place::Turn(direction, wanted) => return turned(model, direction, Some(wanted)),
+        Place::Turn(direction, wanted) => return seek_turn_and_report(model, direction, Some(wanted)),
         _ => places::go(&mut model.player, place, model.latest),
     };
     arrived(model);
-    match gone {
-        Ok(()) if !matches!(place, Place::Moment(_)) => tell_of_it(model),
-        gone => gone.unwrap_or_else(|why| stays(model, why)),
+    match result {
+        Ok(()) if !matches!(place, Place::Moment(_)) => show_current_caption(model),
+        result => result.unwrap_or_else(|why| report_failure(model, why)),
     }
 }
 
 /// Seeks to a turning point, or reports that there is none.
-fn turned(model: &mut Model, direction: Direction, wanted: Option<Sort>) {
-    let gone = turn(model, direction, wanted);
+fn seek_turn_and_report(model: &mut Model, direction: Direction, wanted: Option<Sort>) {
+    let result = turn(model, direction, wanted);
     arrived(model);
-    match gone {
-        Ok(()) => tell_of_it(model),
-        Err(why) => stays(model, why),
+    match result {
+        Ok(()) => show_current_caption(model),
+        Err(why) => report_failure(model, why),
     }
 }
 
 /// Shows the current event's caption, even if the seek passed more important events.
-fn tell_of_it(model: &mut Model) {
+fn show_current_caption(model: &mut Model) {
     let frame = model.frame.clone();
     if let Some(event) = frame.event.as_ref().filter(|event| model.telling.event() != Some(event.id)) {
         model.telling.tell_of(event.id, model.player.events(), &frame);
@@ -189,7 +189,7 @@ fn tell_of_it(model: &mut Model) {
 }
 
 /// Shows why a seek failed.
-fn stays(model: &mut Model, why: String) {
+fn report_failure(model: &mut Model, why: String) {
     model.telling.remark(model.now, why);
 }
 
@@ -215,10 +215,10 @@ fn turn(model: &mut Model, direction: Direction, wanted: Option<Sort>) -> Result
         Direction::Back => player.chronicle().turns_before(last).find(fits).map(|turn| turn.event),
         Direction::Onward => player.chronicle().turns_behind(last).find(fits).map(|turn| turn.event),
     };
-    let end = here.at.max(model.latest) + FAR;
+    let end = here.at.max(model.latest) + MAX_LOOKAHEAD;
     let comes = |player: &Player| player.next_at().is_some_and(|at| at <= end);
     if direction == Direction::Onward {
-        (0..MOST_LOOKED_AT).any(|_| found(player).is_some() || !comes(player) || !player.step());
+        (0..MAX_LOOKAHEAD_EVENTS).any(|_| found(player).is_some() || !comes(player) || !player.step());
     }
     match (found(player), direction) {
         (Some(event), _) => player.seek_event(event),
@@ -234,7 +234,7 @@ fn turn(model: &mut Model, direction: Direction, wanted: Option<Sort>) -> Result
 fn no_turn(direction: Direction, wanted: Option<Sort>) -> String {
     let what = wanted.map_or("turning point", Sort::name);
     match direction {
-        Direction::Onward => format!("No {what} comes in the next {} s.", FAR.0 / 1_000_000),
+        Direction::Onward => format!("No {what} comes in the next {} s.", MAX_LOOKAHEAD.0 / 1_000_000),
         Direction::Back => format!("There was no {what} before."),
     }
 }
@@ -266,26 +266,26 @@ pub(crate) fn arrived(model: &mut Model) {
     let known = model.frame.event.as_ref().map(|event| event.id);
     let fresh = &events[events.partition_point(|event| Some(event.id) <= known)..];
     model.frame = frame;
-    see_losses(&mut model.lost, fresh);
+    update_losses(&mut model.lost, fresh);
     model.trails.0.borrow_mut().follow(events);
     model.telling.tell(&model.frame, events, model.playback.playing);
-    forget_what_is_gone(model);
+    clear_stale_selection(model);
 }
 
 /// Adds newly lost messages, or clears the list if there are no new events, as after seeking back.
-fn see_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
+fn update_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
     let new = lost_in(fresh);
     if !new.is_empty() {
         let lost = Rc::make_mut(lost);
         lost.extend(new);
-        lost.drain(..lost.len().saturating_sub(LOSSES));
+        lost.drain(..lost.len().saturating_sub(MAX_SHOWN_LOSSES));
     } else if fresh.is_empty() {
         *lost = Rc::default();
     }
 }
 
 /// Clears the selection if its item no longer exists, such as a delivered message.
-fn forget_what_is_gone(model: &mut Model) {
+fn clear_stale_selection(model: &mut Model) {
     if model.selection.is_some_and(|thing| !thing.is_there(model)) {
         model.asked = None;
         model.selection = None;

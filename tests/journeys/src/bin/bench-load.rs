@@ -7,7 +7,7 @@ use serde::Deserialize;
 
 /// A script that records when the timers start moving, when the rest of the page is rendered, and when the
 /// first leader appears.
-const WATCH: &str = "window.seen = {};
+const RECORD_TIMINGS: &str = "window.seen = {};
     const look = () => {
         const now = performance.now();
         const left = [...document.querySelectorAll('.ring .left')].map(timer => timer.style.strokeDashoffset).join();
@@ -19,13 +19,14 @@ const WATCH: &str = "window.seen = {};
     };
     requestAnimationFrame(look)";
 
-const TOLD: &str = "const paint = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? 0;
+const READ_TIMINGS: &str =
+    "const paint = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? 0;
     const fetched = performance.getEntriesByType('resource');
     return { paint, moves: seen.moves, stands: seen.stands, leader: seen.leader,
         fetched: fetched.filter(entry => entry.responseEnd < seen.moves).map(entry => entry.name) }";
 
 #[derive(Debug, Deserialize)]
-struct Told {
+struct Timings {
     paint: f64,
     moves: f64,
     stands: f64,
@@ -40,27 +41,27 @@ fn main() {
         all.iter().map(|file| (file.name.clone(), [file.raw(), file.gzip(), file.brotli()])).collect();
     all.iter().for_each(|(name, [raw, gzip, brotli])| println!("{raw:9} {gzip:9} {brotli:9}  {name}"));
     journey_packed("bench-load", async move |page: Page| {
-        let here = page.address().await;
-        let told = visit(&page, &here).await;
-        let first = |name: &str| name == "index.html" || told.fetched.contains(&format!("{here}{name}"));
+        let url = page.address().await;
+        let timings = visit(&page, &url).await;
+        let first = |name: &str| name == "index.html" || timings.fetched.contains(&format!("{url}{name}"));
         let sum = |which: usize| -> usize {
             all.iter().filter(|(name, _)| first(name)).map(|(_, bytes)| bytes[which]).sum()
         };
         println!("{:9} {:9} {:9}  fetched until a cluster moves", sum(0), sum(1), sum(2));
         println!("\nslow 4G, processor throttled four times, gzip");
-        println!("{:6.2} s  first paint", told.paint / 1000.0);
-        println!("{:6.2} s  a cluster moves", told.moves / 1000.0);
-        println!("{:6.2} s  all else on the page stands", told.stands / 1000.0);
-        println!("{:6.2} s  its first leader", told.leader / 1000.0);
+        println!("{:6.2} s  first paint", timings.paint / 1000.0);
+        println!("{:6.2} s  a cluster moves", timings.moves / 1000.0);
+        println!("{:6.2} s  all else on the page stands", timings.stands / 1000.0);
+        println!("{:6.2} s  its first leader", timings.leader / 1000.0);
     });
 }
 
 /// Loads the page with empty caches and returns the timings.
-async fn visit(page: &Page, here: &str) -> Told {
-    page.visit_slowly(here, WATCH).await;
+async fn visit(page: &Page, url: &str) -> Timings {
+    page.visit_slowly(url, RECORD_TIMINGS).await;
     page.see("a leader", async |page| {
         page.ask::<bool>("return 'leader' in (window.seen ?? {})", vec![]).await.then_some(())
     })
     .await;
-    page.ask(TOLD, vec![]).await
+    page.ask(READ_TIMINGS, vec![]).await
 }

@@ -12,8 +12,8 @@ use serde_json::json;
 
 /// The search ends after this many consecutive visits without new coverage. The longest such streak observed
 /// before a further find was four.
-const QUIET: usize = 8;
-const MOST: usize = 60;
+const MAX_VISITS_WITHOUT_GAIN: usize = 8;
+const MAX_VISITS: usize = 60;
 
 /// Makes the page start as if it were split, and suppresses what it does once fully loaded.
 const IN_PARTS: &str = "addEventListener('whole', event => event.stopImmediatePropagation(), true);
@@ -34,7 +34,7 @@ const LATE: [u32; 4] = [0, 10, 2, 5];
 
 /// Runs animation frames back to back, makes the clock jump at random, and disables saving so that every
 /// visit is a first one.
-const HASTE: &str = "Storage.prototype.setItem = () => {};
+const FAKE_TIMING: &str = "Storage.prototype.setItem = () => {};
     const wanted = new Map(), { port1, port2 } = new MessageChannel(), clock = Date.now;
     let last = 0, now = 0, lost = 0;
     let seen = () => true, see;
@@ -83,18 +83,18 @@ fn main() {
     long_journey("what the page needs", async move |page: Page| {
         let unasked = json!({ "source": IN_PARTS });
         page.devtools("Page.addScriptToEvaluateOnNewDocument", unasked).await;
-        let begin = look(&page, true).await;
-        let soon: BTreeSet<u32> = begin.union(&look(&page, false).await).copied().collect();
+        let begin = collect_coverage(&page, true).await;
+        let soon: BTreeSet<u32> = begin.union(&collect_coverage(&page, false).await).copied().collect();
         let line = |ran: BTreeSet<u32>| ran.iter().map(u32::to_string).collect::<Vec<_>>().join(" ") + "\n";
         std::fs::write(&file, line(begin) + &line(soon)).expect("the file can be written");
     });
 }
 
 /// Collects coverage over repeated visits until it stops growing.
-async fn look(page: &Page, begins: bool) -> BTreeSet<u32> {
+async fn collect_coverage(page: &Page, begins: bool) -> BTreeSet<u32> {
     let mut needed = BTreeSet::new();
     let (mut quiet, mut visits) = (0, 0);
-    while quiet < QUIET && visits < MOST {
+    while quiet < MAX_VISITS_WITHOUT_GAIN && visits < MAX_VISITS {
         let before = needed.len();
         needed.extend(visit(page, begins, visits).await);
         quiet = if needed.len() == before { quiet + 1 } else { 0 };
@@ -110,7 +110,8 @@ async fn visit(page: &Page, begins: bool, number: usize) -> Vec<u32> {
     let (screen, theme) = (&SCREENS[number % SCREENS.len()], THEMES[number / LATE.len() % THEMES.len()]);
     let (frame, late) = (FRAMES[number % FRAMES.len()], LATE[number % LATE.len()]);
     let held = if begins { BEGINS } else { "" };
-    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; {HASTE} {held} }}") });
+    let script =
+        json!({ "source": format!("{{ const frame = {frame}, late = {late}; {FAKE_TIMING} {held} }}") });
     let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
     page.stand_on(screen, theme).await;
     // An embed starts with the second part already loaded.

@@ -3,8 +3,8 @@
 use png::{BitDepth, BlendOp, ColorType, Compression, DisposeOp, Encoder, Transformations};
 
 /// How long a frame is shown, in hundredths of a second.
-const PACE: u16 = 12;
-const END: u16 = 200;
+const FRAME_DELAY: u16 = 12;
+const LAST_FRAME_DELAY: u16 = 200;
 
 /// RGBA frames of equal size.
 #[derive(Default)]
@@ -34,16 +34,16 @@ impl Film {
         encoder.set_depth(BitDepth::Eight);
         encoder.set_compression(Compression::High);
         encoder.set_animated(self.frames.len() as u32, 0).expect("there are frames");
-        encoder.set_frame_delay(PACE, 100).expect("it is animated");
+        encoder.set_frame_delay(FRAME_DELAY, 100).expect("it is animated");
         encoder.set_dispose_op(DisposeOp::None).expect("it is animated");
         encoder.set_blend_op(BlendOp::Over).expect("it is animated");
         let mut writer = encoder.write_header().expect("memory can be written");
         for (number, frame) in self.frames.iter().enumerate() {
             let before = number.checked_sub(1).map(|before| &self.frames[before]);
             if number + 1 == self.frames.len() {
-                writer.set_frame_delay(END, 100).expect("it is animated");
+                writer.set_frame_delay(LAST_FRAME_DELAY, 100).expect("it is animated");
             }
-            writer.write_image_data(&news(frame, before)).expect("memory can be written");
+            writer.write_image_data(&changed_pixels(frame, before)).expect("memory can be written");
         }
         writer.finish().expect("memory can be written");
         bytes
@@ -51,7 +51,7 @@ impl Film {
 }
 
 /// Returns the frame with its unchanged pixels made transparent.
-fn news(frame: &[u8], before: Option<&Vec<u8>>) -> Vec<u8> {
+fn changed_pixels(frame: &[u8], before: Option<&Vec<u8>>) -> Vec<u8> {
     let Some(before) = before else { return frame.to_vec() };
     let pixels = frame.chunks_exact(4).zip(before.chunks_exact(4));
     pixels.flat_map(|(new, old)| if new == old { [0; 4] } else { [new[0], new[1], new[2], new[3]] }).collect()

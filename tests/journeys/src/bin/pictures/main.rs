@@ -17,13 +17,13 @@ const SCENES: [(u32, u32, u32); 5] =
 
 /// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
 const STAGE: Screen = Screen { name: "stage", size: (1100, 800), phone: false, present: false };
-const SMALLER: f64 = 0.75;
+const SCALE: f64 = 0.75;
 
 /// Closes the script bar, which would only clutter the picture.
-const CLOSE: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
+const CLOSE_SCRIPT: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
 
 /// Seeks with the history's slider and waits for the next paint.
-const GO: &str = "const [moment, done] = arguments;
+const SEEK: &str = "const [moment, done] = arguments;
     const slider = document.querySelector('input[aria-label=Moment]');
     slider.value = moment;
     slider.dispatchEvent(new Event('input', { bubbles: true }));
@@ -35,7 +35,7 @@ fn main() {
         for screen in &SCREENS {
             page.open_on(screen, "light").await;
             page.open_run(screen).await;
-            let _: Value = page.ask(CLOSE, vec![]).await;
+            let _: Value = page.ask(CLOSE_SCRIPT, vec![]).await;
             page.rest().await;
             let file = docs.join(format!("{}.png", screen.name));
             std::fs::write(file, page.picture().await).expect("docs/ can be written");
@@ -45,14 +45,14 @@ fn main() {
         std::fs::write(docs.join("stage.png"), page.picture().await).expect("docs/ can be written");
         page.open_on(&STAGE, "light").await;
         page.open_file(&docs.join("election.raft"), &STAGE).await;
-        let _: Value = page.ask(CLOSE, vec![]).await;
+        let _: Value = page.ask(CLOSE_SCRIPT, vec![]).await;
         page.open_panes(&["History"]).await;
         page.rest().await;
         let mut film = Film::default();
         for (from, to, step) in SCENES {
             for moment in (from..=to).step_by(step as usize) {
-                let _: Value = page.ask_and_wait(GO, vec![json!(moment)]).await;
-                film.add(&taken(&page).await);
+                let _: Value = page.ask_and_wait(SEEK, vec![json!(moment)]).await;
+                film.add(&scaled_screenshot(&page).await);
             }
         }
         let bytes = film.finish();
@@ -61,9 +61,9 @@ fn main() {
     });
 }
 
-async fn taken(page: &Page) -> Vec<u8> {
+async fn scaled_screenshot(page: &Page) -> Vec<u8> {
     let (width, height) = STAGE.size;
-    let clip = json!({ "x": 0, "y": 0, "width": width, "height": height, "scale": SMALLER });
+    let clip = json!({ "x": 0, "y": 0, "width": width, "height": height, "scale": SCALE });
     let answer = page.devtools("Page.captureScreenshot", json!({ "format": "png", "clip": clip })).await;
     STANDARD.decode(answer["data"].as_str().unwrap_or_default()).expect("a picture in base64")
 }
