@@ -14,7 +14,6 @@ use crate::words::language::phrase;
 /// What somebody has tried so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tried {
-    /// The actions.
     pub actions: BTreeSet<Action>,
     /// The scenarios, by their ids.
     pub scenarios: BTreeSet<String>,
@@ -25,9 +24,8 @@ pub struct Tried {
 /// What to try next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Next {
-    /// What it is.
     pub step: Step,
-    /// It in a sentence.
+    /// The suggestion as a sentence.
     pub text: String,
 }
 
@@ -45,7 +43,7 @@ pub enum Step {
 }
 
 impl Tried {
-    /// What was done in a run.
+    /// Collects the actions in a run's events.
     pub fn of(events: &[Event]) -> Tried {
         let mut tried = Tried::default();
         for event in events {
@@ -70,7 +68,7 @@ impl Tried {
         self.latest = Some(action);
     }
 
-    /// Whether all three actions of the first page were tried.
+    /// Returns whether all three actions of the first page were tried.
     pub fn has_all(&self) -> bool {
         [Action::Write, Action::Crash, Action::Split].iter().all(|action| self.actions.contains(action))
     }
@@ -127,7 +125,7 @@ fn step(cluster: &Cluster, scene: &Scene, tried: &Tried) -> Step {
     if let Some(action) = { untried }.find(|action| !tried.actions.contains(action)) {
         return Step::Act(action);
     }
-    // Who has crashed a leader and split a network knows these two by now.
+    // Skip the scenarios that repeat what the visitor has just done.
     let known = ["crash", "split-brain"];
     let new = |scenario: &&Scenario| !known.contains(&scenario.id) && !tried.scenarios.contains(scenario.id);
     SCENARIOS.iter().find(new).map_or(Step::Learn, Step::Watch)

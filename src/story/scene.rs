@@ -17,11 +17,11 @@ pub struct Scene {
     pub leader: Option<ServerId>,
     /// A server that still takes itself for the leader, but can save nothing: it is cut off, or was replaced.
     pub old_leader: Option<ServerId>,
-    /// Those that have crashed.
+    /// The crashed voters.
     pub down: Vec<ServerId>,
-    /// Those of them that can start again; one that lost its disk can't.
+    /// The crashed voters that can restart, because their disk was not wiped.
     pub startable: Vec<ServerId>,
-    /// Those that are paused.
+    /// The paused voters.
     pub paused: Vec<ServerId>,
     /// The groups into which cut links divide the voters, the largest first; one if the network is whole.
     pub sides: Vec<Vec<ServerId>>,
@@ -32,7 +32,7 @@ pub struct Scene {
 }
 
 impl Scene {
-    /// Reads it off a cluster.
+    /// Summarizes a cluster.
     pub fn of(cluster: &Cluster) -> Scene {
         let configured = words::configuration(cluster).map(|configuration| &configuration.voters);
         let voters: Vec<ServerId> = configured
@@ -61,17 +61,17 @@ impl Scene {
         Scene { reach, leader, old_leader, down, startable, paused: are("paused"), sides, able, voters }
     }
 
-    /// How many voters it takes to save something.
+    /// Returns the size of a majority.
     pub fn needed(&self) -> usize {
         majority(self.voters.len())
     }
 
-    /// Whether cut links divide the voters.
+    /// Returns whether cut links divide the voters.
     pub fn is_split(&self) -> bool {
         self.sides.len() > 1
     }
 
-    /// The leader that can save, if there is one.
+    /// Returns the leader if it can reach a majority.
     pub fn saver(&self) -> Option<ServerId> {
         self.leader.filter(|_| self.reach >= self.needed())
     }
@@ -87,13 +87,13 @@ fn is_among(side: Option<&[ServerId]>, id: ServerId) -> bool {
     side.is_some_and(|side| side.contains(&id))
 }
 
-/// The servers that run.
+/// Returns the running servers.
 pub(super) fn servers(cluster: &Cluster) -> impl Iterator<Item = &Server> {
     let running = cluster.machines.values().filter(|machine| machine.is_running());
     running.filter_map(|machine| Some(&machine.host.as_ref()?.server))
 }
 
-/// The voters in groups between which no message gets through, the largest group first.
+/// Groups the voters into connected components, largest first.
 fn sides(cluster: &Cluster, voters: &[ServerId]) -> Vec<Vec<ServerId>> {
     let cut = |a: ServerId, b: ServerId| cluster.network.is_cut(a.into(), b.into());
     let mut left: BTreeSet<ServerId> = voters.iter().copied().collect();

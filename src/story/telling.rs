@@ -84,7 +84,7 @@ fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     }
 }
 
-/// Nobody leads, but somebody can.
+/// Returns the headline for a cluster that has no leader but can elect one.
 fn election(cluster: &Cluster, scene: &Scene) -> Phrase {
     let asks = |role: &Role| matches!(role, Role::Candidate { .. } | Role::PreCandidate { .. });
     let candidates: Vec<ServerId> =
@@ -101,7 +101,7 @@ fn election(cluster: &Cluster, scene: &Scene) -> Phrase {
     }
 }
 
-/// A verdict, and what it means.
+/// Returns the health verdict and its explanation.
 fn health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
     let needed = scene.needed();
     let Some(able) = scene.able.as_ref().filter(|_| scene.stuck_leader().is_none()) else {

@@ -1,4 +1,4 @@
-//! What became of what was written: each text is read off the logs, and none says more than they show.
+//! Describes what happened to recent writes, claiming no more than the logs show.
 
 use super::scene::{Scene, servers};
 use crate::raft::log::{Entry, Payload};
@@ -37,7 +37,7 @@ pub(super) fn latest_value(cluster: &Cluster) -> u64 {
     closed.chain(open).max().unwrap_or(0)
 }
 
-/// The commands in a server's log that it does not know to be saved.
+/// Returns the commands in a server's log after its commit index.
 pub(super) fn tail(cluster: &Cluster, id: ServerId) -> impl Iterator<Item = (Index, &Entry)> {
     let server = cluster.machines.get(&id).and_then(|machine| Some(&machine.host.as_ref()?.server));
     server.into_iter().flat_map(|server| {
@@ -70,19 +70,19 @@ pub(super) fn is_under_way(cluster: &Cluster, leader: ServerId) -> bool {
     latest(cluster).is_some_and(is_sent) || sends(cluster, leader).is_some()
 }
 
-/// Whether the latest write was saved.
+/// Returns whether the latest write was applied.
 pub(super) fn is_saved(cluster: &Cluster) -> bool {
     latest(cluster).is_some_and(|(_, call)| call.applied.is_some())
 }
 
-/// The latest write while this leader sends it to the others.
+/// Describes the latest write if this leader is still replicating it.
 pub(super) fn sends(cluster: &Cluster, leader: ServerId) -> Option<String> {
     let (client, call) = latest(cluster)?;
     let under_way = call.applied.is_none() && holders(cluster, client.id, call).contains(&leader);
     describe(call).filter(|_| under_way)
 }
 
-/// What a call writes: `x = 1`.
+/// Formats a write as `x = 1`.
 fn describe(call: &Call) -> Option<String> {
     let Command::Set { key, value, .. } = &call.operation.command else { return None };
     Some(format!("{} = {}", String::from_utf8_lossy(key), String::from_utf8_lossy(value)))
@@ -139,7 +139,7 @@ fn describe_outcome(cluster: &Cluster, scene: &Scene, (client, call): (&Client, 
     })
 }
 
-/// Who has a request in its log, though nobody knows it to be saved.
+/// Returns the servers that have a request in the uncommitted part of their log.
 fn holders(cluster: &Cluster, client: ClientId, call: &Call) -> Vec<ServerId> {
     let asked = (client.0, call.sequence);
     let is_it = |entry: &Entry| match &entry.payload {
@@ -150,13 +150,13 @@ fn holders(cluster: &Cluster, client: ClientId, call: &Call) -> Vec<ServerId> {
     cluster.machines.keys().filter(holds).copied().collect()
 }
 
-/// Whether a server can't answer: it has crashed, is paused, or waits for its disk.
+/// Returns whether a server is crashed, paused or blocked by its disk.
 fn silent(cluster: &Cluster, id: ServerId) -> bool {
     cluster.machines.get(&id).is_none_or(|machine| !machine.is_responsive())
 }
 
-/// Lets a client ask the next server if the one that it asked will not answer, though another could. It has to be asked
-/// for after each event; then nobody waits for a dead server. `None` if nobody does.
+/// Returns a `timeout` statement for a client that is waiting for a server that will not answer, if a working
+/// leader exists. Call it after each event, so that no client waits for a dead server.
 pub fn hurry(cluster: &Cluster) -> Option<Statement> {
     Scene::of(cluster).saver()?;
     let waits_in_vain = |client: &&Client| {
@@ -175,7 +175,7 @@ fn travels(cluster: &Cluster, client: ClientId) -> bool {
     cluster.network.in_flight.values().any(|flight| concerns(&flight.packet, client))
 }
 
-/// Whether a message is a client's request, or an answer to it.
+/// Returns whether a message is this client's request or an answer to it.
 fn concerns(packet: &Packet, client: ClientId) -> bool {
     let is_request = matches!(packet.body, Body::Request(_) | Body::Reply(_));
     is_request && (packet.from == client.into() || packet.to == client.into())

@@ -1,14 +1,13 @@
-//! The one component that has a state: it owns the [`Model`], hands it the messages, and does what a
-//! model cannot: frames, storage, the focus.
+//! The root component. It owns the [`Model`], passes messages to it, and handles animation frames and side
+//! effects.
 //!
-//! There are two kinds of now. `frame` changes only when something happens, and only then is anything drawn;
-//! everything that shows it is skipped while the pointer to it stays the same. `now` changes with every animation
-//! frame, and what moves with it is placed past the virtual DOM ([`crate::ui::draw::motion`]): messages and timers in the
-//! ring, the clock, the playhead. At a slow pace the browser leads all but the timers by itself, and frames are fewer
-//! (`frames`). While time stands, none is asked for at all.
+//! The model's `frame` changes only when an event happens, and components re-render only then. Its `now`
+//! changes in every animation frame; messages, timers, the clock and the playhead are moved without the
+//! virtual DOM ([`crate::ui::draw::motion`]). At slow speeds the browser animates all but the timers, so
+//! fewer frames are needed (`frames`). While paused, no frames are requested.
 //!
-//! At real time something happens in every frame. Then only the ring is drawn in each, and all else is taken as it was
-//! drawn last, until it is time to read something else ([`reading`]).
+//! At real-time speed there are events in every frame. Only the ring is then rendered each time, and the
+//! other views are throttled ([`reading`]).
 
 pub mod black_box;
 pub(crate) mod frames;
@@ -39,10 +38,9 @@ use crate::ui::state::run::runs;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::update::update;
 
-/// The app.
 pub struct App {
     model: Model,
-    /// What stands around the ring.
+    /// The cached views around the ring.
     around: Around,
     send: Callback<Msg>,
     say: Callback<Statement>,
@@ -51,38 +49,38 @@ pub struct App {
     grasp: Callback<bool>,
     deed: Callback<Deed>,
     motion: Motion,
-    /// When the run goes on.
+    /// Schedules animation frames.
     frames: Frames,
-    /// Hears when more is here than the page begins with. Until then nothing happens, and only the ring and the logs stand.
+    /// Listener for the second WebAssembly part; `None` once it has loaded. Until then no event runs, and
+    /// only the ring and the logs are shown.
     begins: Option<EventListener>,
-    /// Searches, while it does.
+    /// The worker of the running search.
     seeker: Option<Seeker>,
-    /// Plays lessons that are being written, while it does.
+    /// The worker that checks draft lessons.
     judge: Option<Seeker>,
-    /// Tells the window of notes, while there is one.
+    /// The connection to the speaker notes window.
     prompter: Option<Prompter>,
-    /// What is lit in all views.
+    /// The CSS selectors that are currently highlighted.
     lit: Vec<String>,
-    /// Where the focus is, and where it goes.
     focus: focus::Keeper,
-    /// Asks before the page is left with a run that is not kept.
+    /// Asks for confirmation before the page is closed with an unsaved run.
     leaving: Option<EventListener>,
     _listeners: Vec<EventListener>,
 }
 
-/// How long a drawing of long logs stays while the playhead is dragged, in milliseconds.
+/// Minimum time between renders of long logs during a drag, in milliseconds.
 const LOGS_STAY: f64 = 1_000.0;
-/// How long a drawing of long logs or of the side panels stays in real time, in milliseconds.
+/// Minimum time between renders of long logs or the side panels at real-time speed, in milliseconds.
 const STAYS_IN_REAL_TIME: f64 = 400.0;
 
-/// What stands around the ring, as it was drawn last.
+/// The views around the ring, as last rendered.
 #[derive(Default)]
 struct Around {
-    /// Which drawing each [`Part`] is.
+    /// The model revision that each [`Part`] shows.
     editions: [Option<u32>; 3],
-    /// When each [`Part`] was drawn, in the time of frames.
+    /// The frame timestamp at which each [`Part`] was rendered.
     drawn_at: [f64; 3],
-    /// The history's picture: what moves it along is reckoned from this one.
+    /// The rendered history picture, which the scroll animation is relative to.
     picture: Rc<Picture>,
     story: Story,
     before: Html,
@@ -91,7 +89,7 @@ struct Around {
     after: Html,
 }
 
-/// What is drawn at once.
+/// A group of views that is rendered together.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     /// The logs.
@@ -102,15 +100,15 @@ enum Part {
     Sides,
 }
 
-/// What reaches the component.
+/// The messages of the root component.
 pub enum Call {
-    /// An animation frame, at this many milliseconds.
+    /// An animation frame, with its timestamp in milliseconds.
     Frame(f64),
-    /// Something is about to change, and frames are to come again.
+    /// Resumes animation frames, because something is about to change.
     Wake,
-    /// What comes after the page's begin is here.
+    /// The second WebAssembly part has loaded.
     More,
-    /// Everything else.
+    /// A message for the model.
     Send(Msg),
 }
 
@@ -187,7 +185,7 @@ impl Component for App {
         self.light();
         changed |= self.draw_around(passes && self.model.moves() && self.frames.course.is_none());
         self.ask_for_a_frame(ctx);
-        // While a script is said, the next frame may come before this one is drawn whole.
+        // While a script runs, the next frame may arrive before this render has finished.
         if !changed || stepping::goes(&self.model) {
             self.motion.go(self.at());
         }
@@ -240,7 +238,8 @@ impl Component for App {
 }
 
 impl App {
-    /// The page is left. What is sent as a message now may come too late: while the page is busy they wait.
+    /// Saves the run as the page closes. It does so directly, because a queued message might never be
+    /// handled.
     fn leave(&self) {
         if runs::is_to_be_kept(&self.model) {
             browser::run(Errand::KeepRun, &self.model, &self.send);
@@ -248,10 +247,10 @@ impl App {
         self.prompter.iter().for_each(Prompter::leave);
     }
 
-    /// So many microseconds of the wall's time passed.
+    /// Returns the tick message for `passed` real microseconds.
     fn tick(&self, passed: f64) -> Msg {
         match self.begins {
-            // Ever slower towards the next event, which waits.
+            // Approach the next event without reaching it, until the rest of the code has loaded.
             Some(_) => {
                 Msg::Tick(passed.min((self.model.playback.until_next(&self.model.player) / 2.0).floor()))
             }
@@ -266,7 +265,7 @@ impl App {
         self.frames.ask(ctx, &self.model, glides, is_drawn);
     }
 
-    /// The moment that is seen, for what moves.
+    /// Returns the current time and offsets for animations.
     fn at(&self) -> At {
         let Model { now, latest, window, stretch, player, .. } = &self.model;
         let next = self.frames.course.and_then(|_| self.model.player.next_at());
@@ -279,7 +278,7 @@ impl App {
         }
     }
 
-    /// Lights up what is selected or pointed at. While nothing is, this costs nothing.
+    /// Updates the highlights of the selected and hovered items.
     fn light(&mut self) {
         let lit = linking::lit(&self.model);
         if lit != self.lit {
@@ -288,8 +287,8 @@ impl App {
         }
     }
 
-    /// Draws what stands around the ring, if there is something else to read: all of it, or, while other frames follow, a
-    /// part in each, so that none takes long. Whether there was any.
+    /// Re-renders the outdated views around the ring and returns whether there were any. With `in_parts`, the
+    /// work is spread over several frames.
     fn draw_around(&mut self, in_parts: bool) -> bool {
         let edition = Some(self.model.reading.edition);
         let picture = self.model.window.picture.clone();
@@ -300,12 +299,13 @@ impl App {
         if in_parts {
             due.retain(|part| (now - self.around.drawn_at[*part as usize]).abs() >= self.min_interval(*part));
         }
-        // What stands longest, but a new picture first: by it the history is moved along from now on.
+        // Render the oldest part first, unless the history has a new picture, which its animation needs at
+        // once.
         due.sort_by_key(|part| (!(is_moved && *part == Part::Time), self.around.editions[*part as usize]));
         if self.begins.is_some() {
             due.retain(|part| *part == Part::Below);
         }
-        // On a long way each frame has a new picture, and the others are to have their turn, too.
+        // During a long seek every frame has a new picture, so render two parts or the others would starve.
         let is_on_its_way = self.model.goal.is_some() && !self.model.window.is_dragged();
         due.truncate(match (in_parts, is_on_its_way) {
             (false, _) => 3,

@@ -1,4 +1,4 @@
-//! The few pictures of the chrome, drawn and not typed: a font may lack them or colour them in.
+//! The interface's icons. They are SVG, because a font may lack these symbols or show them as emoji.
 
 use yew::prelude::*;
 
@@ -8,47 +8,44 @@ fn icon(class: &'static str, path: &'static str) -> Html {
     }
 }
 
-/// Time moves.
 pub fn play() -> Html {
     icon("", "M2 1L11 6L2 11Z")
 }
 
-/// Time stands.
 pub fn pause() -> Html {
     icon("", "M2 1H5V11H2ZM7 1H10V11H7Z")
 }
 
-/// One event on.
+/// The icon for stepping forward by one event.
 pub fn next() -> Html {
     icon("", "M1 1L8 6L1 11ZM8.5 1H11V11H8.5Z")
 }
 
-/// One event back.
+/// The icon for stepping back by one event.
 pub fn previous() -> Html {
     icon("", "M11 1L4 6L11 11ZM1 1H3.5V11H1Z")
 }
 
-/// To the next turning point.
+/// The icon for the next turning point.
 pub fn next_turn() -> Html {
     icon("", "M1 1L6 6L1 11ZM6 1L11 6L6 11Z")
 }
 
-/// To the previous turning point.
+/// The icon for the previous turning point.
 pub fn previous_turn() -> Html {
     icon("", "M11 1L6 6L11 11ZM6 1L1 6L6 11Z")
 }
 
-/// Away with it.
 pub fn close() -> Html {
     icon("line", "M2 2L10 10M10 2L2 10")
 }
 
-/// A direction that works.
+/// The icon for a working link.
 pub fn arrow() -> Html {
     icon("line", "M0.5 6H11M7 2L11 6L7 10")
 }
 
-/// A direction that is cut.
+/// The icon for a cut link.
 pub fn cut() -> Html {
     icon("line bold", "M3.5 0.5V11.5M8.5 0.5V11.5")
 }

@@ -1,4 +1,4 @@
-//! Two runs beside each other, in step: the open one, and another branch or itself under another setting or rule.
+//! Compares the open run with another branch, or with a copy that has a different setting, rule or seed.
 
 use std::mem::discriminant;
 use std::rc::Rc;
@@ -20,13 +20,12 @@ use crate::words;
 
 pub use crate::ui::state::types::comparing::{Beside, Wish};
 
-/// So many events of each run are compared, at the most.
 const MOST: usize = 300_000;
 
-/// So much is seen of a run before the moment, and as much behind it, in microseconds: how they part is seen at once.
+/// The time shown on each side of the playhead, in microseconds.
 const SEEN: u64 = 200_000;
 
-/// Does what is wished.
+/// Applies a user action to the comparison.
 pub fn wish(model: &mut Model, wish: Wish) {
     match wish {
         Wish::Branch(id) => {
@@ -45,7 +44,7 @@ pub fn wish(model: &mut Model, wish: Wish) {
     }
 }
 
-/// The same recording, begun with something else.
+/// Returns a copy of the recording with `line` applied to its setup.
 fn changed(recording: &Recording, line: &str) -> Result<Recording, String> {
     let expected = "A setting, a rule or a seed is expected: `set latency=40..60ms`, `break RULE`, `mend RULE`, \
                     `seed 7`.";
@@ -75,21 +74,21 @@ fn changed(recording: &Recording, line: &str) -> Result<Recording, String> {
     Ok(changed)
 }
 
-/// Keeps the statements of which something is left.
+/// Lets `is_left` edit each statement, and drops those for which it returns false.
 fn retain(recording: &mut Recording, is_left: impl Fn(&mut Statement) -> bool) {
     let mut acts = std::mem::take(&mut recording.acts).iter().cloned().collect::<Vec<_>>();
     acts.retain_mut(|act| is_left(&mut act.statement));
     recording.acts = acts.into_iter().collect();
 }
 
-/// What is set once and for all is not set to something else later. Whether anything is left of a statement.
+/// Removes the settings that would override `once` from a statement. Returns false if it becomes empty.
 fn sets_more(statement: &mut Statement, once: &[Setting]) -> bool {
     let Statement::Set(settings) = statement else { return true };
     settings.retain(|later| !once.iter().any(|one| discriminant(one) == discriminant(later)));
     !settings.is_empty()
 }
 
-/// Nor is a rule broken later that is to hold.
+/// Removes the `mended` rules from a `break` statement. Returns false if it becomes empty.
 fn breaks_more(statement: &mut Statement, mended: &[Rule]) -> bool {
     let Statement::Break(rules) = statement else { return true };
     rules.retain(|rule| !mended.contains(rule));
@@ -126,7 +125,7 @@ fn begin(model: &mut Model, name: String, other: &Recording, latest: Time) {
     }
 }
 
-/// What is to be said of a run in which rules are off, be it later than what is seen of it.
+/// Returns a label naming the rules that are off at any point in the run.
 fn modified(recording: &Recording) -> Option<String> {
     words::modified(recording.ever_broken())
 }
@@ -143,13 +142,13 @@ fn go(model: &mut Model, wish: &Wish) {
 }
 
 impl Beside {
-    /// When something happens next in either.
+    /// Returns the time of the next event in either run.
     pub(crate) fn next(&self) -> Option<Time> {
         let later = |player: &Player| player.events().iter().map(|event| event.at).find(|at| *at > self.at);
         self.players.iter().filter_map(|player| later(player).or(player.next_at())).min()
     }
 
-    /// When something happened in either before this moment.
+    /// Returns the time of the previous event in either run.
     pub(crate) fn previous(&self) -> Time {
         let before = self.players.iter().flat_map(|player| player.events()).map(|event| event.at);
         before.filter(|at| *at < self.at).max().unwrap_or(Time(0))
@@ -171,7 +170,7 @@ impl Beside {
     }
 }
 
-/// The box of one picture, in its own units; the moment is in its middle.
+/// The width and height of one history in SVG units. The playhead is at its centre.
 pub const BOX: (f64, f64) = (900.0, 150.0);
 
 fn picture(player: &Player, at: Time, lanes: usize) -> Picture {

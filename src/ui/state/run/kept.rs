@@ -1,4 +1,4 @@
-//! A run as it is kept and exported: its recording as a script, and before that, in a comment, where one stood.
+//! The format of a saved run: a script, preceded by comments with the playhead, origin and branches.
 
 pub(crate) mod branches;
 
@@ -12,46 +12,44 @@ use crate::words;
 /// What the first line begins with.
 const MARK: &str = "# A run of Raftarium, left at ";
 
-/// A run that was read.
+/// A parsed run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kept {
-    /// What was recorded.
     pub recording: Recording,
     /// The latest moment reached.
     pub end: Time,
-    /// Where one stood.
+    /// The saved playhead.
     pub now: Moment,
-    /// Its branches.
     pub branches: Branches,
-    /// How fast it was played, if that is known.
+    /// Index of the saved playback speed, if there is one.
     pub stop: Option<usize>,
 }
 
-/// Why a text is no run.
+/// The reason why a text cannot be opened as a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unkept {
-    /// It is no text.
+    /// The file is binary.
     NoText,
-    /// It was saved here, by a version that knows more; and what is not known.
+    /// It has our header but does not parse, so a newer version probably wrote it. Holds the parse error.
     Newer(String),
-    /// Its end is missing.
+    /// The file is truncated.
     CutShort,
-    /// It is no recording.
+    /// The text is not a recording.
     Unread(Unread),
 }
 
-/// The model's run as text.
+/// Serializes the model's run.
 pub fn write(model: &Model) -> String {
     let (recording, branches) = (model.player.recording(), &model.branches);
     text_from(&model.player.origin(), recording, branches, model.latest, model.moment(), model.playback.stop)
 }
 
-/// A recording that goes up to `end` as text, with where one stands in it and how fast it is played.
+/// Serializes a recording up to `end`, with its branches, playhead and speed.
 pub fn text(recording: &Recording, branches: &Branches, end: Time, now: Moment, speed: usize) -> String {
     text_from(&Origin::today(), recording, branches, end, now, speed)
 }
 
-/// The same, with who made the recording.
+/// Like [`text`], for a recording made by the version in `origin`.
 fn text_from(
     origin: &Origin,
     recording: &Recording,
@@ -69,21 +67,22 @@ fn text_from(
     format!("{MARK}{now}, speed {speed}, {count} statements\n{origin}{modified}{branches}{script}")
 }
 
-/// Whether a run that was written here is one of modified Raft.
+/// Returns whether a saved run's header says that a rule was switched off.
 pub fn is_modified(text: &str) -> bool {
     text.lines().take_while(|line| line.starts_with('#')).any(|line| line.starts_with("# Modified Raft"))
 }
 
-/// The run that a text is.
+/// Parses a saved run.
 ///
 /// # Errors
-/// If it is none: no script, one that nobody recorded, or one that was kept and has lost its end.
+///
+/// If the text is not a script, is a script but not a recording, or is truncated.
 pub fn read(text: &str) -> Result<Kept, Unkept> {
     let mark = text.lines().next().and_then(|line| line.strip_prefix(MARK));
     if mark.is_some() && !text.ends_with('\n') {
         return Err(Unkept::CutShort);
     }
-    // What is no text at all was read as one, with marks where that was impossible.
+    // A binary file contains NUL bytes or was decoded with replacement characters.
     if text.contains(['\0', '\u{fffd}']) {
         return Err(Unkept::NoText);
     }
@@ -96,7 +95,7 @@ pub fn read(text: &str) -> Result<Kept, Unkept> {
         let branches = branches::read(text, &recording, now, end);
         return Ok(Kept { recording, end, now, branches, stop: None });
     };
-    // Statements stand before the last line, which says until when the run went.
+    // A complete file ends with the run's end time, not with a statement.
     let complete =
         recording.acts.len() == count && text.lines().last().is_some_and(|line| !line.contains('/'));
     match complete {
@@ -109,7 +108,7 @@ pub fn read(text: &str) -> Result<Kept, Unkept> {
     }
 }
 
-/// `1862007 us after 3 events, speed 2, 12 statements`
+/// Parses a header such as `1862007 us after 3 events, speed 2, 12 statements`.
 fn left(said: &str) -> Option<(Moment, usize, usize)> {
     let (now, rest) = said.split_once(", speed ")?;
     let (stop, count) = rest.strip_suffix(" statements")?.split_once(", ")?;

@@ -1,4 +1,4 @@
-//! What is selected or pointed at lights up everywhere.
+//! Tests of highlighting across views.
 
 use super::*;
 use crate::raft::Index;

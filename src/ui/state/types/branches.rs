@@ -1,4 +1,4 @@
-//! The branches of a run, and what can be done with them.
+//! The state and messages of branches and undo.
 
 use std::rc::Rc;
 
@@ -7,19 +7,19 @@ use crate::recording::{Moment, Origin, Recording};
 use crate::ui::state::console::talk::Talk;
 use crate::ui::state::types::runs::Mark;
 
-/// All branches of a run, and what was undone.
+/// A run's branches, with the undo and redo stacks.
 #[derive(Clone, Debug, Default)]
 pub struct Branches {
-    /// In the order in which they began; the first is the trunk.
+    /// The root comes first, and parents come before their children.
     pub all: Rc<Vec<Branch>>,
-    /// The one that is open, by its number.
+    /// Id of the open branch.
     pub open: u32,
     pub(crate) done: Vec<State>,
     pub(crate) undone: Vec<State>,
 }
 
 impl Branches {
-    /// The same as it is kept: without what could be undone.
+    /// Returns a copy without the undo and redo stacks, which are not saved.
     pub fn as_kept(&self) -> Branches {
         Branches { all: self.all.clone(), open: self.open, ..Branches::default() }
     }
@@ -34,71 +34,66 @@ impl PartialEq for Branches {
 
 impl Eq for Branches {}
 
-/// One of several futures.
+/// One version of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Branch {
-    /// Its number, which it keeps.
     pub id: u32,
-    /// What it is called.
     pub name: String,
-    /// Which branch it left, and when; none: it is the trunk.
+    /// The parent's id and the time at which this branch diverged, or `None` for the root.
     pub left: Option<(u32, Time)>,
-    /// What was recorded, where one stood, and the latest moment reached; of the open one as it was when it was opened.
+    /// The recording. For the open branch, this field and the next ones date from when it was opened.
     pub run: Rc<Recording>,
-    /// Where one stood.
+    /// The playhead.
     pub now: Moment,
     /// The latest moment reached.
     pub latest: Time,
     /// Which version made it.
     pub(crate) origin: Origin,
-    /// What was said in it.
+    /// The branch's console.
     pub(crate) talk: Rc<Talk>,
 }
 
-/// What can be done with branches.
+/// A user action on branches or the undo stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fork {
-    /// Take back what was done last.
     Undo,
-    /// Do again what was taken back last.
     Redo,
-    /// Open this one.
+    /// Opens the branch with this id.
     Open(u32),
-    /// Call it this.
+    /// Renames a branch.
     Name(u32, String),
-    /// Delete it; what left it stays.
+    /// Deletes a branch but keeps its children.
     Delete(u32),
 }
 
 impl Branches {
-    /// Of a run that begins: one trunk.
+    /// Resets everything for a new run.
     pub fn begin(&mut self) {
         *self = Branches::default();
     }
 
-    /// Of a run that is the first on this page: nothing was before it.
+    /// Clears the undo stack, because there is nothing to return to before the page's first run.
     pub fn is_first(&mut self) {
         self.done.clear();
     }
 
-    /// The open run is called otherwise; so it is if something is undone.
+    /// Renames the run in the undo and redo steps, so that undoing keeps the new name.
     pub fn renamed(&mut self, old: &str, new: &str) {
         for state in self.done.iter_mut().chain(&mut self.undone).filter(|state| state.run_name == old) {
             state.run_name = new.into();
         }
     }
 
-    /// Whether something can be undone, and redone.
+    /// Returns whether undo and redo are available.
     pub fn can(&self) -> (bool, bool) {
         (!self.done.is_empty(), !self.undone.is_empty())
     }
 
-    /// The name of the open one.
+    /// Returns the name of the open branch.
     pub fn name(&self) -> &str {
         self.get(self.open).map_or("Main", |branch| &branch.name)
     }
 
-    /// The branch of this number.
     pub fn get(&self, id: u32) -> Option<&Branch> {
         self.all.iter().find(|branch| branch.id == id)
     }
@@ -108,13 +103,13 @@ impl Branches {
     }
 }
 
-/// A name that none of these branches has: this one, or this one with a number.
+/// Returns `wanted`, with a number appended if a branch already has that name.
 pub(crate) fn free<'a>(all: impl Iterator<Item = &'a Branch> + Clone, wanted: &str) -> String {
     super::runs::free_name(wanted, wanted, |name| all.clone().any(|branch| branch.name == name))
 }
 
 impl Branch {
-    /// A branch that was read.
+    /// Creates a branch from its saved fields.
     pub fn read(
         id: u32,
         name: String,
@@ -133,10 +128,10 @@ pub(crate) fn branch(state: &State, id: u32, name: String, left: Option<(u32, Ti
     Branch { id, name, left, run, now, latest, origin, talk }
 }
 
-/// So many steps can be undone.
+/// Maximum number of undo steps.
 pub(crate) const MOST_UNDONE: usize = 100;
 
-/// All that can be undone.
+/// An undo step: a snapshot of the run.
 #[derive(Clone, Debug)]
 pub(crate) struct State {
     pub all: Rc<Vec<Branch>>,
@@ -146,10 +141,9 @@ pub(crate) struct State {
     pub latest: Time,
     /// Which version made the run.
     pub origin: Origin,
-    /// Where one stands on the other side of what was done or undone from here on: whoever takes that back is here again.
+    /// The playhead after the action, where the opposite step (redo or undo) returns to.
     pub beyond: Option<Moment>,
     pub talk: Rc<Talk>,
-    /// What the run is called, and what is kept of it under that name.
     pub run_name: String,
     pub seen: Option<Mark>,
 }

@@ -1,4 +1,4 @@
-//! The runs that are kept, and what can be done with them.
+//! The state and messages of saved runs.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -6,72 +6,71 @@ use std::rc::Rc;
 use crate::export::Form;
 use crate::store::fnv;
 
-/// The runs there are.
+/// The saved runs and the status of the open one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Runs {
-    /// The name of the open one.
+    /// The name of the open run.
     pub name: String,
-    /// What is kept.
+    /// The saved runs.
     pub kept: Vec<Shelved>,
-    /// Why the open one is not kept, if it should be and is not.
+    /// The error of the last save, if it failed.
     pub trouble: Option<String>,
-    /// What came of the latest thing that was done with runs.
+    /// The status message of the latest action.
     pub said: String,
-    /// What is kept of the open one, as this page wrote or read it last: another page may have it open too.
+    /// Hash of the open run as this tab last read or wrote it, used to detect changes by another tab.
     pub seen: Rc<Cell<Option<Mark>>>,
 }
 
-/// Stands for a text that is kept.
+/// The hash of a saved text.
 pub type Mark = u64;
 
-/// The mark of a text (FNV-1a).
+/// Hashes a text with FNV-1a.
 pub fn mark(text: &str) -> Mark {
     fnv::hash(text.as_bytes())
 }
 
-/// A run that is kept.
+/// A summary of a saved run.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Shelved {
-    /// Its name.
     pub name: String,
     /// Its size in bytes.
     pub size: usize,
-    /// Whether a rule is off in it, sometime.
+    /// Whether a rule is switched off at any point in the run.
     pub modified: bool,
 }
 
-/// What can be done with runs.
+/// A user action on runs, or a result from storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// What is kept now; or why the open one cannot be.
+    /// The saved runs after a write, or the reason why it failed.
     Kept(Result<Vec<Shelved>, String>),
-    /// Another page goes on with the run of that name; the open one is kept under this name from now on.
+    /// The open run was saved under this new name, because another tab has changed the original.
     Moved(String),
-    /// A fresh cluster.
+    /// Starts a new default cluster.
     New,
-    /// A run that begins with this script; whether it is played then.
+    /// Starts a run from a script.
     Begin { name: Option<String>, script: String, play: bool },
     /// Play the scenario of this name from its beginning.
     Scenario(&'static str),
-    /// The open one is called this from now on.
+    /// Renames the open run.
     Name(String),
-    /// One that is kept is wanted.
+    /// Loads a saved run.
     Open(String),
-    /// Here it is; a file comes this way too. Or why it could not be read.
+    /// The text of a saved run or a file, or the reason why it could not be read.
     Opened { name: String, text: Result<String, String> },
-    /// One is not to be kept any more.
+    /// Deletes a saved run.
     Forget(String),
-    /// The reader is asked which file is to be opened.
+    /// Asks the user for a file to open.
     Import,
-    /// The open one as a file, where the reader wants it.
+    /// Saves the open run to a file that the user chooses.
     SaveAs,
-    /// What came of that.
+    /// The status message after `SaveAs`.
     Saved(String),
-    /// The open one as a file.
+    /// Downloads the open run.
     Export,
-    /// The open one as a file for other programs.
+    /// Downloads the open run in another program's format.
     Tell(Form),
-    /// The history of its clients as a file.
+    /// Downloads the clients' history.
     ExportHistory,
 }
 
@@ -82,7 +81,7 @@ pub(super) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool
 }
 
 impl Runs {
-    /// A name that no other run has: this one, or this one with a number.
+    /// Returns `wanted`, with a number appended if a saved run already has that name.
     pub(crate) fn free(&self, wanted: &str) -> String {
         free_name(wanted, wanted, |name| self.has(name))
     }
@@ -91,8 +90,8 @@ impl Runs {
         self.kept.iter().any(|kept| kept.name == name)
     }
 
-    /// Under which name the open one is kept, where this is kept under its own: another, if that was not written
-    /// here, or is not what was read here.
+    /// Returns the name to save under, given the text `stored` under the current name. If another tab wrote
+    /// that text, this is a new name.
     pub fn place(&self, stored: Option<&str>) -> String {
         match stored {
             Some(text) if self.seen.get() != Some(mark(text)) => self.free(&self.name),
@@ -100,7 +99,7 @@ impl Runs {
         }
     }
 
-    /// A name for a fresh run.
+    /// Returns an unused name for a new run.
     pub(crate) fn fresh(&self) -> String {
         free_name("Run 1", "Run", |name| name == self.name || self.has(name))
     }
