@@ -1,6 +1,5 @@
-//! Any bytes whatever, taken for a script, a message, a snapshot, a command: what `fuzz/` asks of them under
-//! `cargo fuzz`, asked here of random bytes and of real ones with something changed; and that a few bytes never
-//! ask for much memory.
+//! Runs the fuzz targets of `fuzz/` on random bytes and on mutations of valid input, and checks that a small
+//! input never allocates much memory.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -28,27 +27,27 @@ use raftarium::store::compat::Compat;
 use raftarium::store::{Command, Request, encode_request};
 use raftarium::world::World;
 
-/// Asks this of bytes, and that it takes no more memory than a small multiple of theirs.
+/// Runs a target and checks that its peak memory is proportional to the input.
 fn check(target: fn(&[u8]), bytes: &[u8]) {
-    let most = memory::most(|| target(bytes));
-    assert!(most <= (128 << 10) + 256 * bytes.len(), "{most} bytes of memory for {} bytes", bytes.len());
+    let peak = memory::peak(|| target(bytes));
+    assert!(peak <= (128 << 10) + 256 * bytes.len(), "{peak} bytes of memory for {} bytes", bytes.len());
 }
 
-/// What is said and kept in random worlds, as bytes.
+/// Valid encodings, collected from random runs.
 #[derive(Default)]
-struct Real {
+struct Corpus {
     messages: Vec<Vec<u8>>,
     snapshots: Vec<Vec<u8>>,
     commands: Vec<Vec<u8>>,
 }
 
-static REAL: LazyLock<Real> = LazyLock::new(|| {
-    let mut real = Real::default();
-    (0..12).for_each(|seed| live(seed, &mut real));
-    real
+static CORPUS: LazyLock<Corpus> = LazyLock::new(|| {
+    let mut corpus = Corpus::default();
+    (0..12).for_each(|seed| collect_run(seed, &mut corpus));
+    corpus
 });
 
-fn live(seed: u64, real: &mut Real) {
+fn collect_run(seed: u64, corpus: &mut Corpus) {
     let mut world = World::new(seed);
     let mut watched = Watched::new(&world.setup).unwrap();
     for _ in 0..600 {
@@ -58,38 +57,39 @@ fn live(seed: u64, real: &mut Real) {
         };
         for news in events.iter().flat_map(|event| &event.news) {
             if let News::Sent(packet) = news {
-                said(&packet.body, real);
+                collect_body(&packet.body, corpus);
             }
         }
     }
     for host in watched.cluster.machines.values().filter_map(|machine| machine.host.as_ref()) {
-        real.snapshots.push(host.store.to_snapshot());
-        real.messages.extend(host.server.snapshot.iter().map(|snapshot| wire::encode_snapshot(snapshot)));
+        corpus.snapshots.push(host.store.to_snapshot());
+        corpus.messages.extend(host.server.snapshot.iter().map(|snapshot| wire::encode_snapshot(snapshot)));
     }
 }
 
-fn said(body: &Body, real: &mut Real) {
-    real.messages.push(sim::wire::encode(body));
+fn collect_body(body: &Body, corpus: &mut Corpus) {
+    corpus.messages.push(sim::wire::encode(body));
     match body {
         Body::Server(message) => {
             if let Message::AppendEntries(append) = message {
-                real.messages
+                corpus
+                    .messages
                     .extend(append.entries.iter().take(1).map(|entry: &Entry| wire::encode_entry(entry)));
             }
         }
         Body::Request(request) => {
             let command: Command = request.operation.command.clone();
-            real.commands.extend(Compat::of(&command).map(|said| said.encode()));
+            corpus.commands.extend(Compat::of(&command).map(|compat| compat.encode()));
             let (client, sequence) = (request.client_id.0, request.sequence_num);
             let as_of = request.operation.revision;
             let request = Request { client, sequence, as_of, ..Request::of_nobody(command) };
-            real.commands.push(encode_request(&request));
+            corpus.commands.push(encode_request(&request));
         }
         Body::Reply(_) | Body::Watch(_) | Body::News(_) => {}
     }
 }
 
-/// Examples of every statement and condition, some of them together.
+/// Generates short scripts from the examples of all statements and conditions.
 fn scripts() -> impl Strategy<Value = Vec<u8>> {
     let statements = STATEMENTS.iter().flat_map(|info| info.examples).map(|example| (*example).to_owned());
     let conditions =
@@ -98,14 +98,14 @@ fn scripts() -> impl Strategy<Value = Vec<u8>> {
     vec(select(lines), 1..6).prop_map(|lines| lines.join("\n").into_bytes())
 }
 
-/// Some of these bytes are others, missing or too much.
-fn damaged(real: impl Strategy<Value = Vec<u8>>) -> impl Strategy<Value = Vec<u8>> {
+/// Replaces, removes or inserts a few bytes.
+fn damaged(corpus: impl Strategy<Value = Vec<u8>>) -> impl Strategy<Value = Vec<u8>> {
     let change = (
         any::<Index>(),
         0..3usize,
         vec(prop_oneof![any::<u8>(), select(&b"\x00\x01\xff ,*:=\"\\9"[..])], 0..6),
     );
-    (real, vec(change, 0..4)).prop_map(|(mut bytes, changes)| {
+    (corpus, vec(change, 0..4)).prop_map(|(mut bytes, changes)| {
         for (at, gone, new) in changes {
             let at = at.index(bytes.len() + 1);
             let end = (at + gone).min(bytes.len());
@@ -116,8 +116,8 @@ fn damaged(real: impl Strategy<Value = Vec<u8>>) -> impl Strategy<Value = Vec<u8
 }
 
 #[test]
-fn the_real_ones_are_read() {
-    let Real { messages, snapshots, commands } = &*REAL;
+fn valid_encodings_round_trip() {
+    let Corpus { messages, snapshots, commands } = &*CORPUS;
     assert!(messages.len() > 1_000 && snapshots.len() > 20 && commands.len() > 100);
     let kinds: std::collections::BTreeSet<&str> =
         messages.iter().filter_map(|bytes| sim::wire::decode(bytes).ok()).map(|body| body.kind()).collect();
@@ -127,12 +127,12 @@ fn the_real_ones_are_read() {
     commands.iter().for_each(|bytes| check(targets::command, bytes));
 }
 
-/// In place of each byte, and so of each length.
+/// Tries the huge length at every position, so that it hits the length fields.
 #[test]
-fn a_length_of_four_billion_asks_for_no_memory() {
-    let Real { messages, snapshots, commands } = &*REAL;
-    let check_all = |target, real: &[Vec<u8>]| {
-        for bytes in real.iter().step_by(real.len() / 50 + 1) {
+fn a_length_of_four_billion_allocates_little() {
+    let Corpus { messages, snapshots, commands } = &*CORPUS;
+    let check_all = |target, corpus: &[Vec<u8>]| {
+        for bytes in corpus.iter().step_by(corpus.len() / 50 + 1) {
             for at in 1..bytes.len().min(300) {
                 let length = b"\xff\xff\xff\xff\x0f";
                 check(target, &[&bytes[..at], length, &bytes[at + 1..]].concat());
@@ -147,12 +147,12 @@ fn a_length_of_four_billion_asks_for_no_memory() {
 }
 
 #[test]
-fn what_is_refused_as_expected_is_a_script_too() {
+fn a_script_with_an_expected_refusal_round_trips() {
     check(targets::script, b"# a comment\n\npromote S0\nexpect refused\n");
 }
 
 #[test]
-fn few_lines_say_much_in_little_memory() {
+fn repeated_entries_take_little_memory() {
     let command = format!("given S1 log=\"1:SET x {}\"*10000", "y".repeat(4096));
     check(targets::script, command.as_bytes());
     check(targets::script, "given S1 log=1*10000\n".repeat(200).as_bytes());
@@ -160,7 +160,7 @@ fn few_lines_say_much_in_little_memory() {
 
 proptest! {
     #[test]
-    fn of_any_bytes(bytes: Vec<u8>, version in 1..4u8) {
+    fn arbitrary_bytes(bytes: Vec<u8>, version in 1..4u8) {
         let versioned = [&[version], &bytes[..]].concat();
         for target in [targets::script, targets::message, targets::snapshot, targets::command] {
             check(target, &bytes);
@@ -169,27 +169,27 @@ proptest! {
     }
 
     #[test]
-    fn of_a_text(text: String) {
+    fn arbitrary_text(text: String) {
         check(targets::script, text.as_bytes());
     }
 
     #[test]
-    fn of_a_damaged_script(bytes in damaged(scripts())) {
+    fn damaged_scripts(bytes in damaged(scripts())) {
         check(targets::script, &bytes);
     }
 
     #[test]
-    fn of_a_damaged_message(bytes in damaged(select(&REAL.messages[..]))) {
+    fn damaged_messages(bytes in damaged(select(&CORPUS.messages[..]))) {
         check(targets::message, &bytes);
     }
 
     #[test]
-    fn of_a_damaged_snapshot(bytes in damaged(select(&REAL.snapshots[..]))) {
+    fn damaged_snapshots(bytes in damaged(select(&CORPUS.snapshots[..]))) {
         check(targets::snapshot, &bytes);
     }
 
     #[test]
-    fn of_a_damaged_command(bytes in damaged(select(&REAL.commands[..]))) {
+    fn damaged_commands(bytes in damaged(select(&CORPUS.commands[..]))) {
         check(targets::command, &bytes);
     }
 }

@@ -1,4 +1,4 @@
-//! The same run gives the same events on every machine; `web.rs` asks the same of WebAssembly.
+//! The same run gives the same events on every machine. `web.rs` checks this in WebAssembly.
 
 #[path = "common/long_run.rs"]
 mod long_run;
@@ -8,14 +8,14 @@ mod sent;
 use std::process::Command;
 
 #[test]
-fn a_link_that_was_sent_opens_with_the_digest_that_every_machine_finds() {
+fn a_link_has_the_same_digest_on_every_machine() {
     assert_eq!(sent::digest(), sent::EXPECTED, "if the cluster has changed, write the new one there");
-    let told = Command::new(env!("CARGO_BIN_EXE_raftarium")).args(["digest", sent::LINK]).output().unwrap();
-    assert_eq!(String::from_utf8(told.stdout).unwrap(), format!("{}  1500000 us\n", sent::EXPECTED));
+    let output = Command::new(env!("CARGO_BIN_EXE_raftarium")).args(["digest", sent::LINK]).output().unwrap();
+    assert_eq!(String::from_utf8(output.stdout).unwrap(), format!("{}  1500000 us\n", sent::EXPECTED));
 }
 
 #[test]
-fn sixty_seconds_with_faults_have_the_digest_that_every_machine_finds() {
+fn a_long_run_has_the_same_digest_on_every_machine() {
     assert_eq!(
         long_run::digest(),
         long_run::EXPECTED,
@@ -24,6 +24,6 @@ fn sixty_seconds_with_faults_have_the_digest_that_every_machine_finds() {
 }
 
 #[test]
-fn twice_the_same_run_is_the_same() {
+fn a_run_is_repeatable() {
     assert_eq!(long_run::digest(), long_run::digest());
 }

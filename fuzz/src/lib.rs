@@ -1,8 +1,9 @@
-//! What must be true of any bytes whatever that are taken for a script, a message, a snapshot or a command.
+//! Fuzz targets: properties of the parsers and decoders that must hold for any input.
 //!
-//! Nothing panics. What is refused is refused with a place within the input. What is read is written again as
-//! it was: a script's line by a line that says the same, an encoding byte for byte, for there is one way to
-//! write a thing. Of an encoding's version only one is known, and the refusal says so.
+//! - Nothing panics.
+//! - An error points to a position within the input.
+//! - Accepted input round-trips: a script keeps its meaning, and a binary encoding keeps its exact bytes.
+//! - An unknown version is rejected with an error that names the known one.
 
 use std::fmt::Debug;
 
@@ -12,13 +13,13 @@ use raftarium::sim;
 use raftarium::store::compat::Compat;
 use raftarium::store::{self, Store, WireError, decode_request, encode_request};
 
-/// As a script, and each of its lines alone.
+/// Parses the bytes as a script, and each line by itself.
 pub fn script(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     text.lines().for_each(line);
     match Script::parse(text) {
         Ok(script) => {
-            let again = Script::parse(&printed(&script));
+            let again = Script::parse(&print_script(&script));
             let again = again.unwrap_or_else(|unreadable| panic!("{}", unreadable.explain("printed")));
             assert!(again.lines.iter().map(|source| &source.line).eq(script.lines.iter().map(|s| &s.line)));
             assert_eq!(again.cases.len(), script.cases.len());
@@ -26,25 +27,25 @@ pub fn script(bytes: &[u8]) {
         Err(unreadable) => {
             assert!(!unreadable.errors.is_empty());
             for (error, source) in &unreadable.errors {
-                within(error, source);
+                assert_within(error, source);
                 assert!(text.lines().nth(error.line - 1).is_some_and(|line| line.ends_with(source.as_str())));
             }
-            shown(&unreadable.explain("bytes"));
+            assert_printable(&unreadable.explain("bytes"));
         }
     }
 }
 
-/// As a line of a script.
+/// Parses one line of a script.
 fn line(text: &str) {
     match parse_line(text) {
         Ok(None) => {}
         Ok(Some(line)) => assert_eq!(parse_line(&line.to_string()), Ok(Some(line))),
-        Err(error) => within(&error, text),
+        Err(error) => assert_within(&error, text),
     }
 }
 
-/// Each line as it prints, in its place; one that is refused, which is expected, as it stands.
-fn printed(script: &Script) -> String {
+/// Prints a script, keeping its line numbers. Invalid lines before `expect refused` are copied unchanged.
+fn print_script(script: &Script) -> String {
     let (mut text, mut number) = (String::new(), 1);
     for source in &script.lines {
         text += &"\n".repeat(source.number - number);
@@ -54,53 +55,53 @@ fn printed(script: &Script) -> String {
     text
 }
 
-/// The error names a place in this line, or the one right behind it.
-fn within(error: &Error, line: &str) {
+/// Asserts that the error points into the line, or just past its end.
+fn assert_within(error: &Error, line: &str) {
     let end = line.chars().count() + 1;
     assert!((1..=end).contains(&error.column) && error.length >= 1, "{error:?}");
     assert!(error.column + error.length <= end + 1, "{error:?}");
-    shown(&error.explain("bytes", line));
+    assert_printable(&error.explain("bytes", line));
 }
 
-/// What a terminal prints has nothing in it that a terminal obeys.
-fn shown(text: &str) {
+/// Asserts that the text has no control characters, which a terminal would interpret.
+fn assert_printable(text: &str) {
     assert!(!text.chars().any(|c| c.is_control() && c != '\n'), "{text:?}");
 }
 
-/// As a message of servers or clients, an entry of the log, and a snapshot with its place in the log.
+/// Decodes the bytes as a server's message, a client's message, a log entry and a Raft snapshot.
 pub fn message(bytes: &[u8]) {
-    one_way(bytes, wire::VERSION, wire::decode_message, wire::encode_message);
-    one_way(bytes, sim::wire::VERSION, sim::wire::decode, sim::wire::encode);
-    one_way(bytes, wire::VERSION, wire::decode_entry, wire::encode_entry);
-    one_way(bytes, wire::VERSION, wire::decode_snapshot, wire::encode_snapshot);
+    check_versioned(bytes, wire::VERSION, wire::decode_message, wire::encode_message);
+    check_versioned(bytes, sim::wire::VERSION, sim::wire::decode, sim::wire::encode);
+    check_versioned(bytes, wire::VERSION, wire::decode_entry, wire::encode_entry);
+    check_versioned(bytes, wire::VERSION, wire::decode_snapshot, wire::encode_snapshot);
 }
 
-/// As the state of a store.
+/// Decodes the bytes as a snapshot of the store.
 pub fn snapshot(bytes: &[u8]) {
-    one_way(bytes, store::snapshot::VERSION, Store::from_snapshot, Store::to_snapshot);
+    check_versioned(bytes, store::snapshot::VERSION, Store::from_snapshot, Store::to_snapshot);
 }
 
-/// As a client's request.
+/// Decodes the bytes as a client's request.
 pub fn command(bytes: &[u8]) {
-    one_way(bytes, store::wire::VERSION, decode_request, encode_request);
-    judge(bytes, Compat::decode, Compat::encode);
+    check_versioned(bytes, store::wire::VERSION, decode_request, encode_request);
+    check_round_trip(bytes, Compat::decode, Compat::encode);
 }
 
-/// An encoding that begins with its version.
-fn one_way<T: Debug>(
+/// Checks an encoding whose first byte is its version.
+fn check_versioned<T: Debug>(
     bytes: &[u8],
     known: u8,
     decode: impl Fn(&[u8]) -> Result<T, WireError>,
     encode: impl Fn(&T) -> Vec<u8>,
 ) {
-    judge(bytes, &decode, encode);
+    check_round_trip(bytes, &decode, encode);
     if let Some(version) = bytes.first().filter(|version| **version != known) {
         let error = decode(bytes).expect_err("a version that is not known");
         assert_eq!(error.to_string(), format!("byte 1: version {version}, and only {known} is known"));
     }
 }
 
-fn judge<T: Debug>(
+fn check_round_trip<T: Debug>(
     bytes: &[u8],
     decode: impl Fn(&[u8]) -> Result<T, WireError>,
     encode: impl Fn(&T) -> Vec<u8>,
@@ -109,7 +110,7 @@ fn judge<T: Debug>(
         Ok(read) => assert_eq!(encode(&read), bytes, "{read:?}"),
         Err(error) => {
             assert!(error.at <= bytes.len() && !error.message.is_empty(), "{error}");
-            shown(&error.to_string());
+            assert_printable(&error.to_string());
         }
     }
 }

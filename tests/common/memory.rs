@@ -1,4 +1,4 @@
-//! How much memory something takes: an allocator that counts, for each thread alone.
+//! An allocator that measures memory use per thread.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
@@ -9,24 +9,24 @@ struct Counting;
 static COUNTING: Counting = Counting;
 
 thread_local! {
-    /// The bytes that this thread has now, what it freed of others subtracted, and the most it had.
-    static TAKEN: Cell<(isize, isize)> = const { Cell::new((0, 0)) };
+    /// The bytes that this thread has allocated minus those it has freed, and the peak of that number.
+    static ALLOCATED: Cell<(isize, isize)> = const { Cell::new((0, 0)) };
 }
 
-/// The most bytes that this took at once on this thread.
-pub fn most(work: impl FnOnce()) -> usize {
-    let before = TAKEN.get().0;
-    TAKEN.set((before, before));
+/// Returns the peak number of bytes that `work` allocates on this thread.
+pub fn peak(work: impl FnOnce()) -> usize {
+    let before = ALLOCATED.get().0;
+    ALLOCATED.set((before, before));
     work();
-    usize::try_from(TAKEN.get().1 - before).unwrap_or(0)
+    usize::try_from(ALLOCATED.get().1 - before).unwrap_or(0)
 }
 
 fn count(bytes: isize) {
-    let (now, most) = TAKEN.get();
-    TAKEN.set((now + bytes, most.max(now + bytes)));
+    let (now, peak) = ALLOCATED.get();
+    ALLOCATED.set((now + bytes, peak.max(now + bytes)));
 }
 
-// SAFETY: all is done by the system's allocator as it was asked; counting allocates nothing.
+// SAFETY: every call is passed on unchanged to the system allocator, and counting does not allocate.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as isize);

@@ -1,4 +1,4 @@
-//! A link that was sent, and the digest of the moment at which it opens: the same on every machine.
+//! A fixed link and its digest, which must be the same on every machine.
 
 use raftarium::recording::Player;
 use raftarium::recording::link::Link;
@@ -9,7 +9,7 @@ pub const LINK: &str = "#run=AVd42jM0NQABhdJiBa7knNLiktQiBVOu4tTUFAVDrsQSBSMDEwM
 /// What [`digest`] gives. It changes when the core plays this run differently; a failing test prints the new one.
 pub const EXPECTED: &str = "39bf9564cd3bcd87";
 
-/// Opens it.
+/// Returns the digest of the moment at which [`LINK`] opens.
 pub fn digest() -> String {
     let Link { recording, now, .. } = Link::decode(LINK).expect("it was made here");
     let mut player = Player::open(recording).expect("five servers");

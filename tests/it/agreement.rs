@@ -1,5 +1,4 @@
-//! Runs that must agree: how entries and snapshots travel, and whether a server restarts at a quiet moment, changes
-//! nothing that clients are told.
+//! Clients get the same answers regardless of batching, pipelining, snapshots and restarts of idle servers.
 
 use raftarium::check::Watched;
 use raftarium::script::{Line, parse_line};
@@ -20,7 +19,7 @@ const COMMANDS: [&str; 10] = [
     "SMEMBERS s",
 ];
 
-/// What each client was told, in order.
+/// The answers that clients got, in order.
 type Answers = Vec<(ClientId, u64, Outcome)>;
 
 /// A cluster in which everything settles after each line.
@@ -32,15 +31,15 @@ struct Run {
 impl Run {
     fn begin(settings: &str) -> Run {
         let mut run = Run { watched: Watched::new(&Setup::default()).unwrap(), answers: Vec::new() };
-        run.say("set timers=off fsync=0ms");
+        run.execute("set timers=off fsync=0ms");
         if !settings.is_empty() {
-            run.say(&format!("set {settings}"));
+            run.execute(&format!("set {settings}"));
         }
-        run.say("timeout S1");
+        run.execute("timeout S1");
         run
     }
 
-    fn say(&mut self, line: &str) {
+    fn execute(&mut self, line: &str) {
         let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line} is no statement") };
         for statement in [statement, Statement::Settle(Vec::new())] {
             for event in self.watched.act(&statement).unwrap_or_else(|why| panic!("{line}: {why}")) {
@@ -59,13 +58,13 @@ fn answers(seed: u64, settings: &str, at_quiet_moment: &[&str]) -> Answers {
     let (mut dice, mut run) = (Dice::new(seed), Run::begin(settings));
     for number in 0..30 {
         match number {
-            8 => run.say("kill S3"),
-            15 => at_quiet_moment.iter().for_each(|line| run.say(line)),
-            20 => ["start S3", "beat S1"].into_iter().for_each(|line| run.say(line)),
-            25 => ["beat S1", "transfer S3"].into_iter().for_each(|line| run.say(line)),
+            8 => run.execute("kill S3"),
+            15 => at_quiet_moment.iter().for_each(|line| run.execute(line)),
+            20 => ["start S3", "beat S1"].into_iter().for_each(|line| run.execute(line)),
+            25 => ["beat S1", "transfer S3"].into_iter().for_each(|line| run.execute(line)),
             _ => {}
         }
-        run.say(&format!("c{}: {}", 1 + dice.throw(3), dice.pick(&COMMANDS)));
+        run.execute(&format!("c{}: {}", 1 + dice.throw(3), dice.pick(&COMMANDS)));
     }
     assert_eq!(run.watched.witness.violations(), []);
     assert!(run.watched.cluster.machines.values().all(|machine| machine.is_running()));
@@ -73,8 +72,8 @@ fn answers(seed: u64, settings: &str, at_quiet_moment: &[&str]) -> Answers {
 }
 
 #[test]
-fn clients_are_told_the_same_however_entries_and_snapshots_travel() {
-    let travels = [
+fn replication_settings_do_not_change_answers() {
+    let variants = [
         "max-inflight=4",
         "max-batch=1 max-inflight=4 early-send=on",
         "snapshot-every=3",
@@ -82,10 +81,10 @@ fn clients_are_told_the_same_however_entries_and_snapshots_travel() {
         "snapshot-every=3 snapshot-chunk=5 max-inflight=4",
     ];
     for seed in 0..10 {
-        let usual = answers(seed, "", &[]);
-        assert!(usual.len() >= 30, "{usual:?}");
-        for settings in travels {
-            assert_eq!(answers(seed, settings, &[]), usual, "seed {seed} with {settings}");
+        let baseline = answers(seed, "", &[]);
+        assert!(baseline.len() >= 30, "{baseline:?}");
+        for settings in variants {
+            assert_eq!(answers(seed, settings, &[]), baseline, "seed {seed} with {settings}");
         }
     }
 }
@@ -93,11 +92,11 @@ fn clients_are_told_the_same_however_entries_and_snapshots_travel() {
 #[test]
 fn a_restart_at_a_quiet_moment_changes_nothing() {
     for seed in 0..10 {
-        let usual = answers(seed, "", &[]);
+        let baseline = answers(seed, "", &[]);
         let follower = ["kill S2", "start S2", "beat S1"];
         let leader = ["kill S1", "start S1", "timeout S1"];
         for restart in [follower, leader] {
-            assert_eq!(answers(seed, "", &restart), usual, "seed {seed} with {restart:?}");
+            assert_eq!(answers(seed, "", &restart), baseline, "seed {seed} with {restart:?}");
         }
     }
 }

@@ -1,10 +1,10 @@
-//! `raftarium run` and `raftarium repl`, as a shell sees them.
+//! Runs the `raftarium` binary and checks its output and exit status.
 
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-/// A script in a file of its own, gone with the value.
+/// A script in a temporary file, which is deleted on drop.
 struct Script(PathBuf);
 
 impl Script {
@@ -29,7 +29,7 @@ pub(crate) fn raftarium(arguments: &[&str], input: impl AsRef<[u8]>) -> Output {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // Whoever does not read its input is done before it is written.
+    // The write fails if the program exits without reading its input.
     let _ = child.stdin.take().unwrap().write_all(input.as_ref());
     child.wait_with_output().unwrap()
 }
@@ -48,7 +48,7 @@ fn check(name: &str, script: &str, last: &str, status: i32) -> Output {
 }
 
 #[test]
-fn the_status_tells_how_it_went() {
+fn the_exit_status_reflects_the_result() {
     check("fine", "expect safe\nexpect not leader", "2 passed, 0 failed", 0);
     let failed = check("failed", "expect safe\nexpect leader S1", "1 passed, 1 failed", 1);
     assert!(
@@ -61,7 +61,7 @@ fn the_status_tells_how_it_went() {
     assert_eq!((missing.status.code(), text(&missing.stdout)), (Some(2), "0 passed, 0 failed\n".into()));
 }
 
-/// Two leaders in one term, for S2 votes twice.
+/// A script that elects two leaders in one term, because S2 votes twice.
 const BROKEN: &str = "break one-vote-a-term
 set timers=off fsync=0ms
 timeout S1
@@ -77,30 +77,30 @@ fn a_broken_invariant_must_be_expected() {
     let output = check("violated", BROKEN, "0 passed, 0 failed", 1);
     assert!(text(&output.stdout).contains("election-safety is broken"));
     check("expected", &format!("{BROKEN}expect violated election-safety"), "1 passed, 0 failed", 0);
-    // In another run of the same file that is no excuse.
+    // Expecting a violation in one case does not excuse it in another.
     let cases = format!("case \"a\"\n{BROKEN}expect violated election-safety\ncase \"b\"\n{BROKEN}");
     check("cases", &cases, "1 passed, 0 failed", 1);
 }
 
 #[test]
-fn a_run_with_a_rule_off_is_marked_wherever_it_is_told() {
+fn modified_raft_is_marked_in_every_output() {
     const MARK: &str = "Modified Raft without one-vote-a-term";
-    let told = |arguments: &[&str], input: &str| text(&raftarium(arguments, input).stdout);
-    let report = told(&["run", "-"], &format!("{BROKEN}expect leader S2"));
+    let stdout_of = |arguments: &[&str], input: &str| text(&raftarium(arguments, input).stdout);
+    let report = stdout_of(&["run", "-"], &format!("{BROKEN}expect leader S2"));
     assert!(
         report.contains(&format!("expected S2 ({MARK})")) && report.contains(&format!("so does S3 ({MARK})"))
     );
-    let trace = told(&["run", "--trace", "-"], BROKEN);
+    let trace = stdout_of(&["run", "--trace", "-"], BROKEN);
     assert!(trace.lines().filter(|line| line.contains("#")).all(|line| line.contains(MARK)), "{trace}");
-    let json = told(&["run", "--json", "-"], BROKEN);
+    let json = stdout_of(&["run", "--json", "-"], BROKEN);
     let events = json.lines().filter(|line| line.contains("\"event\":"));
     assert!(
         events.clone().count() > 5
             && events.clone().all(|line| line.contains("\"modified\":[\"one-vote-a-term\"]"))
     );
-    assert!(told(&["repl"], "break one-vote-a-term").contains(MARK));
+    assert!(stdout_of(&["repl"], "break one-vote-a-term").contains(MARK));
     let mended = format!("{BROKEN}mend one-vote-a-term\ntimeout S2\n");
-    assert!(!told(&["run", "--trace", "-"], &mended).lines().any(|line| line.contains("timeout S2  [")));
+    assert!(!stdout_of(&["run", "--trace", "-"], &mended).lines().any(|line| line.contains("timeout S2  [")));
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn several_files_are_counted_together_and_the_worst_decides() {
 }
 
 #[test]
-fn a_trace_tells_every_event() {
+fn a_trace_shows_every_event() {
     let output = raftarium(
         &["run", "--trace", "-"],
         "set timers=off fsync=0ms\ntimeout S1\nsettle\nexpect leader S1\n",
@@ -129,7 +129,7 @@ fn a_trace_tells_every_event() {
 }
 
 #[test]
-fn json_is_one_object_a_line() {
+fn json_has_one_object_per_line() {
     let output = raftarium(
         &["run", "--json", "-"],
         "case \"a\"\ntimeout S1\nrun 1s\nSET x 1\nrun until reply OK\nexpect leader S2\n",
@@ -161,12 +161,12 @@ fn the_prompt_answers() {
         assert_eq!(output.status.code(), Some(status));
     };
     let answers = |input: &str, answers: &[&str]| check(input.as_bytes(), answers, 0);
-    // A line that can't be read doesn't keep the others from being answered, and the exit status says so.
-    let misreads = |input: &str, answers: &[&str]| check(input.as_bytes(), answers, 2);
+    // After an invalid line the prompt continues, but exits with status 2.
+    let rejects = |input: &str, answers: &[&str]| check(input.as_bytes(), answers, 2);
     // A store command waits for its answer.
     answers("run until leader\nSET x 1\nGET x\n", &["it leads term 1", "\nOK\n", "\n\"1\"\n"]);
     answers("set timers=off\nSET x 1\n", &["No answer yet; timers are off"]);
-    misreads("kill S9\n", &["unknown server S9 (this cluster has S1…S5)", "     ^^"]);
+    rejects("kill S9\n", &["unknown server S9 (this cluster has S1…S5)", "     ^^"]);
     answers("kill S1\nkill S1\n", &["S1", "Refused: S1 is down."]);
     answers(
         "expect leader\nexpect safe\n",
@@ -174,8 +174,8 @@ fn the_prompt_answers() {
     );
     answers("help\nhelp kill\nhelp frob\n", &["partition S1 S2 | S3", "Crashes a server", "no help on frob"]);
     answers(&format!("cluster 3\n{BROKEN}"), &["BROKEN: "]);
-    misreads("\u{7}\n", &["unknown statement \"\\u{7}\""]);
-    // What was copied from a prompt, other systems' lines, and leaving.
+    rejects("\u{7}\n", &["unknown statement \"\\u{7}\""]);
+    // Copied prompts, Windows line endings and `exit`.
     answers("> SET x 1\n> GET x\r\nexit\nkill S9\n", &["\nOK\n", "\n\"1\"\n"]);
     let wide: Vec<u8> = "\u{feff}SET x é\r\nGET x\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
     check(&wide, &["\n\"é\"\n"], 0);
@@ -215,13 +215,14 @@ fn two_runs_are_compared() {
     let other = Script::new("other", b"timeout S1\nrun 500ms\npause S2\nrun 1s\n");
     let (status, same) = diff(&one, &one);
     assert!(status == Some(0) && same.starts_with("Both are the same, event for event"), "{same}");
-    let (status, parted) = diff(&one, &other);
+    let (status, different) = diff(&one, &other);
     assert_eq!(status, Some(1));
     assert!(
-        parted.contains("“A” at 0.500 s: S2 crashes") && parted.contains("“B” at 0.500 s: S2 is paused"),
-        "{parted}"
+        different.contains("“A” at 0.500 s: S2 crashes")
+            && different.contains("“B” at 0.500 s: S2 is paused"),
+        "{different}"
     );
-    let crashes = parted.lines().find(|line| line.starts_with("crashes")).unwrap();
+    let crashes = different.lines().find(|line| line.starts_with("crashes")).unwrap();
     assert_eq!(crashes.split_whitespace().collect::<Vec<_>>(), ["crashes", "1", "0"]);
     let missing = raftarium(&["diff", one.0.to_str().unwrap(), "no-such-file.raft"], "");
     assert_eq!(missing.status.code(), Some(2));
@@ -239,7 +240,7 @@ fn a_run_has_the_same_digest_as_a_file_and_as_a_link() {
 }
 
 #[test]
-fn links_and_codes_are_read_as_they_were_handed_on() {
+fn links_and_codes_survive_mail_and_chat() {
     let link =
         text(&raftarium(&["link", "-"], "timeout S1\nrun 1s\nSET x 1\nrun 1s\n").stdout).trim().to_owned();
     let address = format!("https://raft.example/{link}");
@@ -255,13 +256,13 @@ fn links_and_codes_are_read_as_they_were_handed_on() {
 
     let class = "Ada: <elect-s3.AWXFPk7Zs8OxOTAwMDAwLzAgdGltZW91dCBTMwoxMDAwMDAvMA>.\n\n> elect-s3.AWXFPk5mwHCOOTAxMDAwLzAg\n> dGltZW91dCBTMwoxMDAwMDAvMA\nThanks\n";
     let output = raftarium(&["verify", "-"], class);
-    let said = text(&output.stdout);
-    assert_eq!((said.lines().count(), output.status.code()), (2, Some(0)), "{said}");
-    assert!(said.lines().all(|line| line.starts_with("elect-s3: the goal is reached")), "{said}");
+    let printed = text(&output.stdout);
+    assert_eq!((printed.lines().count(), output.status.code()), (2, Some(0)), "{printed}");
+    assert!(printed.lines().all(|line| line.starts_with("elect-s3: the goal is reached")), "{printed}");
 }
 
 #[test]
-fn the_prompt_saves_and_opens_a_run_and_says_how_it_stands() {
+fn the_prompt_saves_opens_and_describes_a_run() {
     let folder = std::env::temp_dir().join(format!("raftarium-{}-prompt", std::process::id()));
     std::fs::create_dir_all(&folder).unwrap();
     let file = folder.join("a run.raft");
@@ -270,21 +271,21 @@ fn the_prompt_saves_and_opens_a_run_and_says_how_it_stands() {
         &["repl"],
         format!("run until leader\nSET x 1\nrun 1s\nkill S3, S2\nstatus\nsave \"{name}\"\nlink\nquit\nfrob"),
     );
-    let said = text(&first.stdout);
-    assert_eq!(first.status.code(), Some(0), "{said}");
-    let status = |said: &str| {
-        let begin = said.lines().position(|line| line.contains(" servers. "));
-        let begin = begin.unwrap_or_else(|| panic!("{said}"));
-        said.lines().skip(begin).take(4).map(str::to_owned).collect::<Vec<_>>()
+    let printed = text(&first.stdout);
+    assert_eq!(first.status.code(), Some(0), "{printed}");
+    let status = |printed: &str| {
+        let begin = printed.lines().position(|line| line.contains(" servers. "));
+        let begin = begin.unwrap_or_else(|| panic!("{printed}"));
+        printed.lines().skip(begin).take(4).map(str::to_owned).collect::<Vec<_>>()
     };
-    let before = status(&said);
+    let before = status(&printed);
     assert!(before[1].contains("SET x 1") && before[2].contains("S2, crashed"), "{before:?}");
-    let link = said.lines().last().unwrap();
+    let link = printed.lines().last().unwrap();
     for source in [name, link] {
         let again = raftarium(&["repl"], format!("open {source}\nGET x\n"));
         assert_eq!(status(&text(&again.stdout)), before, "{source}");
     }
-    // What is no recording is not replaced.
+    // A file that is not a recording is never overwritten.
     std::fs::write(&file, "my notes").unwrap();
     let refused = raftarium(&["repl"], format!("run 1s\nsave {name}\n"));
     assert!(text(&refused.stdout).contains("choose another name") && refused.status.code() == Some(2));
@@ -293,7 +294,7 @@ fn the_prompt_saves_and_opens_a_run_and_says_how_it_stands() {
 }
 
 #[test]
-fn scripts_are_read_as_programs_hand_them_on() {
+fn scripts_survive_spreadsheets_and_mail() {
     let passes = |name: &str, script: &str| drop(check(name, script, "1 passed, 0 failed", 0));
     passes("sheet", "run until leader,\nSET x 1,\n\"partition S1,S2 | S3\",\nexpect leader,\n");
     passes("quoted", "> run until leader\n>\n> expect leader\n");

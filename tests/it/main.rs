@@ -1,17 +1,17 @@
-//! The language and the command line, from the outside.
+//! Integration tests of the library and the command line.
 //!
-//! The stories under `tests/scripts/` are the tests that count most: each is a script with prose between its
-//! statements, run as `raftarium run` runs it.
+//! The most important ones are the commented scripts under `tests/scripts/`, which run just as they do with
+//! `raftarium run`.
 
 #![cfg(not(target_arch = "wasm32"))]
 
-mod absences;
 mod agreement;
 mod bad_input;
 mod command_line;
 mod exports;
 mod fuzz;
 mod judge;
+mod layering;
 mod lesson_pages;
 mod lessons;
 mod linearize;

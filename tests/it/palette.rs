@@ -1,5 +1,5 @@
-//! The colours, computed from the stylesheets: hue means term and nothing else, neighbouring terms can be told
-//! apart by everybody, what is to be read has contrast, and no text is small.
+//! Checks the stylesheets: only terms and alarms have a hue, neighbouring terms are distinguishable with
+//! every kind of colour vision, and text has enough contrast and size.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,13 +9,13 @@ mod science;
 
 use science::{Rgb, Vision, contrast, difference};
 
-/// The least CIEDE2000 between neighbouring terms, in every kind of colour vision.
-const APART: f64 = 13.5;
-/// WCAG 2.2: text, and what else has to be seen.
-const TEXT: f64 = 4.5;
-const GRAPHICS: f64 = 3.0;
-/// How much of hue the chrome may have: ink and paper are tinted a little.
-const TINT: i32 = 20;
+/// Minimum CIEDE2000 difference between the colours of neighbouring terms.
+const MIN_TERM_DIFFERENCE: f64 = 13.5;
+/// The minimum contrasts of WCAG 2.2.
+const MIN_TEXT_CONTRAST: f64 = 4.5;
+const MIN_GRAPHICS_CONTRAST: f64 = 3.0;
+/// Maximum tint of a neutral colour; text and backgrounds are not pure grey.
+const MAX_TINT: i32 = 20;
 
 /// A token's colour in the light and in the dark theme.
 type Tokens = BTreeMap<String, [Rgb; 2]>;
@@ -27,19 +27,22 @@ fn neighbouring_terms_can_be_told_apart_by_everybody() {
         for term in 0..6 {
             let of = |term: u32| tokens[&format!("--term-{}", term % 6)][0];
             let apart = difference(vision.seen(of(term)), vision.seen(of(term + 1)));
-            assert!(apart >= APART, "{vision:?}: term {term} and the next differ by {apart:.1}");
+            assert!(
+                apart >= MIN_TERM_DIFFERENCE,
+                "{vision:?}: term {term} and the next differ by {apart:.1}"
+            );
         }
     }
 }
 
 #[test]
-fn what_stands_on_a_term_can_be_read() {
+fn text_on_term_colours_has_contrast() {
     let tokens = tokens();
     for term in 0..6 {
         let (fill, text) = (tokens[&format!("--term-{term}")], tokens[&format!("--term-{term}-on")]);
         for (fill, text) in fill.into_iter().zip(text) {
             let found = contrast(fill, text);
-            assert!(found >= TEXT, "term {term}: {found:.2}");
+            assert!(found >= MIN_TEXT_CONTRAST, "term {term}: {found:.2}");
         }
     }
 }
@@ -55,15 +58,15 @@ fn text_and_edges_have_contrast_in_both_themes() {
     };
     for back in ["--surface", "--raised", "--sunk"] {
         for text in ["--ink", "--ink-2", "--ink-3", "--alarm"] {
-            check(text, back, TEXT);
+            check(text, back, MIN_TEXT_CONTRAST);
         }
-        check("--edge", back, GRAPHICS);
+        check("--edge", back, MIN_GRAPHICS_CONTRAST);
     }
-    check("--on-alarm", "--alarm", TEXT);
+    check("--on-alarm", "--alarm", MIN_TEXT_CONTRAST);
 }
 
-/// What text is written in where a rule says nothing of what is behind it: each is checked on all of the page.
-const INKS: [&str; 4] = ["--ink", "--ink-2", "--ink-3", "--alarm"];
+/// The text colours that a rule may use without setting a background. They are checked on every background.
+const TEXT_COLOURS: [&str; 4] = ["--ink", "--ink-2", "--ink-3", "--alarm"];
 
 #[test]
 fn every_pair_that_a_stylesheet_uses_can_be_read() {
@@ -78,12 +81,12 @@ fn every_pair_that_a_stylesheet_uses_can_be_read() {
                     pairs += 1;
                     for (front, back) in front.iter().zip(back) {
                         let found = contrast(*front, *back);
-                        assert!(found >= TEXT, "{}: {rule}: {found:.2}", path.display());
+                        assert!(found >= MIN_TEXT_CONTRAST, "{}: {rule}: {found:.2}", path.display());
                     }
                 }
                 (Some(_), None) if back.is_none() => {
                     let name = front.unwrap_or_default();
-                    assert!(INKS.contains(&name), "{}: {name} on nothing: {rule}", path.display());
+                    assert!(TEXT_COLOURS.contains(&name), "{}: {name} on nothing: {rule}", path.display());
                 }
                 _ => {}
             }
@@ -97,11 +100,11 @@ fn every_term_stands_out_from_the_dark_page() {
     let tokens = tokens();
     for (term, back) in (0..6).flat_map(|term| ["--surface", "--raised"].map(|back| (term, back))) {
         let found = contrast(tokens[&format!("--term-{term}")][1], tokens[back][1]);
-        assert!(found >= GRAPHICS, "term {term} on {back}: {found:.2}");
+        assert!(found >= MIN_GRAPHICS_CONTRAST, "term {term} on {back}: {found:.2}");
     }
 }
 
-/// The token that a rule gives a property as its only value.
+/// Returns `--name` if the rule sets the property to exactly `var(--name)`.
 fn token<'a>(rule: &'a str, property: &str) -> Option<&'a str> {
     let declared = rule.split(';').filter_map(|line| line.split_once(':'));
     let value =
@@ -112,9 +115,9 @@ fn token<'a>(rule: &'a str, property: &str) -> Option<&'a str> {
 #[test]
 fn only_terms_and_the_alarm_have_a_hue() {
     for (name, colours) in tokens() {
-        let coloured = colours.iter().any(|colour| colour.tint() > TINT);
-        let may = name.starts_with("--term-") || name == "--alarm";
-        assert!(may || !coloured, "{name} has a hue: {colours:?}");
+        let coloured = colours.iter().any(|colour| colour.tint() > MAX_TINT);
+        let is_allowed = name.starts_with("--term-") || name == "--alarm";
+        assert!(is_allowed || !coloured, "{name} has a hue: {colours:?}");
     }
 }
 
@@ -131,7 +134,7 @@ fn no_other_stylesheet_and_no_drawing_names_a_colour() {
             let named = words.iter().find(|word| names.contains(word));
             assert!(function.is_none() && named.is_none(), "{}: {value}", path.display());
             for colour in colours(value) {
-                assert!(colour.tint() <= TINT, "{}: {value} has a hue", path.display());
+                assert!(colour.tint() <= MAX_TINT, "{}: {value} has a hue", path.display());
             }
         }
     }
@@ -139,9 +142,9 @@ fn no_other_stylesheet_and_no_drawing_names_a_colour() {
     for path in files("src/ui", "rs") {
         let text = fs::read_to_string(&path).expect("a source file");
         for colour in colours(&text) {
-            // A picture that is taken away as a file cannot ask the stylesheet: it has the tokens' colours with it.
-            let may = path.ends_with("picture/palette.rs") && known.contains(&colour);
-            assert!(may, "{} names {colour:?}: that is for tokens.css", path.display());
+            // An exported picture cannot use the stylesheet, so it has copies of the tokens' colours.
+            let is_allowed = path.ends_with("picture/palette.rs") && known.contains(&colour);
+            assert!(is_allowed, "{} names {colour:?}: that is for tokens.css", path.display());
         }
     }
 }
@@ -161,7 +164,7 @@ fn no_text_is_smaller_than_12_pixels() {
     }
 }
 
-/// The colours of tokens.css by their names.
+/// Reads the colours of tokens.css.
 fn tokens() -> Tokens {
     let sheet = Path::new(env!("CARGO_MANIFEST_DIR")).join("styles/tokens.css");
     let text = uncommented(&fs::read_to_string(sheet).expect("the tokens"));
@@ -176,7 +179,7 @@ fn tokens() -> Tokens {
     tokens
 }
 
-/// All colours written as `#rrggbb`.
+/// Finds all colours written as `#rrggbb`.
 fn colours(text: &str) -> Vec<Rgb> {
     let hex = |rest: &str| {
         let digits = rest.get(..6)?;

@@ -1,27 +1,31 @@
-//! How colours are seen: contrast after WCAG 2.2, difference after CIEDE2000 (Sharma, Wu and Dalal 2005), and
-//! colour vision deficiencies after Machado, Oliveira and Fernandes 2009, at full severity.
+//! Colour perception: contrast (WCAG 2.2), difference (CIEDE2000; Sharma, Wu and Dalal 2005) and colour
+//! vision deficiencies at full severity (Machado, Oliveira and Fernandes 2009).
 
-/// A colour in linear light, each part from 0 to 1.
+/// A colour in linear light, with channels from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rgb([f64; 3]);
 
 impl Rgb {
-    /// `rrggbb`
+    /// Parses `rrggbb`.
     pub fn read(digits: &str) -> Rgb {
         Rgb([0, 2, 4].map(|at| {
-            let part = u8::from_str_radix(&digits[at..at + 2], 16).expect("two digits");
-            let part = f64::from(part) / 255.0;
-            if part <= 0.040_45 { part / 12.92 } else { ((part + 0.055) / 1.055).powf(2.4) }
+            let channel = u8::from_str_radix(&digits[at..at + 2], 16).expect("two digits");
+            let channel = f64::from(channel) / 255.0;
+            if channel <= 0.040_45 { channel / 12.92 } else { ((channel + 0.055) / 1.055).powf(2.4) }
         }))
     }
 
-    /// How far the parts lie from each other as they are written, of 255: none in a grey.
+    /// Returns the difference between the largest and smallest sRGB channel: 0 for grey, at most 255.
     pub fn tint(self) -> i32 {
-        let parts = self.0.map(|part| {
-            let part = if part <= 0.003_130_8 { part * 12.92 } else { 1.055 * part.powf(1.0 / 2.4) - 0.055 };
-            (part * 255.0).round() as i32
+        let channels = self.0.map(|channel| {
+            let channel = if channel <= 0.003_130_8 {
+                channel * 12.92
+            } else {
+                1.055 * channel.powf(1.0 / 2.4) - 0.055
+            };
+            (channel * 255.0).round() as i32
         });
-        parts.iter().max().unwrap_or(&0) - parts.iter().min().unwrap_or(&0)
+        channels.iter().max().unwrap_or(&0) - channels.iter().min().unwrap_or(&0)
     }
 
     fn luminance(self) -> f64 {
@@ -40,7 +44,7 @@ impl Rgb {
     }
 }
 
-/// WCAG's contrast of two colours, from 1 to 21.
+/// Returns the WCAG contrast ratio, from 1 to 21.
 pub fn contrast(a: Rgb, b: Rgb) -> f64 {
     let (a, b) = (a.luminance() + 0.05, b.luminance() + 0.05);
     a.max(b) / a.min(b)
@@ -49,19 +53,19 @@ pub fn contrast(a: Rgb, b: Rgb) -> f64 {
 /// A kind of colour vision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Vision {
-    Usual,
+    Normal,
     Protan,
     Deutan,
     Tritan,
 }
 
 impl Vision {
-    pub const ALL: [Vision; 4] = [Vision::Usual, Vision::Protan, Vision::Deutan, Vision::Tritan];
+    pub const ALL: [Vision; 4] = [Vision::Normal, Vision::Protan, Vision::Deutan, Vision::Tritan];
 
-    /// What is seen of a colour.
+    /// Simulates how a colour looks with this kind of vision.
     pub fn seen(self, Rgb(colour): Rgb) -> Rgb {
         let rows: [[f64; 3]; 3] = match self {
-            Vision::Usual => return Rgb(colour),
+            Vision::Normal => return Rgb(colour),
             Vision::Protan => [
                 [0.152_286, 1.052_583, -0.204_868],
                 [0.114_503, 0.786_281, 0.099_216],
@@ -82,12 +86,12 @@ impl Vision {
     }
 }
 
-/// CIEDE2000 of two colours.
+/// Returns the CIEDE2000 difference.
 pub fn difference(a: Rgb, b: Rgb) -> f64 {
-    of_labs(a.lab(), b.lab())
+    lab_difference(a.lab(), b.lab())
 }
 
-fn of_labs([l1, a1, b1]: [f64; 3], [l2, a2, b2]: [f64; 3]) -> f64 {
+fn lab_difference([l1, a1, b1]: [f64; 3], [l2, a2, b2]: [f64; 3]) -> f64 {
     let seventh = |c: f64| (c.powi(7) / (c.powi(7) + 25f64.powi(7))).sqrt();
     let g = 0.5 * (1.0 - seventh((a1.hypot(b1) + a2.hypot(b2)) / 2.0));
     let (a1, a2) = (a1 * (1.0 + g), a2 * (1.0 + g));
@@ -95,7 +99,7 @@ fn of_labs([l1, a1, b1]: [f64; 3], [l2, a2, b2]: [f64; 3]) -> f64 {
     let hue = |a: f64, b: f64| b.atan2(a).to_degrees().rem_euclid(360.0);
     let (h1, h2) = (hue(a1, b1), hue(a2, b2));
     let grey = c1 * c2 == 0.0;
-    // The short way round.
+    // The hue difference, the short way round the circle.
     let turn = if grey { 0.0 } else { (h2 - h1 + 180.0).rem_euclid(360.0) - 180.0 };
     let (dl, dc) = (l2 - l1, c2 - c1);
     let dh = 2.0 * (c1 * c2).sqrt() * (turn / 2.0).to_radians().sin();
@@ -116,7 +120,7 @@ fn of_labs([l1, a1, b1]: [f64; 3], [l2, a2, b2]: [f64; 3]) -> f64 {
 #[test]
 fn differences_are_those_of_the_published_table() {
     let check = |a: [f64; 3], b: [f64; 3], published: f64| {
-        let found = of_labs(a, b);
+        let found = lab_difference(a, b);
         assert!((found - published).abs() < 0.000_1, "{a:?} {b:?}: {found} and not {published}");
     };
     check([50.0, 2.6772, -79.7751], [50.0, 0.0, -82.7485], 2.0425);

@@ -1,10 +1,10 @@
-//! Who may know whom: the absences that ARCHITECTURE.md names, read off the `use` lines and paths.
+//! Checks the layering rules of ARCHITECTURE.md against the source code.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The rooms, and which of the crate's rooms each may name.
-const ROOMS: &[(&str, &[&str])] = &[
+/// The top-level modules, and the modules that each may use.
+const MODULES: &[(&str, &[&str])] = &[
     ("raft", &["raft"]),
     ("store", &["store"]),
     ("host", &["host", "raft", "store"]),
@@ -38,8 +38,8 @@ const UI_LAYERS: &[(&str, &[&str])] = &[
     ("page", &["page", "view", "browser", "state", "draw", "base"]),
 ];
 
-/// What no room below the screen may name.
-const NOT_BELOW_THE_SCREEN: &[&str] = &[
+/// Sources of nondeterminism and platform dependencies, which are banned from [`MODULES`].
+const BANNED: &[&str] = &[
     "HashMap",
     "HashSet",
     "std::time",
@@ -63,12 +63,12 @@ const NOT_BELOW_THE_SCREEN: &[&str] = &[
 
 #[test]
 fn layers_point_one_way() {
-    for (room, may_name) in ROOMS {
-        for (file, text) in files_of(room) {
+    for (module, may_use) in MODULES {
+        for (file, text) in files_of(module) {
             for named in text.split("crate::").skip(1).map(first_word) {
-                let known = ROOMS.iter().any(|(room, _)| *room == named);
-                let allowed = !known || may_name.contains(&named);
-                assert!(allowed, "{}: {room} may not name {named}", file.display());
+                let known = MODULES.iter().any(|(module, _)| *module == named);
+                let allowed = !known || may_use.contains(&named);
+                assert!(allowed, "{}: {module} may not name {named}", file.display());
             }
         }
     }
@@ -95,38 +95,38 @@ fn layers_of_the_user_interface_point_one_way() {
 }
 
 #[test]
-fn what_the_model_is_made_of_knows_no_model() {
+fn state_types_do_not_depend_on_the_model() {
     for (file, text) in files_of("ui/state/types") {
-        for absent in ["state::model", "state::msg", "state::update"] {
-            assert!(!text.contains(absent), "{}: {absent}", file.display());
+        for banned in ["state::model", "state::msg", "state::update"] {
+            assert!(!text.contains(banned), "{}: {banned}", file.display());
         }
     }
 }
 
 #[test]
-fn the_logic_of_the_user_interface_knows_no_browser() {
+fn ui_logic_does_not_depend_on_the_browser() {
     for (file, text) in files_of("ui/state").into_iter().chain(files_of("ui/base")) {
-        for absent in ["yew::", "web_sys", "js_sys", "wasm_bindgen", "gloo_", "thread_local!"] {
-            assert!(!text.contains(absent), "{}: {absent}", file.display());
+        for banned in ["yew::", "web_sys", "js_sys", "wasm_bindgen", "gloo_", "thread_local!"] {
+            assert!(!text.contains(banned), "{}: {banned}", file.display());
         }
     }
 }
 
 #[test]
-fn below_the_screen_there_is_no_clock_no_browser_no_environment() {
-    for (room, _) in ROOMS {
-        for (file, text) in files_of(room) {
-            for absent in NOT_BELOW_THE_SCREEN {
-                assert!(!text.contains(absent), "{}: {absent} has no place below the screen", file.display());
+fn the_library_uses_no_clock_browser_or_environment() {
+    for (module, _) in MODULES {
+        for (file, text) in files_of(module) {
+            for banned in BANNED {
+                assert!(!text.contains(banned), "{}: {banned} is only allowed in ui and cli", file.display());
             }
         }
     }
 }
 
 #[test]
-fn the_judge_counts_its_own_majorities() {
+fn the_checker_counts_its_own_majorities() {
     for (file, text) in files_of("check") {
-        assert!(!text.contains("Quorum"), "{}: the judge shares no code with the accused", file.display());
+        assert!(!text.contains("Quorum"), "{}: the checker must not reuse the core's code", file.display());
     }
 }
 
@@ -135,11 +135,11 @@ fn first_word(text: &str) -> &str {
     &text[..end]
 }
 
-/// The code of a room, without comments and without its tests.
-fn files_of(room: &str) -> Vec<(PathBuf, String)> {
+/// Returns the files of a module, without comments and tests.
+fn files_of(module: &str) -> Vec<(PathBuf, String)> {
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    let mut paths = vec![source.join(format!("{room}.rs"))];
-    collect(&source.join(room), &mut paths);
+    let mut paths = vec![source.join(format!("{module}.rs"))];
+    collect(&source.join(module), &mut paths);
     let texts: Vec<(PathBuf, String)> = paths
         .into_iter()
         .filter_map(|path| fs::read_to_string(&path).ok().map(|text| (path, text)))
@@ -153,7 +153,7 @@ fn files_of(room: &str) -> Vec<(PathBuf, String)> {
     texts.into_iter().filter(|(path, _)| !is_test(path)).map(|(path, text)| (path, code_of(&text))).collect()
 }
 
-/// The modules of a file that exist in its tests only.
+/// Returns the names of the test-only modules that a file declares.
 fn test_modules(text: &str) -> Vec<String> {
     let after = text.split("#[cfg(test)]\n").skip(1).filter_map(|rest| rest.lines().next());
     let named = after.filter_map(|line| line.split("mod ").nth(1)?.strip_suffix(';'));
