@@ -15,10 +15,13 @@ pub use counts::Counts;
 
 /// An event, and whether it violated an invariant.
 #[derive(Clone, Debug)]
-pub struct Happened {
+pub struct CheckedEvent {
     pub event: Event,
     pub broke: bool,
 }
+
+#[doc(hidden)]
+pub use CheckedEvent as Happened;
 
 /// The result of comparing two runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -88,21 +91,24 @@ fn divergence_time(left: &Recording, right: &Recording) -> Time {
     next.min().unwrap_or(Time(u64::MAX))
 }
 
-fn step(player: &mut Player) -> Option<Happened> {
+fn step(player: &mut Player) -> Option<CheckedEvent> {
     let event = player.step().then(|| player.events().last().cloned()).flatten()?;
     let broke = player.watched().witness.violations().last().is_some_and(|last| last.event == event.id);
-    Some(Happened { event, broke })
+    Some(CheckedEvent { event, broke })
 }
 
 /// Yields the player's events up to `end`.
-fn events_until(mut player: Player, end: Time) -> impl Iterator<Item = Happened> {
+fn events_until(mut player: Player, end: Time) -> impl Iterator<Item = CheckedEvent> {
     std::iter::from_fn(move || {
         player.next_at().is_some_and(|at| at <= end).then(|| step(&mut player)).flatten()
     })
 }
 
 /// Compares two sequences of events.
-pub fn events(left: impl Iterator<Item = Happened>, right: impl Iterator<Item = Happened>) -> Comparison {
+pub fn events(
+    left: impl Iterator<Item = CheckedEvent>,
+    right: impl Iterator<Item = CheckedEvent>,
+) -> Comparison {
     let mut comparison = Comparison::default();
     compare_rest(&mut comparison, left, right);
     comparison
@@ -111,8 +117,8 @@ pub fn events(left: impl Iterator<Item = Happened>, right: impl Iterator<Item = 
 /// Adds the remaining events of both runs to a comparison.
 fn compare_rest(
     comparison: &mut Comparison,
-    mut left: impl Iterator<Item = Happened>,
-    mut right: impl Iterator<Item = Happened>,
+    mut left: impl Iterator<Item = CheckedEvent>,
+    mut right: impl Iterator<Item = CheckedEvent>,
 ) {
     loop {
         let pair = [left.next(), right.next()];
@@ -133,9 +139,9 @@ fn compare_rest(
     }
 }
 
-fn difference(left: Option<&Happened>, right: Option<&Happened>) -> Difference {
+fn difference(left: Option<&CheckedEvent>, right: Option<&CheckedEvent>) -> Difference {
     let moments = left.iter().chain(&right).map(|happened| happened.event.at);
-    let describe = |one: Option<&Happened>, other: Option<&Happened>| {
+    let describe = |one: Option<&CheckedEvent>, other: Option<&CheckedEvent>| {
         let (event, other) = (&one?.event, other.map(|other| &other.event));
         Some((event.at, contrast::describe(event, other)))
     };

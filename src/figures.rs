@@ -11,7 +11,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub use availability::Availability;
-pub use csv::{HEAD, rows};
+#[doc(hidden)]
+pub use csv::CSV_HEADER as HEAD;
+pub use csv::{CSV_HEADER, rows};
 pub use spread::Spread;
 
 use crate::host::wire;

@@ -128,9 +128,9 @@ pub fn why_among(
         event: event.map(|event| event.id),
         steps,
         earlier,
-        parts: event.map_or_else(Vec::new, |event| chain::parts(events, event)),
+        parts: event.map_or_else(Vec::new, |event| chain::contributing_events(events, event)),
         rule: rules.next(),
-        unruled: event.map_or_else(String::new, |event| sentence::unruled(event).to_string()),
+        unruled: event.map_or_else(String::new, |event| sentence::describe_other_cause(event).to_string()),
         beside: rules.collect(),
     })
 }

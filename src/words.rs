@@ -72,7 +72,7 @@ fn describe_news(news: &News) -> CitedPhrase {
         News::Sent(packet) => message::sent(packet),
         News::Lost(packet, loss) => lost(packet, *loss).uncited(),
         News::Queued(packet) => {
-            phrase!("queued", message = message::between(packet), to = packet.to).uncited()
+            phrase!("queued", message = message::short_name(packet), to = packet.to).uncited()
         }
         News::Applied { server, index, payload, response, repeated, .. } => {
             client::applied(*server, *index, payload, response.as_ref(), *repeated)
@@ -85,11 +85,11 @@ fn describe_news(news: &News) -> CitedPhrase {
         News::Stalled { server, paused: true } => phrase!("stalled", s = *server).uncited(),
         News::Stalled { server, paused: false } => phrase!("goes_on", s = *server).uncited(),
         News::Invoked { client, command, .. } => client::invoked(*client, command),
-        News::Asked { client, server, attempt, .. } => client::asked(*client, *server, *attempt),
-        News::Told { client, by, answer, .. } => client::told(*client, *by, answer),
+        News::Asked { client, server, attempt, .. } => client::request_sent(*client, *server, *attempt),
+        News::Told { client, by, answer, .. } => client::reply_received(*client, *by, answer),
         News::Fate { client, command, fate, .. } => client::fate(*client, command, *fate),
-        News::Heard { client, heard, .. } => client::heard(*client, heard),
-        News::Closed { client, outcome, .. } => client::closed(*client, outcome),
+        News::Heard { client, heard, .. } => client::watch_notified(*client, heard),
+        News::Closed { client, outcome, .. } => client::call_ended(*client, outcome),
     }
 }
 
@@ -100,7 +100,7 @@ fn lost(packet: &Packet, loss: Loss) -> Phrase {
         Loss::ReceiverDown => phrase!("loss.down", to = packet.to),
         Loss::Dropped => phrase!("loss.dropped"),
     };
-    phrase!("lost", message = message::between(packet), why = why)
+    phrase!("lost", message = message::short_name(packet), why = why)
 }
 
 fn crashed(s: ServerId, writes: usize, held_back: usize) -> Phrase {

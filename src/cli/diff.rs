@@ -8,7 +8,7 @@ use clap::Args;
 use super::file;
 use super::output::Output;
 use crate::check::Watched;
-use crate::compare::{self, Happened};
+use crate::compare::{self, CheckedEvent};
 use crate::script::error::escaped;
 use crate::script::file::MOST_BYTES;
 use crate::script::run::Audience;
@@ -28,12 +28,12 @@ pub struct Diff {
 
 /// Collects the events of all cases of a script.
 #[derive(Default)]
-struct EventLog(Vec<Happened>);
+struct EventLog(Vec<CheckedEvent>);
 
 impl Audience for EventLog {
     fn event(&mut self, event: &Event, watched: &Watched) {
         let broke = watched.witness.violations().last().is_some_and(|last| last.event == event.id);
-        self.0.push(Happened { event: event.clone(), broke });
+        self.0.push(CheckedEvent { event: event.clone(), broke });
     }
 }
 
@@ -52,7 +52,7 @@ pub fn diff(arguments: &Diff) -> ExitCode {
 }
 
 /// Plays a file and returns its events. Prints the error and returns `None` if it cannot be read.
-fn play_file(path: &Path) -> Option<Vec<Happened>> {
+fn play_file(path: &Path) -> Option<Vec<CheckedEvent>> {
     let name = escaped(&path.display().to_string());
     let text = file::script(path, MOST_BYTES).map_err(|why| eprintln!("{name}: {why}")).ok()?;
     let script =

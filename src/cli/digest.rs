@@ -54,7 +54,7 @@ fn digest_file(path: &Path, at: Option<u64>) -> Result<String, String> {
             (recording, end, Moment::end_of(end), origin)
         }
     };
-    if let Some(text) = file::departure(&recording, end, &origin) {
+    if let Some(text) = file::replay_warning(&recording, end, &origin) {
         eprintln!("{}: {text}", escaped(&path.display().to_string()));
     }
     let mut player = Player::open(recording).map_err(|refused| refused.to_string())?;

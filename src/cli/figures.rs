@@ -3,7 +3,7 @@
 use std::io;
 use std::path::Path;
 
-use crate::figures::{Figures, HEAD, rows};
+use crate::figures::{CSV_HEADER, Figures, rows};
 use crate::raft::Time;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
@@ -41,7 +41,7 @@ impl Table {
             rows(figures).map(|row| format!("{run},{row}\n")).collect::<String>()
         };
         let text: String = self.runs.iter().map(row).collect();
-        std::fs::write(path, format!("file,case,{HEAD}\n{text}"))
+        std::fs::write(path, format!("file,case,{CSV_HEADER}\n{text}"))
     }
 }
 

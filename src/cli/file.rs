@@ -49,7 +49,7 @@ pub fn script(path: &Path, max_bytes: usize) -> Result<String, String> {
     };
     if let Some(origin) = Origin::of_script(&script).filter(|origin| !origin.is_today())
         && let Ok((recording, end)) = Recording::from_script(&script)
-        && let Some(text) = departure(&recording, end, &origin)
+        && let Some(text) = replay_warning(&recording, end, &origin)
     {
         eprintln!("{}: {text}", escaped(&path.display().to_string()));
     }
@@ -58,7 +58,7 @@ pub fn script(path: &Path, max_bytes: usize) -> Result<String, String> {
 
 fn script_of_link(link: &str) -> Result<String, String> {
     let (link, origin) = Link::decode_with_origin(link).map_err(|why| why.to_string())?;
-    if let Some(text) = departure(&link.recording, link.end, &origin) {
+    if let Some(text) = replay_warning(&link.recording, link.end, &origin) {
         eprintln!("{text}");
     }
     Ok(format!("{}{}", origin.comment(), link.recording.to_script(link.end)))
@@ -72,7 +72,7 @@ pub fn origin(recording: &Recording, end: Time) -> Origin {
 }
 
 /// Describes how a recording from another version plays differently here; `None` if no difference is known.
-pub fn departure(recording: &Recording, end: Time, origin: &Origin) -> Option<String> {
+pub fn replay_warning(recording: &Recording, end: Time, origin: &Origin) -> Option<String> {
     if origin.is_today() {
         return None;
     }

@@ -70,7 +70,7 @@ pub fn open(arguments: &Open) -> ExitCode {
 }
 
 fn serve(arguments: &Open) -> Result<(), String> {
-    check(&PAGE)?;
+    check_page(&PAGE)?;
     let fragment = arguments.file.as_deref().map_or(Ok(String::new()), fragment)?;
     let listener = listen(arguments.port)?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
@@ -83,7 +83,7 @@ fn serve(arguments: &Open) -> Result<(), String> {
 }
 
 /// Checks that there is a page to serve.
-fn check(page: &Page) -> Result<(), String> {
+fn check_page(page: &Page) -> Result<(), String> {
     match page {
         Page::Carried { .. } => Ok(()),
         Page::Folder(folder) if Path::new(folder).join("index.html").is_file() => Ok(()),
@@ -139,7 +139,7 @@ fn listen(requested: Option<u16>) -> Result<TcpListener, String> {
 fn find(path: &str) -> Option<Content> {
     match PAGE {
         Page::Carried { files, lessons } => match path.strip_prefix("lessons/") {
-            Some(name) => rendered(lessons).get(name).map(|text| Cow::Borrowed(text.as_bytes())),
+            Some(name) => rendered_lessons(lessons).get(name).map(|text| Cow::Borrowed(text.as_bytes())),
             None => files.iter().find(|(name, _)| *name == path).map(|(_, content)| Cow::Borrowed(*content)),
         },
         Page::Folder(folder) => site::read(Path::new(folder), path),
@@ -148,7 +148,7 @@ fn find(path: &str) -> Option<Content> {
 }
 
 /// Returns the lessons' pages by name. The first call renders them.
-fn rendered(texts: &[(&str, &str)]) -> &'static Files {
+fn rendered_lessons(texts: &[(&str, &str)]) -> &'static Files {
     static RENDERED: OnceLock<Files> = OnceLock::new();
     RENDERED.get_or_init(|| {
         let texts: Files =
@@ -165,11 +165,11 @@ mod tests {
 
     #[test]
     fn a_missing_page_is_explained() {
-        let no_folder = check(&Page::Folder("/no/such/folder")).unwrap_err();
+        let no_folder = check_page(&Page::Folder("/no/such/folder")).unwrap_err();
         assert!(no_folder.contains("no page in /no/such/folder yet. `cargo xtask build`"), "{no_folder}");
         let why = "Run `rustup target add wasm32-unknown-unknown`";
-        assert!(check(&Page::Missing(why)).unwrap_err().contains(why));
-        assert_eq!(check(&Page::Carried { files: &[], lessons: &[] }), Ok(()));
+        assert!(check_page(&Page::Missing(why)).unwrap_err().contains(why));
+        assert_eq!(check_page(&Page::Carried { files: &[], lessons: &[] }), Ok(()));
     }
 
     #[test]
@@ -199,7 +199,7 @@ mod tests {
     #[test]
     fn lessons_are_rendered_from_their_texts() {
         let texts = [("01-a/lesson.md", include_str!("../../lessons/glossary.md"))];
-        let files = rendered(&texts);
+        let files = rendered_lessons(&texts);
         assert!(files.contains_key("index.json") && files.contains_key("01-a.html"), "{:?}", files.keys());
         assert!(lists().keys().all(|list| files.contains_key(list)));
     }

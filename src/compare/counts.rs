@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::Happened;
+use super::CheckedEvent;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Index, Micros, Term, Time};
 use crate::sim::event::{News, Outcome};
@@ -38,7 +38,7 @@ pub struct Counts {
 }
 
 impl Counts {
-    pub(super) fn take(&mut self, happened: &Happened) {
+    pub(super) fn take(&mut self, happened: &CheckedEvent) {
         self.events += 1;
         self.violations += u64::from(happened.broke);
         let at = happened.event.at;

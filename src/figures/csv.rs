@@ -3,7 +3,7 @@
 use super::{Bucket, Figures};
 
 /// The header row. Cells without a value, such as the latency when nothing was committed, are left empty.
-pub const HEAD: &str = "from_s,to_s,elections,won,term,commands,commit_p50_ms,commit_p99_ms,messages,bytes,\
+pub const CSV_HEADER: &str = "from_s,to_s,elections,won,term,commands,commit_p50_ms,commit_p99_ms,messages,bytes,\
 messages_per_command,bytes_per_command,leader_and_quorum_s,leader_no_quorum_s,no_leader_s";
 
 /// Returns one row per bucket, without the header.

@@ -144,7 +144,7 @@ fn a_row_of_values_for_each_bucket() {
     execute(&mut player, &["SET x 1", "run 100ms"]);
     let rows: Vec<String> = rows(player.figures()).collect();
     let columns = |row: &str| row.split(',').count();
-    assert!(rows.iter().all(|row| columns(row) == columns(HEAD)), "{rows:?}");
+    assert!(rows.iter().all(|row| columns(row) == columns(CSV_HEADER)), "{rows:?}");
     assert_eq!(rows[0], "0,0.01,1,0,1,0,,,2,14,,,0,0,0.01");
     assert!(rows.iter().any(|row| row.starts_with("0.13,0.14,0,0,1,1,19.968,19.968,")), "{rows:#?}");
 }

@@ -47,8 +47,8 @@ impl Store {
     /// change. Deleted and expired keys have a history too.
     pub fn history(&self, key: &[u8]) -> Vec<Version<'_>> {
         let numbered = (self.oldest_revision() + 1..).zip(self.changes.iter());
-        let changes =
-            numbered.filter_map(|(revision, change)| Some((revision, before(change, key)?.as_deref())));
+        let changes = numbered
+            .filter_map(|(revision, change)| Some((revision, record_before(change, key)?.as_deref())));
         let changes: Vec<Version> = changes.collect();
         let now = self.get(key);
         let first = changes.first().map_or(now, |(_, before)| *before);
@@ -119,7 +119,7 @@ pub(super) fn answer(history: Vec<Version>) -> Response {
 }
 
 /// Returns a key's record before a change, or `None` if the change did not touch the key.
-pub(super) fn before<'a>(change: &'a Change, key: &[u8]) -> Option<&'a Option<Arc<Record>>> {
+pub(super) fn record_before<'a>(change: &'a Change, key: &[u8]) -> Option<&'a Option<Arc<Record>>> {
     change.iter().find(|(changed, _)| changed == key).map(|(_, before)| before)
 }
 

@@ -6,7 +6,7 @@
 
 use std::fmt;
 
-use super::revisions::before;
+use super::revisions::record_before;
 use super::{Bytes, Record, Store, Value, text};
 
 /// The target of a watch: the key `name` or, if `prefix` is set, all keys that start with it.
@@ -71,7 +71,7 @@ impl Store {
     /// Returns the value that a key got at a revision.
     fn change_at(&self, key: &Bytes, revision: u64) -> KeyChange {
         let later = self.changes.iter_from((revision - self.oldest_revision()) as usize);
-        let held_before = later.filter_map(|change| before(change, key)).next();
+        let held_before = later.filter_map(|change| record_before(change, key)).next();
         let held: Option<&Record> = held_before.map_or_else(|| self.get(key), |record| record.as_deref());
         KeyChange { revision, key: key.clone(), value: held.map(|record| record.value.clone()) }
     }

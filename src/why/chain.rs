@@ -51,13 +51,13 @@ fn is_routine_repeat(event: &Event, cause: &Event) -> bool {
 
 /// Returns the other events that contributed to this one: the votes of an election, the acknowledgements of
 /// an entry, or the fault that lost a message.
-pub(super) fn parts(events: &[Event], event: &Event) -> Vec<Step> {
+pub(super) fn contributing_events(events: &[Event], event: &Event) -> Vec<Step> {
     event
         .notes()
         .find_map(|(server, note)| match note {
             Note::Elected { term } => Some(votes(events, event, server, *term)),
             Note::Committed { index, by: CommittedBy::Majority } => {
-                Some(copies(events, event, server, *index))
+                Some(acknowledgements(events, event, server, *index))
             }
             _ => None,
         })
@@ -87,7 +87,7 @@ fn votes(events: &[Event], elected: &Event, server: ServerId, term: Term) -> Vec
             id == server && matches!(note, Note::VoteCounted { pre: false, .. })
         };
         if event.notes().any(counts) {
-            votes.push(step_with(event, |note| matches!(note, Note::VoteCounted { .. }), server));
+            votes.push(step_for_note(event, |note| matches!(note, Note::VoteCounted { .. }), server));
         }
         let began = |(id, note): (ServerId, &Note)| {
             id == server && matches!(note, Note::ElectionStarted { term: of, .. } if *of == term)
@@ -101,7 +101,7 @@ fn votes(events: &[Event], elected: &Event, server: ServerId, term: Term) -> Vec
 }
 
 /// Returns each follower's latest acknowledgement that covers the entry, and the leader's own disk write.
-fn copies(events: &[Event], committed: &Event, leader: ServerId, index: Index) -> Vec<Step> {
+fn acknowledgements(events: &[Event], committed: &Event, leader: ServerId, index: Index) -> Vec<Step> {
     let here = events.partition_point(|event| event.id <= committed.id);
     let (mut heard, mut copies): (Vec<ServerId>, Vec<Step>) = Default::default();
     for event in events[..here].iter().rev() {
@@ -113,7 +113,7 @@ fn copies(events: &[Event], committed: &Event, leader: ServerId, index: Index) -
                 heard.push(follower);
                 let is_from_follower =
                     |note: &Note| matches!(note, Note::Matched { follower: id, .. } if *id == follower);
-                copies.push(step_with(event, is_from_follower, id));
+                copies.push(step_for_note(event, is_from_follower, id));
             }
         }
         if finishes_write(events, event, leader, index) {
@@ -142,7 +142,7 @@ fn finishes_write(events: &[Event], event: &Event, leader: ServerId, index: Inde
 }
 
 /// Describes an event by the server's first matching note instead of its caption.
-fn step_with(event: &Event, wanted: impl Fn(&Note) -> bool, server: ServerId) -> Step {
+fn step_for_note(event: &Event, wanted: impl Fn(&Note) -> bool, server: ServerId) -> Step {
     let news = event
         .news
         .iter()

@@ -14,7 +14,7 @@ use crate::words::language::{Phrase, phrase};
 pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Option<Explanation> {
     let call = cluster.clients.get(&id)?.open.as_ref()?;
     let asked = call.asked;
-    if let Some((root, cause)) = silence(cluster, id, asked) {
+    if let Some((root, cause)) = cause_of_silence(cluster, id, asked) {
         return Some(explain_silence(cluster, id, root, cause));
     }
     let leads = cluster.machines.get(&asked)?.host.as_ref()?.server.is_leader();
@@ -22,12 +22,12 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Opti
         return explain_leader(cluster, asked).or_else(|| explain_disk(cluster, asked));
     }
     explain_cluster(cluster)
-        .or_else(|| explain_outsider(cluster, id, asked))
+        .or_else(|| explain_isolated_server(cluster, id, asked))
         .or_else(|| elections::explain(cluster, events))
 }
 
 /// Finds out why the server that was asked cannot answer, if it can't.
-fn silence(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<(Root, Phrase)> {
+fn cause_of_silence(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<(Root, Phrase)> {
     let machine = cluster.machines.get(&asked)?;
     let cut = |from, to| cluster.network.is_cut(from, to);
     if machine.host.is_none() {
@@ -79,7 +79,7 @@ pub(super) fn explain_disk(cluster: &Cluster, id: ServerId) -> Option<Explanatio
 }
 
 /// Explains that the server cannot redirect the client, because it is cut off from the leader.
-fn explain_outsider(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<Explanation> {
+fn explain_isolated_server(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<Explanation> {
     let leader = cluster.leader().filter(|leader| !cluster.can_talk(*leader, asked))?;
     let sentences = Sentences {
         cause: vec![phrase!("cause.outsider", c = client, s = asked, leader = leader)],

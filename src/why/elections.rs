@@ -48,7 +48,7 @@ struct MissedLeader {
 
 /// Explains repeated elections; `None` if there are few, or no cause is found.
 pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
-    let recent = recent(cluster, events);
+    let recent = recent_events(cluster, events);
     let begun: Vec<(&Event, ServerId)> =
         recent.iter().filter_map(|event| Some((event, started_by_timer(event)?))).collect();
     if begun.len() < MIN_REPEATED_ELECTIONS {
@@ -70,7 +70,7 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
 
 /// Like [`explain`], but only if the elections do harm: a leader had to step down, or there is none.
 pub(super) fn explain_instability(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
-    let does_harm = || cluster.leader().is_none() || has_deposed(recent(cluster, events));
+    let does_harm = || cluster.leader().is_none() || has_deposed(recent_events(cluster, events));
     explain(cluster, events).filter(|_| does_harm())
 }
 
@@ -104,7 +104,7 @@ fn starts_election(event: &Event, wanted: Term) -> bool {
 }
 
 /// Returns the events of the last [`RECENT_TIMEOUTS`] election timeouts.
-fn recent<'a>(cluster: &Cluster, events: &'a [Event]) -> &'a [Event] {
+fn recent_events<'a>(cluster: &Cluster, events: &'a [Event]) -> &'a [Event] {
     let span = Micros(RECENT_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
     &events[events.partition_point(|event| event.at + span < cluster.now)..]
 }
@@ -149,7 +149,7 @@ fn diagnose(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId
         None if lost(Loss::Cut) => Silence::Cut,
         None if lost(Loss::Chance) => Silence::Lost,
         None if !has_sent && matches!(machine.disk.fault, Some(DiskFault::Blocks(..))) => Silence::Blocked,
-        None => match odd_clock(cluster, leader, server) {
+        None => match skewed_clock(cluster, leader, server) {
             Some(id) => Silence::Clock(id),
             None if is_timeout_short(cluster, leader, server) => Silence::Late,
             None => return None,
@@ -184,7 +184,7 @@ fn leader_outage(events: &[Event], leader: ServerId) -> Option<Silence> {
 }
 
 /// Returns the server whose clock makes heartbeats seem too rare: a slow leader or a fast follower.
-fn odd_clock(cluster: &Cluster, leader: ServerId, follower: ServerId) -> Option<ServerId> {
+fn skewed_clock(cluster: &Cluster, leader: ServerId, follower: ServerId) -> Option<ServerId> {
     let rate = |id: ServerId| cluster.machines.get(&id).map(|machine| machine.clock.rate);
     if rate(leader).is_some_and(|rate| rate < Share(700_000)) {
         return Some(leader);

@@ -36,10 +36,10 @@ impl Reach {
     fn of(cluster: &Cluster, server: ServerId) -> Option<Reach> {
         let configuration = words::configuration(cluster)?;
         let halves = once(&configuration.voters).chain(&configuration.outgoing);
-        halves.map(|voters| Reach::among(cluster, server, voters)).min_by_key(Reach::has_majority)
+        halves.map(|voters| Reach::of_voters(cluster, server, voters)).min_by_key(Reach::has_majority)
     }
 
-    fn among(cluster: &Cluster, server: ServerId, voters: &BTreeSet<ServerId>) -> Reach {
+    fn of_voters(cluster: &Cluster, server: ServerId, voters: &BTreeSet<ServerId>) -> Reach {
         let mut reach = Reach {
             server,
             voters: voters.len(),

@@ -40,7 +40,7 @@ pub(super) fn sentence(cluster: &Cluster, subject: Subject) -> Option<Phrase> {
 }
 
 /// Names the cause of an event that no rule decided.
-pub(super) fn unruled(event: &Event) -> Phrase {
+pub(super) fn describe_other_cause(event: &Event) -> Phrase {
     let lost = event.news.iter().any(|news| matches!(news, News::Lost(..)));
     match &event.trigger {
         Trigger::Act(_) => phrase!("unruled.hand"),

@@ -51,12 +51,12 @@ fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
         Statement::Disk(s, Some((_, longest))) => phrase!("act.disk", s = *s, most = span(*longest)),
         Statement::Partition(groups) => partition(groups),
         Statement::Cut(ends) => match ends.both {
-            true => phrase!("act.cut", between = between(*ends)),
-            false => phrase!("act.cut.one_way", between = between(*ends)),
+            true => phrase!("act.cut", between = link_ends(*ends)),
+            false => phrase!("act.cut.one_way", between = link_ends(*ends)),
         },
         Statement::Heal(None) => phrase!("act.heal"),
-        Statement::Heal(Some(ends)) => phrase!("act.heal.link", between = between(*ends)),
-        Statement::Link(ends, _) => phrase!("act.link", between = between(*ends)),
+        Statement::Heal(Some(ends)) => phrase!("act.heal.link", between = link_ends(*ends)),
+        Statement::Link(ends, _) => phrase!("act.link", between = link_ends(*ends)),
         Statement::Timeout(Party::Server(s)) => phrase!("act.timeout", s = *s),
         Statement::Timeout(Party::Client(c)) => phrase!("act.timeout.client", c = *c),
         Statement::Beat(s) => phrase!("act.beat", s = *s),
@@ -97,7 +97,7 @@ fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
 /// Describes the message if it is known, and otherwise falls back on the pattern.
 fn message(which: &Pattern, handled: Option<&Packet>) -> Slot {
     match (which, handled) {
-        (_, Some(packet)) => phrase!("act.message.known", message = message::between(packet)).into(),
+        (_, Some(packet)) => phrase!("act.message.known", message = message::short_name(packet)).into(),
         (Pattern::Number(id), None) => (*id).into(),
         (Pattern::Fits { .. }, None) => phrase!("act.message").into(),
     }
@@ -124,12 +124,12 @@ fn partition(groups: &[Vec<ServerId>]) -> Phrase {
 }
 
 /// Labels the link of a `cut`: `S1 – S2`, or `S1 → S2` for one direction. `None` for other statements.
-pub(super) fn cut(statement: &Statement) -> Option<String> {
+pub(super) fn cut_link_label(statement: &Statement) -> Option<String> {
     let Statement::Cut(Ends { from, to, both }) = statement else { return None };
     Some(format!("{from} {} {to}", if *both { '–' } else { '→' }))
 }
 
-fn between(ends: Ends) -> Phrase {
+fn link_ends(ends: Ends) -> Phrase {
     match ends.both {
         true => phrase!("ends.both", from = ends.from, to = ends.to),
         false => phrase!("ends", from = ends.from, to = ends.to),

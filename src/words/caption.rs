@@ -62,7 +62,7 @@ pub fn caption_in(language: &Language, event: &Event) -> Sentence {
 /// can cut several links.
 pub fn caption_after(before: &[Event], event: &Event) -> Sentence {
     let cut = |other: &Event| match &other.trigger {
-        Trigger::Act(statement) if other.at == event.at => act::cut(statement),
+        Trigger::Act(statement) if other.at == event.at => act::cut_link_label(statement),
         _ => None,
     };
     let mut links: Vec<String> = once(event).chain(before.iter().rev()).map_while(cut).collect();
@@ -159,7 +159,7 @@ fn describe_action(statement: &Statement, event: &Event) -> CitedPhrase {
     });
     match (statement, asked) {
         (Statement::Ask { client: c, operation }, Some(server)) => {
-            client::asks_for(*c, server, &operation.command)
+            client::new_request(*c, server, &operation.command)
         }
         _ => act::describe(statement, event.handled.as_deref()),
     }
@@ -197,7 +197,7 @@ fn describe_arrival(packet: &Packet) -> CitedPhrase {
             phrase!("arrived.chunk", to = to, from = from, n = m.data.len(), offset = m.offset)
         }
         _ if matches!(to, Party::Client(_)) => phrase!("arrived.client", to = to, from = from),
-        _ => phrase!("arrived.nothing", message = message::between(packet)),
+        _ => phrase!("arrived.nothing", message = message::short_name(packet)),
     };
     phrase.uncited()
 }
@@ -276,5 +276,5 @@ fn describe_heartbeats(event: &Event, first: &Packet) -> Option<CitedPhrase> {
     let Trigger::Timer(leader) = event.trigger else { return None };
     let packets: Vec<&Packet> = event.sent().map(|packet| &**packet).collect();
     let beats = |packet: &&Packet| matches!(packet.body, Body::Server(Message::AppendEntries(_)));
-    (first.from == leader.into() && packets.iter().all(beats)).then(|| message::beat(leader, &packets))
+    (first.from == leader.into() && packets.iter().all(beats)).then(|| message::heartbeats(leader, &packets))
 }

@@ -55,7 +55,7 @@ pub(super) fn expired(s: ServerId, index: Index, keys: &[Bytes]) -> CitedPhrase 
 }
 
 /// Describes a client sending or resending a request.
-pub(super) fn asked(client: ClientId, server: ServerId, attempt: u32) -> CitedPhrase {
+pub(super) fn request_sent(client: ClientId, server: ServerId, attempt: u32) -> CitedPhrase {
     let phrase = match attempt {
         0 | 1 => phrase!("asked", c = client, server = server),
         attempt => phrase!("asked.again", c = client, server = server, attempt = attempt),
@@ -64,12 +64,12 @@ pub(super) fn asked(client: ClientId, server: ServerId, attempt: u32) -> CitedPh
 }
 
 /// Describes a server's reply to a client, such as a redirect.
-pub(super) fn told(client: ClientId, by: ServerId, answer: &Answer) -> CitedPhrase {
+pub(super) fn reply_received(client: ClientId, by: ServerId, answer: &Answer) -> CitedPhrase {
     phrase!("told", by = by, c = client, answer = answer_phrase(answer)).citing("§8")
 }
 
 /// Describes how a client's operation ended.
-pub(super) fn closed(client: ClientId, outcome: &Outcome) -> CitedPhrase {
+pub(super) fn call_ended(client: ClientId, outcome: &Outcome) -> CitedPhrase {
     let phrase = match outcome {
         Outcome::Answered(response) => phrase!("closed.answered", c = client, response = response),
         Outcome::NotLeader => phrase!("closed.not_leader", c = client),
@@ -89,7 +89,7 @@ pub(super) fn fate(client: ClientId, command: &Command, fate: Fate) -> CitedPhra
 }
 
 /// Describes a notification to a watching client.
-pub(super) fn heard(client: ClientId, heard: &Heard) -> CitedPhrase {
+pub(super) fn watch_notified(client: ClientId, heard: &Heard) -> CitedPhrase {
     let phrase = match heard {
         Heard::Change(KeyChange { revision, key, value: None }) => {
             phrase!("heard.gone", c = client, key = store::text::name(key), revision = *revision)
@@ -133,7 +133,7 @@ pub(super) fn retry_after_timeout(client: ClientId, server: ServerId) -> CitedPh
 }
 
 /// Describes a new request and its server: `c1 asks S1: SET x 1.`
-pub(super) fn asks_for(client: ClientId, server: ServerId, command: &Command) -> CitedPhrase {
+pub(super) fn new_request(client: ClientId, server: ServerId, command: &Command) -> CitedPhrase {
     phrase!("asked.for", c = client, server = server, command = command).citing("§8")
 }
 

@@ -87,7 +87,7 @@ pub(super) fn is_heartbeat(packet: &Packet) -> bool {
 }
 
 /// Names a message by kind, sender and receiver: `RequestVote from S3 to S1`, `heartbeat from S3 to S1`.
-pub(super) fn between(packet: &Packet) -> Phrase {
+pub(super) fn short_name(packet: &Packet) -> Phrase {
     let (from, to) = (packet.from, packet.to);
     match is_heartbeat(packet) {
         true => phrase!("between.heartbeat", from = from, to = to),
@@ -170,7 +170,7 @@ fn snapshot_contents(m: &InstallSnapshot) -> Phrase {
 }
 
 /// Describes a round of heartbeats: `S3 sends heartbeats to S1 and S2: it still leads.`
-pub(super) fn beat(leader: ServerId, packets: &[&Packet]) -> CitedPhrase {
+pub(super) fn heartbeats(leader: ServerId, packets: &[&Packet]) -> CitedPhrase {
     let to = Slot::list(packets.iter().map(|packet| packet.to));
     phrase!("beat", leader = leader, to = to, n = packets.len()).citing("§5.2")
 }
