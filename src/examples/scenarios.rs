@@ -38,7 +38,7 @@ pub const SCENARIOS: &[Scenario] = &[
         id: "six-hour-outage",
         title: "The six-hour outage",
         text: "One link fails, and no leader keeps the job.",
-        watch: "Watch the crown move.",
+        watch: "Watch the crown come and go.",
         slowed: 10,
         script: include_str!("scenarios/six-hour-outage.raft"),
     },

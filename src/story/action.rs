@@ -129,7 +129,11 @@ fn split(scene: &Scene) -> ButtonParts {
     let large: Vec<ServerId> = voters.iter().filter(|id| !small.contains(id)).copied().collect();
     let mut statements = revive(scene);
     statements.push(Statement::Partition(vec![small, large]));
-    (title, phrase!("story.split.hint"), statements)
+    let hint = match &scene.startable[..] {
+        [] => phrase!("story.split.hint"),
+        servers => phrase!("story.revives", servers = Slot::list(servers)),
+    };
+    (title, hint, statements)
 }
 
 fn start(scene: &Scene) -> ButtonParts {

@@ -91,6 +91,7 @@ pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
         Step::Act(Action::Crash) => phrase!("next.crash"),
         Step::Act(Action::Split) => phrase!("next.split"),
         Step::Act(Action::Start) => phrase!("next.start"),
+        Step::Act(Action::Heal) if !scene.is_split() => phrase!("next.heal.links"),
         Step::Act(Action::Heal) => phrase!("next.heal"),
         Step::Watch(scenario) => phrase!("next.scenario", title = scenario.title),
         Step::Learn => phrase!("next.learn"),

@@ -73,6 +73,9 @@ fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
         (None, false) if scene.is_split() => phrase!("story.split.none"),
         (Some(leader), _) => match writes::sends(cluster, leader) {
             Some(what) => phrase!("story.sends", s = leader, what = what),
+            None if cluster.network.any_cut() || !scene.down.is_empty() || !scene.paused.is_empty() => {
+                phrase!("story.leads.some", s = leader)
+            }
             None => phrase!("story.leads", s = leader),
         },
         (None, true) => election(cluster, scene),
@@ -103,6 +106,10 @@ fn election(cluster: &Cluster, scene: &Scene) -> Phrase {
 
 /// Returns the health verdict and its explanation.
 fn health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
+    // Everything below relies on the rules.
+    if cluster.rules.are_modified() {
+        return (phrase!("story.no_guarantee"), phrase!("story.modified"));
+    }
     let needed = scene.needed();
     let Some(able) = scene.able.as_ref().filter(|_| scene.stuck_leader().is_none()) else {
         return (
@@ -127,7 +134,6 @@ fn health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
     let away: Vec<ServerId> = scene.down.iter().chain(&scene.paused).copied().collect();
     let spare = (scene.voters.len() - away.len()).saturating_sub(needed);
     let means = match spare {
-        _ if cluster.rules.are_modified() => phrase!("story.modified"),
         0 => phrase!("story.spare.none"),
         1 if !away.is_empty() => phrase!("story.spare.more"),
         1 => phrase!("story.spare.one"),
@@ -136,13 +142,22 @@ fn health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
         spare => phrase!("story.spare", n = spare),
     };
     match &away[..] {
-        [] if cluster.network.any_cut() => (phrase!("story.links"), phrase!("story.links.means", s = leader)),
+        [] if cluster.network.any_cut() => (phrase!("story.links"), describe_cuts(cluster, scene, leader)),
         [] if cluster.settings.reads == Reads::Local => {
             (phrase!("story.unsafe"), phrase!("story.unsafe.reads"))
         }
         [] if !cluster.settings.sessions => (phrase!("story.unsafe"), phrase!("story.unsafe.sessions")),
         [] => (phrase!("story.healthy"), means),
         away => (phrase!("story.away", servers = list(away), n = away.len()), means),
+    }
+}
+
+/// Says what cut links mean for a leader that still has its majority.
+fn describe_cuts(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase {
+    let is_deaf = |id: &ServerId| *id != leader && cluster.network.is_cut(leader.into(), (*id).into());
+    match &scene.voters.iter().copied().filter(is_deaf).collect::<Vec<_>>()[..] {
+        [] => phrase!("story.links.means", s = leader),
+        deaf => phrase!("story.links.deaf", servers = list(deaf), s = leader),
     }
 }
 

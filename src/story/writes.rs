@@ -111,6 +111,13 @@ fn describe_outcome(cluster: &Cluster, scene: &Scene, (client, call): (&Client, 
         let (needed, servers) = (scene.needed(), Slot::list(holders.iter().copied()));
         match holders.len() >= needed {
             true => phrase!("story.stored.enough", what = what(), servers = servers),
+            false if scene.old_leader.is_some_and(|old| holders.contains(&old)) => phrase!(
+                "story.stored.apart",
+                what = what(),
+                servers = servers,
+                n = holders.len(),
+                needed = needed
+            ),
             false => {
                 phrase!("story.stored", what = what(), servers = servers, n = holders.len(), needed = needed)
             }

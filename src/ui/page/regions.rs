@@ -114,7 +114,10 @@ impl App {
         let (model, send, frame) = (&self.model, &self.send, &self.model.frame);
         let telling = story::tell_of_run(&frame.cluster, &frame.violations, model.player.events());
         let is_on_stage = !(model.is_workbench() || model.screen.present || model.screen.embedded);
-        let is_guided = is_on_stage && model.guide.watched().is_none() && model.stepping.is_none();
+        let is_guided = is_on_stage
+            && !is_modified(&frame.cluster)
+            && model.guide.watched().is_none()
+            && model.stepping.is_none();
         let next = is_guided.then(|| story::next(&frame.cluster, &model.guide.tried));
         Story {
             health: health::line((!model.learning.is_asking()).then_some(&telling), frame, send),

@@ -11,7 +11,7 @@ use crate::ui::state::msg::{Errand, Msg};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::acting::say;
 use crate::ui::state::run::runs::{self, Change};
-use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::screen::{self, Dialog, Panel, Rail};
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::panes::Pane;
 
@@ -41,6 +41,12 @@ pub(crate) fn act(model: &mut Model, action: Action) {
 /// Takes note of a statement that the visitor caused.
 pub(crate) fn note(model: &mut Model, statement: &Statement) {
     model.guide.tried.note(statement);
+    // On a phone the inspector covers the lesson, which now has something to say.
+    if model.learning.link.is_some()
+        && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)
+    {
+        model.screen.show_rail(Rail::Learn);
+    }
     model.guide.shortens_waits = false;
     model.guide.echo = model.player.events().last().map(|event| event.id);
     model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
@@ -138,9 +144,11 @@ pub(crate) fn sync(model: &mut Model) {
 pub(crate) fn shows_headline(model: &Model) -> bool {
     let told = &model.reading.told;
     let is_remark = told.at.is_some() && told.event.is_none();
+    // The plain sentences rely on the rules.
+    let is_expert = model.is_workbench() || model.frame.cluster.rules.are_modified();
     let is_echo = told.event.is_some() && told.event == model.guide.echo;
     let is_alarm = told.broken && model.guide.watched().is_none();
     // The sentence about an event might answer a lesson's question.
     (model.learning.is_asking() && !is_remark)
-        || !(model.is_workbench() || model.guide.shows_events || is_remark || is_echo || is_alarm)
+        || !(is_expert || model.guide.shows_events || is_remark || is_echo || is_alarm)
 }

@@ -108,9 +108,10 @@ fn a_write_does_not_wait_for_a_dead_server() {
 
 #[test]
 fn a_cluster_in_trouble_is_not_called_healthy() {
-    let cases: [(&[&str], &str); 5] = [
+    let cases: [(&[&str], &str); 6] = [
         (&["cut S2 -> S1", "cut S3 -> S1", "cut S4 -> S1"], "Nothing can be saved now."),
-        (&["cut S1 - S3"], "Not all links work."),
+        (&["cut S1 - S3"], "Not all links work. S3 can't hear S1"),
+        (&["cut S3 - S4"], "Not all links work. S1 still reaches"),
         (&["set reads=local"], "Unsafe setting."),
         (&["disk S1 3600s", "SET x 1", "run 1s"], "In trouble. S1"),
         (&["break majority-elects", "timeout S2", "timeout S3", "run 50ms"], "A guarantee is broken"),

@@ -54,7 +54,7 @@ fn what_a_hand_cuts_in_one_stroke_is_cut_at_one_moment() {
         page.see("a leader", async |page| page.leader().await).await;
         let server = |id| format!("document.querySelector('button[data-server=S{id}]')");
         let [x, y] = between(page.middle(&server(3)).await, page.middle(&server(4)).await, 0.5);
-        page.mouse("mousePressed", [x, y - 70.0]).await;
+        page.mouse("mousePressed", [x, y - 105.0]).await;
         for far in [-30.0, 0.0, 40.0] {
             page.mouse("mouseMoved", [x, y + far]).await;
         }

@@ -69,7 +69,7 @@ fn a_file_of_progress_that_is_dropped_is_taken_up() {
         page.see("a leader", async |page| page.leader().await).await;
         let text = "# Progress in the lessons of Raftarium\nstep 02-leader-election why-a-majority right\n";
         drop_on(&page, DROP_A_FILE, vec![json!("raftarium progress.txt"), json!(text)]).await;
-        shows(&page, "Taken up").await;
+        shows(&page, "Imported.").await;
         page.key("n").await;
         shows(&page, "1 of 8 steps").await;
     });
