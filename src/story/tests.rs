@@ -135,7 +135,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
         visit.run(Micros::millis(100));
         let write = tell(visit.cluster()).write.unwrap();
         assert!(
-            write.starts_with(&format!("x = 1 is not saved yet: {}", first_of(visit.cluster(), old))),
+            write.starts_with(&format!("x = 1 is not saved: only {}", first_of(visit.cluster(), old))),
             "{write}"
         );
         assert_eq!(next(visit.cluster(), &Tried::default()).step, Step::Act(Action::Write));
@@ -204,7 +204,7 @@ fn a_client_that_asks_the_next_server_gets_its_write_saved_after_all() {
     let crate::script::Line::Act(ask) = line else { panic!("{line:?}") };
     visit.act(&ask);
     visit.run(Micros::millis(100));
-    assert!(tell(visit.cluster()).write.unwrap().starts_with("x = 2 is not saved yet"));
+    assert!(tell(visit.cluster()).write.unwrap().starts_with("x = 2 is not saved"));
     visit.run(Micros::millis(4_000));
     let write = tell(visit.cluster()).write.unwrap();
     assert!(
