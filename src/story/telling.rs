@@ -47,10 +47,7 @@ pub fn tell_of_run(cluster: &Cluster, violations: &[Violation], events: &[Event]
     let telling = tell(cluster);
     let cause = || why::trouble(cluster, violations, events).map(|trouble| trouble.cause);
     let (verdict, meaning) = match violations.first() {
-        Some(violation) => (
-            phrase!("story.broken", name = violation.invariant.name()),
-            cause().or_else(|| Some(violation.text.clone())),
-        ),
+        Some(violation) => (phrase!("story.broken"), cause().or_else(|| Some(violation.text.clone()))),
         None => (phrase!("story.trouble"), telling.is_healthy.then(cause).flatten()),
     };
     match meaning {

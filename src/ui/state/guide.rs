@@ -47,7 +47,7 @@ pub(crate) fn note(model: &mut Model, statement: &Statement) {
     {
         model.screen.show_rail(Rail::Learn);
     }
-    model.guide.shortens_waits = false;
+    (model.guide.shortens_waits, model.guide.wrote) = (false, false);
     model.guide.echo = model.player.events().last().map(|event| event.id);
     model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
 }

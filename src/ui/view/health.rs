@@ -55,8 +55,8 @@ pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {
     let concerns =
         words::concerns(cluster).into_iter().filter(|concern| concern.grave).map(|concern| concern.text);
     html! {
-        <div class="health-details" tabindex="-1" autofocus=true>
-            <dl>{ for facts.into_iter().map(|(name, value)| html! { <><dt>{ name }</dt><dd>{ value }</dd></> }) }</dl>
+        <div class="health-details">
+            <dl tabindex="-1" autofocus=true>{ for facts.into_iter().map(|(name, value)| html! { <><dt>{ name }</dt><dd>{ value }</dd></> }) }</dl>
             { for words::no_majority(cluster).into_iter().chain(concerns).map(|text| html! { <p>{ sentence(&text) }</p> }) }
             <h3>{ "Guarantees (invariants), checked after every event" }</h3>
             <ul>{ for Invariant::ALL.into_iter().map(|invariant| guarantee(invariant, frame, send)) }</ul>

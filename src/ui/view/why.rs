@@ -56,7 +56,7 @@ fn answer(Asked { why, news }: &Asked, cluster: &Cluster, send: &Callback<Msg>) 
 /// Draws the short answer for the whole cluster, with the way to the long one.
 pub(crate) fn short(reason: &Reason, send: &Callback<Msg>) -> Html {
     html! {
-        <div class="short-answer">
+        <div class="short-answer" tabindex="-1" autofocus=true>
             { explained(reason, send) }
             { button("link-button", "Show the latest event, step by step", Msg::Ask(Wish::Told), send) }
         </div>

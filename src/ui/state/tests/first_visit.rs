@@ -52,6 +52,7 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
     watch(&mut model, 20);
     assert_eq!((statements(&model).len(), guide::suggestion(&model)), (1, Some(ServerId(1))));
     assert!(!runs::is_to_be_kept(&model), "the next visit starts fresh");
+    update(&mut model, Msg::Seek(Time(220_000)));
     update(&mut model, Msg::Act(Action::Crash));
     assert!(guide::suggestion(&model).is_none() && runs::is_to_be_kept(&model));
 }

@@ -10,7 +10,7 @@ pub(crate) struct Guide {
     pub tried: Tried,
     /// Microseconds for which a fresh run was only watched; `None` once somebody did something, and in any other run.
     pub idle: Option<f64>,
-    /// Whether the run begins with a write that the page made by itself. That alone isn't worth saving.
+    /// Whether the run's only statement is a write that the page made by itself. That alone isn't worth saving.
     pub wrote: bool,
     /// Whether one of the three buttons caused the latest statement. Then long waits are shortened.
     pub shortens_waits: bool,
