@@ -266,7 +266,7 @@ fn only_a_received_message_advances_the_vector_clock() {
 }
 
 #[test]
-fn every_entry_of_a_joint_change_has_a_record() {
+fn a_joint_change_of_one_voter_is_traced_as_a_simple_one() {
     let script = "cluster 3\nset membership=joint\ntimeout S1\nrun 100ms\nreconfigure S1 S2\nrun 100ms";
     let (recording, end) = Recording::of_text(script).unwrap();
     let text = export(&recording, end, Form::Tla).unwrap();
@@ -274,4 +274,5 @@ fn every_entry_of_a_joint_change_has_a_record() {
         .lines()
         .filter_map(|line| ["Replicate", "ChangeConf"].into_iter().find(|name| line.contains(name)));
     assert_eq!(appends.collect::<Vec<_>>(), ["Replicate", "ChangeConf", "Replicate"]);
+    assert!(text.lines().all(|line| line.contains(",[]],")), "no record has outgoing voters");
 }

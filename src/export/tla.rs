@@ -22,7 +22,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use serde_json::{Value, json};
 
-use self::records::{Fields, bootstrap, changes, conf, ids, tagged};
+use self::records::{Fields, bootstrap, changes, conf, ids, is_joint_for_one_voter, tagged};
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note};
@@ -105,7 +105,9 @@ impl Tracer {
                     }
                 }
                 News::WriteEnded { server } => self.ready(*server, now),
-                News::Applied { server, payload: Payload::Configuration(configuration), .. } => {
+                News::Applied { server, payload: Payload::Configuration(configuration), .. }
+                    if !is_joint_for_one_voter(configuration) =>
+                {
                     let prop = json!({ "cc": { "newconf": ids(&configuration.voters) } });
                     self.push_record(*server, "ApplyConfChange", None, Some(prop));
                     if let Some(traced) = self.servers.get_mut(server) {

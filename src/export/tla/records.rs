@@ -94,3 +94,12 @@ pub(super) fn conf(configuration: &Configuration) -> [Vec<String>; 2] {
     let outgoing = configuration.outgoing.iter().flatten();
     [ids(&configuration.voters), outgoing.map(|id| id.0.to_string()).collect()]
 }
+
+/// Returns whether a joint configuration adds or removes only one voter. The specification has no joint configurations,
+/// so such a change is traced as a simple one that is applied with its second entry.
+pub(super) fn is_joint_for_one_voter(configuration: &Configuration) -> bool {
+    configuration
+        .outgoing
+        .as_ref()
+        .is_some_and(|old| old.symmetric_difference(&configuration.voters).count() == 1)
+}
