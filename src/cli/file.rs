@@ -88,6 +88,16 @@ pub fn replay_warning(recording: &Recording, end: Time, origin: &Origin) -> Opti
 /// # Errors
 /// If the file cannot be read, is larger than `max_bytes` or is not text.
 pub fn text(path: &Path, max_bytes: usize) -> Result<String, String> {
+    decode(bytes(path, max_bytes)?)
+}
+
+/// Reads a file like [`text`], but accepts any 8-bit encoding, such as that of Excel's CSV. Only its ASCII is reliable.
+pub fn lossy_text(path: &Path, max_bytes: usize) -> Result<String, String> {
+    let bytes = bytes(path, max_bytes)?;
+    decode(bytes.clone()).or_else(|_| decode(String::from_utf8_lossy(&bytes).into_owned().into_bytes()))
+}
+
+fn bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read_limit = max_bytes as u64 + 1;
     let read = if path == Path::new("-") {
@@ -99,5 +109,5 @@ pub fn text(path: &Path, max_bytes: usize) -> Result<String, String> {
     if bytes.len() > max_bytes {
         return Err(format!("has more than {} MiB", max_bytes >> 20));
     }
-    decode(bytes)
+    Ok(bytes)
 }

@@ -73,7 +73,7 @@ pub fn verify(arguments: &Verify) -> ExitCode {
 fn codes_in(argument: &str) -> Result<Vec<String>, String> {
     let path = Path::new(argument);
     let text = match argument == "-" || path.is_file() {
-        true => file::text(path, MAX_BYTES)?,
+        true => file::lossy_text(path, MAX_BYTES)?,
         false => argument.to_owned(),
     };
     let codes = codes(&text);

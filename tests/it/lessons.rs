@@ -113,6 +113,8 @@ fn the_code_of_every_solution_is_verified() {
         assert_eq!(stage.play(&sheet.task.solution), []);
         codes.push(Code::new(&sheet.challenge, &stage.acts()[before..], stage.now()).print());
     }
+    let from_excel = [b"name;code\r\nRen\xe9;", codes[0].as_bytes()].concat();
+    assert!(raftarium(&["verify", "-"], from_excel).status.success());
     let mut arguments = vec!["verify"];
     arguments.extend(codes.iter().map(String::as_str));
     let output = raftarium(&arguments, "");
