@@ -55,7 +55,7 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
         },
     };
     let rest = match name {
-        "set" if !join_split_words(rest).first().is_some_and(|word| word.split_once(b'=').is_some()) => {
+        "set" if join_split_words(rest).first().is_none_or(|word| word.split_once(b'=').is_none()) => {
             return None;
         }
         // Values and texts stay as they were typed.
