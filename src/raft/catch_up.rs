@@ -8,6 +8,7 @@
 use std::collections::BTreeSet;
 
 use super::configuration::Configuration;
+use super::log::Payload;
 use super::membership::{Change, wanted_learners};
 use super::note::{GivenUp, Note};
 use super::options::Membership;
@@ -15,7 +16,7 @@ use super::progress::Leader;
 use super::quorum::majority;
 use super::server::{Role, Server};
 use super::turn::Turn;
-use super::{Index, Micros, ServerId, Time};
+use super::{Index, Micros, ServerId, Term, Time};
 
 /// A change of voters that is not in the log yet. New servers catch up first, and a majority of the voters there
 /// shall be must answer: a configuration whose majority is down could not be left again.
@@ -63,8 +64,22 @@ impl Server {
         } else if self.configuration_index() <= self.commit_index
             && self.majority_answers(&self.configuration().voters, turn.now)
         {
+            self.leave_joint_configuration(turn);
+        }
+    }
+
+    /// Appends the new configuration once this leader has committed an entry of its own with both sets of voters.
+    ///
+    /// An earlier leader may have taken the change back. Until a majority of the old voters holds an entry of this
+    /// term, they could still elect a server with that leader's log, without any of the new voters.
+    fn leave_joint_configuration(&mut self, turn: &mut Turn) {
+        if !self.awaits_own_commit() {
             let joint = self.configuration().clone();
             self.append_configuration(Configuration { outgoing: None, ..joint }, turn);
+        } else if self.log.last_term() != self.current_term {
+            // With `noop=off` the change would otherwise wait for a client's write.
+            self.append(Payload::Noop, turn);
+            self.replicate_to_all(turn);
         }
     }
 
@@ -239,10 +254,19 @@ impl Server {
         }
     }
 
+    /// Takes back a removal that can't be committed, just before the removed `candidate` deposes this leader.
+    /// Afterwards nobody could be elected to do so.
+    pub(super) fn take_back_removal(&mut self, candidate: ServerId, term: Term, turn: &mut Turn) {
+        let is_changing = matches!(&self.role, Role::Leader(leader) if leader.changed_at.is_some());
+        if is_changing && term > self.current_term && !self.configuration().contains(candidate) {
+            self.take_back_change(turn);
+        }
+    }
+
     /// The configuration before the latest, if it can be in force again: the latest is this leader's own and still
     /// under way. Whatever is decided meanwhile has a majority of the voters before it, or one that overlaps with
     /// every such majority. Where another leader wrote it, the change may have gone further than this one knows.
-    fn previous_configuration(&self) -> Option<Configuration> {
+    pub(super) fn previous_configuration(&self) -> Option<Configuration> {
         let Role::Leader(leader) = &self.role else { return None };
         let index = self.configuration_index();
         let under_way = index > self.commit_index || self.configuration().is_joint();

@@ -97,6 +97,7 @@ impl Server {
         let to = request.candidate_id;
         let near = !request.transfer && self.leader_is_near(turn);
         if !near {
+            self.take_back_removal(to, request.term, turn);
             self.see_term(request.term, to, false, turn);
         }
         let denial = if near { Some(Denial::LeaderNear) } else { self.vote_denial(&request) };

@@ -32,6 +32,8 @@ pub struct Leader {
     pub led_since: Time,
     /// Since when it counts how long it has heard no majority, on its own clock.
     pub(super) watches_since: Time,
+    /// Whether the election timeout was shortened, and the timers haven't followed yet.
+    pub(super) timeout_shortened: bool,
     /// The last index that it inherited from earlier terms.
     pub(super) inherited: Index,
     /// Entries that a snapshot covers already, for followers that lag a little.
@@ -61,6 +63,8 @@ pub struct Progress {
     pub snapshot: Option<SnapshotProgress>,
     /// The snapshot that is sent: a transfer that has begun ends, though the leader makes newer ones meanwhile.
     sending: Option<Arc<Snapshot>>,
+    /// The number of answers in a row that reported fewer bytes of the snapshot than an earlier answer.
+    pub(super) lower_offsets: u8,
     /// When it last answered, on the leader's clock; at first, since when the leader speaks to it.
     pub heard_at: Time,
     /// Whether it ever answered this leader. A vote is an answer.
@@ -108,6 +112,7 @@ impl Leader {
             lease_until: None,
             led_since: now,
             watches_since: now,
+            timeout_shortened: false,
             inherited,
             compacted: None,
             transfer: None,
@@ -125,6 +130,10 @@ impl Leader {
 
     /// The request whose entry stands at `index`, which is applied now.
     pub(super) fn take_request(&mut self, index: Index) -> Option<RequestId> {
+        if let Some((_, request)) = self.requests.pop_front_if(|(at, _)| *at == index) {
+            return Some(request);
+        }
+        // Requests are out of order only if a rule is broken.
         let place = self.requests.binary_search_by_key(&index, |(at, _)| *at).ok()?;
         self.requests.remove(place).map(|(_, request)| request)
     }
@@ -138,6 +147,7 @@ impl Progress {
             probing: false,
             snapshot: None,
             sending: None,
+            lower_offsets: 0,
             heard_at: now,
             has_answered: false,
             advanced_at: now,
@@ -206,7 +216,7 @@ impl Progress {
     }
 
     pub(super) fn end_snapshot(&mut self) {
-        (self.snapshot, self.sending) = (None, None);
+        (self.snapshot, self.sending, self.lower_offsets) = (None, None, 0);
     }
 
     pub(super) fn forget_unanswered(&mut self) {

@@ -56,9 +56,16 @@ impl Server {
     }
 
     fn begin_read(&mut self, asker: Asker, turn: &mut Turn) {
+        let needs_round = !self.reads_need_no_round(turn.now)
+            && self.log.term(self.commit_index) == Some(self.current_term);
         let Role::Leader(leader) = &mut self.role else { return };
-        leader.reads.push(PendingRead { asker, index: None, round: None });
-        self.process_reads(turn);
+        if needs_round && leader.reads.first().is_some_and(|read| read.round > Some(leader.confirmed_round)) {
+            // It waits for the next round, so there is no need to go through all the other reads.
+            leader.reads.push(PendingRead { asker, index: Some(self.commit_index), round: None });
+        } else {
+            leader.reads.push(PendingRead { asker, index: None, round: None });
+            self.process_reads(turn);
+        }
     }
 
     /// Gives waiting reads their index and begins a round for them, unless one is under way.
@@ -141,6 +148,9 @@ impl Server {
         self.confirm_rounds();
         let unconfirmed = !self.reads_need_no_round(turn.now);
         let Role::Leader(leader) = &mut self.role else { return };
+        if leader.reads.is_empty() {
+            return;
+        }
         let confirmed = leader.confirmed_round;
         let waits = |r: &PendingRead| {
             r.index.is_none() || unconfirmed && r.round.is_none_or(|round| round > confirmed)
@@ -211,6 +221,9 @@ impl Server {
         {
             leader.lease_until = None;
             leader.rounds_began.clear();
+        }
+        if let Role::Leader(leader) = &mut self.role {
+            leader.timeout_shortened |= options.election_timeout.1 < self.options.election_timeout.1;
         }
         self.options = options;
     }

@@ -29,6 +29,10 @@ const MAX_SILENT_TIMEOUTS: u64 = 2;
 /// The most compacted entries that a leader keeps for followers that lag.
 const MAX_COMPACTED: u64 = 10_000;
 
+/// The number of answers in a row with too low an offset that are ignored as late. The leader believes the next one:
+/// the follower has restarted, and an old message has hidden that.
+const MAX_LATE_OFFSETS: u8 = 2;
+
 // Taking and sending one.
 impl Server {
     /// Replaces the log up to the applied index by the state there. If `keeps_entries`, followers that still answer
@@ -205,10 +209,16 @@ impl Server {
         if reply.offset > sent.offset {
             sent.offset = reply.offset;
             progress.advanced_at = turn.now;
+            progress.lower_offsets = 0;
             self.send_chunk(from, turn);
         } else if reply.offset == 0 {
             // One that crashed holds nothing any more: the next heartbeat begins the newest snapshot.
             progress.end_snapshot();
+        } else if reply.offset < sent.offset {
+            progress.lower_offsets += 1;
+            if progress.lower_offsets > MAX_LATE_OFFSETS {
+                (sent.offset, progress.lower_offsets) = (reply.offset, 0);
+            }
         }
     }
 }

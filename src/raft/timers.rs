@@ -9,6 +9,10 @@ impl Server {
         let (latest, heartbeat) = (now + self.options.election_timeout.1, now + self.options.heartbeat);
         if let Role::Leader(leader) = &mut self.role {
             leader.heartbeat_deadline = leader.heartbeat_deadline.min(heartbeat);
+            if std::mem::take(&mut leader.timeout_shortened) {
+                // Silence that was normal under the longer timeout is no reason to step down.
+                leader.watches_since = now;
+            }
             if let Some(transfer) = &mut leader.transfer {
                 transfer.deadline = transfer.deadline.min(latest);
             }

@@ -19,7 +19,7 @@ use crate::words;
 /// The version of the core, meaning all code that decides how a recording plays.
 ///
 /// Raise it by one when `cargo test --test it specimens` says so, and run that once more with `UPDATE=1`.
-pub const CORE: u32 = 2;
+pub const CORE: u32 = 3;
 
 /// The prefix of the comment.
 pub(super) const MARK: &str = "# Core ";

@@ -40,7 +40,7 @@ pub fn function(rule: Rule) -> &'static str {
         Rule::ConfigurationGoesBack => "raft::membership::Server::configuration_goes_back",
         Rule::OneServerAtATime => "raft::membership::Server::wanted_voters",
         Rule::OneChangeAtATime => "raft::membership::Server::is_changing",
-        Rule::ChangeAfterOwnCommit => "raft::membership::Server::may_change",
+        Rule::ChangeAfterOwnCommit => "raft::membership::Server::awaits_own_commit",
         Rule::JointMajorities => "raft::quorum::Quorum::halves",
         Rule::CatchUpFirst => "raft::membership::Server::catches_up_first",
         Rule::LearnersDoNotCount | Rule::RemovedLeaderDoesNotCount => "raft::quorum::Quorum::counted",
