@@ -15,7 +15,6 @@ mod remembered;
 
 mod mirror;
 mod past;
-mod print;
 mod report;
 mod shelf;
 
@@ -64,7 +63,7 @@ impl Watched {
     /// # Errors
     /// If it cannot be set up so, or what is given breaks an invariant.
     pub fn new(setup: &Setup) -> Result<Watched, Refused> {
-        let cluster = Cluster::new(setup)?;
+        let cluster = Cluster::new(setup)?.with_store_digests();
         let witness = Witness::new(setup, &cluster);
         match witness.violations().first() {
             Some(violation) => {

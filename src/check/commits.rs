@@ -18,8 +18,8 @@ use super::mirror::{Change, Mirror};
 use super::past::{Committed, Past};
 use super::report::{Found, Report, in_term};
 use crate::raft::configuration::Configuration;
+use crate::raft::log::Log;
 use crate::raft::note::Note;
-use crate::raft::server::Server;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId, News};
@@ -28,20 +28,21 @@ use crate::sim::event::{Event, EventId, News};
 pub(super) struct Advance<'a> {
     pub cluster: &'a Cluster,
     pub event: &'a Event,
-    pub server: &'a Server,
+    pub id: ServerId,
+    /// Its current term.
+    pub term: Term,
     /// Its log before the event.
     pub log_before: &'a Mirror,
     /// Its commit index before the event.
     pub from: Index,
-    /// The last configuration in its log before the event.
-    pub configuration: Option<&'a Configuration>,
+    /// Its configuration before and after the event; `None` if it was down.
+    pub configurations: [Option<&'a Configuration>; 2],
 }
 
 /// Takes note of what a server newly takes for committed.
-pub(super) fn advance(advance: &Advance, past: &mut Past, report: &mut Report) {
-    let Advance { server, log_before, from, .. } = advance;
-    let (log, commit) = (&server.log, server.commit_index);
-    if commit <= *from {
+pub(super) fn advance(advance: &Advance, log: &Log, commit: Index, past: &mut Past, report: &mut Report) {
+    let Advance { log_before, from, .. } = advance;
+    if commit <= past.committed_up_to.max(*from) {
         return;
     }
     // What a snapshot stands for by now is known from before, or not at all.
@@ -60,29 +61,47 @@ pub(super) fn advance(advance: &Advance, past: &mut Past, report: &mut Report) {
     }
 }
 
+/// Records what a leader committed in the event in which it crashed. Its memory is gone, so its notes are used.
+pub(super) fn advance_before_crash(advance: &Advance, past: &mut Past, report: &mut Report) {
+    let mut commit = advance.from;
+    for news in &advance.event.news {
+        match news {
+            News::Server(id, Note::SteppedDown { .. }) if *id == advance.id => break,
+            News::Server(id, Note::Committed { index, .. }) if *id == advance.id => commit = *index,
+            _ => {}
+        }
+    }
+    for index in (advance.from.next().0..=commit.0).map(Index) {
+        if let Some(term) = advance.log_before.term(index) {
+            commit_entry(advance, index, term, past, report);
+        }
+    }
+}
+
 fn commit_entry(advance: &Advance, index: Index, term: Term, past: &mut Past, report: &mut Report) {
-    let server = advance.server;
+    let id = advance.id;
+    if index == past.committed_up_to.next() {
+        past.committed_up_to = index;
+    }
     if past.committed_at(index).is_some_and(|known| known.term.is_some()) {
         return;
     }
-    if let Some(known) = &mut past.at(index).committed {
+    let slot = &mut past.at(index).committed;
+    if let Some(known) = slot {
         known.term = known.term.or(Some(term));
         return;
     }
     // What was given was committed by a leader nobody saw: of the entry's term, at the earliest.
     let given = advance.event.id == EventId(0);
-    let in_term_ = if given { term } else { server.current_term };
-    let committed = Committed { term: Some(term), by: server.id, in_term: in_term_ };
-    past.at(index).committed = Some(committed);
+    let commit_term = if given { term } else { advance.term };
+    let committed = Committed { term: Some(term), by: id, in_term: commit_term };
+    *slot = Some(committed);
     if !on_a_majority(advance, index, term, past) {
-        report.add(Invariant::CommittedStays, in_term(server.id, in_term_), || Found {
-            servers: vec![server.id],
+        report.add(Invariant::CommittedStays, in_term(id, commit_term), || Found {
+            servers: vec![id],
             index: Some(index),
-            terms: vec![term, in_term_],
-            text: format!(
-                "{} committed entry {index} of term {term}, which no majority has on disk",
-                server.id
-            ),
+            terms: vec![term, commit_term],
+            text: format!("{id} committed entry {index} of term {term}, which no majority has on disk"),
         });
     }
     elections::leaders_hold(advance.cluster, index, &committed, past, report);
@@ -91,7 +110,7 @@ fn commit_entry(advance: &Advance, index: Index, term: Term, past: &mut Past, re
 /// Whether the entry is on the disks of a majority, in a configuration that the server used in this event.
 fn on_a_majority(advance: &Advance, index: Index, term: Term, past: &Past) -> bool {
     let holds = |id: ServerId| on_disk(advance.cluster, past, id, index, term);
-    let id = advance.server.id;
+    let id = advance.id;
     let named = advance.event.news.iter().filter_map(|news| match news {
         News::Server(at, Note::Configured { configuration, .. }) if *at == id => Some(&**configuration),
         News::Server(at, Note::ConfigurationBack { configuration, .. }) if *at == id => {
@@ -99,7 +118,7 @@ fn on_a_majority(advance: &Advance, index: Index, term: Term, past: &Past) -> bo
         }
         _ => None,
     });
-    let used = advance.configuration.into_iter().chain([advance.server.configuration()]).chain(named);
+    let used = advance.configurations.into_iter().flatten().chain(named);
     used.into_iter().any(|configuration| is_majority(configuration, holds))
 }
 

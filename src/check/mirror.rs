@@ -5,13 +5,12 @@
 //! [`Mirror::follow`] is told to compare all. Of an entry only its term and its print are kept: ten logs and
 //! disks are remembered, and a copy of each entry in each of them would fill the memory that is near.
 
-use std::hash::{Hash, Hasher};
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::print::Print;
-use super::shelf::Shelf;
+use crate::host::digest::hash;
 use crate::raft::log::{Entry, Log, Payload};
+use crate::raft::pages::Pages;
 use crate::raft::{Index, Term};
 
 #[derive(Clone, Debug)]
@@ -22,7 +21,7 @@ pub(super) struct Mirror {
     pub last: Index,
     /// The last entry, if there is one.
     tail: Option<Entry>,
-    entries: Shelf<Mark>,
+    entries: Pages<Mark>,
 }
 
 /// What is remembered of an entry.
@@ -30,7 +29,7 @@ pub(super) struct Mirror {
 struct Mark {
     term: Term,
     /// Of what it carries, and of its time.
-    print: u64,
+    hash: u64,
 }
 
 /// How much of a log may have changed.
@@ -59,13 +58,13 @@ impl Mirror {
     /// Remembers a log as it is.
     pub fn of(log: &Log) -> Mirror {
         let prefix = (log.prefix.index, log.prefix.term);
-        let mut mirror = Mirror { prefix, last: prefix.0, tail: None, entries: Shelf::default() };
+        let mut mirror = Mirror { prefix, last: prefix.0, tail: None, entries: Pages::default() };
         mirror.copy(log, log.first_index());
         mirror
     }
 
     fn get(&self, index: Index) -> Option<&Mark> {
-        self.entries.get(index.0).filter(|_| index > self.prefix.0)
+        self.entries.get(usize::try_from(index.0.checked_sub(self.prefix.0.next().0)?).ok()?)
     }
 
     pub fn term(&self, index: Index) -> Option<Term> {
@@ -85,28 +84,37 @@ impl Mirror {
 
     /// Remembers the log as it is now, and tells what changed.
     pub fn follow(&mut self, log: &Log, extent: Extent) -> Change {
-        if extent == Extent::End && self.ends_as(log) {
-            return Change { from: self.last.next(), lost: Vec::new(), uncovered: 0..0, prefix_moved: false };
+        let prefix = (log.prefix.index, log.prefix.term);
+        // Usually the log has only grown, if it has changed at all.
+        if extent == Extent::End && prefix == self.prefix && same(self.tail.as_ref(), log.get(self.last)) {
+            let from = self.last.next();
+            if from <= log.last_index() {
+                self.copy(log, from);
+            }
+            return Change { from, lost: Vec::new(), uncovered: 0..0, prefix_moved: false };
         }
+        self.rewrite(log, extent)
+    }
+
+    #[cold]
+    fn rewrite(&mut self, log: &Log, extent: Extent) -> Change {
         let prefix = (log.prefix.index, log.prefix.term);
         let from = self.first_changed(log, extent);
         let lost = self.lost(log, from);
         let uncovered = log.last_index().next().0..self.prefix.0.next().0;
         let prefix_moved = prefix != self.prefix;
-        if from <= self.last {
-            self.entries.cut(from.0);
-        }
-        self.copy(log, from);
+        self.entries.forget(prefix.0.min(self.last).0.saturating_sub(self.prefix.0.0) as usize);
+        self.entries.truncate((from.0 - log.first_index().0) as usize);
         self.prefix = prefix;
-        if prefix_moved {
-            self.entries.forget(prefix.0.0);
-        }
+        self.copy(log, from);
         Change { from, lost, uncovered, prefix_moved }
     }
 
     /// What another mirror holds too takes the room of one from now on.
     pub fn share(&mut self, with: &Mirror) {
-        self.entries.share(&with.entries);
+        if self.prefix == with.prefix {
+            self.entries.share(&with.entries);
+        }
     }
 
     fn first_changed(&self, log: &Log, extent: Extent) -> Index {
@@ -116,10 +124,7 @@ impl Mirror {
         let first = log.first_index();
         let end = self.last.min(log.last_index()).max(log.prefix.index).next();
         if extent == Extent::Anything {
-            let (old, new) = (self.entries.from(first.0), (first.0..end.0).zip(log.from(first)));
-            let agree =
-                |(old, new): &((u64, &Mark), (u64, &Entry))| old.0 == new.0 && *old.1 == Mark::of(new.1);
-            return Index(first.0 + old.zip(new).take_while(agree).count() as u64);
+            return (first.0..end.0).map(Index).find(|index| !self.agrees(log, *index)).unwrap_or(end);
         }
         let mut from = end;
         while from > first && !self.agrees(log, from.previous()) {
@@ -143,9 +148,7 @@ impl Mirror {
     }
 
     fn copy(&mut self, log: &Log, from: Index) {
-        for (entry, index) in log.from(from).zip(from.0..) {
-            *self.entries.place(index) = Some(Mark::of(entry));
-        }
+        self.entries.extend((from.0..).map_while(|index| log.get(Index(index))).map(Mark::of));
         self.last = log.last_index();
         self.tail = log.get(self.last).cloned();
     }
@@ -153,9 +156,7 @@ impl Mirror {
 
 impl Mark {
     fn of(entry: &Entry) -> Mark {
-        let mut print = Print::default();
-        (entry.stamp, &entry.payload).hash(&mut print);
-        Mark { term: entry.term, print: print.finish() }
+        Mark { term: entry.term, hash: hash(&(entry.stamp, &entry.payload)) }
     }
 }
 

@@ -10,6 +10,8 @@ use crate::raft::{Index, ServerId, Term};
 #[derive(Clone, Debug, Default)]
 pub(super) struct Past {
     places: Shelf<Place, 16>,
+    /// All entries up to this index are recorded as committed.
+    pub committed_up_to: Index,
     /// Who led each term, first seen first.
     pub leaders: BTreeMap<Term, Vec<Leader>>,
     /// What disks held when they were wiped.

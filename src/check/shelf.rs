@@ -77,57 +77,6 @@ impl<T: Clone, const ITEMS: usize> Shelf<T, ITEMS> {
         });
         numbered.filter_map(|(number, item)| Some((number, item.as_ref()?)))
     }
-
-    /// Boards that another shelf has too take the room of one from now on; nothing else changes. Whoever shared before
-    /// is through at the last bay that both have.
-    pub fn share(&mut self, with: &Shelf<T, ITEMS>)
-    where
-        T: Eq,
-    {
-        for (number, own) in self.bays.iter_mut().rev() {
-            let Ok(at) = with.find(*number) else { continue };
-            let other = &with.bays[at].1;
-            if Arc::ptr_eq(own, other) {
-                return;
-            }
-            if own == other {
-                *own = other.clone();
-                continue;
-            }
-            let boards = Arc::make_mut(own).iter_mut().zip(other.iter());
-            boards.filter(|(own, other)| own == other).for_each(|(own, other)| own.clone_from(other));
-        }
-    }
-
-    /// Removes the items from this number on.
-    pub fn cut(&mut self, from: u64) {
-        self.bays.truncate(self.find(from.div_ceil(Self::BOARD * BAY)).unwrap_or_else(|at| at));
-        let Ok(at) = self.find(from / Self::BOARD / BAY) else { return };
-        let (bay, first) =
-            (&mut self.bays[at].1, from.div_ceil(Self::BOARD) - from / Self::BOARD / BAY * BAY);
-        if bay.len() > first as usize {
-            Arc::make_mut(bay).truncate(first as usize);
-        }
-        let (board, keep) = ((from / Self::BOARD % BAY) as usize, (from % Self::BOARD) as usize);
-        let beyond = |board: &Arc<[Option<T>; ITEMS]>| board[keep..].iter().any(Option::is_some);
-        if bay.get(board).and_then(Option::as_ref).is_some_and(beyond)
-            && let Some(board) = &mut Arc::make_mut(bay)[board]
-        {
-            Arc::make_mut(board)[keep..].fill(None);
-        }
-    }
-
-    /// Removes items before this number, as far as they fill a board.
-    pub fn forget(&mut self, before: u64) {
-        self.bays.drain(..self.find(before / Self::BOARD / BAY).unwrap_or_else(|at| at));
-        if let Ok(at) = self.find(before / Self::BOARD / BAY) {
-            let bay = &mut self.bays[at].1;
-            let gone = ((before / Self::BOARD % BAY) as usize).min(bay.len());
-            if bay[..gone].iter().any(Option::is_some) {
-                Arc::make_mut(bay)[..gone].fill(None);
-            }
-        }
-    }
 }
 
 #[cfg(test)]
@@ -138,86 +87,26 @@ mod tests {
 
     use super::*;
 
-    #[derive(Clone, Debug)]
-    enum Step {
-        Put(u64, u64),
-        Cut(u64),
-        Forget(u64),
-        Clone,
-        Share,
-    }
-
-    fn steps() -> impl Strategy<Value = Vec<Step>> {
-        let step = prop_oneof![
-            4 => (0..400u64, 1..100u64).prop_map(|(from, count)| Step::Put(from, count)),
-            1 => (3_900..4_300u64, 1..100u64).prop_map(|(from, count)| Step::Put(from, count)),
-            1 => prop_oneof![0..400u64, 4_000..4_200u64].prop_map(Step::Cut),
-            1 => prop_oneof![9 => 0..200u64, 1 => 4_000..4_200u64].prop_map(Step::Forget),
-            1 => Just(Step::Clone),
-            1 => Just(Step::Share),
-        ];
-        proptest::collection::vec(step, 0..30)
-    }
-
-    const BOARD: u64 = 64;
-
-    type Table = BTreeMap<u64, u64>;
-
-    fn items(shelf: &Shelf<u64>) -> Table {
-        let items: Table = shelf.iter().map(|(number, item)| (number, *item)).collect();
-        assert!(
-            (0..4_600)
-                .step_by(50)
-                .all(|first| shelf.from(first).eq(items.range(first..).map(|(n, i)| (*n, i))))
-        );
-        assert!((0..4_600).all(|number| shelf.get(number) == items.get(&number)));
-        items
-    }
-
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(64))]
-
         #[test]
-        fn it_is_a_table(steps in steps()) {
-            let (mut shelf, mut table, mut clones) = (Shelf::default(), Table::new(), Vec::new());
-            for (step, value) in steps.into_iter().zip(0..) {
-                match step {
-                    Step::Put(from, count) => for number in from..from + count {
-                        *shelf.place(number) = Some(value);
-                        table.insert(number, value);
-                    },
-                    Step::Cut(from) => {
-                        shelf.cut(from);
-                        table.split_off(&from);
-                    }
-                    Step::Forget(before) => {
-                        shelf.forget(before);
-                        table = table.split_off(&(before / BOARD * BOARD));
-                    }
-                    Step::Clone => clones.push((shelf.clone(), table.clone())),
-                    Step::Share => clones.iter().for_each(|(other, _)| shelf.share(other)),
+        fn it_is_a_table_whose_clones_never_change(
+            ranges in proptest::collection::vec((prop_oneof![0..400u64, 3_900..4_300u64], 1..100u64), 0..20),
+        ) {
+            let (mut table, mut map, mut clones) = (Shelf::<u64>::default(), BTreeMap::new(), Vec::new());
+            for ((from, count), value) in ranges.into_iter().zip(0..) {
+                for number in from..from + count {
+                    *table.place(number) = Some(value);
+                    map.insert(number, value);
                 }
-                prop_assert_eq!(items(&shelf), table.clone());
+                clones.push((table.clone(), map.clone()));
             }
-            for (shelf, table) in clones {
-                prop_assert_eq!(items(&shelf), table);
+            for (table, map) in clones {
+                prop_assert!((0..4_600).all(|number| table.get(number) == map.get(&number)));
+                for first in (0..4_600).step_by(50) {
+                    prop_assert!(table.from(first).eq(map.range(first..).map(|(number, item)| (*number, item))));
+                }
             }
         }
-    }
-
-    #[test]
-    fn what_two_shelves_have_in_common_takes_the_room_of_one() {
-        let filled = |count: u64| {
-            let mut shelf: Shelf<u64> = Shelf::default();
-            (0..count).for_each(|number| *shelf.place(number) = Some(number));
-            shelf
-        };
-        let (mut shorter, longer) = (filled(BAY * BOARD + 70), filled(BAY * BOARD + 80));
-        shorter.share(&longer);
-        let [(_, first), (_, last)] = &shorter.bays[..] else { panic!("two bays") };
-        assert!(Arc::ptr_eq(first, &longer.bays[0].1));
-        let same = |board: usize| last[board].as_ref().zip(longer.bays[1].1[board].as_ref());
-        let same = |board| same(board).is_some_and(|(own, other)| Arc::ptr_eq(own, other));
-        assert_eq!([0, 1].map(same), [true, false], "the last boards differ");
     }
 }

@@ -1,20 +1,22 @@
 //! `state-machine-safety`: what was applied at an index, and what came of it.
 //!
-//! What each entry does is compared at every index, on every server that applies it. Whole states are compared by a
-//! fingerprint of the judge's own: in a long run, or of a large store, not at every index, so that the judge stays cheap.
-
-use std::hash::{Hash, Hasher};
+//! At every index, every server is compared with the first one that got there: the entry, its result, and a digest of
+//! the whole store. Hosts update that digest entry by entry. To check them in turn, the witness computes it from
+//! scratch at the first indexes, after a restart and at every snapshot.
 
 use super::invariants::Invariant;
 use super::mirror::same_payload;
 use super::past::{Applied, Past};
-use super::print::Print;
 use super::remembered::Look;
 use super::report::{Found, Report, between};
+use crate::host::digest::{RecordSum, hash};
 use crate::raft::log::Payload;
-use crate::raft::server::Effect;
+use crate::raft::server::{Effect, Snapshot};
 use crate::raft::{Index, ServerId, Term};
-use crate::store::{Response, Store, Value};
+use crate::store::{Response, Store};
+
+/// Up to this index the witness computes the digest from scratch after every event.
+const MAX_RECOMPUTED_INDEX: Index = Index(64);
 
 /// What is known of an entry that was applied.
 #[derive(Clone, Copy, Default)]
@@ -28,9 +30,7 @@ pub(super) struct What<'a> {
 /// Returns a fingerprint of what an entry did: its answer, whether it came before, and what expired first. Stores that
 /// begin equal and in which every entry does the same stay equal.
 pub(super) fn outcome(response: Option<&Response>, repeated: bool, expired: Option<u64>) -> u64 {
-    let mut print = Print::default();
-    (response, repeated, expired).hash(&mut print);
-    print.finish()
+    hash(&(response, repeated, expired))
 }
 
 /// A server applied an entry.
@@ -86,20 +86,35 @@ pub(super) fn snapshot_ends(look: &Look, past: &mut Past, report: &mut Report) {
     }
 }
 
-/// Compares a server's state with that of the first server that had applied as much. Tells how much it applied.
-/// A server that makes or gets a snapshot is compared in any case.
+/// Computes the store's digest from scratch and compares it, if that is due. Returns the index that is dealt with.
 pub(super) fn compare(look: &Look, past: &mut Past, report: &mut Report) -> Option<Index> {
-    let (id, index, store) = (look.id, look.server.last_applied, &look.host.store);
+    let (index, store) = (look.server.last_applied, &look.host.store);
     let before = look.before.and_then(|before| before.compared);
-    if before == Some(index) || is_under_way(look) {
-        return before;
-    }
-    if !is_due(index, store) && !look.change.prefix_moved {
+    let has_digests = look.cluster.store_digests.is_some();
+    if has_digests && index > MAX_RECOMPUTED_INDEX && before.is_some() && !look.change.prefix_moved {
         return Some(index);
     }
-    let fingerprint = fingerprint(store);
-    let (other, first) = *past.at(index).state.get_or_insert((id, fingerprint));
-    if first != fingerprint {
+    if before == Some(index) && !look.change.prefix_moved {
+        return before;
+    }
+    if is_under_way(look) {
+        return None;
+    }
+    compare_digest(look.id, index, RecordSum::of(store).digest(store), past, report);
+    Some(index)
+}
+
+/// Decodes a snapshot and compares it with the stores that were seen at its index.
+pub(super) fn compare_snapshot(id: ServerId, snapshot: &Snapshot, past: &mut Past, report: &mut Report) {
+    let store = Store::from_snapshot(&snapshot.data).unwrap_or_default();
+    compare_digest(id, snapshot.prefix.index, RecordSum::of(&store).digest(&store), past, report);
+}
+
+/// Compares the digest of a server's store with that of the first server that applied `index`.
+pub(super) fn compare_digest(id: ServerId, index: Index, digest: u64, past: &mut Past, report: &mut Report) {
+    let known = past.seen_at(index).and_then(|place| place.state);
+    let (other, first) = known.unwrap_or_else(|| *past.at(index).state.insert((id, digest)));
+    if first != digest {
         report.add(Invariant::StateMachineSafety, between(id, other), || Found {
             servers: vec![other, id],
             index: Some(index),
@@ -107,37 +122,9 @@ pub(super) fn compare(look: &Look, past: &mut Past, report: &mut Report) -> Opti
             text: format!("{other} and {id} applied everything up to index {index}, but their states differ"),
         });
     }
-    Some(index)
-}
-
-/// Whether states are compared at this index: in a short run at every one, later at some, the fewer the larger the
-/// state. What went wrong stays wrong.
-fn is_due(index: Index, store: &Store) -> bool {
-    const SHORT: u64 = 64;
-    const SOME: u64 = 4;
-    let records = store.records().size_hint().0 as u64;
-    index.0 <= SHORT && records <= SHORT || index.0.is_multiple_of(SOME + records / SOME)
 }
 
 /// Whether the store has yet to do what its server has handed over.
 fn is_under_way(look: &Look) -> bool {
     look.host.held_back().any(|effect| matches!(effect, Effect::Apply { .. } | Effect::Restore(_)))
-}
-
-/// A number that equal states share and different ones hardly ever do.
-fn fingerprint(store: &Store) -> u64 {
-    let mut print = Print::default();
-    (store.clock(), store.revision(), store.oldest_revision()).hash(&mut print);
-    for (key, record) in store.records() {
-        (key, record.revision, record.deadline).hash(&mut print);
-        match &record.value {
-            Value::String(bytes) => (0u8, bytes).hash(&mut print),
-            Value::Hash(fields) => (1u8, fields).hash(&mut print),
-            Value::Set(members) => (2u8, members).hash(&mut print),
-        }
-    }
-    for (client, session) in store.sessions() {
-        (client, session.last_sequence, session.expires, &session.answers).hash(&mut print);
-    }
-    print.finish()
 }

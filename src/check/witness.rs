@@ -19,8 +19,9 @@ use super::refusals::Refusals;
 use super::remembered::{Look, Remembered, Running};
 use super::report::{Found, Report};
 use super::states::What;
-use super::{beliefs, elections, logs, print, promises, shape, states};
+use super::{beliefs, elections, logs, promises, shape, states};
 use crate::host::Host;
+use crate::host::digest::hash;
 use crate::raft::note::Note;
 use crate::raft::rules::Rules;
 use crate::raft::{Index, ServerId, Time};
@@ -82,8 +83,22 @@ impl Witness {
         for news in &event.news {
             self.hear(cluster, event, news);
         }
+        for (id, index, digest) in cluster.store_digests.as_deref().unwrap_or_default() {
+            states::compare_digest(*id, *index, *digest, &mut self.past, &mut self.report);
+        }
         if cluster.settings.server.lease {
             beliefs::leases(cluster, &self.past, &mut self.report);
+        }
+    }
+
+    /// Decodes the snapshot on every disk and compares it with the stores seen at its index.
+    ///
+    /// [`check`](Witness::check) sees a snapshot only when a server loads it, because decoding is slow.
+    pub fn check_snapshots(&mut self, cluster: &Cluster) {
+        for (id, machine) in &cluster.machines {
+            if let Some(snapshot) = &machine.disk.durable.snapshot {
+                states::compare_snapshot(*id, snapshot, &mut self.past, &mut self.report);
+            }
         }
     }
 
@@ -126,7 +141,7 @@ impl Witness {
             look_at_disk(id, machine, known, extent, past, report);
         }
         match &machine.host {
-            None => (known.running, known.latest) = (None, None),
+            None => check_crashed((cluster, event), id, known, past, report),
             Some(host) if extent == Extent::End && known.runs_as(&host.server) => {}
             Some(host) => look_at_running((cluster, event), host, known, extent, past, report),
         }
@@ -155,7 +170,7 @@ impl Witness {
                 made.into_iter().for_each(|made| self.take(cluster, event, made.into()));
             }
             News::Expired { server, index, keys } => {
-                self.expired = Some(print::of(keys));
+                self.expired = Some(hash(keys));
                 self.changes.expired(*server, *index, keys);
             }
             News::Server(leader, Note::Matched { follower, index }) if !is_by_hand(event) => {
@@ -268,8 +283,16 @@ fn look_at_running(
     }
     let from = before.as_ref().map_or(Index(0), |before| before.commit_index);
     let configuration = known.latest.as_ref().map(|(_, configuration)| &**configuration);
-    let advance = Advance { cluster, event, server, log_before: &known.log, from, configuration };
-    commits::advance(&advance, past, report);
+    let advance = Advance {
+        cluster,
+        event,
+        id: server.id,
+        term: server.current_term,
+        log_before: &known.log,
+        from,
+        configurations: [configuration, Some(server.configuration())],
+    };
+    commits::advance(&advance, &server.log, server.commit_index, past, report);
     let extent = if before.is_none() { Extent::Anything } else { extent };
     let mut change = known.log.follow(&server.log, extent);
     if before.is_none() {
@@ -285,6 +308,33 @@ fn look_at_running(
     states::snapshot_ends(&look, past, report);
     let compared = states::compare(&look, past, report);
     known.running = Some(Running::of(server, compared));
+}
+
+/// Forgets the memory of a server that is down. A leader may have committed entries in the event in which it crashed,
+/// and told others: those count as committed by it, under its configuration.
+#[cold]
+fn check_crashed(
+    (cluster, event): (&Cluster, &Event),
+    id: ServerId,
+    known: &mut Remembered,
+    past: &mut Past,
+    report: &mut Report,
+) {
+    let (Some(before), Some((_, configuration))) = (known.running.take(), known.latest.take()) else {
+        return;
+    };
+    let advance = Advance {
+        cluster,
+        event,
+        id,
+        term: before.current_term,
+        log_before: &known.log,
+        from: before.commit_index,
+        configurations: [Some(&configuration), None],
+    };
+    if before.leads.is_some() {
+        commits::advance_before_crash(&advance, past, report);
+    }
 }
 
 #[inline(never)]

@@ -66,6 +66,9 @@ impl Cluster {
         if let Some(commit) = commit {
             host.given_commit(commit, &mut call);
         }
+        if self.store_digests.is_some() {
+            host.enable_digests();
+        }
         let actions = call.actions;
         machine.host = Some(host);
         self.carry_out(id, actions);

@@ -184,3 +184,47 @@ fn applied(server: u16, index: u64, term: u64) -> News {
     let (server, index, term) = (s(server), Index(index), Term(term));
     News::Applied { server, index, term, payload: Payload::Noop, response: None, repeated: false }
 }
+
+#[test]
+fn stores_are_compared_at_every_index_of_a_long_run() {
+    let mut story = Story::new();
+    let run = |story: &mut Story, statement: Statement| {
+        story.watched.act(&statement).unwrap();
+        story.watched.act(&Statement::Settle(vec![])).unwrap();
+    };
+    (0..70).for_each(|_| run(&mut story, ask("INCR n")));
+    run(&mut story, Statement::Beat(s(1)));
+    // This gives the same answers, and the second write below removes the difference again.
+    let request = |line| {
+        let Statement::Ask { operation, .. } = ask(line) else { unreachable!() };
+        Request::of_nobody(operation.command)
+    };
+    for (id, line) in [(1, "SET x 2"), (2, "SET x 2"), (3, "SET x 3")] {
+        let host = story.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
+        host.store.serve(&request(line), Guarantee::AtLeastOnce);
+        host.enable_digests();
+    }
+    run(&mut story, Statement::Pause(s(3)));
+    run(&mut story, ask("SET y 2"));
+    run(&mut story, ask("SET x 4"));
+    assert_eq!(story.says(), []);
+    run(&mut story, Statement::Resume(s(3)));
+    assert_eq!(
+        story.says(),
+        [(StateMachineSafety, "S1 and S3 applied everything up to index 75, but their states differ")]
+    );
+}
+
+#[test]
+fn a_snapshot_on_disk_that_lacks_something() {
+    let mut story = Story::new();
+    let watched = &mut story.watched;
+    watched.act(&Statement::Snapshot(s(3))).unwrap();
+    watched.act(&Statement::Break(vec![crate::raft::rules::Rule::SnapshotCarriesSessions])).unwrap();
+    watched.act(&Statement::Snapshot(s(2))).unwrap();
+    watched.witness.check_snapshots(&watched.cluster);
+    assert_eq!(
+        story.says(),
+        [(StateMachineSafety, "S1 and S2 applied everything up to index 3, but their states differ")]
+    );
+}

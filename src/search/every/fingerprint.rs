@@ -23,7 +23,7 @@ const LEFT_OUT: [&str; 9] = [
     "options",
     "rules",
     "next_write",
-    "next_read",
+    "record_sum",
     "next_request",
     "sent",
     "numbers",
