@@ -5,6 +5,7 @@
 //! and its best round counts.
 
 mod raft_rs;
+mod schedules;
 
 use std::process::Command;
 use std::sync::LazyLock;
@@ -29,6 +30,12 @@ struct Measured {
 fn main() {
     let (files, words): (Vec<String>, Vec<String>) =
         std::env::args().skip(1).partition(|argument| argument.ends_with(".wasm"));
+    if words.iter().all(|word| word == "schedules") {
+        println!("{}\n", schedules::compare().unwrap_or_else(|difference| panic!("{difference}")));
+        if !words.is_empty() {
+            return;
+        }
+    }
     let chosen = |row: &Row| words.iter().all(|word| row.title().contains(word));
     let rows: Vec<(usize, Row)> = rows().into_iter().enumerate().filter(|(_, row)| chosen(row)).collect();
     let mut table: Vec<Measured> = rows.iter().map(|(_, row)| Measured::new(*row)).collect();
@@ -78,6 +85,8 @@ fn rate(row: Row, mut work: Box<dyn Work>) -> f64 {
 /// counts little then. Elsewhere how long the program has run.
 fn seconds() -> f64 {
     static BEGAN: LazyLock<Instant> = LazyLock::new(Instant::now);
+    // Yielding makes Linux update the figure. Otherwise it is up to one timer tick old.
+    std::thread::yield_now();
     let on_core = std::fs::read_to_string("/proc/thread-self/schedstat").ok();
     let nanoseconds = on_core.and_then(|line| line.split(' ').next()?.parse::<f64>().ok());
     nanoseconds.map_or_else(|| BEGAN.elapsed().as_secs_f64(), |nanoseconds| nanoseconds / 1e9)

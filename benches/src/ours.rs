@@ -27,7 +27,7 @@ struct Node {
 }
 
 /// No timer fires by itself here, so that any timeout will do.
-struct Shortest;
+pub struct Shortest;
 
 impl Chance for Shortest {
     fn between(&mut self, low: Micros, _: Micros) -> Micros {
