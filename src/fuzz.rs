@@ -104,6 +104,7 @@ impl Life {
     /// Lives through both phases.
     pub fn live(&mut self, plan: &Plan) -> Option<Fault> {
         self.suffer(plan.events);
+        self.watched.witness.check_snapshots(&self.watched.cluster);
         let stuck = if self.is_fine() { progress::demand(self) } else { None };
         self.counts.not_decided =
             u64::from(self.watched.witness.history().verdict_now() == Verdict::NotDecided);

@@ -5,6 +5,8 @@
 mod long_run;
 #[path = "web/page.rs"]
 mod page;
+#[path = "common/random_runs.rs"]
+mod random_runs;
 #[path = "web/ring.rs"]
 mod ring;
 #[path = "common/sent.rs"]
@@ -28,4 +30,9 @@ fn sixty_seconds_with_faults_have_the_digest_that_they_have_natively() {
 #[wasm_bindgen_test]
 fn a_link_that_was_sent_opens_with_the_digest_that_it_has_natively() {
     assert_eq!(sent::digest(), sent::EXPECTED);
+}
+
+#[wasm_bindgen_test]
+fn random_runs_play_as_they_do_natively() {
+    assert_eq!(random_runs::digest(), random_runs::EXPECTED);
 }

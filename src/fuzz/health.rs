@@ -13,6 +13,7 @@ use crate::raft::{Index, Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::load::{Kind, Load};
 use crate::sim::statement::{ClientId, Statement};
+use crate::sim::watching::Watch;
 
 /// Each thing that is asked comes about within this number of the longest election timeouts.
 const MAX_TIMEOUTS: u64 = 200;
@@ -23,6 +24,12 @@ const MAX_REQUESTS: usize = 20;
 /// How many operations a second the writer asks for. With one entry a message and one message at a time, a slow network
 /// carries no more.
 const RATE: u32 = 5;
+
+/// How long a healthy leader must stay, in longest election timeouts.
+const STABLE_TIMEOUTS: u64 = 2;
+
+/// The number of leaders that may be deposed before one stays.
+const MAX_DEPOSED_LEADERS: usize = 2;
 
 /// Who keeps writing.
 const WRITER: ClientId = ClientId(8);
@@ -44,7 +51,7 @@ pub(super) fn demand(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fa
         let leader = leader(&life.watched.cluster, members);
         let expected = leader.map(|leader| format!("{} commit>={}", leader.id, leader.configuration_index()));
         let expected = format!("expect {}", expected.unwrap_or("leader".into()));
-        return stuck(life, "a change of membership didn't end", expected);
+        return stuck(life, "a handover or a change of membership didn't end", expected);
     }
     let Some(new) = add_server(life, members) else {
         return stuck(life, "a new server was refused", "add S25".into());
@@ -70,7 +77,43 @@ pub(super) fn demand(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fa
         );
     }
     *life.counts.progress.entry("healthy").or_default() += 1;
-    None
+    demand_watches(life, members).or_else(|| demand_stable_leader(life, members))
+}
+
+/// Requires that every watch learns of the changes that the leader has applied by now.
+fn demand_watches(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
+    let cluster = &life.watched.cluster;
+    let store = cluster.machines[&leader(cluster, members)?.id].host.as_ref()?.store.clone();
+    let lags = |watch: &Watch| {
+        watch.after < store.revision() && !store.report(&watch.watched, watch.after, 1).told.is_empty()
+    };
+    let lagging = |cluster: &Cluster| {
+        cluster.clients.values().find(|client| client.watches.iter().any(lags)).map(|client| client.id)
+    };
+    comes_about(life, |cluster| lagging(cluster).is_none());
+    let client = lagging(&life.watched.cluster)?;
+    stuck(
+        life,
+        &format!("a watch of {client} isn't told of a change"),
+        format!("# {client} should know revision {}", store.revision()),
+    )
+}
+
+/// Requires that a leader stays for a while. Delayed messages may still depose some, but not one after the other.
+fn demand_stable_leader(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
+    let current = |cluster: &Cluster| leader(cluster, members).map(|leader| (leader.id, leader.current_term));
+    let mut expectation = String::from("expect leader");
+    for _ in 0..=MAX_DEPOSED_LEADERS {
+        comes_about(life, |cluster| current(cluster).is_some());
+        let Some((id, term)) = current(&life.watched.cluster) else { break };
+        let end = life.now() + Micros(longest_timeout(&life.watched.cluster).0 * STABLE_TIMEOUTS);
+        if !life.runs_until(end, |cluster| current(cluster) != Some((id, term))) {
+            return None;
+        }
+        expectation = format!("expect {id} role=leader\nexpect all term<={term}");
+    }
+    life.is_fine()
+        .then(|| Fault::Stuck { text: "one healthy leader after the other is deposed".into(), expectation })
 }
 
 /// Lets time pass until it is so; false if that takes too long or an invariant breaks.
@@ -90,7 +133,10 @@ fn settled_leader<'a>(cluster: &'a Cluster, members: &BTreeSet<ServerId>) -> Opt
     leader(cluster, members).filter(|server| {
         let Role::Leader(leader) = &server.role else { return false };
         let is_joint = Configuration::is_joint(server.configuration());
-        !is_joint && leader.catch_up.is_none() && server.configuration_index() <= server.commit_index
+        !is_joint
+            && leader.transfer.is_none()
+            && leader.catch_up.is_none()
+            && server.configuration_index() <= server.commit_index
     })
 }
 

@@ -1,5 +1,8 @@
 //! Clients get the same answers regardless of batching, pipelining, snapshots and restarts of idle servers.
 
+#[path = "../common/random_runs.rs"]
+mod random_runs;
+
 use raftarium::check::Watched;
 use raftarium::script::{Line, parse_line};
 use raftarium::sim::event::{News, Outcome};
@@ -99,4 +102,9 @@ fn a_restart_at_a_quiet_moment_changes_nothing() {
             assert_eq!(answers(seed, "", &restart), baseline, "seed {seed} with {restart:?}");
         }
     }
+}
+
+#[test]
+fn random_runs_play_as_they_do_in_a_browser() {
+    assert_eq!(random_runs::digest(), random_runs::EXPECTED);
 }

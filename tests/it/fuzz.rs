@@ -123,7 +123,8 @@ fn bad_arguments_are_explained() {
 
 #[test]
 fn people_use_the_whole_language() {
-    let (report, _) = fuzz("--anything --seeds 1500..3500 --events 1000 --keep-going --coverage");
+    let (report, status) = fuzz("--anything --seeds 1500..3500 --events 1000 --keep-going --coverage");
+    assert_eq!(status, Some(0), "{report}");
     assert!(report.contains("everything that is possible was exercised"), "{report}");
 }
 
