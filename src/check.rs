@@ -1,11 +1,10 @@
-//! What must be true, read off the cluster alone.
+//! The judge: checks Raft's invariants and the clients' answers during a run.
 //!
-//! After every event the [`Witness`] looks at the cluster from the outside and remembers what it saw: the judge
-//! shares no code with the accused, and judges the whole history, not only the present. From the core it takes
-//! types and reads what they hold; it calls nothing that decides.
+//! After every event the [`Witness`] inspects the cluster and records what it sees, so it can check the whole
+//! history. It reads the core's data but calls none of its logic: a bug in the core can't hide itself.
 //!
-//! Read on in the order of the modules: what must hold; who looks, and at what; what is remembered of logs and
-//! of the past; one module for each group of invariants; and at last the clients' calls.
+//! The modules are listed in reading order: the invariants, the witness and its records, the checks for each group of
+//! invariants, and linearizability.
 
 pub mod invariants;
 
@@ -45,23 +44,21 @@ use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
 use crate::sim::statement::{Party, Refused, Setup, Statement};
 
-/// The most messages that one `settle` delivers.
+/// The maximum number of messages that one `settle` delivers.
 pub const MOST_SETTLED: usize = 10_000;
 
-/// A cluster with its judge.
+/// A cluster whose invariants are checked after every event.
 #[derive(Clone, Debug)]
 pub struct Watched {
-    /// The cluster.
     pub cluster: Cluster,
-    /// Its judge.
     pub witness: Witness,
 }
 
 impl Watched {
-    /// A run before its first event.
+    /// Sets up a run.
     ///
     /// # Errors
-    /// If it cannot be set up so, or what is given breaks an invariant.
+    /// If the setup is invalid or already breaks an invariant.
     pub fn new(setup: &Setup) -> Result<Watched, Refused> {
         let cluster = Cluster::new(setup)?.with_store_digests();
         let witness = Witness::new(setup, &cluster);
@@ -74,10 +71,10 @@ impl Watched {
         }
     }
 
-    /// Does this now, and tells the events that it made: one, or those of a `settle`.
+    /// Runs a statement and returns its events. Only `settle` can have more than one.
     ///
     /// # Errors
-    /// If it cannot be done now; nothing has changed then. And if a `settle` finds no end: what it did is done.
+    /// If the statement is refused, which changes nothing, or if a `settle` doesn't end.
     pub fn act(&mut self, statement: &Statement) -> Result<Vec<Event>, Refused> {
         let statement = &*self.cluster.named(statement)?;
         if let Statement::Settle(among) = statement {
@@ -87,25 +84,25 @@ impl Watched {
         Ok(self.look())
     }
 
-    /// Lets the next event happen; none if nothing is ever due.
+    /// Runs the next event. Returns `None` if nothing is scheduled.
     pub fn step(&mut self) -> Option<Event> {
         self.cluster.step();
         self.look().pop()
     }
 
-    /// What servers have in common takes the room of one from now on; nothing else changes.
+    /// Makes equal data of different servers share memory. No value changes.
     pub fn share(&mut self) {
         self.cluster.share();
         self.witness.share();
     }
 
-    /// Lets one event of a `settle` happen; none when it is at its end.
+    /// Runs one event of a `settle`. Returns `None` once everything has settled.
     pub fn settle_once(&mut self, among: &[Party]) -> Option<Event> {
         self.cluster.settle_once(among);
         self.look().pop()
     }
 
-    /// Whether a `settle` among these parties (none named: all) has nothing to do.
+    /// Whether a `settle` among these parties has nothing to do. An empty list means all parties.
     pub fn is_settled(&self, among: &[Party]) -> bool {
         let meant = |party: Party| among.is_empty() || among.contains(&party);
         let writes = |(id, machine): (&ServerId, &Machine)| meant((*id).into()) && machine.disk.can_finish();

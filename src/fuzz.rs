@@ -1,8 +1,8 @@
-//! Random worlds by the million: nothing may ever be wrong with any of them.
+//! Random testing of whole clusters.
 //!
-//! A seed's world goes on in two phases. In the first people do what they want, and every invariant is checked
-//! after every event. In the second the faults stop for a majority (`progress`), and it must make progress.
-//! What is done is recorded, so that a fault can be seen again as a script.
+//! A run has two phases. The first injects random faults and checks every invariant after every event. In the second
+//! the faults stop for a majority, which must then make progress. All statements are recorded, so a failing run can
+//! be replayed as a script.
 
 mod health;
 mod progress;
@@ -24,32 +24,32 @@ use counts::Counts;
 use coverage::Coverage;
 use promises::Ended;
 
-/// What all worlds of a campaign have in common.
+/// The parameters that all runs of a campaign share.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// The first phase has at least so many events.
+    /// The minimum number of events in the first phase.
     pub events: u64,
-    /// Settings that are not drawn; they go together.
+    /// Settings that are fixed instead of random. They must be valid together.
     pub settings: Vec<Setting>,
     /// Rules that are off.
     pub broken: Vec<Rule>,
 }
 
-/// What is wrong with a world.
+/// Why a run failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// An invariant is broken.
     Violation(Violation),
-    /// A majority was left alone and made no progress.
+    /// A healthy majority made no progress.
     Stuck {
-        /// What did not come about.
+        /// What failed to happen.
         text: String,
-        /// A line of a script that says what should have.
+        /// A script line that expects it.
         expectation: String,
     },
 }
 
-/// A world on its way.
+/// One random run.
 #[derive(Debug)]
 pub struct Life {
     watched: Watched,
@@ -58,12 +58,12 @@ pub struct Life {
     counts: Counts,
     coverage: Coverage,
     ended: Ended,
-    /// Whether all members must do all that is asked of them in the end, and not only a majority.
+    /// Whether the second phase also requires a fully healthy cluster (`health.rs`).
     asks_for_health: bool,
 }
 
 impl Fault {
-    /// What is wrong, in words.
+    /// Describes the fault.
     pub fn text(&self) -> String {
         match self {
             Fault::Violation(violation) => format!("{}: {}", violation.invariant.id(), violation.text),
@@ -73,18 +73,18 @@ impl Fault {
 }
 
 impl Life {
-    /// The world of this seed before its first event.
+    /// Sets up the run of a seed.
     ///
     /// # Errors
-    /// If it cannot be set up.
+    /// If the setup is invalid.
     pub fn new(plan: &Plan, seed: u64) -> Result<Life, Refused> {
         Life::of(World::with(seed, &plan.settings), plan, false)
     }
 
-    /// The world of this seed in which people do anything, before its first event.
+    /// Sets up a run that may use every statement and setting.
     ///
     /// # Errors
-    /// If it cannot be set up.
+    /// If the setup is invalid.
     pub fn of_anything(plan: &Plan, seed: u64) -> Result<Life, Refused> {
         let mut life = Life::of(World::of_anything(seed, &plan.settings), plan, true)?;
         life.ended.note_settings(&life.world.setup.settings);
@@ -101,7 +101,7 @@ impl Life {
         Ok(Life { watched, world, recording, counts, coverage, ended, asks_for_health })
     }
 
-    /// Lives through both phases.
+    /// Plays both phases and returns the first fault.
     pub fn live(&mut self, plan: &Plan) -> Option<Fault> {
         self.suffer(plan.events);
         self.watched.witness.check_snapshots(&self.watched.cluster);
@@ -112,18 +112,17 @@ impl Life {
         violation.map(Fault::Violation).or(stuck)
     }
 
-    /// What happened in it.
+    /// Returns the run's statistics.
     pub fn counts(&self) -> &Counts {
         &self.counts
     }
 
-    /// What was exercised in it.
+    /// Returns what was exercised in it.
     pub fn coverage(&self) -> &Coverage {
         &self.coverage
     }
 
-    /// All that was done so far, as a script that lets it happen again. At its end it expects what did not come
-    /// about; what is broken there shows by itself.
+    /// Returns the run as a script. For a stuck run, the last line expects what failed to happen.
     pub fn to_script(&self, fault: Option<&Fault>) -> String {
         let script = self.recording.to_script(self.now());
         match fault {
@@ -132,7 +131,7 @@ impl Life {
         }
     }
 
-    /// The first phase.
+    /// Phase 1: injects random faults until `events` events have happened.
     fn suffer(&mut self, events: u64) {
         let mut calm = 0;
         while self.counts.events + calm < events && self.is_fine() {
@@ -152,7 +151,7 @@ impl Life {
         self.watched.cluster.now
     }
 
-    /// Lets the next event happen; false if nothing is ever due.
+    /// Runs the next event. Returns false if nothing is scheduled.
     fn step(&mut self) -> bool {
         let event = self.watched.step();
         event.iter().for_each(|event| self.count(event));
@@ -164,7 +163,7 @@ impl Life {
         self.coverage.event(event, &self.watched.cluster.settings);
     }
 
-    /// Does this now, unless it cannot be done, and records it.
+    /// Runs a statement and records it, unless it is refused.
     fn act(&mut self, statement: Statement) {
         let (at, nth) = (self.now(), self.watched.cluster.events_now());
         let done = self.watched.act(&statement);

@@ -1,13 +1,13 @@
-//! Raft, after Figure 2 of *In Search of an Understandable Consensus Algorithm (Extended Version)*
-//! and Ongaro's dissertation *Consensus: Bridging Theory and Practice*.
+//! Raft, after Figure 2 of *In Search of an Understandable Consensus Algorithm (Extended Version)* and Ongaro's
+//! dissertation *Consensus: Bridging Theory and Practice*.
 //!
-//! A [`Server`](server::Server) is a value with one method, [`step`](server::Server::step): it takes
-//! the time, a source of chance and an input, and returns its effects in order. It never waits, never
-//! asks the time, holds no randomness of its own, and does not know what a command means.
+//! A [`Server`](server::Server) is a value with one method, [`step`](server::Server::step): it takes the time, a
+//! random source and an input, and returns its effects in order. It never waits, never asks the time, holds no
+//! randomness of its own, and does not know what a command means.
 //!
 //! Read in the order of the modules: what a server says ([`message`]) and keeps ([`log`] on [`pages`],
-//! [`configuration`]), the rules it obeys ([`rules`]) and how it tells what it did ([`note`]), then
-//! the server itself ([`server`]) and what it does as voter, candidate, follower and leader.
+//! [`configuration`]), the rules it obeys ([`rules`]) and how it tells what it did ([`note`]), then the server itself
+//! ([`server`]) and what it does as voter, candidate, follower and leader.
 
 pub mod message;
 
@@ -66,31 +66,31 @@ pub struct Micros(pub u64);
 
 /// Where a server's randomness comes from (§5.2 asks for random election timeouts).
 pub trait Chance {
-    /// A whole number of microseconds between `low` and `high`, both included.
+    /// Returns a whole number of microseconds between `low` and `high`, both included.
     fn between(&mut self, low: Micros, high: Micros) -> Micros;
 }
 
 impl Term {
-    /// The term after this one.
+    /// Returns the term after this one.
     pub fn next(self) -> Term {
         Term(self.0 + 1)
     }
 }
 
 impl Index {
-    /// The index behind this one.
+    /// The index after this one.
     pub fn next(self) -> Index {
         Index(self.0 + 1)
     }
 
-    /// The index before this one; zero stays zero.
+    /// Returns the index before this one; zero stays zero.
     pub fn previous(self) -> Index {
         Index(self.0.saturating_sub(1))
     }
 }
 
 impl Micros {
-    /// So many milliseconds.
+    /// Converts from milliseconds.
     pub const fn millis(millis: u64) -> Micros {
         Micros(millis * 1_000)
     }
@@ -105,7 +105,7 @@ impl Add<Micros> for Time {
 
 impl Sub for Time {
     type Output = Micros;
-    /// How long `self` is after `earlier`; zero if it is not.
+    /// Returns how long `self` is after `earlier`; zero if it is not.
     fn sub(self, earlier: Time) -> Micros {
         Micros(self.0.saturating_sub(earlier.0))
     }
@@ -124,7 +124,7 @@ impl fmt::Display for Index {
 }
 
 impl ServerId {
-    /// No server's own number: what people say may name whoever leads instead.
+    /// A placeholder in statements for the current leader. No server has this number.
     pub const LEADER: ServerId = ServerId(0);
 }
 

@@ -1,16 +1,14 @@
-//! An adversary that looks for a run which breaks an invariant, from nothing.
+//! A guided random search for a short run that breaks an invariant.
 //!
-//! It knows what can be done to a cluster and nothing of what goes wrong. It wanders at random through worlds in
-//! which some things happen often and others never, message by message, with no timer but its own hand; what it
-//! finds it shrinks; and then it looks for something shorter, from halfway along the best that it has.
+//! It knows what can be done to a cluster, but nothing about particular bugs. It plays random schedules message by
+//! message, shrinks what it finds, and then looks for shorter variants.
 //!
-//! Two things lead it. A twin of each run obeys all rules: where the two part, the broken rule mattered, and from
-//! there on it is worth while to go on, or to do something else halfway; from there to runs that come farther and
-//! in which it matters still. And where another invariant is broken, the one that is looked for is near. Some jobs go breadth first instead, from there, from the best run's
-//! beginning or from nothing.
+//! Two signals guide it. Each run has a twin with all rules on: where they diverge, the broken rule mattered, so that
+//! is a good starting point for more runs. A run that breaks another invariant is an even better one. Some jobs
+//! search breadth first instead.
 //!
-//! A search is a value that is stepped. Each step makes up some independent jobs, which whoever steps it does
-//! as it likes, one after the other or all at once; what it finds depends on the task alone.
+//! The caller drives the search in steps. Each step yields independent jobs that may run in parallel. The result
+//! depends only on the task.
 
 mod ground;
 mod play;
@@ -47,22 +45,22 @@ pub use job::{Job, Outcome};
 use play::Target;
 pub use play::{Deed, Length};
 
-/// What is looked for, where, and for how long.
+/// The goal and the limits of a search.
 #[derive(Clone, Debug)]
 pub struct Task {
     /// The rule that the search is about.
     pub rule: Option<Rule>,
-    /// Whether that rule is obeyed all the same.
+    /// Whether that rule stays on, as a control.
     pub kept: bool,
-    /// The invariant that shall break; none: any.
+    /// The invariant to break, or `None` for any.
     pub target: Option<Invariant>,
-    /// How many servers a run begins with; none: what the world says.
+    /// The initial number of servers, or `None` for a random one.
     pub servers: Option<u16>,
-    /// The most events of a run.
+    /// The maximum number of events per run.
     pub actions: usize,
-    /// The most runs.
+    /// The maximum number of runs.
     pub budget: u64,
-    /// The seed of all chance.
+    /// The random seed.
     pub seed: u64,
 }
 
@@ -77,13 +75,13 @@ impl Task {
         Target::Broken(self.target)
     }
 
-    /// Whether it is about what clients are told.
+    /// Whether the search is about linearizability.
     fn clients_matter(&self) -> bool {
         let guarded = self.rule.and_then(|rule| Invariant::named(rule.info().breaks?));
         guarded.or(self.target) == Some(Invariant::Linearizability)
     }
 
-    /// Whether the rule is about a lease, which there must be then.
+    /// Whether the rule only matters with leases.
     fn needs_lease(&self) -> bool {
         matches!(self.rule, Some(Rule::LeaseWithinTimeout | Rule::TransferEndsLease))
     }
@@ -101,19 +99,19 @@ pub struct Search {
     idle: u64,
 }
 
-/// The jobs of a step, and the runs of a job.
+/// Jobs per step, and runs per job.
 const JOBS: u64 = 16;
 const RUNS: u64 = 64;
-/// The best that was found is given when so many jobs in a row brought nothing better.
+/// The number of jobs without improvement after which the search ends.
 const PATIENCE: u64 = 160;
 
 impl Search {
-    /// A search before its first step.
+    /// Returns a search before its first step.
     pub fn new(task: Task) -> Search {
         Search { task, runs: 0, next_job: 0, best: None, leads: Leads::default(), idle: 0 }
     }
 
-    /// The jobs of the next step; none when the search is over.
+    /// Returns the jobs of the next step; empty when the search is over.
     pub fn jobs(&mut self) -> Vec<Job> {
         if self.runs >= self.task.budget || self.short_enough().is_some() && self.idle >= PATIENCE {
             return Vec::new();
@@ -131,7 +129,7 @@ impl Search {
         (first..self.next_job).map(job).collect()
     }
 
-    /// Takes what came of a step's jobs, in their order.
+    /// Takes the outcomes of a step's jobs, in their order.
     pub fn learn(&mut self, outcomes: Vec<Outcome>) {
         for outcome in outcomes {
             self.runs += outcome.runs;
@@ -146,7 +144,7 @@ impl Search {
         }
     }
 
-    /// Does one step, one job after the other. False when the search is over.
+    /// Runs one step on this thread. Returns false when the search is over.
     pub fn step(&mut self) -> bool {
         let jobs = self.jobs();
         let more = !jobs.is_empty();
@@ -155,22 +153,22 @@ impl Search {
         more
     }
 
-    /// How many runs there were so far.
+    /// Returns how many runs there were so far.
     pub fn runs(&self) -> u64 {
         self.runs
     }
 
-    /// The best that was found so far.
+    /// Returns the best that was found so far.
     pub fn found(&self) -> Option<Found> {
         Found::of(self.short_enough()?, self.task.target())
     }
 
-    /// How many events the best has that was found so far.
+    /// Returns the number of events in the best run so far.
     pub fn events(&self) -> Option<usize> {
         self.short_enough().map(|best| best.length.events)
     }
 
-    /// The best, if it is no longer than a run may be: what goes on from a lead may be at first.
+    /// Returns the best run if it is within the length limit. One built on a starting point may exceed it at first.
     fn short_enough(&self) -> Option<&Broken> {
         self.best.as_ref().filter(|best| best.length.events <= self.task.actions)
     }

@@ -1,8 +1,7 @@
-//! Random worlds: a cluster of any size with any settings, and people who do whatever a person can do, at random
-//! moments.
+//! Generates random clusters and random statements for them.
 //!
-//! One number decides all of a world. In each some things happen often and others never (*swarm testing*): that
-//! finds more than everything at once. Tests, `fuzz` and `search` live in these worlds.
+//! A seed determines a whole *world*. Each world uses some actions often and others never (*swarm testing*), which
+//! finds more than using all of them.
 
 mod dice;
 
@@ -24,38 +23,38 @@ pub use dice::Dice;
 use deeds::{Deed, HABITS, SELDOM};
 use kinds::StatementKind;
 
-/// A world of its own.
+/// A random setup and a generator of statements.
 #[derive(Clone, Debug)]
 pub struct World {
-    /// How it begins.
+    /// The initial state.
     pub setup: Setup,
-    /// Chance, in the numbers of this world.
+    /// The random number generator.
     pub dice: Dice,
-    /// What people do in it, often what stands there often.
+    /// The actions to draw from. Repeated ones are more likely.
     habits: Habits,
-    /// They do something once in so many events.
+    /// The average number of events per statement.
     pause: u64,
 }
 
-/// Some worlds begin so, because these values would hardly ever meet every statement by chance.
+/// Initial values for some worlds. Otherwise they would hardly ever meet every statement.
 const SELDOM_SET: [Setting; 2] = [Setting::Timers(false), Setting::Sessions(false)];
 
-/// What people do in a world.
+/// The actions of a world.
 #[derive(Clone, Debug)]
 enum Habits {
-    /// What leaves Raft's promises as they are.
+    /// Only actions that keep Raft's guarantees.
     Considerate(Vec<Deed>),
     /// Anything, with any setting changed at any moment.
     Anything(Vec<StatementKind>),
 }
 
 impl World {
-    /// The world of this number.
+    /// Generates the world of a seed.
     pub fn new(seed: u64) -> World {
         World::with(seed, &[])
     }
 
-    /// The world of this number, with these settings as they are here; they go together.
+    /// Generates the world of a seed with some settings fixed. They must be valid together.
     pub fn with(seed: u64, fixed: &[Setting]) -> World {
         let mut dice = Dice::new(seed);
         let setup = setup::setup(&mut dice, fixed);
@@ -68,12 +67,12 @@ impl World {
         World { dice, setup, habits: Habits::Considerate(habits), pause }
     }
 
-    /// The world of this number, in which people do anything that the language has a statement for, at any moment.
+    /// Generates a world that may use every statement and setting at any moment.
     pub fn of_anything(seed: u64, fixed: &[Setting]) -> World {
         let mut world = World::with(seed, fixed);
         let (dice, setup) = (&mut world.dice, &mut world.setup);
         for _ in 0..dice.throw(8) {
-            // Some settings don't go together; then the world keeps what it has.
+            // A conflicting setting is skipped.
             let _ = setup.settings.set(settings::any_setting(dice));
         }
         if dice.one_in(4) {
@@ -87,7 +86,7 @@ impl World {
         world
     }
 
-    /// What someone does now, if anyone does anything; it may well be refused.
+    /// Draws the next statement, or `None` to let the cluster run. The statement may be refused.
     pub fn statement(&mut self, cluster: &Cluster) -> Option<Statement> {
         if !self.dice.one_in(self.pause) {
             return None;

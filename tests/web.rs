@@ -1,4 +1,4 @@
-//! What only a browser can tell, run in headless Chromium by `cargo xtask test`.
+//! Tests that need a browser. `cargo xtask test` runs them in headless Chromium.
 #![cfg(target_arch = "wasm32")]
 
 #[path = "common/long_run.rs"]

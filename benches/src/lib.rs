@@ -1,9 +1,8 @@
-//! What is measured, natively and in WebAssembly: the core of Raft, and the simulator.
+//! Benchmarks of the Raft core and the simulator, natively and in WebAssembly.
 //!
-//! One thread, memory only. [`work`] says what is done, to any core; [`ours`] is the core of this
-//! repository under it, [`simulator`] the whole world around it; [`rows`] lists what is measured. [`seek`] is an
-//! hour that is recorded, and the places one goes to in it.
-//! The program (`main.rs`) adds raft-rs and the clock, `wasm.mjs` the clock of node.
+//! Everything runs on one thread, in memory. [`work`] defines the workloads for any core, and [`ours`] drives our
+//! core. [`simulator`] measures whole simulations, [`seek`] a recorded hour, and [`rows`] lists all measurements.
+//! `main.rs` adds raft-rs and does the timing; `wasm.mjs` does it under Node.js.
 
 pub mod work;
 

@@ -1,8 +1,8 @@
-//! Measures the core against raft-rs and the simulator with and without its judge; prints a table.
+//! Measures the core against raft-rs, and the simulator with and without its judge.
 //!
-//! `raftarium-benches [WORD] [FILE.wasm]`: the rows whose title contains the word; with the library
-//! built for WebAssembly, that too, under node. All that is compared is measured in turn, in one run,
-//! and its best round counts.
+//! `raftarium-benches [WORD] [FILE.wasm]` measures the rows whose title contains the word. Given the WebAssembly
+//! build, it also measures that under Node.js. The candidates take turns, and the best round of each counts. The word
+//! `schedules` compares what the two cores do instead.
 
 mod raft_rs;
 mod schedules;
@@ -18,7 +18,7 @@ use raftarium_benches::work::Work;
 
 const ROUNDS: usize = 5;
 
-/// Things in a second: ours, and raft-rs's, plain and with `batch_append`.
+/// The best rates of one row, in operations per second.
 struct Measured {
     row: Row,
     ours: f64,
@@ -59,7 +59,7 @@ impl Measured {
         Measured { row, ours: 0.0, plain: None, batched: None, wasm: None }
     }
 
-    /// All candidates, one after the other.
+    /// Measures each candidate once.
     fn measure(&mut self) {
         let row = self.row;
         self.ours = self.ours.max(rate(row, row.prepare()));
@@ -81,8 +81,7 @@ fn rate(row: Row, mut work: Box<dyn Work>) -> f64 {
     row.count() as f64 / (seconds() - start)
 }
 
-/// How long this thread has been on a core, where the system tells: what else the machine does
-/// counts little then. Elsewhere how long the program has run.
+/// Returns the CPU time of this thread, which other programs hardly affect. Outside Linux, returns the elapsed time.
 fn seconds() -> f64 {
     static BEGAN: LazyLock<Instant> = LazyLock::new(Instant::now);
     // Yielding makes Linux update the figure. Otherwise it is up to one timer tick old.
@@ -92,7 +91,7 @@ fn seconds() -> f64 {
     nanoseconds.map_or_else(|| BEGAN.elapsed().as_secs_f64(), |nanoseconds| nanoseconds / 1e9)
 }
 
-/// The rows of these numbers in WebAssembly.
+/// Measures these rows in WebAssembly.
 fn in_node(file: &str, rows: impl Iterator<Item = usize>) -> Vec<f64> {
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/wasm.mjs");
     let mut node = Command::new("node");

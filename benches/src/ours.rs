@@ -1,4 +1,4 @@
-//! The core of this repository under the work: servers, their disks in memory, and a queue of messages.
+//! Drives our core: servers, in-memory disks and a message queue.
 
 use std::collections::VecDeque;
 
@@ -26,7 +26,7 @@ struct Node {
     disk: Durable,
 }
 
-/// No timer fires by itself here, so that any timeout will do.
+/// Always draws the shortest timeout. No timer fires by itself here, so any value will do.
 pub struct Shortest;
 
 impl Chance for Shortest {
@@ -36,11 +36,11 @@ impl Chance for Shortest {
 }
 
 impl Ours {
-    /// So many servers, with the settings under which the core carries most.
+    /// Creates a cluster with the settings that give the highest throughput.
     pub fn new(servers: u64) -> Ours {
         let count = u16::try_from(servers).expect("a few servers");
         let disk = Durable::new(Configuration::of_voters(count));
-        // With one message under way to each follower, what comes meanwhile goes out as one.
+        // With one message in flight per follower, the entries that arrive meanwhile are sent as one batch.
         let options =
             Options { max_batch: 1024, max_inflight: 1, max_uncommitted: u64::MAX, ..Options::default() };
         let node = |id| {

@@ -1,4 +1,4 @@
-//! raft-rs under the same work, driven as its own example does (`examples/single_mem_node`).
+//! Drives raft-rs as its own example does (`examples/single_mem_node`).
 
 use raft::eraftpb::{Entry, Message};
 use raft::storage::MemStorage;
@@ -14,7 +14,7 @@ pub struct RaftRs {
 }
 
 impl RaftRs {
-    /// So many nodes; with `batch_append` what is to be sent to a follower goes out as one message.
+    /// Creates a cluster. With `batch_append`, pending entries for a follower are merged into one message.
     pub fn new(servers: u64, batch_append: bool) -> RaftRs {
         let voters: Vec<u64> = (1..=servers).collect();
         let logger = slog::Logger::root(slog::Discard, slog::o!());
@@ -37,7 +37,7 @@ impl RaftRs {
         }
     }
 
-    /// Carries out what a node asks; false if it asks nothing.
+    /// Handles a node's `Ready`. Returns false if it has none.
     fn ready(&mut self, place: usize) -> bool {
         let node = &mut self.nodes[place];
         if !node.has_ready() {
@@ -99,7 +99,7 @@ impl Core for RaftRs {
         self.nodes[server as usize - 1].campaign().expect("taken");
     }
 
-    /// Everything that has come to a node is given to it before it is asked what it wants.
+    /// Gives each node all of its messages before handling its `Ready`.
     fn settle(&mut self) {
         let mut busy = true;
         while busy {

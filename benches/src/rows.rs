@@ -20,7 +20,7 @@ pub enum Row {
     Simulate { load: Load, judged: bool },
 }
 
-/// All rows, in the order of the table.
+/// Returns all rows, in the order of the table.
 pub fn rows() -> Vec<Row> {
     let sizes = [3, 5].into_iter().flat_map(|servers| [1, 64, 1024].map(|window| (servers, window)));
     let replicate = sizes.clone().map(|(servers, window)| Row::Replicate { servers, window });
@@ -32,7 +32,7 @@ pub fn rows() -> Vec<Row> {
 }
 
 impl Row {
-    /// What stands in the table's first column.
+    /// Returns the text of the table's first column.
     pub fn title(self) -> String {
         match self {
             Row::Replicate { servers, window } => format!("commands, {servers} servers, window {window}"),
@@ -44,18 +44,18 @@ impl Row {
         }
     }
 
-    /// How many commands, reads, elections or events it is.
+    /// Returns the number of commands, reads, elections or events.
     pub fn count(self) -> u64 {
         match self {
             Row::Replicate { .. } => 100_000,
-            // Windows of them are read within microseconds; a hundred thousand would be over in ten milliseconds.
+            // Fewer reads would be too quick to time.
             Row::Read { .. } => 1_000_000,
             Row::Elect { .. } => 20_000,
             Row::Simulate { .. } => 200_000,
         }
     }
 
-    /// The row's work for this repository's code.
+    /// Prepares the row's workload for our code.
     pub fn prepare(self) -> Box<dyn Work> {
         let events = self.count();
         match self {
@@ -71,7 +71,7 @@ impl Row {
         }
     }
 
-    /// The row's work for any core; none if it is no core's.
+    /// Prepares the row's workload for any core, or returns `None` for a simulator row.
     pub fn of_core<C: Core + 'static>(self, new: impl FnOnce(u64) -> C) -> Option<Box<dyn Work>> {
         let count = self.count();
         match self {

@@ -1,7 +1,7 @@
-//! An hour that is recorded, and going to any place of it.
+//! Records a long run, to measure memory use and seeking.
 //!
-//! Five servers under a load: one client that asks twenty times a second, half of it reads; or two
-//! clients that ask five and twenty times a second. With snapshots every thousand entries, or with a log that is never compacted.
+//! Five servers serve either one client (20 operations a second) or two (25 together). The log is compacted every
+//! 1,000 entries, or never.
 
 use raftarium::check::Watched;
 use raftarium::raft::Time;
@@ -9,13 +9,12 @@ use raftarium::recording::{Bound, Player};
 use raftarium::script::{self, Line};
 use raftarium::sim::statement::{Setup, Statement};
 
-/// What clients do.
+/// The light and the heavy load.
 const LOADS: [&[&str]; 2] = [
     &["load c1 rate=20/s mix=get:1,set:1 keys=3"],
     &["load c1 rate=20/s mix=get:3,set:2,incr:1 keys=10", "load c2 rate=5/s mix=get:1,set:1 keys=10"],
 ];
 
-/// A second in microseconds.
 const SECOND: u64 = 1_000_000;
 
 fn setup(compacted: bool) -> Setup {
@@ -35,7 +34,7 @@ fn loads(heavy: bool) -> Vec<Statement> {
         .collect()
 }
 
-/// So many seconds, recorded within so much memory, as the page does it.
+/// Records a run within a memory limit, as the page does.
 pub fn record(seconds: u64, compacted: bool, heavy: bool, bound: Bound) -> Player {
     let mut player = Player::new(setup(compacted)).expect("a good set-up");
     player.keep_within(bound);
@@ -45,7 +44,7 @@ pub fn record(seconds: u64, compacted: bool, heavy: bool, bound: Bound) -> Playe
     player
 }
 
-/// The same without a recording: what the run alone takes.
+/// Plays the same run without recording it.
 pub fn alone(seconds: u64, compacted: bool, heavy: bool) -> Watched {
     let mut run = Watched::new(&setup(compacted)).expect("a good set-up");
     while run.cluster.next_at().is_some_and(|at| at <= Time(SECOND)) && run.step().is_some() {}

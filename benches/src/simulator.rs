@@ -1,4 +1,4 @@
-//! The simulator: five servers, clients that rest or never do, lost messages, crashes and partitions.
+//! Simulator workloads: five servers with clients, lost messages, crashes and partitions.
 
 use raftarium::check::Watched;
 use raftarium::raft::ServerId;
@@ -9,29 +9,28 @@ use raftarium::store::Command;
 
 use crate::work::Work;
 
-/// A world, and how many events shall happen in it.
+/// A simulation and the number of events to run.
 pub struct Simulate<W> {
     pub world: W,
     pub events: u64,
     pub load: Load,
 }
 
-/// What goes on in a world.
+/// How busy a simulation is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Load {
-    /// One client calls ten times a second, as someone does who looks on.
+    /// One client calls ten times a second.
     Quiet,
     /// Three clients call again as soon as they have an answer.
     Busy,
-    /// And servers crash, and the network falls apart.
+    /// Like `Busy`, with crashes and partitions.
     Faulty,
 }
 
-/// All loads.
 pub const LOADS: [Load; 3] = [Load::Quiet, Load::Busy, Load::Faulty];
 
 impl Load {
-    /// In a word.
+    /// Returns its name in the table.
     pub fn title(self) -> &'static str {
         match self {
             Load::Quiet => "quiet",
@@ -44,7 +43,7 @@ impl Load {
         if self == Load::Quiet { 1 } else { 3 }
     }
 
-    /// How long a client rests between two calls, in microseconds from the first to the second.
+    /// Returns the minimum time between the starts of two calls, in microseconds.
     fn rest(self) -> u64 {
         if self == Load::Quiet { 100_000 } else { 0 }
     }
@@ -53,9 +52,9 @@ impl Load {
 /// A cluster, alone or with its judge.
 pub trait World {
     fn cluster(&self) -> &Cluster;
-    /// Some statements are refused, as when a server is down already.
+    /// Runs a statement and returns the number of events; zero if it is refused.
     fn act(&mut self, statement: &Statement) -> u64;
-    /// Lets the next event happen; how many did.
+    /// Runs the next event and returns the number of events.
     fn step(&mut self) -> u64;
 }
 
@@ -91,7 +90,7 @@ impl World for Watched {
     }
 }
 
-/// What a run of the work begins with.
+/// Returns the setup of all simulator rows.
 pub fn setup() -> Setup {
     let mut setup = Setup { servers: 5, seed: 7, ..Setup::default() };
     let settings = [
@@ -125,7 +124,7 @@ impl<W: World> Work for Simulate<W> {
 }
 
 impl<W: World> Simulate<W> {
-    /// Whether this client calls now: it has an answer to its last call, and has rested.
+    /// Whether the client's next call is due.
     fn calls(&self, client: ClientId) -> bool {
         let cluster = self.world.cluster();
         let latest = cluster.clients.get(&client).and_then(|client| client.latest());
@@ -144,7 +143,7 @@ fn ask(client: ClientId, number: u64) -> Statement {
     Statement::Ask { client, operation: Operation { command, at: None, how: How::AsSet, revision: None } }
 }
 
-/// One fault in five seconds, and its end.
+/// Returns the fault that begins or ends in this second. The pattern repeats every five seconds.
 fn fault(second: u64) -> Option<Statement> {
     let id = |n: u64| ServerId((n % 5) as u16 + 1);
     match second % 5 {

@@ -1,4 +1,4 @@
-//! What node calls: prepare a row, run it between two looks at the clock, and let it go.
+//! The functions that Node.js calls and times.
 
 use std::cell::RefCell;
 
@@ -16,7 +16,7 @@ thread_local! {
     static ALONE: RefCell<Option<Watched>> = const { RefCell::new(None) };
 }
 
-/// How many things a row does.
+/// Returns the number of operations in a row.
 #[unsafe(no_mangle)]
 pub extern "C" fn things(row: u32) -> u32 {
     rows()[row as usize].count() as u32
@@ -29,19 +29,19 @@ pub extern "C" fn prepare(row: u32) {
     PREPARED.set(rows().get(row as usize).copied().map(Row::prepare));
 }
 
-/// Does what is prepared.
+/// Runs the prepared row.
 #[unsafe(no_mangle)]
 pub extern "C" fn run() {
     PREPARED.with_borrow_mut(|work| work.as_mut().expect("prepared work").run());
 }
 
-/// How much memory this module has taken, in bytes.
+/// Returns how much memory this module has taken, in bytes.
 fn taken() -> usize {
     const PAGE: usize = 65_536;
     core::arch::wasm32::memory_size(0) * PAGE
 }
 
-/// Records so many seconds; how many copies of the run are kept.
+/// Records a run and returns the number of keyframes.
 #[unsafe(no_mangle)]
 pub extern "C" fn record(seconds: u32, compacted: u32, heavy: u32) -> u32 {
     let player = seek::record(seconds.into(), compacted > 0, heavy > 0, Bound { taken, most: 62_000_000 });
@@ -50,13 +50,13 @@ pub extern "C" fn record(seconds: u32, compacted: u32, heavy: u32) -> u32 {
     copies
 }
 
-/// Lets the same happen without a recording.
+/// Plays the same run without recording it.
 #[unsafe(no_mangle)]
 pub extern "C" fn alone(seconds: u32, compacted: u32, heavy: u32) {
     ALONE.set(Some(seek::alone(seconds.into(), compacted > 0, heavy > 0)));
 }
 
-/// Goes to this moment of what was recorded, and makes its frame; how many events happened until then.
+/// Seeks to a time and builds its frame. Returns the number of events up to there.
 #[unsafe(no_mangle)]
 pub extern "C" fn go_to(milliseconds: u32) -> u32 {
     PLAYER.with_borrow_mut(|player| {

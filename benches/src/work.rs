@@ -1,11 +1,11 @@
 //! The same work for every core: commands in windows, reads in windows, elections.
 
-/// The bytes of a command: its number, and as many again.
+/// The size of a command: eight bytes for its number and eight of padding.
 pub const COMMAND_BYTES: usize = 16;
 
-/// Something that is prepared, and done while a clock runs.
+/// A prepared workload, ready to be timed.
 pub trait Work {
-    /// Does it and checks that it was done: everything, once, in order.
+    /// Runs the workload and checks that every operation happened once, in order.
     fn run(&mut self);
 }
 
@@ -17,32 +17,32 @@ pub trait Core {
     fn read(&mut self, number: u64);
     /// Lets the election timer of a server fire; servers are numbered from 1.
     fn campaign(&mut self, server: u64);
-    /// Delivers messages until nobody has anything to say.
+    /// Delivers messages until none is left.
     fn settle(&mut self);
     /// Lets the leader's heartbeat timer fire.
     fn beat(&mut self);
-    /// Who leads, and in which term; none if nobody does, or more than one.
+    /// Returns the leader and its term, or `None` unless there is exactly one.
     fn leader(&self) -> Option<(u64, u64)>;
-    /// How far each server has applied commands.
+    /// Returns how far each server has applied commands.
     fn applied(&self) -> &[Tally];
-    /// The reads that the leader served.
+    /// Returns the reads that the leader served.
     fn served(&self) -> &Tally;
 }
 
-/// Counts what comes and sees that it comes in order.
+/// Counts operations and checks their order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
     next: u64,
 }
 
 impl Tally {
-    /// Number `next` comes next, or the count would be wrong.
+    /// Counts an operation. Panics if it is out of order.
     pub fn count(&mut self, number: u64) {
         assert_eq!(number, self.next, "out of order");
         self.next += 1;
     }
 
-    /// A command that was applied.
+    /// Counts an applied command.
     pub fn count_command(&mut self, bytes: &[u8]) {
         assert_eq!(bytes.len(), COMMAND_BYTES);
         let (number, _) = bytes.split_first_chunk().expect("sixteen bytes");

@@ -1,7 +1,6 @@
-//! What a leader believes: `true-matches` and `lone-lease`.
+//! Checks what a leader relies on: `true-matches` and `lone-lease`.
 //!
-//! A leader commits what it takes others to hold, and with a lease it answers reads without asking anyone. Both are
-//! wrong before anything else is, and mostly nothing comes of it: so they are judged by themselves.
+//! A wrong `matchIndex` or lease rarely does visible harm, so checking them directly finds faults much earlier.
 
 use super::invariants::Invariant;
 use super::past::Past;
@@ -10,7 +9,7 @@ use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 
-/// A leader learned that a follower holds its log up to an index.
+/// Checks a leader's new `matchIndex` against the follower's disk.
 pub(super) fn matched(
     cluster: &Cluster,
     leader: ServerId,
@@ -29,7 +28,7 @@ pub(super) fn matched(
     }
     let Some(disk) = cluster.machines.get(&follower).map(|machine| &machine.disk) else { return };
     let (durable, log) = (&disk.durable, &disk.durable.log);
-    // The word may be old: since then a later leader may have taken the entry away, or a person the disk.
+    // The answer may be old. A later leader may have replaced the entry since, or the disk may have been wiped.
     if durable.current_term > server.current_term || disk.wiped || past.wiped.contains_key(&follower) {
         return;
     }
@@ -44,7 +43,7 @@ pub(super) fn matched(
     }
 }
 
-/// Whether any leader holds a lease though another server led a later term.
+/// Checks that no leader holds a lease after another was elected in a later term.
 pub(super) fn leases(cluster: &Cluster, past: &Past, report: &mut Report) {
     let Some((latest, others)) = past.leaders.last_key_value() else { return };
     for (id, machine) in &cluster.machines {

@@ -1,16 +1,12 @@
-//! `committed-stays`, and what counts as committed at all.
+//! Records which entries are committed and checks `committed-stays`.
 //!
-//! An entry is committed once some server takes it for committed; the first to do so is the leader that counted
-//! its copies. At that moment a majority's disks must hold it, what is in memory only does not count, and from
-//! then on no disk may lose it that is in the term of that commitment, or later.
+//! An entry counts as committed once any server marks it so. At that moment it must be on the disks of a majority.
+//! From then on, no disk that has reached the term of the commit may lose it.
 //!
-//! Why not any disk at all? A server that took no part may be behind in an earlier term. It may hold the entry
-//! by then, and may yet get an old message of a leader between the two terms, who never had the entry and whose
-//! own one conflicts with it: nothing in Raft keeps it from deleting the entry, to get it again later. What has
-//! reached the term of the commitment hears only leaders who have the entry.
+//! A server in an earlier term is exempt. It may still get an old message from a leader that never had the entry, and
+//! Raft lets it delete the entry and fetch it again later.
 //!
-//! A disk that was wiped is counted as if it still held what it held: losing a disk breaks no rule, but coming
-//! back without it does.
+//! A wiped disk counts with its former contents: losing a disk is allowed, rejoining without it is not.
 
 use super::elections;
 use super::invariants::Invariant;
@@ -39,13 +35,13 @@ pub(super) struct Advance<'a> {
     pub configurations: [Option<&'a Configuration>; 2],
 }
 
-/// Takes note of what a server newly takes for committed.
+/// Records the entries that a server has just marked as committed.
 pub(super) fn advance(advance: &Advance, log: &Log, commit: Index, past: &mut Past, report: &mut Report) {
     let Advance { log_before, from, .. } = advance;
     if commit <= past.committed_up_to.max(*from) {
         return;
     }
-    // What a snapshot stands for by now is known from before, or not at all.
+    // Entries that were compacted in this event are only in the earlier log.
     let known = from.next().max(log_before.prefix.0);
     let compacted = known.0..log.prefix.index.0.min(log_before.last.next().0);
     for index in compacted.map(Index) {
@@ -91,7 +87,7 @@ fn commit_entry(advance: &Advance, index: Index, term: Term, past: &mut Past, re
         known.term = known.term.or(Some(term));
         return;
     }
-    // What was given was committed by a leader nobody saw: of the entry's term, at the earliest.
+    // An entry committed by the setup was committed in its own term at the earliest.
     let given = advance.event.id == EventId(0);
     let commit_term = if given { term } else { advance.term };
     let committed = Committed { term: Some(term), by: id, in_term: commit_term };
@@ -131,13 +127,13 @@ fn on_disk(cluster: &Cluster, past: &Past, id: ServerId, index: Index, term: Ter
         || wiped.is_some_and(|disk| disk.holds(index, Some(term)))
 }
 
-/// Whether more than half of the voters do, of both sets when joint.
+/// Whether a majority of the voters holds the entry; in a joint configuration, a majority of both sets.
 fn is_majority(configuration: &Configuration, holds: impl Fn(ServerId) -> bool) -> bool {
     let mut sets = std::iter::once(&configuration.voters).chain(&configuration.outgoing);
     sets.all(|voters| 2 * voters.iter().filter(|id| holds(**id)).count() > voters.len())
 }
 
-/// A disk changed, which was in this term: it may not have lost what is committed.
+/// Checks that a disk, which was in `term` before it changed, has lost no committed entry.
 pub(super) fn disk_changed(
     id: ServerId,
     term: Term,

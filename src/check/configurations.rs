@@ -1,6 +1,6 @@
-//! `shared-majorities`: of two configurations that follow each other in a log, every two majorities share a server.
+//! Checks `shared-majorities`: any two majorities of consecutive configurations overlap.
 //!
-//! Without that, each of them could elect a leader of its own (§6).
+//! Otherwise each configuration could elect its own leader (§6).
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 
-/// A configuration is new in a log.
+/// Checks a new configuration entry against the previous configuration in the same log.
 pub(super) fn follows(look: &Look, index: Index, new: &Configuration, report: &mut Report) {
     let log = &look.server.log;
     let earlier = (log.first_index().0..index.0).rev().map(Index);
@@ -35,7 +35,7 @@ pub(super) fn follows(look: &Look, index: Index, new: &Configuration, report: &m
     });
 }
 
-/// The sets of voters that need a majority each.
+/// Returns the sets of voters that need a majority each.
 fn halves(configuration: &Configuration) -> impl Iterator<Item = &BTreeSet<ServerId>> {
     std::iter::once(&configuration.voters).chain(&configuration.outgoing)
 }

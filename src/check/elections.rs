@@ -1,7 +1,7 @@
-//! What holds of leaders: `election-safety`, `leader-completeness`, `leader-append-only`.
+//! Checks `election-safety`, `leader-completeness` and `leader-append-only`.
 //!
-//! That a leader of a later term holds what is committed is tried twice: when a server is seen to lead, against
-//! all that was committed in earlier terms; and when an old leader commits late, against all who led later.
+//! Completeness is checked in both directions: a new leader against all entries committed in earlier terms, and a
+//! late commit against all leaders of later terms.
 
 use super::invariants::Invariant;
 use super::past::{Committed, Leader, Past};
@@ -11,7 +11,7 @@ use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 
-/// The term that a server leads.
+/// Returns the server's term if it is the leader.
 pub(super) fn leads(server: &Server) -> Option<Term> {
     matches!(server.role, Role::Leader(_)).then_some(server.current_term)
 }
@@ -26,7 +26,7 @@ pub(super) fn look(look: &Look, past: &mut Past, report: &mut Report) {
     }
 }
 
-/// A server became leader in the midst of an event, if only for a moment.
+/// Records an election, even if the leader stepped down again within the same event.
 pub(super) fn elected(id: ServerId, term: Term, past: &mut Past, report: &mut Report) {
     let known = past.leaders.get(&term).into_iter().flatten().any(|leader| leader.server == id);
     if !known {
@@ -67,7 +67,7 @@ fn between_hash(one: ServerId, other: ServerId) -> u64 {
 
 /// If a log entry is committed in a given term, it is in the logs of the leaders of all later terms (§5.4).
 fn complete(look: &Look, term: Term, past: &Past, report: &mut Report) {
-    // What its snapshot stands for it has.
+    // Entries covered by its snapshot count as present.
     let earlier = past.committed_from(look.log.prefix.0);
     let earlier = earlier.filter(|(_, committed)| committed.in_term < term);
     let mut lacking = earlier.filter(|(index, committed)| !look.log.holds(*index, committed.term));
@@ -76,7 +76,7 @@ fn complete(look: &Look, term: Term, past: &Past, report: &mut Report) {
     }
 }
 
-/// The same for an entry that was committed just now.
+/// Checks that all leaders of later terms hold a newly committed entry.
 pub(super) fn leaders_hold(
     cluster: &Cluster,
     index: Index,
@@ -113,7 +113,7 @@ fn lacks(id: ServerId, term: Term, index: Index, committed: &Committed, report: 
     });
 }
 
-/// Takes note of a leader. Its log is kept while an earlier leader runs, which may commit something yet.
+/// Records a leader. Its log is kept while an earlier leader is running, because that one may still commit.
 fn enter(look: &Look, term: Term, past: &mut Past) {
     let running = look.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     let oldest = running.filter_map(|host| leads(&host.server)).min().unwrap_or(term);

@@ -1,7 +1,7 @@
-//! Faults made by hand: a cluster that no rule could bring about, and what the witness says of it.
+//! Corrupts a cluster by hand and tests what the witness reports.
 //!
-//! Each story begins with three servers: S1 leads term 1, three entries are committed and applied everywhere,
-//! a fourth stands in S1's log and in nobody else's.
+//! Each test starts with three servers. S1 leads term 1, three entries are applied everywhere, and a fourth is only
+//! in S1's log.
 
 mod beliefs;
 mod entries;
@@ -21,7 +21,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, How, Operation};
 use crate::store::{Command, Guarantee, Request, Response, Store};
 
-/// A run into which someone reaches.
+/// A run whose state the tests modify directly.
 struct Story {
     watched: Watched,
     next: EventId,
@@ -60,7 +60,7 @@ impl Story {
         &mut self.watched.cluster.machines.get_mut(&s(id)).unwrap().disk.durable.log
     }
 
-    /// The witness looks at it all again.
+    /// Makes the witness check all servers, as after an event with these details.
     fn look(&mut self, news: Vec<News>) {
         let (id, at) = (self.next, self.watched.cluster.now);
         self.next = EventId(id.0 + 1);
@@ -99,7 +99,7 @@ fn sent(from: u16, to: u16, message: Message) -> News {
     )
 }
 
-/// Makes a fault, and compares what is said of it.
+/// Injects a fault and compares the reported violations.
 fn check(fault: impl FnOnce(&mut Story) -> Vec<News>, said: &[(Invariant, &str)]) {
     let mut story = Story::new();
     assert_eq!(story.says(), []);
@@ -110,7 +110,7 @@ fn check(fault: impl FnOnce(&mut Story) -> Vec<News>, said: &[(Invariant, &str)]
     assert_eq!(story.says(), said, "each fault is reported once");
 }
 
-/// A server leads this term, with the log it has.
+/// Makes a server the leader of `term` without changing its log.
 fn lead(story: &mut Story, id: u16, term: u64) {
     let role = story.server(1).role.clone();
     let server = story.server(id);

@@ -1,15 +1,13 @@
-//! The clients' calls: were they answered as one single store would have answered them?
+//! Checks that the clients' calls were answered as a single store would have answered them.
 //!
-//! Clients can only be told apart by what they hear, so this looks at nothing else: when each call began, when
-//! it ended and with what. Keys that no command names together, be it in one `MULTI`, are judged apart, each on a
-//! [`Line`] of its own.
+//! Only the start, end and answer of each call are used. Keys that no command uses together are checked separately,
+//! each group on its own [`Line`].
 //!
-//! On no line are reads that promise nothing, of a server's own state, unless the settings make that the way
-//! to read. What watchers hear and what is read of old revisions must be so for another reason: a revision once
-//! made is what it is (`told.rs`). A call that was refused did not happen; of one that ended as *unknown*, or
-//! is under way, it is open whether it did.
+//! A refused call did not happen. A call that is open or ended as *unknown* may have happened. Local reads are left
+//! out unless `reads=local` makes them the default. Watches and reads of old revisions are checked in
+//! `revision_log.rs`.
 //!
-//! All of it is remembered moment by moment, and whoever hears the same moments again comes to the same verdict.
+//! Every step is recorded, and replaying the steps gives the same verdict.
 
 mod blame;
 mod told;
@@ -29,10 +27,10 @@ use crate::sim::watching::Heard;
 use crate::store::{Bytes, Command, Response, Watched};
 use told::Book;
 
-/// The most worlds that judging one answer may cost; beyond it the verdict is *not decided*.
+/// The maximum number of worlds explored for one answer. Beyond it the verdict is *not decided*.
 const BUDGET: usize = 4_000;
 
-/// The client that stands for what servers were given at the start.
+/// The client number used for commands in the setup's logs.
 const NOBODY: u32 = 0;
 
 /// The calls so far, and what is known of them.
@@ -43,23 +41,23 @@ pub struct History {
     given: Arc<Keys>,
     lines: Vec<Arc<Line<KeyValue>>>,
     line_of: Arc<BTreeMap<Bytes, usize>>,
-    /// The line of all keys, those to come too, from when a command first looked at all.
+    /// The line for all present and future keys, once a command such as `KEYS` has read them all.
     whole: Option<usize>,
-    /// At most one a client.
+    /// The open calls, at most one per client.
     under_way: Vec<UnderWay>,
     book: Book,
     moments: Shelf<Moment, 16>,
     count: u64,
-    /// How many steps one search for an order may take, if that is fewer than it usually may.
+    /// An additional limit on the steps of each search for an order.
     steps: usize,
 }
 
-/// What there was before the first call.
+/// The commands that were in the logs before the first call.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Beginning {
-    /// What has happened, in order.
+    /// The committed commands, in order.
     pub happened: Vec<Command>,
-    /// What may happen yet, or not: it stands in some server's log.
+    /// The uncommitted commands, which may or may not take effect.
     pub may_happen: Vec<Command>,
 }
 
@@ -72,37 +70,34 @@ struct UnderWay {
     copied: bool,
 }
 
-/// Something that clients, or those who watch, have a part in.
+/// A step of the history and its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// When.
     pub at: Time,
-    /// What.
     pub step: Step,
 }
 
-/// What happens at a moment. A call is a client and the number of its operation, a watch a client and the number
-/// of its watch.
+/// One step of the history. Calls and watches are identified by client and number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// A client begins an operation, while reads are served so.
+    /// A client begins an operation under this `reads` setting.
     Begins { call: CallId, operation: Arc<Operation>, reads: Reads },
     /// The network makes a copy of the request.
     Copied { call: CallId },
     /// The operation ends.
     Ends { call: CallId, outcome: Outcome },
-    /// The log makes a revision, or compacts. What it made before anybody asked for a revision is told then.
+    /// The store gains a revision or compacts old ones. These steps are deferred until a client asks for a revision.
     Changed(Arc<Change>),
-    /// What the log makes can no longer be told: nothing is said of revisions any more.
+    /// The revisions can no longer be computed, so they aren't checked from here on.
     Unclear,
-    /// A client that watches asks what came after this revision.
+    /// A watch asks for the changes after a revision.
     Asks { watch: CallId, watched: Watched, after: u64 },
-    /// It is told something.
+    /// A watch receives an event.
     Heard { watch: CallId, heard: Arc<Heard> },
 }
 
 impl Step {
-    /// Whether what comes of it depends on revisions.
+    /// Whether checking this step needs the revisions.
     pub(super) fn asks_for_revisions(&self) -> bool {
         match self {
             Step::Begins { operation, .. } => told::is_of_revisions(operation),
@@ -121,7 +116,7 @@ impl From<Made> for Step {
     }
 }
 
-/// What is told to a line.
+/// An event in the life of a call.
 #[derive(Clone, Debug)]
 enum What<'a> {
     Begins(Arc<Command>),
@@ -131,18 +126,18 @@ enum What<'a> {
 }
 
 impl History {
-    /// Before any call. What is given as committed has happened; of what else stands in a log it is open.
+    /// Creates a history that starts from the setup's logs.
     pub fn new(given: &[Given]) -> History {
         let (happened, may_happen) = sort_given(given);
         History::after(Beginning { happened: happened.into_iter().cloned().collect(), may_happen })
     }
 
-    /// Before any call, in a store to which this has happened.
+    /// Creates a history that starts after these commands.
     pub fn after(beginning: Beginning) -> History {
         History::within(beginning, usize::MAX)
     }
 
-    /// The same, where each search for an order takes no more than so many steps.
+    /// Like [`after`](History::after), but limits each search for an order to `steps`.
     pub fn within(beginning: Beginning, steps: usize) -> History {
         let beginning = Arc::new(beginning);
         let mut history = History {
@@ -169,17 +164,17 @@ impl History {
         history
     }
 
-    /// What there was before the first call.
+    /// Returns the commands from before the first call.
     pub fn beginning(&self) -> &Beginning {
         &self.beginning
     }
 
-    /// All that was heard, in order.
+    /// Returns all recorded steps in order.
     pub fn moments(&self) -> impl Iterator<Item = &Moment> {
         self.moments.iter().map(|(_, moment)| moment)
     }
 
-    /// Takes note of a moment. If with it something can no longer be explained, the sentence that says so.
+    /// Records a step. Returns a description of the violation if it causes one.
     pub fn take(&mut self, moment: Moment) -> Option<String> {
         let (mut sentence, mut broken) = (None, None);
         match &moment.step {
@@ -207,25 +202,25 @@ impl History {
         sentence.or_else(|| Some(blame::sentence(self, broken?)))
     }
 
-    /// What can be known of all calls so far, which takes longer where very many overlap.
+    /// Returns an up-to-date verdict. This can be slow if many calls overlap.
     pub fn verdict_now(&self) -> Verdict {
         let lines = self.lines.iter().map(|line| line.verdict_now());
         lines.chain([self.book.verdict()]).max().unwrap_or(Verdict::Linearizable)
     }
 
-    /// What can be known of all calls so far if for each key an order is looked for in so many steps.
+    /// Returns the verdict after searching at most `steps` steps per line.
     pub fn verdict_after(&self, steps: usize) -> Verdict {
         let lines = self.lines.iter().map(|line| line.verdict_after(steps));
         lines.chain([self.book.verdict()]).max().unwrap_or(Verdict::Linearizable)
     }
 
-    /// What is known of all calls so far; where very many overlap, what was known a little ago.
+    /// Returns the latest verdict without searching. It may lag if many calls overlap.
     pub fn verdict(&self) -> Verdict {
         let lines = self.lines.iter().map(|line| line.verdict());
         lines.chain([self.book.verdict()]).max().unwrap_or(Verdict::Linearizable)
     }
 
-    /// The latest revision and the oldest that can be read.
+    /// Returns the latest revision and the oldest that can be read.
     pub fn revisions(&self) -> (u64, u64) {
         self.book.revisions()
     }
@@ -236,7 +231,7 @@ impl History {
         Arc::make_mut(&mut self.lines[line]).begin(call, Arc::new(command));
     }
 
-    /// A call ends; the line that has no order any more since then.
+    /// Ends a call. Returns its line if that has just stopped being linearizable.
     fn end(&mut self, call: CallId, what: What) -> Option<usize> {
         let place = self.under_way.iter().position(|under_way| under_way.call == call)?;
         let UnderWay { line: number, copied, .. } = self.under_way.swap_remove(place);
@@ -247,7 +242,7 @@ impl History {
         broken.then_some(number)
     }
 
-    /// The line of these keys; lines that they join become one.
+    /// Returns the line for these keys, merging lines if necessary.
     fn line_for<'a>(&mut self, keys: impl IntoIterator<Item = &'a Bytes>) -> usize {
         let mut line = None;
         for key in keys {
@@ -302,7 +297,7 @@ impl History {
     }
 }
 
-/// Tells a line that a call ends.
+/// Passes an event of a call to its line.
 fn carry_out(line: &mut Line<KeyValue>, call: CallId, what: &What) {
     match what {
         What::Begins(command) => line.begin(call, command.clone()),
@@ -324,18 +319,18 @@ impl What<'_> {
         }
     }
 
-    /// Of a request with copies nobody knows that all of them were refused.
+    /// Treats a refusal as an unknown outcome if the request was duplicated. `true-refusals` checks that case.
     fn unless_copied(self, copied: bool) -> Self {
         if copied && matches!(self, What::Refused) { What::Lost } else { self }
     }
 }
 
-/// Whether a read promises the latest that there is.
+/// Whether a read promises the latest state.
 fn is_promised(operation: &Operation, reads: Reads) -> bool {
     operation.how != How::Local || reads == Reads::Local
 }
 
-/// Whether an operation has its place in the order of all.
+/// Whether an operation takes part in the linearizability check.
 fn is_ordered(operation: &Operation, reads: Reads) -> bool {
     use Command::{History, Unwatch, Watch};
     let of_revisions = matches!(operation.command, History { .. } | Watch { .. } | Unwatch);
@@ -343,7 +338,7 @@ fn is_ordered(operation: &Operation, reads: Reads) -> bool {
     !reads_only(&operation.command) || is_promised(operation, reads) && of_the_latest
 }
 
-/// The commands given as committed, in their order, and those that stand in some log behind them.
+/// Splits the setup's commands into committed and uncommitted ones.
 fn sort_given(given: &[Given]) -> (Vec<&Command>, Vec<Command>) {
     let (last, committed) = committed(given);
     let mut open: BTreeMap<(Index, Term), &Command> = BTreeMap::new();

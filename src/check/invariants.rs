@@ -1,4 +1,4 @@
-//! What must always be true, and a record of where it was not.
+//! The invariants and their violations.
 
 use std::fmt;
 
@@ -22,13 +22,13 @@ pub enum Invariant {
     CommittedStays,
     /// Terms, votes, commit and applied indexes never go back.
     Monotonic,
-    /// What a server holds and says makes sense by itself.
+    /// A server's state and messages are internally consistent.
     WellFormed,
     /// The clients' calls were answered as one single store would have answered them.
     Linearizability,
-    /// What was said not to have been done is never applied.
+    /// A write that was reported as not done is never applied.
     TrueRefusals,
-    /// What a leader takes a follower to hold is on the follower's disk.
+    /// A leader's `matchIndex` never exceeds what is on the follower's disk.
     TrueMatches,
     /// No leader holds a lease once another server leads a later term.
     LoneLease,
@@ -39,11 +39,9 @@ pub enum Invariant {
 /// An invariant that does not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// Which.
     pub invariant: Invariant,
-    /// The event after which it did not.
+    /// The event that broke it.
     pub event: EventId,
-    /// When that was.
     pub at: Time,
     /// The servers it is about.
     pub servers: Vec<ServerId>,
@@ -73,22 +71,22 @@ impl Invariant {
         Invariant::SharedMajorities,
     ];
 
-    /// Its name in scripts.
+    /// Returns its name in scripts.
     pub fn id(self) -> &'static str {
         self.words().0
     }
 
-    /// Its name for people, as in Figure 3.
+    /// Returns its name for people, as in Figure 3.
     pub fn name(self) -> &'static str {
         self.words().1
     }
 
-    /// When it holds.
+    /// Returns what it requires, in words.
     pub fn text(self) -> &'static str {
         self.words().2
     }
 
-    /// The invariant with this id.
+    /// Returns the invariant with this id.
     pub fn named(id: &str) -> Option<Invariant> {
         Invariant::ALL.into_iter().find(|invariant| invariant.id() == id)
     }

@@ -1,20 +1,17 @@
-//! Linearizability of calls that overlap: is there an order of them, each within its call, that one single
-//! object would have answered so (Herlihy and Wing 1990)?
+//! An incremental linearizability checker (Herlihy and Wing 1990).
 //!
-//! The search is of the family of Wing and Gong, with Lowe's memory of what was tried already ("Testing for
-//! linearizability", 2017) and his timing: a call is put into the order no earlier than some answer demands it.
-//! So it works while the run goes on. A [`Line`] keeps every *world*: a state that the object may be in now,
-//! with those calls under way that have happened in it already. An answer leaves the worlds in which it is the
-//! right one. When no world is left, no order exists.
+//! It follows Wing and Gong with Lowe's improvements ("Testing for linearizability", 2017): states are cached, and a
+//! call is ordered only when an answer requires it. A [`Line`] keeps every possible *world*: a state of the object,
+//! and the open calls that have already taken effect in it. Each answer removes the worlds in which it is wrong. If
+//! none is left, the history isn't linearizable.
 //!
-//! A call that ended without an answer may have happened or not, and may happen yet: it stays under way for
-//! ever. A world that spent fewer such calls to get into the same state can do all that the other can, so the
-//! other is dropped; without this, every lost answer would double the worlds.
+//! A *lost* call, one that ended without an answer, stays open forever. If two worlds have the same state and one
+//! used only a subset of the other's lost calls, the other is dropped. Otherwise every lost call would double the
+//! worlds.
 //!
-//! Deciding is NP-complete, so there is a budget of worlds. Where it does not suffice, the line falls *behind*: it only
-//! takes note of what it hears, and tries again once more is known. Then the worlds in which a call is answered
-//! otherwise than it was can be left out, and if they are still too many, one order is looked for
-//! ([`recorded`](super::recorded)). What that cannot settle either is *not decided*.
+//! The problem is NP-complete, so the number of worlds is limited. A line that exceeds the limit falls *behind*: it
+//! only records events, and retries later when known answers let it prune. If that fails too, it searches for a
+//! single order ([`recorded`](super::recorded)), and finally reports *not decided*.
 
 mod worlds;
 
@@ -26,13 +23,13 @@ use super::recorded::{Call, Calls, Foresee, order};
 use super::shelf::Shelf;
 use worlds::{Reached, UnderWay, World, explain};
 
-/// The object that is called.
+/// The sequential specification of an object.
 pub trait Model: Clone + Debug {
-    /// What it is in.
+    /// The object's state.
     type State: Clone + Ord + Debug;
-    /// What one can ask of it.
+    /// An operation on it.
     type Call: Clone + Debug;
-    /// What it says.
+    /// The result of an operation.
     type Answer: Clone + Ord + Debug;
 
     /// Carries out a call.
@@ -41,7 +38,7 @@ pub trait Model: Clone + Debug {
     /// Whether a call leaves every state as it is.
     fn reads_only(call: &Self::Call) -> bool;
 
-    /// What it may turn into at any moment with no call.
+    /// Returns the states that can follow without a call, for example by expiry.
     fn by_itself(state: &Self::State) -> impl Iterator<Item = Self::State>;
 }
 
@@ -59,26 +56,26 @@ pub enum Verdict {
     NotLinearizable,
 }
 
-/// A history as it grows, with all the worlds that explain it so far.
+/// The growing history of one object, with all worlds that are consistent with it.
 #[derive(Clone, Debug)]
 pub struct Line<M: Foresee> {
     verdict: Verdict,
-    /// Few at a time, but for those that were lost.
+    /// The open and the lost calls.
     under_way: Vec<UnderWay<M>>,
     worlds: Vec<World<M>>,
     budget: usize,
-    /// How many steps one search for an order may take, if that is fewer than it usually may.
+    /// An additional limit on the steps of each search for an order.
     steps: usize,
     /// The latest state that was the only one possible.
     certain: Arc<M::State>,
-    /// What was heard since, and what was under way then.
+    /// The events since `certain`, including the start of each call that was open then.
     heard: Shelf<Heard<M>, FEW>,
     count: u64,
-    /// How much is to be heard before the next attempt, if it is behind.
+    /// The event count at which to retry, or `None` if the line isn't behind.
     behind: Option<u64>,
 }
 
-/// Something that a line was told.
+/// A recorded event of a call.
 #[derive(Clone, Debug)]
 enum Heard<M: Model> {
     Begins(CallId, Arc<M::Call>),
@@ -87,17 +84,17 @@ enum Heard<M: Model> {
     Lost(CallId),
 }
 
-/// So many steps may be tried to find one order, and so many more for each thing that was heard.
+/// The budget for finding one order: a fixed number of steps, and a number per event.
 const EFFORT: (usize, usize) = (20_000, 20);
 
-/// A line has seldom heard more since the latest certain state; and there are many lines.
+/// The chunk size for recorded events. It is small because there are many lines with few events each.
 const FEW: usize = 8;
 
-/// The most that a line that is behind takes note of.
+/// The maximum number of events that a line records while it is behind.
 const MOST_HEARD: u64 = 100_000;
 
 impl<M: Foresee> Line<M> {
-    /// An object in this state that was not called yet. `budget` is the most worlds that one answer may cost.
+    /// Creates a line for an object in `state`. `budget` limits the worlds explored for one answer.
     pub fn new(state: M::State, budget: usize) -> Line<M> {
         let state = Arc::new(state);
         let world = World { state: state.clone(), done: BTreeMap::new(), spent: Vec::new() };
@@ -114,22 +111,22 @@ impl<M: Foresee> Line<M> {
         }
     }
 
-    /// The same line, whose searches take no more than so many steps each.
+    /// Limits each search to `steps`.
     pub fn within(self, steps: usize) -> Line<M> {
         Line { budget: self.budget.min(steps), steps, ..self }
     }
 
-    /// What is known so far; of one that is behind, what was known at the last attempt.
+    /// Returns the latest verdict. If the line is behind, it is that of the last attempt.
     pub fn verdict(&self) -> Verdict {
         self.verdict
     }
 
-    /// What can be known now.
+    /// Returns an up-to-date verdict, searching if the line is behind.
     pub fn verdict_now(&self) -> Verdict {
         self.verdict_after(self.usual_steps())
     }
 
-    /// What can be known if an order is looked for in so many steps.
+    /// Returns the verdict after searching at most `steps` steps.
     pub fn verdict_after(&self, steps: usize) -> Verdict {
         match self.behind {
             Some(_) if self.verdict != Verdict::NotLinearizable => self.one_order(steps),
@@ -141,13 +138,13 @@ impl<M: Foresee> Line<M> {
         (EFFORT.0 + EFFORT.1 * self.count as usize).min(self.steps)
     }
 
-    /// The state, if only one is possible, and the calls that may still happen in it.
+    /// Returns the state, if only one is possible, and the calls that may still happen in it.
     pub fn certain(&self) -> Option<(&M::State, impl Iterator<Item = CallId>)> {
         let calls = || self.under_way.iter().map(|call| call.id);
         self.is_certain().then(|| (&*self.worlds[0].state, calls()))
     }
 
-    /// A call begins.
+    /// Records the start of a call.
     pub fn begin(&mut self, id: CallId, call: Arc<M::Call>) {
         self.begin_foreseen(id, call, None);
     }
@@ -157,7 +154,7 @@ impl<M: Foresee> Line<M> {
         self.under_way.push(UnderWay { id, call, lost: false, foreseen });
     }
 
-    /// A call ends with an answer.
+    /// Records the answer to a call.
     pub fn answer(&mut self, id: CallId, answer: &M::Answer) {
         if !self.falls_back(id, answer) {
             return;
@@ -171,7 +168,7 @@ impl<M: Foresee> Line<M> {
         }
     }
 
-    /// Takes an answer in; whether it is behind then, and an attempt to catch up is due.
+    /// Processes an answer. Returns whether the line is behind and should try to catch up now.
     fn falls_back(&mut self, id: CallId, answer: &M::Answer) -> bool {
         self.take_note(Heard::Answered(id, answer.clone()));
         let alone = self.under_way.len() == 1;
@@ -207,7 +204,7 @@ impl<M: Foresee> Line<M> {
         }
     }
 
-    /// A call ends, and is known not to have happened.
+    /// Ends a call that is known not to have happened.
     pub fn withdraw(&mut self, id: CallId) {
         self.take_note(Heard::Withdrawn(id));
         self.forget(id);
@@ -217,7 +214,7 @@ impl<M: Foresee> Line<M> {
         }
     }
 
-    /// A call ends without an answer: it may have happened, or happen yet, or not at all.
+    /// Ends a call without an answer. It may take effect at any time, or never.
     pub fn lose(&mut self, id: CallId) {
         self.take_note(Heard::Lost(id));
         let Some(call) = self.under_way.iter_mut().find(|call| call.id == id) else { return };
@@ -236,11 +233,11 @@ impl<M: Foresee> Line<M> {
         self.worlds = reached.into_worlds();
     }
 
-    /// Makes one line of two whose objects are called together from now on.
+    /// Merges another line into this one, because a call uses both objects.
     pub fn join(&mut self, other: Line<M>, join: impl Fn(&M::State, &M::State) -> M::State) {
         self.verdict = self.verdict.max(other.verdict);
         self.under_way.extend(other.under_way);
-        // What each heard has nothing to do with what the other did: it may as well have come before.
+        // The two lines were independent, so their events can simply be concatenated.
         self.certain = Arc::new(join(&self.certain, &other.certain));
         other.heard.iter().for_each(|(_, heard)| self.take_note(heard.clone()));
         self.behind = self.behind.or(other.behind);
@@ -263,7 +260,7 @@ impl<M: Foresee> Line<M> {
         if self.worlds.is_empty() {
             self.verdict = Verdict::NotLinearizable;
         }
-        // A lost call that has happened in all of them has happened.
+        // A lost call that took effect in every world needs no more tracking.
         let first = self.worlds.first().map(|world| world.spent.clone()).unwrap_or_default();
         for id in first {
             if self.worlds.iter().all(|world| world.spent.binary_search(&id).is_ok()) {
@@ -287,7 +284,7 @@ impl<M: Foresee> Line<M> {
         }
     }
 
-    /// What lies before a state that is certain need not be kept.
+    /// Drops the recorded events once only one state is possible.
     fn rest(&mut self) {
         if self.count > 2 * self.under_way.len() as u64 + 4 && self.is_certain() {
             self.certain = self.worlds[0].state.clone();
@@ -298,7 +295,7 @@ impl<M: Foresee> Line<M> {
         }
     }
 
-    /// What each call that was heard of is known to be answered.
+    /// Returns the position and answer of each answered call.
     fn answers(&self) -> BTreeMap<CallId, (u64, &M::Answer)> {
         let answered = self.heard.iter().filter_map(|(place, heard)| match heard {
             Heard::Answered(id, answer) => Some((*id, (place, answer))),
@@ -307,7 +304,7 @@ impl<M: Foresee> Line<M> {
         answered.collect()
     }
 
-    /// A line that hears all of it again, and knows beforehand what it hears later; none if it falls behind too.
+    /// Replays the recorded events with all answers known in advance. Returns `None` if that also exceeds the budget.
     fn replay(&self) -> Option<Line<M>> {
         let answers = self.answers();
         let mut line = Line::new(self.certain.as_ref().clone(), self.budget);
@@ -331,7 +328,7 @@ impl<M: Foresee> Line<M> {
         Some(line)
     }
 
-    /// Looks for one order of all that was heard since the latest certain state.
+    /// Searches for one order of the recorded calls.
     fn one_order(&self, mut steps: usize) -> Verdict {
         if self.count > MOST_HEARD {
             return Verdict::NotDecided;

@@ -1,8 +1,7 @@
-//! `log-matching`, and that the terms in a log never fall.
+//! Checks `log-matching`, and that the terms in a log never decrease.
 //!
-//! Two logs with an entry of one index and term are the same up to there if that entry is the same in all logs
-//! and has the same entry before it: the rest follows by induction. So each entry is compared with the first of
-//! its index and term that was ever seen, in any log.
+//! Each entry is compared with the first one ever seen at its index and term: both need the same payload and the same
+//! preceding term. Log Matching follows by induction.
 
 use super::configurations;
 use super::invariants::Invariant;
@@ -46,7 +45,7 @@ fn matches_others(
     }
     let place = past.at(index);
     let Some(seen) = place.entries.iter_mut().find(|seen| seen.term == entry.term) else {
-        // Mostly no other one ever stands there.
+        // Most indexes only ever have one entry.
         place.entries.reserve_exact(1);
         place.entries.push(Seen { term: entry.term, payload: entry.payload.clone(), before, at: look.id });
         return;

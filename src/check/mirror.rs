@@ -1,9 +1,8 @@
-//! What the witness remembers of one log: the log as it was after the last event that touched it.
+//! The witness's compact copy of a log, used to find what an event changed.
 //!
-//! Comparing whole logs after every event would cost more than all the rest. A log changes at its end, so the
-//! comparison begins there and goes back while entries differ. Where more may have changed, and now and then,
-//! [`Mirror::follow`] is told to compare all. Of an entry only its term and its print are kept: ten logs and
-//! disks are remembered, and a copy of each entry in each of them would fill the memory that is near.
+//! Comparing whole logs after every event would be too slow, so the comparison starts at the end and stops at the
+//! first equal entry. [`Extent::Anything`] compares everything. Only the term and a hash of each entry are kept, to
+//! save memory.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -15,7 +14,7 @@ use crate::raft::{Index, Term};
 
 #[derive(Clone, Debug)]
 pub(super) struct Mirror {
-    /// The last index and term that a snapshot stands for.
+    /// The last index and term covered by the snapshot.
     pub prefix: (Index, Term),
     /// The index of the last entry, or of the prefix.
     pub last: Index,
@@ -28,29 +27,29 @@ pub(super) struct Mirror {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Mark {
     term: Term,
-    /// Of what it carries, and of its time.
+    /// The hash of its payload and timestamp.
     hash: u64,
 }
 
 /// How much of a log may have changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Extent {
-    /// Its end: what differs has nothing behind it that does not.
+    /// Only a suffix.
     End,
-    /// Anything.
+    /// Any entry.
     Anything,
 }
 
 /// How a log differs from what was remembered.
 #[derive(Clone, Debug)]
 pub(super) struct Change {
-    /// The first entry that is new or was changed; behind the last one if there is none.
+    /// The first new or changed entry; one past the end if there is none.
     pub from: Index,
-    /// The entries that are gone or were changed and that no snapshot stands for, with the terms they had.
+    /// The index and term of each entry that was deleted or replaced, not counting compaction.
     pub lost: Vec<(Index, Term)>,
-    /// What only the old snapshot stood for, and the new one and the log behind it do not reach.
+    /// The indexes that the old snapshot covered and that are now missing altogether.
     pub uncovered: Range<u64>,
-    /// Whether a snapshot stands for more than it did, or for something else.
+    /// Whether the snapshot's last index or term changed.
     pub prefix_moved: bool,
 }
 
@@ -71,7 +70,7 @@ impl Mirror {
         if index == self.prefix.0 { Some(self.prefix.1) } else { self.get(index).map(|entry| entry.term) }
     }
 
-    /// Whether it contains this entry, or a snapshot stands for it. Of an unknown term, any will do.
+    /// Whether the log or its snapshot contains this entry. A term of `None` matches any.
     pub fn holds(&self, index: Index, term: Option<Term>) -> bool {
         index < self.prefix.0 || self.term(index).is_some_and(|own| term.is_none_or(|term| own == term))
     }
@@ -82,7 +81,7 @@ impl Mirror {
         same_prefix && self.last == log.last_index() && same(self.tail.as_ref(), log.get(self.last))
     }
 
-    /// Remembers the log as it is now, and tells what changed.
+    /// Updates the copy and returns what changed.
     pub fn follow(&mut self, log: &Log, extent: Extent) -> Change {
         let prefix = (log.prefix.index, log.prefix.term);
         // Usually the log has only grown, if it has changed at all.
@@ -110,7 +109,7 @@ impl Mirror {
         Change { from, lost, uncovered, prefix_moved }
     }
 
-    /// What another mirror holds too takes the room of one from now on.
+    /// Makes equal parts of both mirrors share memory.
     pub fn share(&mut self, with: &Mirror) {
         if self.prefix == with.prefix {
             self.entries.share(&with.entries);
@@ -160,7 +159,7 @@ impl Mark {
     }
 }
 
-/// Whether two entries are equal, or both are none.
+/// Compares two optional entries.
 #[inline]
 fn same(one: Option<&Entry>, other: Option<&Entry>) -> bool {
     match (one, other) {
@@ -171,7 +170,7 @@ fn same(one: Option<&Entry>, other: Option<&Entry>) -> bool {
     }
 }
 
-/// Whether two entries carry the same. Mostly they share their bytes, and then there is nothing to compare.
+/// Compares two payloads, skipping the bytes if they are shared.
 #[inline]
 pub(super) fn same_payload(one: &Payload, other: &Payload) -> bool {
     match (one, other) {

@@ -1,9 +1,7 @@
-//! What the judge thinks a store is: the commands once more, written independently.
+//! A second, independent implementation of the store's commands, which answers are checked against.
 //!
-//! It calls nothing of the store's. If the two disagree, one of them is wrong, and that is the point.
-//!
-//! How much time has passed nobody but the store knows. So a key that was given an end may vanish at any moment
-//! after that, or never, and what `TTL` answers is only looked at for whether there is an end.
+//! The model has no clock. A key with a deadline may expire at any moment, or never, and `TTL` is only checked for
+//! whether there is a deadline.
 
 mod hashes;
 mod keys;
@@ -18,19 +16,19 @@ use super::linearize::Model;
 use super::recorded::Foresee;
 use crate::store::{Bytes, Code, Command, Response, Value};
 
-/// The keys that hold something.
+/// The contents of the store.
 pub type Keys = BTreeMap<Bytes, Kept>;
 
-/// A key-value store, as a model of what can be called.
+/// The model of the key-value store.
 #[derive(Clone, Copy, Debug)]
 pub struct KeyValue;
 
-/// A key that is there.
+/// An existing key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Kept {
-    /// What it holds.
+    /// Its value.
     pub held: Held,
-    /// It may vanish by itself.
+    /// Whether it has a deadline.
     pub mortal: bool,
 }
 
@@ -46,7 +44,7 @@ pub enum Held {
 }
 
 impl Held {
-    /// What a store's value is.
+    /// Converts a value of the real store.
     pub fn of(value: &Value) -> Held {
         match value {
             Value::String(text) => Held::Text(text.clone()),
@@ -56,20 +54,20 @@ impl Held {
     }
 }
 
-/// What a client must be told.
+/// The answer that a client must get.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Told {
     /// `OK`
     Done,
     /// A value, or nil.
     Found(Option<Bytes>),
-    /// How many.
+    /// A count.
     Many(i64),
     /// Yes or no.
     Is(bool),
-    /// There is an end, or none.
+    /// Whether the key has a deadline.
     Ends(bool),
-    /// Several, or none of them.
+    /// A list of values.
     All(Vec<Bytes>),
     /// The answers to several commands.
     Each(Vec<Told>),
@@ -103,7 +101,7 @@ impl Model for KeyValue {
     fn step(keys: &mut Keys, command: &Command) -> Told {
         let told = strings::step(keys, command).or_else(|| hashes::step(keys, command));
         let told = told.or_else(|| sets::step(keys, command)).or_else(|| keys::step(keys, command));
-        // Nothing is known of revisions here: nobody compares this.
+        // Commands about revisions are checked elsewhere, so this answer is never compared.
         told.unwrap_or(Told::Each(Vec::new()))
     }
 
@@ -111,7 +109,7 @@ impl Model for KeyValue {
         reads_only(command)
     }
 
-    /// One of the keys that have an end reaches it.
+    /// Expires each key with a deadline in turn.
     fn by_itself(keys: &Keys) -> impl Iterator<Item = Keys> {
         let mortal = keys.iter().filter(|(_, kept)| kept.mortal).map(|(key, _)| key);
         mortal.map(|gone| {
@@ -122,7 +120,7 @@ impl Model for KeyValue {
     }
 }
 
-/// Nothing is foreseen: keys that are joined by one command are too many things at once.
+/// No lookahead: one answer says too little about a state of several keys.
 impl Foresee for KeyValue {
     type Sight = ();
 
@@ -155,7 +153,7 @@ fn held<'a>(keys: &'a Keys, key: &Bytes) -> Option<&'a Held> {
     keys.get(key).map(|kept| &kept.held)
 }
 
-/// Puts back what a key holds; its end stays what it was.
+/// Stores a key's value and keeps its deadline. Removes the key if the value is empty.
 fn put_back(keys: &mut Keys, key: &Bytes, empty: bool, held: Held) {
     if empty {
         keys.remove(key);
@@ -167,7 +165,7 @@ fn put_back(keys: &mut Keys, key: &Bytes, empty: bool, held: Held) {
 }
 
 impl Told {
-    /// What a response says; none if it says that the outcome is not known.
+    /// Converts a response of the real store. Returns `None` if it leaves the outcome unknown.
     pub fn from_response(response: &Response) -> Option<Told> {
         Some(match response {
             Response::Ok => Told::Done,

@@ -1,5 +1,5 @@
-//! The witness once more, as plainly as it can be said: it remembers every log as it was after every event and
-//! compares all with all. What it finds the witness has found too, and no later.
+//! A slow, simple checker that compares all logs after every event. The witness must find everything that it finds,
+//! and no later.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ struct Naive {
     leaders: BTreeSet<(Term, ServerId)>,
     committed: Vec<(Index, Term, Term)>,
     applied: Vec<(Index, Term, Payload)>,
-    /// What disks hold that are in the term of the commitment or later.
+    /// The committed entries on disks that have reached the term of the commit.
     kept: BTreeSet<(ServerId, Index, Term)>,
     before: Option<Cluster>,
 }
@@ -138,7 +138,7 @@ fn the_witness_finds_what_plain_comparing_finds() {
     let all = &Invariant::ALL[..6];
     let mut found = BTreeSet::new();
     for seed in 1_000..3_000 {
-        // Forty worlds, and as many more as it takes until each of them was broken in some.
+        // Run at least forty seeds, and go on until each invariant was broken once.
         if seed >= 1_040 && found.len() == all.len() {
             break;
         }
@@ -155,8 +155,7 @@ fn the_witness_finds_what_plain_comparing_finds() {
             };
             for event in happened {
                 for invariant in naive.check(&watched.cluster, &event) {
-                    // Where two servers committed different entries at one index, it is not said which one a
-                    // leader must have.
+                    // Completeness is undefined once two different entries are committed at one index.
                     let unsaid = invariant == Invariant::LeaderCompleteness
                         && watched.witness.violated(Invariant::StateMachineSafety);
                     assert!(

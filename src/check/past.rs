@@ -1,4 +1,4 @@
-//! Everything that was ever seen at an index, and who ever led a term.
+//! The witness's records of every index and every term.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ pub(super) struct Past {
     places: Shelf<Place, 16>,
     /// All entries up to this index are recorded as committed.
     pub committed_up_to: Index,
-    /// Who led each term, first seen first.
+    /// The leaders of each term, in the order they were seen.
     pub leaders: BTreeMap<Term, Vec<Leader>>,
     /// What disks held when they were wiped.
     pub wiped: BTreeMap<ServerId, Mirror>,
@@ -21,15 +21,15 @@ pub(super) struct Past {
 /// What was seen at one index.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Place {
-    /// Every entry that ever stood there.
+    /// Every entry that any log had at this index.
     pub entries: Vec<Seen>,
     pub committed: Option<Committed>,
     pub applied: Option<Applied>,
-    /// The fingerprint of the state after it, and the server first seen in it.
+    /// The first server that applied this index, and the digest of its store.
     pub state: Option<(ServerId, u64)>,
 }
 
-/// An entry that stood in some log.
+/// An entry that was in some log.
 #[derive(Clone, Debug)]
 pub(super) struct Seen {
     pub term: Term,
@@ -40,23 +40,23 @@ pub(super) struct Seen {
     pub at: ServerId,
 }
 
-/// An entry that a server took for committed, before any other server did.
+/// The first commit of an index.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Committed {
-    /// The entry's term; none if all that was seen is a snapshot behind it.
+    /// The entry's term, or `None` if only a later snapshot was seen.
     pub term: Option<Term>,
     pub by: ServerId,
-    /// The server's own term then.
+    /// The term of the committing server.
     pub in_term: Term,
 }
 
-/// An entry that a server applied, before any other server did.
+/// The first application of an index.
 #[derive(Clone, Debug)]
 pub(super) struct Applied {
     pub term: Term,
-    /// None if it was seen as the end of a snapshot only.
+    /// `None` if the entry was only seen as the end of a snapshot.
     pub payload: Option<Payload>,
-    /// The fingerprint of what came of it, if that was seen.
+    /// The hash of its result, if that was seen.
     pub outcome: Option<u64>,
     pub by: ServerId,
 }
@@ -65,7 +65,7 @@ pub(super) struct Applied {
 #[derive(Clone, Debug)]
 pub(super) struct Leader {
     pub server: ServerId,
-    /// Its log when it was elected, as long as a leader of an earlier term runs: that one may yet commit.
+    /// Its log when it was elected. `None` once no earlier leader is running that could still commit.
     pub log: Option<Mirror>,
 }
 
@@ -74,17 +74,17 @@ impl Past {
         self.places.place(index.0).get_or_insert_default()
     }
 
-    /// What was seen at an index, if anything was. Mostly it is what is seen again.
+    /// Returns the record of an index, if there is one.
     pub fn seen_at(&self, index: Index) -> Option<&Place> {
         self.places.get(index.0)
     }
 
-    /// All that is committed from an index on, in order.
+    /// Returns all that is committed from an index on, in order.
     pub fn committed_from(&self, index: Index) -> impl Iterator<Item = (Index, &Committed)> {
         self.places.from(index.0).filter_map(|(index, place)| Some((Index(index), place.committed.as_ref()?)))
     }
 
-    /// The committed entry at an index.
+    /// Returns the committed entry at an index.
     pub fn committed_at(&self, index: Index) -> Option<&Committed> {
         self.seen_at(index)?.committed.as_ref()
     }

@@ -1,7 +1,7 @@
-//! `monotonic`: what never goes back, while a server runs and over its restarts.
+//! Checks `monotonic`: terms, votes and indexes never go back.
 //!
-//! A crash may take back what a server only thought. It may not take back a term or a vote that it told anyone
-//! of, since others have counted on it.
+//! A crash may lose a term or vote that was never sent. It may not lose one that others have seen, because they rely
+//! on it.
 
 use super::invariants::Invariant;
 use super::remembered::Look;
@@ -11,7 +11,7 @@ use crate::raft::message::Message;
 use crate::raft::server::Server;
 use crate::raft::{ServerId, Term};
 
-/// What a server told others of itself.
+/// The term and vote that a server has revealed in its messages.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Told {
     /// The highest term.
@@ -21,7 +21,7 @@ pub(super) struct Told {
 }
 
 impl Told {
-    /// The server sent this.
+    /// Records a message that the server sent.
     pub fn sent(&mut self, id: ServerId, to: ServerId, message: &Message) {
         if shape::carries_own_term(message) {
             self.term = self.term.max(message.term());
@@ -34,7 +34,7 @@ impl Told {
     }
 }
 
-/// A server runs again: it must know what it told.
+/// Checks that a restarted server still has the term and vote that it sent.
 pub(super) fn kept_over_restart(server: &Server, told: &Told, report: &mut Report) {
     let (id, term, vote) = (server.id, server.current_term, server.voted_for);
     if term < told.term {
@@ -47,7 +47,7 @@ pub(super) fn kept_over_restart(server: &Server, told: &Told, report: &mut Repor
     }
 }
 
-/// While a server runs, nothing of this goes back.
+/// Checks that a running server's term, vote and indexes didn't go back.
 pub(super) fn look(look: &Look, report: &mut Report) {
     let (Some(before), server, id) = (look.before, look.server, look.id) else { return };
     let (old, new) = (before.current_term, server.current_term);

@@ -1,8 +1,8 @@
-//! Histories of which all is known: calls of one object, each with the moments of its begin and its end.
+//! Linearizability of complete histories.
 //!
-//! Where all is known before the search begins, it can be another one than that of a run which goes on
-//! (`linearize.rs`): it looks for one order, in depth, and seldom has to look at all there are. So it judges
-//! what was recorded elsewhere, what that of a run could not decide, and says which calls are to blame.
+//! With all answers known, a depth-first search for one order is usually much cheaper than tracking all of them
+//! (`linearize.rs`). It checks imported histories, decides what the incremental checker couldn't, and finds the calls
+//! to blame.
 
 use std::sync::Arc;
 
@@ -20,16 +20,16 @@ pub use smallest::smallest;
 pub struct Call<M: Model> {
     /// When it began. No two moments of a history are equal.
     pub begins: usize,
-    /// What was asked.
+    /// The operation.
     pub deed: Arc<M::Call>,
-    /// When it ended and what was answered; none if it may have happened at any time after it began, or not at all.
+    /// The time and the answer, or `None` if the call was lost: it may take effect at any later time, or never.
     pub end: Option<(usize, M::Answer)>,
 }
 
-/// The calls of one object, and what it was in before them.
+/// The history of one object.
 #[derive(Clone, Debug)]
 pub struct Calls<M: Model> {
-    /// What the object begins with.
+    /// The initial state.
     pub state: M::State,
     /// In the order in which they began.
     pub calls: Vec<Call<M>>,

@@ -1,7 +1,6 @@
-//! `true-refusals`: a client that was told "nothing was done" was told the truth.
+//! Checks `true-refusals`: a write that was reported as not done is never applied.
 //!
-//! NOTLEADER and BUSY say so to the client, and the run says of a write whose client gave up that it can no longer
-//! happen. None of these writes may be applied, neither before nor after.
+//! That covers the answers NOTLEADER and BUSY, and writes that the simulator says can no longer happen.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,20 +15,20 @@ use crate::store::wire::asked_by;
 /// A client and the number of its request.
 type Asked = (u32, u64);
 
-/// What was applied of what was refused.
+/// The refused and the applied writes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Refusals {
     /// The writes that were refused or ruled out.
     refused: Arc<BTreeSet<Asked>>,
-    /// The last request of each client that was applied, where, and by whom first. A client asks for one thing at a
-    /// time, so an earlier one can't be refused any more.
+    /// Each client's last applied request, with its index and first server. Clients have one request open at a time,
+    /// so earlier ones can't be refused any more.
     applied: BTreeMap<u32, (u64, Index, ServerId)>,
     /// The last index that was applied.
     last: Index,
 }
 
 impl Refusals {
-    /// A client was told that its write was not done, or that is known of it.
+    /// Records that a write was refused or ruled out.
     pub fn refused(&mut self, client: ClientId, sequence: u64, report: &mut Report) {
         Arc::make_mut(&mut self.refused).insert((client.0, sequence));
         if let Some((_, index, server)) = self.applied.get(&client.0).filter(|(last, ..)| *last == sequence) {
@@ -37,7 +36,7 @@ impl Refusals {
         }
     }
 
-    /// A server applied an entry. Only the first to do so is of interest.
+    /// Records an applied entry, if this server is the first to apply it.
     pub fn applied(
         &mut self,
         server: ServerId,

@@ -1,4 +1,4 @@
-//! What the witness remembers of a server from one look to the next, and what a look is.
+//! The state of a server at the previous check, and the input of the next check.
 
 use super::elections;
 use super::mirror::{Change, Mirror};
@@ -10,7 +10,7 @@ use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 
-/// One server as it was at the last look.
+/// A server at the previous check.
 #[derive(Clone, Debug)]
 pub(super) struct Remembered {
     pub disk: Mirror,
@@ -20,11 +20,11 @@ pub(super) struct Remembered {
     pub log: Mirror,
     pub told: Told,
     pub running: Option<Running>,
-    /// The last configuration in its log in memory, and where, if it runs.
+    /// The last configuration in its log, or `None` if it is down.
     pub latest: Option<Latest>,
 }
 
-/// A running server as it was at the last look.
+/// The volatile state of a server at the previous check.
 #[derive(Clone, Debug)]
 pub(super) struct Running {
     pub current_term: Term,
@@ -33,7 +33,7 @@ pub(super) struct Running {
     pub last_applied: Index,
     /// The term it leads, if it does.
     pub leads: Option<Term>,
-    /// How much it had applied when its state was last compared.
+    /// The applied index at which its store was last dealt with, or `None` if a comparison is pending.
     pub compared: Option<Index>,
 }
 
@@ -43,7 +43,7 @@ pub(super) struct Look<'a> {
     pub id: ServerId,
     pub host: &'a Host,
     pub server: &'a Server,
-    /// As it was before; none if it was started just now.
+    /// Its state at the previous check, or `None` if it has just started.
     pub before: Option<&'a Running>,
     /// Its log.
     pub log: &'a Mirror,
@@ -58,12 +58,12 @@ impl Remembered {
         Remembered { log: disk.clone(), disk, disk_term, told: Told::default(), running: None, latest: None }
     }
 
-    /// Whether there is nothing new to see on its disk.
+    /// Whether the disk is unchanged.
     pub fn disk_is_as(&self, durable: &Durable) -> bool {
         self.disk.ends_as(&durable.log) && self.disk_term == durable.current_term
     }
 
-    /// Whether there is nothing new to see of the running server, as after most events.
+    /// Whether the running server is unchanged, as it is after most events.
     pub fn runs_as(&self, server: &Server) -> bool {
         self.running.as_ref().is_some_and(|running| running.is_as(server))
             && self.log.ends_as(&server.log)

@@ -1,7 +1,7 @@
-//! The violations found so far, each fault once.
+//! Collects violations, each fault once.
 //!
-//! A fault goes on being seen: a state machine that went wrong differs at every index from then on. So each
-//! check names what its fault is about, and only the first of its kind is kept.
+//! One fault is often seen many times: a corrupt store differs at every later index. So each violation has a key, and
+//! only the first with that key is kept.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use super::invariants::{Invariant, Violation};
 use crate::raft::{Index, ServerId, Term, Time};
 use crate::sim::event::{Event, EventId};
 
-/// What one fault is about: two servers, or a server and a term, or whatever tells it from another.
+/// The key that identifies a fault, such as two servers, or a server and a term.
 pub(super) type Fault = (u64, u64);
 
 #[derive(Clone, Debug, Default)]
@@ -21,7 +21,7 @@ pub(super) struct Report {
     violations: Arc<Vec<Violation>>,
 }
 
-/// A violation in the making: what it is about, beside its sentence.
+/// The details of a violation.
 pub(super) struct Found {
     pub servers: Vec<ServerId>,
     pub index: Option<Index>,
@@ -30,7 +30,7 @@ pub(super) struct Found {
 }
 
 impl Report {
-    /// What is found from now on was done by this event.
+    /// Attributes the following violations to this event.
     pub fn begin(&mut self, event: &Event) {
         (self.event, self.at) = (event.id, event.at);
     }
@@ -39,7 +39,7 @@ impl Report {
         &self.violations
     }
 
-    /// Keeps what is found, unless this fault is known. Hardly ever called, so it stays out of the way of what is.
+    /// Adds a violation unless its fault is already known.
     #[cold]
     #[inline(never)]
     pub fn add(&mut self, invariant: Invariant, fault: Fault, found: impl FnOnce() -> Found) {
@@ -52,12 +52,12 @@ impl Report {
     }
 }
 
-/// The fault between two servers, whichever was seen first.
+/// Returns the key for a fault between two servers, in either order.
 pub(super) fn between(one: ServerId, other: ServerId) -> Fault {
     (one.min(other).0.into(), one.max(other).0.into())
 }
 
-/// The fault of a server in a term.
+/// Returns the key for a fault of a server in a term.
 pub(super) fn in_term(server: ServerId, term: Term) -> Fault {
     (server.0.into(), term.0)
 }

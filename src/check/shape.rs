@@ -1,4 +1,4 @@
-//! `well-formed`: what a server holds and says makes sense by itself.
+//! Checks `well-formed`: a server's state and messages are internally consistent.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::raft::log::{Log, Payload};
 use crate::raft::message::Message;
 use crate::raft::{Index, ServerId, Term};
 
-/// The last configuration in a log, and where it stands.
+/// The last configuration in a log and its index.
 pub(super) type Latest = (Index, Arc<Configuration>);
 
 pub(super) fn look(look: &Look, latest: Option<&Latest>, report: &mut Report) {
@@ -37,7 +37,7 @@ pub(super) fn look(look: &Look, latest: Option<&Latest>, report: &mut Report) {
     }
 }
 
-/// A message's term is never above its sender's, but where it speaks of a term that is yet to come.
+/// Checks that a message's term isn't above its sender's. Pre-votes are exempt.
 pub(super) fn sent(id: ServerId, own: Term, to: ServerId, message: &Message, report: &mut Report) {
     let term = message.term();
     if term > own && carries_own_term(message) {
@@ -60,7 +60,7 @@ fn say(id: ServerId, number: u64, index: Option<Index>, report: &mut Report, tex
     report.add(Invariant::WellFormed, (id.0.into(), number), found);
 }
 
-/// Keeps the last configuration in a log while the log changes.
+/// Updates `latest` after a change of the log.
 pub(super) fn follow(latest: &mut Option<Latest>, log: &Log, change: &Change) {
     if change.prefix_moved || latest.as_ref().is_some_and(|(index, _)| *index >= change.from) {
         *latest = None;

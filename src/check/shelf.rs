@@ -1,23 +1,22 @@
-//! A long table of numbered items that is cheap to clone.
+//! A sparse copy-on-write table.
 //!
-//! The witness remembers the whole history, and a player keeps many witnesses, one for each moment it can go
-//! back to. So the items stand on boards, and the boards in bays, which clones share until one of them writes.
-//! Numbers may have gaps: a hand-made snapshot may begin a log anywhere.
+//! A player keeps a witness in every keyframe, so the witness's records must be cheap to clone. Items are stored in
+//! chunks and chunks in groups, which clones share until one of them writes. Numbers may have gaps, because a
+//! hand-made snapshot can start a log anywhere.
 
 use std::sync::Arc;
 
-/// So many boards stand side by side in one bay.
+/// Chunks per group.
 const BAY: u64 = 64;
 
-/// Items by number, of which clones share what they have in common. So many stand on a board: few where there are
-/// many shelves with little on them.
+/// Items by number, stored in chunks of `ITEMS`. Use small chunks for tables that are numerous and short.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Shelf<T, const ITEMS: usize = 64> {
-    /// The bays that hold something, by their numbers.
+    /// The non-empty groups, sorted by number.
     bays: Vec<(u64, Arc<Bay<T, ITEMS>>)>,
 }
 
-/// As many boards as are needed, at most [`BAY`].
+/// At most [`GROUP`] chunks.
 type Bay<T, const ITEMS: usize> = Vec<Option<Arc<[Option<T>; ITEMS]>>>;
 
 impl<T, const ITEMS: usize> Default for Shelf<T, ITEMS> {
@@ -27,7 +26,7 @@ impl<T, const ITEMS: usize> Default for Shelf<T, ITEMS> {
 }
 
 impl<T: Clone, const ITEMS: usize> Shelf<T, ITEMS> {
-    /// As many as stand on a board.
+    /// Items per chunk.
     const BOARD: u64 = ITEMS as u64;
 
     pub fn get(&self, number: u64) -> Option<&T> {
@@ -35,7 +34,7 @@ impl<T: Clone, const ITEMS: usize> Shelf<T, ITEMS> {
         bay.get((number / Self::BOARD % BAY) as usize)?.as_ref()?[(number % Self::BOARD) as usize].as_ref()
     }
 
-    /// The place of an item, to be written; what clones see there stays.
+    /// Returns an item's slot for writing. Clones aren't affected.
     pub fn place(&mut self, number: u64) -> &mut Option<T> {
         let bay = number / Self::BOARD / BAY;
         let at = self.find(bay).unwrap_or_else(|at| {
@@ -48,9 +47,9 @@ impl<T: Clone, const ITEMS: usize> Shelf<T, ITEMS> {
         &mut Arc::make_mut(board)[(number % Self::BOARD) as usize]
     }
 
-    /// Where this bay stands, or would have to.
+    /// Returns the position of a group, or where to insert it.
     fn find(&self, bay: u64) -> Result<usize, usize> {
-        // Mostly none is missing, and no search is needed.
+        // Without gaps, no search is needed.
         let ahead = self.bays.first().and_then(|(first, _)| bay.checked_sub(*first)).unwrap_or(0) as usize;
         match self.bays.get(ahead) {
             Some((number, _)) if *number == bay => Ok(ahead),
@@ -58,12 +57,12 @@ impl<T: Clone, const ITEMS: usize> Shelf<T, ITEMS> {
         }
     }
 
-    /// All items with their numbers, in order.
+    /// Returns all items with their numbers, in order.
     pub fn iter(&self) -> impl Iterator<Item = (u64, &T)> {
         self.from(0)
     }
 
-    /// The items from this number on, in order.
+    /// Returns the items from this number on, in order.
     pub fn from(&self, first: u64) -> impl Iterator<Item = (u64, &T)> {
         let start = self.find(first / Self::BOARD / BAY).unwrap_or_else(|at| at);
         let boards = self.bays[start..].iter().flat_map(move |(bay, boards)| {

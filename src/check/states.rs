@@ -23,17 +23,16 @@ const MAX_RECOMPUTED_INDEX: Index = Index(64);
 pub(super) struct What<'a> {
     /// `None` if only the term is known, because the entry is the end of a snapshot.
     pub payload: Option<&'a Payload>,
-    /// The fingerprint of what came of it, as [`outcome`] makes it; `None` if nobody saw that.
+    /// The hash of its result from [`outcome`], or `None` if that wasn't seen.
     pub outcome: Option<u64>,
 }
 
-/// Returns a fingerprint of what an entry did: its answer, whether it came before, and what expired first. Stores that
-/// begin equal and in which every entry does the same stay equal.
+/// Hashes the result of an entry: its answer, whether it was a duplicate, and the keys that expired first.
 pub(super) fn outcome(response: Option<&Response>, repeated: bool, expired: Option<u64>) -> u64 {
     hash(&(response, repeated, expired))
 }
 
-/// A server applied an entry.
+/// Compares an applied entry with the first one applied at its index.
 pub(super) fn applied(
     id: ServerId,
     index: Index,
@@ -78,7 +77,7 @@ pub(super) fn applied(
     first.outcome = first.outcome.or(outcome);
 }
 
-/// A snapshot stands for everything up to its end as if that were applied.
+/// Treats the last entry of a new snapshot as applied.
 pub(super) fn snapshot_ends(look: &Look, past: &mut Past, report: &mut Report) {
     let (index, term) = look.log.prefix;
     if index > Index(0) && (look.change.prefix_moved || look.before.is_none()) {
@@ -124,7 +123,7 @@ pub(super) fn compare_digest(id: ServerId, index: Index, digest: u64, past: &mut
     }
 }
 
-/// Whether the store has yet to do what its server has handed over.
+/// Whether the store lags behind `last_applied`, because effects wait for the disk.
 fn is_under_way(look: &Look) -> bool {
     look.host.held_back().any(|effect| matches!(effect, Effect::Apply { .. } | Effect::Restore(_)))
 }

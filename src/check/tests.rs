@@ -3,12 +3,12 @@ use crate::raft::{Index, Term};
 use crate::sim::statement::{Given, GivenEntries};
 use crate::world::World;
 
-/// Lets a random world go on for so many events, and gives up at the first violation.
+/// Plays a random run for this number of events, or until the first violation.
 fn run(seed: u64, events: usize) -> (Watched, Vec<String>) {
     run_with(seed, events, |_, _| ())
 }
 
-/// The same, and this is done after each event or statement, whose number it is told.
+/// Like `run`, and calls `each` with the event count before every step.
 fn run_with(seed: u64, events: usize, each: impl Fn(&mut Watched, usize)) -> (Watched, Vec<String>) {
     let mut world = World::new(seed);
     let mut watched = Watched::new(&world.setup).unwrap();
@@ -45,7 +45,7 @@ fn that_servers_share_what_they_have_in_common_is_not_seen() {
     }
 }
 
-/// What is said of a run that begins so: S1, S2 and S3 with the terms of their entries and a commit index each.
+/// Returns the verdict on a setup, given the entry terms and the commit index of S1, S2 and S3.
 fn given(servers: [(&[u64], u64); 3]) -> String {
     let given = |(place, (log, commit)): (usize, (&[u64], u64))| Given {
         server: ServerId(1 + place as u16),

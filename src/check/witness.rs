@@ -1,8 +1,8 @@
-//! The witness: it looks at the cluster after every event, remembers what it saw, and says what is wrong.
+//! The witness: checks the cluster after every event and collects violations.
 //!
-//! An event touches few servers, and it names them; only those are looked at, and of their logs only what
-//! changed. What a check is given is a `Look`: the server as it is, and as it was at the last look.
-//! Beside that the witness listens: to what servers say to each other, and to what clients are told.
+//! Only the servers that an event touched are inspected, and only the changed parts of their logs. Each check gets an
+//! `Observation`: the server now and at the previous check. The witness also reads the event's details, such as sent
+//! messages and answers to clients.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -34,10 +34,10 @@ use crate::sim::settings::Reads;
 use crate::sim::sharing::in_turn;
 use crate::sim::statement::{ClientId, Operation, Party, Setup, Statement};
 
-/// Every so many events one server's whole logs are compared, and not their ends only.
+/// The number of events between full comparisons of one server's logs.
 const SWEEP: u64 = 4096;
 
-/// What was seen of a run, and what was wrong with it.
+/// The recorded history of a run, and its violations.
 #[derive(Clone, Debug)]
 pub struct Witness {
     servers: BTreeMap<ServerId, Remembered>,
@@ -45,13 +45,13 @@ pub struct Witness {
     changes: Changes,
     history: History,
     refusals: Refusals,
-    /// What expired before the entry that is applied next.
+    /// The hash of the keys that expired just before the next applied entry.
     expired: Option<u64>,
     report: Report,
 }
 
 impl Witness {
-    /// Looks at a run before its first event.
+    /// Checks the cluster before its first event.
     pub fn new(setup: &Setup, cluster: &Cluster) -> Witness {
         let mut witness = Witness {
             servers: BTreeMap::new(),
@@ -69,7 +69,7 @@ impl Witness {
         witness
     }
 
-    /// Looks at the cluster after an event.
+    /// Checks the cluster after an event.
     pub fn check(&mut self, cluster: &Cluster, event: &Event) {
         self.report.begin(event);
         let (touched, swept) = (touched(event), swept(cluster, event));
@@ -102,7 +102,7 @@ impl Witness {
         }
     }
 
-    /// What is remembered of several logs takes the room of one from now on; nothing else changes.
+    /// Makes equal parts of the recorded logs share memory.
     pub fn share(&mut self) {
         let mut mirrors: Vec<_> =
             self.servers.values_mut().flat_map(|known| [&mut known.disk, &mut known.log]).collect();
@@ -110,7 +110,7 @@ impl Witness {
         in_turn(&mut mirrors, Mirror::share);
     }
 
-    /// What was wrong so far, oldest first, each fault once.
+    /// Returns the violations so far, oldest first, each fault once.
     pub fn violations(&self) -> &[Violation] {
         self.report.violations()
     }
@@ -120,18 +120,18 @@ impl Witness {
         self.violations().iter().any(|violation| violation.invariant == invariant)
     }
 
-    /// What is known of the clients' calls so far.
+    /// Returns the latest verdict on the clients' calls.
     pub fn linearizability(&self) -> Verdict {
         self.history.verdict()
     }
 
-    /// The clients' calls so far, and all that they are judged by.
+    /// Returns the history of the clients' calls.
     pub fn history(&self) -> &History {
         &self.history
     }
 }
 
-// Looking.
+// The state of servers.
 impl Witness {
     fn look_at(&mut self, id: ServerId, cluster: &Cluster, event: &Event, extent: Extent) {
         let Some(machine) = cluster.machines.get(&id) else { return };
@@ -147,7 +147,7 @@ impl Witness {
         }
     }
 
-    /// What a server was given as applied.
+    /// Records the entries that the setup gave a server as applied.
     fn hear_given(&mut self, id: ServerId, machine: &Machine) {
         let Some(Host { server, .. }) = &machine.host else { return };
         for (index, entry) in server.log.iter().take_while(|(index, _)| *index <= server.last_applied) {
@@ -157,7 +157,7 @@ impl Witness {
     }
 }
 
-// Listening.
+// The details of events.
 impl Witness {
     fn hear(&mut self, cluster: &Cluster, event: &Event, news: &News) {
         match news {
@@ -206,7 +206,7 @@ impl Witness {
         }
     }
 
-    /// Something that clients have a part in.
+    /// Adds a step to the clients' history and reports any violation.
     fn take(&mut self, cluster: &Cluster, event: &Event, step: Step) {
         if step.asks_for_revisions() {
             let made = self.changes.asked();
@@ -224,7 +224,7 @@ impl Witness {
         }
     }
 
-    /// A message that a server sent itself: neither a copy nor made by hand.
+    /// Records a sent message. Copies and hand-made messages aren't held against their sender.
     fn hear_sent(&mut self, cluster: &Cluster, event: &Event, packet: &Packet) {
         match (&packet.body, packet.copy_of) {
             (Body::Request(request), Some(_)) => {
@@ -251,7 +251,7 @@ impl Witness {
         }
     }
 
-    /// A setting that gives up a promise is named beside the verdict.
+    /// Reports a linearizability violation, naming any setting that permits it.
     fn say_how_it_was_served(&mut self, cluster: &Cluster, fault: (u64, u64), sentence: String) {
         let mut text = sentence;
         if cluster.settings.reads == Reads::Local {
@@ -265,7 +265,7 @@ impl Witness {
     }
 }
 
-/// Apart from what is done after every event, so that the processor has that near.
+/// Runs all checks on a server that changed. It isn't inlined, to keep the common path small.
 #[inline(never)]
 fn look_at_running(
     (cluster, event): (&Cluster, &Event),
@@ -355,21 +355,20 @@ fn look_at_disk(
     commits::disk_changed(id, term, &known.disk, &change, past, report);
 }
 
-/// How much of a log an event may have changed. Only where a rule is broken can something change in its midst;
-/// but one does not take the accused's word for it for ever.
+/// Returns how much of a log to compare. Only a broken rule should change its middle, but sweeps verify that.
 fn extent(cluster: &Cluster, swept: bool) -> Extent {
     let modified = cluster.rules != Rules::default();
     if modified || swept { Extent::Anything } else { Extent::End }
 }
 
-/// The server whose turn it is to have its whole logs compared, if it is anyone's.
+/// Returns the server whose logs are due for a full comparison, if any.
 fn swept(cluster: &Cluster, event: &Event) -> Option<ServerId> {
     let turn = event.id.0 / SWEEP;
     let now = event.id.0.is_multiple_of(SWEEP) && !cluster.machines.is_empty();
     now.then(|| cluster.machines.keys().nth((turn % cluster.machines.len() as u64) as usize).copied())?
 }
 
-/// The server that an event which no person made may have changed.
+/// Returns the server that an event may have changed. Statements may change any, and are handled by the caller.
 fn touched(event: &Event) -> Option<ServerId> {
     match &event.trigger {
         Trigger::Arrival(packet) => match packet.to {
@@ -381,19 +380,19 @@ fn touched(event: &Event) -> Option<ServerId> {
     }
 }
 
-/// What a client called.
+/// Looks up a client's operation.
 fn operation(cluster: &Cluster, client: ClientId, sequence: u64) -> Option<&Arc<Operation>> {
     let client = cluster.clients.get(&client)?;
     let calls = client.open.iter().chain(client.closed.iter().rev().map(AsRef::as_ref));
     calls.into_iter().find(|call| call.sequence == sequence).map(|call| &call.operation)
 }
 
-/// Whether a person made up a message: what a server believes of it need not be so.
+/// Whether the event is a hand-made message, whose contents may be false.
 fn is_by_hand(event: &Event) -> bool {
     matches!(&event.trigger, Trigger::Act(act) if matches!(&**act, Statement::Send(_)))
 }
 
-/// What stands for the event before the first.
+/// Returns a placeholder event for the initial check.
 fn beginning() -> Event {
     let note = Statement::Note(String::new());
     Event {

@@ -1,4 +1,4 @@
-//! `raftarium fuzz --seeds A..B`: campaigns of random worlds, on all cores.
+//! `raftarium fuzz --seeds A..B`: plays random runs on all cores.
 
 mod bar;
 mod coverage;
@@ -25,37 +25,37 @@ use crate::sim::statement::Statement;
 
 use bar::Bar;
 
-/// What `raftarium fuzz` is told.
+/// The arguments of `raftarium fuzz`.
 #[derive(Debug, Args)]
 pub struct Fuzz {
     /// The seeds, from A up to but not including B.
     #[arg(long, value_name = "A..B", value_parser = seeds)]
     seeds: Range<u64>,
-    /// How many events the first phase of each world has at least.
+    /// The minimum number of events in the fault phase of each run.
     #[arg(long, value_name = "N", default_value_t = 2_000, value_parser = clap::value_parser!(u64).range(1..=10_000_000))]
     events: u64,
-    /// Settings that every world has, as after `set` in a script.
+    /// Settings that every run starts with, written as after `set`.
     #[arg(long, value_name = "SETTINGS", value_parser = settings, default_value = "")]
     settings: Chosen,
-    /// A rule to be off in every world; may be repeated.
+    /// Switch a rule off in every run; may be repeated.
     #[arg(long = "break", value_name = "RULE", value_parser = rule)]
     broken: Vec<Rule>,
-    /// Only each n-th seed, beginning with the i-th, so that n machines do all.
+    /// Run only every n-th seed, starting with the i-th, to split the work over n machines.
     #[arg(long, value_name = "i/n", value_parser = shard, default_value = "1/1")]
     shard: Shard,
-    /// Go on after something was found.
+    /// Continue after finding a fault.
     #[arg(long)]
     keep_going: bool,
-    /// Let people do anything that there is a statement for, with any setting, at any moment.
+    /// Use every statement, and change any setting at any moment.
     #[arg(long)]
     anything: bool,
-    /// Fail if a statement, a setting, a message, a rule or an invariant was never exercised, or a statement never
-    /// together with a setting.
+    /// Fail if a statement, setting, message kind, rule, invariant, or pair of statement and setting was never
+    /// exercised.
     #[arg(long)]
     coverage: bool,
 }
 
-/// Settings, which go together.
+/// Settings that are valid together.
 #[derive(Clone, Debug)]
 struct Chosen(Vec<Setting>);
 
@@ -66,10 +66,10 @@ struct Shard {
     of: u64,
 }
 
-/// So many seeds are begun together: what is found is then the same, however many cores there are.
+/// Seeds per batch. A fixed size makes the findings independent of the number of cores.
 const BLOCK: usize = 256;
 
-/// What came of a campaign so far.
+/// The results so far.
 #[derive(Debug, Default)]
 struct Results {
     counts: Counts,
@@ -77,7 +77,7 @@ struct Results {
     found: Vec<Found>,
 }
 
-/// A seed with which something is wrong.
+/// A failing seed.
 #[derive(Debug)]
 struct Found {
     seed: u64,
@@ -85,7 +85,7 @@ struct Found {
     script: String,
 }
 
-/// Runs the campaign, and reports.
+/// Plays the seeds and prints the report.
 pub fn fuzz(arguments: &Fuzz) -> ExitCode {
     let plan = Plan {
         events: arguments.events,
@@ -135,7 +135,7 @@ impl Results {
     }
 }
 
-/// One world, from its beginning to its end. That the code gives up is as wrong as any fault.
+/// Plays one seed. A panic counts as a fault.
 fn of_seed(plan: &Plan, seed: u64, anything: bool, bar: &Bar) -> Results {
     let mut results = Results::default();
     match if anything { Life::of_anything(plan, seed) } else { Life::new(plan, seed) } {

@@ -1,4 +1,4 @@
-//! `raftarium search`: a run that breaks an invariant, found from nothing.
+//! `raftarium search`: looks for a run that breaks an invariant.
 
 mod bar;
 mod every;
@@ -20,42 +20,42 @@ use crate::search::{Job, Outcome, Search, Task};
 use crate::sim::statement::Statement;
 use bar::Bar;
 
-/// What `raftarium search` is told.
+/// The arguments of `raftarium search`.
 #[derive(Debug, Args)]
 pub struct Arguments {
-    /// The rule that is switched off; none: every rule is kept, and nothing should be found.
+    /// The rule to switch off. With all rules on, nothing should be found.
     #[arg(long = "break", value_name = "RULE", value_parser = rule)]
     broken: Option<Rule>,
-    /// Search just as for this rule, but with the rule kept: nothing should be found.
+    /// Run the same search as --break, but with the rule on: nothing should be found.
     #[arg(long = "keep", value_name = "RULE", value_parser = rule, conflicts_with = "broken")]
     kept: Option<Rule>,
     /// Switch off every rule in turn and print a table of what was found.
     #[arg(long, conflicts_with_all = ["broken", "kept"])]
     table: bool,
-    /// How many servers a run begins with, 1 to 7; else the search tries several sizes.
+    /// The number of servers at the start, 1 to 7. By default several sizes are tried.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=7))]
     servers: Option<u16>,
-    /// The most events of a run, 1 to 1000: 40 if you don't say; with --every the most actions, 4.
+    /// The maximum number of events per run, 1 to 1000 [default: 40; with --every, 4 actions].
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1000))]
     actions: Option<u16>,
-    /// The most runs.
+    /// The maximum number of runs.
     #[arg(long, value_name = "RUNS", default_value_t = 400_000, value_parser = clap::value_parser!(u64).range(1..))]
     budget: u64,
-    /// The seed of all chance: the same seed finds the same, on any number of cores.
+    /// The random seed. The same seed gives the same result on any number of cores.
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// Try every possible order of events in a small cluster, without chance. What may happen in it, and how often,
-    /// the options below say; each more makes the search several times as long.
+    /// Try every possible order of events in a small cluster. The options below limit what may happen; raising one
+    /// makes the search several times as long.
     #[arg(long, conflicts_with_all = ["kept", "budget", "seed"])]
     every: bool,
     #[command(flatten)]
     scope: every::ScopeArguments,
 }
 
-/// The most events of a run that is searched at random, if nobody says it.
+/// The default for `--actions` in a random search.
 const ACTIONS: u16 = 40;
 
-/// Searches, and tells what was found.
+/// Runs the search and prints the result.
 pub fn search(arguments: &Arguments) -> ExitCode {
     let stop = stopped_by_ctrl_c();
     if arguments.every {
@@ -101,16 +101,16 @@ impl Arguments {
     }
 }
 
-/// The invariant that breaks without a rule.
+/// Returns the invariant that breaks without a rule.
 fn target(info: &RuleInfo) -> Option<Invariant> {
     info.breaks.and_then(Invariant::named)
 }
 
-/// A search that was carried out.
+/// A finished search.
 struct Done {
     search: Search,
     took: Duration,
-    /// Someone stopped it.
+    /// Whether it was interrupted.
     stopped: bool,
 }
 
@@ -133,7 +133,7 @@ fn run(task: Task, stop: &AtomicBool) -> Done {
 }
 
 impl Done {
-    /// What it took.
+    /// Describes the number of runs and the time taken.
     fn effort(&self) -> String {
         let stopped = if self.stopped { ", stopped before the end" } else { "" };
         format!("{} runs, {}{stopped}", self.search.runs(), seconds(self.took))

@@ -1,4 +1,4 @@
-//! What happened in the worlds of a campaign: a fault or a feature that never came up was not tested.
+//! Statistics of random runs, which show what was really tested.
 
 use std::collections::BTreeMap;
 
@@ -9,17 +9,16 @@ use crate::sim::event::{Event, Loss, News, Outcome};
 use crate::sim::settings::{Reads, Settings, Share};
 use crate::sim::statement::{DiskFault, How, Setup, Statement};
 
-/// How often things happened, by their names.
+/// Counts by name.
 pub type Tally = BTreeMap<&'static str, u64>;
 
-/// What happened, of one world or of many.
+/// The statistics of one or more runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Worlds.
+    /// The number of runs.
     pub worlds: u64,
-    /// Events.
     pub events: u64,
-    /// Worlds of which it is not known whether the clients' calls are linearizable.
+    /// The number of runs whose linearizability wasn't decided.
     pub not_decided: u64,
     /// In how many worlds a setting or feature was on.
     pub features: Tally,
@@ -27,14 +26,14 @@ pub struct Counts {
     pub statements: Tally,
     /// How often a rule decided something, by its number in [`RULES`].
     pub rules: Vec<u64>,
-    /// What became of messages and calls, and what crashes cost.
+    /// How often messages were lost, calls were answered, and so on.
     pub outcomes: Tally,
     /// How the second phase began and ended.
     pub progress: Tally,
 }
 
 impl Counts {
-    /// Adds what happened elsewhere.
+    /// Adds the statistics of other runs.
     pub fn add(&mut self, other: &Counts) {
         self.worlds += other.worlds;
         self.events += other.events;
@@ -52,7 +51,7 @@ impl Counts {
         self.rules.iter_mut().zip(&other.rules).for_each(|(sum, count)| *sum += count);
     }
 
-    /// A world begins.
+    /// Counts a new run and its features.
     pub(super) fn world(&mut self, setup: &Setup) {
         self.worlds += 1;
         self.rules = vec![0; RULES.len()];
@@ -60,18 +59,18 @@ impl Counts {
         self.features = on.map(|(name, _)| (name, 1)).collect();
     }
 
-    /// A statement was carried out.
+    /// Counts a statement that was accepted.
     pub(super) fn statement(&mut self, statement: &Statement, settings: &Settings) {
         *self.statements.entry(name(statement, settings)).or_default() += 1;
     }
 
-    /// Something happened.
+    /// Counts an event and its details.
     pub(super) fn event(&mut self, event: &Event) {
         self.events += 1;
         event.news.iter().for_each(|news| self.news(news));
     }
 
-    /// Something was decided or came about, be it that a statement was refused.
+    /// Counts one detail of an event or of a refused statement.
     pub(super) fn news(&mut self, news: &News) {
         news.rules().for_each(|(rule, _)| self.rules[rule as usize] += 1);
         if let Some(name) = outcome(news) {
@@ -80,7 +79,7 @@ impl Counts {
     }
 }
 
-/// What is worth counting beside what servers decide.
+/// Returns the name under which a detail is counted, if it is.
 fn outcome(news: &News) -> Option<&'static str> {
     Some(match news {
         News::Sent(packet) if packet.copy_of.is_some() => "message duplicated",
@@ -94,7 +93,7 @@ fn outcome(news: &News) -> Option<&'static str> {
     })
 }
 
-/// What a world may have, and whether it has it.
+/// Lists all features, and whether this setup has them.
 fn features(setup: &Setup) -> Vec<(&'static str, bool)> {
     const SIZES: [&str; 5] = ["1 server", "2 servers", "3 servers", "4 servers", "5 servers"];
     let Settings { server, link, fsync, reads, .. } = &setup.settings;
@@ -127,7 +126,7 @@ fn features(setup: &Setup) -> Vec<(&'static str, bool)> {
     ]
 }
 
-/// What a statement is called in the report.
+/// Returns what a statement is called in the report.
 fn name(statement: &Statement, settings: &Settings) -> &'static str {
     match statement {
         Statement::Ask { operation, .. } if !operation.command.reads_only() => "write",

@@ -1,4 +1,4 @@
-//! What random worlds exercised: a statement that never met a setting was not tested with it.
+//! Tracks which statements, settings, messages and invariants random runs exercised.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +38,7 @@ pub struct Gap {
 }
 
 impl Coverage {
-    /// Adds what was exercised elsewhere.
+    /// Adds the coverage of other runs.
     pub fn add(&mut self, other: &Coverage) {
         add(&mut self.statements, &other.statements);
         add(&mut self.settings, &other.settings);

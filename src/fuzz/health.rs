@@ -1,7 +1,7 @@
-//! What a cluster without faults does while clients keep writing: it completes a change of membership, catches every
-//! server up and answers every client.
+//! The progress required of a fully healthy cluster while a client keeps writing.
 //!
-//! It is asked after a majority was left alone and made progress, and after all its members are well again.
+//! It must end handovers, complete a membership change, catch every server up, answer every call and watch, and keep
+//! its leader. This is checked after the majority has made progress (`progress.rs`).
 
 use std::collections::BTreeSet;
 
@@ -15,14 +15,13 @@ use crate::sim::load::{Kind, Load};
 use crate::sim::statement::{ClientId, Statement};
 use crate::sim::watching::Watch;
 
-/// Each thing that is asked comes about within this number of the longest election timeouts.
+/// The time limit for each requirement, in longest election timeouts.
 const MAX_TIMEOUTS: u64 = 200;
 
-/// How often a change is asked for until it is accepted.
+/// The maximum number of times a change is requested.
 const MAX_REQUESTS: usize = 20;
 
-/// How many operations a second the writer asks for. With one entry a message and one message at a time, a slow network
-/// carries no more.
+/// The writer's operations per second: as many as a slow network carries without batching or pipelining.
 const RATE: u32 = 5;
 
 /// How long a healthy leader must stay, in longest election timeouts.
@@ -31,13 +30,13 @@ const STABLE_TIMEOUTS: u64 = 2;
 /// The number of leaders that may be deposed before one stays.
 const MAX_DEPOSED_LEADERS: usize = 2;
 
-/// Who keeps writing.
+/// The client that keeps writing.
 const WRITER: ClientId = ClientId(8);
 
-/// Heals these servers, asks all of it, and returns what didn't come about.
+/// Heals these servers and returns the first requirement that they fail.
 pub(super) fn demand(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
     if !is_majority(members, &active(&life.watched.cluster)) {
-        // A change was taken back meanwhile, and those who decide again aren't all well.
+        // A change was taken back meanwhile, and the restored voters have no healthy majority.
         return None;
     }
     calm_down(life, members);
@@ -116,7 +115,7 @@ fn demand_stable_leader(life: &mut Life, members: &BTreeSet<ServerId>) -> Option
         .then(|| Fault::Stuck { text: "one healthy leader after the other is deposed".into(), expectation })
 }
 
-/// Lets time pass until it is so; false if that takes too long or an invariant breaks.
+/// Runs until the condition holds. Returns false if that takes too long or an invariant breaks.
 fn comes_about(life: &mut Life, is_so: impl Fn(&Cluster) -> bool) -> bool {
     let patience = longest_timeout(&life.watched.cluster).0 * MAX_TIMEOUTS;
     let end = life.now() + Micros(patience);
@@ -128,7 +127,7 @@ fn stuck(life: &Life, what: &str, expectation: String) -> Option<Fault> {
     life.is_fine().then_some(Fault::Stuck { text, expectation })
 }
 
-/// Returns the leader if no change of membership is under way.
+/// Returns the leader if no handover or membership change is under way.
 fn settled_leader<'a>(cluster: &'a Cluster, members: &BTreeSet<ServerId>) -> Option<&'a Server> {
     leader(cluster, members).filter(|server| {
         let Role::Leader(leader) = &server.role else { return false };

@@ -1,11 +1,11 @@
-//! The second phase: the faults stop for a majority, and it must make progress.
+//! Phase 2: the faults stop for a majority, which must then make progress.
 //!
-//! That is promised once a majority of every active configuration is up and nobody hurts it any more; servers
-//! that were removed and do not know it must be down, unless leaders are sticky (D 4.2.3). Then a leader stands
-//! within forty of the longest election timeouts, logs become equal, and a new write is answered.
+//! Raft promises that if a majority of every active configuration is healthy. Removed servers that don't know of
+//! their removal must be down, unless leaders are sticky (D 4.2.3). Then a leader must be elected, the logs must
+//! become equal, and a new write must be answered.
 //!
-//! What happens to the others is up to chance: they are healed as well, crash, or are cut off. Where pre-vote and
-//! check-quorum are on, one may even go on talking without hearing anything; where it only hears, always.
+//! Each other server is crashed or cut off. With pre-vote, check-quorum and stickiness it may instead keep sending
+//! without receiving.
 
 use std::collections::BTreeSet;
 
@@ -19,28 +19,28 @@ use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{ClientId, Ends, How, Operation, Party, Statement};
 use crate::store::Command;
 
-/// A leader stands within so many of the longest election timeouts.
+/// The time limit for electing a leader, in longest election timeouts.
 const TO_ELECT: u64 = 40;
 
-/// All else comes about within so many: a log may be long, and go to a follower entry by entry.
+/// The time limit for the rest. It is generous because a long log may be sent entry by entry.
 const TO_AGREE: u64 = 400;
 
-/// After so many events messages beget messages without end.
+/// The number of events after which a wait counts as an endless message storm.
 const MOST_EVENTS: u64 = 200_000;
 
-/// The fewest entries a message with which a follower keeps up with clients that write all the time.
+/// The smallest `max-batch` with which a follower keeps up with continuous writes.
 const MIN_BATCH: u64 = 16;
 
 /// The smallest chunk of a snapshot, in bytes, with which a follower catches up in time.
 const MIN_CHUNK: u64 = 1_000;
 
-/// The fewest entries between two snapshots with which it does.
+/// The smallest `snapshot-every` with which a follower catches up in time.
 const MIN_SNAPSHOT_EVERY: u64 = 100;
 
-/// Who writes what is new.
+/// The client that sends the new write.
 const CLIENT: ClientId = ClientId(9);
 
-/// Ends the faults for a majority, if progress can be promised to one, and tells what does not come about.
+/// Heals a majority, if there is one, and returns the first requirement that it fails.
 pub(super) fn demand(life: &mut Life) -> Option<Fault> {
     let Some(well) = majority(life).filter(|_| !life.ended.progress) else {
         *life.counts.progress.entry("not promised").or_default() += 1;
@@ -80,7 +80,7 @@ pub(super) fn demand(life: &mut Life) -> Option<Fault> {
 }
 
 impl Life {
-    /// Lets things happen until it is so, up to a moment; false if it never was, or an invariant broke.
+    /// Runs until the condition holds. Returns false if `end` comes first or an invariant breaks.
     pub(super) fn runs_until(&mut self, end: Time, is_so: impl Fn(&Cluster) -> bool) -> bool {
         let most = self.counts.events + MOST_EVENTS;
         while self.is_fine() {
@@ -96,9 +96,9 @@ impl Life {
     }
 }
 
-// Who is well.
+// Choosing the healthy servers.
 
-/// Servers that are a majority of every configuration that may be active; none if there are not so many.
+/// Picks servers that are a majority of every active configuration, or returns `None` if there are too few.
 fn majority(life: &mut Life) -> Option<BTreeSet<ServerId>> {
     let cluster = &life.watched.cluster;
     let active = active(cluster);
@@ -118,8 +118,8 @@ fn majority(life: &mut Life) -> Option<BTreeSet<ServerId>> {
     Some(well)
 }
 
-/// Returns the servers that can be well: those that kept their disks, and that nobody has removed unless leaders are
-/// sticky.
+/// Returns the servers that can be healed. They have kept their disks and, unless leaders are sticky, weren't
+/// removed.
 fn usable(cluster: &Cluster) -> BTreeSet<ServerId> {
     let (active, sticky) = (active(cluster), cluster.settings.server.stickiness);
     let in_all = |id: ServerId| active.iter().all(|configuration| configuration.contains(id));
@@ -128,8 +128,7 @@ fn usable(cluster: &Cluster) -> BTreeSet<ServerId> {
     usable.map(|(id, _)| *id).collect()
 }
 
-/// The configurations that some server uses, or will once it is up, or that a leader is about to bring: those
-/// that follow joint ones too.
+/// Returns every configuration that is in use, on a disk, planned by a leader, or due after a joint one.
 pub(super) fn active(cluster: &Cluster) -> Vec<Configuration> {
     let mut active: Vec<Configuration> = Vec::new();
     for machine in cluster.machines.values() {
@@ -149,7 +148,7 @@ pub(super) fn active(cluster: &Cluster) -> Vec<Configuration> {
     active
 }
 
-/// What a leader does once new servers have caught up.
+/// Returns the configuration that a leader will append once new servers have caught up.
 fn planned(server: &Server) -> Option<Configuration> {
     let Role::Leader(leader) = &server.role else { return None };
     let voters = leader.catch_up.as_ref()?.voters.clone();
@@ -161,9 +160,10 @@ pub(super) fn is_majority(well: &BTreeSet<ServerId>, active: &[Configuration]) -
     !active.is_empty() && active.iter().all(|c| half(&c.voters) && c.outgoing.iter().all(half))
 }
 
-/// Whether one of these servers may be elected by the others. There are corners in which none may, though a
-/// majority of every configuration is up: a learner that holds a later entry than all voters refuses them its
-/// vote, which they need where their own logs make a voter of it, and asks for none itself (D 4.2.1).
+/// Whether any of these servers can win an election among them.
+///
+/// A healthy majority isn't always enough. A server that knows it is a learner never campaigns (D 4.2.1). If the
+/// others still count it as a voter and have older logs, it also refuses the vote that they need.
 fn can_be_led(cluster: &Cluster, well: &BTreeSet<ServerId>) -> bool {
     let log = |id: &ServerId| {
         let machine = &cluster.machines[id];
@@ -177,7 +177,7 @@ fn can_be_led(cluster: &Cluster, well: &BTreeSet<ServerId>) -> bool {
     })
 }
 
-// The end of the faults.
+// Ending the faults.
 
 /// Ends all faults of these servers and of the network.
 pub(super) fn calm_down(life: &mut Life, well: &BTreeSet<ServerId>) {
@@ -213,7 +213,7 @@ fn forsake_all(life: &mut Life, others: Vec<ServerId>, well: &BTreeSet<ServerId>
     others.into_iter().for_each(|id| forsake(life, id, well));
 }
 
-/// What becomes of a server that is not of the majority.
+/// Crashes or disconnects a server outside the healthy majority.
 fn forsake(life: &mut Life, id: ServerId, well: &BTreeSet<ServerId>) {
     let server = &life.watched.cluster.settings.server;
     let stays_behind = life.watched.cluster.machines[&id].host.is_some();
@@ -232,7 +232,7 @@ fn forsake(life: &mut Life, id: ServerId, well: &BTreeSet<ServerId>) {
     cuts.into_iter().for_each(|statement| life.act(statement));
 }
 
-/// Settings with which servers can hear of each other in time. The first three are those of links.
+/// Returns settings under which messages arrive well within the timeouts. The first three are link settings.
 fn calm(cluster: &Cluster) -> Vec<Setting> {
     let settings = &cluster.settings;
     let shortest = settings.server.election_timeout.0;
@@ -243,9 +243,9 @@ fn calm(cluster: &Cluster) -> Vec<Setting> {
     let latency = at_most(settings.link.latency, 10);
     let fsync = at_most(settings.fsync, 20);
     let heartbeat = settings.server.heartbeat.min(Micros((shortest.0 / 4).max(1_000)));
-    // Where all wait about equally long, all begin an election at once, again and again (§5.2).
+    // With nearly equal timeouts, the vote would be split again and again (§5.2).
     let longest = settings.server.election_timeout.1.max(Micros(shortest.0 * 2));
-    // A follower never catches up if each snapshot is old before its last chunk arrives.
+    // Tiny chunks would make a transfer take longer than the time limit.
     let chunk =
         if settings.server.snapshot_chunk == 0 { 0 } else { settings.server.snapshot_chunk.max(MIN_CHUNK) };
     let every =
@@ -264,7 +264,7 @@ fn calm(cluster: &Cluster) -> Vec<Setting> {
     ]
 }
 
-/// The links that have settings of their own.
+/// Returns the links that have settings of their own.
 fn own_links(cluster: &Cluster) -> Vec<Ends> {
     let servers = cluster.machines.keys().map(|id| Party::from(*id));
     let parties: Vec<Party> = servers.chain(cluster.clients.keys().map(|id| Party::from(*id))).collect();
@@ -279,15 +279,15 @@ fn new_write() -> Statement {
     Statement::Ask { client: CLIENT, operation }
 }
 
-/// The longest election timeout, on the slowest clock.
+/// Returns the longest election timeout, on the slowest clock.
 pub(super) fn longest_timeout(cluster: &Cluster) -> Micros {
     let server = &cluster.settings.server;
     Micros(server.election_timeout.1.0 * 1_000_000 / (1_000_000 - u64::from(server.clock_drift)))
 }
 
-// What must come about.
+// The required outcome.
 
-/// Who leads, and has a term as high as anyone who counts for it: those that it does not know may be in any term.
+/// Returns the leader, if no healthy member of its configuration has a higher term.
 pub(super) fn leader<'a>(cluster: &'a Cluster, well: &BTreeSet<ServerId>) -> Option<&'a Server> {
     let servers = || running(cluster, well).map(|(_, server)| server);
     let stands = |leader: &&Server| {
@@ -298,8 +298,7 @@ pub(super) fn leader<'a>(cluster: &'a Cluster, well: &BTreeSet<ServerId>) -> Opt
     servers().filter(stands).max_by_key(|leader| leader.current_term)
 }
 
-/// A server that is well and a member, and whose log is not its leader's. Without a no-op a new leader need not
-/// know how far the one before had committed.
+/// Finds a healthy member whose log differs from the leader's. Without a no-op, commit indexes may differ.
 fn differing(cluster: &Cluster, well: &BTreeSet<ServerId>) -> Option<ServerId> {
     let Some(leader) = leader(cluster, well) else { return well.first().copied() };
     let end = |server: &Server| {

@@ -1,7 +1,7 @@
-//! What Raft still promises after all that people did.
+//! Tracks which of Raft's guarantees still apply in a run.
 //!
-//! Most of what they do changes no promise. After a rule was switched off, a message was made by hand or a disk lied,
-//! Raft may rightly lose data; what does not follow from that is checked on.
+//! Most statements change none. After a broken rule, a hand-made message or a lying disk, Raft may rightly lose data.
+//! The unaffected invariants are still checked.
 
 use std::collections::BTreeSet;
 
@@ -15,24 +15,24 @@ use crate::sim::statement::{DiskFault, Statement};
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ended {
     invariants: BTreeSet<Invariant>,
-    /// Whether a majority that is left alone may get stuck.
+    /// Whether a healthy majority may get stuck.
     pub progress: bool,
     /// Whether a clock has jumped.
     has_jumped: bool,
 }
 
-/// After a forged message these still hold: a server never goes back on its own, and what it holds makes sense.
+/// The invariants that still hold after a hand-made message.
 const KEPT_AFTER_FORGERY: [Invariant; 1] = [Invariant::Monotonic];
 
-/// After a disk lied this still holds. A follower may have to delete what it committed, because the leader's disk has lost it:
-/// then its log ends before its commit index.
+/// The invariants that still hold after a disk lied. Even `well-formed` doesn't: a follower may have to delete
+/// committed entries that the leader's disk lost.
 const KEPT_AFTER_LIES: [Invariant; 1] = [Invariant::LeaderAppendOnly];
 
-/// These rely on clocks where reads do.
+/// The invariants that depend on clocks when reads use leases.
 const RELY_ON_CLOCKS: [Invariant; 2] = [Invariant::LoneLease, Invariant::Linearizability];
 
 impl Ended {
-    /// Notes what a statement ends, once it was carried out.
+    /// Records the guarantees that an accepted statement ends.
     pub fn note(&mut self, statement: &Statement, cluster: &Cluster) {
         match statement {
             Statement::Break(_) => self.end_all_but(&[]),
@@ -41,7 +41,7 @@ impl Ended {
             Statement::Clock(..) => self.note_clocks(cluster),
             Statement::ClockJump { back, .. } => {
                 self.has_jumped = true;
-                // Until the clock is there again, the server takes its leader to be fresh, and votes for nobody.
+                // Until its clock has caught up, the server thinks it has just heard the leader and refuses to vote.
                 self.progress |= back;
                 self.note_clocks(cluster);
             }
@@ -89,7 +89,7 @@ impl Ended {
         violations.iter().find(|violation| !self.invariants.contains(&violation.invariant))
     }
 
-    /// A lease relies on clocks that don't jump and run no further apart than the servers are told.
+    /// Ends the guarantees of leases if a clock has jumped or drifts more than `clock-drift`.
     fn note_clocks(&mut self, cluster: &Cluster) {
         let server = &cluster.settings.server;
         let mut rates = cluster.machines.values().map(|machine| machine.clock.rate.0);
@@ -99,7 +99,7 @@ impl Ended {
         }
     }
 
-    /// Stale reads and repeated writes are what these settings are for.
+    /// Ends linearizability if the settings allow stale reads or repeated writes.
     pub fn note_settings(&mut self, settings: &Settings) {
         if settings.reads == Reads::Local || !settings.sessions {
             self.invariants.insert(Invariant::Linearizability);

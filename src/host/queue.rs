@@ -1,4 +1,4 @@
-//! The queue of what a server has said and the world has not heard yet: what waits, and for what.
+//! The queue of effects that wait for the disk.
 
 use super::Host;
 use crate::raft::message::Message;
@@ -6,20 +6,22 @@ use crate::raft::server::{Effect, WriteId};
 
 #[derive(Clone, Debug)]
 pub(super) enum Queued {
-    /// What stands behind this waits for the write. `speaks`: of a term or a vote, as all messages do.
+    /// Later effects wait for this write. `speaks` means that it changes the term or vote, which every message
+    /// reveals.
     Wait {
         write: WriteId,
         speaks: bool,
     },
-    /// A write that nobody awaits counts at once: where a rule is broken.
+    /// A write that counts as done at once, because a rule is broken.
     Count(WriteId),
     Effect(Effect),
 }
 
 impl Host {
-    /// Whether what is in the queue holds up an effect that is no word about a write of its own: what the
-    /// store does keeps its order, and so do messages to one server, but that a heartbeat overtakes
-    /// entries; none tells of a term or a vote that is not on the disk, or vouches for entries that are not.
+    /// Whether an effect may bypass the queue.
+    ///
+    /// Store effects keep their order. So do messages to one server, except that heartbeats may overtake entries. No
+    /// message may reveal a term or vote, or confirm entries, before they are on the disk.
     pub(super) fn need_not_wait(&self, effect: &Effect) -> bool {
         let depends = |queued: &Queued| match (queued, effect) {
             (Queued::Wait { speaks, .. }, Effect::Send { message, .. }) => *speaks || vouches(message),
@@ -34,7 +36,7 @@ impl Host {
     }
 }
 
-/// Whether a message says that the sender holds entries, or a snapshot, or takes others to hold its own.
+/// Whether a message implies that its sender has entries or a snapshot on its disk.
 fn vouches(message: &Message) -> bool {
     match message {
         Message::AppendEntriesReply(reply) => reply.success,
@@ -48,7 +50,7 @@ fn is_heartbeat(message: &Message) -> bool {
     matches!(message, Message::AppendEntries(request) if request.entries.is_empty())
 }
 
-/// Whether the store has a part in it, or a client that waits for the store.
+/// Whether an effect uses the store or answers a client.
 fn is_of_store(effect: &Effect) -> bool {
     matches!(effect, Effect::Apply { .. } | Effect::Restore(_) | Effect::Read { .. } | Effect::Reject { .. })
 }

@@ -1,11 +1,10 @@
-//! What is said at once, and what only after a write.
+//! Tests which effects wait for a write.
 
 use super::*;
 use crate::raft::Micros;
 use crate::raft::configuration::Configuration;
 use crate::raft::message::RequestVote;
 
-/// The shortest timeout, always.
 struct Shortest;
 
 impl Chance for Shortest {

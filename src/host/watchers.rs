@@ -1,15 +1,15 @@
-//! Clients that watch: each asks what happened after the last revision it knows, and waits for the answer here.
+//! The server's side of watches: a client asks for the changes after a revision and waits until there are some.
 //!
-//! What is told was applied, so it is committed, and any server can tell it. A crash forgets who waits; a watcher
-//! that hears nothing asks again, here or elsewhere.
+//! Only applied changes are reported, so any server can answer. A crash forgets the waiting watches; their clients
+//! time out and ask again.
 
 use super::{Action, Call, Host};
 use crate::store::{Report, Store, Watched};
 
-/// About so many changes are told at a time.
+/// The approximate maximum number of changes in one report.
 const MOST: usize = 16;
 
-/// What a watcher asks.
+/// A watch's request for changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Poll {
     /// The client.
@@ -22,17 +22,16 @@ pub struct Poll {
     pub watched: Watched,
 }
 
-/// One that waits, because nothing happened to what it watches.
+/// A request that waits for a change.
 #[derive(Clone, Debug)]
 pub(super) struct Waiting {
     poll: Poll,
-    /// Up to which revision nothing did.
+    /// The revision up to which nothing relevant changed.
     seen: u64,
 }
 
 impl Host {
-    /// A client asks what happened to what it watches; if nothing did, it is told when something does. A question
-    /// that names an earlier revision than the one that waits here came late, and its client has its answer.
+    /// Answers a watch now, or when something changes. Ignores a late request that is older than the waiting one.
     pub fn watch(&mut self, poll: Poll, call: &mut Call) {
         let waits = self.watchers.get(&(poll.client, poll.watch));
         if waits.is_some_and(|waiting| waiting.poll.after > poll.after) {
@@ -63,7 +62,7 @@ impl Waiting {
         }
         let report = store.report(&self.poll.watched, self.seen, MOST);
         self.seen = report.upto;
-        // Who waits for long is told that nothing happened before nobody can tell any more.
+        // Send an empty report before compaction would make the client think it has missed changes.
         let is_news = report.missed.is_some() || !report.told.is_empty();
         (is_news || store.oldest_revision() > self.poll.after)
             .then_some(Report { after: self.poll.after, ..report })

@@ -1,9 +1,8 @@
-//! A change of voters on its way: new servers catch up, the new voters must answer, and what cannot finish ends
-//! (D 4.2.1).
+//! Changes of voters in progress: catching new servers up, and ending changes that can't finish (D 4.2.1).
 //!
-//! A configuration whose majority is down could not be left again. So before its entry is written a majority of its
-//! voters must have answered lately. If a change takes too long all the same it is given up, or taken back if it is
-//! in the log already, and a note says so.
+//! A configuration whose majority is down can't be left again. So a majority of its voters must have answered
+//! recently before its entry is written. A change that still takes too long is given up, or taken back if it is
+//! already in the log.
 
 use std::collections::BTreeSet;
 
@@ -18,25 +17,25 @@ use super::server::{Role, Server};
 use super::turn::Turn;
 use super::{Index, Micros, ServerId, Term, Time};
 
-/// A change of voters that is not in the log yet. New servers catch up first, and a majority of the voters there
-/// shall be must answer: a configuration whose majority is down could not be left again.
+/// A change of voters that isn't in the log yet. It waits for new servers to catch up and for a majority of the new
+/// voters to answer.
 #[derive(Clone, Debug)]
 pub struct CatchUp {
     /// Those that must catch up.
     pub servers: BTreeSet<ServerId>,
-    /// The voters there shall be.
+    /// The new voters.
     pub voters: BTreeSet<ServerId>,
     /// Which round it is, from 1.
     pub round: u32,
-    /// What they must hold for it to end: the leader's last index at its beginning.
+    /// The index that ends the round: the leader's last index when it began.
     pub target: Index,
     /// When the round began.
     pub(super) began: Time,
     /// Whether a round was short enough.
     ready: bool,
-    /// The learners there shall be.
+    /// The new learners.
     learners: BTreeSet<ServerId>,
-    /// How the voters change, whatever is set meanwhile.
+    /// The `membership` setting when the change began.
     membership: Membership,
     /// When the change was asked for.
     pub(super) asked_at: Time,
@@ -51,8 +50,8 @@ const MAX_TIMEOUTS: u64 = 100;
 
 // The next step.
 impl Server {
-    /// Takes the next step of a change that is under way, if there is one and nothing is in its way. A transfer is:
-    /// whoever shall lead would lack the entry.
+    /// Takes the next step of a change, if possible. It waits during a transfer, because the target would lack the
+    /// entry.
     pub(super) fn continue_change(&mut self, turn: &mut Turn) {
         let Role::Leader(leader) = &self.role else { return };
         let joint = self.configuration().is_joint();
@@ -213,7 +212,7 @@ impl Server {
         let advanced_at =
             |id: &ServerId| leader.progress.get(id).map_or(catch_up.asked_at, |p| p.advanced_at);
         let advanced = catch_up.servers.iter().map(advanced_at).fold(catch_up.asked_at, Time::max);
-        // All must catch up: one that stands still holds up the change, however far the others come.
+        // All must catch up, so the slowest server sets the deadline.
         let late = catch_up.servers.iter().filter(|id| !self.holds(**id, catch_up.target));
         let advanced = late.map(advanced_at).min().map_or(advanced, |late| late.max(catch_up.asked_at));
         let latest = catch_up.asked_at + self.timeouts(MAX_TIMEOUTS);
@@ -225,7 +224,7 @@ impl Server {
         Micros(self.options.election_timeout.1.0.saturating_mul(count))
     }
 
-    /// Gives up to catch new servers up, and names those to which it was due.
+    /// Gives up catching new servers up, and names the slow ones.
     fn give_up_catch_up(&mut self, turn: &mut Turn) {
         let Role::Leader(leader) = &self.role else { return };
         let Some(catch_up) = &leader.catch_up else { return };
@@ -245,7 +244,7 @@ impl Server {
         }
     }
 
-    /// Takes back a change that cannot be committed, for too few of its voters answer.
+    /// Takes a change back if too few of its voters answer to commit it.
     fn take_back_change(&mut self, turn: &mut Turn) {
         if let Some(previous) = self.previous_configuration()
             && !self.majority_answers(&self.configuration().voters, turn.now)
@@ -263,9 +262,10 @@ impl Server {
         }
     }
 
-    /// The configuration before the latest, if it can be in force again: the latest is this leader's own and still
-    /// under way. Whatever is decided meanwhile has a majority of the voters before it, or one that overlaps with
-    /// every such majority. Where another leader wrote it, the change may have gone further than this one knows.
+    /// Returns the previous configuration if the latest one is this leader's own and unfinished.
+    ///
+    /// Going back is safe then, because every majority of the latest configuration overlaps every majority of the
+    /// previous one. Another leader's change may have gone further than this one knows.
     pub(super) fn previous_configuration(&self) -> Option<Configuration> {
         let Role::Leader(leader) = &self.role else { return None };
         let index = self.configuration_index();
@@ -277,7 +277,7 @@ impl Server {
         (!previous.is_joint()).then(|| Configuration::clone(previous))
     }
 
-    /// The previous configuration, if just that is asked for while a change of voters is under way.
+    /// Returns the previous configuration if `change` asks to undo the change in progress.
     pub(super) fn way_back(&self, change: &Change) -> Option<Configuration> {
         let previous = self.previous_configuration()?;
         let now = &self.configuration().voters;
@@ -301,7 +301,7 @@ impl Server {
         self.append_configuration(previous, turn);
     }
 
-    /// A new leader does not know what was planned for learners: the change must be asked for again.
+    /// Notes that learners stay learners: a new leader doesn't know whether they were to be promoted.
     pub(super) fn note_learners(&self, turn: &mut Turn) {
         let learners = &self.configuration().learners;
         if !learners.is_empty() {

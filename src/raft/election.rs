@@ -228,7 +228,7 @@ impl Server {
         }
     }
 
-    /// The votes a candidate has and needs, for showing: those counted, and the majority.
+    /// Returns the votes a candidate has and needs, for showing: those counted, and the majority.
     pub fn votes(&self) -> Option<(usize, usize)> {
         let (Role::Candidate { votes } | Role::PreCandidate { votes }) = &self.role else { return None };
         Some(Quorum::new(self.configuration(), self.id, self.rules).votes(votes))
@@ -269,7 +269,7 @@ impl Server {
         }
     }
 
-    /// Deletes the entry at `index` and all behind it, and the configurations with them.
+    /// Deletes the entry at `index` and all after it, and the configurations with them.
     pub(super) fn cut_log(&mut self, index: Index, turn: &mut Turn) {
         if index > self.log.last_index() {
             return;

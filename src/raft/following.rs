@@ -1,7 +1,7 @@
 //! Replication, the follower's side: what it accepts and what it refuses (§5.3).
 //!
-//! Entries are accepted only behind an entry that agrees with the leader's; what conflicts is
-//! deleted. By induction two logs with an entry of one index and term are the same up to there.
+//! Entries are accepted only after an entry that agrees with the leader's; what conflicts is deleted. By induction
+//! two logs with an entry of one index and term are the same up to there.
 
 use super::log::Entry;
 use super::message::{AppendEntries, AppendEntriesReply, Message};
@@ -27,7 +27,7 @@ impl Server {
         self.heard_leader(leader, turn);
         match self.check_previous(prev, prev_term, turn) {
             Err(why) if self.rules.keep(Rule::LogMatchingCheck) => {
-                // Only where a rule is broken: what a snapshot covers is taken for a conflict.
+                // With a broken rule, entries covered by the snapshot count as a conflict.
                 if prev < self.log.prefix.index {
                     self.cut_log(self.log.first_index(), turn);
                 }
@@ -39,8 +39,8 @@ impl Server {
         }
     }
 
-    /// A candidate that hears from a leader of its term follows it (Figure 2, candidates). A leader
-    /// hears of no other one of its term, but where a rule is broken.
+    /// A candidate that hears from a leader of its term follows it (Figure 2, candidates). A leader hears of no other
+    /// one of its term, but if a rule is broken.
     fn yields_to_leader(&self) -> bool {
         match self.role {
             Role::Follower { .. } => true,
@@ -62,7 +62,7 @@ impl Server {
         }
     }
 
-    /// The term of the conflicting entry and the first index it stores for that term (§5.3).
+    /// Returns the term of the conflicting entry and the first index it stores for that term (§5.3).
     fn conflict(&self, prev: Index, why: Refusal) -> (Term, Index) {
         let Refusal::Conflict { own } = why else { return (Term(0), self.log.last_index().next()) };
         let before = self.log.iter().rev().filter(|(index, _)| *index <= prev);
@@ -70,8 +70,8 @@ impl Server {
         (own, first.unwrap_or(prev))
     }
 
-    /// Tells a leader of an older term that its term is over, and nothing else: it may lead again by now, and what
-    /// it asked then is no question of its new term.
+    /// Tells a leader of an older term only the current term. It may lead again by now, and must not take this for an
+    /// answer in its new term.
     fn refuse_term(&self, leader: ServerId, turn: &mut Turn) {
         let reply = AppendEntriesReply {
             term: self.current_term,
@@ -121,8 +121,8 @@ impl Server {
         self.commit_from_leader(leader, leader_commit, checked, turn);
     }
 
-    /// If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry):
-    /// what stands behind the entries that this message checked may be another leader's.
+    /// If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry): what comes after
+    /// the entries that this message checked may be another leader's.
     fn commit_from_leader(
         &mut self,
         leader: ServerId,
@@ -141,7 +141,7 @@ impl Server {
         self.commit(leader_commit.min(limit), CommittedBy::Leader(leader), turn);
     }
 
-    /// Deletes what conflicts, appends what is not there yet, and tells how many entries were new.
+    /// Deletes what conflicts, appends what is not there yet, and returns how many entries were new.
     fn store(&mut self, prev: Index, entries: Vec<Entry>, turn: &mut Turn) -> usize {
         if !self.rules.keep(Rule::KeepMatching) {
             self.cut_log(prev.next().max(self.log.first_index()), turn);

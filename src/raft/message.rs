@@ -48,8 +48,8 @@ pub struct RequestVote {
     pub last_log_term: Term,
     /// Whether the leader ordered this election (D 3.10): overrides stickiness.
     pub transfer: bool,
-    /// Which question a PreVote is, so that an answer counts for no other; zero in a RequestVote, whose term says
-    /// it, and in a message made by hand.
+    /// Identifies a PreVote, so that its answers count for no other. Zero in a RequestVote and in a hand-made
+    /// message.
     pub number: u64,
 }
 
@@ -81,7 +81,7 @@ pub struct AppendEntries {
     pub leader_commit: Index,
     /// The round of read confirmation it belongs to; zero for none (D 6.4).
     pub round: u64,
-    /// Which of the leader's to this follower it is, from 1; zero in a message made by hand.
+    /// The leader's sequence number for this follower, from 1; zero in a hand-made message.
     pub number: u64,
 }
 
@@ -100,7 +100,7 @@ pub struct AppendEntriesReply {
     pub match_index: Index,
     /// On refusal, the term of the conflicting entry; zero if the log is too short (§5.3).
     pub conflict_term: Term,
-    /// On refusal, the first index the follower holds of that term, or the one behind its log's end.
+    /// On refusal, the first index the follower holds of that term, or the one after its log's end.
     pub conflict_index: Index,
     /// The request's number, so that the leader knows what was sent before it; zero in a message made by hand.
     pub number: u64,
@@ -117,7 +117,7 @@ pub struct InstallSnapshot {
     pub last_included_index: Index,
     /// The term of that entry.
     pub last_included_term: Term,
-    /// The latest configuration up to that entry (D 5.1); none in a message made by hand.
+    /// The latest configuration up to that entry (D 5.1); `None` in a message made by hand.
     pub configuration: Option<Arc<Configuration>>,
     /// Where in the snapshot this chunk begins, in bytes.
     pub offset: u64,
@@ -177,7 +177,7 @@ pub struct ReadIndexReply {
 pub enum Field {
     /// A term, an index, a round or a number of bytes.
     Number(u64),
-    /// A truth.
+    /// A boolean.
     Bool(bool),
     /// A server.
     Server(ServerId),
@@ -262,7 +262,7 @@ pub const KINDS: &[(&str, &[(&str, FieldKind)])] = {
 };
 
 impl Message {
-    /// The name of its kind, as in [`KINDS`].
+    /// Returns the name of its kind, as in [`KINDS`].
     pub fn kind(&self) -> &'static str {
         match self {
             Message::RequestVote(_) => "RequestVote",
@@ -279,7 +279,7 @@ impl Message {
         }
     }
 
-    /// The term it carries.
+    /// Returns the term it carries.
     pub fn term(&self) -> Term {
         match self {
             Message::RequestVote(m) | Message::PreVote(m) => m.term,
@@ -294,7 +294,7 @@ impl Message {
         }
     }
 
-    /// The values of its fields, in the order of [`KINDS`].
+    /// Returns the values of its fields, in the order of [`KINDS`].
     pub fn fields(&self) -> Vec<Field> {
         use Field::{Bool, Number, Server, Terms};
         let term = Number(self.term().0);
@@ -345,7 +345,7 @@ impl Message {
         }
     }
 
-    /// The value of one field, if this kind has it.
+    /// Returns the value of one field, if this kind has it.
     pub fn field(&self, name: &str) -> Option<Field> {
         let (_, names) = KINDS.iter().find(|(kind, _)| *kind == self.kind())?;
         let place = names.iter().position(|(n, _)| *n == name)?;

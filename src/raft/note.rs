@@ -62,8 +62,7 @@ pub enum Note {
     AnswerIgnored { from: ServerId, why: Rule },
     /// It knows entries up to here to be committed.
     Committed { index: Index, by: CommittedBy },
-    /// Servers enough hold this entry, were it not for this rule: that it is of an older term, or that
-    /// one of them does not count.
+    /// Enough servers hold this entry, but this rule prevents the commit.
     CommitHeldBack { index: Index, term: Term, why: Rule },
     /// A message's leaderCommit is beyond what the message checked.
     CommitCapped { leader_commit: Index, index: Index },
@@ -99,8 +98,8 @@ pub enum Note {
     TransferGivenUp { to: ServerId },
     /// Its log up to here is in a snapshot now.
     Compacted { index: Index },
-    /// It replaced its state by a leader's snapshot; `kept` entries behind it stayed, `dropped`
-    /// ones that disagreed with it are gone.
+    /// It replaced its state by a leader's snapshot; `kept` entries after it stayed, `dropped` ones that disagreed
+    /// with it are gone.
     SnapshotInstalled { index: Index, kept: usize, dropped: usize },
     /// It did not install a snapshot: it has committed more itself.
     SnapshotIgnored { index: Index, commit: Index },

@@ -21,13 +21,14 @@ pub struct Options {
     pub membership: Membership,
     /// Entries go to followers while the leader's own write of them is under way (D 10.2.1).
     pub early_send: bool,
-    /// The most entries in one AppendEntries, at least 1.
+    /// The maximum number of entries in one AppendEntries, at least 1.
     pub max_batch: u64,
-    /// The most unanswered AppendEntries with entries to one follower, at least 1; more than 1 is pipelining.
+    /// The maximum number of unanswered AppendEntries with entries to one follower, at least 1; more than 1 is
+    /// pipelining.
     pub max_inflight: u64,
-    /// The most entries a leader holds uncommitted before it refuses commands.
+    /// The maximum number of entries a leader holds uncommitted before it refuses commands.
     pub max_uncommitted: u64,
-    /// The most bytes of a snapshot in one message; zero for all at once.
+    /// The maximum number of bytes of a snapshot in one message; zero for all at once.
     pub snapshot_chunk: u64,
     /// Whether reads rely on a lease (D 6.4.1).
     pub lease: bool,

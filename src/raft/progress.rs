@@ -26,11 +26,11 @@ pub struct Leader {
     pub(super) rounds_began: VecDeque<(u64, Time)>,
     pub(super) confirmed_round: u64,
     pub(super) reads: Vec<PendingRead>,
-    /// Until when, on its own clock, no other server can be elected; none: it has no lease (D 6.4.1).
+    /// Until when, on its own clock, no other server can be elected; `None` if it has no lease (D 6.4.1).
     pub lease_until: Option<Time>,
     /// Since when it leads, on its own clock.
     pub led_since: Time,
-    /// Since when it counts how long it has heard no majority, on its own clock.
+    /// The time from which silence counts for the quorum check, on its own clock.
     pub(super) watches_since: Time,
     /// Whether the election timeout was shortened, and the timers haven't followed yet.
     pub(super) timeout_shortened: bool,
@@ -38,10 +38,10 @@ pub struct Leader {
     pub(super) inherited: Index,
     /// Entries that a snapshot covers already, for followers that lag a little.
     pub(super) compacted: Option<Log>,
-    /// The handing over under way (D 3.10).
+    /// The handover in progress (D 3.10).
     pub transfer: Option<Transfer>,
-    /// Whether it ever said TimeoutNow. That cannot be called back and goes past stickiness, so there
-    /// is no lease for the rest of the term.
+    /// Whether it ever sent TimeoutNow. That can't be recalled and overrides stickiness, so it ends leases for the
+    /// term.
     pub(super) ordered_election: bool,
     /// The change of voters that is not in the log yet, mostly because new servers are being caught up (D 4.2.1).
     pub catch_up: Option<CatchUp>,
@@ -86,8 +86,8 @@ pub struct SnapshotProgress {
     pub offset: u64,
 }
 
-/// An AppendEntries that was not answered yet: the entries behind `prev` up to `last`. What is empty and equal,
-/// one sent behind the other, is one.
+/// An unanswered AppendEntries with the entries after `prev` up to `last`. Equal heartbeats in a row share one
+/// record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Sent {
     prev: Index,
@@ -95,11 +95,11 @@ struct Sent {
     numbers: RangeInclusive<u64>,
 }
 
-/// Heartbeats to a server that is down are not remembered without end.
+/// Limits the records for a server that is down.
 const MOST_UNANSWERED: usize = 256;
 
 impl Leader {
-    /// The state of a server that is elected `now`, with a log that ends at `inherited`.
+    /// Returns the state of a server that is elected `now`, with a log that ends at `inherited`.
     pub(super) fn new(now: Time, heartbeat: Micros, inherited: Index) -> Leader {
         Leader {
             progress: BTreeMap::new(),
@@ -122,13 +122,13 @@ impl Leader {
         }
     }
 
-    /// The clients' requests that have no answer yet.
+    /// Returns the clients' requests that have no answer yet.
     pub(super) fn open_requests(self) -> impl Iterator<Item = RequestId> {
         let proposals = self.requests.into_iter().map(|(_, request)| request);
         proposals.chain(self.reads.into_iter().filter_map(|read| read.request()))
     }
 
-    /// The request whose entry stands at `index`, which is applied now.
+    /// Returns the request whose entry is at `index`, which is applied now.
     pub(super) fn take_request(&mut self, index: Index) -> Option<RequestId> {
         if let Some((_, request)) = self.requests.pop_front_if(|(at, _)| *at == index) {
             return Some(request);
@@ -157,13 +157,13 @@ impl Progress {
         }
     }
 
-    /// How many messages with entries are unanswered.
+    /// Returns how many messages with entries are unanswered.
     pub fn inflight(&self) -> u64 {
         self.unanswered.iter().filter(|sent| sent.last > sent.prev).count() as u64
     }
 
-    /// A message was sent, before those with entries behind `on_the_way`, which wait for the leader's disk.
-    /// Answers its number.
+    /// Records a sent message and returns its number. It overtakes messages with entries after `on_the_way`, which
+    /// wait for the leader's disk.
     pub(super) fn sent(&mut self, prev: Index, last: Index, on_the_way: Index) -> u64 {
         self.sent += 1;
         let number = self.sent;
@@ -181,13 +181,12 @@ impl Progress {
         number
     }
 
-    /// An answer stands for all sent before the message that it answers; one made by hand, before the first
-    /// that it could answer.
+    /// Drops the acknowledged message and all sent before it. A hand-made reply is matched by its log range.
     pub(super) fn answered(&mut self, number: u64, prev: Index, last: Index) {
         let by_hand = number == 0;
         let place = match by_hand {
             true => self.unanswered.iter().position(|sent| (sent.prev, sent.last) == (prev, last)),
-            // What was overtaken stands behind, though its number may be among those before it.
+            // Search from the end: an overtaken message's number may lie within an earlier record's range.
             false => self.unanswered.iter().rposition(|sent| sent.numbers.contains(&number)),
         };
         match place {
@@ -199,7 +198,7 @@ impl Progress {
         }
     }
 
-    /// The follower holds the log up to `index`. Of a snapshot that covers no more than that it needs nothing.
+    /// Records that the follower holds the log up to `index`, and ends a snapshot transfer that it no longer needs.
     pub(super) fn advance_to(&mut self, index: Index, now: Time) {
         self.match_index = index;
         self.advanced_at = now;

@@ -96,7 +96,7 @@ impl Server {
         !self.rules.keep(Rule::ReadConfirmsLeadership) || self.holds_lease(now)
     }
 
-    /// Without a lease, or where it ended, a read needs a round.
+    /// Returns the rule that makes a read wait for a round of heartbeats.
     fn why_a_round(&self) -> Rule {
         match &self.role {
             Role::Leader(leader) if self.options.lease && self.has_no_lease(leader) => {
@@ -109,7 +109,7 @@ impl Server {
         }
     }
 
-    /// A new round, for all reads that wait for one.
+    /// Begins a new round for all reads that wait for one.
     fn begin_round(&mut self, now: Time) -> u64 {
         let Role::Leader(leader) = &mut self.role else { return 0 };
         leader.round += 1;
@@ -120,7 +120,7 @@ impl Server {
         leader.round
     }
 
-    /// The round that heartbeats carry: a new one if reads wait or a lease is to be renewed, else none.
+    /// Returns the round that heartbeats carry: a new one if reads wait or a lease is to be renewed, else none.
     pub(super) fn heartbeat_round(&mut self, now: Time) -> u64 {
         let Role::Leader(leader) = &self.role else { return 0 };
         let reads_wait = leader.reads.iter().any(|r| r.index.is_some());
@@ -200,20 +200,20 @@ impl Server {
         }
     }
 
-    /// Whether reads do not wait until their index is applied: only where a rule is broken.
+    /// Whether reads do not wait until their index is applied: only if a rule is broken.
     fn reads_at_once(&self) -> bool {
         !self.rules.keep(Rule::ReadAfterApply)
     }
 
-    /// How long after the beginning of a round no other server can be elected, on the leader's clock:
-    /// the shortest election timeout, less what clocks may run apart (D 6.4.1).
+    /// Returns how long after the beginning of a round no other server can be elected, on the leader's clock: the
+    /// shortest election timeout, less what clocks may run apart (D 6.4.1).
     fn lease_length(&self) -> Micros {
         let drift = u64::from(self.options.clock_drift).min(1_000_000);
         Micros(self.options.election_timeout.0.0 * (1_000_000 - drift) / (1_000_000 + drift))
     }
 
-    /// Changes the options from now on. What followers promised under others counts for no lease: the next round
-    /// of heartbeats brings one that they keep.
+    /// Changes the options. A lease ends if the options that it relies on change; the next heartbeats start a new
+    /// one.
     pub fn set_options(&mut self, options: Options) {
         let promise = |o: &Options| (o.lease, o.stickiness, o.election_timeout.0, o.clock_drift);
         if promise(&options) != promise(&self.options)

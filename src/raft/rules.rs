@@ -14,7 +14,8 @@ pub struct RuleInfo {
     pub text: &'static str,
     /// Where it comes from: F2 is Figure 2, § the paper, D the dissertation; or a file of etcd-io/raft.
     pub source: &'static str,
-    /// What goes wrong without it: an invariant, *stuck* or *disrupted*; none for a rule that cannot be switched off.
+    /// What goes wrong without it: an invariant, *stuck* or *disrupted*; `None` for a rule that cannot be switched
+    /// off.
     pub breaks: Option<&'static str>,
     /// Projects that had this very bug; empty if none is known.
     pub shipped: &'static str,
@@ -29,7 +30,7 @@ macro_rules! rules {
             $(#[doc = concat!("`", $id, "`: ", $text, " (", $source, ").")] $rule,)*
         }
 
-        /// All rules, in reading order; a rule stands at its own number.
+        /// All rules, in reading order; a rule is at its own number.
         pub const RULES: &[RuleInfo] = &[$(RuleInfo {
             rule: Rule::$rule,
             id: $id,
@@ -248,17 +249,17 @@ rules! {
 }
 
 impl Rule {
-    /// What is known of it.
+    /// Returns what is known of it.
     pub fn info(self) -> &'static RuleInfo {
         &RULES[self as usize]
     }
 
-    /// Its name in scripts and on the screen.
+    /// Returns its name in scripts and on the screen.
     pub fn id(self) -> &'static str {
         self.info().id
     }
 
-    /// The rule of that name.
+    /// Returns the rule of that name.
     pub fn named(id: &str) -> Option<Rule> {
         RULES.iter().find(|info| info.id == id).map(|info| info.rule)
     }
@@ -281,7 +282,7 @@ impl Rules {
         self.broken != 0
     }
 
-    /// The same with this rule switched off.
+    /// Returns the same with this rule switched off.
     pub fn without(mut self, rule: Rule) -> Rules {
         self.break_rule(rule);
         self
@@ -297,7 +298,7 @@ impl Rules {
         self.broken &= !(1 << rule as u32);
     }
 
-    /// The rules that are off, in reading order.
+    /// Returns the rules that are off, in reading order.
     pub fn broken(self) -> impl Iterator<Item = Rule> {
         RULES.iter().map(|info| info.rule).filter(move |rule| !self.keep(*rule))
     }

@@ -26,7 +26,7 @@ pub(super) struct Incoming {
 
 /// Nothing is kept for a follower that hasn't answered for this number of the longest election timeouts: it may be down.
 const MAX_SILENT_TIMEOUTS: u64 = 2;
-/// The most compacted entries that a leader keeps for followers that lag.
+/// The maximum number of compacted entries that a leader keeps for followers that lag.
 const MAX_COMPACTED: u64 = 10_000;
 
 /// The number of answers in a row with too low an offset that are ignored as late. The leader believes the next one:
@@ -124,7 +124,7 @@ impl Server {
         }
     }
 
-    /// Sends the chunk behind what the follower holds. It is a heartbeat too, and confirms the latest round.
+    /// Sends the chunk after what the follower holds. It is a heartbeat too, and confirms the latest round.
     pub(super) fn send_chunk(&mut self, to: ServerId, turn: &mut Turn) {
         let (Some(newest), id, term) = (self.snapshot.clone(), self.id, self.current_term) else { return };
         let chunk = self.options.snapshot_chunk;
@@ -199,7 +199,7 @@ impl Server {
         self.replicate(from, turn);
     }
 
-    /// The follower holds a part of a snapshot, which is nothing yet.
+    /// Handles the answer to a chunk that didn't complete the snapshot.
     fn on_chunk_stored(&mut self, from: ServerId, reply: &InstallSnapshotReply, turn: &mut Turn) {
         let Some(progress) = self.progress_mut(from) else { return };
         let Some(sent) = &mut progress.snapshot else { return };
@@ -252,9 +252,8 @@ impl Server {
         self.acknowledge_chunk(&request, held.unwrap_or(0), turn);
     }
 
-    /// Adds a chunk to what is there, and returns how much there is of this snapshot; `None` if a newer one is under
-    /// way. Copies and gaps change nothing, a newer snapshot begins anew, and so does that of a newer leader, which
-    /// may have less in it.
+    /// Stores a chunk and returns the number of bytes held, or `None` if a newer snapshot is arriving. Duplicates and
+    /// gaps change nothing. A newer snapshot or a newer leader starts over.
     fn take_chunk(&mut self, request: &InstallSnapshot) -> Option<u64> {
         let InstallSnapshot { term, last_included_index, last_included_term, .. } = *request;
         let held = self.incoming.as_ref().map(|i| (i.term, i.last_included_index, i.last_included_term));

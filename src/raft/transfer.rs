@@ -1,7 +1,7 @@
 //! Handing leadership over (D 3.10).
 //!
-//! The leader takes no new requests, brings the target's log up to its own, and tells the target to
-//! begin an election at once. If that takes longer than an election timeout it gives up and goes on.
+//! The leader takes no new requests, brings the target's log up to its own, and returns the target to begin an
+//! election at once. If that takes longer than an election timeout it gives up and goes on.
 
 use super::message::{Message, TimeoutNow};
 use super::note::{ChangeRefusal, Note};
@@ -11,10 +11,10 @@ use super::server::{Role, Server};
 use super::turn::Turn;
 use super::{Index, ServerId, Time};
 
-/// A handing over under way.
+/// A handover in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Transfer {
-    /// Who shall lead.
+    /// The target.
     pub to: ServerId,
     /// When the leader gives up, on its own clock.
     pub deadline: Time,

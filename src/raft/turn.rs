@@ -1,16 +1,16 @@
-//! One call of `step`: what it has at hand, what it changed and what it says.
+//! The context of one `step` call.
 
 use super::message::Message;
 use super::note::{Note, Rejection};
 use super::server::{Effect, RequestId, SnapshotWrite};
 use super::{Chance, Index, ServerId, Time};
 
-/// One call of `step`: the time, chance, and what it will answer.
+/// The time, the random source, and the effects and changes so far.
 pub(super) struct Turn<'a> {
     pub(super) now: Time,
     pub(super) chance: &'a mut dyn Chance,
     pub(super) effects: &'a mut Vec<Effect>,
-    /// Where its own effects begin among them.
+    /// The position of this call's first effect.
     pub(super) begin: usize,
     pub(super) term_changed: bool,
     pub(super) vote_changed: bool,

@@ -1,5 +1,6 @@
-//! Where a run takes place and what happens there: settings, and habits. In each arena some things happen often
-//! and others never (*swarm testing*): that finds more than everything at once.
+//! Random scenarios: settings, and weights for the kinds of step.
+//!
+//! Each scenario uses some steps often and others never (*swarm testing*), which finds more than using all of them.
 
 use super::Task;
 use super::moves::{KINDS, Kind, NEVER, Step, Syncs, is_fresh, steps};
@@ -13,13 +14,13 @@ use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::Setup;
 use crate::world::Dice;
 
-/// An arena of its own.
+/// The setup of a run and the probabilities of its steps.
 #[derive(Clone, Debug)]
 pub(super) struct Arena {
     pub setup: Setup,
     /// How often each kind of step is taken.
     habits: [u64; KINDS],
-    /// In how many of ten cases a write ends at once, a fresh message is preferred, a client is told its answer.
+    /// Chances in ten that a write ends at once, a fresh message is preferred, and a client gets its answer.
     syncs: u64,
     fresh: u64,
     told: u64,
@@ -27,13 +28,13 @@ pub(super) struct Arena {
 }
 
 impl Arena {
-    /// Some arena in which the task makes sense.
+    /// Draws a scenario that suits the task.
     pub fn draw(task: &Task, dice: &mut Dice) -> Arena {
         let habits = habits(task, dice);
         Arena::with(habits, task, dice)
     }
 
-    /// One much like it, in which one thing happens more or less often.
+    /// Returns a variant with one weight drawn again.
     pub fn varied(&self, task: &Task, dice: &mut Dice) -> Arena {
         let mut habits = self.habits;
         let kind = dice.pick(&Kind::ALL) as usize;
@@ -45,7 +46,7 @@ impl Arena {
         arena
     }
 
-    /// The same that begins so.
+    /// Replaces the setup.
     pub fn at(self, setup: &Setup) -> Arena {
         Arena { setup: setup.clone(), ..self }
     }
@@ -61,8 +62,7 @@ impl Arena {
         Arena { setup, habits, syncs, fresh, told, speech: dice.pick(&Speech::ALL) }
     }
 
-    /// Goes on at random until something happens that `stop` waits for, or so many events have happened. Tells
-    /// whether it was that.
+    /// Takes random steps until `stop` holds or the event limit is reached. Returns whether `stop` held.
     pub fn wander(
         &self,
         play: &mut Play,
@@ -108,7 +108,7 @@ impl Arena {
         if steps.is_empty() { None } else { Some(dice.pick(&steps)) }
     }
 
-    /// All that can be done next, of the kinds that ever happen here.
+    /// Returns all possible next steps of the kinds that this scenario uses.
     pub fn all_steps(&self, play: &Play) -> Vec<(Step, Syncs)> {
         let kinds = Kind::ALL.into_iter().filter(|kind| self.habits[*kind as usize] > 0);
         let slow = self.setup.settings.fsync.1 > Micros(0);
@@ -117,7 +117,7 @@ impl Arena {
         steps.flat_map(|step| syncs.iter().map(move |syncs| (step.clone(), *syncs))).collect()
     }
 
-    /// The run before its first event.
+    /// Returns the run before its first event.
     pub fn start(&self) -> Option<Watched> {
         Watched::new(&self.setup).ok()
     }
@@ -132,11 +132,11 @@ fn habits(task: &Task, dice: &mut Dice) -> [u64; KINDS] {
             Kind::Talk => dice.pick(&[0, 0, 8, 16]),
             Kind::Campaign => dice.pick(&[0, 0, 4, 8]),
             Kind::Deliver => dice.pick(&[0, 4, 8, 16]),
-            // Who lost its disk may not come back: but for this rule there is nothing to see.
+            // A wiped server can only return if this rule is broken.
             Kind::Wipe if task.rule != Some(Rule::NewDiskNewServer) => 0,
             Kind::Write | Kind::Read if task.clients_matter() => dice.pick(&[2, 4, 8]),
             Kind::Write => dice.pick(&[0, 2, 4]),
-            // A lease is safe until it ends.
+            // Time must pass for a lease to run out.
             Kind::Pass if task.needs_lease() => dice.pick(&[0, 1, 3]),
             _ => dice.pick(&[0, 0, 0, 1, 2, 4]),
         };

@@ -1,4 +1,4 @@
-//! Breadth first: all that can follow a run, nearest first, each state once.
+//! Breadth-first search from a run, visiting each state once.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -8,8 +8,7 @@ use super::lead::picture;
 use super::play::{Play, Target};
 use crate::raft::server::Durable;
 
-/// The first run found that goes on from this one and breaks what is looked for, in at most so many events. Gives
-/// up after so many states.
+/// Returns the first continuation of `start` that reaches the target within the limits.
 pub(super) fn explore(
     start: Play,
     arena: &Arena,
@@ -38,7 +37,7 @@ pub(super) fn explore(
     None
 }
 
-/// What decides what can follow: how things look, what is on the disks, and what happened that counts for ever.
+/// Hashes what determines the future: the visible state, the disks, and the lasting results of the past.
 fn state(play: &Play) -> (u64, u64, u64) {
     let mut hasher = DefaultHasher::new();
     for machine in play.watched.cluster.machines.values() {

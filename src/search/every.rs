@@ -1,15 +1,13 @@
-//! Every run of a small world: all that can follow a beginning, without chance.
+//! Exhaustive search: every run of a small cluster.
 //!
-//! It goes breadth first and looks at each state once, so the first run that breaks an invariant is a shortest one.
-//! Time stands still: timers fire only by hand, and after each action everything settles unless the scope says that
-//! messages arrive in any order.
+//! It goes breadth first and visits each state once, so the first counterexample is a shortest one. Time doesn't
+//! pass: timers fire only by hand. After each action everything settles, unless the scope allows other orders.
 //!
-//! A copy of a message that is on its way changes nothing until it arrives. So a state with a late copy is not
-//! explored again: it is a pair of a state and a message, and follows the steps that are known from that state. Only
-//! where the copy arrives is the run played.
+//! A late copy of a message has no effect until it arrives. So a state with a late copy isn't explored again. It is
+//! stored as a pair of state and message that reuses the state's known transitions, and only the arrival is played.
 //!
-//! Like [`Search`](super::Search) an exploration is a value that is stepped: it hands out independent jobs and takes
-//! their outcomes in order, so what it finds doesn't depend on the number of cores.
+//! Like [`Search`](super::Search), it hands out independent jobs and takes their outcomes in order, so the result
+//! doesn't depend on the number of cores.
 
 mod choices;
 mod fingerprint;
@@ -29,7 +27,7 @@ use run::Run;
 use scope::{Counts, Scope};
 use trail::{Step, Trail};
 
-/// The most jobs that are handed out at once.
+/// The maximum number of jobs that are handed out at once.
 const MAX_JOBS: usize = 2048;
 
 /// An exploration under way.
@@ -39,7 +37,7 @@ pub struct Exploration {
     /// The number of each state that was reached, by its fingerprint.
     known: BTreeMap<u64, u32>,
     states: Vec<State>,
-    /// What is looked at in this step, and in the next.
+    /// The current and the next level of the breadth-first search.
     level: Level,
     next_level: Level,
     /// How many tasks of this step were handed out.
@@ -84,7 +82,7 @@ pub struct Progress {
     pub steps: usize,
     /// How many states and late messages of that length were looked at.
     pub done: usize,
-    /// And how many there are.
+    /// The total number of those.
     pub total: usize,
     /// How many states were found in all.
     pub states: usize,
@@ -93,7 +91,7 @@ pub struct Progress {
 /// The shortest run that breaks an invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterexample {
-    /// The run as a script, which `raftarium run` finds to hold.
+    /// The run as a script that passes `raftarium run`.
     pub script: String,
     /// What it breaks.
     pub broken: BTreeSet<Invariant>,
@@ -102,7 +100,7 @@ pub struct Counterexample {
 }
 
 impl Exploration {
-    /// An exploration before its first step.
+    /// Returns an exploration before its first step.
     ///
     /// # Errors
     /// If the beginning can't be played.
@@ -124,7 +122,7 @@ impl Exploration {
         })
     }
 
-    /// The next jobs. Empty if the exploration is over.
+    /// Returns the next jobs. Empty if the exploration is over.
     pub fn jobs(&mut self) -> Vec<Job> {
         if self.broken.is_some() {
             return Vec::new();
@@ -161,13 +159,13 @@ impl Exploration {
         goes_on
     }
 
-    /// How far it is.
+    /// Returns how far it is.
     pub fn progress(&self) -> Progress {
         let (done, total) = (self.handed_out, self.level.len());
         Progress { steps: self.steps, done, total, states: self.states.len() }
     }
 
-    /// The shortest run that breaks an invariant, if one was found.
+    /// Returns the shortest run that breaks an invariant, if one was found.
     pub fn counterexample(&self) -> Option<Counterexample> {
         let trail = self.broken.as_ref()?;
         let Setting { first, scope } = &*self.setting;
@@ -225,7 +223,7 @@ impl Exploration {
         if is_broken {
             self.broken = Some(trail);
         } else if !self.known.contains_key(&without_copy) {
-            // A copy that changed nothing, or no more than can be done without it, leads to nothing new.
+            // Only a state that can't be reached without the copy is new.
             self.add_state(fingerprint, State { trail, used, had_late: true, next: Vec::new() });
         }
     }
@@ -247,7 +245,7 @@ impl Exploration {
         }
     }
 
-    /// Late copies stay on their way through every step that is known by now, and one more step begins.
+    /// Carries the late copies along all known transitions and starts the next level.
     fn begin_next_level(&mut self) {
         for pair in std::mem::take(&mut self.level).pairs {
             for (step, to) in self.states[pair.state as usize].next.clone() {

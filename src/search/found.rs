@@ -12,13 +12,11 @@ use crate::words::modified;
 /// A run that breaks an invariant, shrunk.
 #[derive(Clone, Debug)]
 pub struct Found {
-    /// How it begins.
+    /// The initial state.
     pub setup: Setup,
-    /// What is done, the last of which breaks the invariant.
+    /// The steps. The last one breaks the invariant.
     pub deeds: Vec<Deed>,
-    /// How long it is.
     pub length: Length,
-    /// What is broken.
     pub violation: Violation,
 }
 
@@ -31,20 +29,20 @@ impl Found {
         Some(Found { setup: broken.setup, deeds: play.deeds, length: play.length, violation })
     }
 
-    /// The run as a script, which `raftarium run` finds to hold.
+    /// Returns the run as a script that passes `raftarium run`.
     pub fn script(&self) -> String {
         let lines: Vec<String> = self.lines().iter().map(Line::to_string).collect();
         self.moral() + &lines.join("\n") + "\n"
     }
 
-    /// What it shows, in comments.
+    /// Returns the comment lines that describe the violation.
     pub(super) fn moral(&self) -> String {
         let switched = modified(self.setup.rules).map_or_else(String::new, |mark| format!("{mark}: "));
         let (invariant, text) = (self.violation.invariant, &self.violation.text);
         format!("# {switched}{text}.\n# Found by search: {} breaks after {}.\n", invariant.id(), self.length)
     }
 
-    /// The script's lines.
+    /// Returns the script's lines.
     pub fn lines(&self) -> Vec<Line> {
         let mut lines = beginning(&self.setup);
         let (last, before) =
@@ -57,7 +55,6 @@ impl Found {
         lines
     }
 
-    /// The invariant.
     pub fn invariant(&self) -> Invariant {
         self.violation.invariant
     }

@@ -1,11 +1,10 @@
-//! How far a run has come, roughly: a run in which a second leader commits and a client has its answer is nearer to
-//! most that can go wrong than one in which nobody leads.
+//! A rough measure of a run's progress. Most faults need several elections, commits and answers first.
 
 use crate::raft::ServerId;
 use crate::raft::note::{CommittedBy, Note};
 use crate::sim::event::{News, Outcome};
 
-/// What has happened in a run.
+/// The milestones reached in a run.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Ground {
     elections: u8,
@@ -14,7 +13,7 @@ pub(super) struct Ground {
     answers: u8,
 }
 
-/// How far that is.
+/// Capped counts of milestones, used to group runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Far {
     elections: u8,
@@ -22,11 +21,11 @@ pub(super) struct Far {
     answers: u8,
 }
 
-/// More than so many of one thing are no news.
+/// Counts above these make no difference.
 const MOST: Far = Far { elections: 3, committers: 2, answers: 2 };
 
 impl Ground {
-    /// One more thing happened.
+    /// Counts a detail of an event if it is a milestone.
     pub fn cover(&mut self, news: &News) {
         match news {
             News::Server(_, Note::Elected { .. }) => self.elections = self.elections.saturating_add(1),
@@ -40,7 +39,7 @@ impl Ground {
         }
     }
 
-    /// How far it is. Where clients do not matter, neither does what they are told.
+    /// Returns the capped counts. Answers to clients are ignored unless `clients_matter`.
     pub fn far(self, clients_matter: bool) -> Far {
         Far {
             elections: self.elections.min(MOST.elections),
@@ -49,7 +48,7 @@ impl Ground {
         }
     }
 
-    /// Whether it is at least so far in everything.
+    /// Whether all of these counts are reached.
     pub fn is(self, far: Far) -> bool {
         let here = self.far(true);
         here.elections >= far.elections && here.committers >= far.committers && here.answers >= far.answers

@@ -1,4 +1,4 @@
-//! The work of a search, in pieces that do not depend on each other: some runs each.
+//! The independent jobs of a search.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use super::shrink::Broken;
 use crate::raft::rules::Rules;
 use crate::world::Dice;
 
-/// Some runs.
+/// A batch of runs.
 #[derive(Clone, Debug)]
 pub struct Job {
     pub(super) now: Arc<Now>,
@@ -20,7 +20,7 @@ pub struct Job {
     pub(super) runs: u64,
 }
 
-/// What a search knows.
+/// The state of the search when the job was created.
 #[derive(Clone, Debug)]
 pub(super) struct Now {
     pub task: Task,
@@ -28,7 +28,7 @@ pub(super) struct Now {
     pub leads: Leads,
 }
 
-/// What came of a job.
+/// The result of a job.
 #[derive(Clone, Debug)]
 pub struct Outcome {
     pub(super) runs: u64,
@@ -37,17 +37,16 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    /// How many runs there were.
+    /// Returns how many runs there were.
     pub fn runs(&self) -> u64 {
         self.runs
     }
 }
 
-/// So many leads of each kind come from one job at most.
+/// The maximum number of starting points of each kind from one job.
 const LEADS_OF_A_JOB: usize = 1;
 
 impl Job {
-    /// Does it.
     pub fn work(&self) -> Outcome {
         let mut dice = Dice::new(self.seed);
         let mut outcome = Outcome { runs: 0, found: None, leads: Vec::new() };
@@ -61,7 +60,7 @@ impl Job {
         outcome
     }
 
-    /// Runs at random, until one breaks what is looked for.
+    /// Plays random runs until one reaches the target.
     fn wander(&self, dice: &mut Dice, outcome: &mut Outcome) -> Option<Broken> {
         (0..self.runs).find_map(|_| {
             outcome.runs += 1;
@@ -79,7 +78,7 @@ impl Job {
         })
     }
 
-    /// Everything that can follow the beginning of the best run, a lead or nothing, nearest first.
+    /// Searches breadth first from a prefix of the best run, a starting point, or a new cluster.
     fn breadth(&self, dice: &mut Dice) -> Option<Broken> {
         let Now { task, best, leads } = &*self.now;
         let lead = leads.pick(dice);
@@ -99,14 +98,14 @@ impl Job {
         self.broken(&arena, &play)
     }
 
-    /// A run from nothing.
+    /// Plays a random run on a new cluster.
     fn anew(&self, arena: &Arena, dice: &mut Dice, leads: &mut Vec<Lead>) -> Option<Broken> {
         let mut play = Play::new(&arena.start()?);
         let twin = Twin::new(&arena.setup).filter(|_| self.is_about_something());
         self.go_on(arena, &mut play, dice, leads, twin)
     }
 
-    /// A run that goes on from a lead, or from halfway along it; then it may do the rest of it too.
+    /// Continues from a starting point, or inserts a detour into it.
     fn follow(&self, lead: &Lead, dice: &mut Dice, leads: &mut Vec<Lead>) -> Option<Broken> {
         let task = &self.now.task;
         let arena = match dice.throw(3) {
@@ -123,7 +122,7 @@ impl Job {
         found
     }
 
-    /// A run that leaves another somewhere, comes back to it, and is at most so long; and what it found.
+    /// Replaces a random part of a run with random steps. Returns the new run, and the counterexample if it is one.
     fn detour(
         &self,
         arena: &Arena,
@@ -145,7 +144,7 @@ impl Job {
         Some((play, found))
     }
 
-    /// Goes on at random. With a twin, where the two part is remembered.
+    /// Continues at random. If the run diverges from its twin, that becomes a starting point.
     fn go_on(
         &self,
         arena: &Arena,
@@ -176,7 +175,7 @@ impl Job {
         None
     }
 
-    /// A run that leaves the best one somewhere and shall be shorter.
+    /// Tries to find a shorter variant of the best run.
     fn shorter(&self, best: &Broken, dice: &mut Dice) -> Option<Broken> {
         let arena = Arena::draw(&self.now.task, dice).at(&best.setup);
         let most = best.length.events - 1;
@@ -189,7 +188,7 @@ impl Job {
         found.then(|| self.broken(&arena, &play))?
     }
 
-    /// Remembers a run that has come farther than most in which the rule mattered, if it did in this one.
+    /// Keeps a run as a starting point if few others have reached its milestones.
     fn note_if_far(&self, leads: &mut Vec<Lead>, arena: &Arena, play: &Play) {
         let far = self.far(play);
         if self.is_about_something() && !self.now.leads.are_enough(far) {
@@ -197,9 +196,9 @@ impl Job {
         }
     }
 
-    /// Remembers a lead, unless there are enough of its kind.
+    /// Keeps a starting point, unless there are enough of its kind.
     fn note(&self, leads: &mut Vec<Lead>, arena: &Arena, play: &Play, promise: Target) {
-        // To cut a weak lead takes longer than many runs, and there are many.
+        // Weak starting points are plentiful, and shrinking one costs as much as many runs.
         let weak = match promise {
             Target::Parted(far) => !self.seed.is_multiple_of(8) && self.now.leads.are_enough(far),
             Target::Broken(_) => false,
@@ -217,7 +216,7 @@ impl Job {
         leads.extend(shrunk.map(lead));
     }
 
-    /// The run as one that breaks what is looked for.
+    /// Converts the run to a counterexample, if it is one.
     fn broken(&self, arena: &Arena, play: &Play) -> Option<Broken> {
         Broken::of(&arena.setup, &play.deeds, self.target())
     }

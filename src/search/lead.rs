@@ -1,6 +1,7 @@
-//! Leads: runs that promise something. In a run in which the broken rule never mattered nothing can go wrong, so
-//! the search goes on from where it mattered, and from there to where it matters still and the run has come farther;
-//! and better still from where another invariant is broken already.
+//! Promising runs to continue from.
+//!
+//! Nothing can go wrong until the broken rule has made a difference, so the search continues from runs in which it
+//! has. Runs that already break another invariant are better still.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -16,33 +17,34 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::Setup;
 use crate::world::Dice;
 
-/// A run to go on from.
+/// A run to continue from.
 #[derive(Clone, Debug)]
 pub(super) struct Lead {
     pub arena: Arena,
     pub deeds: Vec<Deed>,
-    /// That for which it is remembered: another invariant is broken, or the rule mattered in it.
+    /// Why it is promising: it breaks another invariant, or the rule made a difference.
     pub promise: Target,
 }
 
-/// The leads that are followed.
+/// The pool of starting points.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Leads {
-    /// Where another invariant is broken.
+    /// Runs that break another invariant.
     strong: Newest,
-    /// Where the rule mattered, by how far they have come: what came far is rare, and must not go under.
+    /// Runs in which the rule made a difference. They are grouped by milestones, so rare advanced ones aren't crowded
+    /// out.
     weak: BTreeMap<Far, Newest>,
 }
 
-/// The newest of some leads.
+/// A bounded queue of starting points.
 type Newest = VecDeque<Arc<Lead>>;
 
-/// So many are strong, and so many weak ones have come as far as each other.
+/// The capacity of the strong queue, and of each weak one.
 const MOST_STRONG: usize = 32;
 const MOST_WEAK: usize = 8;
 
 impl Leads {
-    /// The newest take the place of the oldest.
+    /// Adds a starting point, dropping the oldest if its queue is full.
     pub fn add(&mut self, lead: Lead) {
         let (leads, most) = match lead.promise {
             Target::Broken(_) => (&mut self.strong, MOST_STRONG),
@@ -54,12 +56,12 @@ impl Leads {
         }
     }
 
-    /// Whether there are enough that have come so far.
+    /// Whether the queue for these milestones is full.
     pub fn are_enough(&self, far: Far) -> bool {
         self.weak.get(&far).is_some_and(|leads| leads.len() >= MOST_WEAK)
     }
 
-    /// One of them, if it is time to follow any.
+    /// Picks a random starting point, or `None` to start from scratch.
     pub fn pick(&self, dice: &mut Dice) -> Option<Arc<Lead>> {
         let some = |leads: &Newest, dice: &mut Dice| leads[dice.throw(leads.len() as u64) as usize].clone();
         let strong = dice.one_in(2);
@@ -74,30 +76,30 @@ impl Leads {
     }
 }
 
-/// The same run with all rules obeyed, as long as it is the same.
+/// A copy of a run with all rules on.
 pub(super) struct Twin {
     play: Play,
     done: usize,
 }
 
 impl Twin {
-    /// Of a run that has not begun.
+    /// Creates the twin of a run that hasn't started.
     pub fn new(setup: &Setup) -> Option<Twin> {
         let setup = Setup { rules: Rules::default(), ..setup.clone() };
         Some(Twin { play: Play::new(&Watched::new(&setup).ok()?), done: 0 })
     }
 
-    /// Does what was done in the run since the last call, and tells whether the two have parted.
+    /// Repeats the run's new steps and returns whether the two have diverged.
     pub fn parts(&mut self, play: &Play) -> bool {
         let new = play.deeds[self.done..].iter();
         self.done = play.deeds.len();
-        // What one can do and the other cannot is a difference too; a write may end in one only.
+        // Refusals are ignored: any difference shows in the state.
         new.for_each(|deed| drop(self.play.act(deed.clone())));
         picture(&self.play.watched.cluster) != picture(&play.watched.cluster)
     }
 }
 
-/// What a cluster looks like: what servers know and say, not when, and not what is on its way to their disks.
+/// Hashes servers, messages and clients, without times and pending writes.
 pub(super) fn picture(cluster: &Cluster) -> u64 {
     let mut hasher = DefaultHasher::new();
     for (id, machine) in &cluster.machines {

@@ -1,5 +1,4 @@
-//! What can be done next, in steps that matter: not a message here and a write there, but an election timer,
-//! a request with its answer, a restart.
+//! The moves of the search. Each is a meaningful unit, such as a request with its answer, or a restart.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -18,11 +17,11 @@ use crate::store::Command;
 pub(super) enum Step {
     /// A timer fires.
     Elect(ServerId),
-    /// A timer fires, and servers are asked for their votes, from this one on, until there is a leader.
+    /// The first server times out and asks for votes, starting with the second, until it is elected.
     Campaign(ServerId, ServerId),
     /// A message arrives, and its answer.
     Exchange(MessageId),
-    /// Two servers say to each other all that they have to say.
+    /// Two servers exchange all their pending messages.
     Talk(ServerId, ServerId),
     /// A message arrives, or is copied.
     Deliver(MessageId),
@@ -32,15 +31,15 @@ pub(super) enum Step {
     /// A server crashes and comes back; with or without its disk.
     Restart(ServerId),
     Wipe(ServerId),
-    /// A client waits no longer.
+    /// A client times out.
     GiveUp(ClientId),
-    /// A leader is told something, or a server: one statement.
+    /// A single statement.
     Tell(Statement),
     /// Time passes.
     Pass(Micros),
 }
 
-/// The kinds of step, for habits.
+/// The number of kinds of step.
 pub(super) const KINDS: usize = 16;
 
 /// A kind of step.
@@ -85,7 +84,7 @@ impl Kind {
     ];
 }
 
-/// How many of the writes that a step begins end at once: none of each server's, the first, or all.
+/// Which of each server's new writes finish at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Syncs {
     None,
@@ -93,14 +92,14 @@ pub(super) enum Syncs {
     All,
 }
 
-/// So long a write takes, and a message where time passes: neither ends by itself.
+/// A delay so long that writes and messages only finish by hand.
 pub(super) const NEVER: Micros = Micros::millis(3_600_000);
-/// The most clients of a run.
+/// The maximum number of clients of a run.
 pub(super) const MOST_CLIENTS: u32 = 4;
-/// Servers are added up to this one.
+/// The highest number of a server that may be added.
 pub(super) const MOST_SERVERS: u16 = 6;
 
-/// All steps of a kind that make sense now.
+/// Returns all steps of a kind that make sense now.
 pub(super) fn steps(play: &Play, kind: Kind, speech: Speech) -> Vec<Step> {
     let cluster = &play.watched.cluster;
     match kind {
@@ -149,14 +148,14 @@ pub(super) fn steps(play: &Play, kind: Kind, speech: Speech) -> Vec<Step> {
     }
 }
 
-/// Whether a message may still change something: it is not of a term that its receiver has left behind.
+/// Whether a message can still matter: its receiver is up and not in a later term.
 pub(super) fn is_fresh(cluster: &Cluster, packet: &Packet) -> bool {
     let (Party::Server(to), Some(message)) = (packet.to, packet.message()) else { return true };
     let receiver = cluster.machines.get(&to).and_then(|machine| machine.host.as_ref());
     receiver.is_some_and(|host| message.term() >= host.server.current_term)
 }
 
-/// The servers that may have something new for each other.
+/// Returns the pairs of servers with fresh messages between them.
 fn pairs(cluster: &Cluster) -> BTreeSet<(ServerId, ServerId)> {
     let ends = |packet: &Arc<Packet>| match (packet.from, packet.to) {
         (Party::Server(from), Party::Server(to)) => Some((from.min(to), from.max(to))),

@@ -1,12 +1,11 @@
-//! Messages by what they say and not by their numbers, so that a run in which something is left out still means
-//! the same.
+//! Names messages by content instead of number, so that a run keeps its meaning when steps are removed.
 
 use super::play::{Deed, Play};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::{Between, Comparison, FieldTest, Packet, Pattern, all_kinds};
 use crate::sim::statement::Statement;
 
-/// The deed as it can be done now, its message named by as little as tells it from the others in flight.
+/// Rewrites a step with the shortest pattern that identifies its message.
 pub(super) fn named(play: &Play, deed: &Deed) -> Deed {
     match deed {
         Deed::Do(Statement::Deliver(pattern)) => Deed::Do(Statement::Deliver(name(play, pattern))),
@@ -28,7 +27,7 @@ fn shortest(cluster: &Cluster, packet: &Packet) -> Pattern {
     let two = tests.iter().skip(1).map(|test| vec![tests[0].clone(), test.clone()]);
     let candidates = [Vec::new()].into_iter().chain(one).chain(two).chain([tests.clone()]);
     let mut patterns = candidates.map(|fields| of(packet, fields));
-    // A copy says what its original says: either will do.
+    // A copy equals its original, so either will do.
     let meant = |pattern: &Pattern| {
         let oldest = cluster.network.oldest(pattern).map(|flight| &flight.packet);
         oldest.is_some_and(|oldest| oldest.id == packet.id || oldest.body == packet.body)

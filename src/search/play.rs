@@ -1,4 +1,4 @@
-//! A run that is made up as it goes: what was done so far, what it cost, and whether it broke what is looked for.
+//! A run that the search builds step by step.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Add;
@@ -13,26 +13,22 @@ use crate::sim::event::{Event, News, Trigger};
 use crate::sim::packet::{Body, Packet};
 use crate::sim::statement::{Refused, Statement};
 
-/// One thing done in a run.
+/// One step of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Deed {
-    /// A statement.
     Do(Statement),
     /// `run 200ms`: time passes, and what is due happens.
     Pass(Micros),
 }
 
-/// How long a run is.
+/// The length of a run.
 ///
-/// It is counted as the papers count: an event is a time-out with one's own vote, a request with its answer, a
-/// client's command or read, a restart, a change of membership or leadership, a snapshot, a stretch of time, a
-/// copy that arrives beside its original. A write that ends and an answer to a client are part of what they
-/// belong to.
+/// Each of these is one event: a timeout, a request with its answer, a client's call, a restart, a membership change,
+/// a transfer, a snapshot, a wait, and the arrival of a duplicate. Disk writes and answers to clients aren't counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Length {
-    /// The events.
     pub events: usize,
-    /// The same, but each message between servers is one.
+    /// The length, counting every message between servers as one event.
     pub messages: usize,
 }
 
@@ -42,9 +38,9 @@ pub(super) struct Play {
     pub watched: Watched,
     pub deeds: Vec<Deed>,
     pub length: Length,
-    /// What counts for ever in what happened, in whatever order: who was elected, what was committed and answered.
+    /// An order-independent hash of the elections, commits and answers so far.
     pub past: u64,
-    /// How far it has come.
+    /// Its progress.
     pub ground: Ground,
 }
 
@@ -59,19 +55,19 @@ impl Play {
         }
     }
 
-    /// All of these from the start, those left out that cannot be done.
+    /// Plays these steps from the start, skipping refused ones.
     pub fn of(start: &Watched, deeds: &[Deed]) -> Play {
         let mut play = Play::new(start);
         play.act_all(deeds);
         play
     }
 
-    /// Does all of these now, those left out that cannot be done.
+    /// Plays these steps, skipping refused ones.
     pub fn act_all(&mut self, deeds: &[Deed]) {
         deeds.iter().for_each(|deed| drop(self.act(deed.clone())));
     }
 
-    /// Does this now.
+    /// Plays one step and returns its events.
     pub fn act(&mut self, deed: Deed) -> Result<Vec<Event>, Refused> {
         let (price, events) = match &deed {
             Deed::Do(statement) => (self.price(statement), self.watched.act(statement)?),
@@ -85,7 +81,7 @@ impl Play {
         Ok(events)
     }
 
-    /// The first violation that is looked for.
+    /// Returns the first violation that matches the target.
     pub fn violation(&self, target: Target) -> Option<&Violation> {
         self.watched.witness.violations().iter().find(|violation| target.meets(violation.invariant))
     }
@@ -120,7 +116,7 @@ impl Play {
     }
 }
 
-/// What this leaves for ever.
+/// Hashes a detail if it has a lasting effect.
 fn mark(news: &News) -> u64 {
     let mut hasher = DefaultHasher::new();
     match news {
@@ -137,7 +133,7 @@ fn mark(news: &News) -> u64 {
 
 const ONE: Length = Length { events: 1, messages: 1 };
 
-/// What a message's arrival counts.
+/// Returns the length that a message's arrival adds.
 fn fare(packet: &Packet) -> Length {
     match &packet.body {
         Body::Server(_) => {
@@ -156,12 +152,12 @@ impl Add for Length {
     }
 }
 
-/// What is looked for in a run.
+/// The condition that a run should reach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Target {
-    /// That this invariant is broken; none: any.
+    /// This invariant is broken; `None` for any.
     Broken(Option<Invariant>),
-    /// That it parts from its twin, in which all rules are obeyed, and has come so far.
+    /// The run has diverged from its twin and reached these milestones.
     Parted(Far),
 }
 
@@ -174,7 +170,7 @@ impl Target {
     }
 }
 
-/// Whether servers answer it.
+/// Whether it is a request between servers.
 pub(super) fn is_request(packet: &Packet) -> bool {
     packet.message().is_some_and(|message| !message.kind().ends_with("Reply"))
 }

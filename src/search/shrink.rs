@@ -1,7 +1,7 @@
-//! Shrinking: of a run that breaks something, what is left when whatever can go is gone.
+//! Shrinks a counterexample.
 //!
-//! Statements go, alone, in pairs and in stretches; settings go back to what is usual; servers take each other's
-//! place from some statement on, or go. Whatever still breaks the same invariant and costs less is kept.
+//! It removes statements singly, in pairs and in ranges, resets settings, and swaps or removes servers. A variant is
+//! kept if it is cheaper and still breaks the same invariant.
 
 use super::lead::Twin;
 use super::moves::{MOST_CLIENTS, MOST_SERVERS};
@@ -15,7 +15,7 @@ use crate::script::settings::changed;
 use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::{ClientId, Party, Setup};
 
-/// A run that breaks what is looked for with its last deed.
+/// A run that reaches the target with its last step.
 #[derive(Clone, Debug)]
 pub(super) struct Broken {
     pub setup: Setup,
@@ -26,11 +26,11 @@ pub(super) struct Broken {
 /// Less is better: events, then messages, servers, settings, statements.
 type Cost = (usize, usize, u16, usize, usize);
 
-/// Runs longer than this are not shrunk by pairs: there are too many.
+/// Limits the quadratic search for pairs to this number of statements.
 const MOST_FOR_PAIRS: usize = 60;
 
 impl Broken {
-    /// This run, each message named by what it says, if it comes to what is looked for.
+    /// Replays a run with messages named by content. Returns `None` if it misses the target.
     pub fn of(setup: &Setup, deeds: &[Deed], target: Target) -> Option<Broken> {
         let play = reach(setup, deeds, target, named)?;
         // The names must mean the same messages when the run is done again.
@@ -47,9 +47,7 @@ impl Broken {
         (events, messages, self.setup.servers, changed(&self.setup.settings).len(), self.deeds.len())
     }
 
-    /// What is left of it when whatever can go is gone.
-    ///
-    /// `fewer`: servers may go too.
+    /// Shrinks the run until nothing helps any more. With `fewer`, servers may be removed too.
     pub fn shrunk(self, target: Target, fewer: bool) -> Broken {
         let mut best = self;
         loop {
@@ -66,13 +64,13 @@ impl Broken {
         }
     }
 
-    /// What is left of it when stretches are gone, which is quick.
+    /// Shrinks the run quickly, by removing ranges only.
     pub fn cut(mut self, target: Target) -> Broken {
         stretches(&mut self, target);
         self
     }
 
-    /// Takes these deeds instead if they break it too and cost less.
+    /// Adopts a variant if it reaches the target and is cheaper.
     fn attempt(&mut self, setup: &Setup, deeds: &[Deed], target: Target) -> bool {
         let Some(other) = Broken::again(setup, deeds, target) else { return false };
         let better = other.cost() < self.cost();
@@ -87,7 +85,7 @@ impl Broken {
     }
 }
 
-/// The run up to where it comes to what is looked for, if it does.
+/// Plays a run until it reaches the target. Returns `None` if it never does.
 fn reach(setup: &Setup, deeds: &[Deed], target: Target, say: impl Fn(&Play, &Deed) -> Deed) -> Option<Play> {
     let mut play = Play::new(&Watched::new(setup).ok()?);
     let mut twin = match target {
@@ -135,7 +133,7 @@ fn pairs(best: &mut Broken, target: Target) {
     }
 }
 
-/// Begins with a server or two fewer. One alone may change no majority.
+/// Removes one server or two. Removing just one may leave the size of a majority unchanged.
 fn servers(best: &mut Broken, target: Target) {
     let fewer = |best: &Broken, goes: &[ServerId]| {
         let mut smaller = best.clone();
@@ -158,7 +156,7 @@ fn servers(best: &mut Broken, target: Target) {
     }
 }
 
-/// Sets settings back to what is usual in a run by hand.
+/// Resets settings to those of a hand-driven run.
 fn usual(best: &mut Broken, target: Target) {
     // Where time passes, messages would arrive by themselves.
     let passes = best.deeds.iter().any(|deed| matches!(deed, Deed::Pass(_)));
@@ -180,7 +178,7 @@ fn by_hand() -> Settings {
     settings
 }
 
-/// Lets two servers take each other's place in one statement, or in all from it on.
+/// Swaps two servers in one statement, or in all from there on.
 fn swaps(best: &mut Broken, target: Target) {
     for from in (0..best.deeds.len()).rev() {
         for swap in pairs_of(best.servers()) {
@@ -196,7 +194,7 @@ fn swaps(best: &mut Broken, target: Target) {
 }
 
 impl Broken {
-    /// The same run with servers and clients numbered in the order in which they appear, as far as that can be.
+    /// Renumbers servers and clients in order of appearance, where possible.
     pub fn tidy(mut self, target: Target) -> Broken {
         let clients = (1..=MOST_CLIENTS).map(|id| Party::from(ClientId(id)));
         let servers = (1..=MOST_SERVERS.max(self.setup.servers)).map(|id| Party::from(ServerId(id)));
@@ -221,7 +219,7 @@ impl Broken {
         better
     }
 
-    /// Its servers, and one that may be added.
+    /// Returns its servers, and one that may be added.
     fn servers(&self) -> impl Iterator<Item = Party> + Clone + use<> {
         (1..=self.setup.servers + 1).map(|id| ServerId(id).into())
     }
@@ -239,7 +237,7 @@ mod tests {
     use crate::raft::rules::Rule;
     use crate::script::parse_line;
 
-    /// What is left of a run on five servers in which two lead a term.
+    /// Shrinks a run of five servers with two leaders in one term.
     fn shrunk(fewer: bool) -> (Broken, Target) {
         let mut setup = Setup { servers: 5, settings: by_hand(), ..Setup::default() };
         setup.settings.set(Setting::Noop(false)).unwrap();

@@ -1,28 +1,28 @@
-//! What clients say.
+//! The commands that clients send during a search.
 
 use crate::raft::Micros;
 use crate::sim::statement::ClientId;
 use crate::store::Command;
 
-/// What clients speak of.
+/// The data that clients use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Speech {
-    /// A key, which each sets to something else.
+    /// A key that each client sets to a different value.
     Key,
-    /// A set: who adds to it is told whether that was new.
+    /// A set. Adding to it reveals whether the member was new.
     Set,
-    /// A key that is soon gone.
+    /// A key that expires soon.
     Fleeting,
 }
 
-/// So long a key is kept that is soon gone: shorter than a stretch of time.
+/// The lifetime of that key: shorter than one wait.
 const SOON: Micros = Micros::millis(100);
 
 impl Speech {
-    /// What they speak of, the usual twice.
+    /// The workloads to draw from. The plain key is twice as likely.
     pub const ALL: [Speech; 4] = [Speech::Key, Speech::Key, Speech::Set, Speech::Fleeting];
 
-    /// What this client writes.
+    /// Returns what this client writes.
     pub fn write(self, client: ClientId) -> Command {
         let set = |ttl| {
             let value = client.0.to_string().into_bytes();
@@ -35,7 +35,7 @@ impl Speech {
         }
     }
 
-    /// What anyone reads.
+    /// Returns the read command.
     pub fn read(self) -> Command {
         match self {
             Speech::Key | Speech::Fleeting => Command::Get { key: b"x".to_vec() },

@@ -1,4 +1,4 @@
-//! A step is taken: statement by statement, with as many of the writes that it begins ended as shall be.
+//! Turns a move into statements and runs them.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,11 +10,11 @@ use crate::sim::event::{Event, News};
 use crate::sim::packet::{Body, MessageId, Packet, Pattern};
 use crate::sim::statement::{Party, Statement};
 
-/// Two servers may have no end of things to say to each other.
+/// Limits an exchange between two servers, which could be endless.
 const MOST_SAID: usize = 12;
 
 impl Play {
-    /// Does a step, as far as it can be done. Tells whether anything was.
+    /// Runs as much of a move as possible. Returns whether anything was done.
     pub fn take(&mut self, step: &Step, syncs: Syncs) -> bool {
         let before = self.deeds.len();
         match step {
@@ -47,7 +47,7 @@ impl Play {
         self.deeds.len() > before
     }
 
-    /// Clients hear what they are told.
+    /// Delivers all answers to clients.
     pub fn tell_clients(&mut self) {
         let reply = |packet: &&Arc<Packet>| matches!(packet.body, Body::Reply(_));
         loop {
@@ -58,7 +58,7 @@ impl Play {
         }
     }
 
-    /// Does this, ends writes that it began, and tells what was sent.
+    /// Runs a statement, finishes its writes as `syncs` says, and returns the messages sent.
     fn tell(&mut self, statement: Statement, syncs: Syncs) -> Vec<Arc<Packet>> {
         let mut events = self.act(Deed::Do(statement)).unwrap_or_default();
         let mut at = 0;
@@ -128,7 +128,7 @@ impl Play {
     }
 }
 
-/// The servers whose disks have more to write since this event.
+/// Returns the servers that began a write in this event.
 fn began_to_write(event: &Event) -> BTreeSet<ServerId> {
     let began = |news: &News| match news {
         News::WriteBegan { server, .. } => Some(*server),

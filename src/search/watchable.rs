@@ -1,8 +1,7 @@
-//! What was found as a recording that can be watched.
+//! Turns a counterexample into a recording that can be watched.
 //!
-//! A search lets no time pass that need not: all that it finds happens at one moment, and in the history it would
-//! be a single stroke. Here some time lies between any two deeds, and no message arrives but by hand. A run in
-//! which time matters may go otherwise then; it stays as it was found.
+//! In a search everything happens at one instant. Here pauses are put between the steps. If that changes the outcome,
+//! the run is left as it was found.
 
 use super::found::Found;
 use super::moves::NEVER;
@@ -12,12 +11,11 @@ use crate::raft::Micros;
 use crate::recording::Player;
 use crate::sim::settings::Setting;
 
-/// What lies between two deeds, the first that does.
+/// The pauses to try, in order.
 const PAUSES: [Micros; 2] = [Micros::millis(10), Micros::millis(1)];
 
 impl Found {
-    /// The run as a recording, with time between its deeds if it allows that; up to the deed that breaks the
-    /// invariant, and with it.
+    /// Returns the run as a recording that ends with the violation, with pauses if possible.
     pub fn recording(&self) -> String {
         let slow = PAUSES.into_iter().find_map(|pause| self.slowed(pause));
         let found = slow.as_ref().unwrap_or(self);
@@ -25,7 +23,7 @@ impl Found {
         format!("{}{script}", self.moral())
     }
 
-    /// The same run with a pause between any two deeds, if it breaks the same with the same deed.
+    /// Inserts a pause between all steps. Returns `None` unless the same step still breaks the same invariant.
     fn slowed(&self, pause: Micros) -> Option<Found> {
         let mut setup = self.setup.clone();
         setup.settings.set(Setting::Latency(NEVER, NEVER)).ok()?;
@@ -42,7 +40,7 @@ impl Found {
         Some(Found { setup, deeds, violation, ..self.clone() })
     }
 
-    /// Each deed with its moment; none if one of them is refused.
+    /// Returns the steps with their times, or `None` if one is refused.
     fn recorded(&self) -> Option<String> {
         let mut player = Player::new(self.setup.clone()).ok()?;
         for deed in &self.deeds {

@@ -1,6 +1,6 @@
-//! What a statement does to a cluster, at this moment and in full.
+//! Runs statements on a cluster.
 //!
-//! Each is one event. One that cannot be done is refused: it changes nothing and says why.
+//! Each statement is one event. An impossible one is refused with a reason and changes nothing.
 
 mod handmade;
 mod machines;
@@ -22,7 +22,7 @@ use crate::raft::server::Input;
 
 type Done = Result<(), Refused>;
 
-/// After so many events a `settle` is given up: messages beget messages without end.
+/// The number of events after which a `settle` counts as endless.
 pub const MOST_SETTLED: u32 = 10_000;
 
 pub(super) fn refuse<T>(why: impl Into<String>) -> Result<T, Refused> {
@@ -30,12 +30,11 @@ pub(super) fn refuse<T>(why: impl Into<String>) -> Result<T, Refused> {
 }
 
 impl Cluster {
-    /// Does this now, as one event. [`Statement::Settle`] lets many events happen: to see each as it
-    /// happens, drive it with [`Cluster::settle_once`] instead.
+    /// Runs a statement as one event. [`Statement::Settle`] causes many; use [`Cluster::settle_once`] to see them one
+    /// by one.
     ///
     /// # Errors
-    /// If it cannot be done now; nothing has changed then. A `settle` that does not end in
-    /// [`MOST_SETTLED`] events is cut off.
+    /// If the statement is refused, which changes nothing, or if a `settle` exceeds [`MOST_SETTLED`] events.
     pub fn act(&mut self, statement: &Statement) -> Done {
         if let Statement::Settle(among) = statement {
             let endless = (0..MOST_SETTLED).all(|_| self.settle_once(among));
@@ -101,7 +100,7 @@ impl Cluster {
         }
     }
 
-    /// What can always be done.
+    /// Runs a statement that is never refused.
     fn perform_always(&mut self, statement: &Statement) {
         match statement {
             Statement::Heal(None) => self.network.heal_all(),

@@ -1,4 +1,4 @@
-//! What clients do: call, ask, be told, wait, ask again, close.
+//! The life of a client's call: sending, retrying and closing.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::raft::rules::Rule;
 use crate::store::{Command, Response};
 
 impl Cluster {
-    /// A client wants something; it begins with it unless it is busy.
+    /// Starts an operation, or queues it if the client is busy.
     pub(super) fn call(&mut self, id: ClientId, operation: Operation) {
         let client = self.clients.entry(id).or_insert_with(|| Client::new(id));
         if client.open.is_some() {
@@ -73,8 +73,8 @@ impl Cluster {
         self.react(id, reaction);
     }
 
-    /// Lets a client believe that nothing was done only if that is so. A copy of its request may be under way, or
-    /// may have been carried out, and neither the client nor the server that refused knows of it.
+    /// Overrides a refusal if a copy of the request was applied or still can be. Neither the client nor the refusing
+    /// server can know that.
     fn unless_it_may_happen(&self, id: ClientId, reaction: Reaction) -> Reaction {
         let Reaction::Close(Outcome::NotLeader | Outcome::Busy) = reaction else { return reaction };
         let open = self.clients.get(&id).and_then(|client| client.open.as_ref());
@@ -86,7 +86,7 @@ impl Cluster {
         }
     }
 
-    /// A client has waited long enough.
+    /// Handles a client's timeout.
     pub(super) fn client_timed_out(&mut self, id: ClientId) {
         let servers: Vec<ServerId> = self.machines.keys().copied().collect();
         let Some(client) = self.clients.get_mut(&id) else { return };

@@ -1,7 +1,6 @@
-//! Chance: one seed, and from it a stream of its own for every timer, link, disk and clock.
+//! Random numbers: one seed, with a separate stream for every timer, link, disk and clock.
 //!
-//! What happens at one place redraws nothing at another, so that two runs that differ in one thing
-//! differ in its consequences only.
+//! So two runs that differ in one action differ only in its consequences.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
@@ -23,14 +22,14 @@ pub enum Purpose {
     Disk(ServerId),
     /// How fast a server's clock runs.
     Clock(ServerId),
-    /// What a link does to messages.
+    /// A link's delays, losses and duplicates.
     Link(Party, Party),
-    /// What a client asks by itself.
+    /// The commands of a load generator.
     Load(ClientId),
 }
 
 impl Stream {
-    /// The stream for this purpose in a run of this seed.
+    /// Returns the stream for this purpose in a run of this seed.
     pub fn new(seed: u64, purpose: Purpose) -> Stream {
         let place = match purpose {
             Purpose::Timer(id) => 1 << 60 | u64::from(id.0),
@@ -42,17 +41,17 @@ impl Stream {
         Stream(Pcg32::new(seed, place))
     }
 
-    /// Whether something happens that happens in such a share of cases.
+    /// Returns true with this probability.
     pub fn hits(&mut self, share: Share) -> bool {
         self.below(1_000_000) < u64::from(share.0)
     }
 
-    /// A number between two of them, both included.
+    /// Draws a duration from an inclusive range.
     pub fn within(&mut self, (low, high): (Micros, Micros)) -> Micros {
         Micros(low.0 + self.below(high.0.saturating_sub(low.0) + 1))
     }
 
-    /// A number below `n`, from the high half of a product, so that every number is as likely.
+    /// Draws a number below `n`. Taking the high half of a product keeps it nearly uniform.
     fn below(&mut self, n: u64) -> u64 {
         ((u128::from(self.0.next_u64()) * u128::from(n)) >> 64) as u64
     }

@@ -1,5 +1,4 @@
-//! A client: an actor of its own, with one operation under way, that finds the leader, follows
-//! hints, waits and asks again. What it was told and what it may believe is all it knows.
+//! A client. It has one operation open at a time, follows hints to the leader, and retries after a timeout.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -16,9 +15,8 @@ use crate::raft::{Index, ServerId, Time};
 /// One client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    /// Who it is.
     pub id: ClientId,
-    /// Whom it asks first with its next operation: the server that last answered it, at first S1.
+    /// The server to ask first: the last one that answered, initially S1.
     pub believes: ServerId,
     /// The operation under way.
     pub open: Option<Call>,
@@ -28,22 +26,21 @@ pub struct Client {
     pub closed: Pages<Arc<Call>>,
     /// What it watches.
     pub watches: Vec<Watch>,
-    /// What it was told of what it watches, in order.
+    /// The events that its watches received, in order.
     pub heard: Pages<Arc<Heard>>,
-    /// When it stops waiting for the server it asked; none if it waits for nothing.
+    /// The timeout of the open operation, if there is one.
     pub deadline: Option<Deadline>,
-    /// Its place on the circle S1, S2, …, on which only timeouts move it.
+    /// Its position in the retry order S1, S2, …. Only timeouts advance it.
     pub(super) circle: ServerId,
-    /// The writes of which it does not know what became of them, nor does the world.
+    /// Its writes with an unknown outcome whose [`Fate`] is still open.
     pub(super) unsettled: BTreeSet<u64>,
     pub(super) next_sequence: u64,
     pub(super) next_watch: u64,
 }
 
-/// When a client's patience ends.
+/// A client's timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deadline {
-    /// The moment.
     pub at: Time,
     /// The event in which it began to wait.
     pub since: EventId,
@@ -53,9 +50,9 @@ pub struct Deadline {
 /// One operation, from call to answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call {
-    /// The same in every retry.
+    /// The sequence number, which is the same in every retry.
     pub sequence: u64,
-    /// What is wanted; shared by its requests.
+    /// The operation, shared with its requests.
     pub operation: Arc<Operation>,
     /// When it was called.
     pub invoked_at: Time,
@@ -63,17 +60,17 @@ pub struct Call {
     pub invoked_in: EventId,
     /// How often a server was asked.
     pub attempts: u32,
-    /// Whom it asked last.
+    /// The server asked last.
     pub asked: ServerId,
-    /// How reads were served when it was called: what was promised then is kept.
+    /// The `reads` setting when it began. Its guarantee holds even if the setting changes.
     pub reads: Reads,
     /// Whether the network made a copy of one of its requests.
     pub(super) copied: bool,
-    /// How it ended; none: it is open.
+    /// How it ended, or `None` if it is open.
     pub end: Option<End>,
-    /// The index at which it was applied, whoever knows.
+    /// The index at which it was applied, even if the client doesn't know.
     pub applied: Option<Index>,
-    /// What became of it, if its client does not know and the world does.
+    /// The real outcome, if the client doesn't know it but the simulator does.
     pub fate: Option<Fate>,
     /// How many hints it followed since it last timed out.
     pub(super) hops: u32,
@@ -82,7 +79,6 @@ pub struct Call {
 /// The end of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct End {
-    /// When.
     pub at: Time,
     /// The event in which it ended.
     pub event: EventId,
@@ -90,7 +86,7 @@ pub struct End {
     pub outcome: Outcome,
 }
 
-/// What a client does about something.
+/// A client's reaction to an answer or a timeout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Reaction {
     /// Goes on waiting.
@@ -102,7 +98,7 @@ pub(super) enum Reaction {
 }
 
 impl Call {
-    /// Whether it is a write that ended, and its client does not know what became of it.
+    /// Whether it is a write that ended with an unknown outcome.
     pub fn is_unknown(&self) -> bool {
         let ended_so = self.end.as_ref().is_some_and(|end| is_unknown(&end.outcome));
         ended_so && !self.operation.command.reads_only()
@@ -128,18 +124,19 @@ impl Client {
         }
     }
 
-    /// Its latest operation: the one that waits last, is under way, or ended last.
+    /// Returns the open operation, or else the last closed one.
     pub fn latest(&self) -> Option<&Call> {
         self.open.as_ref().or(self.closed.last().map(Arc::as_ref))
     }
 
-    /// An operation that began, by its number. They are numbered from 1, and each ends before the next begins.
+    /// Returns an operation that began, by its number. They are numbered from 1, and each ends before the next
+    /// begins.
     pub fn call(&self, sequence: u64) -> Option<&Call> {
         let closed = self.closed.get(sequence.checked_sub(1)? as usize).map(Arc::as_ref);
         closed.or(self.open.as_ref().filter(|call| call.sequence == sequence))
     }
 
-    /// Begins an operation, and tells whom it asks.
+    /// Begins an operation and returns the server to ask.
     pub(super) fn begin(
         &mut self,
         operation: Arc<Operation>,
@@ -167,7 +164,7 @@ impl Client {
         asked
     }
 
-    /// What it does about an answer to its open operation, if the answer is true.
+    /// Returns the reaction to an answer, taking it at face value.
     pub(super) fn told(&mut self, answer: &Answer, servers: usize) -> Reaction {
         let Some(call) = &mut self.open else { return Reaction::Wait };
         let once = call.operation.at.is_some();
@@ -177,7 +174,7 @@ impl Client {
             Answer::NotLeader(_) if once => Reaction::Close(Outcome::NotLeader),
             Answer::LeadershipLost(_) if once => Reaction::Close(Outcome::Unknown),
             Answer::NotLeader(Some(hint)) | Answer::LeadershipLost(Some(hint)) => {
-                // Two servers that take each other for the leader would keep it busy for ever.
+                // Two servers that name each other as leader would redirect it forever.
                 call.hops += 1;
                 if call.hops as usize > servers { Reaction::Wait } else { Reaction::Ask(*hint) }
             }
@@ -185,7 +182,7 @@ impl Client {
         }
     }
 
-    /// What it does when it has waited long enough: it asks the next of the circle.
+    /// Returns the reaction to a timeout: usually to ask the next server.
     pub(super) fn timed_out(&mut self, servers: impl Iterator<Item = ServerId> + Clone) -> Reaction {
         let Some(call) = &mut self.open else { return Reaction::Wait };
         if call.operation.at.is_some() {

@@ -1,9 +1,9 @@
-//! A server's own clock: it may run fast or slow, and its server knows no other.
+//! A server's local clock, which may run fast or slow.
 
 use super::settings::Share;
 use crate::raft::{Micros, Time};
 
-/// A clock that was right at one moment and has run at its own rate since.
+/// A clock with its own offset and rate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clock {
     /// How fast it runs, against the run's own clock; never zero.
@@ -15,32 +15,32 @@ pub struct Clock {
 const EXACT: u128 = 1_000_000;
 
 impl Clock {
-    /// A clock that shows the run's own time.
+    /// Returns a clock that shows the run's own time.
     pub fn new() -> Clock {
         Clock { rate: Share(EXACT as u32), since: Time(0), showed: Time(0) }
     }
 
-    /// What it shows at a moment of the run.
+    /// Converts simulation time to this clock's time.
     pub fn shows(&self, now: Time) -> Time {
         let passed = u128::from((now - self.since).0) * u128::from(self.rate.0) / EXACT;
         Time(self.showed.0.saturating_add(passed as u64))
     }
 
-    /// The first moment of the run at which it shows at least `time`.
+    /// Returns the first moment of the run at which it shows at least `time`.
     pub fn moment(&self, time: Time) -> Time {
         let passed = u128::from((time - self.showed).0) * EXACT;
         let passed = passed.div_ceil(u128::from(self.rate.0));
         Time(self.since.0.saturating_add(u64::try_from(passed).unwrap_or(u64::MAX)))
     }
 
-    /// From now on it shows so much more, or less. It never shows less than zero.
+    /// Moves the clock forward or back, but not below zero.
     pub fn jump(&mut self, by: Micros, back: bool, now: Time) {
         let shown = self.shows(now);
         self.showed = if back { Time(shown.0.saturating_sub(by.0)) } else { shown + by };
         self.since = now;
     }
 
-    /// From now on it runs at this rate.
+    /// Changes the rate from now on.
     pub fn set_rate(&mut self, rate: Share, now: Time) {
         self.showed = self.shows(now);
         self.since = now;

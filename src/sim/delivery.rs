@@ -1,4 +1,4 @@
-//! How a message gets from one party to another: sent, launched on its link, arrived.
+//! Sending and delivering messages.
 
 use std::sync::Arc;
 
@@ -72,7 +72,7 @@ impl Cluster {
         self.network.in_flight.insert(packet.id, Flight { packet, held, delayed: Micros(0), order });
     }
 
-    /// A message arrives: at a process that is paused or waits for its disk it waits, at a crashed one it is lost.
+    /// Delivers a message. It is queued if the receiver is paused or blocked, and lost if the receiver is down.
     pub(super) fn arrive(&mut self, packet: &Arc<Packet>) {
         match packet.to {
             Party::Client(client) => self.client_told(client, packet),
@@ -122,8 +122,7 @@ impl Cluster {
         self.with_host(server, |host, call| host.watch(poll, call));
     }
 
-    /// How a command that only reads is served. One that was called while reads promised the latest state keeps that
-    /// promise after `set reads=local`.
+    /// Chooses how a read is served. One that began as linearizable stays so after `set reads=local`.
     fn read_path(&self, request: &ClientRequest) -> ReadPath {
         let open = self.clients.get(&request.client_id).and_then(|client| client.open.as_ref());
         let promised = open.filter(|call| call.sequence == request.sequence_num).map(|call| call.reads);
@@ -136,7 +135,7 @@ impl Cluster {
         }
     }
 
-    /// What is promised of a repeated request.
+    /// Returns the guarantee for repeated requests.
     pub(super) fn guarantee(&self) -> Guarantee {
         if self.settings.sessions && self.rules.keep(Rule::SessionOnce) {
             Guarantee::ExactlyOnce

@@ -1,6 +1,4 @@
-//! What happened, one event after the other, each with its cause.
-//!
-//! The screen, the trace of the command line, the judge and the expectations all read these.
+//! Events and their causes. The page, the trace, the judge and expectations all read them.
 
 use std::sync::Arc;
 
@@ -18,27 +16,26 @@ use crate::store::{Bytes, Command, Response};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EventId(pub u64);
 
-/// One event: what set it off, and all that came of it at once, in order.
+/// One event: its trigger and its immediate consequences.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// Its number.
     pub id: EventId,
-    /// When, on the run's own clock.
+    /// The simulation time.
     pub at: Time,
-    /// The event that caused it; none for what a person did.
+    /// The event that caused it, or `None` for a statement.
     pub cause: Option<EventId>,
     /// What set it off.
     pub trigger: Trigger,
-    /// The message in flight that a person did this to, if it was done to one.
+    /// The message in flight that the statement acted on, if any.
     pub handled: Option<Arc<Packet>>,
-    /// What came of it, in order.
+    /// Its consequences, in order.
     pub news: Vec<News>,
 }
 
 /// What sets an event off.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Trigger {
-    /// A person did this.
+    /// A statement.
     Act(Arc<Statement>),
     /// A message arrived, or was lost on arrival.
     Arrival(Arc<Packet>),
@@ -46,13 +43,13 @@ pub enum Trigger {
     Written(ServerId),
     /// One of a server's timers fired.
     Timer(ServerId),
-    /// A client waited long enough.
+    /// A client timed out.
     ClientTimer(ClientId),
-    /// It is the turn of a client that asks by itself.
+    /// A load generator's next operation is due.
     Load(ClientId),
 }
 
-/// Something that came of an event.
+/// One consequence of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum News {
     /// A server decided something.
@@ -61,7 +58,7 @@ pub enum News {
     Sent(Arc<Packet>),
     /// A message will not arrive.
     Lost(Arc<Packet>, Loss),
-    /// A message reached a server that stalls: it is read when that goes on.
+    /// A message reached a paused or blocked server and waits in its inbox.
     Queued(Arc<Packet>),
     /// A server's store applied an entry. The response is there if it held a command.
     Applied {
@@ -72,17 +69,17 @@ pub enum News {
         response: Option<Response>,
         repeated: bool,
     },
-    /// Keys of a server's store expired at an entry, before it was applied.
+    /// Keys expired in a server's store just before an entry was applied.
     Expired { server: ServerId, index: Index, keys: Vec<Bytes> },
     /// A write went to a disk and is under way.
     WriteBegan { server: ServerId, until: Time },
     /// A write is on the disk.
     WriteEnded { server: ServerId },
-    /// A server crashed, and lost so many unfinished writes and held-back effects.
+    /// A server crashed, with the numbers of pending writes and queued effects that it lost.
     Crashed { server: ServerId, writes: usize, held_back: usize },
     /// A server runs again.
     Started { server: ServerId },
-    /// A server stalls, or goes on.
+    /// A server was paused or resumed.
     Stalled { server: ServerId, paused: bool },
     /// A client began an operation.
     Invoked { client: ClientId, sequence: u64, command: Command },
@@ -90,16 +87,16 @@ pub enum News {
     Asked { client: ClientId, sequence: u64, server: ServerId, attempt: u32 },
     /// A client was told something that does not end its operation.
     Told { client: ClientId, sequence: u64, by: ServerId, answer: Answer },
-    /// It is known what became of a write that its client counts as unknown.
+    /// The real outcome of a write became certain, although its client doesn't know it.
     Fate { client: ClientId, sequence: u64, command: Command, fate: Fate },
-    /// A client was told something by one of its watches.
+    /// A watch received an event.
     Heard { client: ClientId, watch: u64, heard: Arc<Heard> },
-    /// A client's operation ended; the server that it asked last.
+    /// A client's operation ended. `asked` is the server that it asked last.
     Closed { client: ClientId, sequence: u64, asked: ServerId, outcome: Outcome },
 }
 
 impl News {
-    /// The rules that had a part in it, and where.
+    /// Returns the rules involved, each with its server.
     pub fn rules(&self) -> impl Iterator<Item = (Rule, ServerId)> {
         let decided = match self {
             News::Server(server, note) => Some((note.rules(), *server)),
@@ -118,20 +115,20 @@ impl News {
 /// Why a message does not arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Loss {
-    /// By chance.
+    /// Random loss.
     Chance,
     /// Its link is cut.
     Cut,
     /// The receiver is down, or gone.
     ReceiverDown,
-    /// By hand.
+    /// The `drop` statement.
     Dropped,
 }
 
 /// What a client knows of an operation that ended.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// It was answered so.
+    /// The store's response.
     Answered(Response),
     /// It was not done: the server asked does not lead. Only for `@S3`.
     NotLeader,
@@ -142,7 +139,7 @@ pub enum Outcome {
 }
 
 impl Event {
-    /// The messages sent in it, lost ones included.
+    /// Returns the messages sent in it, lost ones included.
     pub fn sent(&self) -> impl Iterator<Item = &Arc<Packet>> {
         self.news.iter().filter_map(|news| match news {
             News::Sent(packet) => Some(packet),
@@ -150,7 +147,7 @@ impl Event {
         })
     }
 
-    /// What servers decided in it.
+    /// Returns what servers decided in it.
     pub fn notes(&self) -> impl Iterator<Item = (ServerId, &Note)> {
         self.news.iter().filter_map(|news| match news {
             News::Server(id, note) => Some((*id, note)),
@@ -158,7 +155,7 @@ impl Event {
         })
     }
 
-    /// The message whose arrival set it off.
+    /// Returns the message whose arrival set it off.
     pub fn arrival(&self) -> Option<(MessageId, Party)> {
         match &self.trigger {
             Trigger::Arrival(packet) => Some((packet.id, packet.to)),

@@ -1,12 +1,10 @@
-//! What became of the operations that their clients count as unknown.
+//! Determines the real outcome of writes that their clients count as unknown.
 //!
-//! A client that was not answered cannot know. The world can: a write did happen if an entry that holds it was
-//! applied, be it before the client gave up or long after; and it can no longer happen once no log holds it beyond
-//! what is applied and no message carries it. That is looked at whenever another index is applied for the first
-//! time, and when a client gives up.
+//! A write happened if an entry with it was applied. It can no longer happen once it is in no message and in no
+//! unapplied part of a log. This is checked whenever a new index is applied or a client gives up.
 //!
-//! One thing of it reaches a client: a server's word that nothing was done holds only if the world agrees. The network
-//! may have made a copy of the request, of which neither the client nor that server knows.
+//! Refusals use the same knowledge: a client only believes "not done" if no copy of its request was or can be
+//! applied.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -22,7 +20,7 @@ use crate::raft::message::Message;
 use crate::store::wire::asked_by;
 use crate::store::{Code, Response};
 
-/// What became of it.
+/// The real outcome of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     /// It happened, at this index.
@@ -31,10 +29,10 @@ pub enum Fate {
     CannotHappen,
 }
 
-/// A client's operation.
+/// A client's number and a sequence number.
 type Asked = (u32, u64);
 
-/// Whether a client that ended so does not know what came of its operation.
+/// Whether this outcome leaves the client unsure if its operation happened.
 pub(super) fn is_unknown(outcome: &Outcome) -> bool {
     match outcome {
         Outcome::Unknown => true,
@@ -44,7 +42,7 @@ pub(super) fn is_unknown(outcome: &Outcome) -> bool {
 }
 
 impl Cluster {
-    /// A server's store applied an entry, and for the first time this request, if it held one.
+    /// Records an applied entry. `asked` is its request, unless that is a duplicate.
     pub(super) fn hear_of_entry(&mut self, index: Index, asked: Option<Asked>) {
         if index <= self.first_applied {
             return;
@@ -69,7 +67,7 @@ impl Cluster {
         }
     }
 
-    /// A client's latest call ended, and it does not know how.
+    /// Starts tracking a client's latest call, which ended with an unknown outcome.
     pub(super) fn gave_up(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(call) = client.closed.last().filter(|call| !call.operation.command.reads_only()) else {
@@ -94,8 +92,8 @@ impl Cluster {
         self.tell(News::Fate { client: id, sequence, command, fate });
     }
 
-    /// Settles the fate of the writes that are in no message and in no log any more: they cannot happen. This is
-    /// done at the end of an event, when all that the event sends and writes is on its way.
+    /// Rules out the writes that are no longer in any message or log. Runs at the end of an event, after all its
+    /// sends and writes.
     pub(super) fn rule_out(&mut self) {
         let unsettled =
             self.clients.iter().flat_map(|(id, client)| client.unsettled.iter().map(|s| (id.0, *s)));
@@ -120,8 +118,8 @@ impl Cluster {
         })
     }
 
-    /// The requests that can still be applied, some of them several times: in messages, and in logs and writes
-    /// beyond what is applied. What a server holds back until its disk has it is in one of those writes or logs.
+    /// Returns the requests in messages, unapplied entries and pending writes, possibly with repeats. That also
+    /// covers messages that wait for a disk.
     fn requests_left(&self) -> impl Iterator<Item = Asked> {
         let flying = self.network.in_flight.values().map(|flight| &flight.packet.body);
         let bodies =
@@ -138,7 +136,7 @@ impl Cluster {
     }
 }
 
-/// A message that waits for a stalled process.
+/// Returns a message that waits for a stalled process.
 fn queued(arrived: &Arrived) -> Option<&Body> {
     match arrived {
         Arrived::Message(packet) => Some(&packet.body),
@@ -146,7 +144,7 @@ fn queued(arrived: &Arrived) -> Option<&Body> {
     }
 }
 
-/// The requests in a message.
+/// Returns the requests in a message.
 fn in_body(body: &Body, applied: Index) -> Vec<Asked> {
     match body {
         Body::Request(request) => vec![(request.client_id.0, request.sequence_num)],
@@ -157,7 +155,7 @@ fn in_body(body: &Body, applied: Index) -> Vec<Asked> {
     }
 }
 
-/// Of entries that begin at an index, those beyond what is applied.
+/// Skips the applied entries of a slice that starts at index `from`.
 fn beyond(from: Index, entries: &[Entry], applied: Index) -> impl Iterator<Item = &Entry> {
     entries.iter().skip(applied.next().0.saturating_sub(from.0) as usize)
 }

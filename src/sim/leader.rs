@@ -1,4 +1,4 @@
-//! `kill leader`: a statement may name whoever leads when it is done. Runs and recordings have that server's own name.
+//! Resolves the word `leader` in statements such as `kill leader`. Recordings contain the actual server.
 
 use std::borrow::Cow;
 
@@ -8,14 +8,14 @@ use super::statement::{Refused, Statement};
 use crate::raft::ServerId;
 
 impl Cluster {
-    /// Returns the statement with the leader's own name in it, where it says `leader`.
+    /// Replaces `leader` in a statement with the current leader.
     ///
     /// # Errors
-    /// If it does, and no server leads.
+    /// If the statement needs a leader and there is none.
     pub fn named<'a>(&self, statement: &'a Statement) -> Result<Cow<'a, Statement>, Refused> {
         let mut says_leader = false;
         let mut named = Cow::Borrowed(statement);
-        // Most statements name nobody so, and are not copied.
+        // Avoid cloning statements that can't contain it.
         if !may_name_leader(statement) {
             return Ok(named);
         }

@@ -1,8 +1,7 @@
-//! Load generators: clients that ask by themselves, at a steady rate.
+//! Load generators: clients that send operations at a steady rate.
 //!
-//! What a client asks is drawn from a stream of its own, so a run with a load is as determined as any other, and a
-//! second load redraws nothing in the first. A client has one operation under way: a turn that comes while it still
-//! waits is left out, so that no queue grows where nobody answers.
+//! Each has its own random stream, so adding one doesn't change the others. A turn is skipped while the previous
+//! operation is open, so no queue builds up during an outage.
 
 use super::chance::{Purpose, Stream};
 use super::cluster::Cluster;
@@ -11,10 +10,10 @@ use super::statement::{ClientId, How, Operation};
 use crate::raft::{Micros, Time};
 use crate::store::{Bytes, Command};
 
-/// The most operations a second.
+/// The maximum number of operations a second.
 pub const MOST_RATE: u32 = 10_000;
 
-/// The most keys of a kind.
+/// The maximum number of keys of a kind.
 pub const MOST_KEYS: u32 = 1_000;
 
 /// What a generator asks, and how often.
@@ -22,13 +21,13 @@ pub const MOST_KEYS: u32 = 1_000;
 pub struct Load {
     /// Operations a second: 1 to [`MOST_RATE`].
     pub rate: u32,
-    /// How often each kind is asked, in proportion; at least one, none twice, no zero.
+    /// The relative weight of each kind. Not empty, and without repeats or zeros.
     pub mix: Vec<(Kind, u32)>,
-    /// Over how many keys of each type: 1 to [`MOST_KEYS`].
+    /// The number of keys of each type: 1 to [`MOST_KEYS`].
     pub keys: u32,
 }
 
-/// One kind of what is asked.
+/// A kind of generated command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
     Get,
@@ -44,7 +43,7 @@ pub enum Kind {
     Multi,
 }
 
-/// A client that asks by itself.
+/// The state of a load generator.
 #[derive(Clone, Debug)]
 pub struct Generator {
     /// What it asks.
@@ -58,7 +57,7 @@ pub struct Generator {
 }
 
 impl Kind {
-    /// Each, as it is written.
+    /// All kinds with their names in scripts.
     pub const ALL: [(Kind, &str); 11] = [
         (Kind::Get, "get"),
         (Kind::Set, "set"),
@@ -73,12 +72,12 @@ impl Kind {
         (Kind::Multi, "multi"),
     ];
 
-    /// As it is written.
+    /// Returns its name in scripts.
     pub fn word(self) -> &'static str {
         Kind::ALL.iter().find(|(kind, _)| *kind == self).map_or("", |(_, word)| word)
     }
 
-    /// The command of this kind on the keys of this number; each writes something of its own.
+    /// Builds a command for key number `key`. `turn` makes written values unique.
     fn command(self, key: u64, turn: u64) -> Command {
         let of = |kind: &str| Bytes::from(format!("{kind}{key}"));
         let (value, field) = (Bytes::from(turn.to_string()), b"f".to_vec());
@@ -137,7 +136,7 @@ impl Generator {
 }
 
 impl Cluster {
-    /// A client begins to ask by itself, or asks otherwise from now on.
+    /// Starts or replaces a client's load.
     pub(super) fn begin_load(&mut self, id: ClientId, load: Load) {
         let stream = Stream::new(self.seed, Purpose::Load(id));
         let (at, since, order) = (self.now, self.current.id, self.order());
@@ -146,7 +145,7 @@ impl Cluster {
         self.loads.insert(id, generator);
     }
 
-    /// A generator's turn has come.
+    /// Sends a generator's next operation, unless its client is busy.
     pub(super) fn take_turn(&mut self, id: ClientId) {
         let order = self.order();
         let is_busy = self.clients.get(&id).is_some_and(|client| client.open.is_some());

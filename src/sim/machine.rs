@@ -1,4 +1,4 @@
-//! A machine of the world: a process or its absence, a disk, a clock.
+//! A simulated machine: a process, a disk and a clock.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -15,15 +15,15 @@ use crate::raft::{Micros, ServerId, Time};
 /// One server's machine.
 #[derive(Clone, Debug)]
 pub struct Machine {
-    /// The process; none: it crashed, or was never started.
+    /// The process, or `None` if the server is down.
     pub host: Option<Host>,
-    /// Whether the process stalls.
+    /// Whether the process is paused.
     pub paused: bool,
     /// What survives a crash.
     pub disk: Disk,
     /// Its own clock.
     pub clock: Clock,
-    /// Its next timer, in the run's time; none if it waits for nothing.
+    /// Its next timer, in the run's time; `None` if it waits for nothing.
     pub timer: Option<Timer>,
     /// What arrived while it was paused or waited for its disk, oldest first.
     pub inbox: VecDeque<Arrived>,
@@ -40,12 +40,11 @@ pub struct Timer {
     pub(super) order: u64,
 }
 
-/// What waits for a stalled process.
+/// An item in the inbox of a paused or blocked process.
 #[derive(Clone, Debug)]
 pub enum Arrived {
-    /// A message.
     Message(Arc<Packet>),
-    /// The news that a write is on the disk.
+    /// A finished write.
     Written(WriteId),
 }
 
@@ -62,7 +61,7 @@ impl Machine {
         }
     }
 
-    /// Whether its process runs and does not stall.
+    /// Whether its process is up and not paused.
     pub fn is_running(&self) -> bool {
         self.host.is_some() && !self.paused
     }
@@ -72,8 +71,8 @@ impl Machine {
         self.is_running() && !self.disk.is_blocking()
     }
 
-    /// When its election timer fires, in the run's time, and how long it was set to; none for a
-    /// leader, a learner and a process that is down.
+    /// Returns when its election timer fires, in the run's time, and how long it was set to; `None` for a leader, a
+    /// learner and a process that is down.
     pub fn election_due(&self) -> Option<(Time, Micros)> {
         let server = &self.host.as_ref()?.server;
         server.next_deadline().filter(|_| !server.is_leader())?;

@@ -1,7 +1,7 @@
-//! The network: a link for each ordered pair, and the messages on them.
+//! The network: a link for each ordered pair of parties, and the messages in flight.
 //!
-//! A link may be cut, and may have settings of its own. What it does to a message is drawn from its
-//! own stream, and always the same number of draws, so that a changed setting shifts nothing else.
+//! A link may be cut or have its own settings. It draws the same amount of random numbers for every message, so
+//! changing one setting doesn't shift the others' results.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,7 +26,6 @@ pub struct Network {
 /// A message in flight.
 #[derive(Clone, Debug)]
 pub struct Flight {
-    /// The message.
     pub packet: Arc<Packet>,
     /// Whether it stays in flight until it is delivered by hand.
     pub held: bool,
@@ -35,14 +34,14 @@ pub struct Flight {
     pub(super) order: u64,
 }
 
-/// What went over a link in one direction since the run began.
+/// The traffic on one direction of a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Messages sent, copies counted.
+    /// Messages sent, including duplicates.
     pub sent: u32,
-    /// Those that were lost, wherever.
+    /// Messages lost for any reason.
     pub lost: u32,
-    /// Those that are copies.
+    /// Duplicates.
     pub doubled: u32,
 }
 
@@ -54,7 +53,7 @@ struct Link {
     chance: Stream,
 }
 
-/// What `hold` and `release` said, in order: the last one that fits a message decides.
+/// A `hold` or `release` rule. The last one that matches a message decides.
 #[derive(Clone, Debug)]
 struct Hold {
     pattern: Pattern,
@@ -74,17 +73,17 @@ impl Network {
         Network { in_flight: BTreeMap::new(), links: BTreeMap::new(), holds: Vec::new(), seed }
     }
 
-    /// Whether nothing gets from one to the other.
+    /// Whether the link is cut in this direction.
     pub fn is_cut(&self, from: Party, to: Party) -> bool {
         self.links.get(&(from, to)).is_some_and(|link| link.cut)
     }
 
-    /// The settings that this link alone has.
+    /// Returns the link's own settings, or `None` if it uses the common ones.
     pub fn link_settings(&self, from: Party, to: Party) -> Option<&LinkSettings> {
         self.links.get(&(from, to))?.own.as_ref()
     }
 
-    /// What went over this link in this direction.
+    /// Returns what went over this link in this direction.
     pub fn counts(&self, from: Party, to: Party) -> Counts {
         self.links.get(&(from, to)).map_or_else(Counts::default, |link| link.counts)
     }
@@ -117,7 +116,7 @@ impl Network {
         self.links.values_mut().for_each(|link| link.cut = false);
     }
 
-    /// Settings of its own for a link, changed from those it has now.
+    /// Changes a link's own settings, which start as a copy of the common ones.
     pub(super) fn set_link(&mut self, ends: Ends, common: &LinkSettings, change: impl Fn(&mut LinkSettings)) {
         for (from, to) in ends.directions() {
             change(self.link(from, to).own.get_or_insert_with(|| common.clone()));
@@ -138,7 +137,7 @@ impl Network {
         self.holds.push(Hold { pattern, holds: true });
     }
 
-    /// What is sent from now on and fits is held no more.
+    /// Stops holding future messages that match, or all if `None`.
     pub(super) fn release(&mut self, pattern: Option<Pattern>) {
         match pattern {
             None => self.holds.clear(),
@@ -150,7 +149,7 @@ impl Network {
         self.holds.iter().rev().find(|hold| hold.pattern.fits(packet)).is_some_and(|hold| hold.holds)
     }
 
-    /// The oldest message in flight that fits.
+    /// Returns the oldest message in flight that fits.
     pub fn oldest(&self, pattern: &Pattern) -> Option<&Flight> {
         self.in_flight.values().find(|flight| pattern.fits(&flight.packet))
     }

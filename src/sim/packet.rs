@@ -1,5 +1,4 @@
-//! What travels on links: the servers' messages, clients' requests and their answers; and how a
-//! statement or an expectation names one.
+//! Messages on the network, and the patterns by which statements and expectations select them.
 
 use std::fmt;
 use std::sync::Arc;
@@ -12,20 +11,16 @@ use crate::raft::message::{Field, KINDS, Message};
 use crate::raft::{Term, Time};
 use crate::store::{Report, Watched};
 
-/// A message of the run, printed as `m17`: the seventeenth sent, copies counted.
+/// The number of a message in its run, printed as `m17`. Duplicates get their own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId(pub u64);
 
 /// One message on its way.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Packet {
-    /// Its number.
     pub id: MessageId,
-    /// Who sent it.
     pub from: Party,
-    /// Who shall get it.
     pub to: Party,
-    /// What it says.
     pub body: Body,
     /// When it was sent.
     pub sent_at: Time,
@@ -37,7 +32,7 @@ pub struct Packet {
     pub copy_of: Option<MessageId>,
 }
 
-/// What a message says.
+/// The contents of a message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
     /// Between servers.
@@ -55,11 +50,9 @@ pub enum Body {
 /// A client's request (Figure 6.1 of the dissertation).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClientRequest {
-    /// Who asks.
     pub client_id: ClientId,
     /// The same in every retry of one operation.
     pub sequence_num: u64,
-    /// What is asked.
     pub operation: Arc<Operation>,
 }
 
@@ -72,10 +65,9 @@ pub struct ClientReply {
     pub answer: Answer,
 }
 
-/// What a watching client asks: what happened after a revision?
+/// A watch's request for the changes after a revision.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct WatchRequest {
-    /// Who asks.
     pub client_id: ClientId,
     /// Which of its watches it is.
     pub watch: u64,
@@ -85,7 +77,7 @@ pub struct WatchRequest {
     pub watched: Watched,
 }
 
-/// What a watching client is told.
+/// The answer to a watch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct WatchReply {
     /// Which of its watches it is.
@@ -94,7 +86,7 @@ pub struct WatchReply {
     pub report: Report,
 }
 
-/// Names messages: a number, or any of ends, kind and fields.
+/// Selects messages by number, or by sender, receiver, kind and fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Pattern {
     /// `m17`
@@ -103,7 +95,7 @@ pub enum Pattern {
     Fits { between: Option<Between>, kind: Option<&'static str>, fields: Vec<FieldTest> },
 }
 
-/// `S1 -> S2`, `S1 ->`, `- S2`: between whom a message travels. Who is left out may be anyone.
+/// `S1 -> S2`, `S1 ->`, `- S2`: a sender and a receiver. `None` matches anyone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Between {
     /// The sender.
@@ -121,7 +113,7 @@ pub struct FieldTest {
     pub name: &'static str,
     /// How it is compared.
     pub comparison: Comparison,
-    /// With what.
+    /// The value to compare with.
     pub value: Field,
 }
 
@@ -177,12 +169,12 @@ pub fn all_kinds()
 }
 
 impl Packet {
-    /// The name of its kind.
+    /// Returns the name of its kind.
     pub fn kind(&self) -> &'static str {
         self.body.kind()
     }
 
-    /// The value of a field, if this kind has it.
+    /// Returns the value of a field, if this kind has it.
     pub fn field(&self, name: &str) -> Option<Field> {
         match &self.body {
             Body::Server(message) => message.field(name),
@@ -207,7 +199,7 @@ impl Packet {
         }
     }
 
-    /// The message, if servers exchange it.
+    /// Returns the message, if servers exchange it.
     pub fn message(&self) -> Option<&Message> {
         match &self.body {
             Body::Server(message) => Some(message),
@@ -217,7 +209,7 @@ impl Packet {
 }
 
 impl Pattern {
-    /// Whether it names this message.
+    /// Whether the message matches.
     pub fn fits(&self, packet: &Packet) -> bool {
         match self {
             Pattern::Number(id) => *id == packet.id,
@@ -238,7 +230,7 @@ impl Ends {
 }
 
 impl Between {
-    /// Whether a message from `from` to `to` travels so.
+    /// Whether a message from `from` to `to` matches.
     pub fn covers(self, from: Party, to: Party) -> bool {
         let is = |named: Option<Party>, party: Party| named.is_none_or(|named| named == party);
         is(self.from, from) && is(self.to, to) || self.both && is(self.from, to) && is(self.to, from)
@@ -252,7 +244,7 @@ impl FieldTest {
 }
 
 impl Comparison {
-    /// Whether `left` compares so with `right`. Only numbers are below or above each other.
+    /// Compares two fields. Only numbers are ordered.
     pub fn holds(self, left: &Field, right: &Field) -> bool {
         match (self, left, right) {
             (Comparison::Is, _, _) => left == right,
@@ -262,7 +254,7 @@ impl Comparison {
         }
     }
 
-    /// The same of any two things that have an order.
+    /// Compares two ordered values.
     pub fn orders<T: Ord>(self, left: &T, right: &T) -> bool {
         match self {
             Comparison::Is => left == right,
@@ -276,7 +268,7 @@ impl Comparison {
 }
 
 impl Body {
-    /// The name of its kind.
+    /// Returns the name of its kind.
     pub fn kind(&self) -> &'static str {
         match self {
             Body::Server(message) => message.kind(),
@@ -287,7 +279,7 @@ impl Body {
         }
     }
 
-    /// The term it carries; clients' messages carry none.
+    /// Returns the term it carries; clients' messages carry none.
     pub fn term(&self) -> Option<Term> {
         match self {
             Body::Server(message) => Some(message.term()),

@@ -8,9 +8,9 @@ use crate::raft::options::{Membership, Options};
 pub struct Settings {
     /// What the servers are set to.
     pub server: Options,
-    /// What links between servers, and to clients, are set to unless a link has settings of its own.
+    /// The default settings of all links.
     pub link: LinkSettings,
-    /// How long a write takes, from and to.
+    /// The range of write times.
     pub fsync: (Micros, Micros),
     /// Whether timers fire by themselves.
     pub timers: bool,
@@ -18,7 +18,7 @@ pub struct Settings {
     pub reads: Reads,
     /// Whether a repeated request is applied once.
     pub sessions: bool,
-    /// A server makes a snapshot every so many entries; zero for never.
+    /// The number of entries between automatic snapshots; zero for none.
     pub snapshot_every: u64,
     /// How long a client waits before it asks the next server.
     pub client_timeout: Micros,
@@ -31,7 +31,7 @@ pub struct Settings {
 /// What one direction of a link does to messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkSettings {
-    /// How long a message travels, from and to.
+    /// The range of travel times.
     pub latency: (Micros, Micros),
     /// The chance that a message is lost.
     pub loss: Share,
@@ -52,7 +52,7 @@ pub enum Reads {
     Lease,
     /// The read becomes an entry of the log.
     Log,
-    /// Whoever is asked answers from its own state: may be stale.
+    /// Any server answers from its own state, which may be stale.
     Local,
 }
 
@@ -110,18 +110,18 @@ pub enum Setting {
 }
 
 impl Settings {
-    /// Sets one.
+    /// Changes one setting.
     ///
     /// # Errors
-    /// Why the settings would not go together.
+    /// If the resulting settings conflict.
     pub fn set(&mut self, setting: Setting) -> Result<(), String> {
         self.set_all(&[setting])
     }
 
-    /// Sets all of these, or none.
+    /// Changes all of these settings, or none.
     ///
     /// # Errors
-    /// Why the settings would not go together.
+    /// If the resulting settings conflict.
     pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
         let mut new = self.clone();
         settings.iter().for_each(|setting| new.put(*setting));
@@ -170,7 +170,7 @@ impl Settings {
 }
 
 impl LinkSettings {
-    /// Sets one; settings that are no link's are passed over.
+    /// Changes a link setting and ignores any other.
     pub fn put(&mut self, setting: Setting) {
         match setting {
             Setting::Latency(low, high) => self.latency = (low, high),

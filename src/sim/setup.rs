@@ -1,4 +1,4 @@
-//! How a run begins: servers with empty disks, or with what is given.
+//! Sets up a cluster with empty disks, or with the contents from `given`.
 
 use std::sync::Arc;
 
@@ -14,11 +14,11 @@ use crate::raft::server::{Durable, Snapshot};
 use crate::raft::{Index, ServerId, Term, Time};
 use crate::store::{Command, Request, encode_request};
 
-/// The most servers of a run: S1 to S25.
+/// The maximum number of servers of a run: S1 to S25.
 pub const MOST_SERVERS: u16 = 25;
 
 impl Cluster {
-    /// The cluster at time 0.
+    /// Returns the cluster at time 0.
     ///
     /// # Errors
     /// If the number of servers is out of range, or what is given contradicts itself.
@@ -76,7 +76,7 @@ impl Cluster {
     }
 }
 
-/// How fast a server's clock runs: drawn once, at most `drift` off.
+/// Returns how fast a server's clock runs: drawn once, at most `drift` off.
 pub(super) fn drawn_rate(seed: u64, id: ServerId, drift: Share) -> Share {
     let mut stream = Stream::new(seed, Purpose::Clock(id));
     let off = u64::from(drift.0).min(999_999);

@@ -1,8 +1,7 @@
-//! What servers have in common, stored once.
+//! Stores equal data of different servers only once.
 //!
-//! Servers come to hold the same, each by its own work: the same entries in memory and on disk, the same changes in
-//! their stores. A player that rewinds time keeps many copies of a run, and in each of them all of that. So before it
-//! takes a copy it lets equal parts become one part. They are values: nobody can tell.
+//! Servers build equal logs and stores independently, and every keyframe holds all of them. So the player makes equal
+//! parts share memory before it takes a keyframe.
 
 use std::cmp::Reverse;
 
@@ -11,7 +10,7 @@ use crate::raft::log::Log;
 use crate::store::Store;
 
 impl Cluster {
-    /// What servers have in common takes the room of one from now on; nothing else changes.
+    /// Makes equal data of different servers share memory. No value changes.
     pub fn share(&mut self) {
         let (mut logs, mut stores): (Vec<&mut Log>, Vec<&mut Store>) = Default::default();
         for machine in self.machines.values_mut() {
@@ -28,7 +27,7 @@ impl Cluster {
     }
 }
 
-/// Each shares with the one before it: the longest come first, and those that are equal stand together.
+/// Makes each item share memory with the previous one. Sort them longest first, so that equal ones are adjacent.
 pub(crate) fn in_turn<T>(all: &mut [&mut T], share: impl Fn(&mut T, &T)) {
     for place in 1..all.len() {
         let (before, behind) = all.split_at_mut(place);

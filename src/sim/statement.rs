@@ -1,6 +1,6 @@
-//! What can be done to a cluster: one type for clicks, console, recordings, links, lessons and tests.
+//! Statements: the one type for actions from clicks, the console, recordings, lessons and tests.
 //!
-//! How a statement is written and read stands in `script`; what it does, in `cluster`.
+//! `script` parses and prints them, and `act` runs them.
 
 use std::fmt;
 
@@ -19,9 +19,7 @@ pub struct ClientId(pub u32);
 /// Who sends or receives a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Party {
-    /// A server.
     Server(ServerId),
-    /// A client.
     Client(ClientId),
 }
 
@@ -30,9 +28,8 @@ pub enum Party {
 pub struct Setup {
     /// How many servers, S1 to S`n`, all voters; at least 1.
     pub servers: u16,
-    /// The seed of all chance.
+    /// The random seed.
     pub seed: u64,
-    /// The settings.
     pub settings: Settings,
     /// The rules in force.
     pub rules: Rules,
@@ -43,9 +40,8 @@ pub struct Setup {
 /// What one server holds at time 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Given {
-    /// The server.
     pub server: ServerId,
-    /// Its current term; none: its last entry's.
+    /// Its current term, or `None` for that of its last entry.
     pub term: Option<Term>,
     /// Its vote in that term.
     pub vote: Option<ServerId>,
@@ -53,23 +49,23 @@ pub struct Given {
     pub snapshot: Option<(Index, Term)>,
     /// Its entries.
     pub log: Vec<GivenEntries>,
-    /// Its commit index; none: nothing beyond the snapshot.
+    /// Its commit index, or `None` for the end of the snapshot.
     pub commit: Option<Index>,
 }
 
-/// Entries that are alike, one behind the other: a short line may give ten thousand.
+/// A run of equal entries, stored once because a short line can give thousands.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GivenEntries {
     /// The term of each.
     pub term: Term,
-    /// The command of each; none is a no-op.
+    /// The command of each, or `None` for a no-op.
     pub command: Option<Command>,
-    /// How many they are.
+    /// The number of entries.
     pub times: usize,
 }
 
 impl Given {
-    /// Puts entries at the end of its log, to those before if they are alike.
+    /// Appends entries, merging them with the last run if they are equal.
     pub fn push(&mut self, entries: GivenEntries) {
         match self.log.last_mut() {
             Some(last) if (last.term, &last.command) == (entries.term, &entries.command) => {
@@ -101,11 +97,11 @@ pub enum Statement {
     Resume(ServerId),
     /// `clock S1 50%`: how fast its clock runs from now on.
     Clock(ServerId, super::settings::Share),
-    /// `disk S1 100..200ms`: how long its writes take from now on; none: as `fsync` says.
+    /// `disk S1 100..200ms`: sets its write time; `None` goes back to `fsync`.
     Disk(ServerId, Option<(Micros, Micros)>),
-    /// `disk S1 full`: what its writes come to from now on, until another `disk S1 …`.
+    /// `disk S1 full`: sets a fault that lasts until the next `disk S1 …`.
     DiskFault(ServerId, DiskFault),
-    /// `clock S1 +5s`, `clock S1 -5s`: it shows so much more or less from now on.
+    /// `clock S1 +5s`, `clock S1 -5s`: moves its clock forward or back.
     ClockJump { server: ServerId, by: Micros, back: bool },
     /// `partition S1 S2 | S3`
     Partition(Vec<Vec<ServerId>>),
@@ -143,7 +139,7 @@ pub enum Statement {
     Drop(Pattern),
     /// `deliver MSG`
     Deliver(Pattern),
-    /// `delay MSG 20ms`: it arrives so much later.
+    /// `delay MSG 20ms`: postpones the arrival.
     Delay(Pattern, Micros),
     /// `duplicate MSG`
     Duplicate(Pattern),
@@ -151,7 +147,7 @@ pub enum Statement {
     Send(HandMade),
     /// `SET x 1`, `c2: GET x @S3 local`
     Ask { client: ClientId, operation: Operation },
-    /// `load c2 rate=20/s mix=get:4,set:1 keys=3`; none: `load c2 off`
+    /// `load c2 rate=20/s mix=get:4,set:1 keys=3`; `None` is `load c2 off`.
     Load { client: ClientId, load: Option<Load> },
     /// `settle`, `settle S1 S2 c1`
     Settle(Vec<Party>),
@@ -162,14 +158,13 @@ pub enum Statement {
 /// What is wrong with a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum DiskFault {
-    /// Every write fails, and a server stops at the first that does.
+    /// Writes fail, and the server crashes at the first one.
     Fails,
-    /// There is no room: writes wait until there is.
+    /// Writes wait until there is space again.
     Full,
     /// It confirms writes that it has not kept: a crash loses all since the fault began.
     Forgets,
-    /// A write takes this long, from and to, and until it is done the whole server waits: it reads no message, and
-    /// none of its timers fires.
+    /// A write takes a time in this range and blocks the whole server: it reads no messages, and no timer fires.
     Blocks(Micros, Micros),
 }
 
@@ -177,7 +172,7 @@ pub enum DiskFault {
 const USUAL_BLOCK: Micros = Micros::millis(500);
 
 impl DiskFault {
-    /// All of them, with their words.
+    /// All faults with their names in scripts.
     pub const ALL: [(DiskFault, &str); 4] = [
         (DiskFault::Fails, "fails"),
         (DiskFault::Full, "full"),
@@ -185,7 +180,7 @@ impl DiskFault {
         (DiskFault::Blocks(USUAL_BLOCK, USUAL_BLOCK), "blocks"),
     ];
 
-    /// As it is written, without the time of a disk that blocks.
+    /// Returns its name in scripts, without any duration.
     pub fn word(self) -> &'static str {
         match self {
             DiskFault::Fails => "fails",
@@ -207,10 +202,10 @@ pub struct Ends {
     pub both: bool,
 }
 
-/// A message made by hand: what is left out takes its default in the cluster.
+/// A hand-made message. Missing fields get defaults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HandMade {
-    /// From whom it seems to come.
+    /// The claimed sender.
     pub from: ServerId,
     /// Who gets it.
     pub to: ServerId,
@@ -220,10 +215,9 @@ pub struct HandMade {
     pub fields: Vec<(&'static str, Field)>,
 }
 
-/// What a client wants.
+/// A client's command and how to send it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// The command.
     pub command: Command,
     /// `@S3`: ask this server only, once.
     pub at: Option<ServerId>,
@@ -239,7 +233,7 @@ pub enum How {
     /// As the setting `reads` says.
     #[default]
     AsSet,
-    /// From the asked server's own state, no question asked.
+    /// From the server's own state, which may be stale.
     Local,
     /// By a follower that asks the leader for the read index.
     Follower,
@@ -250,7 +244,7 @@ pub enum How {
 pub struct Refused(pub String);
 
 impl Statement {
-    /// How it names the one message in flight that it is done to; none if it is done to something else, or to many.
+    /// Returns the pattern if the statement acts on a single message in flight.
     pub fn handles(&self) -> Option<&Pattern> {
         match self {
             Statement::Drop(which) | Statement::Deliver(which) | Statement::Duplicate(which) => Some(which),

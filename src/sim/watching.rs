@@ -1,8 +1,8 @@
-//! Clients that watch keys: each watch asks what happened after the last revision it knows, hears it, and asks on.
+//! The client's side of watches: it keeps asking for the changes after the last revision it knows.
 //!
-//! Because it names that revision, it is told everything in order and once, whoever leads or crashes meanwhile:
-//! an answer to another question than its latest is a copy or came late. Whoever keeps silent too long is given up
-//! for the next server of the circle; any server can tell, for all tell only what is committed.
+//! Naming the revision makes every change arrive once and in order, despite crashes and new leaders. Answers for
+//! another revision are late or duplicates, and are ignored. After a timeout the client asks the next server; any
+//! server can answer.
 
 use std::sync::Arc;
 
@@ -23,23 +23,24 @@ pub struct Watch {
     pub watched: Watched,
     /// The last revision that it knows.
     pub after: u64,
-    /// Whom it asks.
+    /// The server asked last.
     pub asked: ServerId,
     /// When it stops waiting for that server.
     pub deadline: Deadline,
 }
 
-/// What a watching client was told.
+/// An event that a watch received.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Heard {
-    /// A change.
     Change(Told),
-    /// What happened up to this revision is compacted.
-    Missed { upto: u64 },
+    /// The changes up to this revision were compacted and can't be delivered.
+    Missed {
+        upto: u64,
+    },
 }
 
 impl Cluster {
-    /// A client watches from a revision on; what it watches already begins anew there.
+    /// Starts a watch after a revision, replacing any watch on the same keys.
     pub(super) fn begin_watch(&mut self, id: ClientId, watched: Watched, after: u64) {
         let deadline = Deadline { at: self.now, since: self.current.id, order: 0 };
         let Some(client) = self.clients.get_mut(&id) else { return };
@@ -64,7 +65,7 @@ impl Cluster {
         );
     }
 
-    /// A watching client is told what happened.
+    /// Handles the answer to a watch and asks again.
     pub(super) fn watch_told(&mut self, id: ClientId, by: ServerId, reply: &WatchReply) {
         let Some(watch) = self.watch(id, reply.watch) else { return };
         if watch.after != reply.report.after {
@@ -80,7 +81,7 @@ impl Cluster {
         self.ask_news(id, reply.watch, by);
     }
 
-    /// A watch has waited long enough: it asks the next server of the circle.
+    /// Asks the next server after a timeout.
     pub(super) fn watch_timed_out(&mut self, id: ClientId, number: u64) {
         let Some(asked) = self.watch(id, number).map(|watch| watch.asked) else { return };
         let ids = || self.machines.keys().copied();

@@ -29,7 +29,7 @@ use crate::store::{Report, Told, Watched, WireError};
 /// The version of the encoding: that of the servers' messages.
 pub const VERSION: u8 = wire::VERSION;
 
-/// A message as bytes.
+/// Encodes a message.
 pub fn encode(body: &Body) -> Vec<u8> {
     let mut writer = Writer::new(VERSION);
     match body {
@@ -42,10 +42,10 @@ pub fn encode(body: &Body) -> Vec<u8> {
     writer.bytes
 }
 
-/// The message that these bytes are, all of them.
+/// Decodes exactly one message.
 ///
 /// # Errors
-/// The place up to which they could be read, and what is wrong there.
+/// The position and the cause, if the bytes are invalid.
 pub fn decode(bytes: &[u8]) -> Result<Body, WireError> {
     if !matches!(bytes, [VERSION, 12..=15, ..]) {
         return wire::decode_message(bytes).map(Body::Server);

@@ -1,4 +1,4 @@
-//! Everything that a person can do, at any moment: one function for all kinds of statement.
+//! Generates every kind of statement.
 
 use super::deeds::{self, Deed, server};
 use super::kinds::StatementKind as Kind;
@@ -16,7 +16,7 @@ const ALWAYS: [Kind; 7] =
 /// After these Raft can't promise much any more, so they happen in few worlds.
 const RUINOUS: [Kind; 3] = [Kind::Break, Kind::Send, Kind::DiskForgets];
 
-/// Draws the kinds of statement that people use in a world: a few, so that in some worlds one thing happens often.
+/// Draws the kinds of statement for a world. Using only a few makes each of them frequent.
 pub(super) fn habits(dice: &mut Dice) -> Vec<Kind> {
     let is_ruined = dice.one_in(4);
     let usual: Vec<Kind> = Kind::ALL.iter().filter(|kind| !RUINOUS.contains(kind)).copied().collect();
@@ -32,7 +32,7 @@ pub(super) fn habits(dice: &mut Dice) -> Vec<Kind> {
 pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Option<Statement> {
     let id = server(dice, cluster, |_| true)?;
     if !cluster.settings.timers && cluster.leader().is_none() && dice.one_in(2) {
-        // No election begins by itself, and without a leader most of what people do is refused.
+        // With timers off nobody is elected, and without a leader most statements are refused.
         return Some(Statement::Timeout(Party::Server(id)));
     }
     let mut deed = |deed| deeds::statement(dice, cluster, deed);
@@ -121,7 +121,7 @@ fn rule(dice: &mut Dice) -> Rule {
     dice.pick(&rules)
 }
 
-/// Draws how long the writes of a disk take; `None` for as long as those of others.
+/// Draws a disk's range of write times, or `None` for the default.
 fn disk_time(dice: &mut Dice) -> Option<(Micros, Micros)> {
     let slowest = dice.pick(&[1_000, 20_000, 200_000]);
     let (low, more) = (dice.throw(slowest), dice.throw(slowest));

@@ -1,4 +1,4 @@
-//! What people do in a world. Much of it will be refused: that is part of it.
+//! Generates actions that keep Raft's guarantees. Many are refused, which tests the refusals too.
 
 use super::Dice;
 use crate::raft::{Micros, ServerId};
@@ -10,7 +10,7 @@ use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{ClientId, DiskFault as Fault, Ends, How, Operation, Party, Statement};
 use crate::store::Command;
 
-/// A kind of deed.
+/// A kind of action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Deed {
     Ask,
@@ -51,7 +51,7 @@ pub(super) enum Deed {
 
 use Deed::*;
 
-/// What goes together: a fault and its end, a change and another.
+/// Actions that are chosen together, such as a fault and its repair.
 pub(super) const HABITS: [&[Deed]; 22] = [
     &[Kill, Start, Start],
     &[Kill, Start],
@@ -77,16 +77,16 @@ pub(super) const HABITS: [&[Deed]; 22] = [
     &[Burden],
 ];
 
-/// What happens besides in one world of four.
+/// Additional actions for one world in four.
 pub(super) const SELDOM: [&[Deed]; 3] = [&[DiskFault, MendDisk, Start], &[ClockJump], &[Demote, Promote]];
 
 /// A disk for which its server waits, sometimes for longer than an election timeout.
 const BLOCKS: Fault = Fault::Blocks(Micros(0), Micros(500_000));
 
-/// There are at most so many servers, removed ones included.
+/// The maximum number of servers, including removed ones.
 const MOST_SERVERS: u64 = 9;
 
-/// One deed of this kind; none if there is no occasion for it.
+/// Draws a statement of this kind, or `None` if none is possible now.
 pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, deed: Deed) -> Option<Statement> {
     let id = server(dice, cluster, |_| true)?;
     let at = if dice.one_in(6) { server(dice, cluster, Machine::is_running) } else { None };
@@ -104,7 +104,7 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, deed: Deed) -> Optio
         Heal => Statement::Heal(None),
         SlowLink => Statement::Link(ends(dice, cluster)?, vec![latency(dice, 300_000)]),
         SlowDisk => Statement::Set(vec![Setting::Fsync(Micros(0), Micros(dice.throw(20_000)))]),
-        // A disk that forgets ends what Raft promises, and with it what is checked here.
+        // A disk that forgets would end Raft's guarantees.
         DiskFault => Statement::DiskFault(id, dice.pick(&[Fault::Fails, Fault::Full, BLOCKS])),
         MendDisk => Statement::Disk(server(dice, cluster, |machine| machine.disk.fault.is_some())?, None),
         Weather => weather(dice),
@@ -129,7 +129,7 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, deed: Deed) -> Optio
     })
 }
 
-/// One of the servers that are so.
+/// Picks a random server that meets the condition.
 pub(super) fn server(
     dice: &mut Dice,
     cluster: &Cluster,
@@ -149,7 +149,7 @@ fn client(dice: &mut Dice) -> ClientId {
     ClientId(1 + dice.throw(4) as u32)
 }
 
-/// A server crashes; seldom one of the few that are left, for then little happens.
+/// Crashes a server, but rarely if half are down already, because little happens then.
 fn kill(dice: &mut Dice, cluster: &Cluster) -> Option<Statement> {
     let running = cluster.machines.values().filter(|machine| machine.host.is_some()).count();
     if running * 2 <= cluster.machines.len() && !dice.one_in(4) {
@@ -158,7 +158,7 @@ fn kill(dice: &mut Dice, cluster: &Cluster) -> Option<Statement> {
     server(dice, cluster, |machine| machine.host.is_some()).map(Statement::Kill)
 }
 
-/// The disk of a server that is down is lost, but not of too many; if none is down, one crashes.
+/// Wipes a server that is down, or else crashes one. A majority keeps its disks.
 fn wipe(dice: &mut Dice, cluster: &Cluster) -> Option<Statement> {
     let wiped = cluster.machines.values().filter(|machine| machine.disk.wiped).count();
     if (wiped + 1) * 2 >= cluster.machines.len() {
@@ -168,21 +168,21 @@ fn wipe(dice: &mut Dice, cluster: &Cluster) -> Option<Statement> {
     down.map(Statement::Wipe).or_else(|| kill(dice, cluster))
 }
 
-/// A clock runs at another rate; where leases rely on clocks, within what they allow for.
+/// Changes a clock's rate. With leases it stays within `clock-drift`.
 fn clock(dice: &mut Dice, cluster: &Cluster, id: ServerId) -> Statement {
     let server = &cluster.settings.server;
     let off = if server.lease { u64::from(server.clock_drift) } else { 500_000 };
     Statement::Clock(id, Share((1_000_000 - off + dice.throw(2 * off + 1)) as u32))
 }
 
-/// A clock jumps, but not where leases rely on it.
+/// Makes a clock jump, unless leases are on.
 fn jump(dice: &mut Dice, cluster: &Cluster, server: ServerId) -> Option<Statement> {
     let by = Micros(1 + dice.throw(2_000_000));
     let back = dice.one_in(2);
     (!cluster.settings.server.lease).then_some(Statement::ClockJump { server, by, back })
 }
 
-/// Groups of any shape; some servers may be alone.
+/// Splits the servers into random groups.
 fn partition(dice: &mut Dice, cluster: &Cluster) -> Statement {
     let mut groups = vec![Vec::new(); 2 + dice.throw(2) as usize];
     for id in cluster.machines.keys() {
@@ -193,7 +193,7 @@ fn partition(dice: &mut Dice, cluster: &Cluster) -> Statement {
     Statement::Partition(groups)
 }
 
-/// A link between two servers, or of a client.
+/// Picks a link between two servers, or between a server and a client.
 pub(super) fn ends(dice: &mut Dice, cluster: &Cluster) -> Option<Ends> {
     let (from, to) = (server(dice, cluster, |_| true)?, server(dice, cluster, |_| true)?);
     let to = if from == to { client(dice).into() } else { to.into() };
@@ -204,7 +204,7 @@ fn latency(dice: &mut Dice, most: u64) -> Setting {
     Setting::Latency(Micros(0), Micros(dice.throw(most)))
 }
 
-/// All links become better or worse.
+/// Changes the loss, duplication or latency of all links.
 fn weather(dice: &mut Dice) -> Statement {
     let most = dice.pick(&[1, 10, 40]);
     let settings = [
@@ -221,7 +221,7 @@ fn reconfigure(dice: &mut Dice, at: Option<ServerId>) -> Statement {
     Statement::Reconfigure { voters, at }
 }
 
-/// Some message that is on its way.
+/// Picks a message in flight.
 fn in_flight(dice: &mut Dice, cluster: &Cluster) -> Option<Pattern> {
     let numbers: Vec<MessageId> = cluster.network.in_flight.keys().copied().collect();
     (!numbers.is_empty()).then(|| Pattern::Number(dice.pick(&numbers)))
@@ -232,7 +232,7 @@ fn hold(dice: &mut Dice) -> Statement {
     Statement::Hold(Pattern::Fits { between: None, kind: Some(dice.pick(&kinds)), fields: Vec::new() })
 }
 
-/// A client asks by itself, or no more.
+/// Starts or stops a load generator.
 fn burden(dice: &mut Dice) -> Statement {
     let kinds = Kind::ALL.map(|(kind, _)| kind);
     let mix = vec![(dice.pick(&kinds[..5]), 2), (dice.pick(&kinds[5..]), 1)];
@@ -251,7 +251,7 @@ fn ask(dice: &mut Dice, id: ServerId) -> Statement {
     Statement::Ask { client: client(dice), operation: Operation { command, at, how, revision } }
 }
 
-/// Commands about few keys, so that calls meet; what stands apart is asked as often as all of a line together.
+/// Commands on few keys, so that calls conflict. Each group is equally likely.
 const COMMANDS: [&[&str]; 9] = [
     &["SET x 1", "SET x 2", "SET y 1", "SET y 2"],
     &["GET x", "GET x", "GET y", "GET z"],

@@ -1,4 +1,4 @@
-//! What servers may hold at the start: parts of one log, as a few terms could have left it.
+//! Generates initial logs: prefixes of one random log.
 
 use super::Dice;
 use crate::raft::{Index, ServerId, Term};

@@ -21,7 +21,7 @@ macro_rules! kinds {
                 match value { $($pattern => $name::$kind,)* }
             }
 
-            /// Its name in reports.
+            /// Returns its name in reports.
             pub fn name(self) -> &'static str {
                 match self { $($name::$kind => $text,)* }
             }

@@ -1,4 +1,4 @@
-//! Any way to name messages, and any message that a person can make by hand.
+//! Generates message patterns and hand-made messages.
 
 use super::Dice;
 use crate::raft::message::{Field, FieldKind, KINDS};
@@ -45,7 +45,7 @@ fn description(dice: &mut Dice, packet: &Packet) -> Pattern {
     Pattern::Fits { between, kind: Some(packet.kind()), fields }
 }
 
-/// Draws a comparison that every value fits with itself.
+/// Draws a comparison that holds between equal values.
 fn comparison(dice: &mut Dice, kind: FieldKind) -> Comparison {
     match kind {
         FieldKind::Number => dice.pick(&[Comparison::Is, Comparison::AtLeast, Comparison::AtMost]),

@@ -1,4 +1,4 @@
-//! Any setting with a random value, for people who change settings while the cluster runs.
+//! Generates random values for every setting.
 
 use super::Dice;
 use super::kinds::SettingKind;

@@ -1,4 +1,4 @@
-//! What a world begins with: its size and its settings.
+//! Generates a cluster's size and initial settings.
 
 use super::Dice;
 use crate::raft::Micros;
@@ -6,15 +6,15 @@ use crate::raft::options::Membership;
 use crate::sim::settings::{Reads, Setting, Settings, Share};
 use crate::sim::statement::Setup;
 
-/// A cluster of any size with any settings, but for those that are fixed.
+/// Draws a setup that includes the `fixed` settings.
 pub(super) fn setup(dice: &mut Dice, fixed: &[Setting]) -> Setup {
     let (servers, seed) = (dice.pick(&[1, 2, 3, 3, 3, 4, 5, 5]), dice.throw(1 << 30));
     let drawn: Vec<Setting> = times(dice).into_iter().chain(protocol(dice)).chain(clocks(dice)).collect();
     Setup { servers, seed, settings: together(&drawn, fixed), ..Setup::default() }
 }
 
-/// The settings drawn, with the fixed ones over them. Leases are safe with stickiness only: one of the two gives
-/// way to what is fixed.
+/// Applies the fixed settings over the drawn ones. Leases need stickiness, so whichever of the two isn't fixed is
+/// adjusted.
 fn together(drawn: &[Setting], fixed: &[Setting]) -> Settings {
     let amends = [None, Some(Setting::Reads(Reads::Index)), Some(Setting::Stickiness(true))];
     let tries = amends.into_iter().filter_map(|amend| {

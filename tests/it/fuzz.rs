@@ -1,4 +1,4 @@
-//! `raftarium fuzz`: nothing is wrong with random worlds, and what is wrong is found and can be seen again.
+//! Tests `raftarium fuzz`: correct Raft passes, and faults are found and can be replayed.
 
 use crate::command_line::{raftarium, text};
 
@@ -8,7 +8,7 @@ fn fuzz(arguments: &str) -> (String, Option<i32>) {
     (text(&output.stdout) + &text(&output.stderr), output.status.code())
 }
 
-/// How often something stands in a report.
+/// Reads a count from a report.
 fn count(report: &str, name: &str) -> u64 {
     let line = report.lines().find_map(|line| line.strip_prefix(&format!("  {name} ")));
     line.map_or(0, |count| count.trim().parse().unwrap())
@@ -51,7 +51,7 @@ fn nothing_is_wrong_and_everything_happens() {
     assert!(made > 2 * not_promised, "{report}");
 }
 
-/// Breaks a rule, and lets the script that is printed happen again.
+/// Breaks a rule and replays the script that is printed.
 fn check(rule: &str, seeds: &str, found: &str, shown: &str) {
     let (report, status) = fuzz(&format!("--seeds {seeds} --events 1000 --break {rule}"));
     assert_eq!(status, Some(1), "{rule}: {report}");

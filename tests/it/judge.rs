@@ -1,4 +1,4 @@
-//! Whoever judges what clients are told keeps up with them.
+//! Tests that the linearizability checker keeps up with many concurrent clients.
 
 use std::sync::Arc;
 
@@ -10,8 +10,7 @@ use raftarium::sim::settings::Reads;
 use raftarium::sim::statement::{How, Operation};
 use raftarium::store::{Command, Response};
 
-/// Twenty clients that never pause: as soon as one is answered, it asks again for the same, which counts upwards. What
-/// each is answered, a store would have said at some moment of its call; `lie` changes one of the answers.
+/// Checks twenty clients that increment a counter without pause. The answers are correct unless `lie` changes one.
 fn without_pause(line: &str, lie: impl Fn(i64) -> i64) -> (Verdict, Vec<String>) {
     let words: Vec<_> = line.split(' ').map(Into::into).collect();
     let command = Command::parse(&words).unwrap();
@@ -48,7 +47,7 @@ fn twenty_clients_that_never_pause_are_judged() {
     for line in ["APPEND x 1", "INCR n"] {
         assert_eq!(without_pause(line, |told| told), (Verdict::Linearizable, vec![]));
     }
-    // An increment that was answered with a number that another was answered with.
+    // Two increments get the same answer.
     let (verdict, _) = without_pause("INCR n", |told| if told == 200 { 170 } else { told });
     assert_eq!(verdict, Verdict::NotLinearizable);
 }

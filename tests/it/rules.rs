@@ -57,7 +57,7 @@ fn each_rule_breaks_what_it_protects_when_it_is_off_and_nothing_when_it_is_on() 
         assert!(!text.lines().any(|line| line.starts_with("break ")), "{id}.safe.raft breaks a rule");
         assert!(report.is_fine() && broken.0.is_empty() && text.contains("\nexpect safe"), "{id}.safe.raft");
     }
-    // Not by `print!`, which a test that holds keeps to itself.
+    // The test harness would capture `print!`.
     writeln!(io::stderr(), "\n{table}").unwrap();
 }
 
@@ -81,7 +81,7 @@ fn each_rule_decides_at_one_place_of_the_code() {
     }
 }
 
-/// All code below a folder, but that of tests.
+/// Returns all code in a folder, without tests.
 fn code(folder: PathBuf) -> String {
     let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let is_test = |path: &PathBuf| path.file_stem().is_some_and(|stem| stem == "tests");

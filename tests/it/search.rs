@@ -1,4 +1,4 @@
-//! The search finds runs from nothing, and what it prints is true.
+//! Tests that the search finds counterexamples and that their scripts pass.
 
 use raftarium::check::Invariant;
 use raftarium::raft::Time;
@@ -10,7 +10,7 @@ use raftarium::search::every::scope::Scope;
 use raftarium::search::every::{Counterexample, Exploration};
 use raftarium::search::{Found, Job, Search, Task};
 
-/// A search about a rule that soon finds something, if there is anything.
+/// Returns a small search task for a rule.
 fn task(rule: &str) -> Task {
     let rule = Rule::named(rule).unwrap();
     Task {
@@ -24,7 +24,7 @@ fn task(rule: &str) -> Task {
     }
 }
 
-/// The first run with at most so many events, if it comes within the budget.
+/// Returns the first counterexample of at most `events` events.
 fn first(task: Task, events: usize) -> Option<Found> {
     let mut search = Search::new(task);
     while search.step() {
@@ -35,8 +35,8 @@ fn first(task: Task, events: usize) -> Option<Found> {
     None
 }
 
-/// That a run comes within twice the least number of events (single messages counted, if `least` does), and
-/// that its script holds. The seed is the quickest of two dozen.
+/// Checks that a run of at most twice the minimum length is found and that its script passes. The seeds were chosen
+/// for speed.
 fn check(rule: &str, least: usize, seed: u64) {
     let found = first(Task { seed, ..task(rule) }, 2 * least).unwrap_or_else(|| panic!("{rule} stands"));
     assert!(found.script().starts_with(&format!("# Modified Raft without {rule}: ")), "{}", found.script());
@@ -55,7 +55,7 @@ fn a_broken_rule_is_found_out_within_twice_the_least_number_of_events() {
     check("change-after-own-commit", 12, 5);
 }
 
-/// What was found, opened as a recording: it goes to the same violation with its last deed, and time passes.
+/// As a recording, a counterexample takes time and ends with the same violation.
 #[test]
 fn what_is_found_can_be_watched() {
     for (rule, seed) in [("majority-elects", 13), ("vote-for-fresh-log", 4), ("session-once", 13)] {

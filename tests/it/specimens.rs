@@ -1,5 +1,5 @@
-//! What release 0.1.0 wrote opens, whole: `tests/specimens/README.md` says what is there. Where it plays differently than it
-//! did, the core has another version.
+//! Tests that everything saved by release 0.1.0 still opens, and that the core's version changes when it plays
+//! differently. See `tests/specimens/README.md`.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -20,7 +20,7 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens")
 }
 
-/// The files of a folder of specimens: their names without the ending, and what they hold, in order.
+/// Returns the files of a folder of specimens: their names without the ending, and what they hold, in order.
 fn files(name: &str) -> Vec<(String, String)> {
     let entries = fs::read_dir(folder().join(name)).expect("there are specimens");
     let mut files: Vec<(String, String)> = entries
@@ -34,7 +34,7 @@ fn files(name: &str) -> Vec<(String, String)> {
     files
 }
 
-/// The runs that the page kept in the browser, by name.
+/// Returns the runs that the page kept in the browser, by name.
 fn kept() -> Vec<(String, String)> {
     let storage = fs::read_to_string(folder().join("browser.json")).expect("a specimen");
     let storage: Value = serde_json::from_str(&storage).expect("JSON");
@@ -43,7 +43,7 @@ fn kept() -> Vec<(String, String)> {
     runs.map(|(name, text)| (name.to_owned(), text.as_str().expect("a text").to_owned())).collect()
 }
 
-/// The recordings of a saved run: the open one, and those of its other branches.
+/// Returns the recordings of a saved run: the open one, and those of its other branches.
 fn branches(text: &str) -> Vec<(Recording, Time)> {
     let mut scripts = vec![text.to_owned()];
     for line in text.lines() {
@@ -70,7 +70,7 @@ fn play(name: &str, recording: Recording, end: Time) {
     assert!(!player.events().is_empty(), "{name}: something happens in it");
 }
 
-/// How a link opens, as its file says it.
+/// Describes a link's options in the format of its specimen file.
 fn opening(link: &Link) -> String {
     let Link { now, options, view, .. } = link;
     let flags = [
@@ -168,7 +168,7 @@ fn digest_of_play(recording: Recording, end: Time) -> u64 {
     hash
 }
 
-/// How each specimen plays today: its name and the digest.
+/// Returns how each specimen plays today: its name and the digest.
 fn played() -> BTreeMap<String, String> {
     let mut played = BTreeMap::new();
     let mut play = |name: String, (recording, end): (Recording, Time)| {

@@ -9,7 +9,7 @@ fn closed(sequence: u64, outcome: Outcome) -> News {
     News::Closed { client: ClientId(1), sequence, asked: s(1), outcome }
 }
 
-/// S1 applies its fourth entry, the third request of c1.
+/// Reports that S1 applied its fourth entry, the third request of c1.
 fn applied(story: &mut Story) -> News {
     let entry = story.server(1).log.get(Index(4)).unwrap().clone();
     let (server, index, term, payload) = (s(1), Index(4), entry.term, entry.payload);

@@ -53,7 +53,7 @@ fn a_leader_that_changes_an_entry() {
 fn a_leader_without_a_committed_entry() {
     check(
         |story| {
-            // S3 forgets, as if it had been away all the time; so its disk has not lost what it never had.
+            // Reset S3 as if it had always been away, so that its disk doesn't count as having lost entries.
             let empty = Log::new(Configuration::of_voters(3));
             let host = story.watched.cluster.machines.get_mut(&s(3)).unwrap().host.as_mut().unwrap();
             (host.server.log, host.store) = (empty, Store::new());

@@ -61,7 +61,7 @@ fn what_a_restart_takes_back() {
         },
         &[(Monotonic, "S2 is back in term 0, but told others of term 1")],
     );
-    // What it only thought it may forget.
+    // It may forget a term and a vote that it never sent.
     check(
         |story| {
             (story.server(2).current_term, story.server(2).voted_for) = (Term(9), Some(s(3)));

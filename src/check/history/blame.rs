@@ -1,7 +1,6 @@
-//! Which calls cannot be ordered: as few of them as can be found cheaply.
+//! Finds a small set of calls that can't be ordered, for the violation's message.
 //!
-//! How they are found, `recorded/smallest.rs` tells. Only the latest calls are looked at, those before them as the
-//! state that they led to.
+//! Only the latest calls are searched (`recorded/smallest.rs`). Earlier ones are replaced by the state they produced.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,13 +11,13 @@ use crate::check::model::{self, KeyValue, Keys};
 use crate::check::recorded::{Call, Calls, smallest};
 use crate::store::{Bytes, Command, Response};
 
-/// So many of the latest calls are looked at.
+/// The number of recent calls that are searched.
 const LATEST: usize = 24;
 
-/// A state that was certain is looked for every so many moments.
+/// The interval, in steps, at which to look for a known state to start from.
 const EVERY: usize = 8;
 
-/// How much may be tried to find out who is to blame.
+/// The budget of the search, in steps.
 const EFFORT: usize = 2_000_000;
 
 /// The latest calls of a line, and what each was answered.
@@ -28,7 +27,7 @@ struct Told {
     commands: BTreeMap<CallId, Arc<Command>>,
 }
 
-/// What is wrong with a line that has no order.
+/// Describes why a line isn't linearizable.
 pub(super) fn sentence(history: &History, line: usize) -> String {
     let told = Told::of(history, line);
     let blamed = smallest(&told.calls, EFFORT);
@@ -107,8 +106,8 @@ fn answer(what: &What) -> Option<Response> {
     }
 }
 
-/// Where to begin: at a moment at which only one state was possible, with so many calls behind it. That state, and
-/// the calls that may still happen in it.
+/// Finds a point before the latest calls at which only one state was possible. Returns its position, the state, and
+/// the calls open there.
 fn start(moments: &[(CallId, What)], given: Keys) -> (usize, Keys, BTreeSet<CallId>) {
     let last = begin_of_latest(moments);
     let mut line: Line<KeyValue> = Line::new(given.clone(), BUDGET);
@@ -124,7 +123,7 @@ fn start(moments: &[(CallId, What)], given: Keys) -> (usize, Keys, BTreeSet<Call
     found
 }
 
-/// Where the latest calls begin.
+/// Returns where the latest calls begin.
 fn begin_of_latest(moments: &[(CallId, What)]) -> usize {
     let begins = moments.iter().enumerate().rev().filter(|(_, (_, what))| matches!(what, What::Begins(_)));
     begins.take(LATEST).last().map_or(0, |(place, _)| place)

@@ -40,8 +40,8 @@ impl History {
     }
 }
 
-/// Plays lines of `c1: SET x 1` (begins), `c1 -> OK`, `c1 unknown` and `c1 refused`; the sentence of the first
-/// that breaks it, or `safe`.
+/// Plays lines such as `c1: SET x 1`, `c1 -> OK`, `c1 unknown` and `c1 refused`, and compares the first violation, or
+/// `safe`.
 fn check(story: &str, said: &str) {
     let mut history = History::new(&[]);
     let mut sequences = [0u64; 10];
@@ -201,7 +201,7 @@ fn reads_that_promise_nothing_do_not_count() {
         history.verdict()
     };
     assert_eq!(stale(How::Local, None, Reads::Index), Verdict::Linearizable);
-    // It is not in the order of all; but there is no revision 1 (`told_tests`).
+    // A read of an old revision isn't ordered with other calls; `revision_tests` covers it.
     assert_eq!(stale(How::AsSet, Some(0), Reads::Index), Verdict::Linearizable);
     assert_eq!(stale(How::Follower, None, Reads::Index), Verdict::NotLinearizable);
     assert_eq!(stale(How::Local, None, Reads::Local), Verdict::NotLinearizable);
@@ -243,7 +243,7 @@ fn beyond_the_budget_nothing_is_claimed() {
     assert_eq!(history.verdict(), Verdict::NotDecided);
 }
 
-/// A few calls on few keys.
+/// Returns a few calls on few keys.
 fn few_commands() -> impl Strategy<Value = Command> {
     let lines = [
         "INCR x",
@@ -292,7 +292,7 @@ struct Small {
     end: Outcome,
 }
 
-/// Calls at random moments, answered as a store would at random moments, now and then not quite.
+/// Generates calls at random times. Most are answered correctly, some are not.
 fn small_history() -> impl Strategy<Value = Vec<Small>> {
     let call = (few_commands(), 0..1000usize, 0..1000usize, 0..1000usize, 0..20u8);
     vec(call, 1..7).prop_map(|drawn| {
@@ -342,13 +342,13 @@ fn said(told: Told) -> Response {
     }
 }
 
-/// All orders of all subsets of the calls, one after the other.
+/// Tries every order of every subset of the calls.
 fn naive(calls: &[Small], keys: &Keys, done: &mut Vec<usize>) -> bool {
     let must = |call: &Small| matches!(call.end, Outcome::Answered(_));
     if (0..calls.len()).all(|place| done.contains(&place) || !must(&calls[place])) {
         return true;
     }
-    // Any of the keys that have an end may reach it now.
+    // Any key with a deadline may expire now.
     if KeyValue::by_itself(keys).any(|keys| naive(calls, &keys, done)) {
         return true;
     }
@@ -407,7 +407,7 @@ proptest! {
     #[test]
     fn the_model_answers_as_the_store_does(commands in random::commands()) {
         let (mut keys, mut store) = (Keys::new(), Store::new());
-        // Of revisions the model knows nothing.
+        // The model has no revisions.
         for command in commands.into_iter().filter(|command| !random::OF_REVISIONS.contains(&command.name())) {
             let told = KeyValue::step(&mut keys, &command);
             let request = Request::of_nobody(command);

@@ -1,10 +1,8 @@
-//! What was told of revisions: to those who watch, and to those who read what was.
+//! Checks watches and reads of old revisions.
 //!
-//! A revision is made once, by the log, and is what it is from then on, whichever server tells of it. So nothing
-//! has to be searched here: what was told is looked up. A watcher must be told every change of what it watches in
-//! order and once, also when it goes on at another server; only what is compacted may be passed over, and that it
-//! must be told. A `HISTORY`, and the revision from which on a `WATCH` tells, are of the latest state, somewhere
-//! between the call and the answer; of a server's own state they may be older, where that is all that is promised.
+//! A revision never changes, so answers are looked up and no search is needed. A watch must get every change once and
+//! in order, even across servers. It may skip compacted changes only if it is told so. `HISTORY` and the start of a
+//! `WATCH` must reflect some state between call and answer; for local reads, any earlier state too.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -21,7 +19,7 @@ use crate::sim::statement::Operation;
 use crate::sim::watching::Heard;
 use crate::store::{Bytes, Code, Command, Response, Watched, text};
 
-/// All revisions, and who was told of them.
+/// All revisions, and the position of each watch in them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Book {
     changes: Shelf<Arc<Change>>,
@@ -29,7 +27,7 @@ pub(super) struct Book {
     oldest: u64,
     reads: Vec<Read>,
     watches: Arc<BTreeMap<CallId, Watch>>,
-    /// Nothing is certain any more.
+    /// Whether the revisions are unknown, which turns these checks off.
     pub blind: bool,
     broken: bool,
 }
@@ -39,7 +37,7 @@ pub(super) struct Book {
 struct Read {
     call: CallId,
     operation: Arc<Operation>,
-    /// The latest and the oldest revision when it began, or earlier ones that may be told.
+    /// The lowest values of the latest and the oldest revision that its answer may reflect.
     latest: u64,
     oldest: u64,
 }
@@ -47,7 +45,7 @@ struct Read {
 #[derive(Clone, Debug)]
 struct Watch {
     watched: Watched,
-    /// All changes up to this one were told: of its revision those up to this key, or all.
+    /// The last revision delivered, and its last key delivered; `None` for all of its keys.
     told: (u64, Option<Bytes>),
 }
 
@@ -70,7 +68,7 @@ impl Book {
         }
     }
 
-    /// If it is wrong, the sentence that says so.
+    /// Records and returns a violation, unless the checks are off.
     fn wrong(&mut self, why: Option<String>) -> Option<String> {
         let why = why.filter(|_| !self.blind);
         self.broken |= why.is_some();
@@ -78,9 +76,9 @@ impl Book {
     }
 }
 
-// Those who watch.
+// Watches.
 impl Book {
-    /// A client asks for what came after a revision: all up to it must have been told.
+    /// Checks that a watch which asks for changes after a revision has received all up to it.
     pub fn asks(&mut self, watch: CallId, watched: &Watched, after: u64) -> Option<String> {
         let Some(known) = self.watches.get(&watch) else {
             let new = Watch { watched: watched.clone(), told: (after, None) };
@@ -93,7 +91,7 @@ impl Book {
         self.wrong(why)
     }
 
-    /// A client is told something.
+    /// Checks an event that a watch received.
     pub fn hears(&mut self, watch: CallId, heard: &Heard) -> Option<String> {
         let known = self.watches.get(&watch)?;
         let (why, told) = match heard {
@@ -126,7 +124,7 @@ impl Book {
         }
     }
 
-    /// The first change that a watcher was not told of yet.
+    /// Returns the first change that a watch hasn't received.
     fn next(&self, watch: &Watch) -> Option<One<'_>> {
         let (revision, key) = &watch.told;
         let ones = self.changes.from(*revision).flat_map(|(revision, change)| {
@@ -146,7 +144,7 @@ pub(in crate::check) fn is_of_revisions(operation: &Operation) -> bool {
     }
 }
 
-// Those who read what was.
+// Reads of old revisions.
 impl Book {
     pub fn begins(&mut self, call: CallId, operation: &Arc<Operation>, reads: Reads) {
         if is_of_revisions(operation) {
@@ -188,7 +186,7 @@ impl Book {
         }
     }
 
-    /// What the keys of a command held at a revision.
+    /// Returns what the keys of a command held at a revision.
     fn keys_at(&self, revision: u64, command: &Command) -> Keys {
         let (all, named) = (command.looks_at_all(), command.keys());
         let mut keys = Keys::new();
@@ -202,8 +200,8 @@ impl Book {
         keys
     }
 
-    /// Whether the history of a key was this, when one of these revisions was the latest, and any from the
-    /// oldest then to the oldest now was the first that can be read.
+    /// Whether `response` was the key's history at some revision in `latest`, with compaction anywhere between
+    /// `oldest` and now.
     fn was_history(
         &self,
         key: &Bytes,
@@ -222,7 +220,7 @@ impl Book {
         let ends = at_most(*latest.start())..=at_most(*latest.end());
         let begins = at_most(oldest)..=at_most(self.oldest);
         let is_told = |begin: usize, end: usize| {
-            // What it held when the oldest revision was made belongs to it, if it held anything.
+            // The value at the oldest revision is part of the history, if there was one.
             let first = begin.checked_sub(1).filter(|first| versions[*first].1.is_some() && *first < end);
             let all = first.into_iter().chain(begin..end).map(|place| versions[place]);
             all.flat_map(|(revision, kept)| [Response::Count(revision as i64), held(kept)])
@@ -232,7 +230,7 @@ impl Book {
     }
 }
 
-/// What a key held, as a history answers it.
+/// Converts a key's contents to the form in which `HISTORY` returns them.
 fn held(kept: Option<&Kept>) -> Response {
     match kept.map(|kept| &kept.held) {
         None => Response::Nil,

@@ -2,14 +2,14 @@ use super::*;
 use crate::check::changes::Changes;
 use crate::store::{Code, Error, Told, Value};
 
-/// A history in which these commands were applied, and only so many revisions are kept.
+/// Returns a history with these commands applied and revisions kept from `oldest` on.
 fn after(commands: &[&str], oldest: u64) -> History {
     let mut history = History::new(&[]);
     apply(&mut history, commands, oldest);
     history
 }
 
-/// Applies these commands, the first of which the history may know.
+/// Applies those of the commands that the history doesn't have yet.
 fn apply(history: &mut History, commands: &[&str], oldest: u64) {
     let commands: Vec<Command> = commands.iter().map(|line| command(line)).collect();
     for change in Changes::of(&commands) {
@@ -94,7 +94,7 @@ fn who_is_told_nothing_certain_is_not_judged() {
     assert_eq!(history.verdict(), Verdict::Linearizable);
 }
 
-/// While the second half of the log is applied, this is asked and answered.
+/// Checks a read that overlaps the second half of the log.
 #[track_caller]
 fn check_read(asked: &str, how: How, answer: Response, holds: bool) {
     let mut history = after(&LOG[..3], 0);

@@ -1,4 +1,4 @@
-//! Worlds: all that an object may be in by now, and which of them an answer leaves.
+//! The possible states of an object, and how an answer narrows them down.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -12,7 +12,7 @@ pub(super) struct UnderWay<M: Model> {
     pub call: Arc<M::Call>,
     /// It ended without an answer.
     pub lost: bool,
-    /// What it will be answered, if that is known already.
+    /// Its answer, if that is known in advance.
     pub foreseen: Option<M::Answer>,
 }
 
@@ -27,9 +27,9 @@ pub(super) struct World<M: Model> {
     pub spent: Vec<CallId>,
 }
 
-/// The worlds reached in one search, without those that others can replace.
+/// A set of worlds without redundant ones.
 pub(super) struct Reached<M: Model> {
-    /// The lost calls that each was paid with.
+    /// The minimal sets of lost calls that lead to each situation.
     spent_for: BTreeMap<Situation<M>, Vec<Vec<CallId>>>,
     count: usize,
 }
@@ -37,7 +37,7 @@ pub(super) struct Reached<M: Model> {
 /// What worlds are compared by: the state, and the calls under way that have happened.
 type Situation<M> = (Arc<<M as Model>::State>, BTreeMap<CallId, <M as Model>::Answer>);
 
-/// The worlds in which this call is answered so; none if the budget is spent.
+/// Returns the worlds in which the call gets this answer, or `None` if the budget runs out.
 pub(super) fn explain<M: Model>(
     from: &[World<M>],
     under_way: &[UnderWay<M>],
@@ -85,7 +85,7 @@ impl<M: Model> World<M> {
         }
     }
 
-    /// The world in which this call happens next; none if that would serve nothing, or is known to be wrong.
+    /// Returns the world after this call, or `None` if the call is useless or contradicts its known answer.
     fn after(&self, call: &UnderWay<M>) -> Option<World<M>> {
         let mut state = self.state.clone();
         let answer = M::step(Arc::make_mut(&mut state), &call.call);
@@ -118,7 +118,7 @@ impl<M: Model> Reached<M> {
         Reached { spent_for: BTreeMap::new(), count: 0 }
     }
 
-    /// Adds a world unless one that is there can do all that it can.
+    /// Adds a world unless the same situation is known with a subset of its lost calls. Returns whether it was added.
     pub fn add(&mut self, world: &World<M>) -> bool {
         let place = self.spent_for.entry((world.state.clone(), world.done.clone())).or_default();
         if place.iter().any(|spent| is_within(spent, &world.spent)) {

@@ -1,4 +1,4 @@
-//! Hashes: fields under a key, of which a hash without any is none.
+//! The model's hash commands. An empty hash doesn't exist.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::{Held, Keys, Told, held, put_back};
 use crate::store::{Bytes, Code, Command};
 
-/// Carries out a command, if it is one of these.
+/// Runs a hash command, or returns `None` for any other.
 pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
     Some(match command {
         Command::HGet { key, field } => match held(keys, key) {
@@ -29,7 +29,7 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
     })
 }
 
-/// Looks at a hash; one that is not there is empty.
+/// Reads a hash. A missing key counts as empty.
 fn of_fields(keys: &Keys, key: &Bytes, look: impl FnOnce(&BTreeMap<Bytes, Bytes>) -> Told) -> Told {
     match held(keys, key) {
         None => look(&BTreeMap::new()),
@@ -38,7 +38,7 @@ fn of_fields(keys: &Keys, key: &Bytes, look: impl FnOnce(&BTreeMap<Bytes, Bytes>
     }
 }
 
-/// Works on a hash, one without fields being none, and tells by how many fields it grew or shrank.
+/// Modifies a hash and returns the number of fields added or removed.
 fn on_fields(keys: &mut Keys, key: &Bytes, work: impl FnOnce(&mut BTreeMap<Bytes, Bytes>)) -> Told {
     let mut fields = match held(keys, key) {
         None => Arc::default(),

@@ -1,10 +1,10 @@
-//! Keys of any kind, and several commands as one.
+//! The model's commands for keys of any type, and `MULTI`.
 
 use super::{Held, KeyValue, Keys, Told, held};
 use crate::check::linearize::Model;
 use crate::store::Command;
 
-/// Carries out a command, if it is one of these.
+/// Runs one of these commands, or returns `None` for any other.
 pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
     Some(match command {
         Command::Del { keys: gone } => {

@@ -1,4 +1,4 @@
-//! Sets: members under a key, of which a set without any is none.
+//! The model's set commands. An empty set doesn't exist.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::{Held, Keys, Told, held, put_back};
 use crate::store::{Bytes, Code, Command};
 
-/// Carries out a command, if it is one of these.
+/// Runs a set command, or returns `None` for any other.
 pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
     Some(match command {
         Command::SHas { key, member } => match held(keys, key) {
@@ -26,7 +26,7 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
     })
 }
 
-/// Looks at a set; one that is not there is empty.
+/// Reads a set. A missing key counts as empty.
 fn of_members(keys: &Keys, key: &Bytes, look: impl FnOnce(&BTreeSet<Bytes>) -> Told) -> Told {
     match held(keys, key) {
         None => look(&BTreeSet::new()),
@@ -35,7 +35,7 @@ fn of_members(keys: &Keys, key: &Bytes, look: impl FnOnce(&BTreeSet<Bytes>) -> T
     }
 }
 
-/// Works on a set, one without members being none, and tells by how many members it grew or shrank.
+/// Modifies a set and returns the number of members added or removed.
 fn on_members(keys: &mut Keys, key: &Bytes, work: impl FnOnce(&mut BTreeSet<Bytes>)) -> Told {
     let mut members = match held(keys, key) {
         None => Arc::default(),

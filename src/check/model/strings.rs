@@ -1,12 +1,12 @@
-//! Strings: one value under a key.
+//! The model's string commands.
 
 use super::{Held, Kept, Keys, Told, held, put_back};
 use crate::store::{Bytes, Code, Command};
 
-/// The longest that a value may be.
+/// The maximum length of a value, in bytes.
 const LONGEST: usize = 4096;
 
-/// Carries out a command, if it is one of these.
+/// Runs a string command, or returns `None` for any other.
 pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
     Some(match command {
         Command::Get { key } => match held(keys, key) {
@@ -59,7 +59,7 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
     })
 }
 
-/// Works on a string, or on none, and puts back what is left.
+/// Modifies a string, which is `None` if the key is missing.
 fn on_text(
     keys: &mut Keys,
     key: &Bytes,
@@ -79,7 +79,7 @@ fn on_text(
     told.unwrap_or_else(Told::Refused)
 }
 
-/// A number as it is written: no sign but a minus, no zero before it.
+/// Parses an integer without a plus sign or leading zeros.
 fn digits_of(text: &[u8]) -> Option<i64> {
     let digits = text.strip_prefix(b"-").unwrap_or(text);
     let is_plain = match digits {

@@ -1,4 +1,4 @@
-//! An object that holds one value: the register and the key that recorded histories are about.
+//! A register with one value: the model for imported histories.
 
 use std::sync::Arc;
 
@@ -8,30 +8,30 @@ use crate::check::linearize::Model;
 /// A value, or nil.
 pub type Value = Option<Arc<str>>;
 
-/// What the object is in: its value.
+/// The register's value.
 pub type State = Value;
 
 /// One value that is read, written, swapped and appended to.
 #[derive(Clone, Copy, Debug)]
 pub struct Cell;
 
-/// What one can ask.
+/// An operation on the register.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Deed {
-    /// What is the value?
+    /// Returns the value.
     Read,
-    /// Let this be the value.
+    /// Sets the value.
     Write(Value),
-    /// If the value is the first, let it be the second.
+    /// Replaces the first value with the second, if it is the current one.
     Swap(Value, Value),
-    /// Put this behind the value.
+    /// Appends to the value.
     Append(Arc<str>),
 }
 
-/// What is answered.
+/// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Said {
-    /// This is the value.
+    /// The value that was read.
     Found(Value),
     /// Written, or appended.
     Done,

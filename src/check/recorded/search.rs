@@ -1,17 +1,14 @@
-//! Is there an order? In depth, as Wing and Gong do it (1993), with Lowe's memory of what led nowhere (2017).
+//! A depth-first search for an order (Wing and Gong 1993) that caches dead ends (Lowe 2017).
 //!
-//! A call may come next if none that is still to come ended before it began. Four things keep the search small:
+//! A call may come next if no remaining call ended before it began. Four rules keep the search small:
 //!
-//! - What led nowhere is remembered by the state and the calls that have happened; never twice the same.
-//! - A call that was told that it changed nothing, and would be told so now, may as well happen at once: nothing
-//!   else is tried then.
-//! - A state from which what some call was told cannot come about any more leads nowhere.
-//! - A lost call, which may happen late or never, is tried last, first of them one that explains an answer. Of
-//!   equal lost calls the first that began is used first. Who came to the same point with fewer of them can do
-//!   all that the other can.
+//! - Dead ends are cached by state and set of ordered calls.
+//! - A call that changed nothing and whose answer fits now is taken at once, without alternatives.
+//! - A state is dropped if some remaining answer can't be reached from it.
+//! - Lost calls are tried last, starting with one that explains an answer. Equal ones are used oldest first.
 //!
-//! Very many calls may be under way at once. So the few that end first are tried first, before all others are listed, and a
-//! call that may happen at once is found by what it was told.
+//! Thousands of calls may overlap. So the few that end first are tried before the rest is listed, and calls that
+//! changed nothing are indexed by their answer.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,31 +16,31 @@ use std::sync::Arc;
 use super::{Call, Calls};
 use crate::check::linearize::{Model, Verdict};
 
-/// An object of which some answers say what it must be in.
+/// A model in which some answers reveal the state, so that the search can look ahead.
 pub trait Foresee: Model<Call: Ord> {
-    /// Something that it must be in.
+    /// What an answer reveals about the state.
     type Sight: Ord;
 
-    /// What it must be in for this answer, if that can be said.
+    /// Returns what this answer reveals, if anything.
     fn sight<'a>(call: &Self::Call, answer: &'a Self::Answer) -> Option<&'a Self::Sight>;
 
-    /// What it is in, if answers say that of it.
+    /// Returns what an answer would reveal about this state.
     fn seen_in(state: &Self::State) -> Option<&Self::Sight>;
 
-    /// Whether it is in that; `grows`: or may come to be by calls of which it is not said what they lead to.
+    /// Whether the state matches `sight`. With `grows`, also whether appending could make it match.
     fn is_in_sight(state: &Self::State, sight: &Self::Sight, grows: bool) -> bool;
 
-    /// Whether a call may lead to that, whatever the object was in before.
+    /// Whether a call can produce `sight` regardless of the state before.
     fn leads_to(call: &Self::Call, sight: &Self::Sight, grows: bool) -> bool;
 
-    /// Whether what a call leads to depends on what the object was in.
+    /// Whether the state after a call depends on the state before.
     fn grows(call: &Self::Call) -> bool;
 
-    /// Whether a call was told that it changed nothing.
+    /// Whether the answer shows that the call changed nothing.
     fn changed_nothing(call: &Self::Call, answer: &Self::Answer) -> bool;
 }
 
-/// Looks for an order. Each call that is tried costs one of the budget; when it is spent, nothing is decided.
+/// Searches for an order. Each call tried costs one unit of `budget`; if that runs out, the verdict is *not decided*.
 pub fn order<M: Foresee>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
     let mut search = Search::new(&calls.calls);
     if search.left == 0 {
@@ -95,25 +92,25 @@ fn was_here<M: Foresee>(path: &[Place<M>], state: &Arc<M::State>) -> bool {
     path[since..].iter().any(|place| place.state == *state)
 }
 
-/// So many calls are tried before all are listed that may come next.
+/// The number of calls that are tried before all options are listed.
 const FIRST: usize = 8;
 
-/// So many calls ahead it is looked whether they can still be told what they were told.
+/// The number of upcoming calls whose answers are checked for being reachable.
 const AHEAD: usize = 64;
 
-/// Stands for the end of the list of those to come.
+/// Marks the end of a linked list.
 const NONE: usize = usize::MAX;
 
 struct Search<'a, M: Foresee> {
     answered: Vec<Answered<'a, M>>,
-    /// The first of those to come, by their beginnings and by their ends.
+    /// The heads of the two linked lists of remaining calls: by start and by end.
     first: usize,
     first_end: usize,
-    /// Those to come that changed nothing, by what they were told.
+    /// The remaining calls that changed nothing, by what their answers reveal.
     quiet: BTreeMap<Option<&'a M::Sight>, BTreeSet<usize>>,
-    /// How many are to come.
+    /// The number of remaining calls.
     left: usize,
-    /// The last of those that have happened, plus one.
+    /// One past the highest position of an ordered call.
     reached: usize,
     lost: Vec<Lost<'a, M>>,
     /// Whether a value can grow.
@@ -121,7 +118,7 @@ struct Search<'a, M: Foresee> {
     tried: BTreeMap<Point<M>, Vec<Spent>>,
 }
 
-/// A call that was answered, in the list of those to come.
+/// An answered call, as a node of both linked lists.
 struct Answered<'a, M: Foresee> {
     begins: usize,
     ends: usize,
@@ -136,7 +133,7 @@ struct Answered<'a, M: Foresee> {
     next_end: usize,
 }
 
-/// Lost calls that ask the same.
+/// Lost calls with the same operation.
 struct Lost<'a, M: Foresee> {
     deed: &'a M::Call,
     /// When they began, in order.
@@ -150,18 +147,18 @@ struct Lost<'a, M: Foresee> {
 enum Step {
     Answered(usize),
     Lost(usize),
-    /// The object turns into another with no call.
+    /// The state changes without a call.
     ByItself(usize),
 }
 
-/// What happened, and what `reached` was before.
+/// A step on the path, with the earlier value of `reached` for backtracking.
 #[derive(Clone, Copy)]
 struct Taken {
     step: Step,
     reached: usize,
 }
 
-/// A place on the path: a state, what is still to be tried in it, and what is being tried.
+/// A node on the search path.
 struct Place<M: Foresee> {
     state: Arc<M::State>,
     options: Vec<Step>,
@@ -172,7 +169,7 @@ struct Place<M: Foresee> {
     by_answer: bool,
 }
 
-/// What is still to be tried in a place when its options are.
+/// What to try when a node's options are used up.
 #[derive(Clone, Copy)]
 enum Left {
     /// All answered calls but the first few.
@@ -181,11 +178,10 @@ enum Left {
     Nothing,
 }
 
-/// What has been reached: the state, the last call that has happened, and those before it that have not. These
-/// all overlap it, so there are few.
+/// A cache key: the state, `reached`, and the earlier calls that aren't ordered yet.
 type Point<M> = (Arc<<M as Model>::State>, usize, Vec<usize>);
 
-/// How many of the lost calls of each kind have happened, where it is any.
+/// The number of lost calls used of each kind, without zeros.
 type Spent = Vec<(usize, usize)>;
 
 impl<'a, M: Foresee> Search<'a, M> {
@@ -230,7 +226,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         Search { answered, first: 0, first_end, quiet, left, reached: 0, lost, grows, tried: BTreeMap::new() }
     }
 
-    /// Returns the place in which the object is in this state, with the first few calls that may come next, the best last.
+    /// Creates a node with the first few options, the best one last.
     fn place(&self, state: Arc<M::State>, by_answer: bool) -> Place<M> {
         let at_once = self.at_once(&state);
         let left = if at_once.is_some() { Left::Nothing } else { Left::Others };
@@ -241,7 +237,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         Place { state, options, left, taken: None, by_answer }
     }
 
-    /// Returns a call that may happen now, changes nothing and was told what it would be told now.
+    /// Finds a call that may come next, changes nothing, and whose answer fits this state.
     fn at_once(&self, state: &Arc<M::State>) -> Option<usize> {
         let deadline = self.deadline();
         let fits = |place: &&usize| self.after(state, Step::Answered(**place)).is_some();
@@ -253,12 +249,12 @@ impl<'a, M: Foresee> Search<'a, M> {
         seen.or_else(|| told(None))
     }
 
-    /// The first end of all that is to come: what begins later cannot come next.
+    /// Returns the earliest end of a remaining call. A call that starts later can't come next.
     fn deadline(&self) -> usize {
         self.answered.get(self.first_end).map_or(usize::MAX, |call| call.ends)
     }
 
-    /// The calls that end first among those that may come next, in the order of their ends.
+    /// Returns the calls that end first among those that may come next, in the order of their ends.
     fn few(&self) -> Vec<usize> {
         let deadline = self.deadline();
         let known = |place: usize| (place != NONE).then_some(place);
@@ -267,18 +263,18 @@ impl<'a, M: Foresee> Search<'a, M> {
         by_end.take(FIRST).filter(|place| self.answered[*place].begins <= deadline).collect()
     }
 
-    /// All others that may come next in this state, the best last.
+    /// Returns all others that may come next in this state, the best last.
     fn others(&self, state: &Arc<M::State>) -> Vec<Step> {
         let (deadline, few) = (self.deadline(), self.few());
         let next = self.to_come().take_while(|place| self.answered[*place].begins <= deadline);
         let mut next: Vec<usize> = next.filter(|place| !few.contains(place)).collect();
         next.sort_unstable_by_key(|place| std::cmp::Reverse(self.answered[*place].ends));
-        // What happens by itself is tried last: the best stands at the end.
+        // Options are taken from the end, so changes without a call are tried last.
         let alone = (0..M::by_itself(state).count()).map(Step::ByItself);
         alone.chain(next.into_iter().map(Step::Answered)).collect()
     }
 
-    /// The lost calls that may come next in this state and change it, the best last.
+    /// Returns the lost calls that may come next in this state and change it, the best last.
     fn lost_before(&self, deadline: usize, state: &Arc<M::State>) -> Vec<Step> {
         let begun = |lost: &Lost<M>| lost.begin.get(lost.spent).is_some_and(|begins| *begins < deadline);
         let kinds = (0..self.lost.len()).filter(|kind| begun(&self.lost[*kind])).map(Step::Lost);
@@ -295,13 +291,13 @@ impl<'a, M: Foresee> Search<'a, M> {
         bad.into_iter().chain(good).map(|(step, _)| step).collect()
     }
 
-    /// The calls to come, in the order in which they began.
+    /// Returns the remaining calls by start time.
     fn to_come(&self) -> impl Iterator<Item = usize> {
         let known = |place: usize| (place != NONE).then_some(place);
         std::iter::successors(known(self.first), move |place| known(self.answered[*place].next))
     }
 
-    /// The state after a step; none if it is answered otherwise, or serves nothing.
+    /// Returns the state after a step, or `None` if its answer is wrong or it is useless.
     fn after(&self, state: &Arc<M::State>, step: Step) -> Option<Arc<M::State>> {
         let mut after = state.clone();
         let fits = match step {
@@ -326,14 +322,14 @@ impl<'a, M: Foresee> Search<'a, M> {
         fits.then_some(after)
     }
 
-    /// Whether one of the next reads cannot find any more what it found.
+    /// Whether the answer of an upcoming read is unreachable from this state.
     fn is_doomed(&self, state: &M::State) -> bool {
         let next = self.to_come().take(AHEAD).map(|place| &self.answered[place]);
         let mut seen = next.filter_map(|call| Some((M::sight(call.deed, call.said)?, call.ends)));
         seen.any(|(sight, ends)| !self.may_become(state, sight, ends))
     }
 
-    /// Whether this state, or one that is written before a moment, may turn into another.
+    /// Whether `sight` is reachable from this state, or from a write that starts before `before`.
     fn may_become(&self, state: &M::State, sight: &M::Sight, before: usize) -> bool {
         if M::is_in_sight(state, sight, self.grows) {
             return true;
@@ -407,7 +403,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         }
     }
 
-    /// Says whether a call is still to come, if it is one that changed nothing.
+    /// Adds a call that changed nothing to the index, or removes it.
     fn set_quiet(&mut self, place: usize, is_to_come: bool) {
         let Answered { deed, said, changes, .. } = self.answered[place];
         if !changes && let Some(calls) = self.quiet.get_mut(&M::sight(deed, said)) {
@@ -419,7 +415,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         }
     }
 
-    /// Whether something that led nowhere could do all that this can.
+    /// Whether this point is a known dead end, even with fewer lost calls used.
     fn led_nowhere(&self, state: &Arc<M::State>) -> bool {
         !self.tried.is_empty() && {
             let known = self.tried.get(&self.point(state));
@@ -427,7 +423,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         }
     }
 
-    /// Remembers that nothing leads on from here.
+    /// Caches this point as a dead end.
     fn remember(&mut self, state: &Arc<M::State>) {
         let (point, spent) = (self.point(state), self.spent());
         let known = self.tried.entry(point).or_default();
@@ -444,7 +440,7 @@ impl<'a, M: Foresee> Search<'a, M> {
     }
 }
 
-/// Whether no more are spent of any kind.
+/// Whether `few` uses no more lost calls of any kind than `many`.
 fn is_within(few: &Spent, many: &Spent) -> bool {
     few.iter().all(|(kind, n)| {
         many.binary_search_by_key(kind, |(kind, _)| *kind).is_ok_and(|place| *n <= many[place].1)

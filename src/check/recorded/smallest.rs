@@ -1,18 +1,17 @@
-//! Which calls cannot be ordered: as few as there are, of those before it first went wrong.
+//! Finds a smallest set of calls that can't be ordered.
 //!
-//! First the history is cut behind the first answer that leaves no order. Then less is claimed of ever more
-//! calls: of one that is not to blame nothing is known but that it was asked, so that it may have happened at any
-//! time after, or not at all. (It cannot be left out: without a write, the reads that saw it have no explanation.)
-//! So a set is found of which each call is needed. At last all sets of fewer calls are tried, the smallest first. The
-//! effort for that is bounded; in a long history the set that was found may then not be the smallest.
+//! First the history is cut after the first answer that makes it impossible. Then answers are removed as long as it
+//! stays impossible. The calls themselves remain as lost calls, because other answers may depend on their writes.
+//! Finally all smaller sets are tried. The effort is limited, so in a long history the result may not be the
+//! smallest.
 
 use super::{Call, Calls, Foresee, order};
 use crate::check::linearize::Verdict;
 
-/// What one attempt may cost, beside what the verdict did.
+/// The base budget of one attempt, in steps.
 const FEW: usize = 200_000;
 
-/// The places of the calls to blame, of calls that have no order; `effort`: what all attempts may cost together.
+/// Returns the positions of the calls to blame in a history without an order. `effort` limits the total steps.
 pub fn smallest<M: Foresee>(calls: &Calls<M>, effort: usize) -> Vec<usize> {
     let mut effort = Effort { left: effort };
     let cut = effort.cut(calls);
@@ -49,8 +48,7 @@ impl Effort {
         verdict == Verdict::NotLinearizable
     }
 
-    /// The fewest calls that have no order, if there are fewer than so many. What was known before the last answer
-    /// has an order, so that one is among them.
+    /// Finds the smallest set of fewer than `count` calls without an order. It must include the last answered call.
     fn fewer_than<M: Foresee>(&mut self, count: usize, cut: &Calls<M>) -> Option<Vec<usize>> {
         let ends =
             cut.calls.iter().enumerate().filter_map(|(place, call)| Some((call.end.as_ref()?.0, place)));
@@ -61,7 +59,7 @@ impl Effort {
         (0..count.saturating_sub(1)).find_map(|more| self.with(vec![last.1], more, &others, cut))
     }
 
-    /// These calls and so many of others, if they have no order.
+    /// Tries to extend `these` by `more` of the `others` to a set without an order.
     fn with<M: Foresee>(
         &mut self,
         these: Vec<usize>,
@@ -85,7 +83,7 @@ impl Effort {
         self.has_no_order(&only(cut, &these)).then_some(these)
     }
 
-    /// The history up to the first answer that leaves no order.
+    /// Returns the history up to the first answer that leaves no order.
     fn cut<M: Foresee>(&mut self, calls: &Calls<M>) -> Calls<M> {
         let mut ends: Vec<usize> = calls.calls.iter().filter_map(|call| Some(call.end.as_ref()?.0)).collect();
         ends.sort_unstable();
@@ -94,7 +92,7 @@ impl Effort {
     }
 }
 
-/// What was known at a moment.
+/// Returns the history as it was known at `moment`.
 fn until<M: Foresee>(calls: &Calls<M>, moment: usize) -> Calls<M> {
     let begun = calls.calls.iter().filter(|call| call.begins <= moment);
     let known =
@@ -102,7 +100,7 @@ fn until<M: Foresee>(calls: &Calls<M>, moment: usize) -> Calls<M> {
     Calls { state: calls.state.clone(), calls: known.collect() }
 }
 
-/// The same calls, of which only some are claimed to have been answered.
+/// Returns the history with only the answers of `some`.
 fn only<M: Foresee>(calls: &Calls<M>, some: &[usize]) -> Calls<M> {
     let claimed = |(place, call): (usize, &Call<M>)| Call {
         end: call.end.clone().filter(|_| some.binary_search(&place).is_ok()),

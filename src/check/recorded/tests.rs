@@ -18,7 +18,7 @@ fn deed() -> impl Strategy<Value = Deed> {
     ]
 }
 
-/// Calls at random moments, answered as at random moments within, now and then otherwise or not at all.
+/// Generates calls at random times. Some get a wrong answer, or none.
 fn calls() -> impl Strategy<Value = Calls<Cell>> {
     let call = (deed(), [0..500usize, 0..500usize, 0..500usize], 0..8u8, value());
     vec(call, 1..8).prop_map(|drawn| {
@@ -44,7 +44,7 @@ fn calls() -> impl Strategy<Value = Calls<Cell>> {
     })
 }
 
-/// All orders of all subsets, one after the other.
+/// Tries every order of every subset.
 fn naive(calls: &[Call<Cell>], state: &Value, happened: &mut Vec<usize>) -> bool {
     let waits = |place: usize| !happened.contains(&place) && calls[place].end.is_some();
     if !(0..calls.len()).any(waits) {
@@ -68,7 +68,7 @@ fn naive(calls: &[Call<Cell>], state: &Value, happened: &mut Vec<usize>) -> bool
     })
 }
 
-/// What the judge says who listens while a run goes on.
+/// Returns the verdict of the incremental checker.
 fn live(calls: &Calls<Cell>) -> Verdict {
     let mut line: Line<Cell> = Line::new(calls.state.clone(), 100_000);
     let begins = calls.calls.iter().zip(0..).map(|(call, id)| (call.begins, id, None));
@@ -117,7 +117,7 @@ proptest! {
     }
 }
 
-/// All choices of so many of these.
+/// Returns all subsets of size `count`.
 fn subsets(these: &[usize], count: usize) -> Vec<Vec<usize>> {
     match these {
         _ if count == 0 => vec![Vec::new()],

@@ -1,4 +1,4 @@
-//! How far a campaign is: a bar when a person watches, a line now and then when not.
+//! Shows progress: a bar on a terminal, otherwise an occasional line.
 
 use std::io::{IsTerminal, stderr};
 use std::sync::Mutex;
@@ -9,12 +9,12 @@ use indicatif::{ProgressBar, ProgressStyle};
 
 use super::Results;
 
-/// Where nobody watches, a line comes this often.
+/// The interval between progress lines without a terminal.
 const BETWEEN_LINES: Duration = Duration::from_secs(30);
 
 const STYLE: &str = "{bar:32} {percent}% · {human_pos} of {human_len} seeds · {per_sec} · {eta} left · {msg}";
 
-/// Counts the seeds that are done and tells.
+/// Counts and shows the finished seeds.
 pub struct Bar {
     bar: Option<ProgressBar>,
     all: u64,
@@ -25,7 +25,6 @@ pub struct Bar {
 }
 
 impl Bar {
-    /// For so many seeds.
     pub fn new(all: u64) -> Bar {
         let style = || ProgressStyle::with_template(STYLE).expect("the template is one");
         let bar = stderr().is_terminal().then(|| ProgressBar::new(all).with_style(style()));
@@ -33,7 +32,7 @@ impl Bar {
         Bar { bar, all, done, events, start, last_line: Mutex::new(start) }
     }
 
-    /// One more is done.
+    /// Counts a finished seed.
     pub fn done(&self, results: &Results) {
         let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
         let events = self.events.fetch_add(results.counts.events, Ordering::Relaxed) + results.counts.events;
@@ -52,7 +51,6 @@ impl Bar {
         }
     }
 
-    /// The campaign is over.
     pub fn end(&self) {
         self.bar.iter().for_each(ProgressBar::finish_and_clear);
     }

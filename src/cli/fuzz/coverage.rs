@@ -7,10 +7,10 @@ use crate::cli::output::Output;
 use crate::fuzz::coverage::{Coverage, Gap};
 use crate::world::kinds::{SettingKind, StatementKind};
 
-/// The most gaps that are listed.
+/// The maximum number of gaps listed.
 const MAX_LISTED: usize = 40;
 
-/// Prints what was exercised, and lists what was not if that is wanted. Returns whether all was that can be.
+/// Prints the table, and the gaps if `lists_gaps`. Returns whether everything possible was exercised.
 pub fn print(output: &mut Output, results: &Results, lists_gaps: bool) -> bool {
     let coverage = &results.coverage;
     output.line("\ncoverage: statements, and the setting that each met least often");

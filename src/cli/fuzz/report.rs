@@ -8,10 +8,10 @@ use crate::fuzz::counts::{Counts, Tally};
 use crate::raft::rules::{RULES, Rules};
 use crate::words::modified;
 
-/// At most so many faults are named; the first is printed as a script.
+/// The maximum number of faults listed after the first, which is printed as a script.
 const MOST_NAMED: usize = 20;
 
-/// What was found, in worlds with these rules.
+/// Prints the faults found.
 pub fn found(output: &mut Output, found: &[Found], rules: Rules) {
     let mark = mark(rules);
     let Some(first) = found.first() else { return };
@@ -21,12 +21,12 @@ pub fn found(output: &mut Output, found: &[Found], rules: Rules) {
     }
 }
 
-/// Whatever is said of worlds in which rules are off says so.
+/// Returns a suffix that names the rules that are off, if any.
 fn mark(rules: Rules) -> String {
     modified(rules).map_or_else(String::new, |mark| format!(" ({mark})"))
 }
 
-/// What happened, in worlds with these rules.
+/// Prints the statistics.
 pub fn counts(output: &mut Output, counts: &Counts, rules: Rules, took: Duration, all: bool) {
     let rate = u128::from(counts.events) * 1_000 / took.as_millis().max(1);
     let (worlds, events, not_decided) = (counts.worlds, counts.events, counts.not_decided);

@@ -1,4 +1,4 @@
-//! How far a search is, when a person watches.
+//! The progress bar of a search, shown only on a terminal.
 
 use std::io::{IsTerminal, stderr};
 
@@ -9,11 +9,10 @@ use crate::search::{Search, Task};
 
 const STYLE: &str = "{bar:32} {human_pos} of {human_len} runs · {per_sec} · {eta} left at most · {msg}";
 
-/// A bar over the runs that there may be.
+/// A bar over the budget of runs.
 pub struct Bar(Option<ProgressBar>);
 
 impl Bar {
-    /// For this search.
     pub fn new(task: &Task) -> Bar {
         let style = || ProgressStyle::with_template(STYLE).expect("the template is one");
         let name = task.rule.map_or("all rules kept", Rule::id);
@@ -21,7 +20,7 @@ impl Bar {
         Bar(stderr().is_terminal().then(bar))
     }
 
-    /// One more step is done.
+    /// Shows the search's progress.
     pub fn tell(&self, search: &Search) {
         let Some(bar) = &self.0 else { return };
         bar.set_position(search.runs());
@@ -30,7 +29,6 @@ impl Bar {
         }
     }
 
-    /// The search is over.
     pub fn end(&self) {
         self.0.iter().for_each(ProgressBar::finish_and_clear);
     }

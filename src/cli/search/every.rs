@@ -42,17 +42,17 @@ pub fn search(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
     }
 }
 
-/// What came of an exploration.
+/// The result of an exploration.
 struct Explored {
     found: Option<Counterexample>,
     effort: Effort,
 }
 
-/// What it took.
+/// Its size and duration.
 struct Effort {
     states: usize,
     took: Duration,
-    /// Whether someone stopped it.
+    /// Whether it was interrupted.
     stopped: bool,
 }
 

@@ -1,5 +1,4 @@
-//! The bytes themselves, and what is said of those that are none. What random worlds say and damaged bytes
-//! become: `tests/bytes.rs`.
+//! Tests the exact bytes and the error messages. `tests/bytes.rs` covers random and damaged input.
 
 use std::collections::BTreeSet;
 
@@ -120,7 +119,7 @@ fn bytes_that_are_no_message_get_the_place_and_the_reason() {
     check(b"\x01\x02\x02\x02", "byte 4: a flag is 0 or 1, not 2");
     check(b"\x01\x01\x02\x00", "byte 4: servers are 1 to 65535, not 0");
     check(b"\x01\x01\x02\x80\x80\x04", "byte 6: servers are 1 to 65535, not 65536");
-    // Four billion entries, of which none is there.
+    // Announces four billion entries and contains none.
     check(b"\x01\x05\x02\x01\x04\x01\xff\xff\xff\xff\x0f", "byte 11: cut short");
     check(b"\x01\x05\x02\x01\x04\x01\x01\x02\x08\x03", "byte 10: no kind of entry has the code 3");
     let entry = decode_entry(b"\x01\x02\x08\x02\x02\x02\x01\x00\x00").unwrap_err();

@@ -1,4 +1,4 @@
-//! Which rules decided what a note tells: the words behind "why?".
+//! The rules behind each note, as shown by *Why?*.
 
 use super::{
     ChangeRefusal, CommittedBy, Denial, GivenUp, Ignored, Note, Refusal, Rejection, SteppedDown, Withheld,
@@ -6,7 +6,7 @@ use super::{
 use crate::raft::rules::Rule;
 
 impl Note {
-    /// The rule that decided it, if one did.
+    /// Returns the rule that decided it, if one did.
     pub fn rule(&self) -> Option<Rule> {
         Some(match self {
             Note::TermAdopted { .. } => Rule::AdoptHigherTerm,
@@ -67,12 +67,12 @@ impl Note {
 }
 
 impl Note {
-    /// All rules that had a part in it: the one that decided it, and those that it stands on.
+    /// Returns all rules that had a part in it: the one that decided it, and those that it stands on.
     pub fn rules(&self) -> impl Iterator<Item = Rule> + use<> {
         self.rule().into_iter().chain(self.stands_on().iter().copied())
     }
 
-    /// The rules beside the one that decided it.
+    /// Returns the rules beside the one that decided it.
     fn stands_on(&self) -> &'static [Rule] {
         match self {
             Note::ElectionStarted { .. } => &[Rule::RandomTimeout, Rule::PersistTerm, Rule::PersistVote],
@@ -103,7 +103,8 @@ impl Note {
     }
 }
 
-/// What an accepted message stands on: entries were written, some were there already, some stand behind them.
+/// Returns the rules involved in accepting entries: whether some were written, some matched, and some follow them in
+/// the log.
 fn accepted(written: bool, matching: bool, behind: bool) -> &'static [Rule] {
     use Rule::{AcknowledgeWhatWasChecked, KeepMatching, PersistEntries};
     match (written, matching, behind) {

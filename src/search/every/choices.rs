@@ -1,4 +1,4 @@
-//! All that can be done in a state.
+//! The actions that are possible in a state.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use crate::store::Command;
 /// An action and its kind; `None` if it has no limit of its own.
 pub(super) type Choice = (Option<Kind>, Statement);
 
-/// Returns what can be done in a cluster after so many actions. Some of it may be refused.
+/// Returns the actions that the scope still allows. Some may be refused.
 pub(super) fn choices(cluster: &Cluster, used: &Counts, scope: &Scope) -> Vec<Choice> {
     let machines = cluster.machines.iter();
     let mut all: Vec<Choice> =
@@ -83,7 +83,7 @@ fn on_network(cluster: &Cluster) -> Vec<Choice> {
     cluster.machines.keys().filter_map(cut_off).collect()
 }
 
-/// Returns the messages that may arrive next; none if all arrive by themselves.
+/// Returns the messages that may arrive next; empty if all arrive by themselves.
 fn deliveries(cluster: &Cluster, order: Order) -> Vec<Choice> {
     let mut links = BTreeSet::new();
     let may_arrive = |(id, flight): (_, &Flight)| {

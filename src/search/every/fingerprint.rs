@@ -1,8 +1,8 @@
-//! What makes two states one: nothing that decides what can follow tells them apart.
+//! Fingerprints that identify equivalent states.
 //!
-//! That is what servers, disks and messages hold, which links are cut, and what counts for ever in the past. Left out
-//! is what decides nothing while time stands still: when a timer would fire, and how many messages there were. A new
-//! field of a server counts until it is listed here, so the worst that can happen is that one state counts as two.
+//! They cover servers, disks, messages, cut links and the lasting results of the past. Timer deadlines and message
+//! counters are left out, because they don't matter while time doesn't pass. A new field counts until it is listed
+//! here, so at worst one state is explored twice.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
@@ -30,7 +30,7 @@ const LEFT_OUT: [&str; 9] = [
 ];
 
 impl Run {
-    /// Returns the fingerprint of the state after so many actions.
+    /// Returns the fingerprint of the state, including the actions used.
     pub fn fingerprint(&self, used: &Counts, had_late: bool, scope: &Scope) -> u64 {
         let cluster = self.cluster();
         let mut text = Text { hasher: DefaultHasher::new(), depth: None };

@@ -30,7 +30,7 @@ pub(super) enum Task {
     Arrive { trail: Trail, used: Counts },
 }
 
-/// What came of a job.
+/// The result of a job.
 #[derive(Debug)]
 pub struct Outcome(pub(super) Results);
 
@@ -40,7 +40,7 @@ pub(super) enum Results {
     Arrived(Arrival),
 }
 
-/// What comes after a state.
+/// A state reached by one step.
 #[derive(Debug)]
 pub(super) struct Successor {
     pub step: Step,
@@ -63,7 +63,6 @@ pub(super) struct Arrival {
 }
 
 impl Job {
-    /// Does it.
     pub fn work(&self) -> Outcome {
         Outcome(match &self.task {
             Task::Expand { state, trail, used, had_late } => {

@@ -1,5 +1,5 @@
-//! What counts for ever in a run: two clusters that hold the same aren't the same state if different things were
-//! committed, or if clients were told different things.
+//! The lasting results of a run. Two equal clusters are different states if they committed or answered different
+//! things.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 

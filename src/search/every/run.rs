@@ -64,8 +64,8 @@ impl Run {
         }
     }
 
-    /// Does this and lets everything settle, if the scope says so. Copies the message at the place `copied` among
-    /// those sent to servers. Returns which of them may be late, or `None` if the action is refused.
+    /// Runs an action and settles if the scope says so. `copied` selects a message to duplicate, by its position
+    /// among those sent to servers. Returns the messages that may be late, or `None` if the action is refused.
     pub fn act(
         &mut self,
         action: &Statement,
@@ -125,7 +125,7 @@ impl Run {
         self.copy = Some(copy);
     }
 
-    /// Delivers what clients say and hear at once: its order changes nothing between servers.
+    /// Delivers client messages at once, because their order doesn't affect the servers.
     fn deliver_to_clients(&mut self) {
         let is_client = |party: Party| matches!(party, Party::Client(_));
         loop {
@@ -138,7 +138,7 @@ impl Run {
         }
     }
 
-    /// Does this; false if it is refused.
+    /// Runs a statement. Returns false if it is refused.
     fn execute(&mut self, statement: &Statement) -> bool {
         let Ok(events) = self.watched.act(statement) else { return false };
         events.iter().for_each(|event| self.hear(event));

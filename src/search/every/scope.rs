@@ -1,27 +1,27 @@
-//! How large the world is in which every run is tried.
+//! The limits of an exhaustive search.
 
 use crate::raft::message::KINDS;
 use crate::raft::rules::Rule;
 use crate::sim::statement::Statement;
 
-/// The limits of a world. Each more makes it several times as large.
+/// What may happen in a run. Raising a limit makes the search several times as long.
 #[derive(Clone, Debug)]
 pub struct Scope {
-    /// The lines of a script that every run begins with. They set `timers=off fsync=0ms`: nothing moves but by hand.
+    /// The script that every run starts with. It sets `timers=off fsync=0ms`, so nothing happens by itself.
     pub beginning: String,
-    /// The most actions of a run.
+    /// The maximum number of actions of a run.
     pub actions: u8,
-    /// The most actions of each kind.
+    /// The maximum number of actions of each kind.
     pub limits: Counts,
-    /// No election by hand begins in a higher term.
+    /// The highest term in which `timeout` may start an election.
     pub terms: u64,
-    /// Of which kind of message a copy may arrive late, once; `None` if messages are never late.
+    /// The kind of message of which one copy may arrive late, or `None` if none may.
     pub late: Option<Late>,
     /// What may be done once, at any moment.
     pub once: Option<Statement>,
     /// In which order messages arrive.
     pub order: Order,
-    /// The most steps of a run if messages don't settle after each action, arrivals counted.
+    /// The maximum number of steps, including deliveries, if messages don't settle.
     pub steps: usize,
 }
 
@@ -51,7 +51,7 @@ pub enum Kind {
 /// How many actions of each kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Counts {
-    /// Of any kind, those without a limit of their own included.
+    /// The total, including kinds without a limit of their own.
     pub all: u8,
     of: [u8; 9],
 }
@@ -68,17 +68,17 @@ pub enum Late {
 /// In which order messages arrive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Order {
-    /// As they were sent, all before the next action.
+    /// In the order sent, all before the next action.
     #[default]
     Settled,
-    /// Any, or never, but on each link as they were sent.
+    /// In order on each link; a message may also never arrive.
     Links,
-    /// Any, or never.
+    /// In any order, or never.
     Any,
 }
 
 impl Default for Scope {
-    /// A world that is tried within seconds.
+    /// Returns a scope that takes seconds.
     fn default() -> Scope {
         let kinds =
             [Kind::Write, Kind::Read, Kind::Cut, Kind::Crash, Kind::Transfer, Kind::Change, Kind::Snapshot];

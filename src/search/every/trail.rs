@@ -1,4 +1,4 @@
-//! How a state was reached: steps that share their beginning with those of other states.
+//! The path to a state, as a linked list that shares its start with other paths.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use crate::sim::statement::Statement;
 /// One step of a run.
 #[derive(Clone, Debug)]
 pub(super) enum Step {
-    /// Something is done, and what arrives by itself does.
+    /// An action, followed by the deliveries that happen by themselves.
     Do(Statement),
     /// The same, and the message at this place among those sent to servers is copied. The copy stays on its way.
     DoAndCopy(Statement, usize),

@@ -1,4 +1,4 @@
-//! Messages made by hand: what is left out is filled in, and what no server can have sent is refused.
+//! Hand-made messages: fills in missing fields and refuses messages that no server could have sent.
 
 use std::sync::Arc;
 

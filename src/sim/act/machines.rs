@@ -1,4 +1,4 @@
-//! What is done to machines: crash, restart, lost disks, stalls, clocks.
+//! Statements about machines: crashes, restarts, disks, pauses and clocks.
 
 use super::{Done, refuse};
 use crate::raft::configuration::Configuration;
@@ -66,7 +66,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// A process that stalls makes its snapshot when it goes on.
+    /// Takes an automatic snapshot if one is due. A paused process does so when it resumes.
     pub(super) fn compact_if_due(&mut self, id: ServerId) {
         if self.machines.get(&id).is_some_and(|machine| machine.is_running()) {
             self.with_host(id, |host, call| host.compact_if_due(call));

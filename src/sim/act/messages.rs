@@ -1,4 +1,4 @@
-//! What is done to links and to messages in flight.
+//! Statements about links and messages in flight.
 
 use std::sync::Arc;
 
@@ -36,7 +36,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// A message in flight is lost when its link is cut, unless it is held.
+    /// Drops the messages on cut links, except held ones.
     pub(super) fn lose_on_cut_links(&mut self) {
         let lost = |f: &&Flight| !f.held && self.network.is_cut(f.packet.from, f.packet.to);
         let lost: Vec<Arc<Packet>> =
@@ -65,7 +65,7 @@ impl Cluster {
         found.ok_or_else(|| Refused("no such message is in flight".into()))
     }
 
-    /// What fits is held as it is sent; what is named by its number, where it is.
+    /// Holds future messages that match, or the one message in flight with this number.
     pub(super) fn hold(&mut self, pattern: &Pattern) {
         self.network.hold(pattern.clone());
         if let Pattern::Number(id) = pattern
@@ -100,7 +100,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// It arrives later; one that is held, later than it would have.
+    /// Postpones a message's arrival, even if it is held.
     pub(super) fn delay(&mut self, pattern: &Pattern, by: Micros) -> Done {
         let packet = self.find(pattern)?;
         if let Some(flight) = self.network.in_flight.get_mut(&packet.id) {

@@ -1,5 +1,4 @@
-//! Timers that fire by hand, and what a leader is told without a message: changes of membership,
-//! transfers.
+//! Statements that fire timers or instruct a leader: membership changes and transfers.
 
 use super::{Done, refuse};
 use crate::raft::ServerId;
@@ -58,7 +57,7 @@ impl Cluster {
         self.hand_to_leader(at, Input::Change(change))
     }
 
-    /// Hands this to the leader of the highest term, or to the server that is named, without a message.
+    /// Gives an input directly to server `at`, or else to the leader with the highest term.
     pub(super) fn hand_to_leader(&mut self, at: Option<ServerId>, input: Input) -> Done {
         let Some(leader) = at.or_else(|| self.leader()) else { return refuse("there is no leader now") };
         self.must_run(leader)?;

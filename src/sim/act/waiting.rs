@@ -1,5 +1,4 @@
-//! What becomes of everything that waits when a setting changes: a shorter value holds at once, and with
-//! `timers=on` every timer starts again.
+//! Adjusts running waits when settings change. A shorter value applies at once, and `timers=on` restarts every timer.
 
 use std::sync::Arc;
 
@@ -9,7 +8,7 @@ use crate::sim::cluster::{Cluster, Due};
 use crate::sim::packet::{MessageId, Packet};
 
 impl Cluster {
-    /// Lets nothing that has begun wait longer than if it began now: timers, clients, watches, writes, messages.
+    /// Shortens timers, client timeouts, writes and messages, so that none takes longer than if it began now.
     pub(super) fn shorten_waits(&mut self) {
         let ids: Vec<ServerId> = self.machines.keys().copied().collect();
         for id in ids {
@@ -33,7 +32,7 @@ impl Cluster {
         self.loads.values_mut().for_each(|load| load.restart(now, since));
     }
 
-    /// Lets the writes on their way to a disk take no longer than those that begin now.
+    /// Shortens pending writes to the longest time that a new write could take.
     pub(super) fn hasten_writes(&mut self, id: ServerId) {
         let (now, fsync) = (self.now, self.settings.fsync);
         let Some(machine) = self.machines.get_mut(&id) else { return };
@@ -46,7 +45,7 @@ impl Cluster {
         }
     }
 
-    /// Lets the messages in flight take no longer than those that are sent now. What `delay` added stays.
+    /// Shortens flights to the longest current latency, plus any time added by `delay`.
     pub(super) fn hasten_messages(&mut self) {
         let latest = |packet: &Packet, delayed: Micros| {
             let own = self.network.link_settings(packet.from, packet.to);
@@ -60,7 +59,7 @@ impl Cluster {
         late.into_iter().for_each(|(id, at)| self.reschedule(id, at));
     }
 
-    /// Lets a message in flight arrive at another moment.
+    /// Changes a message's arrival time.
     pub(super) fn reschedule(&mut self, id: MessageId, at: Time) {
         self.unqueue(Due::Arrival(id));
         let Some(flight) = self.network.in_flight.get_mut(&id) else { return };
@@ -70,7 +69,7 @@ impl Cluster {
         }
     }
 
-    /// The deadlines of all clients, and of all that they watch.
+    /// Returns the deadlines of all clients, and of all that they watch.
     fn client_deadlines(&mut self) -> impl Iterator<Item = &mut Deadline> {
         self.clients.values_mut().flat_map(|client| {
             let watches = client.watches.iter_mut().map(|watch| &mut watch.deadline);

@@ -1,4 +1,4 @@
-//! The options that say how large the world is.
+//! The options that limit the scope of `--every`.
 
 use std::path::PathBuf;
 
@@ -10,17 +10,17 @@ use crate::script::{Line, parse_line};
 use crate::search::every::scope::{Kind, Late, Order, Scope, beginning};
 use crate::sim::statement::Statement;
 
-/// How large the world of `--every` is.
+/// The scope of `--every`.
 #[derive(Debug, Args)]
 #[command(next_help_heading = "With --every")]
 pub struct ScopeArguments {
-    /// No election begins in a higher term [default: 3].
+    /// The highest term in which an election may begin [default: 3].
     #[arg(long, value_name = "N", requires = "every")]
     terms: Option<u64>,
-    /// The most writes [default: 1].
+    /// The maximum number of writes [default: 1].
     #[arg(long, value_name = "N", requires = "every")]
     writes: Option<u8>,
-    /// The most reads [default: 1].
+    /// The maximum number of reads [default: 1].
     #[arg(long, value_name = "N", requires = "every")]
     reads: Option<u8>,
     /// How often a server may be cut off [default: 1].
@@ -38,7 +38,7 @@ pub struct ScopeArguments {
     /// How often a leader may send heartbeats by hand [default: 0].
     #[arg(long, value_name = "N", requires = "every")]
     beats: Option<u8>,
-    /// The most snapshots [default: 1].
+    /// The maximum number of snapshots [default: 1].
     #[arg(long, value_name = "N", requires = "every")]
     snapshots: Option<u8>,
     /// The kind of message of which one copy may arrive late, `any` or `none` [default: AppendEntries; `none` if
@@ -48,7 +48,7 @@ pub struct ScopeArguments {
     /// The order in which messages arrive [default: settled].
     #[arg(long, value_enum, requires = "every")]
     order: Option<OrderChoice>,
-    /// The most steps of a run, arrivals counted, if messages don't settle [default: 12].
+    /// With --order, the maximum number of steps per run, including deliveries [default: 12].
     #[arg(long, value_name = "N", requires = "order")]
     steps: Option<usize>,
     /// A statement that may be carried out once, at any moment: --once "set sessions=off".
@@ -62,17 +62,17 @@ pub struct ScopeArguments {
     start: Option<PathBuf>,
 }
 
-/// Which messages may be late; `None` is none.
+/// The messages that may be late, or `None` if none may.
 #[derive(Clone, Copy, Debug)]
 struct LateChoice(Option<Late>);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum OrderChoice {
-    /// As they were sent, all before the next action.
+    /// In the order sent, all before the next action.
     Settled,
-    /// Any, or never, but on each link as they were sent.
+    /// In order on each link; a message may also never arrive.
     Links,
-    /// Any, or never.
+    /// In any order, or never.
     Any,
 }
 
