@@ -10,22 +10,22 @@ pub mod invariants;
 
 pub mod witness;
 
-mod remembered;
+mod observation;
 
 mod mirror;
 mod past;
 mod report;
-mod shelf;
+mod sparse_table;
 
 mod beliefs;
 mod commits;
 mod configurations;
 mod elections;
 mod logs;
-mod promises;
+mod monotonic;
 mod refusals;
-mod shape;
 mod states;
+mod well_formed;
 
 pub mod changes;
 pub mod history;
@@ -81,13 +81,13 @@ impl Watched {
             return self.settle(among);
         }
         self.cluster.act(statement)?;
-        Ok(self.look())
+        Ok(self.check_events())
     }
 
     /// Runs the next event. Returns `None` if nothing is scheduled.
     pub fn step(&mut self) -> Option<Event> {
         self.cluster.step();
-        self.look().pop()
+        self.check_events().pop()
     }
 
     /// Makes equal data of different servers share memory. No value changes.
@@ -99,7 +99,7 @@ impl Watched {
     /// Runs one event of a `settle`. Returns `None` once everything has settled.
     pub fn settle_once(&mut self, among: &[Party]) -> Option<Event> {
         self.cluster.settle_once(among);
-        self.look().pop()
+        self.check_events().pop()
     }
 
     /// Whether a `settle` among these parties has nothing to do. An empty list means all parties.
@@ -122,7 +122,7 @@ impl Watched {
         Ok(events)
     }
 
-    fn look(&mut self) -> Vec<Event> {
+    fn check_events(&mut self) -> Vec<Event> {
         let events = self.cluster.take_events();
         for event in &events {
             self.witness.check(&self.cluster, event);

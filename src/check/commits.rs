@@ -100,7 +100,7 @@ fn commit_entry(advance: &Advance, index: Index, term: Term, past: &mut Past, re
             text: format!("{id} committed entry {index} of term {term}, which no majority has on disk"),
         });
     }
-    elections::leaders_hold(advance.cluster, index, &committed, past, report);
+    elections::check_later_leaders(advance.cluster, index, &committed, past, report);
 }
 
 /// Whether the entry is on the disks of a majority, in a configuration that the server used in this event.
@@ -134,7 +134,7 @@ fn is_majority(configuration: &Configuration, holds: impl Fn(ServerId) -> bool) 
 }
 
 /// Checks that a disk, which was in `term` before it changed, has lost no committed entry.
-pub(super) fn disk_changed(
+pub(super) fn check_disk_change(
     id: ServerId,
     term: Term,
     disk: &Mirror,

@@ -5,15 +5,15 @@
 use std::collections::BTreeSet;
 
 use super::invariants::Invariant;
-use super::remembered::Look;
+use super::observation::Observation;
 use super::report::{Found, Report};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 
 /// Checks a new configuration entry against the previous configuration in the same log.
-pub(super) fn follows(look: &Look, index: Index, new: &Configuration, report: &mut Report) {
-    let log = &look.server.log;
+pub(super) fn check_overlap(observed: &Observation, index: Index, new: &Configuration, report: &mut Report) {
+    let log = &observed.server.log;
     let earlier = (log.first_index().0..index.0).rev().map(Index);
     let earlier = earlier.filter_map(|index| match &log.get(index)?.payload {
         Payload::Configuration(configuration) => Some(configuration),
@@ -24,7 +24,7 @@ pub(super) fn follows(look: &Look, index: Index, new: &Configuration, report: &m
     if old.voters.is_empty() || halves(old).any(|old| halves(new).any(|new| share(old, new))) {
         return;
     }
-    let id = look.id;
+    let id = observed.id;
     report.add(Invariant::SharedMajorities, (index.0, 0), || Found {
         servers: vec![id],
         index: Some(index),

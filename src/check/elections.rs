@@ -4,8 +4,8 @@
 //! late commit against all leaders of later terms.
 
 use super::invariants::Invariant;
+use super::observation::Observation;
 use super::past::{Committed, Leader, Past};
-use super::remembered::Look;
 use super::report::{Fault, Found, Report, between, in_term};
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Term};
@@ -16,13 +16,13 @@ pub(super) fn leads(server: &Server) -> Option<Term> {
     matches!(server.role, Role::Leader(_)).then_some(server.current_term)
 }
 
-pub(super) fn look(look: &Look, past: &mut Past, report: &mut Report) {
-    let Some(term) = leads(look.server) else { return };
-    append_only(look, term, report);
-    if look.before.and_then(|before| before.leads) != Some(term) {
-        alone(look.id, term, past, report);
-        complete(look, term, past, report);
-        enter(look, term, past);
+pub(super) fn check(observed: &Observation, past: &mut Past, report: &mut Report) {
+    let Some(term) = leads(observed.server) else { return };
+    append_only(observed, term, report);
+    if observed.before.and_then(|before| before.leads) != Some(term) {
+        check_single_leader(observed.id, term, past, report);
+        check_completeness(observed, term, past, report);
+        record_leader(observed, term, past);
     }
 }
 
@@ -30,15 +30,15 @@ pub(super) fn look(look: &Look, past: &mut Past, report: &mut Report) {
 pub(super) fn elected(id: ServerId, term: Term, past: &mut Past, report: &mut Report) {
     let known = past.leaders.get(&term).into_iter().flatten().any(|leader| leader.server == id);
     if !known {
-        alone(id, term, past, report);
+        check_single_leader(id, term, past, report);
         past.leaders.entry(term).or_default().push(Leader { server: id, log: None });
     }
 }
 
 /// A leader never overwrites or deletes entries in its log; it only appends new entries (§5.3).
-fn append_only(look: &Look, term: Term, report: &mut Report) {
-    let Some((index, lost)) = look.change.lost.first() else { return };
-    let id = look.id;
+fn append_only(observed: &Observation, term: Term, report: &mut Report) {
+    let Some((index, lost)) = observed.change.lost.first() else { return };
+    let id = observed.id;
     report.add(Invariant::LeaderAppendOnly, in_term(id, term), || Found {
         servers: vec![id],
         index: Some(*index),
@@ -48,7 +48,7 @@ fn append_only(look: &Look, term: Term, report: &mut Report) {
 }
 
 /// At most one leader can be elected in a given term (§5.2).
-fn alone(id: ServerId, term: Term, past: &Past, report: &mut Report) {
+fn check_single_leader(id: ServerId, term: Term, past: &Past, report: &mut Report) {
     let others = past.leaders.get(&term).into_iter().flatten().map(|leader| leader.server);
     for other in others.filter(|other| *other != id) {
         report.add(Invariant::ElectionSafety, (term.0, between_hash(id, other)), || Found {
@@ -66,18 +66,18 @@ fn between_hash(one: ServerId, other: ServerId) -> u64 {
 }
 
 /// If a log entry is committed in a given term, it is in the logs of the leaders of all later terms (§5.4).
-fn complete(look: &Look, term: Term, past: &Past, report: &mut Report) {
+fn check_completeness(observed: &Observation, term: Term, past: &Past, report: &mut Report) {
     // Entries covered by its snapshot count as present.
-    let earlier = past.committed_from(look.log.prefix.0);
+    let earlier = past.committed_from(observed.log.prefix.0);
     let earlier = earlier.filter(|(_, committed)| committed.in_term < term);
-    let mut lacking = earlier.filter(|(index, committed)| !look.log.holds(*index, committed.term));
+    let mut lacking = earlier.filter(|(index, committed)| !observed.log.holds(*index, committed.term));
     if let Some((index, committed)) = lacking.next() {
-        lacks(look.id, term, index, committed, report);
+        report_missing_entry(observed.id, term, index, committed, report);
     }
 }
 
 /// Checks that all leaders of later terms hold a newly committed entry.
-pub(super) fn leaders_hold(
+pub(super) fn check_later_leaders(
     cluster: &Cluster,
     index: Index,
     committed: &Committed,
@@ -91,13 +91,13 @@ pub(super) fn leaders_hold(
             let then = log.as_ref().is_none_or(|log| log.holds(index, committed.term));
             let still = now.is_none_or(|log| index < log.prefix.index || log.term(index) == committed.term);
             if !then || !still {
-                lacks(*server, *term, index, committed, report);
+                report_missing_entry(*server, *term, index, committed, report);
             }
         }
     }
 }
 
-fn lacks(id: ServerId, term: Term, index: Index, committed: &Committed, report: &mut Report) {
+fn report_missing_entry(id: ServerId, term: Term, index: Index, committed: &Committed, report: &mut Report) {
     let Committed { term: entry, by, in_term } = *committed;
     let fault: Fault = (id.0.into(), term.0);
     report.add(Invariant::LeaderCompleteness, fault, || Found {
@@ -114,11 +114,11 @@ fn lacks(id: ServerId, term: Term, index: Index, committed: &Committed, report: 
 }
 
 /// Records a leader. Its log is kept while an earlier leader is running, because that one may still commit.
-fn enter(look: &Look, term: Term, past: &mut Past) {
-    let running = look.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+fn record_leader(observed: &Observation, term: Term, past: &mut Past) {
+    let running = observed.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     let oldest = running.filter_map(|host| leads(&host.server)).min().unwrap_or(term);
-    let log = (oldest < term).then(|| look.log.clone());
-    past.leaders.entry(term).or_default().push(Leader { server: look.id, log });
+    let log = (oldest < term).then(|| observed.log.clone());
+    past.leaders.entry(term).or_default().push(Leader { server: observed.id, log });
     for leader in past.leaders.range_mut(..=oldest).flat_map(|(_, leaders)| leaders) {
         leader.log = None;
     }

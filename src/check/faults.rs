@@ -22,13 +22,13 @@ use crate::sim::statement::{ClientId, How, Operation};
 use crate::store::{Command, Guarantee, Request, Response, Store};
 
 /// A run whose state the tests modify directly.
-struct Story {
+struct Fixture {
     watched: Watched,
     next: EventId,
 }
 
-impl Story {
-    fn new() -> Story {
+impl Fixture {
+    fn new() -> Fixture {
         let mut setup = Setup::default();
         let settings = [Setting::Timers(false), Setting::Fsync(Default::default(), Default::default())];
         settings.into_iter().for_each(|setting| setup.settings.set(setting).unwrap());
@@ -49,7 +49,7 @@ impl Story {
             [4, 3, 3]
         );
         let next = EventId(1_001);
-        Story { watched, next }
+        Fixture { watched, next }
     }
 
     fn server(&mut self, id: u16) -> &mut Server {
@@ -70,7 +70,7 @@ impl Story {
             .check(&self.watched.cluster, &Event { id, at, cause: None, trigger, handled: None, news });
     }
 
-    fn says(&self) -> Vec<(Invariant, &str)> {
+    fn violations(&self) -> Vec<(Invariant, &str)> {
         let violations = self.watched.witness.violations();
         violations.iter().map(|violation| (violation.invariant, violation.text.as_str())).collect()
     }
@@ -100,19 +100,19 @@ fn sent(from: u16, to: u16, message: Message) -> News {
 }
 
 /// Injects a fault and compares the reported violations.
-fn check(fault: impl FnOnce(&mut Story) -> Vec<News>, said: &[(Invariant, &str)]) {
-    let mut story = Story::new();
-    assert_eq!(story.says(), []);
-    let news = fault(&mut story);
-    story.look(news);
-    assert_eq!(story.says(), said);
-    story.look(Vec::new());
-    assert_eq!(story.says(), said, "each fault is reported once");
+fn check(fault: impl FnOnce(&mut Fixture) -> Vec<News>, said: &[(Invariant, &str)]) {
+    let mut fixture = Fixture::new();
+    assert_eq!(fixture.violations(), []);
+    let news = fault(&mut fixture);
+    fixture.look(news);
+    assert_eq!(fixture.violations(), said);
+    fixture.look(Vec::new());
+    assert_eq!(fixture.violations(), said, "each fault is reported once");
 }
 
 /// Makes a server the leader of `term` without changing its log.
-fn lead(story: &mut Story, id: u16, term: u64) {
-    let role = story.server(1).role.clone();
-    let server = story.server(id);
+fn lead(fixture: &mut Fixture, id: u16, term: u64) {
+    let role = fixture.server(1).role.clone();
+    let server = fixture.server(id);
     (server.role, server.current_term, server.voted_for) = (role, Term(term), Some(s(id)));
 }

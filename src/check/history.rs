@@ -10,22 +10,22 @@
 //! Every step is recorded, and replaying the steps gives the same verdict.
 
 mod blame;
-mod told;
+mod revision_log;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::changes::{Change, Changes, Made, commands, committed};
+use super::changes::{Change, Changes, EntryEffect, commands, committed};
 use super::linearize::{CallId, Line, Model, Verdict};
 use super::model::{KeyValue, Keys, Told, reads_only};
-use super::shelf::Shelf;
+use super::sparse_table::SparseTable;
 use crate::raft::{Index, Term, Time};
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{Given, How, Operation};
 use crate::sim::watching::Heard;
 use crate::store::{Bytes, Command, Response, Watched};
-use told::Book;
+use revision_log::RevisionLog;
 
 /// The maximum number of worlds explored for one answer. Beyond it the verdict is *not decided*.
 const BUDGET: usize = 4_000;
@@ -44,9 +44,9 @@ pub struct History {
     /// The line for all present and future keys, once a command such as `KEYS` has read them all.
     whole: Option<usize>,
     /// The open calls, at most one per client.
-    under_way: Vec<UnderWay>,
-    book: Book,
-    moments: Shelf<Moment, 16>,
+    open_calls: Vec<OpenCall>,
+    revision_log: RevisionLog,
+    moments: SparseTable<Moment, 16>,
     count: u64,
     /// An additional limit on the steps of each search for an order.
     steps: usize,
@@ -63,7 +63,7 @@ pub struct Beginning {
 
 /// A call that has not ended.
 #[derive(Clone, Copy, Debug)]
-struct UnderWay {
+struct OpenCall {
     call: CallId,
     line: usize,
     /// The network made a copy of its request, which may arrive after the refusal of another.
@@ -100,25 +100,25 @@ impl Step {
     /// Whether checking this step needs the revisions.
     pub(super) fn asks_for_revisions(&self) -> bool {
         match self {
-            Step::Begins { operation, .. } => told::is_of_revisions(operation),
+            Step::Begins { operation, .. } => revision_log::needs_revisions(operation),
             Step::Asks { .. } => true,
             _ => false,
         }
     }
 }
 
-impl From<Made> for Step {
-    fn from(made: Made) -> Step {
+impl From<EntryEffect> for Step {
+    fn from(made: EntryEffect) -> Step {
         match made {
-            Made::Change(change) => Step::Changed(change.into()),
-            Made::Unclear => Step::Unclear,
+            EntryEffect::Change(change) => Step::Changed(change.into()),
+            EntryEffect::Unclear => Step::Unclear,
         }
     }
 }
 
 /// An event in the life of a call.
 #[derive(Clone, Debug)]
-enum What<'a> {
+enum CallEvent<'a> {
     Begins(Arc<Command>),
     Answered(&'a Response),
     Refused,
@@ -146,20 +146,20 @@ impl History {
             lines: Vec::new(),
             line_of: Arc::default(),
             whole: None,
-            under_way: Vec::new(),
-            book: Book::default(),
-            moments: Shelf::default(),
+            open_calls: Vec::new(),
+            revision_log: RevisionLog::default(),
+            moments: SparseTable::default(),
             count: 0,
             steps,
         };
         let mut keys = Keys::new();
         beginning.happened.iter().for_each(|command| drop(KeyValue::step(&mut keys, command)));
         let changes = Changes::of(&beginning.happened);
-        changes.into_iter().for_each(|change| history.book.changed(change.into()));
+        changes.into_iter().for_each(|change| history.revision_log.changed(change.into()));
         history.given = Arc::new(keys);
         for (number, command) in (1..).zip(&beginning.may_happen) {
             history.begin((NOBODY, number), command.clone());
-            history.end((NOBODY, number), What::Lost);
+            history.end((NOBODY, number), CallEvent::Lost);
         }
         history
     }
@@ -182,59 +182,61 @@ impl History {
                 if is_ordered(operation, *reads) {
                     self.begin(*call, operation.command.clone());
                 }
-                self.book.begins(*call, operation, *reads);
+                self.revision_log.begins(*call, operation, *reads);
             }
             Step::Copied { call } => {
-                let copied = self.under_way.iter_mut().find(|under_way| under_way.call == *call);
-                copied.into_iter().for_each(|under_way| under_way.copied = true);
+                let copied = self.open_calls.iter_mut().find(|open_calls| open_calls.call == *call);
+                copied.into_iter().for_each(|open_calls| open_calls.copied = true);
             }
             Step::Ends { call, outcome } => {
-                sentence = self.book.ends(*call, outcome);
-                broken = self.end(*call, What::of(outcome));
+                sentence = self.revision_log.ends(*call, outcome);
+                broken = self.end(*call, CallEvent::of(outcome));
             }
-            Step::Changed(change) => self.book.changed(change.clone()),
-            Step::Unclear => self.book.blind = true,
-            Step::Asks { watch, watched, after } => sentence = self.book.asks(*watch, watched, *after),
-            Step::Heard { watch, heard } => sentence = self.book.hears(*watch, heard),
+            Step::Changed(change) => self.revision_log.changed(change.clone()),
+            Step::Unclear => self.revision_log.is_disabled = true,
+            Step::Asks { watch, watched, after } => {
+                sentence = self.revision_log.asks(*watch, watched, *after)
+            }
+            Step::Heard { watch, heard } => sentence = self.revision_log.hears(*watch, heard),
         }
-        *self.moments.place(self.count) = Some(moment);
+        *self.moments.slot(self.count) = Some(moment);
         self.count += 1;
-        sentence.or_else(|| Some(blame::sentence(self, broken?)))
+        sentence.or_else(|| Some(blame::describe(self, broken?)))
     }
 
     /// Returns an up-to-date verdict. This can be slow if many calls overlap.
     pub fn verdict_now(&self) -> Verdict {
         let lines = self.lines.iter().map(|line| line.verdict_now());
-        lines.chain([self.book.verdict()]).max().unwrap_or(Verdict::Linearizable)
+        lines.chain([self.revision_log.verdict()]).max().unwrap_or(Verdict::Linearizable)
     }
 
     /// Returns the verdict after searching at most `steps` steps per line.
     pub fn verdict_after(&self, steps: usize) -> Verdict {
         let lines = self.lines.iter().map(|line| line.verdict_after(steps));
-        lines.chain([self.book.verdict()]).max().unwrap_or(Verdict::Linearizable)
+        lines.chain([self.revision_log.verdict()]).max().unwrap_or(Verdict::Linearizable)
     }
 
     /// Returns the latest verdict without searching. It may lag if many calls overlap.
     pub fn verdict(&self) -> Verdict {
         let lines = self.lines.iter().map(|line| line.verdict());
-        lines.chain([self.book.verdict()]).max().unwrap_or(Verdict::Linearizable)
+        lines.chain([self.revision_log.verdict()]).max().unwrap_or(Verdict::Linearizable)
     }
 
     /// Returns the latest revision and the oldest that can be read.
     pub fn revisions(&self) -> (u64, u64) {
-        self.book.revisions()
+        self.revision_log.revisions()
     }
 
     fn begin(&mut self, call: CallId, command: Command) {
         let line = if command.looks_at_all() { self.whole_line() } else { self.line_for(command.keys()) };
-        self.under_way.push(UnderWay { call, line, copied: false });
+        self.open_calls.push(OpenCall { call, line, copied: false });
         Arc::make_mut(&mut self.lines[line]).begin(call, Arc::new(command));
     }
 
     /// Ends a call. Returns its line if that has just stopped being linearizable.
-    fn end(&mut self, call: CallId, what: What) -> Option<usize> {
-        let place = self.under_way.iter().position(|under_way| under_way.call == call)?;
-        let UnderWay { line: number, copied, .. } = self.under_way.swap_remove(place);
+    fn end(&mut self, call: CallId, what: CallEvent) -> Option<usize> {
+        let place = self.open_calls.iter().position(|open_calls| open_calls.call == call)?;
+        let OpenCall { line: number, copied, .. } = self.open_calls.swap_remove(place);
         let line = Arc::make_mut(&mut self.lines[number]);
         let before = line.verdict();
         carry_out(line, call, &what.unless_copied(copied));
@@ -290,38 +292,38 @@ impl History {
         let joined = std::mem::replace(&mut self.lines[other], empty);
         let both = |left: &Keys, right: &Keys| left.clone().into_iter().chain(right.clone()).collect();
         Arc::make_mut(&mut self.lines[line]).join(Arc::unwrap_or_clone(joined), both);
-        let under_way = self.under_way.iter_mut().map(|call| &mut call.line);
-        let lines = Arc::make_mut(&mut self.line_of).values_mut().chain(under_way);
+        let open_calls = self.open_calls.iter_mut().map(|call| &mut call.line);
+        let lines = Arc::make_mut(&mut self.line_of).values_mut().chain(open_calls);
         lines.filter(|number| **number == other).for_each(|number| *number = line);
         line
     }
 }
 
 /// Passes an event of a call to its line.
-fn carry_out(line: &mut Line<KeyValue>, call: CallId, what: &What) {
+fn carry_out(line: &mut Line<KeyValue>, call: CallId, what: &CallEvent) {
     match what {
-        What::Begins(command) => line.begin(call, command.clone()),
-        What::Answered(response) => match Told::from_response(response) {
+        CallEvent::Begins(command) => line.begin(call, command.clone()),
+        CallEvent::Answered(response) => match Told::from_response(response) {
             Some(told) => line.answer(call, &told),
             None => line.lose(call),
         },
-        What::Refused => line.withdraw(call),
-        What::Lost => line.lose(call),
+        CallEvent::Refused => line.withdraw(call),
+        CallEvent::Lost => line.lose(call),
     }
 }
 
-impl What<'_> {
-    fn of(outcome: &Outcome) -> What<'_> {
+impl CallEvent<'_> {
+    fn of(outcome: &Outcome) -> CallEvent<'_> {
         match outcome {
-            Outcome::Answered(response) => What::Answered(response),
-            Outcome::NotLeader | Outcome::Busy => What::Refused,
-            Outcome::Unknown => What::Lost,
+            Outcome::Answered(response) => CallEvent::Answered(response),
+            Outcome::NotLeader | Outcome::Busy => CallEvent::Refused,
+            Outcome::Unknown => CallEvent::Lost,
         }
     }
 
     /// Treats a refusal as an unknown outcome if the request was duplicated. `true-refusals` checks that case.
     fn unless_copied(self, copied: bool) -> Self {
-        if copied && matches!(self, What::Refused) { What::Lost } else { self }
+        if copied && matches!(self, CallEvent::Refused) { CallEvent::Lost } else { self }
     }
 }
 
@@ -352,6 +354,6 @@ fn sort_given(given: &[Given]) -> (Vec<&Command>, Vec<Command>) {
 }
 
 #[cfg(test)]
-mod tests;
+mod revision_tests;
 #[cfg(test)]
-mod told_tests;
+mod tests;

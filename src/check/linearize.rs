@@ -20,8 +20,8 @@ use std::fmt::Debug;
 use std::sync::Arc;
 
 use super::recorded::{Call, Calls, Foresee, order};
-use super::shelf::Shelf;
-use worlds::{Reached, UnderWay, World, explain};
+use super::sparse_table::SparseTable;
+use worlds::{OpenCall, Reached, World, explain};
 
 /// The sequential specification of an object.
 pub trait Model: Clone + Debug {
@@ -61,7 +61,7 @@ pub enum Verdict {
 pub struct Line<M: Foresee> {
     verdict: Verdict,
     /// The open and the lost calls.
-    under_way: Vec<UnderWay<M>>,
+    open_calls: Vec<OpenCall<M>>,
     worlds: Vec<World<M>>,
     budget: usize,
     /// An additional limit on the steps of each search for an order.
@@ -69,7 +69,7 @@ pub struct Line<M: Foresee> {
     /// The latest state that was the only one possible.
     certain: Arc<M::State>,
     /// The events since `certain`, including the start of each call that was open then.
-    heard: Shelf<Heard<M>, FEW>,
+    heard: SparseTable<CallEvent<M>, EVENT_CHUNK>,
     count: u64,
     /// The event count at which to retry, or `None` if the line isn't behind.
     behind: Option<u64>,
@@ -77,7 +77,7 @@ pub struct Line<M: Foresee> {
 
 /// A recorded event of a call.
 #[derive(Clone, Debug)]
-enum Heard<M: Model> {
+enum CallEvent<M: Model> {
     Begins(CallId, Arc<M::Call>),
     Answered(CallId, M::Answer),
     Withdrawn(CallId),
@@ -88,10 +88,10 @@ enum Heard<M: Model> {
 const EFFORT: (usize, usize) = (20_000, 20);
 
 /// The chunk size for recorded events. It is small because there are many lines with few events each.
-const FEW: usize = 8;
+const EVENT_CHUNK: usize = 8;
 
 /// The maximum number of events that a line records while it is behind.
-const MOST_HEARD: u64 = 100_000;
+const MAX_EVENTS: u64 = 100_000;
 
 impl<M: Foresee> Line<M> {
     /// Creates a line for an object in `state`. `budget` limits the worlds explored for one answer.
@@ -100,12 +100,12 @@ impl<M: Foresee> Line<M> {
         let world = World { state: state.clone(), done: BTreeMap::new(), spent: Vec::new() };
         Line {
             verdict: Verdict::Linearizable,
-            under_way: Vec::new(),
+            open_calls: Vec::new(),
             worlds: vec![world],
             budget,
             steps: usize::MAX,
             certain: state,
-            heard: Shelf::default(),
+            heard: SparseTable::default(),
             count: 0,
             behind: None,
         }
@@ -129,7 +129,7 @@ impl<M: Foresee> Line<M> {
     /// Returns the verdict after searching at most `steps` steps.
     pub fn verdict_after(&self, steps: usize) -> Verdict {
         match self.behind {
-            Some(_) if self.verdict != Verdict::NotLinearizable => self.one_order(steps),
+            Some(_) if self.verdict != Verdict::NotLinearizable => self.search_order(steps),
             _ => self.verdict,
         }
     }
@@ -140,7 +140,7 @@ impl<M: Foresee> Line<M> {
 
     /// Returns the state, if only one is possible, and the calls that may still happen in it.
     pub fn certain(&self) -> Option<(&M::State, impl Iterator<Item = CallId>)> {
-        let calls = || self.under_way.iter().map(|call| call.id);
+        let calls = || self.open_calls.iter().map(|call| call.id);
         self.is_certain().then(|| (&*self.worlds[0].state, calls()))
     }
 
@@ -150,40 +150,40 @@ impl<M: Foresee> Line<M> {
     }
 
     fn begin_foreseen(&mut self, id: CallId, call: Arc<M::Call>, foreseen: Option<M::Answer>) {
-        self.take_note(Heard::Begins(id, call.clone()));
-        self.under_way.push(UnderWay { id, call, lost: false, foreseen });
+        self.record_event(CallEvent::Begins(id, call.clone()));
+        self.open_calls.push(OpenCall { id, call, lost: false, foreseen });
     }
 
     /// Records the answer to a call.
     pub fn answer(&mut self, id: CallId, answer: &M::Answer) {
-        if !self.falls_back(id, answer) {
+        if !self.process_answer(id, answer) {
             return;
         }
         match self.replay() {
             Some(line) => *self = Line { budget: self.budget, steps: self.steps, ..line },
             None => {
-                self.verdict = self.one_order(self.usual_steps());
+                self.verdict = self.search_order(self.usual_steps());
                 self.behind = Some(self.count + (self.count / 2).max(16));
             }
         }
     }
 
     /// Processes an answer. Returns whether the line is behind and should try to catch up now.
-    fn falls_back(&mut self, id: CallId, answer: &M::Answer) -> bool {
-        self.take_note(Heard::Answered(id, answer.clone()));
-        let alone = self.under_way.len() == 1;
-        let call = self.under_way.iter().find(|call| call.id == id);
+    fn process_answer(&mut self, id: CallId, answer: &M::Answer) -> bool {
+        self.record_event(CallEvent::Answered(id, answer.clone()));
+        let alone = self.open_calls.len() == 1;
+        let call = self.open_calls.iter().find(|call| call.id == id);
         let keeps_up = self.behind.is_none() && self.verdict == Verdict::Linearizable;
         if let Some(call) = call.filter(|_| keeps_up) {
             match &mut self.worlds[..] {
                 // A call that overlaps no other one happens now: there is nothing to search.
                 [world] if alone && world.done.is_empty() && M::by_itself(&world.state).next().is_none() => {
                     if M::step(Arc::make_mut(&mut world.state), &call.call) != *answer {
-                        self.go_on_in(Vec::new());
+                        self.set_worlds(Vec::new());
                     }
                 }
-                _ => match explain(&self.worlds, &self.under_way, (id, answer), self.budget) {
-                    Some(worlds) => self.go_on_in(worlds),
+                _ => match explain(&self.worlds, &self.open_calls, (id, answer), self.budget) {
+                    Some(worlds) => self.set_worlds(worlds),
                     None => {
                         self.verdict = Verdict::NotDecided;
                         self.behind = Some(0);
@@ -192,13 +192,13 @@ impl<M: Foresee> Line<M> {
             }
         }
         self.forget(id);
-        let quiet = self.under_way.iter().all(|call| call.lost);
+        let quiet = self.open_calls.iter().all(|call| call.lost);
         match self.behind {
             Some(due) if self.verdict != Verdict::NotLinearizable => {
-                self.count <= MOST_HEARD && (self.count >= due || quiet)
+                self.count <= MAX_EVENTS && (self.count >= due || quiet)
             }
             _ => {
-                self.rest();
+                self.drop_old_events();
                 false
             }
         }
@@ -206,18 +206,18 @@ impl<M: Foresee> Line<M> {
 
     /// Ends a call that is known not to have happened.
     pub fn withdraw(&mut self, id: CallId) {
-        self.take_note(Heard::Withdrawn(id));
+        self.record_event(CallEvent::Withdrawn(id));
         self.forget(id);
         if self.verdict == Verdict::Linearizable && self.behind.is_none() {
             let worlds = std::mem::take(&mut self.worlds);
-            self.go_on_in(worlds.into_iter().filter(|world| !world.done.contains_key(&id)).collect());
+            self.set_worlds(worlds.into_iter().filter(|world| !world.done.contains_key(&id)).collect());
         }
     }
 
     /// Ends a call without an answer. It may take effect at any time, or never.
     pub fn lose(&mut self, id: CallId) {
-        self.take_note(Heard::Lost(id));
-        let Some(call) = self.under_way.iter_mut().find(|call| call.id == id) else { return };
+        self.record_event(CallEvent::Lost(id));
+        let Some(call) = self.open_calls.iter_mut().find(|call| call.id == id) else { return };
         call.lost = true;
         let read = M::reads_only(&call.call);
         if read {
@@ -236,10 +236,10 @@ impl<M: Foresee> Line<M> {
     /// Merges another line into this one, because a call uses both objects.
     pub fn join(&mut self, other: Line<M>, join: impl Fn(&M::State, &M::State) -> M::State) {
         self.verdict = self.verdict.max(other.verdict);
-        self.under_way.extend(other.under_way);
+        self.open_calls.extend(other.open_calls);
         // The two lines were independent, so their events can simply be concatenated.
         self.certain = Arc::new(join(&self.certain, &other.certain));
-        other.heard.iter().for_each(|(_, heard)| self.take_note(heard.clone()));
+        other.heard.iter().for_each(|(_, heard)| self.record_event(heard.clone()));
         self.behind = self.behind.or(other.behind);
         if self.behind.is_some() || self.worlds.len() * other.worlds.len() > self.budget {
             self.verdict = self.verdict.max(Verdict::NotDecided);
@@ -252,10 +252,10 @@ impl<M: Foresee> Line<M> {
     }
 
     fn forget(&mut self, id: CallId) {
-        self.under_way.retain(|call| call.id != id);
+        self.open_calls.retain(|call| call.id != id);
     }
 
-    fn go_on_in(&mut self, worlds: Vec<World<M>>) {
+    fn set_worlds(&mut self, worlds: Vec<World<M>>) {
         self.worlds = worlds;
         if self.worlds.is_empty() {
             self.verdict = Verdict::NotLinearizable;
@@ -277,20 +277,20 @@ impl<M: Foresee> Line<M> {
             && matches!(&self.worlds[..], [world] if certain(world))
     }
 
-    fn take_note(&mut self, heard: Heard<M>) {
-        if self.count <= MOST_HEARD {
-            *self.heard.place(self.count) = Some(heard);
+    fn record_event(&mut self, heard: CallEvent<M>) {
+        if self.count <= MAX_EVENTS {
+            *self.heard.slot(self.count) = Some(heard);
             self.count += 1;
         }
     }
 
     /// Drops the recorded events once only one state is possible.
-    fn rest(&mut self) {
-        if self.count > 2 * self.under_way.len() as u64 + 4 && self.is_certain() {
+    fn drop_old_events(&mut self) {
+        if self.count > 2 * self.open_calls.len() as u64 + 4 && self.is_certain() {
             self.certain = self.worlds[0].state.clone();
-            (self.heard, self.count) = (Shelf::default(), 0);
-            for UnderWay { id, call, .. } in self.under_way.clone() {
-                self.take_note(Heard::Begins(id, call));
+            (self.heard, self.count) = (SparseTable::default(), 0);
+            for OpenCall { id, call, .. } in self.open_calls.clone() {
+                self.record_event(CallEvent::Begins(id, call));
             }
         }
     }
@@ -298,7 +298,7 @@ impl<M: Foresee> Line<M> {
     /// Returns the position and answer of each answered call.
     fn answers(&self) -> BTreeMap<CallId, (u64, &M::Answer)> {
         let answered = self.heard.iter().filter_map(|(place, heard)| match heard {
-            Heard::Answered(id, answer) => Some((*id, (place, answer))),
+            CallEvent::Answered(id, answer) => Some((*id, (place, answer))),
             _ => None,
         });
         answered.collect()
@@ -310,16 +310,16 @@ impl<M: Foresee> Line<M> {
         let mut line = Line::new(self.certain.as_ref().clone(), self.budget);
         for (_, heard) in self.heard.iter() {
             match heard {
-                Heard::Begins(id, call) => {
+                CallEvent::Begins(id, call) => {
                     line.begin_foreseen(
                         *id,
                         call.clone(),
                         answers.get(id).map(|(_, answer)| (*answer).clone()),
                     );
                 }
-                Heard::Answered(id, answer) => drop(line.falls_back(*id, answer)),
-                Heard::Withdrawn(id) => line.withdraw(*id),
-                Heard::Lost(id) => line.lose(*id),
+                CallEvent::Answered(id, answer) => drop(line.process_answer(*id, answer)),
+                CallEvent::Withdrawn(id) => line.withdraw(*id),
+                CallEvent::Lost(id) => line.lose(*id),
             }
             if line.behind.is_some() {
                 return None;
@@ -329,8 +329,8 @@ impl<M: Foresee> Line<M> {
     }
 
     /// Searches for one order of the recorded calls.
-    fn one_order(&self, mut steps: usize) -> Verdict {
-        if self.count > MOST_HEARD {
+    fn search_order(&self, mut steps: usize) -> Verdict {
+        if self.count > MAX_EVENTS {
             return Verdict::NotDecided;
         }
         let answers = self.answers();
@@ -338,12 +338,12 @@ impl<M: Foresee> Line<M> {
             .heard
             .iter()
             .filter_map(|(_, heard)| match heard {
-                Heard::Withdrawn(id) => Some(*id),
+                CallEvent::Withdrawn(id) => Some(*id),
                 _ => None,
             })
             .collect();
         let calls = self.heard.iter().filter_map(|(begins, heard)| match heard {
-            Heard::Begins(id, call) if !withdrawn.contains(id) => {
+            CallEvent::Begins(id, call) if !withdrawn.contains(id) => {
                 let end = answers.get(id).map(|(end, answer)| (*end as usize, (*answer).clone()));
                 Some(Call::<M> { begins: begins as usize, deed: call.clone(), end })
             }

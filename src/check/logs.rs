@@ -6,32 +6,32 @@
 use super::configurations;
 use super::invariants::Invariant;
 use super::mirror::same_payload;
+use super::observation::Observation;
 use super::past::{Past, Seen};
-use super::remembered::Look;
 use super::report::{Found, Report, between};
 use crate::raft::log::{Entry, Payload};
 use crate::raft::{Index, Term};
 
-pub(super) fn look(look: &Look, past: &mut Past, report: &mut Report) {
-    let (prefix, prefix_term) = look.log.prefix;
-    if let Some(first) = look.log.term(prefix.next()).filter(|first| *first < prefix_term) {
-        falls(look, prefix.next(), first, report);
+pub(super) fn check(observed: &Observation, past: &mut Past, report: &mut Report) {
+    let (prefix, prefix_term) = observed.log.prefix;
+    if let Some(first) = observed.log.term(prefix.next()).filter(|first| *first < prefix_term) {
+        report_falling_term(observed, prefix.next(), first, report);
     }
-    for index in (look.change.from.0..=look.log.last.0).map(Index) {
-        let Some(entry) = look.server.log.get(index) else { continue };
-        let before = look.log.term(index.previous());
-        matches_others(look, index, entry, before, past, report);
+    for index in (observed.change.from.0..=observed.log.last.0).map(Index) {
+        let Some(entry) = observed.server.log.get(index) else { continue };
+        let before = observed.log.term(index.previous());
+        matches_others(observed, index, entry, before, past, report);
         if let Payload::Configuration(new) = &entry.payload {
-            configurations::follows(look, index, new, report);
+            configurations::check_overlap(observed, index, new, report);
         }
         if before.is_some_and(|before| before > entry.term) {
-            falls(look, index, entry.term, report);
+            report_falling_term(observed, index, entry.term, report);
         }
     }
 }
 
 fn matches_others(
-    look: &Look,
+    observed: &Observation,
     index: Index,
     entry: &Entry,
     before: Option<Term>,
@@ -47,7 +47,12 @@ fn matches_others(
     let Some(seen) = place.entries.iter_mut().find(|seen| seen.term == entry.term) else {
         // Most indexes only ever have one entry.
         place.entries.reserve_exact(1);
-        place.entries.push(Seen { term: entry.term, payload: entry.payload.clone(), before, at: look.id });
+        place.entries.push(Seen {
+            term: entry.term,
+            payload: entry.payload.clone(),
+            before,
+            at: observed.id,
+        });
         return;
     };
     let same_before = seen.before.is_none() || before.is_none() || seen.before == before;
@@ -55,7 +60,7 @@ fn matches_others(
         seen.before = seen.before.or(before);
         return;
     }
-    let (id, other, term) = (look.id, seen.at, entry.term);
+    let (id, other, term) = (observed.id, seen.at, entry.term);
     let differs = if same_before {
         "differ in that entry".into()
     } else {
@@ -73,8 +78,8 @@ fn matches_others(
     });
 }
 
-fn falls(look: &Look, index: Index, term: Term, report: &mut Report) {
-    let id = look.id;
+fn report_falling_term(observed: &Observation, index: Index, term: Term, report: &mut Report) {
+    let id = observed.id;
     report.add(Invariant::WellFormed, (id.0.into(), 0), || Found {
         servers: vec![id],
         index: Some(index),

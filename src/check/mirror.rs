@@ -76,13 +76,13 @@ impl Mirror {
     }
 
     /// Whether the log begins and ends as it did.
-    pub fn ends_as(&self, log: &Log) -> bool {
+    pub fn has_same_ends(&self, log: &Log) -> bool {
         let same_prefix = self.prefix == (log.prefix.index, log.prefix.term);
         same_prefix && self.last == log.last_index() && same(self.tail.as_ref(), log.get(self.last))
     }
 
     /// Updates the copy and returns what changed.
-    pub fn follow(&mut self, log: &Log, extent: Extent) -> Change {
+    pub fn update(&mut self, log: &Log, extent: Extent) -> Change {
         let prefix = (log.prefix.index, log.prefix.term);
         // Usually the log has only grown, if it has changed at all.
         if extent == Extent::End && prefix == self.prefix && same(self.tail.as_ref(), log.get(self.last)) {

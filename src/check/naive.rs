@@ -45,7 +45,7 @@ impl Naive {
                 broken.insert(invariant);
             }
         };
-        self.take_note(cluster, event);
+        self.record_event(cluster, event);
         let one_each =
             self.leaders.iter().zip(self.leaders.iter().skip(1)).all(|(one, other)| one.0 != other.0);
         expect(one_each, Invariant::ElectionSafety);
@@ -80,7 +80,7 @@ impl Naive {
         broken
     }
 
-    fn take_note(&mut self, cluster: &Cluster, event: &Event) {
+    fn record_event(&mut self, cluster: &Cluster, event: &Event) {
         let old = self.before.as_ref();
         for server in running(cluster) {
             if leads(server) {

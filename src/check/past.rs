@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use super::mirror::Mirror;
-use super::shelf::Shelf;
+use super::sparse_table::SparseTable;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId, Term};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Past {
-    places: Shelf<Place, 16>,
+    places: SparseTable<IndexRecord, 16>,
     /// All entries up to this index are recorded as committed.
     pub committed_up_to: Index,
     /// The leaders of each term, in the order they were seen.
@@ -20,7 +20,7 @@ pub(super) struct Past {
 
 /// What was seen at one index.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Place {
+pub(super) struct IndexRecord {
     /// Every entry that any log had at this index.
     pub entries: Vec<Seen>,
     pub committed: Option<Committed>,
@@ -70,12 +70,12 @@ pub(super) struct Leader {
 }
 
 impl Past {
-    pub fn at(&mut self, index: Index) -> &mut Place {
-        self.places.place(index.0).get_or_insert_default()
+    pub fn at(&mut self, index: Index) -> &mut IndexRecord {
+        self.places.slot(index.0).get_or_insert_default()
     }
 
     /// Returns the record of an index, if there is one.
-    pub fn seen_at(&self, index: Index) -> Option<&Place> {
+    pub fn seen_at(&self, index: Index) -> Option<&IndexRecord> {
         self.places.get(index.0)
     }
 

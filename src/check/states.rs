@@ -6,8 +6,8 @@
 
 use super::invariants::Invariant;
 use super::mirror::same_payload;
+use super::observation::Observation;
 use super::past::{Applied, Past};
-use super::remembered::Look;
 use super::report::{Found, Report, between};
 use crate::host::digest::{RecordSum, hash};
 use crate::raft::log::Payload;
@@ -20,7 +20,7 @@ const MAX_RECOMPUTED_INDEX: Index = Index(64);
 
 /// What is known of an entry that was applied.
 #[derive(Clone, Copy, Default)]
-pub(super) struct What<'a> {
+pub(super) struct AppliedEntry<'a> {
     /// `None` if only the term is known, because the entry is the end of a snapshot.
     pub payload: Option<&'a Payload>,
     /// The hash of its result from [`outcome`], or `None` if that wasn't seen.
@@ -37,11 +37,11 @@ pub(super) fn applied(
     id: ServerId,
     index: Index,
     term: Term,
-    what: What,
+    what: AppliedEntry,
     past: &mut Past,
     report: &mut Report,
 ) {
-    let What { payload, outcome } = what;
+    let AppliedEntry { payload, outcome } = what;
     let known =
         past.seen_at(index).and_then(|place| place.applied.as_ref()).filter(|first| first.term == term);
     let payloads = known.and_then(|first| first.payload.as_ref()).zip(payload);
@@ -78,28 +78,28 @@ pub(super) fn applied(
 }
 
 /// Treats the last entry of a new snapshot as applied.
-pub(super) fn snapshot_ends(look: &Look, past: &mut Past, report: &mut Report) {
-    let (index, term) = look.log.prefix;
-    if index > Index(0) && (look.change.prefix_moved || look.before.is_none()) {
-        applied(look.id, index, term, What::default(), past, report);
+pub(super) fn check_snapshot_end(observed: &Observation, past: &mut Past, report: &mut Report) {
+    let (index, term) = observed.log.prefix;
+    if index > Index(0) && (observed.change.prefix_moved || observed.before.is_none()) {
+        applied(observed.id, index, term, AppliedEntry::default(), past, report);
     }
 }
 
 /// Computes the store's digest from scratch and compares it, if that is due. Returns the index that is dealt with.
-pub(super) fn compare(look: &Look, past: &mut Past, report: &mut Report) -> Option<Index> {
-    let (index, store) = (look.server.last_applied, &look.host.store);
-    let before = look.before.and_then(|before| before.compared);
-    let has_digests = look.cluster.store_digests.is_some();
-    if has_digests && index > MAX_RECOMPUTED_INDEX && before.is_some() && !look.change.prefix_moved {
+pub(super) fn compare(observed: &Observation, past: &mut Past, report: &mut Report) -> Option<Index> {
+    let (index, store) = (observed.server.last_applied, &observed.host.store);
+    let before = observed.before.and_then(|before| before.compared);
+    let has_digests = observed.cluster.store_digests.is_some();
+    if has_digests && index > MAX_RECOMPUTED_INDEX && before.is_some() && !observed.change.prefix_moved {
         return Some(index);
     }
-    if before == Some(index) && !look.change.prefix_moved {
+    if before == Some(index) && !observed.change.prefix_moved {
         return before;
     }
-    if is_under_way(look) {
+    if is_under_way(observed) {
         return None;
     }
-    compare_digest(look.id, index, RecordSum::of(store).digest(store), past, report);
+    compare_digest(observed.id, index, RecordSum::of(store).digest(store), past, report);
     Some(index)
 }
 
@@ -124,6 +124,6 @@ pub(super) fn compare_digest(id: ServerId, index: Index, digest: u64, past: &mut
 }
 
 /// Whether the store lags behind `last_applied`, because effects wait for the disk.
-fn is_under_way(look: &Look) -> bool {
-    look.host.held_back().any(|effect| matches!(effect, Effect::Apply { .. } | Effect::Restore(_)))
+fn is_under_way(observed: &Observation) -> bool {
+    observed.host.held_back().any(|effect| matches!(effect, Effect::Apply { .. } | Effect::Restore(_)))
 }

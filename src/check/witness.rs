@@ -14,12 +14,12 @@ use super::history::{History, Moment, Step};
 use super::invariants::{Invariant, Violation};
 use super::linearize::Verdict;
 use super::mirror::{Extent, Mirror};
+use super::observation::{Observation, Running, ServerRecord};
 use super::past::Past;
 use super::refusals::Refusals;
-use super::remembered::{Look, Remembered, Running};
 use super::report::{Found, Report};
-use super::states::What;
-use super::{beliefs, elections, logs, promises, shape, states};
+use super::states::AppliedEntry;
+use super::{beliefs, elections, logs, monotonic, states, well_formed};
 use crate::host::Host;
 use crate::host::digest::hash;
 use crate::raft::note::Note;
@@ -35,12 +35,12 @@ use crate::sim::sharing::in_turn;
 use crate::sim::statement::{ClientId, Operation, Party, Setup, Statement};
 
 /// The number of events between full comparisons of one server's logs.
-const SWEEP: u64 = 4096;
+const SWEEP_INTERVAL: u64 = 4096;
 
 /// The recorded history of a run, and its violations.
 #[derive(Clone, Debug)]
 pub struct Witness {
-    servers: BTreeMap<ServerId, Remembered>,
+    servers: BTreeMap<ServerId, ServerRecord>,
     past: Past,
     changes: Changes,
     history: History,
@@ -63,8 +63,8 @@ impl Witness {
             report: Report::default(),
         };
         for (id, machine) in &cluster.machines {
-            witness.hear_given(*id, machine);
-            witness.look_at(*id, cluster, &beginning(), Extent::Anything);
+            witness.record_given(*id, machine);
+            witness.check_server(*id, cluster, &beginning(), Extent::Anything);
         }
         witness
     }
@@ -75,13 +75,16 @@ impl Witness {
         let (touched, swept) = (touched(event), swept(cluster, event));
         let extent = |id| extent(cluster, swept == Some(id));
         if matches!(event.trigger, Trigger::Act(_)) {
-            cluster.machines.keys().for_each(|id| self.look_at(*id, cluster, event, extent(*id)));
+            cluster.machines.keys().for_each(|id| self.check_server(*id, cluster, event, extent(*id)));
         } else {
             let others = swept.filter(|swept| touched != Some(*swept));
-            touched.into_iter().chain(others).for_each(|id| self.look_at(id, cluster, event, extent(id)));
+            touched
+                .into_iter()
+                .chain(others)
+                .for_each(|id| self.check_server(id, cluster, event, extent(id)));
         }
         for news in &event.news {
-            self.hear(cluster, event, news);
+            self.check_news(cluster, event, news);
         }
         for (id, index, digest) in cluster.store_digests.as_deref().unwrap_or_default() {
             states::compare_digest(*id, *index, *digest, &mut self.past, &mut self.report);
@@ -133,25 +136,25 @@ impl Witness {
 
 // The state of servers.
 impl Witness {
-    fn look_at(&mut self, id: ServerId, cluster: &Cluster, event: &Event, extent: Extent) {
+    fn check_server(&mut self, id: ServerId, cluster: &Cluster, event: &Event, extent: Extent) {
         let Some(machine) = cluster.machines.get(&id) else { return };
-        let known = self.servers.entry(id).or_insert_with(|| Remembered::new(machine));
+        let known = self.servers.entry(id).or_insert_with(|| ServerRecord::new(machine));
         let (past, report) = (&mut self.past, &mut self.report);
-        if extent == Extent::Anything || !known.disk_is_as(&machine.disk.durable) {
-            look_at_disk(id, machine, known, extent, past, report);
+        if extent == Extent::Anything || !known.is_disk_unchanged(&machine.disk.durable) {
+            check_disk(id, machine, known, extent, past, report);
         }
         match &machine.host {
             None => check_crashed((cluster, event), id, known, past, report),
-            Some(host) if extent == Extent::End && known.runs_as(&host.server) => {}
-            Some(host) => look_at_running((cluster, event), host, known, extent, past, report),
+            Some(host) if extent == Extent::End && known.is_server_unchanged(&host.server) => {}
+            Some(host) => check_running((cluster, event), host, known, extent, past, report),
         }
     }
 
     /// Records the entries that the setup gave a server as applied.
-    fn hear_given(&mut self, id: ServerId, machine: &Machine) {
+    fn record_given(&mut self, id: ServerId, machine: &Machine) {
         let Some(Host { server, .. }) = &machine.host else { return };
         for (index, entry) in server.log.iter().take_while(|(index, _)| *index <= server.last_applied) {
-            let what = What { payload: Some(&entry.payload), outcome: None };
+            let what = AppliedEntry { payload: Some(&entry.payload), outcome: None };
             states::applied(id, index, entry.term, what, &mut self.past, &mut self.report);
         }
     }
@@ -159,11 +162,11 @@ impl Witness {
 
 // The details of events.
 impl Witness {
-    fn hear(&mut self, cluster: &Cluster, event: &Event, news: &News) {
+    fn check_news(&mut self, cluster: &Cluster, event: &Event, news: &News) {
         match news {
             News::Applied { server, index, term, payload, response, repeated } => {
                 let outcome = states::outcome(response.as_ref(), *repeated, self.expired.take());
-                let what = What { payload: Some(payload), outcome: Some(outcome) };
+                let what = AppliedEntry { payload: Some(payload), outcome: Some(outcome) };
                 states::applied(*server, *index, *term, what, &mut self.past, &mut self.report);
                 self.refusals.applied(*server, *index, payload, *repeated, &mut self.report);
                 let made = self.changes.applied(*server, *index, payload, *repeated);
@@ -182,7 +185,7 @@ impl Witness {
             News::Server(id, Note::Elected { term }) => {
                 elections::elected(*id, *term, &mut self.past, &mut self.report);
             }
-            News::Sent(packet) => self.hear_sent(cluster, event, packet),
+            News::Sent(packet) => self.record_sent(cluster, event, packet),
             News::Invoked { client, sequence, .. } => {
                 if let Some(operation) = operation(cluster, *client, *sequence) {
                     let (call, reads) = ((client.0, *sequence), cluster.settings.reads);
@@ -220,12 +223,12 @@ impl Witness {
             _ => Default::default(),
         };
         if let Some(sentence) = self.history.take(Moment { at: event.at, step }) {
-            self.say_how_it_was_served(cluster, fault, sentence);
+            self.report_linearizability(cluster, fault, sentence);
         }
     }
 
     /// Records a sent message. Copies and hand-made messages aren't held against their sender.
-    fn hear_sent(&mut self, cluster: &Cluster, event: &Event, packet: &Packet) {
+    fn record_sent(&mut self, cluster: &Cluster, event: &Event, packet: &Packet) {
         match (&packet.body, packet.copy_of) {
             (Body::Request(request), Some(_)) => {
                 let call = (request.client_id.0, request.sequence_num);
@@ -244,15 +247,15 @@ impl Witness {
             return;
         }
         if let Some(known) = self.servers.get_mut(&from) {
-            known.told.sent(from, to, message);
+            known.revealed.sent(from, to, message);
             if let Some(running) = &known.running {
-                shape::sent(from, running.current_term, to, message, &mut self.report);
+                well_formed::sent(from, running.current_term, to, message, &mut self.report);
             }
         }
     }
 
     /// Reports a linearizability violation, naming any setting that permits it.
-    fn say_how_it_was_served(&mut self, cluster: &Cluster, fault: (u64, u64), sentence: String) {
+    fn report_linearizability(&mut self, cluster: &Cluster, fault: (u64, u64), sentence: String) {
         let mut text = sentence;
         if cluster.settings.reads == Reads::Local {
             text += " (reads=local)";
@@ -267,10 +270,10 @@ impl Witness {
 
 /// Runs all checks on a server that changed. It isn't inlined, to keep the common path small.
 #[inline(never)]
-fn look_at_running(
+fn check_running(
     (cluster, event): (&Cluster, &Event),
     host: &Host,
-    known: &mut Remembered,
+    known: &mut ServerRecord,
     extent: Extent,
     past: &mut Past,
     report: &mut Report,
@@ -279,7 +282,7 @@ fn look_at_running(
     let before = known.running.take();
     if before.is_none() {
         known.log = known.disk.clone();
-        promises::kept_over_restart(server, &known.told, report);
+        monotonic::check_restart(server, &known.revealed, report);
     }
     let from = before.as_ref().map_or(Index(0), |before| before.commit_index);
     let configuration = known.latest.as_ref().map(|(_, configuration)| &**configuration);
@@ -294,19 +297,19 @@ fn look_at_running(
     };
     commits::advance(&advance, &server.log, server.commit_index, past, report);
     let extent = if before.is_none() { Extent::Anything } else { extent };
-    let mut change = known.log.follow(&server.log, extent);
+    let mut change = known.log.update(&server.log, extent);
     if before.is_none() {
         change.from = server.log.first_index();
     }
-    shape::follow(&mut known.latest, &server.log, &change);
+    well_formed::update(&mut known.latest, &server.log, &change);
     let (before, log, change) = (before.as_ref(), &known.log, &change);
-    let look = Look { cluster, id: server.id, host, server, before, log, change };
-    logs::look(&look, past, report);
-    elections::look(&look, past, report);
-    shape::look(&look, known.latest.as_ref(), report);
-    promises::look(&look, report);
-    states::snapshot_ends(&look, past, report);
-    let compared = states::compare(&look, past, report);
+    let observed = Observation { cluster, id: server.id, host, server, before, log, change };
+    logs::check(&observed, past, report);
+    elections::check(&observed, past, report);
+    well_formed::check(&observed, known.latest.as_ref(), report);
+    monotonic::check(&observed, report);
+    states::check_snapshot_end(&observed, past, report);
+    let compared = states::compare(&observed, past, report);
     known.running = Some(Running::of(server, compared));
 }
 
@@ -316,7 +319,7 @@ fn look_at_running(
 fn check_crashed(
     (cluster, event): (&Cluster, &Event),
     id: ServerId,
-    known: &mut Remembered,
+    known: &mut ServerRecord,
     past: &mut Past,
     report: &mut Report,
 ) {
@@ -338,10 +341,10 @@ fn check_crashed(
 }
 
 #[inline(never)]
-fn look_at_disk(
+fn check_disk(
     id: ServerId,
     machine: &Machine,
-    known: &mut Remembered,
+    known: &mut ServerRecord,
     extent: Extent,
     past: &mut Past,
     report: &mut Report,
@@ -350,9 +353,9 @@ fn look_at_disk(
     if machine.disk.wiped && known.disk.last > Index(0) {
         past.wiped.insert(id, std::mem::replace(&mut known.disk, Mirror::of(log)));
     }
-    let change = known.disk.follow(log, extent);
+    let change = known.disk.update(log, extent);
     let term = std::mem::replace(&mut known.disk_term, machine.disk.durable.current_term);
-    commits::disk_changed(id, term, &known.disk, &change, past, report);
+    commits::check_disk_change(id, term, &known.disk, &change, past, report);
 }
 
 /// Returns how much of a log to compare. Only a broken rule should change its middle, but sweeps verify that.
@@ -363,8 +366,8 @@ fn extent(cluster: &Cluster, swept: bool) -> Extent {
 
 /// Returns the server whose logs are due for a full comparison, if any.
 fn swept(cluster: &Cluster, event: &Event) -> Option<ServerId> {
-    let turn = event.id.0 / SWEEP;
-    let now = event.id.0.is_multiple_of(SWEEP) && !cluster.machines.is_empty();
+    let turn = event.id.0 / SWEEP_INTERVAL;
+    let now = event.id.0.is_multiple_of(SWEEP_INTERVAL) && !cluster.machines.is_empty();
     now.then(|| cluster.machines.keys().nth((turn % cluster.machines.len() as u64) as usize).copied())?
 }
 

@@ -10,8 +10,8 @@ fn closed(sequence: u64, outcome: Outcome) -> News {
 }
 
 /// Reports that S1 applied its fourth entry, the third request of c1.
-fn applied(story: &mut Story) -> News {
-    let entry = story.server(1).log.get(Index(4)).unwrap().clone();
+fn applied(fixture: &mut Fixture) -> News {
+    let entry = fixture.server(1).log.get(Index(4)).unwrap().clone();
     let (server, index, term, payload) = (s(1), Index(4), entry.term, entry.payload);
     News::Applied { server, index, term, payload, response: Some(Response::Ok), repeated: false }
 }
@@ -20,19 +20,19 @@ fn applied(story: &mut Story) -> News {
 fn a_refused_write_that_is_applied() {
     const SAID: &[(Invariant, &str)] =
         &[(TrueRefusals, "request 3 of c1 was said not to have been done, and S1 applied it at index 4")];
-    check(|story| vec![closed(3, Outcome::Busy), applied(story)], SAID);
-    check(|story| vec![applied(story), closed(3, Outcome::NotLeader)], SAID);
-    check(|story| vec![closed(3, Outcome::Unknown), applied(story)], &[]);
+    check(|fixture| vec![closed(3, Outcome::Busy), applied(fixture)], SAID);
+    check(|fixture| vec![applied(fixture), closed(3, Outcome::NotLeader)], SAID);
+    check(|fixture| vec![closed(3, Outcome::Unknown), applied(fixture)], &[]);
     let command = Command::parse(&["SET", "z", "1"].map(Into::into)).unwrap();
     let ruled_out = News::Fate { client: ClientId(1), sequence: 3, command, fate: Fate::CannotHappen };
-    check(|story| vec![closed(3, Outcome::Unknown), ruled_out, applied(story)], SAID);
+    check(|fixture| vec![closed(3, Outcome::Unknown), ruled_out, applied(fixture)], SAID);
 }
 
 #[test]
 fn an_entry_that_did_not_do_the_same_everywhere() {
     check(
-        |story| {
-            let first = applied(story);
+        |fixture| {
+            let first = applied(fixture);
             let News::Applied { index, term, payload, .. } = first.clone() else { unreachable!() };
             let response = Some(Response::Nil);
             vec![first, News::Applied { server: s(2), index, term, payload, response, repeated: false }]
@@ -47,16 +47,16 @@ fn a_follower_that_lacks_what_its_leader_counts() {
     check(|_| vec![matched(3)], &[]);
     check(|_| vec![matched(4)], &[(TrueMatches, "S1 takes S2 to hold entry 4, which is not on its disk")]);
     check(
-        |story| {
-            story.disk(2).append(noop(0));
+        |fixture| {
+            fixture.disk(2).append(noop(0));
             vec![matched(4)]
         },
         &[(TrueMatches, "S1 takes S2 to hold entry 4, which is not on its disk")],
     );
     // In a later term it may have lost the entry since it said that it had it.
     check(
-        |story| {
-            story.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(2);
+        |fixture| {
+            fixture.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(2);
             vec![matched(4)]
         },
         &[],
@@ -65,26 +65,26 @@ fn a_follower_that_lacks_what_its_leader_counts() {
 
 #[test]
 fn a_lease_beside_a_later_leader() {
-    let lease = |story: &mut Story, until: u64| {
-        story.watched.cluster.settings.server.lease = true;
-        let server = story.server(1);
+    let lease = |fixture: &mut Fixture, until: u64| {
+        fixture.watched.cluster.settings.server.lease = true;
+        let server = fixture.server(1);
         server.options.lease = true;
         let Role::Leader(leader) = &mut server.role else { unreachable!() };
         leader.lease_until = Some(Time(until));
-        lead(story, 3, 2);
-        let Role::Leader(leader) = &mut story.server(3).role else { unreachable!() };
+        lead(fixture, 3, 2);
+        let Role::Leader(leader) = &mut fixture.server(3).role else { unreachable!() };
         leader.lease_until = None;
     };
     check(
-        |story| {
-            lease(story, 1);
+        |fixture| {
+            lease(fixture, 1);
             vec![]
         },
         &[(LoneLease, "S1 holds a lease of term 1, though S3 has been elected in term 2")],
     );
     check(
-        |story| {
-            lease(story, 0);
+        |fixture| {
+            lease(fixture, 0);
             vec![]
         },
         &[],
@@ -93,14 +93,14 @@ fn a_lease_beside_a_later_leader() {
 
 #[test]
 fn configurations_that_can_decide_without_each_other() {
-    let append = |story: &mut Story, configuration: Configuration| {
+    let append = |fixture: &mut Fixture, configuration: Configuration| {
         let entry = Entry { payload: Payload::Configuration(configuration.into()), ..noop(1) };
-        story.server(1).log.append(entry);
+        fixture.server(1).log.append(entry);
     };
     let not_used = |index| format!("S1 does not use the configuration of index {index}, the last in its log");
     check(
-        |story| {
-            append(story, Configuration::of_voters(4));
+        |fixture| {
+            append(fixture, Configuration::of_voters(4));
             vec![]
         },
         &[(WellFormed, &not_used(5))],
@@ -108,16 +108,16 @@ fn configurations_that_can_decide_without_each_other() {
     let joint =
         Configuration { outgoing: Some(Configuration::of_voters(3).voters), ..Configuration::of_voters(9) };
     check(
-        |story| {
-            append(story, joint);
-            append(story, Configuration::of_voters(9));
+        |fixture| {
+            append(fixture, joint);
+            append(fixture, Configuration::of_voters(9));
             vec![]
         },
         &[(WellFormed, &not_used(6))],
     );
     check(
-        |story| {
-            append(story, Configuration::of_voters(5));
+        |fixture| {
+            append(fixture, Configuration::of_voters(5));
             vec![]
         },
         &[

@@ -5,8 +5,8 @@ use super::*;
 #[test]
 fn two_entries_of_one_index_and_term() {
     check(
-        |story| {
-            story.server(2).log.append(noop(1));
+        |fixture| {
+            fixture.server(2).log.append(noop(1));
             vec![]
         },
         &[(LogMatching, "S1 and S2 have an entry 4 of term 1, and their logs differ in that entry")],
@@ -16,13 +16,13 @@ fn two_entries_of_one_index_and_term() {
 #[test]
 fn two_logs_that_differ_before_an_entry_they_share() {
     check(
-        |story| {
-            story.server(2).log.append(noop(2));
-            story.server(2).log.append(noop(3));
-            story.look(vec![]);
-            let fourth = story.server(1).log.get(Index(4)).unwrap().clone();
-            story.server(3).log.append(fourth);
-            story.server(3).log.append(noop(3));
+        |fixture| {
+            fixture.server(2).log.append(noop(2));
+            fixture.server(2).log.append(noop(3));
+            fixture.look(vec![]);
+            let fourth = fixture.server(1).log.get(Index(4)).unwrap().clone();
+            fixture.server(3).log.append(fourth);
+            fixture.server(3).log.append(noop(3));
             vec![]
         },
         &[(LogMatching, "S2 and S3 have an entry 5 of term 3, and their logs differ before it, at index 4")],
@@ -32,12 +32,12 @@ fn two_logs_that_differ_before_an_entry_they_share() {
 #[test]
 fn what_a_log_once_was_counts() {
     check(
-        |story| {
-            story.server(2).log.append(noop(2));
-            story.look(vec![]);
-            story.server(2).log.truncate(Index(4));
-            story.look(vec![]);
-            story.server(3).log.append(Entry { payload: Payload::Command(b"?"[..].into()), ..noop(2) });
+        |fixture| {
+            fixture.server(2).log.append(noop(2));
+            fixture.look(vec![]);
+            fixture.server(2).log.truncate(Index(4));
+            fixture.look(vec![]);
+            fixture.server(3).log.append(Entry { payload: Payload::Command(b"?"[..].into()), ..noop(2) });
             vec![]
         },
         &[(LogMatching, "S2 and S3 have an entry 4 of term 2, and their logs differ in that entry")],
@@ -59,9 +59,9 @@ fn different_entries_applied_at_one_index() {
 #[test]
 fn a_snapshot_that_ends_with_another_term() {
     check(
-        |story| {
+        |fixture| {
             let configuration = Configuration::of_voters(3).into();
-            story.server(2).log.compact(Prefix { index: Index(2), term: Term(7), configuration });
+            fixture.server(2).log.compact(Prefix { index: Index(2), term: Term(7), configuration });
             vec![]
         },
         &[
@@ -74,19 +74,19 @@ fn a_snapshot_that_ends_with_another_term() {
 #[test]
 fn equal_applied_indexes_and_different_states() {
     check(
-        |story| {
+        |fixture| {
             let command = Command::parse(&["SET", "x", "2"].map(Into::into)).unwrap();
             let request = Request::of_nobody(command);
             for id in [1, 3] {
-                let host = story.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
+                let host = fixture.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
                 if id == 3 {
                     host.store.apply(4, 0, &request, Guarantee::AtLeastOnce);
                 }
                 (host.server.last_applied, host.server.commit_index) = (Index(4), Index(4));
             }
-            let fourth = story.server(1).log.get(Index(4)).unwrap().clone();
-            story.disk(3).append(fourth.clone());
-            story.server(3).log.append(fourth);
+            let fourth = fixture.server(1).log.get(Index(4)).unwrap().clone();
+            fixture.disk(3).append(fourth.clone());
+            fixture.server(3).log.append(fourth);
             vec![]
         },
         &[(StateMachineSafety, "S1 and S3 applied everything up to index 4, but their states differ")],
@@ -96,8 +96,8 @@ fn equal_applied_indexes_and_different_states() {
 #[test]
 fn committed_without_a_majority() {
     check(
-        |story| {
-            story.server(1).commit_index = Index(4);
+        |fixture| {
+            fixture.server(1).commit_index = Index(4);
             vec![]
         },
         &[(CommittedStays, "S1 committed entry 4 of term 1, which no majority has on disk")],
@@ -107,11 +107,11 @@ fn committed_without_a_majority() {
 #[test]
 fn committed_in_memory_only() {
     check(
-        |story| {
-            let fourth = story.server(1).log.get(Index(4)).unwrap().clone();
-            story.server(2).log.append(fourth.clone());
-            story.server(3).log.append(fourth);
-            story.server(1).commit_index = Index(4);
+        |fixture| {
+            let fourth = fixture.server(1).log.get(Index(4)).unwrap().clone();
+            fixture.server(2).log.append(fourth.clone());
+            fixture.server(3).log.append(fourth);
+            fixture.server(1).commit_index = Index(4);
             vec![]
         },
         &[(CommittedStays, "S1 committed entry 4 of term 1, which no majority has on disk")],
@@ -121,13 +121,13 @@ fn committed_in_memory_only() {
 #[test]
 fn committed_by_a_majority_of_the_incoming_half_alone() {
     check(
-        |story| {
+        |fixture| {
             let outgoing = Some([s(2), s(3)].into());
             let joint = Configuration { voters: [s(1)].into(), outgoing, learners: Default::default() };
-            story.disk(1).append(Entry { payload: Payload::Configuration(joint.into()), ..noop(1) });
-            story.server(1).log = story.disk(1).clone();
-            story.look(vec![]);
-            story.server(1).commit_index = Index(5);
+            fixture.disk(1).append(Entry { payload: Payload::Configuration(joint.into()), ..noop(1) });
+            fixture.server(1).log = fixture.disk(1).clone();
+            fixture.look(vec![]);
+            fixture.server(1).commit_index = Index(5);
             vec![]
         },
         &[
@@ -140,8 +140,8 @@ fn committed_by_a_majority_of_the_incoming_half_alone() {
 #[test]
 fn a_disk_that_loses_what_is_committed() {
     check(
-        |story| {
-            story.disk(3).truncate(Index(3));
+        |fixture| {
+            fixture.disk(3).truncate(Index(3));
             vec![]
         },
         &[(CommittedStays, "S3's disk lost entry 3 of term 1, which S1 committed in term 1")],
@@ -155,10 +155,10 @@ fn a_disk_that_loses_what_only_its_snapshot_held() {
         Log::after(Prefix { index: Index(index), term: Term(1), configuration })
     };
     check(
-        |story| {
-            *story.disk(3) = snapshot(3);
-            story.look(vec![]);
-            *story.disk(3) = snapshot(2);
+        |fixture| {
+            *fixture.disk(3) = snapshot(3);
+            fixture.look(vec![]);
+            *fixture.disk(3) = snapshot(2);
             vec![]
         },
         &[(CommittedStays, "S3's disk lost entry 3 of term 1, which S1 committed in term 1")],
@@ -168,12 +168,12 @@ fn a_disk_that_loses_what_only_its_snapshot_held() {
 #[test]
 fn a_disk_may_lose_what_a_snapshot_covers_or_nobody_committed_or_when_it_is_wiped() {
     check(
-        |story| {
-            story.disk(1).truncate(Index(4));
+        |fixture| {
+            fixture.disk(1).truncate(Index(4));
             let configuration = Configuration::of_voters(3).into();
-            *story.disk(2) = Log::after(Prefix { index: Index(3), term: Term(1), configuration });
-            story.watched.act(&Statement::Kill(s(3))).unwrap();
-            story.watched.act(&Statement::Wipe(s(3))).unwrap();
+            *fixture.disk(2) = Log::after(Prefix { index: Index(3), term: Term(1), configuration });
+            fixture.watched.act(&Statement::Kill(s(3))).unwrap();
+            fixture.watched.act(&Statement::Wipe(s(3))).unwrap();
             vec![]
         },
         &[],
@@ -187,44 +187,44 @@ fn applied(server: u16, index: u64, term: u64) -> News {
 
 #[test]
 fn stores_are_compared_at_every_index_of_a_long_run() {
-    let mut story = Story::new();
-    let run = |story: &mut Story, statement: Statement| {
-        story.watched.act(&statement).unwrap();
-        story.watched.act(&Statement::Settle(vec![])).unwrap();
+    let mut fixture = Fixture::new();
+    let run = |fixture: &mut Fixture, statement: Statement| {
+        fixture.watched.act(&statement).unwrap();
+        fixture.watched.act(&Statement::Settle(vec![])).unwrap();
     };
-    (0..70).for_each(|_| run(&mut story, ask("INCR n")));
-    run(&mut story, Statement::Beat(s(1)));
+    (0..70).for_each(|_| run(&mut fixture, ask("INCR n")));
+    run(&mut fixture, Statement::Beat(s(1)));
     // This gives the same answers, and the second write below removes the difference again.
     let request = |line| {
         let Statement::Ask { operation, .. } = ask(line) else { unreachable!() };
         Request::of_nobody(operation.command)
     };
     for (id, line) in [(1, "SET x 2"), (2, "SET x 2"), (3, "SET x 3")] {
-        let host = story.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
+        let host = fixture.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
         host.store.serve(&request(line), Guarantee::AtLeastOnce);
         host.enable_digests();
     }
-    run(&mut story, Statement::Pause(s(3)));
-    run(&mut story, ask("SET y 2"));
-    run(&mut story, ask("SET x 4"));
-    assert_eq!(story.says(), []);
-    run(&mut story, Statement::Resume(s(3)));
+    run(&mut fixture, Statement::Pause(s(3)));
+    run(&mut fixture, ask("SET y 2"));
+    run(&mut fixture, ask("SET x 4"));
+    assert_eq!(fixture.violations(), []);
+    run(&mut fixture, Statement::Resume(s(3)));
     assert_eq!(
-        story.says(),
+        fixture.violations(),
         [(StateMachineSafety, "S1 and S3 applied everything up to index 75, but their states differ")]
     );
 }
 
 #[test]
 fn a_snapshot_on_disk_that_lacks_something() {
-    let mut story = Story::new();
-    let watched = &mut story.watched;
+    let mut fixture = Fixture::new();
+    let watched = &mut fixture.watched;
     watched.act(&Statement::Snapshot(s(3))).unwrap();
     watched.act(&Statement::Break(vec![crate::raft::rules::Rule::SnapshotCarriesSessions])).unwrap();
     watched.act(&Statement::Snapshot(s(2))).unwrap();
     watched.witness.check_snapshots(&watched.cluster);
     assert_eq!(
-        story.says(),
+        fixture.violations(),
         [(StateMachineSafety, "S1 and S2 applied everything up to index 3, but their states differ")]
     );
 }

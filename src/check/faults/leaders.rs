@@ -5,9 +5,9 @@ use super::*;
 #[test]
 fn two_leaders_in_a_term() {
     check(
-        |story| {
-            let role = story.server(1).role.clone();
-            story.server(2).role = role;
+        |fixture| {
+            let role = fixture.server(1).role.clone();
+            fixture.server(2).role = role;
             vec![]
         },
         &[(ElectionSafety, "S1 led term 1, and so does S2")],
@@ -17,10 +17,10 @@ fn two_leaders_in_a_term() {
 #[test]
 fn a_leader_that_keeps_its_role_in_a_new_term_leads_that_too() {
     check(
-        |story| {
-            lead(story, 3, 2);
-            story.look(vec![]);
-            lead(story, 1, 2);
+        |fixture| {
+            lead(fixture, 3, 2);
+            fixture.look(vec![]);
+            lead(fixture, 1, 2);
             vec![]
         },
         &[(ElectionSafety, "S3 led term 2, and so does S1")],
@@ -30,8 +30,8 @@ fn a_leader_that_keeps_its_role_in_a_new_term_leads_that_too() {
 #[test]
 fn a_leader_that_loses_an_entry() {
     check(
-        |story| {
-            story.server(1).log.truncate(Index(4));
+        |fixture| {
+            fixture.server(1).log.truncate(Index(4));
             vec![]
         },
         &[(LeaderAppendOnly, "S1 leads term 1 and lost its entry 4 of term 1")],
@@ -41,8 +41,8 @@ fn a_leader_that_loses_an_entry() {
 #[test]
 fn a_leader_that_changes_an_entry() {
     check(
-        |story| {
-            story.server(1).log.replace(Index(4), noop(2));
+        |fixture| {
+            fixture.server(1).log.replace(Index(4), noop(2));
             vec![]
         },
         &[(LeaderAppendOnly, "S1 leads term 1 and lost its entry 4 of term 1")],
@@ -52,13 +52,13 @@ fn a_leader_that_changes_an_entry() {
 #[test]
 fn a_leader_without_a_committed_entry() {
     check(
-        |story| {
+        |fixture| {
             // Reset S3 as if it had always been away, so that its disk doesn't count as having lost entries.
             let empty = Log::new(Configuration::of_voters(3));
-            let host = story.watched.cluster.machines.get_mut(&s(3)).unwrap().host.as_mut().unwrap();
+            let host = fixture.watched.cluster.machines.get_mut(&s(3)).unwrap().host.as_mut().unwrap();
             (host.server.log, host.store) = (empty, Store::new());
             (host.server.commit_index, host.server.last_applied) = (Index(0), Index(0));
-            lead(story, 3, 2);
+            lead(fixture, 3, 2);
             vec![]
         },
         &[
@@ -73,12 +73,12 @@ fn a_leader_without_a_committed_entry() {
 #[test]
 fn an_old_leader_that_commits_what_a_later_one_lacks() {
     check(
-        |story| {
-            lead(story, 3, 2);
-            let fourth = story.server(1).log.get(Index(4)).unwrap().clone();
-            story.disk(2).append(fourth);
-            story.look(vec![]);
-            story.server(1).commit_index = Index(4);
+        |fixture| {
+            lead(fixture, 3, 2);
+            let fourth = fixture.server(1).log.get(Index(4)).unwrap().clone();
+            fixture.disk(2).append(fourth);
+            fixture.look(vec![]);
+            fixture.server(1).commit_index = Index(4);
             vec![]
         },
         &[(LeaderCompleteness, "S3 leads term 2 without entry 4 of term 1, which S1 committed in term 1")],
@@ -88,13 +88,13 @@ fn an_old_leader_that_commits_what_a_later_one_lacks() {
 #[test]
 fn a_later_leader_counts_even_when_it_is_gone() {
     check(
-        |story| {
-            lead(story, 3, 2);
-            let fourth = story.server(1).log.get(Index(4)).unwrap().clone();
-            story.disk(2).append(fourth);
-            story.look(vec![]);
-            story.watched.act(&Statement::Kill(s(3))).unwrap();
-            story.server(1).commit_index = Index(4);
+        |fixture| {
+            lead(fixture, 3, 2);
+            let fourth = fixture.server(1).log.get(Index(4)).unwrap().clone();
+            fixture.disk(2).append(fourth);
+            fixture.look(vec![]);
+            fixture.watched.act(&Statement::Kill(s(3))).unwrap();
+            fixture.server(1).commit_index = Index(4);
             vec![]
         },
         &[(LeaderCompleteness, "S3 leads term 2 without entry 4 of term 1, which S1 committed in term 1")],

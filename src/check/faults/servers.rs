@@ -5,16 +5,16 @@ use super::*;
 #[test]
 fn what_a_running_server_takes_back() {
     check(
-        |story| {
-            story.server(2).current_term = Term(0);
+        |fixture| {
+            fixture.server(2).current_term = Term(0);
             vec![]
         },
         &[(Monotonic, "S2 went back from term 1 to term 0")],
     );
     check(
-        |story| {
-            story.server(2).commit_index = Index(2);
-            story.server(2).last_applied = Index(2);
+        |fixture| {
+            fixture.server(2).commit_index = Index(2);
+            fixture.server(2).last_applied = Index(2);
             vec![]
         },
         &[
@@ -24,15 +24,15 @@ fn what_a_running_server_takes_back() {
         ],
     );
     check(
-        |story| {
-            story.server(2).voted_for = Some(s(3));
+        |fixture| {
+            fixture.server(2).voted_for = Some(s(3));
             vec![]
         },
         &[(Monotonic, "S2 voted for S1 in term 1, and then for S3")],
     );
     check(
-        |story| {
-            story.server(2).voted_for = None;
+        |fixture| {
+            fixture.server(2).voted_for = None;
             vec![]
         },
         &[(Monotonic, "S2 voted for S1 in term 1, and then for nobody")],
@@ -41,32 +41,32 @@ fn what_a_running_server_takes_back() {
 
 #[test]
 fn what_a_restart_takes_back() {
-    let restart = |story: &mut Story| {
-        story.watched.act(&Statement::Kill(s(2))).unwrap();
-        story.watched.act(&Statement::Start(s(2))).unwrap();
+    let restart = |fixture: &mut Fixture| {
+        fixture.watched.act(&Statement::Kill(s(2))).unwrap();
+        fixture.watched.act(&Statement::Start(s(2))).unwrap();
     };
     check(
-        |story| {
-            story.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.voted_for = None;
-            restart(story);
+        |fixture| {
+            fixture.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.voted_for = None;
+            restart(fixture);
             vec![]
         },
         &[(Monotonic, "S2 is back in term 1 without its vote for S1, which it told")],
     );
     check(
-        |story| {
-            story.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(0);
-            restart(story);
+        |fixture| {
+            fixture.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(0);
+            restart(fixture);
             vec![]
         },
         &[(Monotonic, "S2 is back in term 0, but told others of term 1")],
     );
     // It may forget a term and a vote that it never sent.
     check(
-        |story| {
-            (story.server(2).current_term, story.server(2).voted_for) = (Term(9), Some(s(3)));
-            story.look(vec![]);
-            restart(story);
+        |fixture| {
+            (fixture.server(2).current_term, fixture.server(2).voted_for) = (Term(9), Some(s(3)));
+            fixture.look(vec![]);
+            restart(fixture);
             vec![]
         },
         &[],
@@ -76,16 +76,16 @@ fn what_a_restart_takes_back() {
 #[test]
 fn indexes_out_of_order() {
     check(
-        |story| {
-            story.server(2).last_applied = Index(4);
+        |fixture| {
+            fixture.server(2).last_applied = Index(4);
             vec![]
         },
         &[(WellFormed, "S2 applied up to 4, but committed only up to 3")],
     );
     check(
-        |story| {
+        |fixture| {
             let configuration = Configuration::of_voters(3).into();
-            story.server(2).log = Log::after(Prefix { index: Index(5), term: Term(1), configuration });
+            fixture.server(2).log = Log::after(Prefix { index: Index(5), term: Term(1), configuration });
             vec![]
         },
         &[(WellFormed, "S2 has a snapshot up to 5, but applied only up to 3")],
@@ -95,8 +95,8 @@ fn indexes_out_of_order() {
 #[test]
 fn a_log_whose_terms_fall() {
     check(
-        |story| {
-            story.server(2).log.append(noop(0));
+        |fixture| {
+            fixture.server(2).log.append(noop(0));
             vec![]
         },
         &[(WellFormed, "the terms in S2's log fall to 0 at index 4")],
@@ -106,9 +106,9 @@ fn a_log_whose_terms_fall() {
 #[test]
 fn a_configuration_that_is_not_the_last_in_the_log() {
     check(
-        |story| {
+        |fixture| {
             let configuration = Configuration::of_voters(2).into();
-            story.server(2).log.append(Entry { payload: Payload::Configuration(configuration), ..noop(2) });
+            fixture.server(2).log.append(Entry { payload: Payload::Configuration(configuration), ..noop(2) });
             vec![]
         },
         &[(WellFormed, "S2 does not use the configuration of index 4, the last in its log")],
@@ -143,9 +143,9 @@ fn a_message_of_a_term_that_its_sender_has_not_reached() {
 #[test]
 fn a_client_that_is_told_what_cannot_be() {
     check(
-        |story| {
-            story.watched.act(&Statement::Settle(vec![])).unwrap();
-            story.watched.act(&ask("GET x")).unwrap();
+        |fixture| {
+            fixture.watched.act(&Statement::Settle(vec![])).unwrap();
+            fixture.watched.act(&ask("GET x")).unwrap();
             let (client, sequence, outcome) = (ClientId(1), 4, Outcome::Answered(Response::Nil));
             vec![News::Closed { client, sequence, asked: ServerId(1), outcome }]
         },

@@ -5,17 +5,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::{BUDGET, History, NOBODY, Step, What, carry_out, is_ordered};
+use super::{BUDGET, CallEvent, History, NOBODY, Step, carry_out, is_ordered};
 use crate::check::linearize::{CallId, Line};
 use crate::check::model::{self, KeyValue, Keys};
 use crate::check::recorded::{Call, Calls, smallest};
 use crate::store::{Bytes, Command, Response};
 
 /// The number of recent calls that are searched.
-const LATEST: usize = 24;
+const MAX_RECENT_CALLS: usize = 24;
 
 /// The interval, in steps, at which to look for a known state to start from.
-const EVERY: usize = 8;
+const START_INTERVAL: usize = 8;
 
 /// The budget of the search, in steps.
 const EFFORT: usize = 2_000_000;
@@ -28,11 +28,12 @@ struct Told {
 }
 
 /// Describes why a line isn't linearizable.
-pub(super) fn sentence(history: &History, line: usize) -> String {
+pub(super) fn describe(history: &History, line: usize) -> String {
     let told = Told::of(history, line);
     let blamed = smallest(&told.calls, EFFORT);
-    let some: Vec<String> = blamed.iter().rev().take(LATEST).rev().map(|place| told.told(*place)).collect();
-    let more = blamed.len().saturating_sub(LATEST);
+    let some: Vec<String> =
+        blamed.iter().rev().take(MAX_RECENT_CALLS).rev().map(|place| told.told(*place)).collect();
+    let more = blamed.len().saturating_sub(MAX_RECENT_CALLS);
     let more = if more > 0 { format!("{more} calls and ") } else { String::new() };
     format!("no single store answers so: {more}{}", some.join(", "))
 }
@@ -47,7 +48,7 @@ impl Told {
         for (number, command) in nobody.filter(|(_, command)| command.keys().into_iter().any(here)) {
             let (call, command) = ((NOBODY, number), Arc::new(command.clone()));
             commands.insert(call, command.clone());
-            moments.extend([(call, What::Begins(command)), (call, What::Lost)]);
+            moments.extend([(call, CallEvent::Begins(command)), (call, CallEvent::Lost)]);
         }
         for moment in history.moments() {
             match &moment.step {
@@ -56,12 +57,12 @@ impl Told {
                     if command.keys().into_iter().any(here) || command.looks_at_all() {
                         let command = Arc::new(command.clone());
                         commands.insert(*call, command.clone());
-                        moments.push((*call, What::Begins(command)));
+                        moments.push((*call, CallEvent::Begins(command)));
                     }
                 }
                 Step::Copied { call } => drop(copied.insert(*call)),
                 Step::Ends { call, outcome } if commands.contains_key(call) => {
-                    moments.push((*call, What::of(outcome).unless_copied(copied.contains(call))));
+                    moments.push((*call, CallEvent::of(outcome).unless_copied(copied.contains(call))));
                 }
                 _ => {}
             }
@@ -71,13 +72,13 @@ impl Told {
         let (begin, state, open) = start(&moments, given);
         let mut told = Told { ids: Vec::new(), calls: Calls { state, calls: Vec::new() }, commands };
         for (place, (call, what)) in moments.iter().enumerate() {
-            if let What::Begins(command) = what
+            if let CallEvent::Begins(command) = what
                 && (place >= begin || open.contains(call))
             {
                 let end = moments.iter().enumerate().skip(place + 1).find(|(_, (other, _))| other == call);
                 let end = match end {
-                    Some((_, (_, What::Refused))) => continue,
-                    Some((end, (_, What::Answered(response)))) => {
+                    Some((_, (_, CallEvent::Refused))) => continue,
+                    Some((end, (_, CallEvent::Answered(response)))) => {
                         model::Told::from_response(response).map(|told| (end, told))
                     }
                     _ => None,
@@ -99,23 +100,23 @@ impl Told {
     }
 }
 
-fn answer(what: &What) -> Option<Response> {
+fn answer(what: &CallEvent) -> Option<Response> {
     match what {
-        What::Answered(response) => Some((*response).clone()),
+        CallEvent::Answered(response) => Some((*response).clone()),
         _ => None,
     }
 }
 
 /// Finds a point before the latest calls at which only one state was possible. Returns its position, the state, and
 /// the calls open there.
-fn start(moments: &[(CallId, What)], given: Keys) -> (usize, Keys, BTreeSet<CallId>) {
+fn start(moments: &[(CallId, CallEvent)], given: Keys) -> (usize, Keys, BTreeSet<CallId>) {
     let last = begin_of_latest(moments);
     let mut line: Line<KeyValue> = Line::new(given.clone(), BUDGET);
     let mut found = (0, given, BTreeSet::new());
     for (place, (call, what)) in moments.iter().enumerate().take(last) {
         carry_out(&mut line, *call, what);
         if let Some((state, open)) = line.certain()
-            && (place + 1 == last || place.is_multiple_of(EVERY))
+            && (place + 1 == last || place.is_multiple_of(START_INTERVAL))
         {
             found = (place + 1, state.clone(), open.collect());
         }
@@ -124,7 +125,8 @@ fn start(moments: &[(CallId, What)], given: Keys) -> (usize, Keys, BTreeSet<Call
 }
 
 /// Returns where the latest calls begin.
-fn begin_of_latest(moments: &[(CallId, What)]) -> usize {
-    let begins = moments.iter().enumerate().rev().filter(|(_, (_, what))| matches!(what, What::Begins(_)));
-    begins.take(LATEST).last().map_or(0, |(place, _)| place)
+fn begin_of_latest(moments: &[(CallId, CallEvent)]) -> usize {
+    let begins =
+        moments.iter().enumerate().rev().filter(|(_, (_, what))| matches!(what, CallEvent::Begins(_)));
+    begins.take(MAX_RECENT_CALLS).last().map_or(0, |(place, _)| place)
 }

@@ -64,7 +64,7 @@ fn check(story: &str, said: &str) {
         let broken = history.closed(ClientId(number), *sequence, &outcome);
         found = found.or(broken);
     }
-    assert_eq!(found.as_deref().unwrap_or("safe"), said, "{story}");
+    assert_eq!(found.as_deref().unwrap_or("safe"), said, "{fixture}");
     let expected = if said == "safe" { Verdict::Linearizable } else { Verdict::NotLinearizable };
     assert_eq!(history.verdict(), expected);
 }

@@ -7,7 +7,7 @@ use super::{CallId, Model};
 
 /// A call that has not ended, or ended without an answer.
 #[derive(Clone, Debug)]
-pub(super) struct UnderWay<M: Model> {
+pub(super) struct OpenCall<M: Model> {
     pub id: CallId,
     pub call: Arc<M::Call>,
     /// It ended without an answer.
@@ -40,7 +40,7 @@ type Situation<M> = (Arc<<M as Model>::State>, BTreeMap<CallId, <M as Model>::An
 /// Returns the worlds in which the call gets this answer, or `None` if the budget runs out.
 pub(super) fn explain<M: Model>(
     from: &[World<M>],
-    under_way: &[UnderWay<M>],
+    open_calls: &[OpenCall<M>],
     (id, answer): (CallId, &M::Answer),
     budget: usize,
 ) -> Option<Vec<World<M>>> {
@@ -60,7 +60,7 @@ pub(super) fn explain<M: Model>(
                 queue.push_back(later);
             }
         }
-        for call in under_way.iter().filter(|call| !world.has(call.id)) {
+        for call in open_calls.iter().filter(|call| !world.has(call.id)) {
             if let Some(later) = world.after(call)
                 && tried.add(&later)
             {
@@ -86,7 +86,7 @@ impl<M: Model> World<M> {
     }
 
     /// Returns the world after this call, or `None` if the call is useless or contradicts its known answer.
-    fn after(&self, call: &UnderWay<M>) -> Option<World<M>> {
+    fn after(&self, call: &OpenCall<M>) -> Option<World<M>> {
         let mut state = self.state.clone();
         let answer = M::step(Arc::make_mut(&mut state), &call.call);
         if call.foreseen.as_ref().is_some_and(|foreseen| *foreseen != answer) {

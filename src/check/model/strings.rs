@@ -4,7 +4,7 @@ use super::{Held, Kept, Keys, Told, held, put_back};
 use crate::store::{Bytes, Code, Command};
 
 /// The maximum length of a value, in bytes.
-const LONGEST: usize = 4096;
+const MAX_VALUE_BYTES: usize = 4096;
 
 /// Runs a string command, or returns `None` for any other.
 pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
@@ -37,7 +37,7 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<Told> {
         }),
         Command::Append { key, value } => on_text(keys, key, |text| {
             let both = [text.as_deref().unwrap_or_default(), value].concat();
-            if both.len() > LONGEST {
+            if both.len() > MAX_VALUE_BYTES {
                 return Err(Code::TooLong);
             }
             let told = Told::Many(both.len() as i64);

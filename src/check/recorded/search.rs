@@ -76,7 +76,7 @@ pub fn order<M: Foresee>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
         }
         let by_answer = matches!(step, Step::Answered(_));
         place.taken = Some(taken);
-        if !search.is_doomed(&state) && !search.led_nowhere(&state) && (by_answer || !was_here(&path, &state))
+        if !search.is_doomed(&state) && !search.is_dead_end(&state) && (by_answer || !was_here(&path, &state))
         {
             path.push(search.place(state, by_answer));
         } else {
@@ -87,16 +87,16 @@ pub fn order<M: Foresee>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
 }
 
 /// Whether the object was in this state before since the last answer, with fewer lost calls spent.
-fn was_here<M: Foresee>(path: &[Place<M>], state: &Arc<M::State>) -> bool {
+fn was_here<M: Foresee>(path: &[Node<M>], state: &Arc<M::State>) -> bool {
     let since = path.iter().rposition(|place| place.by_answer).unwrap_or(0);
     path[since..].iter().any(|place| place.state == *state)
 }
 
 /// The number of calls that are tried before all options are listed.
-const FIRST: usize = 8;
+const FIRST_OPTIONS: usize = 8;
 
 /// The number of upcoming calls whose answers are checked for being reachable.
-const AHEAD: usize = 64;
+const LOOKAHEAD: usize = 64;
 
 /// Marks the end of a linked list.
 const NONE: usize = usize::MAX;
@@ -159,7 +159,7 @@ struct Taken {
 }
 
 /// A node on the search path.
-struct Place<M: Foresee> {
+struct Node<M: Foresee> {
     state: Arc<M::State>,
     options: Vec<Step>,
     /// What comes after the options.
@@ -227,14 +227,14 @@ impl<'a, M: Foresee> Search<'a, M> {
     }
 
     /// Creates a node with the first few options, the best one last.
-    fn place(&self, state: Arc<M::State>, by_answer: bool) -> Place<M> {
+    fn place(&self, state: Arc<M::State>, by_answer: bool) -> Node<M> {
         let at_once = self.at_once(&state);
         let left = if at_once.is_some() { Left::Nothing } else { Left::Others };
         let options = match at_once {
             Some(place) => vec![Step::Answered(place)],
             None => self.few().into_iter().rev().map(Step::Answered).collect(),
         };
-        Place { state, options, left, taken: None, by_answer }
+        Node { state, options, left, taken: None, by_answer }
     }
 
     /// Finds a call that may come next, changes nothing, and whose answer fits this state.
@@ -260,13 +260,13 @@ impl<'a, M: Foresee> Search<'a, M> {
         let known = |place: usize| (place != NONE).then_some(place);
         let by_end =
             std::iter::successors(known(self.first_end), |place| known(self.answered[*place].next_end));
-        by_end.take(FIRST).filter(|place| self.answered[*place].begins <= deadline).collect()
+        by_end.take(FIRST_OPTIONS).filter(|place| self.answered[*place].begins <= deadline).collect()
     }
 
     /// Returns all others that may come next in this state, the best last.
     fn others(&self, state: &Arc<M::State>) -> Vec<Step> {
         let (deadline, few) = (self.deadline(), self.few());
-        let next = self.to_come().take_while(|place| self.answered[*place].begins <= deadline);
+        let next = self.remaining().take_while(|place| self.answered[*place].begins <= deadline);
         let mut next: Vec<usize> = next.filter(|place| !few.contains(place)).collect();
         next.sort_unstable_by_key(|place| std::cmp::Reverse(self.answered[*place].ends));
         // Options are taken from the end, so changes without a call are tried last.
@@ -280,7 +280,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         let kinds = (0..self.lost.len()).filter(|kind| begun(&self.lost[*kind])).map(Step::Lost);
         let waits = |place: &usize| self.after(state, Step::Answered(*place)).is_none();
         let waiting: Vec<usize> = self
-            .to_come()
+            .remaining()
             .take_while(|place| self.answered[*place].begins < deadline)
             .filter(waits)
             .collect();
@@ -292,7 +292,7 @@ impl<'a, M: Foresee> Search<'a, M> {
     }
 
     /// Returns the remaining calls by start time.
-    fn to_come(&self) -> impl Iterator<Item = usize> {
+    fn remaining(&self) -> impl Iterator<Item = usize> {
         let known = |place: usize| (place != NONE).then_some(place);
         std::iter::successors(known(self.first), move |place| known(self.answered[*place].next))
     }
@@ -324,7 +324,7 @@ impl<'a, M: Foresee> Search<'a, M> {
 
     /// Whether the answer of an upcoming read is unreachable from this state.
     fn is_doomed(&self, state: &M::State) -> bool {
-        let next = self.to_come().take(AHEAD).map(|place| &self.answered[place]);
+        let next = self.remaining().take(LOOKAHEAD).map(|place| &self.answered[place]);
         let mut seen = next.filter_map(|call| Some((M::sight(call.deed, call.said)?, call.ends)));
         seen.any(|(sight, ends)| !self.may_become(state, sight, ends))
     }
@@ -334,12 +334,12 @@ impl<'a, M: Foresee> Search<'a, M> {
         if M::is_in_sight(state, sight, self.grows) {
             return true;
         }
-        for (count, place) in self.to_come().enumerate() {
+        for (count, place) in self.remaining().enumerate() {
             let call = &self.answered[place];
             if call.begins > before {
                 break;
             }
-            if count == AHEAD || M::leads_to(call.deed, sight, self.grows) {
+            if count == LOOKAHEAD || M::leads_to(call.deed, sight, self.grows) {
                 return true;
             }
         }
@@ -416,7 +416,7 @@ impl<'a, M: Foresee> Search<'a, M> {
     }
 
     /// Whether this point is a known dead end, even with fewer lost calls used.
-    fn led_nowhere(&self, state: &Arc<M::State>) -> bool {
+    fn is_dead_end(&self, state: &Arc<M::State>) -> bool {
         !self.tried.is_empty() && {
             let known = self.tried.get(&self.point(state));
             known.is_some_and(|known| known.iter().any(|fewer| is_within(fewer, &self.spent())))
@@ -432,7 +432,7 @@ impl<'a, M: Foresee> Search<'a, M> {
     }
 
     fn point(&self, state: &Arc<M::State>) -> Point<M> {
-        (state.clone(), self.reached, self.to_come().take_while(|place| *place < self.reached).collect())
+        (state.clone(), self.reached, self.remaining().take_while(|place| *place < self.reached).collect())
     }
 
     fn spent(&self) -> Spent {

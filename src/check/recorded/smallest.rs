@@ -9,7 +9,7 @@ use super::{Call, Calls, Foresee, order};
 use crate::check::linearize::Verdict;
 
 /// The base budget of one attempt, in steps.
-const FEW: usize = 200_000;
+const ATTEMPT_BUDGET: usize = 200_000;
 
 /// Returns the positions of the calls to blame in a history without an order. `effort` limits the total steps.
 pub fn smallest<M: Foresee>(calls: &Calls<M>, effort: usize) -> Vec<usize> {
@@ -41,7 +41,7 @@ struct Effort {
 impl Effort {
     /// Whether it is certain that there is no order.
     fn has_no_order<M: Foresee>(&mut self, calls: &Calls<M>) -> bool {
-        let share = self.left.min(FEW + 20 * calls.calls.len());
+        let share = self.left.min(ATTEMPT_BUDGET + 20 * calls.calls.len());
         let mut budget = share;
         let verdict = order(calls, &mut budget);
         self.left -= share - budget;

@@ -2,8 +2,8 @@
 
 use super::elections;
 use super::mirror::{Change, Mirror};
-use super::promises::Told;
-use super::shape::Latest;
+use super::monotonic::Revealed;
+use super::well_formed::Latest;
 use crate::host::Host;
 use crate::raft::server::{Durable, Server};
 use crate::raft::{Index, ServerId, Term};
@@ -12,13 +12,13 @@ use crate::sim::machine::Machine;
 
 /// A server at the previous check.
 #[derive(Clone, Debug)]
-pub(super) struct Remembered {
+pub(super) struct ServerRecord {
     pub disk: Mirror,
     /// The term on its disk.
     pub disk_term: Term,
     /// Its log in memory, if it runs.
     pub log: Mirror,
-    pub told: Told,
+    pub revealed: Revealed,
     pub running: Option<Running>,
     /// The last configuration in its log, or `None` if it is down.
     pub latest: Option<Latest>,
@@ -38,7 +38,7 @@ pub(super) struct Running {
 }
 
 /// A running server after an event.
-pub(super) struct Look<'a> {
+pub(super) struct Observation<'a> {
     pub cluster: &'a Cluster,
     pub id: ServerId,
     pub host: &'a Host,
@@ -51,22 +51,29 @@ pub(super) struct Look<'a> {
     pub change: &'a Change,
 }
 
-impl Remembered {
-    pub fn new(machine: &Machine) -> Remembered {
+impl ServerRecord {
+    pub fn new(machine: &Machine) -> ServerRecord {
         let disk = Mirror::of(&machine.disk.durable.log);
         let disk_term = machine.disk.durable.current_term;
-        Remembered { log: disk.clone(), disk, disk_term, told: Told::default(), running: None, latest: None }
+        ServerRecord {
+            log: disk.clone(),
+            disk,
+            disk_term,
+            revealed: Revealed::default(),
+            running: None,
+            latest: None,
+        }
     }
 
     /// Whether the disk is unchanged.
-    pub fn disk_is_as(&self, durable: &Durable) -> bool {
-        self.disk.ends_as(&durable.log) && self.disk_term == durable.current_term
+    pub fn is_disk_unchanged(&self, durable: &Durable) -> bool {
+        self.disk.has_same_ends(&durable.log) && self.disk_term == durable.current_term
     }
 
     /// Whether the running server is unchanged, as it is after most events.
-    pub fn runs_as(&self, server: &Server) -> bool {
-        self.running.as_ref().is_some_and(|running| running.is_as(server))
-            && self.log.ends_as(&server.log)
+    pub fn is_server_unchanged(&self, server: &Server) -> bool {
+        self.running.as_ref().is_some_and(|running| running.matches(server))
+            && self.log.has_same_ends(&server.log)
             && self.latest.as_ref().is_some_and(|latest| std::ptr::eq(&*latest.1, server.configuration()))
     }
 }
@@ -83,7 +90,7 @@ impl Running {
         }
     }
 
-    fn is_as(&self, server: &Server) -> bool {
+    fn matches(&self, server: &Server) -> bool {
         (self.current_term, self.voted_for, self.leads)
             == (server.current_term, server.voted_for, elections::leads(server))
             && (self.commit_index, self.last_applied) == (server.commit_index, server.last_applied)

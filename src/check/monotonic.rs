@@ -4,26 +4,26 @@
 //! on it.
 
 use super::invariants::Invariant;
-use super::remembered::Look;
+use super::observation::Observation;
 use super::report::{Fault, Found, Report};
-use super::shape;
+use super::well_formed;
 use crate::raft::message::Message;
 use crate::raft::server::Server;
 use crate::raft::{ServerId, Term};
 
 /// The term and vote that a server has revealed in its messages.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Told {
+pub(super) struct Revealed {
     /// The highest term.
     term: Term,
     /// Its latest vote.
     vote: Option<(Term, ServerId)>,
 }
 
-impl Told {
+impl Revealed {
     /// Records a message that the server sent.
     pub fn sent(&mut self, id: ServerId, to: ServerId, message: &Message) {
-        if shape::carries_own_term(message) {
+        if well_formed::carries_own_term(message) {
             self.term = self.term.max(message.term());
         }
         match message {
@@ -35,24 +35,26 @@ impl Told {
 }
 
 /// Checks that a restarted server still has the term and vote that it sent.
-pub(super) fn kept_over_restart(server: &Server, told: &Told, report: &mut Report) {
+pub(super) fn check_restart(server: &Server, revealed: &Revealed, report: &mut Report) {
     let (id, term, vote) = (server.id, server.current_term, server.voted_for);
-    if term < told.term {
-        let text = || format!("{id} is back in term {term}, but told others of term {}", told.term);
-        say(id, 0, vec![told.term, term], report, text);
+    if term < revealed.term {
+        let text = || format!("{id} is back in term {term}, but told others of term {}", revealed.term);
+        report_fault(id, 0, vec![revealed.term, term], report, text);
     }
-    if let Some((_, to)) = told.vote.filter(|(in_term, to)| *in_term == term && vote != Some(*to)) {
+    if let Some((_, to)) = revealed.vote.filter(|(in_term, to)| *in_term == term && vote != Some(*to)) {
         let text = || format!("{id} is back in term {term} without its vote for {to}, which it told");
-        say(id, 1, vec![term], report, text);
+        report_fault(id, 1, vec![term], report, text);
     }
 }
 
 /// Checks that a running server's term, vote and indexes didn't go back.
-pub(super) fn look(look: &Look, report: &mut Report) {
-    let (Some(before), server, id) = (look.before, look.server, look.id) else { return };
+pub(super) fn check(observed: &Observation, report: &mut Report) {
+    let (Some(before), server, id) = (observed.before, observed.server, observed.id) else { return };
     let (old, new) = (before.current_term, server.current_term);
     if new < old {
-        say(id, 2, vec![old, new], report, || format!("{id} went back from term {old} to term {new}"));
+        report_fault(id, 2, vec![old, new], report, || {
+            format!("{id} went back from term {old} to term {new}")
+        });
     }
     let indexes = [
         ("commit index", before.commit_index, server.commit_index),
@@ -60,18 +62,26 @@ pub(super) fn look(look: &Look, report: &mut Report) {
     ];
     for ((name, old, new), number) in indexes.into_iter().zip(3..) {
         if new < old {
-            say(id, number, vec![server.current_term], report, || {
+            report_fault(id, number, vec![server.current_term], report, || {
                 format!("{id}'s {name} went back from {old} to {new}")
             });
         }
     }
     if let Some(first) = before.voted_for.filter(|first| new == old && server.voted_for != Some(*first)) {
         let now = server.voted_for.map_or("nobody".into(), |now| now.to_string());
-        say(id, 5, vec![new], report, || format!("{id} voted for {first} in term {new}, and then for {now}"));
+        report_fault(id, 5, vec![new], report, || {
+            format!("{id} voted for {first} in term {new}, and then for {now}")
+        });
     }
 }
 
-fn say(id: ServerId, number: u64, terms: Vec<Term>, report: &mut Report, text: impl FnOnce() -> String) {
+fn report_fault(
+    id: ServerId,
+    number: u64,
+    terms: Vec<Term>,
+    report: &mut Report,
+    text: impl FnOnce() -> String,
+) {
     let fault: Fault = (id.0.into(), number);
     report.add(Invariant::Monotonic, fault, || Found { servers: vec![id], index: None, terms, text: text() });
 }

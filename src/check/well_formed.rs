@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::invariants::Invariant;
 use super::mirror::Change;
-use super::remembered::Look;
+use super::observation::Observation;
 use super::report::{Found, Report};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Log, Payload};
@@ -14,8 +14,8 @@ use crate::raft::{Index, ServerId, Term};
 /// The last configuration in a log and its index.
 pub(super) type Latest = (Index, Arc<Configuration>);
 
-pub(super) fn look(look: &Look, latest: Option<&Latest>, report: &mut Report) {
-    let server = look.server;
+pub(super) fn check(observed: &Observation, latest: Option<&Latest>, report: &mut Report) {
+    let server = observed.server;
     let (prefix, last) = (server.log.prefix.index, server.log.last_index());
     let steps = [
         (prefix, server.last_applied, "has a snapshot up to", "applied only up to"),
@@ -24,16 +24,17 @@ pub(super) fn look(look: &Look, latest: Option<&Latest>, report: &mut Report) {
     ];
     for ((low, high, more, less), number) in steps.into_iter().zip(1..) {
         if low > high {
-            say(look.id, number, Some(low), report, || {
-                format!("{} {more} {low}, but {less} {high}", look.id)
+            report_fault(observed.id, number, Some(low), report, || {
+                format!("{} {more} {low}, but {less} {high}", observed.id)
             });
         }
     }
     let used = server.configuration();
     if let Some((index, _)) = latest.filter(|(_, last)| !std::ptr::eq(used, &**last) && *used != **last) {
-        let text =
-            || format!("{} does not use the configuration of index {index}, the last in its log", look.id);
-        say(look.id, 4, Some(*index), report, text);
+        let text = || {
+            format!("{} does not use the configuration of index {index}, the last in its log", observed.id)
+        };
+        report_fault(observed.id, 4, Some(*index), report, text);
     }
 }
 
@@ -42,7 +43,7 @@ pub(super) fn sent(id: ServerId, own: Term, to: ServerId, message: &Message, rep
     let term = message.term();
     if term > own && carries_own_term(message) {
         let kind = message.kind();
-        say(id, 5, None, report, || format!("{id} in term {own} sent {to} {kind} of term {term}"));
+        report_fault(id, 5, None, report, || format!("{id} in term {own} sent {to} {kind} of term {term}"));
     }
 }
 
@@ -55,13 +56,19 @@ pub(super) fn carries_own_term(message: &Message) -> bool {
     }
 }
 
-fn say(id: ServerId, number: u64, index: Option<Index>, report: &mut Report, text: impl FnOnce() -> String) {
+fn report_fault(
+    id: ServerId,
+    number: u64,
+    index: Option<Index>,
+    report: &mut Report,
+    text: impl FnOnce() -> String,
+) {
     let found = || Found { servers: vec![id], index, terms: Vec::new(), text: text() };
     report.add(Invariant::WellFormed, (id.0.into(), number), found);
 }
 
 /// Updates `latest` after a change of the log.
-pub(super) fn follow(latest: &mut Option<Latest>, log: &Log, change: &Change) {
+pub(super) fn update(latest: &mut Option<Latest>, log: &Log, change: &Change) {
     if change.prefix_moved || latest.as_ref().is_some_and(|(index, _)| *index >= change.from) {
         *latest = None;
     }

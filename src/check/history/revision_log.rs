@@ -12,7 +12,7 @@ use super::is_promised;
 use crate::check::changes::Change;
 use crate::check::linearize::{CallId, Model, Verdict};
 use crate::check::model::{Held, Kept, KeyValue, Keys, Told};
-use crate::check::shelf::Shelf;
+use crate::check::sparse_table::SparseTable;
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::Operation;
@@ -21,14 +21,14 @@ use crate::store::{Bytes, Code, Command, Response, Watched, text};
 
 /// All revisions, and the position of each watch in them.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Book {
-    changes: Shelf<Arc<Change>>,
+pub(super) struct RevisionLog {
+    changes: SparseTable<Arc<Change>>,
     revision: u64,
     oldest: u64,
     reads: Vec<Read>,
     watches: Arc<BTreeMap<CallId, Watch>>,
     /// Whether the revisions are unknown, which turns these checks off.
-    pub blind: bool,
+    pub is_disabled: bool,
     broken: bool,
 }
 
@@ -52,7 +52,7 @@ struct Watch {
 /// A change of a key.
 type One<'a> = (u64, &'a Bytes, Option<&'a Held>);
 
-impl Book {
+impl RevisionLog {
     pub fn verdict(&self) -> Verdict {
         if self.broken { Verdict::NotLinearizable } else { Verdict::Linearizable }
     }
@@ -64,20 +64,20 @@ impl Book {
     pub fn changed(&mut self, change: Arc<Change>) {
         (self.revision, self.oldest) = (change.revision, change.oldest);
         if !change.keys.is_empty() {
-            *self.changes.place(self.revision) = Some(change);
+            *self.changes.slot(self.revision) = Some(change);
         }
     }
 
     /// Records and returns a violation, unless the checks are off.
     fn wrong(&mut self, why: Option<String>) -> Option<String> {
-        let why = why.filter(|_| !self.blind);
+        let why = why.filter(|_| !self.is_disabled);
         self.broken |= why.is_some();
         why
     }
 }
 
 // Watches.
-impl Book {
+impl RevisionLog {
     /// Checks that a watch which asks for changes after a revision has received all up to it.
     pub fn asks(&mut self, watch: CallId, watched: &Watched, after: u64) -> Option<String> {
         let Some(known) = self.watches.get(&watch) else {
@@ -136,7 +136,7 @@ impl Book {
 }
 
 /// Whether its answer depends on revisions, and not on the latest state only.
-pub(in crate::check) fn is_of_revisions(operation: &Operation) -> bool {
+pub(in crate::check) fn needs_revisions(operation: &Operation) -> bool {
     match operation.command {
         Command::History { .. } | Command::Watch { .. } => true,
         Command::Unwatch => false,
@@ -145,9 +145,9 @@ pub(in crate::check) fn is_of_revisions(operation: &Operation) -> bool {
 }
 
 // Reads of old revisions.
-impl Book {
+impl RevisionLog {
     pub fn begins(&mut self, call: CallId, operation: &Arc<Operation>, reads: Reads) {
-        if is_of_revisions(operation) {
+        if needs_revisions(operation) {
             let promised = is_promised(operation, reads);
             let (latest, oldest) = if promised { (self.revision, self.oldest) } else { (0, 0) };
             self.reads.push(Read { call, operation: operation.clone(), latest, oldest });
