@@ -22,7 +22,7 @@ use crate::world::World;
 
 use counts::Counts;
 use coverage::Coverage;
-use promises::Ended;
+use promises::EndedPromises;
 
 /// The parameters that all runs of a campaign share.
 #[derive(Clone, Debug)]
@@ -57,7 +57,7 @@ pub struct Life {
     recording: Recording,
     counts: Counts,
     coverage: Coverage,
-    ended: Ended,
+    ended: EndedPromises,
     /// Whether the second phase also requires a fully healthy cluster (`health.rs`).
     asks_for_health: bool,
 }
@@ -86,9 +86,9 @@ impl Life {
     /// # Errors
     /// If the setup is invalid.
     pub fn of_anything(plan: &Plan, seed: u64) -> Result<Life, Refused> {
-        let mut life = Life::of(World::of_anything(seed, &plan.settings), plan, true)?;
-        life.ended.note_settings(&life.world.setup.settings);
-        Ok(life)
+        let mut run = Life::of(World::of_anything(seed, &plan.settings), plan, true)?;
+        run.ended.note_settings(&run.world.setup.settings);
+        Ok(run)
     }
 
     fn of(mut world: World, plan: &Plan, asks_for_health: bool) -> Result<Life, Refused> {
@@ -97,15 +97,15 @@ impl Life {
         let recording = Recording { setup: world.setup.clone(), ..Recording::default() };
         let mut counts = Counts::default();
         counts.world(&world.setup);
-        let (coverage, ended) = (Coverage::default(), Ended::default());
+        let (coverage, ended) = (Coverage::default(), EndedPromises::default());
         Ok(Life { watched, world, recording, counts, coverage, ended, asks_for_health })
     }
 
     /// Plays both phases and returns the first fault.
     pub fn live(&mut self, plan: &Plan) -> Option<Fault> {
-        self.suffer(plan.events);
+        self.inject_faults(plan.events);
         self.watched.witness.check_snapshots(&self.watched.cluster);
-        let stuck = if self.is_fine() { progress::demand(self) } else { None };
+        let stuck = if self.is_safe() { progress::check(self) } else { None };
         self.counts.not_decided =
             u64::from(self.watched.witness.history().verdict_now() == Verdict::NotDecided);
         let violation = self.ended.first_broken(self.watched.witness.violations()).cloned();
@@ -132,9 +132,9 @@ impl Life {
     }
 
     /// Phase 1: injects random faults until `events` events have happened.
-    fn suffer(&mut self, events: u64) {
+    fn inject_faults(&mut self, events: u64) {
         let mut calm = 0;
-        while self.counts.events + calm < events && self.is_fine() {
+        while self.counts.events + calm < events && self.is_safe() {
             match self.world.statement(&self.watched.cluster) {
                 Some(statement) => self.act(statement),
                 None if self.step() => {}
@@ -143,7 +143,7 @@ impl Life {
         }
     }
 
-    fn is_fine(&self) -> bool {
+    fn is_safe(&self) -> bool {
         self.ended.first_broken(self.watched.witness.violations()).is_none()
     }
 

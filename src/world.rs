@@ -7,8 +7,8 @@ mod dice;
 
 pub mod kinds;
 
+mod actions;
 mod anything;
-mod deeds;
 mod given;
 mod messages;
 mod settings;
@@ -20,7 +20,7 @@ use crate::sim::statement::{Setup, Statement};
 
 pub use dice::Dice;
 
-use deeds::{Deed, HABITS, SELDOM};
+use actions::{ACTION_GROUPS, Action, RARE_ACTIONS};
 use kinds::StatementKind;
 
 /// A random setup and a generator of statements.
@@ -31,19 +31,19 @@ pub struct World {
     /// The random number generator.
     pub dice: Dice,
     /// The actions to draw from. Repeated ones are more likely.
-    habits: Habits,
+    action_mix: ActionMix,
     /// The average number of events per statement.
     pause: u64,
 }
 
 /// Initial values for some worlds. Otherwise they would hardly ever meet every statement.
-const SELDOM_SET: [Setting; 2] = [Setting::Timers(false), Setting::Sessions(false)];
+const RARE_SETTINGS: [Setting; 2] = [Setting::Timers(false), Setting::Sessions(false)];
 
 /// The actions of a world.
 #[derive(Clone, Debug)]
-enum Habits {
+enum ActionMix {
     /// Only actions that keep Raft's guarantees.
-    Considerate(Vec<Deed>),
+    Safe(Vec<Action>),
     /// Anything, with any setting changed at any moment.
     Anything(Vec<StatementKind>),
 }
@@ -58,13 +58,13 @@ impl World {
     pub fn with(seed: u64, fixed: &[Setting]) -> World {
         let mut dice = Dice::new(seed);
         let setup = setup::setup(&mut dice, fixed);
-        let mut habits: Vec<Deed> =
-            (0..2 + dice.throw(10)).flat_map(|_| dice.pick(&HABITS)).copied().collect();
+        let mut action_mix: Vec<Action> =
+            (0..2 + dice.throw(10)).flat_map(|_| dice.pick(&ACTION_GROUPS)).copied().collect();
         let pause = dice.pick(&[5, 15, 30, 60]);
         if seed % 4 == 3 {
-            (0..1 + dice.throw(3)).for_each(|_| habits.extend(dice.pick(&SELDOM)));
+            (0..1 + dice.throw(3)).for_each(|_| action_mix.extend(dice.pick(&RARE_ACTIONS)));
         }
-        World { dice, setup, habits: Habits::Considerate(habits), pause }
+        World { dice, setup, action_mix: ActionMix::Safe(action_mix), pause }
     }
 
     /// Generates a world that may use every statement and setting at any moment.
@@ -76,13 +76,13 @@ impl World {
             let _ = setup.settings.set(settings::any_setting(dice));
         }
         if dice.one_in(4) {
-            let _ = setup.settings.set(dice.pick(&SELDOM_SET));
+            let _ = setup.settings.set(dice.pick(&RARE_SETTINGS));
         }
         let _ = setup.settings.set_all(fixed);
         if dice.one_in(8) {
             setup.given = given::given(dice, setup.servers);
         }
-        world.habits = Habits::Anything(anything::habits(dice));
+        world.action_mix = ActionMix::Anything(anything::action_mix(dice));
         world
     }
 
@@ -92,13 +92,13 @@ impl World {
             return None;
         }
         let asks = self.dice.one_in(2);
-        match &self.habits {
-            Habits::Considerate(habits) => {
-                let deed = if asks { Deed::Ask } else { self.dice.pick(habits) };
-                deeds::statement(&mut self.dice, cluster, deed)
+        match &self.action_mix {
+            ActionMix::Safe(action_mix) => {
+                let action = if asks { Action::Ask } else { self.dice.pick(action_mix) };
+                actions::statement(&mut self.dice, cluster, action)
             }
-            Habits::Anything(habits) => {
-                let kind = if asks { StatementKind::Ask } else { self.dice.pick(habits) };
+            ActionMix::Anything(action_mix) => {
+                let kind = if asks { StatementKind::Ask } else { self.dice.pick(action_mix) };
                 anything::statement(&mut self.dice, cluster, kind)
             }
         }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use super::progress::{active, calm_down, is_majority, leader, longest_timeout};
+use super::progress::{active_configurations, heal_servers, is_majority, leader, longest_timeout};
 use super::{Fault, Life};
 use crate::raft::configuration::Configuration;
 use crate::raft::server::{Role, Server};
@@ -34,54 +34,54 @@ const MAX_DEPOSED_LEADERS: usize = 2;
 const WRITER: ClientId = ClientId(8);
 
 /// Heals these servers and returns the first requirement that they fail.
-pub(super) fn demand(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
-    if !is_majority(members, &active(&life.watched.cluster)) {
+pub(super) fn check(run: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
+    if !is_majority(members, &active_configurations(&run.watched.cluster)) {
         // A change was taken back meanwhile, and the restored voters have no healthy majority.
         return None;
     }
-    calm_down(life, members);
-    stop_strangers(life, members);
-    let calls = open_calls(&life.watched.cluster);
+    heal_servers(run, members);
+    stop_removed_servers(run, members);
+    let calls = open_calls(&run.watched.cluster);
     // Without a no-op a new leader answers no read before somebody writes, and this client would wait for its read.
-    let reads = life.watched.cluster.settings.server.noop.then_some((Kind::Get, 1));
+    let reads = run.watched.cluster.settings.server.noop.then_some((Kind::Get, 1));
     let mix = [(Kind::Set, 2)].into_iter().chain(reads).collect();
-    life.act(Statement::Load { client: WRITER, load: Some(Load { rate: RATE, mix, keys: 3 }) });
-    if !comes_about(life, |cluster| settled_leader(cluster, members).is_some()) {
-        let leader = leader(&life.watched.cluster, members);
+    run.act(Statement::Load { client: WRITER, load: Some(Load { rate: RATE, mix, keys: 3 }) });
+    if !eventually(run, |cluster| settled_leader(cluster, members).is_some()) {
+        let leader = leader(&run.watched.cluster, members);
         let expected = leader.map(|leader| format!("{} commit>={}", leader.id, leader.configuration_index()));
         let expected = format!("expect {}", expected.unwrap_or("leader".into()));
-        return stuck(life, "a handover or a change of membership didn't end", expected);
+        return stuck(run, "a handover or a change of membership didn't end", expected);
     }
-    let Some(new) = add_server(life, members) else {
-        return stuck(life, "a new server was refused", "add S25".into());
+    let Some(new) = add_server(run, members) else {
+        return stuck(run, "a new server was refused", "add S25".into());
     };
     // From now on the new server may lead, too.
     let members = &members.iter().copied().chain([new]).collect();
-    if !becomes_voter(life, members, new) {
-        let expected = expected_voters(&life.watched.cluster, new);
-        return stuck(life, &format!("{new} was added and doesn't vote"), expected);
+    if !becomes_voter(run, members, new) {
+        let expected = expected_voters(&run.watched.cluster, new);
+        return stuck(run, &format!("{new} was added and doesn't vote"), expected);
     }
-    let index = settled_leader(&life.watched.cluster, members).map_or(Index(0), |leader| leader.commit_index);
-    if !comes_about(life, |cluster| behind(cluster, members, index).is_none()) {
-        let late = behind(&life.watched.cluster, members, index).unwrap_or(new);
-        return stuck(life, &format!("{late} doesn't catch up"), format!("expect {late} applied>={index}"));
+    let index = settled_leader(&run.watched.cluster, members).map_or(Index(0), |leader| leader.commit_index);
+    if !eventually(run, |cluster| lagging_member(cluster, members, index).is_none()) {
+        let late = lagging_member(&run.watched.cluster, members, index).unwrap_or(new);
+        return stuck(run, &format!("{late} doesn't catch up"), format!("expect {late} applied>={index}"));
     }
-    if !comes_about(life, |cluster| open_calls(cluster).is_disjoint(&calls)) {
+    if !eventually(run, |cluster| open_calls(cluster).is_disjoint(&calls)) {
         let unanswered =
-            open_calls(&life.watched.cluster).intersection(&calls).next().map_or(0, |call| call.0.0);
+            open_calls(&run.watched.cluster).intersection(&calls).next().map_or(0, |call| call.0.0);
         return stuck(
-            life,
+            run,
             &format!("c{unanswered} gets no answer"),
             format!("expect c{unanswered} reply OK"),
         );
     }
-    *life.counts.progress.entry("healthy").or_default() += 1;
-    demand_watches(life, members).or_else(|| demand_stable_leader(life, members))
+    *run.counts.progress.entry("healthy").or_default() += 1;
+    check_watches(run, members).or_else(|| check_stable_leader(run, members))
 }
 
 /// Requires that every watch learns of the changes that the leader has applied by now.
-fn demand_watches(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
-    let cluster = &life.watched.cluster;
+fn check_watches(run: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
+    let cluster = &run.watched.cluster;
     let store = cluster.machines[&leader(cluster, members)?.id].host.as_ref()?.store.clone();
     let lags = |watch: &Watch| {
         watch.after < store.revision() && !store.report(&watch.watched, watch.after, 1).told.is_empty()
@@ -89,42 +89,42 @@ fn demand_watches(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault
     let lagging = |cluster: &Cluster| {
         cluster.clients.values().find(|client| client.watches.iter().any(lags)).map(|client| client.id)
     };
-    comes_about(life, |cluster| lagging(cluster).is_none());
-    let client = lagging(&life.watched.cluster)?;
+    eventually(run, |cluster| lagging(cluster).is_none());
+    let client = lagging(&run.watched.cluster)?;
     stuck(
-        life,
+        run,
         &format!("a watch of {client} isn't told of a change"),
         format!("# {client} should know revision {}", store.revision()),
     )
 }
 
 /// Requires that a leader stays for a while. Delayed messages may still depose some, but not one after the other.
-fn demand_stable_leader(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
+fn check_stable_leader(run: &mut Life, members: &BTreeSet<ServerId>) -> Option<Fault> {
     let current = |cluster: &Cluster| leader(cluster, members).map(|leader| (leader.id, leader.current_term));
     let mut expectation = String::from("expect leader");
     for _ in 0..=MAX_DEPOSED_LEADERS {
-        comes_about(life, |cluster| current(cluster).is_some());
-        let Some((id, term)) = current(&life.watched.cluster) else { break };
-        let end = life.now() + Micros(longest_timeout(&life.watched.cluster).0 * STABLE_TIMEOUTS);
-        if !life.runs_until(end, |cluster| current(cluster) != Some((id, term))) {
+        eventually(run, |cluster| current(cluster).is_some());
+        let Some((id, term)) = current(&run.watched.cluster) else { break };
+        let end = run.now() + Micros(longest_timeout(&run.watched.cluster).0 * STABLE_TIMEOUTS);
+        if !run.runs_until(end, |cluster| current(cluster) != Some((id, term))) {
             return None;
         }
         expectation = format!("expect {id} role=leader\nexpect all term<={term}");
     }
-    life.is_fine()
+    run.is_safe()
         .then(|| Fault::Stuck { text: "one healthy leader after the other is deposed".into(), expectation })
 }
 
 /// Runs until the condition holds. Returns false if that takes too long or an invariant breaks.
-fn comes_about(life: &mut Life, is_so: impl Fn(&Cluster) -> bool) -> bool {
-    let patience = longest_timeout(&life.watched.cluster).0 * MAX_TIMEOUTS;
-    let end = life.now() + Micros(patience);
-    life.runs_until(end, is_so)
+fn eventually(run: &mut Life, condition: impl Fn(&Cluster) -> bool) -> bool {
+    let patience = longest_timeout(&run.watched.cluster).0 * MAX_TIMEOUTS;
+    let end = run.now() + Micros(patience);
+    run.runs_until(end, condition)
 }
 
-fn stuck(life: &Life, what: &str, expectation: String) -> Option<Fault> {
+fn stuck(run: &Life, what: &str, expectation: String) -> Option<Fault> {
     let text = format!("{what} within {MAX_TIMEOUTS} of the longest election timeouts, though all are well");
-    life.is_fine().then_some(Fault::Stuck { text, expectation })
+    run.is_safe().then_some(Fault::Stuck { text, expectation })
 }
 
 /// Returns the leader if no handover or membership change is under way.
@@ -140,45 +140,45 @@ fn settled_leader<'a>(cluster: &'a Cluster, members: &BTreeSet<ServerId>) -> Opt
 }
 
 /// Asks for a new voter, again after a while if that is refused. Returns it, or `None` if it is refused every time.
-fn add_server(life: &mut Life, members: &BTreeSet<ServerId>) -> Option<ServerId> {
-    let server = ServerId(life.watched.cluster.machines.keys().last().map_or(1, |last| last.0 + 1));
+fn add_server(run: &mut Life, members: &BTreeSet<ServerId>) -> Option<ServerId> {
+    let server = ServerId(run.watched.cluster.machines.keys().last().map_or(1, |last| last.0 + 1));
     for _ in 0..MAX_REQUESTS {
-        let at = settled_leader(&life.watched.cluster, members).map(|leader| leader.id);
-        life.act(Statement::Add { server, learner: false, at });
-        if life.watched.cluster.machines.contains_key(&server) {
+        let at = settled_leader(&run.watched.cluster, members).map(|leader| leader.id);
+        run.act(Statement::Add { server, learner: false, at });
+        if run.watched.cluster.machines.contains_key(&server) {
             return Some(server);
         }
-        let end = life.now() + longest_timeout(&life.watched.cluster);
-        life.runs_until(end, |_| false);
+        let end = run.now() + longest_timeout(&run.watched.cluster);
+        run.runs_until(end, |_| false);
     }
     None
 }
 
 /// Lets a new server become a voter; false if it never does. If the leader changes meanwhile, the next one knows the new
 /// server as a learner or not at all, and is asked again.
-fn becomes_voter(life: &mut Life, members: &BTreeSet<ServerId>, new: ServerId) -> bool {
+fn becomes_voter(run: &mut Life, members: &BTreeSet<ServerId>, new: ServerId) -> bool {
     for _ in 0..MAX_REQUESTS {
-        if !comes_about(life, |cluster| settled_leader(cluster, members).is_some()) {
+        if !eventually(run, |cluster| settled_leader(cluster, members).is_some()) {
             return false;
         }
-        let leader = settled_leader(&life.watched.cluster, members);
+        let leader = settled_leader(&run.watched.cluster, members);
         if leader.is_some_and(|leader| leader.configuration().is_voter(new)) {
             return true;
         }
         let at = leader.map(|leader| leader.id);
-        life.act(Statement::Add { server: new, learner: false, at });
-        let end = life.now() + longest_timeout(&life.watched.cluster);
-        life.runs_until(end, |_| false);
+        run.act(Statement::Add { server: new, learner: false, at });
+        let end = run.now() + longest_timeout(&run.watched.cluster);
+        run.runs_until(end, |_| false);
     }
     false
 }
 
 /// Stops servers that were removed and may not know it: they would disturb the others (D 4.2.3).
-fn stop_strangers(life: &mut Life, members: &BTreeSet<ServerId>) {
-    let machines = life.watched.cluster.machines.iter();
+fn stop_removed_servers(run: &mut Life, members: &BTreeSet<ServerId>) {
+    let machines = run.watched.cluster.machines.iter();
     let strangers = machines.filter(|(id, machine)| !members.contains(id) && machine.host.is_some());
     let strangers: Vec<ServerId> = strangers.map(|(id, _)| *id).collect();
-    strangers.into_iter().for_each(|id| life.act(Statement::Kill(id)));
+    strangers.into_iter().for_each(|id| run.act(Statement::Kill(id)));
 }
 
 /// Returns the line of a script that expects this server among the voters.
@@ -192,7 +192,7 @@ fn expected_voters(cluster: &Cluster, new: ServerId) -> String {
 }
 
 /// Returns a member that has not applied this index.
-fn behind(cluster: &Cluster, members: &BTreeSet<ServerId>, index: Index) -> Option<ServerId> {
+fn lagging_member(cluster: &Cluster, members: &BTreeSet<ServerId>, index: Index) -> Option<ServerId> {
     let Some(leader) = leader(cluster, members) else { return members.first().copied() };
     let is_meant = |id: &ServerId| members.contains(id) && leader.configuration().contains(*id);
     let applied = |id: &ServerId| {

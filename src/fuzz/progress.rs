@@ -20,13 +20,13 @@ use crate::sim::statement::{ClientId, Ends, How, Operation, Party, Statement};
 use crate::store::Command;
 
 /// The time limit for electing a leader, in longest election timeouts.
-const TO_ELECT: u64 = 40;
+const MAX_ELECTION_TIMEOUTS: u64 = 40;
 
 /// The time limit for the rest. It is generous because a long log may be sent entry by entry.
-const TO_AGREE: u64 = 400;
+const MAX_AGREEMENT_TIMEOUTS: u64 = 400;
 
 /// The number of events after which a wait counts as an endless message storm.
-const MOST_EVENTS: u64 = 200_000;
+const MAX_EVENTS: u64 = 200_000;
 
 /// The smallest `max-batch` with which a follower keeps up with continuous writes.
 const MIN_BATCH: u64 = 16;
@@ -41,50 +41,50 @@ const MIN_SNAPSHOT_EVERY: u64 = 100;
 const CLIENT: ClientId = ClientId(9);
 
 /// Heals a majority, if there is one, and returns the first requirement that it fails.
-pub(super) fn demand(life: &mut Life) -> Option<Fault> {
-    let Some(well) = majority(life).filter(|_| !life.ended.progress) else {
-        *life.counts.progress.entry("not promised").or_default() += 1;
+pub(super) fn check(run: &mut Life) -> Option<Fault> {
+    let Some(healthy) = majority(run).filter(|_| !run.ended.progress) else {
+        *run.counts.progress.entry("not promised").or_default() += 1;
         return None;
     };
-    let others = life.watched.cluster.machines.keys().filter(|id| !well.contains(id)).copied().collect();
-    calm_down(life, &well);
-    forsake_all(life, others, &well);
-    let begun = life.now();
-    let longest = longest_timeout(&life.watched.cluster);
-    let to_elect = begun + Micros(longest.0 * TO_ELECT);
-    if !life.runs_until(to_elect, |cluster| leader(cluster, &well).is_some()) {
-        if !can_be_led(&life.watched.cluster, &well) {
-            *life.counts.progress.entry("nobody can lead").or_default() += 1;
+    let others = run.watched.cluster.machines.keys().filter(|id| !healthy.contains(id)).copied().collect();
+    heal_servers(run, &healthy);
+    isolate_all(run, others, &healthy);
+    let begun = run.now();
+    let longest = longest_timeout(&run.watched.cluster);
+    let to_elect = begun + Micros(longest.0 * MAX_ELECTION_TIMEOUTS);
+    if !run.runs_until(to_elect, |cluster| leader(cluster, &healthy).is_some()) {
+        if !can_be_led(&run.watched.cluster, &healthy) {
+            *run.counts.progress.entry("nobody can lead").or_default() += 1;
             return None;
         }
-        return life.is_fine().then(|| Fault::Stuck {
-            text: format!("no leader within {TO_ELECT} of the longest election timeouts"),
+        return run.is_safe().then(|| Fault::Stuck {
+            text: format!("no leader within {MAX_ELECTION_TIMEOUTS} of the longest election timeouts"),
             expectation: "expect leader".into(),
         });
     }
-    life.act(new_write());
-    let patience = life.watched.cluster.settings.client_timeout.0 * 2;
-    let servers = life.watched.cluster.machines.len() as u64;
-    let to_agree = to_elect + Micros(longest.0 * TO_AGREE + patience * servers);
+    run.act(new_write());
+    let patience = run.watched.cluster.settings.client_timeout.0 * 2;
+    let servers = run.watched.cluster.machines.len() as u64;
+    let to_agree = to_elect + Micros(longest.0 * MAX_AGREEMENT_TIMEOUTS + patience * servers);
     let done =
-        life.runs_until(to_agree, |cluster| is_answered(cluster) && differing(cluster, &well).is_none());
+        run.runs_until(to_agree, |cluster| is_answered(cluster) && differing(cluster, &healthy).is_none());
     if done {
-        *life.counts.progress.entry("made").or_default() += 1;
-        return if life.asks_for_health {
-            health::demand(life, &usable(&life.watched.cluster))
+        *run.counts.progress.entry("made").or_default() += 1;
+        return if run.asks_for_health {
+            health::check(run, &usable_servers(&run.watched.cluster))
         } else {
             None
         };
     }
-    (!done && life.is_fine()).then(|| stuck(&life.watched.cluster, &well))
+    (!done && run.is_safe()).then(|| stuck(&run.watched.cluster, &healthy))
 }
 
 impl Life {
     /// Runs until the condition holds. Returns false if `end` comes first or an invariant breaks.
-    pub(super) fn runs_until(&mut self, end: Time, is_so: impl Fn(&Cluster) -> bool) -> bool {
-        let most = self.counts.events + MOST_EVENTS;
-        while self.is_fine() {
-            if is_so(&self.watched.cluster) {
+    pub(super) fn runs_until(&mut self, end: Time, condition: impl Fn(&Cluster) -> bool) -> bool {
+        let most = self.counts.events + MAX_EVENTS;
+        while self.is_safe() {
+            if condition(&self.watched.cluster) {
                 return true;
             }
             let is_endless = self.counts.events > most;
@@ -99,38 +99,39 @@ impl Life {
 // Choosing the healthy servers.
 
 /// Picks servers that are a majority of every active configuration, or returns `None` if there are too few.
-fn majority(life: &mut Life) -> Option<BTreeSet<ServerId>> {
-    let cluster = &life.watched.cluster;
-    let active = active(cluster);
-    let mut well = usable(cluster);
-    if !is_majority(&well, &active) {
+fn majority(run: &mut Life) -> Option<BTreeSet<ServerId>> {
+    let cluster = &run.watched.cluster;
+    let active_configurations = active_configurations(cluster);
+    let mut healthy = usable_servers(cluster);
+    if !is_majority(&healthy, &active_configurations) {
         return None;
     }
-    let fewest = life.world.dice.one_in(2);
-    let ids: Vec<ServerId> = well.iter().copied().collect();
+    let fewest = run.world.dice.one_in(2);
+    let ids: Vec<ServerId> = healthy.iter().copied().collect();
     for _ in 0..if fewest { 2 * ids.len() } else { 0 } {
-        let id = life.world.dice.pick(&ids);
-        well.remove(&id);
-        if !is_majority(&well, &active) {
-            well.insert(id);
+        let id = run.world.dice.pick(&ids);
+        healthy.remove(&id);
+        if !is_majority(&healthy, &active_configurations) {
+            healthy.insert(id);
         }
     }
-    Some(well)
+    Some(healthy)
 }
 
 /// Returns the servers that can be healed. They have kept their disks and, unless leaders are sticky, weren't
 /// removed.
-fn usable(cluster: &Cluster) -> BTreeSet<ServerId> {
-    let (active, sticky) = (active(cluster), cluster.settings.server.stickiness);
-    let in_all = |id: ServerId| active.iter().all(|configuration| configuration.contains(id));
-    let usable =
+fn usable_servers(cluster: &Cluster) -> BTreeSet<ServerId> {
+    let (active_configurations, sticky) =
+        (active_configurations(cluster), cluster.settings.server.stickiness);
+    let in_all = |id: ServerId| active_configurations.iter().all(|configuration| configuration.contains(id));
+    let usable_servers =
         cluster.machines.iter().filter(|(id, machine)| !machine.disk.wiped && (sticky || in_all(**id)));
-    usable.map(|(id, _)| *id).collect()
+    usable_servers.map(|(id, _)| *id).collect()
 }
 
 /// Returns every configuration that is in use, on a disk, planned by a leader, or due after a joint one.
-pub(super) fn active(cluster: &Cluster) -> Vec<Configuration> {
-    let mut active: Vec<Configuration> = Vec::new();
+pub(super) fn active_configurations(cluster: &Cluster) -> Vec<Configuration> {
+    let mut active_configurations: Vec<Configuration> = Vec::new();
     for machine in cluster.machines.values() {
         let log = &machine.disk.durable.log;
         let on_disk = log.configuration_at(log.last_index()).1;
@@ -140,12 +141,12 @@ pub(super) fn active(cluster: &Cluster) -> Vec<Configuration> {
         let known = [Some(&**on_disk), in_use, planned.as_ref()].into_iter().flatten();
         let left = |joint: &Configuration| Configuration { outgoing: None, ..joint.clone() };
         for configuration in known.flat_map(|c| [c.clone(), left(c)]) {
-            if !configuration.voters.is_empty() && !active.contains(&configuration) {
-                active.push(configuration);
+            if !configuration.voters.is_empty() && !active_configurations.contains(&configuration) {
+                active_configurations.push(configuration);
             }
         }
     }
-    active
+    active_configurations
 }
 
 /// Returns the configuration that a leader will append once new servers have caught up.
@@ -155,24 +156,25 @@ fn planned(server: &Server) -> Option<Configuration> {
     Some(Configuration { voters, ..Configuration::default() })
 }
 
-pub(super) fn is_majority(well: &BTreeSet<ServerId>, active: &[Configuration]) -> bool {
-    let half = |voters: &BTreeSet<ServerId>| voters.intersection(well).count() * 2 > voters.len();
-    !active.is_empty() && active.iter().all(|c| half(&c.voters) && c.outgoing.iter().all(half))
+pub(super) fn is_majority(healthy: &BTreeSet<ServerId>, active_configurations: &[Configuration]) -> bool {
+    let half = |voters: &BTreeSet<ServerId>| voters.intersection(healthy).count() * 2 > voters.len();
+    !active_configurations.is_empty()
+        && active_configurations.iter().all(|c| half(&c.voters) && c.outgoing.iter().all(half))
 }
 
 /// Whether any of these servers can win an election among them.
 ///
 /// A healthy majority isn't always enough. A server that knows it is a learner never campaigns (D 4.2.1). If the
 /// others still count it as a voter and have older logs, it also refuses the vote that they need.
-fn can_be_led(cluster: &Cluster, well: &BTreeSet<ServerId>) -> bool {
+fn can_be_led(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> bool {
     let log = |id: &ServerId| {
         let machine = &cluster.machines[id];
         machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
     };
     let fresh = |id: &ServerId| (log(id).last_term(), log(id).last_index());
-    well.iter().any(|id| {
+    healthy.iter().any(|id| {
         let configuration = Configuration::clone(log(id).configuration_at(log(id).last_index()).1);
-        let voters = well.iter().filter(|other| fresh(other) <= fresh(id)).copied().collect();
+        let voters = healthy.iter().filter(|other| fresh(other) <= fresh(id)).copied().collect();
         configuration.is_voter(*id) && is_majority(&voters, &[configuration])
     })
 }
@@ -180,60 +182,60 @@ fn can_be_led(cluster: &Cluster, well: &BTreeSet<ServerId>) -> bool {
 // Ending the faults.
 
 /// Ends all faults of these servers and of the network.
-pub(super) fn calm_down(life: &mut Life, well: &BTreeSet<ServerId>) {
-    life.act(Statement::Release(None));
-    life.act(Statement::Heal(None));
-    let loads: Vec<ClientId> = life.watched.cluster.loads.keys().copied().collect();
-    loads.into_iter().for_each(|client| life.act(Statement::Load { client, load: None }));
-    let calm = calm(&life.watched.cluster);
-    life.act(Statement::Set(calm.clone()));
-    for ends in own_links(&life.watched.cluster) {
-        life.act(Statement::Link(ends, calm[..3].to_vec()));
+pub(super) fn heal_servers(run: &mut Life, healthy: &BTreeSet<ServerId>) {
+    run.act(Statement::Release(None));
+    run.act(Statement::Heal(None));
+    let loads: Vec<ClientId> = run.watched.cluster.loads.keys().copied().collect();
+    loads.into_iter().for_each(|client| run.act(Statement::Load { client, load: None }));
+    let calm = healthy_settings(&run.watched.cluster);
+    run.act(Statement::Set(calm.clone()));
+    for ends in own_links(&run.watched.cluster) {
+        run.act(Statement::Link(ends, calm[..3].to_vec()));
     }
-    for id in well {
-        let machine = &life.watched.cluster.machines[id];
+    for id in healthy {
+        let machine = &run.watched.cluster.machines[id];
         let (is_down, is_paused, rate) = (machine.host.is_none(), machine.paused, machine.clock.rate);
         let disk_is_faulty = machine.disk.fault.is_some() || machine.disk.own.is_some();
-        let drift = life.watched.cluster.settings.server.clock_drift;
+        let drift = run.watched.cluster.settings.server.clock_drift;
         if rate.0.abs_diff(1_000_000) > drift {
-            life.act(Statement::Clock(*id, Share(1_000_000)));
+            run.act(Statement::Clock(*id, Share(1_000_000)));
         }
         if disk_is_faulty {
-            life.act(Statement::Disk(*id, None));
+            run.act(Statement::Disk(*id, None));
         }
         if is_down {
-            life.act(Statement::Start(*id));
+            run.act(Statement::Start(*id));
         } else if is_paused {
-            life.act(Statement::Resume(*id));
+            run.act(Statement::Resume(*id));
         }
     }
 }
 
-fn forsake_all(life: &mut Life, others: Vec<ServerId>, well: &BTreeSet<ServerId>) {
-    others.into_iter().for_each(|id| forsake(life, id, well));
+fn isolate_all(run: &mut Life, others: Vec<ServerId>, healthy: &BTreeSet<ServerId>) {
+    others.into_iter().for_each(|id| isolate(run, id, healthy));
 }
 
 /// Crashes or disconnects a server outside the healthy majority.
-fn forsake(life: &mut Life, id: ServerId, well: &BTreeSet<ServerId>) {
-    let server = &life.watched.cluster.settings.server;
-    let stays_behind = life.watched.cluster.machines[&id].host.is_some();
+fn isolate(run: &mut Life, id: ServerId, healthy: &BTreeSet<ServerId>) {
+    let server = &run.watched.cluster.settings.server;
+    let stays_behind = run.watched.cluster.machines[&id].host.is_some();
     let deaf_is_harmless = server.prevote && server.checkquorum && server.stickiness;
     let cut =
         |from: ServerId, to: ServerId, both| Statement::Cut(Ends { from: from.into(), to: to.into(), both });
-    let (name, cuts): (_, Vec<Statement>) = match life.world.dice.throw(4) {
-        0 if stays_behind => ("one cut off", well.iter().map(|to| cut(id, *to, true)).collect()),
+    let (name, cuts): (_, Vec<Statement>) = match run.world.dice.throw(4) {
+        0 if stays_behind => ("one cut off", healthy.iter().map(|to| cut(id, *to, true)).collect()),
         1 if stays_behind && deaf_is_harmless => {
-            ("one deaf", well.iter().map(|from| cut(*from, id, false)).collect())
+            ("one deaf", healthy.iter().map(|from| cut(*from, id, false)).collect())
         }
         _ if stays_behind => ("one crashed", vec![Statement::Kill(id)]),
         _ => ("one down", Vec::new()),
     };
-    *life.counts.progress.entry(name).or_default() += 1;
-    cuts.into_iter().for_each(|statement| life.act(statement));
+    *run.counts.progress.entry(name).or_default() += 1;
+    cuts.into_iter().for_each(|statement| run.act(statement));
 }
 
 /// Returns settings under which messages arrive well within the timeouts. The first three are link settings.
-fn calm(cluster: &Cluster) -> Vec<Setting> {
+fn healthy_settings(cluster: &Cluster) -> Vec<Setting> {
     let settings = &cluster.settings;
     let shortest = settings.server.election_timeout.0;
     let at_most = |(low, high): (Micros, Micros), part: u64| {
@@ -288,8 +290,8 @@ pub(super) fn longest_timeout(cluster: &Cluster) -> Micros {
 // The required outcome.
 
 /// Returns the leader, if no healthy member of its configuration has a higher term.
-pub(super) fn leader<'a>(cluster: &'a Cluster, well: &BTreeSet<ServerId>) -> Option<&'a Server> {
-    let servers = || running(cluster, well).map(|(_, server)| server);
+pub(super) fn leader<'a>(cluster: &'a Cluster, healthy: &BTreeSet<ServerId>) -> Option<&'a Server> {
+    let servers = || running(cluster, healthy).map(|(_, server)| server);
     let stands = |leader: &&Server| {
         let mut members = servers().filter(|server| leader.configuration().contains(server.id));
         matches!(leader.role, Role::Leader(_))
@@ -299,23 +301,23 @@ pub(super) fn leader<'a>(cluster: &'a Cluster, well: &BTreeSet<ServerId>) -> Opt
 }
 
 /// Finds a healthy member whose log differs from the leader's. Without a no-op, commit indexes may differ.
-fn differing(cluster: &Cluster, well: &BTreeSet<ServerId>) -> Option<ServerId> {
-    let Some(leader) = leader(cluster, well) else { return well.first().copied() };
+fn differing(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> Option<ServerId> {
+    let Some(leader) = leader(cluster, healthy) else { return healthy.first().copied() };
     let end = |server: &Server| {
         let log = &server.log;
         let applied = server.options.noop.then_some((server.commit_index, server.last_applied));
         (log.last_index(), log.term(log.last_index()), applied)
     };
-    let members = running(cluster, well).filter(|(id, _)| leader.configuration().contains(*id));
+    let members = running(cluster, healthy).filter(|(id, _)| leader.configuration().contains(*id));
     members.into_iter().find(|(_, server)| end(server) != end(leader)).map(|(id, _)| id)
 }
 
 fn running<'a>(
     cluster: &'a Cluster,
-    well: &BTreeSet<ServerId>,
+    healthy: &BTreeSet<ServerId>,
 ) -> impl Iterator<Item = (ServerId, &'a Server)> {
     let server = |machine: &'a Machine| machine.host.as_ref().map(|host| &host.server);
-    let machines = cluster.machines.iter().filter(|(id, _)| well.contains(id));
+    let machines = cluster.machines.iter().filter(|(id, _)| healthy.contains(id));
     machines.filter_map(move |(id, machine)| Some((*id, server(machine)?)))
 }
 
@@ -323,14 +325,14 @@ fn is_answered(cluster: &Cluster) -> bool {
     cluster.clients.get(&CLIENT).is_some_and(|client| !client.closed.is_empty())
 }
 
-fn stuck(cluster: &Cluster, well: &BTreeSet<ServerId>) -> Fault {
-    let after = format!("within {TO_AGREE} more of the longest election timeouts");
+fn stuck(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> Fault {
+    let after = format!("within {MAX_AGREEMENT_TIMEOUTS} more of the longest election timeouts");
     if !is_answered(cluster) {
         let (text, expectation) = (format!("no answer to a new write {after}"), "expect c9 reply OK".into());
         return Fault::Stuck { text, expectation };
     }
-    let differs = differing(cluster, well);
-    match (leader(cluster, well), differs) {
+    let differs = differing(cluster, healthy);
+    match (leader(cluster, healthy), differs) {
         (Some(leader), Some(id)) => Fault::Stuck {
             text: format!("the log of {id} did not become that of its leader {} {after}", leader.id),
             expectation: match leader.options.noop {

@@ -13,7 +13,7 @@ use crate::sim::statement::{DiskFault, Statement};
 
 /// The promises that have ended in a run.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Ended {
+pub(super) struct EndedPromises {
     invariants: BTreeSet<Invariant>,
     /// Whether a healthy majority may get stuck.
     pub progress: bool,
@@ -24,14 +24,14 @@ pub(super) struct Ended {
 /// The invariants that still hold after a hand-made message.
 const KEPT_AFTER_FORGERY: [Invariant; 1] = [Invariant::Monotonic];
 
-/// The invariants that still hold after a disk lied. Even `well-formed` doesn't: a follower may have to delete
+/// The invariants that still hold after a disk lied. Even `healthy-formed` doesn't: a follower may have to delete
 /// committed entries that the leader's disk lost.
 const KEPT_AFTER_LIES: [Invariant; 1] = [Invariant::LeaderAppendOnly];
 
 /// The invariants that depend on clocks when reads use leases.
 const RELY_ON_CLOCKS: [Invariant; 2] = [Invariant::LoneLease, Invariant::Linearizability];
 
-impl Ended {
+impl EndedPromises {
     /// Records the guarantees that an accepted statement ends.
     pub fn note(&mut self, statement: &Statement, cluster: &Cluster) {
         match statement {

@@ -1,6 +1,6 @@
 //! Generates every kind of statement.
 
-use super::deeds::{self, Deed, server};
+use super::actions::{self, Action, server};
 use super::kinds::StatementKind as Kind;
 use super::{Dice, messages, settings};
 use crate::raft::rules::{RULES, Rule};
@@ -14,16 +14,16 @@ const ALWAYS: [Kind; 7] =
     [Kind::Set, Kind::Start, Kind::Resume, Kind::Heal, Kind::Release, Kind::Disk, Kind::Mend];
 
 /// After these Raft can't promise much any more, so they happen in few worlds.
-const RUINOUS: [Kind; 3] = [Kind::Break, Kind::Send, Kind::DiskForgets];
+const UNSAFE_KINDS: [Kind; 3] = [Kind::Break, Kind::Send, Kind::DiskForgets];
 
 /// Draws the kinds of statement for a world. Using only a few makes each of them frequent.
-pub(super) fn habits(dice: &mut Dice) -> Vec<Kind> {
+pub(super) fn action_mix(dice: &mut Dice) -> Vec<Kind> {
     let is_ruined = dice.one_in(4);
-    let usual: Vec<Kind> = Kind::ALL.iter().filter(|kind| !RUINOUS.contains(kind)).copied().collect();
+    let usual: Vec<Kind> = Kind::ALL.iter().filter(|kind| !UNSAFE_KINDS.contains(kind)).copied().collect();
     let mut kinds: Vec<Kind> = (0..3 + dice.throw(20)).map(|_| dice.pick(&usual)).collect();
     kinds.extend(ALWAYS);
     if is_ruined {
-        kinds.extend([dice.pick(&RUINOUS); 3]);
+        kinds.extend([dice.pick(&UNSAFE_KINDS); 3]);
     }
     kinds
 }
@@ -35,27 +35,27 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Optio
         // With timers off nobody is elected, and without a leader most statements are refused.
         return Some(Statement::Timeout(Party::Server(id)));
     }
-    let mut deed = |deed| deeds::statement(dice, cluster, deed);
+    let mut action = |action| actions::statement(dice, cluster, action);
     match kind {
-        Kind::Ask => deed(Deed::Ask),
-        Kind::Kill => deed(Deed::Kill),
-        Kind::Start => deed(Deed::Start),
-        Kind::Wipe => deed(Deed::Wipe),
-        Kind::Pause => deed(Deed::Pause),
-        Kind::Resume => deed(Deed::Resume),
-        Kind::Partition => deed(Deed::Partition),
-        Kind::Cut => deed(Deed::Cut),
-        Kind::Beat => deed(Deed::Beat),
-        Kind::Sync => deed(Deed::Sync),
-        Kind::Settle => deed(Deed::Settle),
-        Kind::Transfer => deed(Deed::Transfer),
-        Kind::Add => deed(Deed::Add),
-        Kind::Demote => deed(Deed::Demote),
-        Kind::Remove => deed(Deed::Remove),
-        Kind::Reconfigure => deed(Deed::Reconfigure),
-        Kind::Snapshot => deed(Deed::Snapshot),
-        Kind::Load => deed(Deed::Burden),
-        Kind::Timeout if dice.one_in(3) => deeds::statement(dice, cluster, Deed::ClientTimeout),
+        Kind::Ask => action(Action::Ask),
+        Kind::Kill => action(Action::Kill),
+        Kind::Start => action(Action::Start),
+        Kind::Wipe => action(Action::Wipe),
+        Kind::Pause => action(Action::Pause),
+        Kind::Resume => action(Action::Resume),
+        Kind::Partition => action(Action::Partition),
+        Kind::Cut => action(Action::Cut),
+        Kind::Beat => action(Action::Beat),
+        Kind::Sync => action(Action::Sync),
+        Kind::Settle => action(Action::Settle),
+        Kind::Transfer => action(Action::Transfer),
+        Kind::Add => action(Action::Add),
+        Kind::Demote => action(Action::Demote),
+        Kind::Remove => action(Action::Remove),
+        Kind::Reconfigure => action(Action::Reconfigure),
+        Kind::Snapshot => action(Action::Snapshot),
+        Kind::Load => action(Action::ChangeLoad),
+        Kind::Timeout if dice.one_in(3) => actions::statement(dice, cluster, Action::ClientTimeout),
         Kind::Timeout => Some(Statement::Timeout(Party::Server(id))),
         Kind::Set => {
             Some(Statement::Set((0..1 + dice.throw(3)).map(|_| settings::any_setting(dice)).collect()))
@@ -78,10 +78,10 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Optio
             let (low, high) = disk_time(dice).unwrap_or((Micros(0), Micros(1_000_000)));
             Some(Statement::DiskFault(id, DiskFault::Blocks(low, high)))
         }
-        Kind::Heal if dice.one_in(3) => Some(Statement::Heal(Some(deeds::ends(dice, cluster)?))),
+        Kind::Heal if dice.one_in(3) => Some(Statement::Heal(Some(actions::ends(dice, cluster)?))),
         Kind::Heal => Some(Statement::Heal(None)),
         Kind::Link => {
-            let ends = deeds::ends(dice, cluster)?;
+            let ends = actions::ends(dice, cluster)?;
             Some(Statement::Link(ends, vec![settings::link_setting(dice)]))
         }
         Kind::Hold => Some(Statement::Hold(match messages::pattern_in_flight(dice, cluster) {

@@ -10,12 +10,12 @@ use crate::sim::statement::Setup;
 pub(super) fn setup(dice: &mut Dice, fixed: &[Setting]) -> Setup {
     let (servers, seed) = (dice.pick(&[1, 2, 3, 3, 3, 4, 5, 5]), dice.throw(1 << 30));
     let drawn: Vec<Setting> = times(dice).into_iter().chain(protocol(dice)).chain(clocks(dice)).collect();
-    Setup { servers, seed, settings: together(&drawn, fixed), ..Setup::default() }
+    Setup { servers, seed, settings: merge_settings(&drawn, fixed), ..Setup::default() }
 }
 
 /// Applies the fixed settings over the drawn ones. Leases need stickiness, so whichever of the two isn't fixed is
 /// adjusted.
-fn together(drawn: &[Setting], fixed: &[Setting]) -> Settings {
+fn merge_settings(drawn: &[Setting], fixed: &[Setting]) -> Settings {
     let amends = [None, Some(Setting::Reads(Reads::Index)), Some(Setting::Stickiness(true))];
     let tries = amends.into_iter().filter_map(|amend| {
         let mut settings = Settings::default();

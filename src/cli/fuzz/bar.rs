@@ -10,7 +10,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use super::Results;
 
 /// The interval between progress lines without a terminal.
-const BETWEEN_LINES: Duration = Duration::from_secs(30);
+const LINE_INTERVAL: Duration = Duration::from_secs(30);
 
 const STYLE: &str = "{bar:32} {percent}% · {human_pos} of {human_len} seeds · {per_sec} · {eta} left · {msg}";
 
@@ -43,7 +43,7 @@ impl Bar {
                 bar.set_message(format!("{rate} events/s"));
             }
         } else if let Ok(mut last) = self.last_line.try_lock()
-            && last.elapsed() >= BETWEEN_LINES
+            && last.elapsed() >= LINE_INTERVAL
         {
             *last = Instant::now();
             let left = self.start.elapsed().as_secs() * (self.all - done) / done;

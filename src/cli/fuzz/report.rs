@@ -9,14 +9,14 @@ use crate::raft::rules::{RULES, Rules};
 use crate::words::modified;
 
 /// The maximum number of faults listed after the first, which is printed as a script.
-const MOST_NAMED: usize = 20;
+const MAX_LISTED_FAULTS: usize = 20;
 
 /// Prints the faults found.
 pub fn found(output: &mut Output, found: &[Found], rules: Rules) {
     let mark = mark(rules);
     let Some(first) = found.first() else { return };
     output.line(format!("# seed {}: {}{mark}\n{}", first.seed, first.text, first.script));
-    for other in found.iter().skip(1).take(MOST_NAMED) {
+    for other in found.iter().skip(1).take(MAX_LISTED_FAULTS) {
         output.line(format!("# seed {} too: {}{mark}", other.seed, other.text));
     }
 }

@@ -12,7 +12,7 @@ use crate::store::Command;
 
 /// A kind of action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Deed {
+pub(super) enum Action {
     Ask,
     Kill,
     Start,
@@ -28,7 +28,7 @@ pub(super) enum Deed {
     SlowDisk,
     DiskFault,
     MendDisk,
-    Weather,
+    ChangeNetwork,
     Timeout,
     ClientTimeout,
     Beat,
@@ -46,13 +46,13 @@ pub(super) enum Deed {
     Drop,
     Hold,
     Release,
-    Burden,
+    ChangeLoad,
 }
 
-use Deed::*;
+use Action::*;
 
 /// Actions that are chosen together, such as a fault and its repair.
-pub(super) const HABITS: [&[Deed]; 22] = [
+pub(super) const ACTION_GROUPS: [&[Action]; 22] = [
     &[Kill, Start, Start],
     &[Kill, Start],
     &[Pause, Resume, Resume],
@@ -69,28 +69,29 @@ pub(super) const HABITS: [&[Deed]; 22] = [
     &[Clock],
     &[Wipe, Start, Remove, Add],
     &[SlowLink, SlowDisk],
-    &[Weather],
+    &[ChangeNetwork],
     &[Settle, ClientTimeout],
     &[Deliver, Duplicate],
     &[Drop],
     &[Hold, Release],
-    &[Burden],
+    &[ChangeLoad],
 ];
 
 /// Additional actions for one world in four.
-pub(super) const SELDOM: [&[Deed]; 3] = [&[DiskFault, MendDisk, Start], &[ClockJump], &[Demote, Promote]];
+pub(super) const RARE_ACTIONS: [&[Action]; 3] =
+    [&[DiskFault, MendDisk, Start], &[ClockJump], &[Demote, Promote]];
 
 /// A disk for which its server waits, sometimes for longer than an election timeout.
 const BLOCKS: Fault = Fault::Blocks(Micros(0), Micros(500_000));
 
 /// The maximum number of servers, including removed ones.
-const MOST_SERVERS: u64 = 9;
+const MAX_SERVERS: u64 = 9;
 
 /// Draws a statement of this kind, or `None` if none is possible now.
-pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, deed: Deed) -> Option<Statement> {
+pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, action: Action) -> Option<Statement> {
     let id = server(dice, cluster, |_| true)?;
     let at = if dice.one_in(6) { server(dice, cluster, Machine::is_running) } else { None };
-    Some(match deed {
+    Some(match action {
         Ask => ask(dice, id),
         Kill => kill(dice, cluster)?,
         Start => Statement::Start(server(dice, cluster, |machine| machine.host.is_none())?),
@@ -107,7 +108,7 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, deed: Deed) -> Optio
         // A disk that forgets would end Raft's guarantees.
         DiskFault => Statement::DiskFault(id, dice.pick(&[Fault::Fails, Fault::Full, BLOCKS])),
         MendDisk => Statement::Disk(server(dice, cluster, |machine| machine.disk.fault.is_some())?, None),
-        Weather => weather(dice),
+        ChangeNetwork => change_network(dice),
         Timeout => Statement::Timeout(Party::Server(id)),
         ClientTimeout => Statement::Timeout(Party::Client(client(dice))),
         Beat => Statement::Beat(cluster.leader()?),
@@ -125,7 +126,7 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, deed: Deed) -> Optio
         Drop => Statement::Drop(in_flight(dice, cluster)?),
         Hold => hold(dice),
         Release => Statement::Release(None),
-        Burden => burden(dice),
+        ChangeLoad => change_load(dice),
     })
 }
 
@@ -133,16 +134,16 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, deed: Deed) -> Optio
 pub(super) fn server(
     dice: &mut Dice,
     cluster: &Cluster,
-    is_so: impl Fn(&Machine) -> bool,
+    condition: impl Fn(&Machine) -> bool,
 ) -> Option<ServerId> {
-    let fits = || cluster.machines.iter().filter(|(_, machine)| is_so(machine));
+    let fits = || cluster.machines.iter().filter(|(_, machine)| condition(machine));
     let count = fits().count() as u64;
     let nth = (count > 0).then(|| dice.throw(count))?;
     fits().nth(nth as usize).map(|(id, _)| *id)
 }
 
 fn newcomer(dice: &mut Dice) -> ServerId {
-    ServerId(1 + dice.throw(MOST_SERVERS) as u16)
+    ServerId(1 + dice.throw(MAX_SERVERS) as u16)
 }
 
 fn client(dice: &mut Dice) -> ClientId {
@@ -205,7 +206,7 @@ fn latency(dice: &mut Dice, most: u64) -> Setting {
 }
 
 /// Changes the loss, duplication or latency of all links.
-fn weather(dice: &mut Dice) -> Statement {
+fn change_network(dice: &mut Dice) -> Statement {
     let most = dice.pick(&[1, 10, 40]);
     let settings = [
         vec![Setting::Loss(dice.percent(most))],
@@ -233,7 +234,7 @@ fn hold(dice: &mut Dice) -> Statement {
 }
 
 /// Starts or stops a load generator.
-fn burden(dice: &mut Dice) -> Statement {
+fn change_load(dice: &mut Dice) -> Statement {
     let kinds = Kind::ALL.map(|(kind, _)| kind);
     let mix = vec![(dice.pick(&kinds[..5]), 2), (dice.pick(&kinds[5..]), 1)];
     let load = Load { rate: 1 + dice.throw(40) as u32, mix, keys: 1 + dice.throw(2) as u32 };
