@@ -10,19 +10,19 @@
 //! The caller drives the search in steps. Each step yields independent jobs that may run in parallel. The result
 //! depends only on the task.
 
-mod ground;
+mod milestones;
 mod play;
 
-mod arena;
+mod execution;
 mod moves;
-mod speech;
-mod take;
+mod scenario;
+mod workload;
 
 mod name;
 mod rename;
 mod shrink;
 
-mod lead;
+mod starting_points;
 
 mod breadth;
 mod job;
@@ -36,9 +36,9 @@ use std::sync::Arc;
 
 use crate::check::invariants::Invariant;
 use crate::raft::rules::{Rule, Rules};
-use job::Now;
-use lead::Leads;
+use job::SearchState;
 use shrink::Broken;
+use starting_points::StartingPoints;
 
 pub use found::Found;
 pub use job::{Job, Outcome};
@@ -94,7 +94,7 @@ pub struct Search {
     runs: u64,
     next_job: u64,
     best: Option<Broken>,
-    leads: Leads,
+    points: StartingPoints,
     /// How many jobs in a row brought nothing better.
     idle: u64,
 }
@@ -103,24 +103,27 @@ pub struct Search {
 const JOBS: u64 = 16;
 const RUNS: u64 = 64;
 /// The number of jobs without improvement after which the search ends.
-const PATIENCE: u64 = 160;
+const MAX_IDLE_JOBS: u64 = 160;
 
 impl Search {
     /// Returns a search before its first step.
     pub fn new(task: Task) -> Search {
-        Search { task, runs: 0, next_job: 0, best: None, leads: Leads::default(), idle: 0 }
+        Search { task, runs: 0, next_job: 0, best: None, points: StartingPoints::default(), idle: 0 }
     }
 
     /// Returns the jobs of the next step; empty when the search is over.
     pub fn jobs(&mut self) -> Vec<Job> {
-        if self.runs >= self.task.budget || self.short_enough().is_some() && self.idle >= PATIENCE {
+        if self.runs >= self.task.budget || self.short_enough().is_some() && self.idle >= MAX_IDLE_JOBS {
             return Vec::new();
         }
         let first = self.next_job;
         let left = self.task.budget - self.runs;
         self.next_job += JOBS.min(left.div_ceil(RUNS));
-        let now =
-            Arc::new(Now { task: self.task.clone(), best: self.best.clone(), leads: self.leads.clone() });
+        let now = Arc::new(SearchState {
+            task: self.task.clone(),
+            best: self.best.clone(),
+            points: self.points.clone(),
+        });
         let job = |number| Job {
             now: now.clone(),
             runs: RUNS.min(left - (number - first) * RUNS),
@@ -134,7 +137,7 @@ impl Search {
         for outcome in outcomes {
             self.runs += outcome.runs;
             self.idle += 1;
-            outcome.leads.into_iter().for_each(|lead| self.leads.add(lead));
+            outcome.points.into_iter().for_each(|point| self.points.add(point));
             if let Some(found) = outcome.found
                 && self.best.as_ref().is_none_or(|best| found.cost() < best.cost())
             {

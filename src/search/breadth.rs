@@ -3,24 +3,24 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use super::arena::Arena;
-use super::lead::picture;
-use super::play::{Play, Target};
+use super::play::{SearchRun, Target};
+use super::scenario::Scenario;
+use super::starting_points::visible_state;
 use crate::raft::server::Durable;
 
 /// Returns the first continuation of `start` that reaches the target within the limits.
 pub(super) fn explore(
-    start: Play,
-    arena: &Arena,
+    start: SearchRun,
+    scenario: &Scenario,
     target: Target,
     most_events: usize,
     most_states: usize,
-) -> Option<Play> {
+) -> Option<SearchRun> {
     let mut seen = BTreeSet::from([state(&start)]);
     let mut next = VecDeque::from([start]);
     let mut left = most_states;
     while let Some(play) = next.pop_front() {
-        for (step, syncs) in arena.all_steps(&play) {
+        for (step, syncs) in scenario.all_steps(&play) {
             let mut after = play.clone();
             if !after.take(&step, syncs) || after.length.events > most_events {
                 continue;
@@ -38,11 +38,11 @@ pub(super) fn explore(
 }
 
 /// Hashes what determines the future: the visible state, the disks, and the lasting results of the past.
-fn state(play: &Play) -> (u64, u64, u64) {
+fn state(play: &SearchRun) -> (u64, u64, u64) {
     let mut hasher = DefaultHasher::new();
     for machine in play.watched.cluster.machines.values() {
         let Durable { current_term, voted_for, log, .. } = &machine.disk.durable;
         (machine.disk.pending.len(), current_term, voted_for, log.last_index()).hash(&mut hasher);
     }
-    (picture(&play.watched.cluster), hasher.finish(), play.past)
+    (visible_state(&play.watched.cluster), hasher.finish(), play.past)
 }

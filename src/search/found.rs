@@ -1,6 +1,6 @@
 //! What a search found, as a script.
 
-use super::play::{Deed, Length, Play, Target};
+use super::play::{Deed, Length, SearchRun, Target};
 use super::shrink::Broken;
 use crate::check::Watched;
 use crate::check::invariants::{Invariant, Violation};
@@ -24,7 +24,7 @@ impl Found {
     pub(super) fn of(broken: &Broken, target: Target) -> Option<Found> {
         let broken = broken.clone().tidy(target);
         let start = Watched::new(&broken.setup).ok()?;
-        let play = Play::of(&start, &broken.deeds);
+        let play = SearchRun::of(&start, &broken.deeds);
         let violation = play.violation(target)?.clone();
         Some(Found { setup: broken.setup, deeds: play.deeds, length: play.length, violation })
     }
@@ -32,11 +32,11 @@ impl Found {
     /// Returns the run as a script that passes `raftarium run`.
     pub fn script(&self) -> String {
         let lines: Vec<String> = self.lines().iter().map(Line::to_string).collect();
-        self.moral() + &lines.join("\n") + "\n"
+        self.header() + &lines.join("\n") + "\n"
     }
 
     /// Returns the comment lines that describe the violation.
-    pub(super) fn moral(&self) -> String {
+    pub(super) fn header(&self) -> String {
         let switched = modified(self.setup.rules).map_or_else(String::new, |mark| format!("{mark}: "));
         let (invariant, text) = (self.violation.invariant, &self.violation.text);
         format!("# {switched}{text}.\n# Found by search: {} breaks after {}.\n", invariant.id(), self.length)

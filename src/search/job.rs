@@ -3,29 +3,29 @@
 use std::sync::Arc;
 
 use super::Task;
-use super::arena::Arena;
 use super::breadth::explore;
-use super::ground::Far;
-use super::lead::{Lead, Leads, Twin};
-use super::play::{Deed, Play, Target};
+use super::milestones::MilestoneCounts;
+use super::play::{Deed, SearchRun, Target};
+use super::scenario::Scenario;
 use super::shrink::Broken;
+use super::starting_points::{StartingPoint, StartingPoints, Twin};
 use crate::raft::rules::Rules;
 use crate::world::Dice;
 
 /// A batch of runs.
 #[derive(Clone, Debug)]
 pub struct Job {
-    pub(super) now: Arc<Now>,
+    pub(super) now: Arc<SearchState>,
     pub(super) seed: u64,
     pub(super) runs: u64,
 }
 
 /// The state of the search when the job was created.
 #[derive(Clone, Debug)]
-pub(super) struct Now {
+pub(super) struct SearchState {
     pub task: Task,
     pub best: Option<Broken>,
-    pub leads: Leads,
+    pub points: StartingPoints,
 }
 
 /// The result of a job.
@@ -33,7 +33,7 @@ pub(super) struct Now {
 pub struct Outcome {
     pub(super) runs: u64,
     pub(super) found: Option<Broken>,
-    pub(super) leads: Vec<Lead>,
+    pub(super) points: Vec<StartingPoint>,
 }
 
 impl Outcome {
@@ -44,35 +44,41 @@ impl Outcome {
 }
 
 /// The maximum number of starting points of each kind from one job.
-const LEADS_OF_A_JOB: usize = 1;
+const MAX_POINTS_PER_JOB: usize = 1;
 
 impl Job {
     pub fn work(&self) -> Outcome {
         let mut dice = Dice::new(self.seed);
-        let mut outcome = Outcome { runs: 0, found: None, leads: Vec::new() };
+        let mut outcome = Outcome { runs: 0, found: None, points: Vec::new() };
         let broken = if dice.one_in(8) {
             outcome.runs = self.runs;
             self.breadth(&mut dice)
         } else {
-            self.wander(&mut dice, &mut outcome)
+            self.random_walk(&mut dice, &mut outcome)
         };
         outcome.found = broken.map(|broken| self.shrunk(broken, self.target()));
         outcome
     }
 
     /// Plays random runs until one reaches the target.
-    fn wander(&self, dice: &mut Dice, outcome: &mut Outcome) -> Option<Broken> {
+    fn random_walk(&self, dice: &mut Dice, outcome: &mut Outcome) -> Option<Broken> {
         (0..self.runs).find_map(|_| {
             outcome.runs += 1;
-            let Now { best, leads, .. } = &*self.now;
+            let SearchState { best, points, .. } = &*self.now;
             match best {
                 Some(best) if !dice.one_in(4) => self.shorter(best, dice),
-                _ => match leads.pick(dice) {
-                    Some(lead) if dice.one_in(4) => {
-                        self.anew(&lead.arena.varied(&self.now.task, dice), dice, &mut outcome.leads)
-                    }
-                    Some(lead) => self.follow(&lead, dice, &mut outcome.leads),
-                    None => self.anew(&Arena::draw(&self.now.task, dice), dice, &mut outcome.leads),
+                _ => match points.pick(dice) {
+                    Some(point) if dice.one_in(4) => self.run_from_scratch(
+                        &point.scenario.varied(&self.now.task, dice),
+                        dice,
+                        &mut outcome.points,
+                    ),
+                    Some(point) => self.run_from_point(&point, dice, &mut outcome.points),
+                    None => self.run_from_scratch(
+                        &Scenario::draw(&self.now.task, dice),
+                        dice,
+                        &mut outcome.points,
+                    ),
                 },
             }
         })
@@ -80,153 +86,179 @@ impl Job {
 
     /// Searches breadth first from a prefix of the best run, a starting point, or a new cluster.
     fn breadth(&self, dice: &mut Dice) -> Option<Broken> {
-        let Now { task, best, leads } = &*self.now;
-        let lead = leads.pick(dice);
-        let (mut arena, deeds, most) = match (best, lead) {
+        let SearchState { task, best, points } = &*self.now;
+        let point = points.pick(dice);
+        let (mut scenario, deeds, most) = match (best, point) {
             (Some(best), _) => {
                 let kept = dice.throw(best.deeds.len() as u64) as usize;
-                (Arena::draw(task, dice).at(&best.setup), best.deeds[..kept].to_vec(), best.length.events - 1)
+                (
+                    Scenario::draw(task, dice).at(&best.setup),
+                    best.deeds[..kept].to_vec(),
+                    best.length.events - 1,
+                )
             }
-            (None, Some(lead)) => (lead.arena.clone(), lead.deeds.clone(), task.actions),
-            (None, None) => (Arena::draw(task, dice), Vec::new(), task.actions),
+            (None, Some(point)) => (point.scenario.clone(), point.deeds.clone(), task.actions),
+            (None, None) => (Scenario::draw(task, dice), Vec::new(), task.actions),
         };
         if dice.one_in(2) {
-            arena = arena.varied(task, dice);
+            scenario = scenario.varied(task, dice);
         }
-        let start = Play::of(&arena.start()?, &deeds);
-        let play = explore(start, &arena, self.target(), most, self.runs as usize)?;
-        self.broken(&arena, &play)
+        let start = SearchRun::of(&scenario.start()?, &deeds);
+        let play = explore(start, &scenario, self.target(), most, self.runs as usize)?;
+        self.broken(&scenario, &play)
     }
 
     /// Plays a random run on a new cluster.
-    fn anew(&self, arena: &Arena, dice: &mut Dice, leads: &mut Vec<Lead>) -> Option<Broken> {
-        let mut play = Play::new(&arena.start()?);
-        let twin = Twin::new(&arena.setup).filter(|_| self.is_about_something());
-        self.go_on(arena, &mut play, dice, leads, twin)
+    fn run_from_scratch(
+        &self,
+        scenario: &Scenario,
+        dice: &mut Dice,
+        points: &mut Vec<StartingPoint>,
+    ) -> Option<Broken> {
+        let mut play = SearchRun::new(&scenario.start()?);
+        let twin = Twin::new(&scenario.setup).filter(|_| self.has_broken_rule());
+        self.continue_run(scenario, &mut play, dice, points, twin)
     }
 
     /// Continues from a starting point, or inserts a detour into it.
-    fn follow(&self, lead: &Lead, dice: &mut Dice, leads: &mut Vec<Lead>) -> Option<Broken> {
+    fn run_from_point(
+        &self,
+        point: &StartingPoint,
+        dice: &mut Dice,
+        points: &mut Vec<StartingPoint>,
+    ) -> Option<Broken> {
         let task = &self.now.task;
-        let arena = match dice.throw(3) {
-            0 => lead.arena.clone(),
-            1 => lead.arena.varied(task, dice),
-            _ => Arena::draw(task, dice).at(&lead.arena.setup),
+        let scenario = match dice.throw(3) {
+            0 => point.scenario.clone(),
+            1 => point.scenario.varied(task, dice),
+            _ => Scenario::draw(task, dice).at(&point.scenario.setup),
         };
         if dice.one_in(2) {
-            let mut play = Play::of(&arena.start()?, &lead.deeds);
-            return self.go_on(&arena, &mut play, dice, leads, None);
+            let mut play = SearchRun::of(&scenario.start()?, &point.deeds);
+            return self.continue_run(&scenario, &mut play, dice, points, None);
         }
-        let (play, found) = self.detour(&arena, &lead.deeds, dice, task.actions)?;
-        self.note_if_far(leads, &arena, &play);
+        let (play, found) = self.detour(&scenario, &point.deeds, dice, task.actions)?;
+        self.keep_if_advanced(points, &scenario, &play);
         found
     }
 
     /// Replaces a random part of a run with random steps. Returns the new run, and the counterexample if it is one.
     fn detour(
         &self,
-        arena: &Arena,
+        scenario: &Scenario,
         deeds: &[Deed],
         dice: &mut Dice,
         most: usize,
-    ) -> Option<(Play, Option<Broken>)> {
+    ) -> Option<(SearchRun, Option<Broken>)> {
         let leaves = dice.throw(deeds.len() as u64) as usize;
         let returns =
             if dice.one_in(2) { leaves } else { leaves + dice.throw((deeds.len() - leaves) as u64) as usize };
-        let mut play = Play::of(&arena.start()?, &deeds[..leaves]);
+        let mut play = SearchRun::of(&scenario.start()?, &deeds[..leaves]);
         let far = play.length.events + 1 + dice.throw(12) as usize;
-        let broken = |play: &Play| play.violation(self.target()).is_some();
-        if !arena.wander(&mut play, dice, far.min(most), broken) {
+        let broken = |play: &SearchRun| play.violation(self.target()).is_some();
+        if !scenario.random_walk(&mut play, dice, far.min(most), broken) {
             play.act_all(&deeds[returns..]);
         }
         let found =
-            if play.length.events <= most && broken(&play) { self.broken(arena, &play) } else { None };
+            if play.length.events <= most && broken(&play) { self.broken(scenario, &play) } else { None };
         Some((play, found))
     }
 
     /// Continues at random. If the run diverges from its twin, that becomes a starting point.
-    fn go_on(
+    fn continue_run(
         &self,
-        arena: &Arena,
-        play: &mut Play,
+        scenario: &Scenario,
+        play: &mut SearchRun,
         dice: &mut Dice,
-        leads: &mut Vec<Lead>,
+        points: &mut Vec<StartingPoint>,
         mut twin: Option<Twin>,
     ) -> Option<Broken> {
         let mut was_safe = play.watched.witness.violations().is_empty();
         let most = play.length.events / 2 + self.now.task.actions;
-        let found = arena.wander(play, dice, most, |play| {
-            if twin.as_mut().is_some_and(|twin| twin.parts(play)) {
+        let found = scenario.random_walk(play, dice, most, |play| {
+            if twin.as_mut().is_some_and(|twin| twin.has_diverged(play)) {
                 twin = None;
-                self.note(leads, arena, play, Target::Parted(self.far(play)));
+                self.keep_point(points, scenario, play, Target::Diverged(self.counts(play)));
             }
             if let Some(violation) = play.watched.witness.violations().first().filter(|_| was_safe) {
                 was_safe = false;
-                self.note(leads, arena, play, Target::Broken(Some(violation.invariant)));
+                self.keep_point(points, scenario, play, Target::Broken(Some(violation.invariant)));
             }
             play.violation(self.target()).is_some()
         });
         if found {
-            return self.broken(arena, play);
+            return self.broken(scenario, play);
         }
         if twin.is_none() {
-            self.note_if_far(leads, arena, play);
+            self.keep_if_advanced(points, scenario, play);
         }
         None
     }
 
     /// Tries to find a shorter variant of the best run.
     fn shorter(&self, best: &Broken, dice: &mut Dice) -> Option<Broken> {
-        let arena = Arena::draw(&self.now.task, dice).at(&best.setup);
+        let scenario = Scenario::draw(&self.now.task, dice).at(&best.setup);
         let most = best.length.events - 1;
         if dice.one_in(3) {
-            return self.detour(&arena, &best.deeds, dice, most)?.1;
+            return self.detour(&scenario, &best.deeds, dice, most)?.1;
         }
         let kept = dice.throw(best.deeds.len() as u64) as usize;
-        let mut play = Play::of(&arena.start()?, &best.deeds[..kept]);
-        let found = arena.wander(&mut play, dice, most, |play| play.violation(self.target()).is_some());
-        found.then(|| self.broken(&arena, &play))?
+        let mut play = SearchRun::of(&scenario.start()?, &best.deeds[..kept]);
+        let found =
+            scenario.random_walk(&mut play, dice, most, |play| play.violation(self.target()).is_some());
+        found.then(|| self.broken(&scenario, &play))?
     }
 
     /// Keeps a run as a starting point if few others have reached its milestones.
-    fn note_if_far(&self, leads: &mut Vec<Lead>, arena: &Arena, play: &Play) {
-        let far = self.far(play);
-        if self.is_about_something() && !self.now.leads.are_enough(far) {
-            self.note(leads, arena, play, Target::Parted(far));
+    fn keep_if_advanced(&self, points: &mut Vec<StartingPoint>, scenario: &Scenario, play: &SearchRun) {
+        let far = self.counts(play);
+        if self.has_broken_rule() && !self.now.points.are_enough(far) {
+            self.keep_point(points, scenario, play, Target::Diverged(far));
         }
     }
 
     /// Keeps a starting point, unless there are enough of its kind.
-    fn note(&self, leads: &mut Vec<Lead>, arena: &Arena, play: &Play, promise: Target) {
+    fn keep_point(
+        &self,
+        points: &mut Vec<StartingPoint>,
+        scenario: &Scenario,
+        play: &SearchRun,
+        promise: Target,
+    ) {
         // Weak starting points are plentiful, and shrinking one costs as much as many runs.
         let weak = match promise {
-            Target::Parted(far) => !self.seed.is_multiple_of(8) && self.now.leads.are_enough(far),
+            Target::Diverged(far) => !self.seed.is_multiple_of(8) && self.now.points.are_enough(far),
             Target::Broken(_) => false,
         };
         let kind = std::mem::discriminant(&promise);
-        let of_this_kind = leads.iter().filter(|lead| std::mem::discriminant(&lead.promise) == kind).count();
-        if weak || of_this_kind >= LEADS_OF_A_JOB {
+        let of_this_kind =
+            points.iter().filter(|point| std::mem::discriminant(&point.promise) == kind).count();
+        if weak || of_this_kind >= MAX_POINTS_PER_JOB {
             return;
         }
-        let shrunk = Broken::of(&arena.setup, &play.deeds, promise).map(|broken| match promise {
+        let shrunk = Broken::of(&scenario.setup, &play.deeds, promise).map(|broken| match promise {
             Target::Broken(_) => self.shrunk(broken, promise),
-            Target::Parted(_) => broken.cut(promise),
+            Target::Diverged(_) => broken.cut(promise),
         });
-        let lead = |Broken { setup, deeds, .. }| Lead { arena: arena.clone().at(&setup), deeds, promise };
-        leads.extend(shrunk.map(lead));
+        let point = |Broken { setup, deeds, .. }| StartingPoint {
+            scenario: scenario.clone().at(&setup),
+            deeds,
+            promise,
+        };
+        points.extend(shrunk.map(point));
     }
 
     /// Converts the run to a counterexample, if it is one.
-    fn broken(&self, arena: &Arena, play: &Play) -> Option<Broken> {
-        Broken::of(&arena.setup, &play.deeds, self.target())
+    fn broken(&self, scenario: &Scenario, play: &SearchRun) -> Option<Broken> {
+        Broken::of(&scenario.setup, &play.deeds, self.target())
     }
 
-    fn far(&self, play: &Play) -> Far {
-        play.ground.far(self.now.task.clients_matter())
+    fn counts(&self, play: &SearchRun) -> MilestoneCounts {
+        play.milestones.counts(self.now.task.clients_matter())
     }
 
     /// Whether a rule is broken at all.
-    fn is_about_something(&self) -> bool {
+    fn has_broken_rule(&self) -> bool {
         self.now.task.rules() != Rules::default()
     }
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::play::{Play, is_request};
-use super::speech::Speech;
+use super::play::{SearchRun, is_request};
+use super::workload::Workload;
 use crate::raft::server::Server;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
@@ -95,12 +95,12 @@ pub(super) enum Syncs {
 /// A delay so long that writes and messages only finish by hand.
 pub(super) const NEVER: Micros = Micros::millis(3_600_000);
 /// The maximum number of clients of a run.
-pub(super) const MOST_CLIENTS: u32 = 4;
+pub(super) const MAX_CLIENTS: u32 = 4;
 /// The highest number of a server that may be added.
-pub(super) const MOST_SERVERS: u16 = 6;
+pub(super) const MAX_SERVERS: u16 = 6;
 
 /// Returns all steps of a kind that make sense now.
-pub(super) fn steps(play: &Play, kind: Kind, speech: Speech) -> Vec<Step> {
+pub(super) fn steps(play: &SearchRun, kind: Kind, workload: Workload) -> Vec<Step> {
     let cluster = &play.watched.cluster;
     match kind {
         Kind::Elect => up(cluster).filter(|s| !s.is_leader()).map(|s| Step::Elect(s.id)).collect(),
@@ -118,11 +118,11 @@ pub(super) fn steps(play: &Play, kind: Kind, speech: Speech) -> Vec<Step> {
             let original = |p: &&Arc<Packet>| p.copy_of.is_none() && matches!(p.body, Body::Server(_));
             in_flight(cluster).filter(original).map(|p| Step::Duplicate(p.id)).collect()
         }
-        Kind::Write => asks(cluster, leaders(cluster), |client| speech.write(client), How::AsSet),
+        Kind::Write => asks(cluster, leaders(cluster), |client| workload.write(client), How::AsSet),
         Kind::Read => {
             let followers = up(cluster).filter(|s| !s.is_leader()).map(|s| s.id);
-            let led = asks(cluster, leaders(cluster), |_| speech.read(), How::AsSet);
-            led.into_iter().chain(asks(cluster, followers, |_| speech.read(), How::Follower)).collect()
+            let led = asks(cluster, leaders(cluster), |_| workload.read(), How::AsSet);
+            led.into_iter().chain(asks(cluster, followers, |_| workload.read(), How::Follower)).collect()
         }
         Kind::Restart => up(cluster).map(|s| Step::Restart(s.id)).collect(),
         Kind::Wipe => up(cluster).map(|s| Step::Wipe(s.id)).collect(),
@@ -183,7 +183,7 @@ fn asks(
     how: How,
 ) -> Vec<Step> {
     let idle = |id: &ClientId| cluster.clients.get(id).is_none_or(|client| client.open.is_none());
-    let Some(client) = (1..=MOST_CLIENTS).map(ClientId).find(idle) else { return Vec::new() };
+    let Some(client) = (1..=MAX_CLIENTS).map(ClientId).find(idle) else { return Vec::new() };
     let command = command(client);
     let ask = |at| Step::Ask(client, Operation { command: command.clone(), at, how, revision: None });
     let anyone = (how == How::AsSet).then_some(None);
@@ -201,7 +201,7 @@ fn changes(cluster: &Cluster, leader: ServerId) -> Vec<Step> {
     all.extend(configuration.learners.iter().map(|id| Statement::Promote { server: *id, at }));
     let outside = cluster.machines.keys().filter(|id| !voters.contains(id)).copied();
     let next = cluster.machines.keys().last().map(|id| ServerId(id.0 + 1));
-    let next = next.filter(|id| id.0 <= MOST_SERVERS);
+    let next = next.filter(|id| id.0 <= MAX_SERVERS);
     for id in outside.chain(next) {
         all.push(Statement::Add { server: id, learner: false, at });
         all.push(Statement::Add { server: id, learner: true, at });

@@ -1,12 +1,12 @@
 //! Names messages by content instead of number, so that a run keeps its meaning when steps are removed.
 
-use super::play::{Deed, Play};
+use super::play::{Deed, SearchRun};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::{Between, Comparison, FieldTest, Packet, Pattern, all_kinds};
 use crate::sim::statement::Statement;
 
 /// Rewrites a step with the shortest pattern that identifies its message.
-pub(super) fn named(play: &Play, deed: &Deed) -> Deed {
+pub(super) fn named(play: &SearchRun, deed: &Deed) -> Deed {
     match deed {
         Deed::Do(Statement::Deliver(pattern)) => Deed::Do(Statement::Deliver(name(play, pattern))),
         Deed::Do(Statement::Duplicate(pattern)) => Deed::Do(Statement::Duplicate(name(play, pattern))),
@@ -14,7 +14,7 @@ pub(super) fn named(play: &Play, deed: &Deed) -> Deed {
     }
 }
 
-fn name(play: &Play, pattern: &Pattern) -> Pattern {
+fn name(play: &SearchRun, pattern: &Pattern) -> Pattern {
     let cluster = &play.watched.cluster;
     let packet = cluster.network.oldest(pattern).map(|flight| &flight.packet);
     packet.map_or_else(|| pattern.clone(), |packet| shortest(cluster, packet))

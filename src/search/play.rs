@@ -3,7 +3,7 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Add;
 
-use super::ground::{Far, Ground};
+use super::milestones::{MilestoneCounts, Milestones};
 use crate::check::Watched;
 use crate::check::invariants::{Invariant, Violation};
 use crate::raft::Micros;
@@ -34,30 +34,30 @@ pub struct Length {
 
 /// A run under way.
 #[derive(Clone, Debug)]
-pub(super) struct Play {
+pub(super) struct SearchRun {
     pub watched: Watched,
     pub deeds: Vec<Deed>,
     pub length: Length,
     /// An order-independent hash of the elections, commits and answers so far.
     pub past: u64,
     /// Its progress.
-    pub ground: Ground,
+    pub milestones: Milestones,
 }
 
-impl Play {
-    pub fn new(start: &Watched) -> Play {
-        Play {
+impl SearchRun {
+    pub fn new(start: &Watched) -> SearchRun {
+        SearchRun {
             watched: start.clone(),
             deeds: Vec::new(),
             length: Length::default(),
             past: 0,
-            ground: Ground::default(),
+            milestones: Milestones::default(),
         }
     }
 
     /// Plays these steps from the start, skipping refused ones.
-    pub fn of(start: &Watched, deeds: &[Deed]) -> Play {
-        let mut play = Play::new(start);
+    pub fn of(start: &Watched, deeds: &[Deed]) -> SearchRun {
+        let mut play = SearchRun::new(start);
         play.act_all(deeds);
         play
     }
@@ -76,7 +76,7 @@ impl Play {
         self.length = self.length + price;
         let marks = events.iter().flat_map(|event| &event.news).map(mark);
         self.past = marks.fold(self.past, u64::wrapping_add);
-        events.iter().flat_map(|event| &event.news).for_each(|news| self.ground.cover(news));
+        events.iter().flat_map(|event| &event.news).for_each(|news| self.milestones.record(news));
         self.deeds.push(deed);
         Ok(events)
     }
@@ -92,7 +92,7 @@ impl Play {
         while self.watched.cluster.next_at().is_some_and(|at| at <= end) {
             let event = self.watched.step();
             if let Some(Trigger::Arrival(packet)) = event.as_ref().map(|event| &event.trigger) {
-                length = length + fare(packet);
+                length = length + arrival_length(packet);
             }
             events.extend(event);
         }
@@ -104,7 +104,7 @@ impl Play {
         match statement {
             Statement::Deliver(pattern) => {
                 let flight = self.watched.cluster.network.oldest(pattern);
-                flight.map_or(Length::default(), |flight| fare(&flight.packet))
+                flight.map_or(Length::default(), |flight| arrival_length(&flight.packet))
             }
             Statement::Start(_)
             | Statement::Wipe(_)
@@ -134,7 +134,7 @@ fn mark(news: &News) -> u64 {
 const ONE: Length = Length { events: 1, messages: 1 };
 
 /// Returns the length that a message's arrival adds.
-fn fare(packet: &Packet) -> Length {
+fn arrival_length(packet: &Packet) -> Length {
     match &packet.body {
         Body::Server(_) => {
             let counts = is_request(packet) || packet.copy_of.is_some();
@@ -158,14 +158,14 @@ pub(super) enum Target {
     /// This invariant is broken; `None` for any.
     Broken(Option<Invariant>),
     /// The run has diverged from its twin and reached these milestones.
-    Parted(Far),
+    Diverged(MilestoneCounts),
 }
 
 impl Target {
     fn meets(self, invariant: Invariant) -> bool {
         match self {
             Target::Broken(wanted) => wanted.is_none_or(|wanted| wanted == invariant),
-            Target::Parted(_) => false,
+            Target::Diverged(_) => false,
         }
     }
 }

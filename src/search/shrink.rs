@@ -3,11 +3,11 @@
 //! It removes statements singly, in pairs and in ranges, resets settings, and swaps or removes servers. A variant is
 //! kept if it is cheaper and still breaks the same invariant.
 
-use super::lead::Twin;
-use super::moves::{MOST_CLIENTS, MOST_SERVERS};
+use super::moves::{MAX_CLIENTS, MAX_SERVERS};
 use super::name::named;
-use super::play::{Deed, Length, Play, Target};
+use super::play::{Deed, Length, SearchRun, Target};
 use super::rename::Swap;
+use super::starting_points::Twin;
 use crate::check::Watched;
 use crate::raft::ServerId;
 use crate::script::line::Line;
@@ -27,7 +27,7 @@ pub(super) struct Broken {
 type Cost = (usize, usize, u16, usize, usize);
 
 /// Limits the quadratic search for pairs to this number of statements.
-const MOST_FOR_PAIRS: usize = 60;
+const MAX_PAIRED_STEPS: usize = 60;
 
 impl Broken {
     /// Replays a run with messages named by content. Returns `None` if it misses the target.
@@ -55,7 +55,7 @@ impl Broken {
             if fewer {
                 servers(&mut best, target);
             }
-            for pass in [stretches, usual, swaps, pairs] {
+            for pass in [remove_ranges, reset_settings, swaps, pairs] {
                 pass(&mut best, target);
             }
             if best.cost() >= before {
@@ -66,7 +66,7 @@ impl Broken {
 
     /// Shrinks the run quickly, by removing ranges only.
     pub fn cut(mut self, target: Target) -> Broken {
-        stretches(&mut self, target);
+        remove_ranges(&mut self, target);
         self
     }
 
@@ -86,10 +86,15 @@ impl Broken {
 }
 
 /// Plays a run until it reaches the target. Returns `None` if it never does.
-fn reach(setup: &Setup, deeds: &[Deed], target: Target, say: impl Fn(&Play, &Deed) -> Deed) -> Option<Play> {
-    let mut play = Play::new(&Watched::new(setup).ok()?);
+fn reach(
+    setup: &Setup,
+    deeds: &[Deed],
+    target: Target,
+    say: impl Fn(&SearchRun, &Deed) -> Deed,
+) -> Option<SearchRun> {
+    let mut play = SearchRun::new(&Watched::new(setup).ok()?);
     let mut twin = match target {
-        Target::Parted(far) => Some((Twin::new(setup)?, far)),
+        Target::Diverged(far) => Some((Twin::new(setup)?, far)),
         Target::Broken(_) => None,
     };
     deeds
@@ -97,7 +102,7 @@ fn reach(setup: &Setup, deeds: &[Deed], target: Target, say: impl Fn(&Play, &Dee
         .any(|deed| {
             let _ = play.act(say(&play, deed));
             match &mut twin {
-                Some((twin, far)) => twin.parts(&play) && play.ground.is(*far),
+                Some((twin, far)) => twin.has_diverged(&play) && play.milestones.is(*far),
                 None => play.violation(target).is_some(),
             }
         })
@@ -105,7 +110,7 @@ fn reach(setup: &Setup, deeds: &[Deed], target: Target, say: impl Fn(&Play, &Dee
 }
 
 /// Leaves out stretches of statements, long ones first.
-fn stretches(best: &mut Broken, target: Target) {
+fn remove_ranges(best: &mut Broken, target: Target) {
     let mut length = best.deeds.len().div_ceil(2);
     while length > 0 {
         let mut from = best.deeds.len();
@@ -120,7 +125,7 @@ fn stretches(best: &mut Broken, target: Target) {
 
 /// Leaves out two statements that only make sense together.
 fn pairs(best: &mut Broken, target: Target) {
-    let mut first = best.deeds.len().min(MOST_FOR_PAIRS);
+    let mut first = best.deeds.len().min(MAX_PAIRED_STEPS);
     while first > 0 {
         first = first.min(best.deeds.len()) - 1;
         let mut second = first + 1;
@@ -157,7 +162,7 @@ fn servers(best: &mut Broken, target: Target) {
 }
 
 /// Resets settings to those of a hand-driven run.
-fn usual(best: &mut Broken, target: Target) {
+fn reset_settings(best: &mut Broken, target: Target) {
     // Where time passes, messages would arrive by themselves.
     let passes = best.deeds.iter().any(|deed| matches!(deed, Deed::Pass(_)));
     let may_go = |setting: &Setting| !(passes && matches!(setting, Setting::Latency(..)));
@@ -196,8 +201,8 @@ fn swaps(best: &mut Broken, target: Target) {
 impl Broken {
     /// Renumbers servers and clients in order of appearance, where possible.
     pub fn tidy(mut self, target: Target) -> Broken {
-        let clients = (1..=MOST_CLIENTS).map(|id| Party::from(ClientId(id)));
-        let servers = (1..=MOST_SERVERS.max(self.setup.servers)).map(|id| Party::from(ServerId(id)));
+        let clients = (1..=MAX_CLIENTS).map(|id| Party::from(ClientId(id)));
+        let servers = (1..=MAX_SERVERS.max(self.setup.servers)).map(|id| Party::from(ServerId(id)));
         let swaps: Vec<Swap> = pairs_of(servers).chain(pairs_of(clients)).collect();
         while swaps.iter().any(|swap| self.reads_better(*swap, target)) {}
         self

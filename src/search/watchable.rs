@@ -5,7 +5,7 @@
 
 use super::found::Found;
 use super::moves::NEVER;
-use super::play::{Deed, Play, Target};
+use super::play::{Deed, SearchRun, Target};
 use crate::check::Watched;
 use crate::raft::Micros;
 use crate::recording::Player;
@@ -20,7 +20,7 @@ impl Found {
         let slow = PAUSES.into_iter().find_map(|pause| self.slowed(pause));
         let found = slow.as_ref().unwrap_or(self);
         let script = found.recorded().unwrap_or_else(|| found.script());
-        format!("{}{script}", self.moral())
+        format!("{}{script}", self.header())
     }
 
     /// Inserts a pause between all steps. Returns `None` unless the same step still breaks the same invariant.
@@ -31,7 +31,7 @@ impl Found {
         let deeds: Vec<Deed> = paused.take(2 * self.deeds.len() - 1).collect();
         let target = Target::Broken(Some(self.violation.invariant));
         let start = Watched::new(&setup).ok()?;
-        let mut play = Play::of(&start, &deeds[..deeds.len() - 1]);
+        let mut play = SearchRun::of(&start, &deeds[..deeds.len() - 1]);
         if play.violation(target).is_some() || play.deeds.len() != deeds.len() - 1 {
             return None;
         }

@@ -74,7 +74,7 @@ impl Job {
 
     fn expand(&self, trail: &Trail, used: &Counts, had_late: bool) -> Vec<Successor> {
         let Setting { first, scope } = &*self.setting;
-        let run = first.follow(trail, scope);
+        let run = first.replay(trail, scope);
         let successor = |(kind, action): (_, Statement)| {
             let mut after = run.clone();
             let copyable = after.act(&action, None, scope)?;
@@ -91,7 +91,7 @@ impl Job {
     fn arrive(&self, trail: &Trail, used: Counts) -> Arrival {
         let Setting { first, scope } = &*self.setting;
         let trail = trail::extend(trail, Step::CopyArrives);
-        let run = first.follow(&trail, scope);
+        let run = first.replay(&trail, scope);
         let fingerprint = run.fingerprint(&used, true, scope);
         let without_copy = run.fingerprint(&used, false, scope);
         Arrival { trail, used, fingerprint, without_copy, is_broken: run.is_broken() }

@@ -47,7 +47,7 @@ impl Run {
     }
 
     /// Returns this run continued by the steps of a trail.
-    pub fn follow(&self, trail: &Trail, scope: &Scope) -> Run {
+    pub fn replay(&self, trail: &Trail, scope: &Scope) -> Run {
         let mut run = self.clone();
         trail::steps(trail).into_iter().for_each(|step| run.take(step, scope));
         run
@@ -102,7 +102,7 @@ impl Run {
                 place += 1;
             }
             let Some(event) = self.watched.settle_once(&[]) else { break };
-            self.hear(&event);
+            self.record(&event);
             arrived.extend(event.arrival().map(|(id, _)| Statement::Deliver(Pattern::Number(id))));
         }
         if !arrived.is_empty() {
@@ -141,12 +141,12 @@ impl Run {
     /// Runs a statement. Returns false if it is refused.
     fn execute(&mut self, statement: &Statement) -> bool {
         let Ok(events) = self.watched.act(statement) else { return false };
-        events.iter().for_each(|event| self.hear(event));
+        events.iter().for_each(|event| self.record(event));
         self.statements.push(statement.clone());
         true
     }
 
-    fn hear(&mut self, event: &Event) {
+    fn record(&mut self, event: &Event) {
         self.past.add(event);
         self.next_message = number_after(self.next_message, event);
     }

@@ -6,21 +6,21 @@ use crate::store::Command;
 
 /// The data that clients use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Speech {
+pub(super) enum Workload {
     /// A key that each client sets to a different value.
     Key,
     /// A set. Adding to it reveals whether the member was new.
     Set,
     /// A key that expires soon.
-    Fleeting,
+    ExpiringKey,
 }
 
 /// The lifetime of that key: shorter than one wait.
-const SOON: Micros = Micros::millis(100);
+const KEY_LIFETIME: Micros = Micros::millis(100);
 
-impl Speech {
+impl Workload {
     /// The workloads to draw from. The plain key is twice as likely.
-    pub const ALL: [Speech; 4] = [Speech::Key, Speech::Key, Speech::Set, Speech::Fleeting];
+    pub const ALL: [Workload; 4] = [Workload::Key, Workload::Key, Workload::Set, Workload::ExpiringKey];
 
     /// Returns what this client writes.
     pub fn write(self, client: ClientId) -> Command {
@@ -29,17 +29,17 @@ impl Speech {
             Command::Set { key: b"x".to_vec(), value, ttl }
         };
         match self {
-            Speech::Key => set(None),
-            Speech::Set => Command::SSet { key: b"s".to_vec(), members: vec![b"a".to_vec()] },
-            Speech::Fleeting => set(Some(SOON.0)),
+            Workload::Key => set(None),
+            Workload::Set => Command::SSet { key: b"s".to_vec(), members: vec![b"a".to_vec()] },
+            Workload::ExpiringKey => set(Some(KEY_LIFETIME.0)),
         }
     }
 
     /// Returns the read command.
     pub fn read(self) -> Command {
         match self {
-            Speech::Key | Speech::Fleeting => Command::Get { key: b"x".to_vec() },
-            Speech::Set => Command::SHas { key: b"s".to_vec(), member: b"a".to_vec() },
+            Workload::Key | Workload::ExpiringKey => Command::Get { key: b"x".to_vec() },
+            Workload::Set => Command::SHas { key: b"s".to_vec(), member: b"a".to_vec() },
         }
     }
 }

@@ -4,8 +4,8 @@
 
 use super::Task;
 use super::moves::{KINDS, Kind, NEVER, Step, Syncs, is_fresh, steps};
-use super::play::Play;
-use super::speech::Speech;
+use super::play::SearchRun;
+use super::workload::Workload;
 use crate::check::Watched;
 use crate::raft::Micros;
 use crate::raft::options::Membership;
@@ -16,59 +16,59 @@ use crate::world::Dice;
 
 /// The setup of a run and the probabilities of its steps.
 #[derive(Clone, Debug)]
-pub(super) struct Arena {
+pub(super) struct Scenario {
     pub setup: Setup,
     /// How often each kind of step is taken.
-    habits: [u64; KINDS],
+    weights: [u64; KINDS],
     /// Chances in ten that a write ends at once, a fresh message is preferred, and a client gets its answer.
     syncs: u64,
     fresh: u64,
     told: u64,
-    speech: Speech,
+    workload: Workload,
 }
 
-impl Arena {
+impl Scenario {
     /// Draws a scenario that suits the task.
-    pub fn draw(task: &Task, dice: &mut Dice) -> Arena {
-        let habits = habits(task, dice);
-        Arena::with(habits, task, dice)
+    pub fn draw(task: &Task, dice: &mut Dice) -> Scenario {
+        let weights = weights(task, dice);
+        Scenario::with(weights, task, dice)
     }
 
     /// Returns a variant with one weight drawn again.
-    pub fn varied(&self, task: &Task, dice: &mut Dice) -> Arena {
-        let mut habits = self.habits;
+    pub fn varied(&self, task: &Task, dice: &mut Dice) -> Scenario {
+        let mut weights = self.weights;
         let kind = dice.pick(&Kind::ALL) as usize;
-        habits[kind] = self::habits(task, dice)[kind];
-        let mut arena = Arena::with(habits, task, dice);
+        weights[kind] = self::weights(task, dice)[kind];
+        let mut scenario = Scenario::with(weights, task, dice);
         if !dice.one_in(4) {
-            arena.setup = self.setup.clone();
+            scenario.setup = self.setup.clone();
         }
-        arena
+        scenario
     }
 
     /// Replaces the setup.
-    pub fn at(self, setup: &Setup) -> Arena {
-        Arena { setup: setup.clone(), ..self }
+    pub fn at(self, setup: &Setup) -> Scenario {
+        Scenario { setup: setup.clone(), ..self }
     }
 
-    fn with(habits: [u64; KINDS], task: &Task, dice: &mut Dice) -> Arena {
+    fn with(weights: [u64; KINDS], task: &Task, dice: &mut Dice) -> Scenario {
         let servers = task.servers.unwrap_or_else(|| dice.pick(&[3, 3, 3, 3, 4, 4, 5, 2]));
         let mut setup = Setup { servers, ..Setup::default() };
         setup.rules = task.rules();
-        for setting in settings(&habits, task, dice) {
+        for setting in settings(&weights, task, dice) {
             let _ = setup.settings.set(setting);
         }
         let (syncs, fresh, told) = (dice.pick(&[3, 6, 9]), dice.pick(&[5, 8, 10]), dice.pick(&[0, 5, 10]));
-        Arena { setup, habits, syncs, fresh, told, speech: dice.pick(&Speech::ALL) }
+        Scenario { setup, weights, syncs, fresh, told, workload: dice.pick(&Workload::ALL) }
     }
 
     /// Takes random steps until `stop` holds or the event limit is reached. Returns whether `stop` held.
-    pub fn wander(
+    pub fn random_walk(
         &self,
-        play: &mut Play,
+        play: &mut SearchRun,
         dice: &mut Dice,
         most: usize,
-        mut stop: impl FnMut(&Play) -> bool,
+        mut stop: impl FnMut(&SearchRun) -> bool,
     ) -> bool {
         for _ in 0..most * 4 {
             if play.length.events >= most {
@@ -79,7 +79,7 @@ impl Arena {
             let syncs = if ends { Syncs::All } else { dice.pick(&[Syncs::None, Syncs::First]) };
             play.take(&step, syncs);
             if dice.throw(10) < self.told {
-                play.tell_clients();
+                play.answer_clients();
             }
             if stop(play) {
                 return true;
@@ -88,14 +88,14 @@ impl Arena {
         false
     }
 
-    fn step(&self, play: &Play, dice: &mut Dice) -> Option<Step> {
-        let mut left = dice.throw(self.habits.iter().sum());
-        let kind = Kind::ALL.into_iter().zip(self.habits).find(|(_, weight)| {
+    fn step(&self, play: &SearchRun, dice: &mut Dice) -> Option<Step> {
+        let mut left = dice.throw(self.weights.iter().sum());
+        let kind = Kind::ALL.into_iter().zip(self.weights).find(|(_, weight)| {
             let found = left < *weight;
             left = left.saturating_sub(*weight);
             found
         })?;
-        let mut steps = steps(play, kind.0, self.speech);
+        let mut steps = steps(play, kind.0, self.workload);
         if dice.throw(10) < self.fresh {
             let cluster = &play.watched.cluster;
             steps.retain(|step| match step {
@@ -109,11 +109,11 @@ impl Arena {
     }
 
     /// Returns all possible next steps of the kinds that this scenario uses.
-    pub fn all_steps(&self, play: &Play) -> Vec<(Step, Syncs)> {
-        let kinds = Kind::ALL.into_iter().filter(|kind| self.habits[*kind as usize] > 0);
+    pub fn all_steps(&self, play: &SearchRun) -> Vec<(Step, Syncs)> {
+        let kinds = Kind::ALL.into_iter().filter(|kind| self.weights[*kind as usize] > 0);
         let slow = self.setup.settings.fsync.1 > Micros(0);
         let syncs = if slow { &[Syncs::All, Syncs::First, Syncs::None][..] } else { &[Syncs::All] };
-        let steps = kinds.flat_map(|kind| steps(play, kind, self.speech));
+        let steps = kinds.flat_map(|kind| steps(play, kind, self.workload));
         steps.flat_map(|step| syncs.iter().map(move |syncs| (step.clone(), *syncs))).collect()
     }
 
@@ -123,10 +123,10 @@ impl Arena {
     }
 }
 
-fn habits(task: &Task, dice: &mut Dice) -> [u64; KINDS] {
-    let mut habits = [0; KINDS];
+fn weights(task: &Task, dice: &mut Dice) -> [u64; KINDS] {
+    let mut weights = [0; KINDS];
     for kind in Kind::ALL {
-        habits[kind as usize] = match kind {
+        weights[kind as usize] = match kind {
             Kind::Elect => dice.pick(&[4, 6, 8]),
             Kind::Exchange => dice.pick(&[16, 24, 32]),
             Kind::Talk => dice.pick(&[0, 0, 8, 16]),
@@ -141,15 +141,15 @@ fn habits(task: &Task, dice: &mut Dice) -> [u64; KINDS] {
             _ => dice.pick(&[0, 0, 0, 1, 2, 4]),
         };
     }
-    habits
+    weights
 }
 
-fn settings(habits: &[u64; KINDS], task: &Task, dice: &mut Dice) -> Vec<Setting> {
+fn settings(weights: &[u64; KINDS], task: &Task, dice: &mut Dice) -> Vec<Setting> {
     let now = Micros(0);
     let slow = dice.one_in(3);
     let fsync = if slow { NEVER } else { now };
     let mut all = vec![Setting::Timers(false), Setting::Fsync(fsync, fsync)];
-    if habits[Kind::Pass as usize] > 0 {
+    if weights[Kind::Pass as usize] > 0 {
         all.push(Setting::Latency(NEVER, NEVER));
     }
     let mut some = |sides, setting| {

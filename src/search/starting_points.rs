@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
-use super::arena::Arena;
-use super::ground::Far;
-use super::play::{Deed, Play, Target};
+use super::milestones::MilestoneCounts;
+use super::play::{Deed, SearchRun, Target};
+use super::scenario::Scenario;
 use crate::check::Watched;
 use crate::raft::rules::Rules;
 use crate::raft::server::{Role, Server};
@@ -19,8 +19,8 @@ use crate::world::Dice;
 
 /// A run to continue from.
 #[derive(Clone, Debug)]
-pub(super) struct Lead {
-    pub arena: Arena,
+pub(super) struct StartingPoint {
+    pub scenario: Scenario,
     pub deeds: Vec<Deed>,
     /// Why it is promising: it breaks another invariant, or the rule made a difference.
     pub promise: Target,
@@ -28,42 +28,43 @@ pub(super) struct Lead {
 
 /// The pool of starting points.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Leads {
+pub(super) struct StartingPoints {
     /// Runs that break another invariant.
     strong: Newest,
     /// Runs in which the rule made a difference. They are grouped by milestones, so rare advanced ones aren't crowded
     /// out.
-    weak: BTreeMap<Far, Newest>,
+    weak: BTreeMap<MilestoneCounts, Newest>,
 }
 
 /// A bounded queue of starting points.
-type Newest = VecDeque<Arc<Lead>>;
+type Newest = VecDeque<Arc<StartingPoint>>;
 
 /// The capacity of the strong queue, and of each weak one.
-const MOST_STRONG: usize = 32;
-const MOST_WEAK: usize = 8;
+const MAX_STRONG: usize = 32;
+const MAX_WEAK: usize = 8;
 
-impl Leads {
+impl StartingPoints {
     /// Adds a starting point, dropping the oldest if its queue is full.
-    pub fn add(&mut self, lead: Lead) {
-        let (leads, most) = match lead.promise {
-            Target::Broken(_) => (&mut self.strong, MOST_STRONG),
-            Target::Parted(far) => (self.weak.entry(far).or_default(), MOST_WEAK),
+    pub fn add(&mut self, point: StartingPoint) {
+        let (points, most) = match point.promise {
+            Target::Broken(_) => (&mut self.strong, MAX_STRONG),
+            Target::Diverged(far) => (self.weak.entry(far).or_default(), MAX_WEAK),
         };
-        leads.push_back(Arc::new(lead));
-        if leads.len() > most {
-            leads.pop_front();
+        points.push_back(Arc::new(point));
+        if points.len() > most {
+            points.pop_front();
         }
     }
 
     /// Whether the queue for these milestones is full.
-    pub fn are_enough(&self, far: Far) -> bool {
-        self.weak.get(&far).is_some_and(|leads| leads.len() >= MOST_WEAK)
+    pub fn are_enough(&self, far: MilestoneCounts) -> bool {
+        self.weak.get(&far).is_some_and(|points| points.len() >= MAX_WEAK)
     }
 
     /// Picks a random starting point, or `None` to start from scratch.
-    pub fn pick(&self, dice: &mut Dice) -> Option<Arc<Lead>> {
-        let some = |leads: &Newest, dice: &mut Dice| leads[dice.throw(leads.len() as u64) as usize].clone();
+    pub fn pick(&self, dice: &mut Dice) -> Option<Arc<StartingPoint>> {
+        let some =
+            |points: &Newest, dice: &mut Dice| points[dice.throw(points.len() as u64) as usize].clone();
         let strong = dice.one_in(2);
         if dice.one_in(4) {
             return None;
@@ -72,13 +73,13 @@ impl Leads {
             return (!self.strong.is_empty()).then(|| some(&self.strong, dice));
         }
         let nth = (!self.weak.is_empty()).then(|| dice.throw(self.weak.len() as u64))?;
-        self.weak.values().nth(nth as usize).map(|leads| some(leads, dice))
+        self.weak.values().nth(nth as usize).map(|points| some(points, dice))
     }
 }
 
 /// A copy of a run with all rules on.
 pub(super) struct Twin {
-    play: Play,
+    play: SearchRun,
     done: usize,
 }
 
@@ -86,21 +87,21 @@ impl Twin {
     /// Creates the twin of a run that hasn't started.
     pub fn new(setup: &Setup) -> Option<Twin> {
         let setup = Setup { rules: Rules::default(), ..setup.clone() };
-        Some(Twin { play: Play::new(&Watched::new(&setup).ok()?), done: 0 })
+        Some(Twin { play: SearchRun::new(&Watched::new(&setup).ok()?), done: 0 })
     }
 
     /// Repeats the run's new steps and returns whether the two have diverged.
-    pub fn parts(&mut self, play: &Play) -> bool {
+    pub fn has_diverged(&mut self, play: &SearchRun) -> bool {
         let new = play.deeds[self.done..].iter();
         self.done = play.deeds.len();
         // Refusals are ignored: any difference shows in the state.
         new.for_each(|deed| drop(self.play.act(deed.clone())));
-        picture(&self.play.watched.cluster) != picture(&play.watched.cluster)
+        visible_state(&self.play.watched.cluster) != visible_state(&play.watched.cluster)
     }
 }
 
 /// Hashes servers, messages and clients, without times and pending writes.
-pub(super) fn picture(cluster: &Cluster) -> u64 {
+pub(super) fn visible_state(cluster: &Cluster) -> u64 {
     let mut hasher = DefaultHasher::new();
     for (id, machine) in &cluster.machines {
         id.hash(&mut hasher);

@@ -6,7 +6,7 @@ use crate::sim::event::{News, Outcome};
 
 /// The milestones reached in a run.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Ground {
+pub(super) struct Milestones {
     elections: u8,
     /// The servers that committed as leaders, a bit each.
     committers: u64,
@@ -15,18 +15,18 @@ pub(super) struct Ground {
 
 /// Capped counts of milestones, used to group runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Far {
+pub(super) struct MilestoneCounts {
     elections: u8,
     committers: u8,
     answers: u8,
 }
 
 /// Counts above these make no difference.
-const MOST: Far = Far { elections: 3, committers: 2, answers: 2 };
+const MAX_COUNTS: MilestoneCounts = MilestoneCounts { elections: 3, committers: 2, answers: 2 };
 
-impl Ground {
+impl Milestones {
     /// Counts a detail of an event if it is a milestone.
-    pub fn cover(&mut self, news: &News) {
+    pub fn record(&mut self, news: &News) {
         match news {
             News::Server(_, Note::Elected { .. }) => self.elections = self.elections.saturating_add(1),
             News::Server(ServerId(id), Note::Committed { by: CommittedBy::Majority, .. }) => {
@@ -40,17 +40,17 @@ impl Ground {
     }
 
     /// Returns the capped counts. Answers to clients are ignored unless `clients_matter`.
-    pub fn far(self, clients_matter: bool) -> Far {
-        Far {
-            elections: self.elections.min(MOST.elections),
-            committers: (self.committers.count_ones() as u8).min(MOST.committers),
-            answers: if clients_matter { self.answers.min(MOST.answers) } else { 0 },
+    pub fn counts(self, clients_matter: bool) -> MilestoneCounts {
+        MilestoneCounts {
+            elections: self.elections.min(MAX_COUNTS.elections),
+            committers: (self.committers.count_ones() as u8).min(MAX_COUNTS.committers),
+            answers: if clients_matter { self.answers.min(MAX_COUNTS.answers) } else { 0 },
         }
     }
 
     /// Whether all of these counts are reached.
-    pub fn is(self, far: Far) -> bool {
-        let here = self.far(true);
+    pub fn is(self, far: MilestoneCounts) -> bool {
+        let here = self.counts(true);
         here.elections >= far.elections && here.committers >= far.committers && here.answers >= far.answers
     }
 }
