@@ -31,7 +31,7 @@ use crate::sim::fate::Fate;
 use crate::sim::machine::Machine;
 use crate::sim::packet::{Body, Packet, WatchRequest};
 use crate::sim::settings::Reads;
-use crate::sim::sharing::in_turn;
+use crate::sim::sharing::share_with_previous;
 use crate::sim::statement::{ClientId, Operation, Party, Setup, Statement};
 
 /// The number of events between full comparisons of one server's logs.
@@ -110,7 +110,7 @@ impl Witness {
         let mut mirrors: Vec<_> =
             self.servers.values_mut().flat_map(|known| [&mut known.disk, &mut known.log]).collect();
         mirrors.sort_by_key(|mirror| Reverse(mirror.last));
-        in_turn(&mut mirrors, Mirror::share);
+        share_with_previous(&mut mirrors, Mirror::share);
     }
 
     /// Returns the violations so far, oldest first, each fault once.

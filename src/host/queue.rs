@@ -22,14 +22,14 @@ impl Host {
     ///
     /// Store effects keep their order. So do messages to one server, except that heartbeats may overtake entries. No
     /// message may reveal a term or vote, or confirm entries, before they are on the disk.
-    pub(super) fn need_not_wait(&self, effect: &Effect) -> bool {
+    pub(super) fn may_bypass_queue(&self, effect: &Effect) -> bool {
         let depends = |queued: &Queued| match (queued, effect) {
             (Queued::Wait { speaks, .. }, Effect::Send { message, .. }) => *speaks || vouches(message),
             (
                 Queued::Effect(Effect::Send { to: other, message: earlier, .. }),
                 Effect::Send { to, message, .. },
             ) => other == to && !(is_heartbeat(message) && vouches(earlier)),
-            (Queued::Effect(earlier), _) => is_of_store(earlier) && is_of_store(effect),
+            (Queued::Effect(earlier), _) => uses_store(earlier) && uses_store(effect),
             (Queued::Wait { .. } | Queued::Count(_), _) => false,
         };
         !self.queue.iter().any(depends)
@@ -51,6 +51,6 @@ fn is_heartbeat(message: &Message) -> bool {
 }
 
 /// Whether an effect uses the store or answers a client.
-fn is_of_store(effect: &Effect) -> bool {
+fn uses_store(effect: &Effect) -> bool {
     matches!(effect, Effect::Apply { .. } | Effect::Restore(_) | Effect::Read { .. } | Effect::Reject { .. })
 }

@@ -7,7 +7,7 @@ use super::{Action, Call, Host};
 use crate::store::{Report, Store, Watched};
 
 /// The approximate maximum number of changes in one report.
-const MOST: usize = 16;
+const MAX_REPORTED_CHANGES: usize = 16;
 
 /// A watch's request for changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,10 +39,10 @@ impl Host {
         }
         let seen = poll.after;
         self.watchers.insert((poll.client, poll.watch), Waiting { poll, seen });
-        self.tell_watchers(call);
+        self.notify_watchers(call);
     }
 
-    pub(super) fn tell_watchers(&mut self, call: &mut Call) {
+    pub(super) fn notify_watchers(&mut self, call: &mut Call) {
         let store = &self.store;
         self.watchers.retain(|_, waiting| match waiting.report(store) {
             Some(report) => {
@@ -60,7 +60,7 @@ impl Waiting {
         if store.revision() <= self.seen {
             return None;
         }
-        let report = store.report(&self.poll.watched, self.seen, MOST);
+        let report = store.report(&self.poll.watched, self.seen, MAX_REPORTED_CHANGES);
         self.seen = report.upto;
         // Send an empty report before compaction would make the client think it has missed changes.
         let is_news = report.missed.is_some() || !report.told.is_empty();

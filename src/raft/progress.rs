@@ -96,7 +96,7 @@ struct Sent {
 }
 
 /// Limits the records for a server that is down.
-const MOST_UNANSWERED: usize = 256;
+const MAX_UNANSWERED: usize = 256;
 
 impl Leader {
     /// Returns the state of a server that is elected `now`, with a log that ends at `inherited`.
@@ -175,7 +175,7 @@ impl Progress {
             }
             _ => self.unanswered.insert(place, Sent { prev, last, numbers: number..=number }),
         }
-        if self.unanswered.len() > MOST_UNANSWERED {
+        if self.unanswered.len() > MAX_UNANSWERED {
             self.unanswered.pop_front();
         }
         number

@@ -99,7 +99,7 @@ impl Server {
     }
 
     /// Returns the log that holds what follows `prev`: mostly the log itself, else what the leader kept of it.
-    pub(super) fn log_behind(&self, prev: Index) -> &Log {
+    pub(super) fn log_after(&self, prev: Index) -> &Log {
         match &self.role {
             Role::Leader(leader) if prev < self.log.prefix.index => {
                 leader.compacted.as_ref().filter(|kept| prev >= kept.prefix.index).unwrap_or(&self.log)
@@ -112,7 +112,7 @@ impl Server {
     pub(super) fn needs_snapshot(&self, to: ServerId) -> bool {
         self.progress(to).is_some_and(|p| {
             let prev = p.next_index.previous();
-            p.next_index <= self.log.prefix.index && self.log_behind(prev).prefix.index > prev
+            p.next_index <= self.log.prefix.index && self.log_after(prev).prefix.index > prev
         })
     }
 
@@ -157,7 +157,7 @@ impl Server {
     fn is_outdated(&self, to: ServerId) -> bool {
         let sent = self.progress(to).and_then(|p| p.snapshot).filter(|sent| sent.offset == 0);
         let last = sent.map(|sent| sent.last_included_index);
-        last.is_some_and(|last| self.log_behind(last).prefix.index > last)
+        last.is_some_and(|last| self.log_after(last).prefix.index > last)
     }
 
     pub(super) fn on_install_snapshot_reply(

@@ -30,7 +30,7 @@ impl Cluster {
         let command = operation.command.clone();
         let sequence = client.next_sequence;
         let asked = client.begin(operation, reads, now, event);
-        self.tell(News::Invoked { client: id, sequence, command });
+        self.emit(News::Invoked { client: id, sequence, command });
         self.ask(id, asked);
     }
 
@@ -45,15 +45,15 @@ impl Cluster {
         let (sequence, attempt) = (call.sequence, call.attempts);
         let request =
             ClientRequest { client_id: id, sequence_num: sequence, operation: call.operation.clone() };
-        self.tell(News::Asked { client: id, sequence, server, attempt });
+        self.emit(News::Asked { client: id, sequence, server, attempt });
         self.send(id.into(), server.into(), Body::Request(request));
     }
 
-    pub(super) fn client_told(&mut self, id: ClientId, packet: &Packet) {
+    pub(super) fn deliver_to_client(&mut self, id: ClientId, packet: &Packet) {
         let Party::Server(by) = packet.from else { return };
         let reply = match &packet.body {
             Body::Reply(reply) => reply,
-            Body::News(reply) => return self.watch_told(id, by, reply),
+            Body::News(reply) => return self.on_watch_reply(id, by, reply),
             _ => return,
         };
         let servers = self.machines.len();
@@ -64,11 +64,11 @@ impl Cluster {
         if matches!(reply.answer, Answer::Done(_)) {
             client.believes = by;
         }
-        let reaction = client.told(&reply.answer, servers);
+        let reaction = client.on_answer(&reply.answer, servers);
         let reaction = self.unless_it_may_happen(id, reaction);
         if !matches!(reaction, Reaction::Close(_)) {
             let (sequence, answer) = (reply.sequence_num, reply.answer.clone());
-            self.tell(News::Told { client: id, sequence, by, answer });
+            self.emit(News::Told { client: id, sequence, by, answer });
         }
         self.react(id, reaction);
     }
@@ -123,9 +123,9 @@ impl Cluster {
         let next = client.waiting.pop_front();
         client.closed.push(Arc::new(call));
         let unknown = is_unknown(&outcome);
-        self.tell(News::Closed { client: id, sequence, asked, outcome });
+        self.emit(News::Closed { client: id, sequence, asked, outcome });
         if unknown {
-            self.gave_up(id);
+            self.track_unknown(id);
         }
         watches.into_iter().for_each(|(watched, from)| self.begin_watch(id, watched, from));
         if let Some(operation) = next {

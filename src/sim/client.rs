@@ -31,7 +31,7 @@ pub struct Client {
     /// The timeout of the open operation, if there is one.
     pub deadline: Option<Deadline>,
     /// Its position in the retry order S1, S2, …. Only timeouts advance it.
-    pub(super) circle: ServerId,
+    pub(super) retry_server: ServerId,
     /// Its writes with an unknown outcome whose [`Fate`] is still open.
     pub(super) unsettled: BTreeSet<u64>,
     pub(super) next_sequence: u64,
@@ -117,7 +117,7 @@ impl Client {
             watches: Vec::new(),
             heard: Pages::default(),
             deadline: None,
-            circle: first,
+            retry_server: first,
             unsettled: BTreeSet::new(),
             next_sequence: 1,
             next_watch: 0,
@@ -165,7 +165,7 @@ impl Client {
     }
 
     /// Returns the reaction to an answer, taking it at face value.
-    pub(super) fn told(&mut self, answer: &Answer, servers: usize) -> Reaction {
+    pub(super) fn on_answer(&mut self, answer: &Answer, servers: usize) -> Reaction {
         let Some(call) = &mut self.open else { return Reaction::Wait };
         let once = call.operation.at.is_some();
         match answer {
@@ -189,8 +189,8 @@ impl Client {
             return Reaction::Close(Outcome::Unknown);
         }
         call.hops = 0;
-        let next = servers.clone().find(|id| *id > self.circle).or(servers.clone().next());
-        self.circle = next.unwrap_or(self.circle);
-        Reaction::Ask(self.circle)
+        let next = servers.clone().find(|id| *id > self.retry_server).or(servers.clone().next());
+        self.retry_server = next.unwrap_or(self.retry_server);
+        Reaction::Ask(self.retry_server)
     }
 }

@@ -22,9 +22,9 @@ impl Cluster {
         let cut = self.network.is_cut(from, to);
         let fate = self.network.fate(from, to, &self.settings.link);
         let packet = self.packet(from, to, body, fate.latency, None);
-        self.tell(News::Sent(packet.clone()));
+        self.emit(News::Sent(packet.clone()));
         if cut || fate.lost {
-            self.tell(News::Lost(packet, if cut { Loss::Cut } else { Loss::Chance }));
+            self.emit(News::Lost(packet, if cut { Loss::Cut } else { Loss::Chance }));
             return;
         }
         let original = packet.clone();
@@ -44,7 +44,7 @@ impl Cluster {
         }
         let copy = self.packet(original.from, original.to, body, latency, Some(original.id));
         let id = copy.id;
-        self.tell(News::Sent(copy.clone()));
+        self.emit(News::Sent(copy.clone()));
         self.launch(copy);
         id
     }
@@ -75,14 +75,14 @@ impl Cluster {
     /// Delivers a message. It is queued if the receiver is paused or blocked, and lost if the receiver is down.
     pub(super) fn arrive(&mut self, packet: &Arc<Packet>) {
         match packet.to {
-            Party::Client(client) => self.client_told(client, packet),
+            Party::Client(client) => self.deliver_to_client(client, packet),
             Party::Server(server) => match self.machines.get_mut(&server) {
                 Some(machine) if machine.host.is_some() && !machine.is_responsive() => {
                     machine.inbox.push_back(Arrived::Message(packet.clone()));
-                    self.tell(News::Queued(packet.clone()));
+                    self.emit(News::Queued(packet.clone()));
                 }
                 Some(machine) if machine.host.is_some() => self.receive(server, packet),
-                _ => self.tell(News::Lost(packet.clone(), Loss::ReceiverDown)),
+                _ => self.emit(News::Lost(packet.clone(), Loss::ReceiverDown)),
             },
         }
     }

@@ -43,18 +43,18 @@ pub(super) fn is_unknown(outcome: &Outcome) -> bool {
 
 impl Cluster {
     /// Records an applied entry. `asked` is its request, unless that is a duplicate.
-    pub(super) fn hear_of_entry(&mut self, index: Index, asked: Option<Asked>) {
+    pub(super) fn record_applied(&mut self, index: Index, asked: Option<Asked>) {
         if index <= self.first_applied {
             return;
         }
         self.first_applied = index;
         if let Some((client, sequence)) = asked {
-            self.it_happened(ClientId(client), sequence, index);
+            self.mark_applied(ClientId(client), sequence, index);
         }
         self.current.fates_are_open = true;
     }
 
-    fn it_happened(&mut self, id: ClientId, sequence: u64, index: Index) {
+    fn mark_applied(&mut self, id: ClientId, sequence: u64, index: Index) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         match &mut client.open {
             Some(call) if call.sequence == sequence => {
@@ -68,7 +68,7 @@ impl Cluster {
     }
 
     /// Starts tracking a client's latest call, which ended with an unknown outcome.
-    pub(super) fn gave_up(&mut self, id: ClientId) {
+    pub(super) fn track_unknown(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(call) = client.closed.last().filter(|call| !call.operation.command.reads_only()) else {
             return;
@@ -89,7 +89,7 @@ impl Cluster {
         let Some(call) = client.closed.get_mut(place).filter(|_| behind.is_some()) else { return };
         Arc::make_mut(call).fate = Some(fate);
         let command = call.operation.command.clone();
-        self.tell(News::Fate { client: id, sequence, command, fate });
+        self.emit(News::Fate { client: id, sequence, command, fate });
     }
 
     /// Rules out the writes that are no longer in any message or log. Runs at the end of an event, after all its

@@ -21,14 +21,14 @@ impl Cluster {
             }
         }
         logs.sort_by_key(|log| Reverse(log.last_index()));
-        in_turn(&mut logs, Log::share);
+        share_with_previous(&mut logs, Log::share);
         stores.sort_by_key(|store| Reverse(store.applied()));
-        in_turn(&mut stores, Store::share);
+        share_with_previous(&mut stores, Store::share);
     }
 }
 
 /// Makes each item share memory with the previous one. Sort them longest first, so that equal ones are adjacent.
-pub(crate) fn in_turn<T>(all: &mut [&mut T], share: impl Fn(&mut T, &T)) {
+pub(crate) fn share_with_previous<T>(all: &mut [&mut T], share: impl Fn(&mut T, &T)) {
     for place in 1..all.len() {
         let (before, behind) = all.split_at_mut(place);
         share(behind[0], before[place - 1]);

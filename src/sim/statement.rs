@@ -169,7 +169,7 @@ pub enum DiskFault {
 }
 
 /// How long a write on a disk that blocks takes if no time is given.
-const USUAL_BLOCK: Micros = Micros::millis(500);
+const DEFAULT_BLOCK_TIME: Micros = Micros::millis(500);
 
 impl DiskFault {
     /// All faults with their names in scripts.
@@ -177,7 +177,7 @@ impl DiskFault {
         (DiskFault::Fails, "fails"),
         (DiskFault::Full, "full"),
         (DiskFault::Forgets, "forgets"),
-        (DiskFault::Blocks(USUAL_BLOCK, USUAL_BLOCK), "blocks"),
+        (DiskFault::Blocks(DEFAULT_BLOCK_TIME, DEFAULT_BLOCK_TIME), "blocks"),
     ];
 
     /// Returns its name in scripts, without any duration.

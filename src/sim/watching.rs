@@ -48,10 +48,10 @@ impl Cluster {
         client.next_watch += 1;
         let (number, asked) = (client.next_watch, client.believes);
         client.watches.push(Watch { number, watched, after, asked, deadline });
-        self.ask_news(id, number, asked);
+        self.poll_watch(id, number, asked);
     }
 
-    fn ask_news(&mut self, id: ClientId, number: u64, server: ServerId) {
+    fn poll_watch(&mut self, id: ClientId, number: u64, server: ServerId) {
         let order = self.order();
         let (at, since) = (self.now + self.settings.client_timeout, self.current.id);
         let Some(watch) = self.watch(id, number) else { return };
@@ -66,7 +66,7 @@ impl Cluster {
     }
 
     /// Handles the answer to a watch and asks again.
-    pub(super) fn watch_told(&mut self, id: ClientId, by: ServerId, reply: &WatchReply) {
+    pub(super) fn on_watch_reply(&mut self, id: ClientId, by: ServerId, reply: &WatchReply) {
         let Some(watch) = self.watch(id, reply.watch) else { return };
         if watch.after != reply.report.after {
             return;
@@ -76,9 +76,9 @@ impl Cluster {
         let told = reply.report.told.iter().cloned().map(Heard::Change);
         for heard in missed.into_iter().chain(told).map(Arc::new) {
             self.clients.get_mut(&id).into_iter().for_each(|client| client.heard.push(heard.clone()));
-            self.tell(News::Heard { client: id, watch: reply.watch, heard });
+            self.emit(News::Heard { client: id, watch: reply.watch, heard });
         }
-        self.ask_news(id, reply.watch, by);
+        self.poll_watch(id, reply.watch, by);
     }
 
     /// Asks the next server after a timeout.
@@ -87,7 +87,7 @@ impl Cluster {
         let ids = || self.machines.keys().copied();
         let next = ids().find(|id| *id > asked).or(ids().next());
         if let Some(server) = next {
-            self.ask_news(id, number, server);
+            self.poll_watch(id, number, server);
         }
     }
 

@@ -30,7 +30,7 @@ impl Cluster {
         check(&message, &host.server)?;
         let body = Body::Server(message.clone());
         let packet = self.packet(from.into(), to.into(), body, Micros(0), None);
-        self.tell(News::Sent(packet));
+        self.emit(News::Sent(packet));
         self.deliver(to, from, message);
         Ok(())
     }

@@ -24,12 +24,12 @@ impl Cluster {
             None => return refuse(format!("there is no {id}")),
             Some(machine) if machine.host.is_some() => return refuse(format!("{id} runs already")),
             Some(machine) if machine.disk.wiped && !wiped_may_return => {
-                self.tell(News::Server(id, Note::ChangeRefused { why: ChangeRefusal::DiskLost }));
+                self.emit(News::Server(id, Note::ChangeRefused { why: ChangeRefusal::DiskLost }));
                 return self.refused_by_server();
             }
             Some(machine) => machine.disk.wiped = false,
         }
-        self.tell(News::Started { server: id });
+        self.emit(News::Started { server: id });
         self.boot(id, true, None);
         Ok(())
     }
@@ -51,7 +51,7 @@ impl Cluster {
         if let Some(machine) = self.machines.get_mut(&id) {
             machine.paused = true;
         }
-        self.tell(News::Stalled { server: id, paused: true });
+        self.emit(News::Stalled { server: id, paused: true });
         Ok(())
     }
 
@@ -60,7 +60,7 @@ impl Cluster {
             return refuse(format!("{id} is not paused"));
         };
         machine.paused = false;
-        self.tell(News::Stalled { server: id, paused: false });
+        self.emit(News::Stalled { server: id, paused: false });
         self.read_inbox(id);
         self.compact_if_due(id);
         Ok(())
@@ -85,7 +85,7 @@ impl Cluster {
         let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
         machine.disk.own = own;
         machine.disk.set_fault(None);
-        self.hasten_writes(id);
+        self.shorten_writes(id);
         self.read_inbox(id);
         Ok(())
     }
@@ -99,7 +99,7 @@ impl Cluster {
         match fault {
             DiskFault::Fails if writes => self.crash(id),
             // Writes that waited for room on a full disk go on.
-            DiskFault::Blocks(..) => self.hasten_writes(id),
+            DiskFault::Blocks(..) => self.shorten_writes(id),
             DiskFault::Fails | DiskFault::Full | DiskFault::Forgets => {}
         }
         self.read_inbox(id);

@@ -43,14 +43,14 @@ impl Cluster {
             self.network.in_flight.values().filter(lost).map(|f| f.packet.clone()).collect();
         for packet in lost {
             self.take(&packet);
-            self.tell(News::Lost(packet, Loss::Cut));
+            self.emit(News::Lost(packet, Loss::Cut));
         }
     }
 
     pub(super) fn link(&mut self, ends: Ends, settings: &[Setting]) -> Done {
         let common = self.settings.link.clone();
         self.network.set_link(ends, &common, |link| settings.iter().for_each(|s| link.put(*s)));
-        self.hasten_messages();
+        self.shorten_flights();
         Ok(())
     }
 
@@ -89,7 +89,7 @@ impl Cluster {
     pub(super) fn drop_message(&mut self, pattern: &Pattern) -> Done {
         let packet = self.find(pattern)?;
         self.take(&packet);
-        self.tell(News::Lost(packet, Loss::Dropped));
+        self.emit(News::Lost(packet, Loss::Dropped));
         Ok(())
     }
 

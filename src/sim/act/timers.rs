@@ -96,7 +96,7 @@ impl Cluster {
         }
         for id in &new {
             self.add_machine(*id, Durable::new(Configuration::default()));
-            self.tell(News::Started { server: *id });
+            self.emit(News::Started { server: *id });
             self.boot(*id, false, None);
         }
         Ok(new)

@@ -13,11 +13,11 @@ impl Cluster {
         let ids: Vec<ServerId> = self.machines.keys().copied().collect();
         for id in ids {
             self.with_host(id, |host, call| host.server.shorten_timers(call.now, call.chance));
-            self.hasten_writes(id);
+            self.shorten_writes(id);
         }
         let latest = self.now + self.settings.client_timeout;
         self.client_deadlines().for_each(|deadline| deadline.at = deadline.at.min(latest));
-        self.hasten_messages();
+        self.shorten_flights();
     }
 
     /// Starts every timer again. While timers were off no time-out can have passed.
@@ -33,11 +33,11 @@ impl Cluster {
     }
 
     /// Shortens pending writes to the longest time that a new write could take.
-    pub(super) fn hasten_writes(&mut self, id: ServerId) {
+    pub(super) fn shorten_writes(&mut self, id: ServerId) {
         let (now, fsync) = (self.now, self.settings.fsync);
         let Some(machine) = self.machines.get_mut(&id) else { return };
         let before = machine.disk.pending.front().map(|write| write.done);
-        machine.disk.hasten(fsync, now);
+        machine.disk.shorten_pending(fsync, now);
         let after = machine.disk.pending.front().map(|write| write.done);
         if after != before {
             self.unqueue(Due::Written(id));
@@ -46,7 +46,7 @@ impl Cluster {
     }
 
     /// Shortens flights to the longest current latency, plus any time added by `delay`.
-    pub(super) fn hasten_messages(&mut self) {
+    pub(super) fn shorten_flights(&mut self) {
         let latest = |packet: &Packet, delayed: Micros| {
             let own = self.network.link_settings(packet.from, packet.to);
             self.now + own.unwrap_or(&self.settings.link).latency.1 + delayed
