@@ -169,7 +169,7 @@ impl Exploration {
     pub fn counterexample(&self) -> Option<Counterexample> {
         let trail = self.broken.as_ref()?;
         let Setting { first, scope } = &*self.setting;
-        let run = first.follow(trail, scope);
+        let run = first.replay(trail, scope);
         Some(Counterexample {
             script: run.to_script(scope),
             broken: run.broken_invariants(),

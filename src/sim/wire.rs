@@ -162,7 +162,7 @@ impl Reader<'_> {
             let (revision, key) = (reader.number()?, reader.bytes()?.to_vec());
             Ok(Told { revision, key, value: reader.optional(Reader::value)? })
         };
-        let told = (0..self.number()?).map(|_| on_answer(self)).collect::<Result<_, WireError>>()?;
+        let told = (0..self.number()?).map(|_| told(self)).collect::<Result<_, WireError>>()?;
         Ok(WatchReply { watch, report: Report { after, upto, missed, told } })
     }
 
@@ -206,22 +206,22 @@ mod tests {
         let local = ask("GET x", Some(ServerId(3)), How::Local, Some(5));
         check(local, b"\x01\x0c\x01\xac\x02\x01\x03\x01\x01\x05\x02\x01\x01x");
         let tell = |answer| Body::Reply(ClientReply { sequence_num: 2, answer });
-        check(emit(Answer::Done(Response::Value(b"1".to_vec()))), b"\x01\x0d\x02\x00\x04\x011");
+        check(tell(Answer::Done(Response::Value(b"1".to_vec()))), b"\x01\x0d\x02\x00\x04\x011");
         let error = Error { code: Code::Overflow, sentence: "no".into() };
-        check(emit(Answer::Done(Response::Error(error))), b"\x01\x0d\x02\x00\x07\x03\x02no");
-        check(emit(Answer::NotLeader(Some(ServerId(3)))), b"\x01\x0d\x02\x01\x01\x03");
-        check(emit(Answer::LeadershipLost(None)), b"\x01\x0d\x02\x02\x00");
-        check(emit(Answer::Busy), b"\x01\x0d\x02\x03");
+        check(tell(Answer::Done(Response::Error(error))), b"\x01\x0d\x02\x00\x07\x03\x02no");
+        check(tell(Answer::NotLeader(Some(ServerId(3)))), b"\x01\x0d\x02\x01\x01\x03");
+        check(tell(Answer::LeadershipLost(None)), b"\x01\x0d\x02\x02\x00");
+        check(tell(Answer::Busy), b"\x01\x0d\x02\x03");
         let watched = Watched { name: b"us".to_vec(), prefix: true };
         let asks = WatchRequest { client_id: ClientId(2), watch: 1, after: 7, watched };
         check(Body::Watch(asks), b"\x01\x0e\x02\x01\x07\x01\x02us");
         let told = |revision, key: &[u8], value| Told { revision, key: key.to_vec(), value };
         let hash = Value::Hash([(b"k".to_vec(), b"1".to_vec())].into());
         let told = vec![
-            on_answer(8, b"x", Some(Value::String(b"1".to_vec()))),
-            on_answer(9, b"h", Some(hash)),
-            on_answer(9, b"s", Some(Value::Set([b"a".to_vec(), b"b".to_vec()].into()))),
-            on_answer(10, b"x", None),
+            told(8, b"x", Some(Value::String(b"1".to_vec()))),
+            told(9, b"h", Some(hash)),
+            told(9, b"s", Some(Value::Set([b"a".to_vec(), b"b".to_vec()].into()))),
+            told(10, b"x", None),
         ];
         let report = Report { after: 7, upto: 10, missed: Some(7), told };
         check(

@@ -42,11 +42,11 @@ impl History {
 
 /// Plays lines such as `c1: SET x 1`, `c1 -> OK`, `c1 unknown` and `c1 refused`, and compares the first violation, or
 /// `safe`.
-fn check(story: &str, said: &str) {
+fn check(lines: &str, said: &str) {
     let mut history = History::new(&[]);
     let mut sequences = [0u64; 10];
     let mut found = None;
-    for line in story.lines().map(str::trim).filter(|line| !line.is_empty()) {
+    for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
         let number: u32 = line[1..2].parse().unwrap();
         let sequence = &mut sequences[number as usize];
         let outcome = match line[2..].trim() {
@@ -64,7 +64,7 @@ fn check(story: &str, said: &str) {
         let broken = history.closed(ClientId(number), *sequence, &outcome);
         found = found.or(broken);
     }
-    assert_eq!(found.as_deref().unwrap_or("safe"), said, "{fixture}");
+    assert_eq!(found.as_deref().unwrap_or("safe"), said, "{lines}");
     let expected = if said == "safe" { Verdict::Linearizable } else { Verdict::NotLinearizable };
     assert_eq!(history.verdict(), expected);
 }
@@ -384,7 +384,7 @@ fn judged(calls: &[Small]) -> Verdict {
     for (_, ends, place) in moments {
         let id = (1 + place as u32, 1);
         if ends {
-            history.end(id, What::of(&calls[place].end));
+            history.end(id, CallEvent::of(&calls[place].end));
         } else {
             history.begin(id, calls[place].command.clone());
         }
