@@ -3,7 +3,7 @@
 use raftarium::fuzz::{Life, Plan};
 
 /// The result of [`digest`]. It changes with the core and the generator; a failing test prints the new value.
-pub const EXPECTED: u64 = 0;
+pub const EXPECTED: u64 = 11_709_079_850_266_159_784;
 
 /// Plays 100 seeds and hashes what was done when, how often each rule decided, and the verdicts.
 pub fn digest() -> u64 {
