@@ -1,13 +1,12 @@
-//! The witness's compact copy of a log, used to find what an event changed.
+//! The witness's copy of a log, used to find what an event changed.
 //!
 //! Comparing whole logs after every event would be too slow, so the comparison starts at the end and stops at the
-//! first equal entry. [`Extent::Anything`] compares everything. Only the term and a hash of each entry are kept, to
-//! save memory.
+//! first equal entry. [`Extent::Anything`] compares everything. The copy shares the commands' bytes with the log, so
+//! comparing two entries usually only compares pointers.
 
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::host::digest::hash;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::pages::Pages;
 use crate::raft::{Index, Term};
@@ -18,17 +17,7 @@ pub(super) struct Mirror {
     pub prefix: (Index, Term),
     /// The index of the last entry, or of the prefix.
     pub last: Index,
-    /// The last entry, if there is one.
-    tail: Option<Entry>,
-    entries: Pages<Mark>,
-}
-
-/// What is remembered of an entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Mark {
-    term: Term,
-    /// The hash of its payload and timestamp.
-    hash: u64,
+    entries: Pages<Entry>,
 }
 
 /// How much of a log may have changed.
@@ -57,12 +46,12 @@ impl Mirror {
     /// Remembers a log as it is.
     pub fn of(log: &Log) -> Mirror {
         let prefix = (log.prefix.index, log.prefix.term);
-        let mut mirror = Mirror { prefix, last: prefix.0, tail: None, entries: Pages::default() };
+        let mut mirror = Mirror { prefix, last: prefix.0, entries: Pages::default() };
         mirror.copy(log, log.first_index());
         mirror
     }
 
-    fn get(&self, index: Index) -> Option<&Mark> {
+    fn get(&self, index: Index) -> Option<&Entry> {
         self.entries.get(usize::try_from(index.0.checked_sub(self.prefix.0.next().0)?).ok()?)
     }
 
@@ -76,16 +65,17 @@ impl Mirror {
     }
 
     /// Whether the log begins and ends as it did.
+    #[inline]
     pub fn has_same_ends(&self, log: &Log) -> bool {
         let same_prefix = self.prefix == (log.prefix.index, log.prefix.term);
-        same_prefix && self.last == log.last_index() && same(self.tail.as_ref(), log.get(self.last))
+        same_prefix && self.last == log.last_index() && same(self.entries.last(), log.get(self.last))
     }
 
     /// Updates the copy and returns what changed.
     pub fn update(&mut self, log: &Log, extent: Extent) -> Change {
         let prefix = (log.prefix.index, log.prefix.term);
         // Usually the log has only grown, if it has changed at all.
-        if extent == Extent::End && prefix == self.prefix && same(self.tail.as_ref(), log.get(self.last)) {
+        if extent == Extent::End && prefix == self.prefix && same(self.entries.last(), log.get(self.last)) {
             let from = self.last.next();
             if from <= log.last_index() {
                 self.copy(log, from);
@@ -133,11 +123,7 @@ impl Mirror {
     }
 
     fn agrees(&self, log: &Log, index: Index) -> bool {
-        let entry = log.get(index);
-        if index == self.last {
-            return same(self.tail.as_ref(), entry);
-        }
-        self.get(index).copied() == entry.map(Mark::of)
+        same(self.get(index), log.get(index))
     }
 
     fn lost(&self, log: &Log, from: Index) -> Vec<(Index, Term)> {
@@ -147,15 +133,8 @@ impl Mirror {
     }
 
     fn copy(&mut self, log: &Log, from: Index) {
-        self.entries.extend((from.0..).map_while(|index| log.get(Index(index))).map(Mark::of));
+        self.entries.extend((from.0..).map_while(|index| log.get(Index(index))).cloned());
         self.last = log.last_index();
-        self.tail = log.get(self.last).cloned();
-    }
-}
-
-impl Mark {
-    fn of(entry: &Entry) -> Mark {
-        Mark { term: entry.term, hash: hash(&(entry.stamp, &entry.payload)) }
     }
 }
 

@@ -43,7 +43,9 @@ impl<T: Clone, const ITEMS: usize> SparseTable<T, ITEMS> {
             at
         });
         let (group, chunk) = (Arc::make_mut(&mut self.groups[at].1), (number / Self::CHUNK % GROUP) as usize);
-        group.resize(group.len().max(chunk + 1), None);
+        if chunk >= group.len() {
+            group.resize(chunk + 1, None);
+        }
         let chunk = group[chunk].get_or_insert_with(|| Arc::new([const { None }; ITEMS]));
         &mut Arc::make_mut(chunk)[(number % Self::CHUNK) as usize]
     }

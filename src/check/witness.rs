@@ -5,7 +5,6 @@
 //! messages and answers to clients.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::changes::Changes;
@@ -40,7 +39,8 @@ const SWEEP_INTERVAL: u64 = 4096;
 /// The recorded history of a run, and its violations.
 #[derive(Clone, Debug)]
 pub struct Witness {
-    servers: BTreeMap<ServerId, ServerRecord>,
+    /// Indexed by server number.
+    servers: Vec<Option<Box<ServerRecord>>>,
     past: Past,
     changes: Changes,
     history: History,
@@ -54,7 +54,7 @@ impl Witness {
     /// Checks the cluster before its first event.
     pub fn new(setup: &Setup, cluster: &Cluster) -> Witness {
         let mut witness = Witness {
-            servers: BTreeMap::new(),
+            servers: Vec::new(),
             past: Past::default(),
             changes: Changes::given(&setup.given),
             history: History::new(&setup.given),
@@ -74,7 +74,9 @@ impl Witness {
         self.report.begin(event);
         let (touched, swept) = (touched(event), swept(cluster, event));
         let extent = |id| extent(cluster, swept == Some(id));
-        if matches!(event.trigger, Trigger::Act(_)) {
+        // A client's call only sends a message. Any other statement may change any server.
+        if matches!(&event.trigger, Trigger::Act(statement) if !matches!(**statement, Statement::Ask { .. }))
+        {
             cluster.machines.keys().for_each(|id| self.check_server(*id, cluster, event, extent(*id)));
         } else {
             let others = swept.filter(|swept| touched != Some(*swept));
@@ -108,7 +110,7 @@ impl Witness {
     /// Makes equal parts of the recorded logs share memory.
     pub fn share(&mut self) {
         let mut mirrors: Vec<_> =
-            self.servers.values_mut().flat_map(|known| [&mut known.disk, &mut known.log]).collect();
+            self.servers.iter_mut().flatten().flat_map(|known| [&mut known.disk, &mut known.log]).collect();
         mirrors.sort_by_key(|mirror| Reverse(mirror.last));
         share_with_previous(&mut mirrors, Mirror::share);
     }
@@ -138,7 +140,11 @@ impl Witness {
 impl Witness {
     fn check_server(&mut self, id: ServerId, cluster: &Cluster, event: &Event, extent: Extent) {
         let Some(machine) = cluster.machines.get(&id) else { return };
-        let known = self.servers.entry(id).or_insert_with(|| ServerRecord::new(machine));
+        let number = usize::from(id.0);
+        if number >= self.servers.len() {
+            self.servers.resize(number + 1, None);
+        }
+        let known = self.servers[number].get_or_insert_with(|| Box::new(ServerRecord::new(machine)));
         let (past, report) = (&mut self.past, &mut self.report);
         if extent == Extent::Anything || !known.is_disk_unchanged(&machine.disk.durable) {
             check_disk(id, machine, known, extent, past, report);
@@ -170,7 +176,7 @@ impl Witness {
                 states::applied(*server, *index, *term, what, &mut self.past, &mut self.report);
                 self.refusals.applied(*server, *index, payload, *repeated, &mut self.report);
                 let made = self.changes.applied(*server, *index, payload, *repeated);
-                made.into_iter().for_each(|made| self.take(cluster, event, made.into()));
+                made.into_iter().for_each(|made| self.record_step(cluster, event, made.into()));
             }
             News::Expired { server, index, keys } => {
                 self.expired = Some(hash(keys));
@@ -189,12 +195,16 @@ impl Witness {
             News::Invoked { client, sequence, .. } => {
                 if let Some(operation) = operation(cluster, *client, *sequence) {
                     let (call, reads) = ((client.0, *sequence), cluster.settings.reads);
-                    self.take(cluster, event, Step::Begins { call, operation: operation.clone(), reads });
+                    self.record_step(
+                        cluster,
+                        event,
+                        Step::Begins { call, operation: operation.clone(), reads },
+                    );
                 }
             }
             News::Closed { client, sequence, outcome, .. } => {
                 let call = (client.0, *sequence);
-                self.take(cluster, event, Step::Ends { call, outcome: outcome.clone() });
+                self.record_step(cluster, event, Step::Ends { call, outcome: outcome.clone() });
                 let writes = |operation: &Arc<Operation>| !operation.command.reads_only();
                 let refused = matches!(outcome, Outcome::NotLeader | Outcome::Busy);
                 if refused && operation(cluster, *client, *sequence).is_some_and(writes) {
@@ -203,17 +213,18 @@ impl Witness {
             }
             News::Heard { client, watch, heard } => {
                 let watch = (client.0, *watch);
-                self.take(cluster, event, Step::Heard { watch, heard: heard.clone() });
+                self.record_step(cluster, event, Step::Heard { watch, heard: heard.clone() });
             }
             _ => {}
         }
     }
 
     /// Adds a step to the clients' history and reports any violation.
-    fn take(&mut self, cluster: &Cluster, event: &Event, step: Step) {
+    #[inline(never)]
+    fn record_step(&mut self, cluster: &Cluster, event: &Event, step: Step) {
         if step.asks_for_revisions() {
             let made = self.changes.asked();
-            made.into_iter().for_each(|made| self.take(cluster, event, made.into()));
+            made.into_iter().for_each(|made| self.record_step(cluster, event, made.into()));
         }
         let fault = match &step {
             Step::Ends { call: (client, number), .. } => ((*client).into(), *number),
@@ -232,11 +243,11 @@ impl Witness {
         match (&packet.body, packet.copy_of) {
             (Body::Request(request), Some(_)) => {
                 let call = (request.client_id.0, request.sequence_num);
-                self.take(cluster, event, Step::Copied { call });
+                self.record_step(cluster, event, Step::Copied { call });
             }
             (Body::Watch(WatchRequest { client_id, watch, after, watched }), None) => {
                 let (watch, watched, after) = ((client_id.0, *watch), watched.clone(), *after);
-                self.take(cluster, event, Step::Asks { watch, watched, after });
+                self.record_step(cluster, event, Step::Asks { watch, watched, after });
             }
             _ => {}
         }
@@ -246,7 +257,7 @@ impl Witness {
         if by_hand {
             return;
         }
-        if let Some(known) = self.servers.get_mut(&from) {
+        if let Some(Some(known)) = self.servers.get_mut(usize::from(from.0)) {
             known.revealed.sent(from, to, message);
             if let Some(running) = &known.running {
                 well_formed::sent(from, running.current_term, to, message, &mut self.report);
@@ -304,7 +315,9 @@ fn check_running(
     well_formed::update(&mut known.latest, &server.log, &change);
     let (before, log, change) = (before.as_ref(), &known.log, &change);
     let observed = Observation { cluster, id: server.id, host, server, before, log, change };
-    logs::check(&observed, past, report);
+    if change.prefix_moved || change.from <= log.last {
+        logs::check(&observed, past, report);
+    }
     elections::check(&observed, past, report);
     well_formed::check(&observed, known.latest.as_ref(), report);
     monotonic::check(&observed, report);
