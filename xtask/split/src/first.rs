@@ -8,7 +8,7 @@ use wasm_encoder::{
 
 use crate::Outcome;
 use crate::data::{Chunk, section};
-use crate::stub::{here, stubs};
+use crate::stub::{loaded_flag, stubs};
 use crate::whole::{Part, Plan, Whole};
 
 struct First<'a> {

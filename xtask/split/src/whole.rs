@@ -189,16 +189,16 @@ impl<'a> Whole<'a> {
     /// Moves small functions into their caller's part. They cost little more than a stub, and missing one would block
     /// the page on a fetch.
     pub fn keep_small_with_callers(&self, homes: &[usize]) -> Outcome<Vec<usize>> {
-        let mut keep_small_with_callers = homes.to_vec();
+        let mut adjusted = homes.to_vec();
         for (function, home) in (self.imported..).zip(homes) {
             for called in self.called_by(function)? {
                 let Some(own) = called.checked_sub(self.imported).map(|own| own as usize) else { continue };
                 if self.bodies[own].range().len() <= MAX_SMALL_BODY {
-                    keep_small_with_callers[own] = keep_small_with_callers[own].min(*home);
+                    adjusted[own] = adjusted[own].min(*home);
                 }
             }
         }
-        Ok(keep_small_with_callers)
+        Ok(adjusted)
     }
 
     fn sort_by_similarity(&self, functions: &[u32]) -> Vec<u32> {
