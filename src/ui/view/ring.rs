@@ -36,6 +36,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::layout::Cast;
 use crate::ui::draw::geometry::{Point, Size};
+use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::msg;
 use crate::ui::state::picture::sides::sides;
@@ -48,7 +49,7 @@ use crate::ui::view::ring::hand::Meaning;
 use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::pressed::{deed, keys, press, strike};
 use crate::ui::view::ring::scene::{Scene, SceneCache};
-use crate::ui::view::ring::scenery::{Bubble, use_scenery};
+use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
 use crate::ui::view::ring::touch::{Field, use_touch};
 use crate::ui::view::ring::wording::Wording;
 
@@ -125,16 +126,7 @@ pub fn Ring(props: &Props) -> Html {
     let field = use_size(Callback::from(move |(width, height)| measured.set(Size { width, height })));
     let wording = Wording { plain: props.plain, quiz: props.quiz };
     let scene = use_scene(props, wording);
-    let sides = use_memo(Moment(props.frame.clone()), |moment| sides(&moment.cluster));
-    let cast = Cast {
-        size: *size,
-        present: props.present,
-        plain: props.plain,
-        servers: scene.server_ids(),
-        clients: scene.client_ids(),
-        groups: sides.iter().map(|side| side.servers.clone()).collect(),
-    };
-    let scenery = use_scenery(cast, &sides);
+    let scenery = use_layout(props, &scene, *size);
     let plan = scenery.layout.plan.clone();
     let bubble =
         props.suggestion.clone().filter(|(server, _)| size.width > 0.0 && plan.servers.contains_key(server));
@@ -191,6 +183,24 @@ pub fn Ring(props: &Props) -> Html {
             { bar(&scene, props, groups.as_ref(), &deed(props)) }
         </div>
     }
+}
+
+/// Lays out the scene in a box of this size.
+#[hook]
+fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
+    let sides = use_memo(Moment(props.frame.clone()), |moment| sides(&moment.cluster));
+    let asked = |client: &ClientMark| Some(props.frame.cluster.clients.get(&client.id)?.latest()?.asked);
+    let side_of = |server: ServerId| sides.iter().position(|side| side.servers.contains(&server));
+    let cast = Cast {
+        client_groups: scene.clients.iter().filter_map(asked).filter_map(side_of).collect(),
+        size,
+        present: props.present,
+        plain: props.plain,
+        servers: scene.server_ids(),
+        clients: scene.client_ids(),
+        groups: sides.iter().map(|side| side.servers.clone()).collect(),
+    };
+    use_scenery(cast, &sides)
 }
 
 /// Returns the scene of the current frame.

@@ -80,7 +80,7 @@ fn fitted(size: Size, scale: Scale, shares: &[f64]) -> Ring {
 /// Returns the largest ellipse that has room for servers at these angles and their labels.
 fn fit(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     let outer = scale.radius * RING + 3.0;
-    let name = scale.font + 11.0 * scale.k;
+    let name = scale.font + 13.0;
     let lowest = angles.iter().map(|angle| angle.sin()).fold(-1.0, f64::max);
     let named_below = angles.iter().any(|&angle| !scale.is_beside(angle) && angle.sin() > 0.1);
     let above = outer + name;
@@ -164,11 +164,8 @@ fn label(scale: Scale, angle: f64, out: Point) -> Label {
     if !scale.roles {
         return short_label(ring, scale.font, out);
     }
-    let (y, line) = if angle.sin() > 0.1 {
-        (ring + scale.font * 0.8 + 9.0 * scale.k, line)
-    } else {
-        (-(ring + 12.0 * scale.k), -line)
-    };
+    let (y, line) =
+        if angle.sin() > 0.1 { (ring + scale.font * 0.8 + 11.0, line) } else { (-(ring + 15.0), -line) };
     Label { at: Point { x: 0.0, y }, anchor: Anchor::Middle, line }
 }
 

@@ -7,11 +7,13 @@ use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::ui::draw::geometry::ellipse::LONGEST;
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::wall::{self, THICKNESS, Wall};
-use crate::ui::draw::geometry::{Place, Plan, Point, RING, Scale, Size, bow};
+use crate::ui::draw::geometry::wall::{self, Split, THICKNESS, Wall};
+use crate::ui::draw::geometry::{Lane, Place, Plan, Point, RING, Scale, Size, bow};
 
 /// With more groups than this, only their floors show which one has a majority.
 const MAX_SIGNS: usize = 5;
+/// In a split with more clients than this, they stay in the corners as tags.
+const MAX_CARDS: usize = 4;
 
 /// Everything that a layout depends on.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,6 +30,8 @@ pub struct Cast {
     pub clients: Vec<ClientId>,
     /// The sides of a split, ordered by their first server; empty if there is no split.
     pub groups: Vec<Vec<ServerId>>,
+    /// For each client, the index of the group that it asked last; empty if there is no split.
+    pub client_groups: Vec<usize>,
 }
 
 /// A plan and what surrounds it.
@@ -47,20 +51,70 @@ pub struct Layout {
 
 impl Layout {
     /// Lays out a stage.
-    pub fn new(Cast { size, present, plain, servers, clients, groups }: &Cast) -> Layout {
-        let (mut plan, walls, floors) = if groups.is_empty() {
-            (Plan::new(*size, *present, servers, clients), Vec::new(), Vec::new())
-        } else {
-            let split = wall::arrange(*size, Scale::of(*size, servers.len(), *present), servers, groups);
-            (Plan::with_places(*size, split.scale, split.places, clients), split.walls, split.floors)
-        };
-        let cards = if *plain && !clients.is_empty() { place_cards(&mut plan) } else { Vec::new() };
-        let mut layout = Layout { plan: Rc::new(plan), cards, walls, floors, signs: Vec::new() };
+    pub fn new(Cast { size, present, plain, servers, clients, groups, client_groups }: &Cast) -> Layout {
+        if groups.is_empty() {
+            let mut plan = Plan::new(*size, *present, servers, clients);
+            let cards = if *plain && !clients.is_empty() { place_cards(&mut plan) } else { Vec::new() };
+            return Layout {
+                plan: Rc::new(plan),
+                cards,
+                walls: Vec::new(),
+                floors: Vec::new(),
+                signs: Vec::new(),
+            };
+        }
+        let Split { scale, places, floors, walls } =
+            wall::arrange(*size, Scale::of(*size, servers.len(), *present), servers, groups);
+        let has_cards = clients.len() <= MAX_CARDS && clients.len() == client_groups.len();
+        let plan = Plan::with_places(*size, scale, places, if has_cards { &[] } else { clients });
+        let mut layout = Layout { plan: Rc::new(plan), cards: Vec::new(), walls, floors, signs: Vec::new() };
         for group in (0..groups.len()).filter(|_| groups.len() <= MAX_SIGNS) {
             let sign = layout.place_sign(&layout.floors[group]);
             layout.signs.push(sign);
         }
+        for (client, group) in clients.iter().zip(client_groups).filter(|_| has_cards) {
+            layout.add_client(*client, *group);
+        }
+        layout.route_links();
         layout
+    }
+
+    /// Puts a client's card on the side of the group it talks to, so that its messages don't cross a wall.
+    fn add_client(&mut self, client: ClientId, group: usize) {
+        let (Plan { size: field, scale, .. }, floor) = (&*self.plan, &self.floors[group]);
+        let centre = wall::centre(floor);
+        let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
+        let grid = (0..=24).flat_map(|x| (0..=16).map(move |y| (f64::from(x) / 24.0, f64::from(y) / 16.0)));
+        let cards = grid.map(|(x, y)| {
+            Rect { at: Point { x: x * field.width, y: y * field.height }, size: card_size(*scale) }
+                .inside(*field)
+        });
+        let cost = |card: Rect| {
+            let start = card.nearest(centre);
+            let is_blocked =
+                floor.iter().any(|to| self.walls.iter().any(|wall| wall.crossing(start, *to).is_some()));
+            // A message needs some distance to be seen in flight.
+            let too_near: f64 = floor.iter().map(|at| card.circle_overlap(*at, 3.0 * scale.radius)).sum();
+            f64::from(u8::from(is_blocked)) * 9_000.0
+                + 30.0 * self.covered_by(card)
+                + 5.0 * (too_near + card.circle_overlap(middle, field.height / 3.0))
+                + start.distance(centre)
+        };
+        let card = cheapest(cards, cost);
+        self.cards.push(card);
+        Rc::make_mut(&mut self.plan).clients.insert(client, card.nearest(centre));
+    }
+
+    /// Curves the links around servers, except where the curve would cross a wall.
+    fn route_links(&mut self) {
+        let plan = Rc::make_mut(&mut self.plan);
+        let mut bows = bow::bows(&plan.servers, &plan.clients, plan.scale, plan.size);
+        bows.retain(|(one, other), bow| {
+            let (from, to) = plan.at(*one).zip(plan.at(*other)).unwrap_or_default();
+            let apex = Lane::new(from, to, 0.0, 0.0, 0.0).bowed(*bow).at(0.5);
+            self.walls.iter().all(|wall| wall.crossing(from, apex).or(wall.crossing(apex, to)).is_none())
+        });
+        plan.bows = bows;
     }
 
     /// Returns the box of a speech bubble next to a server.
@@ -156,12 +210,16 @@ fn label_box(Place { at, label }: &Place, scale: Scale) -> Rect {
     }
 }
 
+fn card_size(scale: Scale) -> Size {
+    let (width, height) = if scale.beside { (9.6, 3.2) } else { (7.6, 2.8) };
+    Size { width: width * scale.font, height: height * scale.font }
+}
+
 /// Puts a card for each client in a corner, and lets its messages start at the card's inner edge. Returns no cards,
 /// and leaves the plan alone, unless all fit.
 fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let Plan { size: field, scale, .. } = *plan;
-    let (width, height) = if scale.beside { (9.6, 3.2) } else { (8.2, 2.8) };
-    let size = Size { width: width * scale.font, height: height * scale.font };
+    let size = card_size(scale);
     let inset = (field.width / 2.0 - field.height * 0.95).max(field.width * 0.025) + size.width / 2.0;
     let top = size.height / 2.0 + if scale.beside { scale.font } else { 0.0 };
     let corners =
@@ -192,7 +250,14 @@ mod tests {
             servers.iter().zip(letters.chars()).filter(|(_, own)| *own == letter).map(|(id, _)| *id).collect()
         };
         let groups = ('a'..='e').map(group).filter(|group: &Vec<_>| !group.is_empty()).collect();
-        Layout::new(&Cast { size: Size { width, height }, servers, groups, ..Cast::default() })
+        Layout::new(&Cast {
+            size: Size { width, height },
+            servers,
+            groups,
+            clients: vec![ClientId(1), ClientId(2)],
+            client_groups: vec![0, 1],
+            ..Cast::default()
+        })
     }
 
     #[test]
@@ -212,6 +277,22 @@ mod tests {
                         let is_walled = walls.iter().any(|wall| wall.crossing(at, other).is_some());
                         assert_eq!(is_walled, group != other_group, "{letters} in {size:?}");
                     }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_client_reaches_its_side_without_crossing_the_wall() {
+        for size in [(896.0, 457.0), (390.0, 280.0)] {
+            for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba", "abb"] {
+                let Layout { plan, walls, floors, .. } = split(size, letters);
+                assert_eq!(plan.clients.len(), 2);
+                for (client, floor) in plan.clients.values().zip(&floors) {
+                    assert!(
+                        floor.iter().all(|at| walls[0].crossing(*client, *at).is_none()),
+                        "{letters} in {size:?}"
+                    );
                 }
             }
         }

@@ -53,7 +53,7 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, select
     html! {
         <g key={mark.id.to_string()} {class} transform={moved(rect.corner())}>
             <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
-            <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px(font * 0.95)}>{ title }</text>
+            <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px(font * 0.95)}>{ text::cut(title, (room / font) as usize) }</text>
             <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ text::cut(&mark.told, (room / size).round() as usize) }</text>
         </g>
     }

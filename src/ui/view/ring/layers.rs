@@ -113,6 +113,9 @@ pub struct ClientsProps {
     /// A card for each client; empty if they are drawn as tags.
     #[prop_or_default]
     pub cards: Vec<Rect>,
+    /// Whether the stage uses everyday words.
+    #[prop_or_default]
+    pub plain: bool,
 }
 
 /// Draws the clients.
@@ -121,8 +124,11 @@ pub fn Clients(props: &ClientsProps) -> Html {
     let one = |(nth, mark): (usize, &ClientMark)| {
         let selected = props.selected == Some(mark.id);
         if let Some(rect) = props.cards.get(nth) {
-            let title =
-                if props.clients.len() == 1 { "A client".into() } else { format!("Client {}", mark.id) };
+            let title = match (props.plain, props.clients.len()) {
+                (true, 1) => "A client".into(),
+                (true, _) => format!("Client {}", mark.id),
+                (false, _) => format!("{}: {}", mark.id, mark.wants),
+            };
             return Some(card(mark, &title, *rect, props.plan.scale.font, selected));
         }
         let at = props.plan.clients.get(&mark.id)?;

@@ -273,7 +273,7 @@ fn lost_message(props: &LossesProps, LostMark { packet, at }: &LostMark) -> Opti
             html! { <g class="lost" transform={placed(lane.at(share.max(0.06)), k)}>{ shape }{ burst() }</g> },
         );
     };
-    let flight = Lane::new(start, start.toward(lane.end, crossing), 0.0, 18.0 * k, 0.0);
+    let flight = Lane::new(start, start.toward(lane.end, crossing), 0.0, 24.0 * k, 0.0);
     // The stylesheet moves it 100 units along x. The outer transform maps those to the flight; the inner one undoes that.
     let (stretch, degrees) = ((start.distance(flight.end) / 100.0).max(0.1), flight.degrees());
     Some(html! {

@@ -115,7 +115,7 @@ pub fn Picture(props: &Props) -> Html {
             </svg>
             <svg class="air" aria-hidden="true">
                 <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} {plain} groups={groups.clone()} />
-                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} {cards} />
+                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} {cards} {plain} />
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
