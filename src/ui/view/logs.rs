@@ -72,10 +72,12 @@ pub fn Logs(props: &Props) -> Html {
         (table.columns.hidden != (0, 0)).then_some("long"),
     );
     let head = heading(&table, viewport.sight.width, spare);
+    let first = table.columns.first.0 - table.columns.hidden.0;
+    let has_older = viewport.sight.from.is_none() && table.end.0 >= first + viewport.columns;
     let foot = saved.as_ref().filter(|_| sides.is_empty()).map(|saved| footer(table.columns, saved));
     html! {
         <section {class} aria-label="Logs">
-            <h2 hidden={!props.plain}>{ "What each server has stored" }</h2>
+            <h2 hidden={!props.plain}>{ "What each server has stored " }<small hidden={!has_older}>{ "← scroll for older" }</small></h2>
             <div class="log-scroll" ref={follow.node} onscroll={follow.onscroll} tabindex="0" role="group" aria-label="Log table, scrolls">
                 <div class="cell-probe"></div>
                 <table>
@@ -144,7 +146,7 @@ fn footer(columns: Columns, saved: &Saved) -> Html {
     let cells = skipped.into_iter().chain(columns.indexes().map(|index| saved.describe_column(index)));
     html! {
         <tr>
-            <th scope="row">{ format!("Saved when {needed}\u{a0}{} it", if needed == 1 { "has" } else { "have" }) }</th>
+            <th scope="row">{ format!("Saving takes {needed}\u{a0}{}", if needed == 1 { "server" } else { "servers" }) }</th>
             { for cells.map(|words| html! { <td>{ words.unwrap_or_default() }</td> }) }
         </tr>
     }

@@ -92,7 +92,7 @@ fn fit(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
         (size.width / 2.0 - outer - 14.0 - scale.beside_width()).min(size.height * broadest)
     } else {
         // Of four servers, two are at the very sides. Their labels need room to avoid the steep links.
-        size.width / 2.0 - outer - scale.font * if scale.roles && angles.len() != 4 { 1.2 } else { 2.4 }
+        size.width / 2.0 - outer - scale.font * if scale.roles && angles.len() != 4 { 1.4 } else { 2.6 }
     };
     let free = size.height - above - below - ry * (lowest + 1.0).max(1.0);
     let (y, ry) = if angles.len() < 3 { (size.height / 2.0, 0.0) } else { (above + ry + free / 2.0, ry) };
@@ -169,14 +169,14 @@ fn label(scale: Scale, angle: f64, out: Point) -> Label {
     Label { at: Point { x: 0.0, y }, anchor: Anchor::Middle, line }
 }
 
-/// Returns how far a label above its disc shifts outwards to avoid arriving messages.
+/// Returns how far a centred label shifts: outwards to avoid arriving messages, but never out of the box.
 fn label_shift(size: Size, scale: Scale, at: Point, label: Label, out: Point) -> f64 {
-    if label.anchor != Anchor::Middle || !scale.roles || out.y > 0.0 {
+    if label.anchor != Anchor::Middle || !scale.roles {
         return 0.0;
     }
-    let half = scale.font * LONGEST / 2.0;
-    let room = (at.x - half - 2.0).min(size.width - at.x - half - 2.0).max(0.0);
-    (out.x * scale.font * 1.5).clamp(-room, room)
+    let half = scale.font * (LONGEST / 2.0 + 0.4);
+    let shift = if out.y > 0.0 { 0.0 } else { out.x * scale.font * 1.5 };
+    shift.max(half - at.x).min(size.width - half - at.x)
 }
 
 /// Places a short label straight outwards, for crowded rings.

@@ -135,7 +135,7 @@ impl Layout {
 
     fn place_sign(&self, floor: &[Point]) -> Rect {
         let scale = self.plan.scale;
-        let (width, height) = if scale.beside { (9.0, 2.9) } else { (8.0, 2.5) };
+        let (width, height) = if scale.beside { (9.0, 2.9) } else { (8.4, 2.5) };
         let size = Size { width: width * scale.font, height: height * scale.font };
         let centre = wall::centre(floor);
         // Messages fly through the middle of the ring.

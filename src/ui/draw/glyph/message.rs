@@ -114,8 +114,18 @@ fn hollow(d: AttrValue, dashes: Option<&'static str>) -> Html {
     }
 }
 
+/// Returns the words in a drawing of a message, each followed by a space.
+pub(crate) fn visible_text(drawing: &Html) -> String {
+    match drawing {
+        Html::VText(text) => text.text.to_string(),
+        Html::VTag(tag) => tag.children().map(visible_text).unwrap_or_default(),
+        Html::VList(list) => list.iter().map(visible_text).collect(),
+        _ => String::new(),
+    }
+}
+
 fn text(word: &str, class: &'static str) -> Html {
-    html! { <text {class} y="4.4" font-size="13" font-weight="620" text-anchor="middle">{ word }</text> }
+    html! { <text {class} y="4.4" font-size="13" font-weight="620" text-anchor="middle">{ format!("{word} ") }</text> }
 }
 
 /// Draws entries in the colours of their own terms. Older ones get a frame in the colour of the message's term.

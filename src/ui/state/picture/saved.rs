@@ -45,7 +45,7 @@ impl<'a> Saved<'a> {
         }
     }
 
-    /// Returns the words under a column: `saved`, `2 of 3`, or `pending` while enough servers have the entry but no
+    /// Returns the words under a column: `saved`, `2 of 3`, or `not confirmed` while enough servers have the entry but no
     /// leader has committed it. Returns `None` if the newest log ends before it.
     pub fn describe_column(&self, index: Index) -> Option<String> {
         let newest = self.newest?;
@@ -53,7 +53,7 @@ impl<'a> Saved<'a> {
             return Some("saved".into());
         }
         let (holders, needed) = (self.count_holders(index, newest.term(index)?), self.needed());
-        Some(if holders < needed { format!("{holders} of {needed}") } else { "pending".into() })
+        Some(if holders < needed { format!("{holders} of {needed}") } else { "not confirmed".into() })
     }
 
     /// Describes the last entry of one side of a split, as a verdict and its reason.
@@ -68,14 +68,15 @@ impl<'a> Saved<'a> {
         let what = if is_noop { "The last entry".into() } else { entry_label(&entry.payload) };
         let (holders, needed) = (self.count_holders(index, entry.term), self.needed());
         let have = if holders == 1 { "1 server has it".into() } else { format!("{holders} servers have it") };
+        let enough = format!("{needed} of {} servers are enough", self.voters.len());
         match self.contains(index, entry.term) {
             true if !side.has_majority => {
                 ("Nothing new here:".into(), format!("saving takes {needed} servers"))
             }
-            true if is_noop => ("All saved:".into(), have),
-            true => (format!("{what} is saved:"), have),
+            true if is_noop => ("All saved:".into(), enough),
+            true => (format!("{what} is saved:"), enough),
             false if holders < needed => (format!("{what} is not saved:"), format!("{have}, not {needed}")),
-            false => (format!("{what} is pending:"), have),
+            false => (format!("{what} is not confirmed:"), have),
         }
     }
 
@@ -109,7 +110,7 @@ mod tests {
         };
         check("", None);
         check("deliver c1 -> S1", Some("1 of 2"));
-        check("deliver c1 -> S1\ndeliver S1 -> S2", Some("pending"));
+        check("deliver c1 -> S1\ndeliver S1 -> S2", Some("not confirmed"));
         check("settle", Some("saved"));
         check("settle\nkill S1", Some("saved"));
     }

@@ -12,7 +12,7 @@ use crate::raft::{Micros, Time};
 use crate::sim::packet::MessageId;
 use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::ui::draw::geometry::{FINGER, Plan, Point};
-use crate::ui::draw::glyph::message::{burst, copied, held, hue_of, worded_shape};
+use crate::ui::draw::glyph::message::{burst, copied, held, hue_of, visible_text, worded_shape};
 use crate::ui::draw::glyph::{placed, px, shifted};
 use crate::ui::draw::motion::{At, Journey, Marks, children, use_motion};
 use crate::ui::state::time::lost::{CROWD, LostMark};
@@ -172,6 +172,12 @@ fn body(props: &FlightsProps, route: &Route) -> Html {
     let Route { mark, lane, carried, .. } = route;
     let packet = &mark.packet;
     let name = AttrValue::from(words::named(packet));
+    let shape = worded_shape(packet, props.plain);
+    // Voice control finds a button by the words that it shows.
+    let label = match visible_text(&shape).trim_end() {
+        "" => name.to_string(),
+        shown => format!("{name}: {shown}"),
+    };
     let selected = props.selected == Some(packet.id);
     let class =
         classes!("message", hue_of(packet), selected.then_some("selected"), carried.map(|_| "carried"));
@@ -181,13 +187,13 @@ fn body(props: &FlightsProps, route: &Route) -> Html {
     html! {
         <div key={packet.id.0} {class} data-message={packet.id.to_string()} data-kind={packet.kind()}
             data-from={packet.from.to_string()} data-to={packet.to.to_string()} role="button" tabindex="0"
-            aria-label={name.clone()}>
+            aria-label={label}>
             { if route.has_tail() { tail(lane, middle, &props.plan) } else { Html::default() } }
             <svg>
                 <title>{ name }</title>
                 <g transform={placed(middle, k)}>
                     <circle class="reach" r={px(FINGER / 2.0 / k)} />
-                    { worded_shape(packet, props.plain) }
+                    { shape }
                     { if packet.copy_of.is_some() { copied() } else { Html::default() } }
                     { if mark.held { held() } else { Html::default() } }
                 </g>
