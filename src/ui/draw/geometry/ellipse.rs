@@ -175,7 +175,7 @@ fn label_shift(size: Size, scale: Scale, at: Point, label: Label, out: Point) ->
         return 0.0;
     }
     let half = scale.font * (LONGEST / 2.0 + 0.4);
-    let shift = if out.y > 0.0 { 0.0 } else { out.x * scale.font * 1.5 };
+    let shift = if label.at.y > 0.0 { 0.0 } else { out.x * scale.font * 1.5 };
     shift.max(half - at.x).min(size.width - half - at.x)
 }
 

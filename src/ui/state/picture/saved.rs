@@ -60,7 +60,8 @@ impl<'a> Saved<'a> {
     pub fn describe_side(&self, side: &Side) -> (String, String) {
         let mut running = side.servers.clone();
         running.retain(|id| self.cluster.machines[id].host.is_some());
-        let log = newest_log(self.cluster, &running);
+        // With a rule switched off, even a minority may save.
+        let log = newest_log(self.cluster, &running).filter(|_| !self.cluster.rules.are_modified());
         let Some((index, entry)) = log.and_then(|log| log.iter().next_back()) else {
             return Default::default();
         };
