@@ -66,8 +66,14 @@ pub(super) fn check(run: &mut Life) -> Option<Fault> {
     let patience = run.watched.cluster.settings.client_timeout.0 * 2;
     let servers = run.watched.cluster.machines.len() as u64;
     let to_agree = to_elect + Micros(longest.0 * MAX_AGREEMENT_TIMEOUTS + patience * servers);
-    let done =
-        run.runs_until(to_agree, |cluster| is_answered(cluster) && differing(cluster, &healthy).is_none());
+    let agree = |cluster: &Cluster| is_answered(cluster) && differing(cluster, &healthy).is_none();
+    let mut done = run.runs_until(to_agree, agree);
+    if !done && !run.watched.cluster.settings.server.noop && is_answered(&run.watched.cluster) {
+        // The answer may have been a deposed leader's BUSY. Without a no-op, only a write replaces its stale entries.
+        run.act(new_write());
+        let end = run.now() + (to_agree - to_elect);
+        done = run.runs_until(end, agree);
+    }
     if done {
         *run.counts.progress.entry("made").or_default() += 1;
         return if run.asks_for_health {
