@@ -194,7 +194,7 @@ impl App {
                     }
                 </div>
                 if has_history {
-                    { history::view(model, send) }
+                    { view::lesson::sequence::view(model, send).unwrap_or_else(|| history::view(model, send)) }
                     { history::overview::view(model, send) }
                 }
             </section>

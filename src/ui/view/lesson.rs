@@ -11,10 +11,13 @@ pub(crate) mod drafts;
 pub(crate) mod links;
 pub(crate) mod list;
 mod results;
+pub(crate) mod sequence;
 pub(crate) mod task;
 
 use std::rc::Rc;
 
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::recording::link::locks::Locks;
@@ -66,6 +69,14 @@ pub fn Panel(props: &Props) -> Html {
             keep_in_sight(VERDICT);
         }
     });
+    use_effect_with((learning.at.hints, learning.at.solution), |help| {
+        if *help != Default::default() {
+            keep_in_sight(VERDICT);
+        }
+    });
+    use_effect_with((learning.link.clone(), learning.is_staged()), |_| {
+        focus_heading();
+    });
     let pressed = Callback::from(move |event: MouseEvent| links::handle_click(&event, &send));
     let inside = match (&learning.link, &learning.trouble) {
         (None, _) => match &learning.results {
@@ -80,6 +91,13 @@ pub fn Panel(props: &Props) -> Html {
     };
     let drafts = props.drafts.as_ref().map(|is| drafts::view(is, &props.send));
     html! { <div class="lesson" onclick={pressed}><comeback::Calendar send={props.send.clone()} />{ for drafts }{ inside }</div> }
+}
+
+/// Moves the focus to a new step's heading, so that screen readers and the Tab key start there. Returns `None`, and
+/// leaves the focus alone, if it is outside the panel.
+fn focus_heading() -> Option<()> {
+    let panel = web_sys::window()?.document()?.active_element()?.closest(".lesson").ok()??;
+    panel.query_selector("h2[tabindex]").ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()
 }
 
 /// Returns whether the page is in presentation mode.

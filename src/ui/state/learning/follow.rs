@@ -14,6 +14,7 @@ use crate::ui::state::learning::place::{Answer, Solution};
 use crate::ui::state::learning::progress::Mark;
 use crate::ui::state::learning::{Learning, answering, consequence, edit};
 use crate::ui::state::model::Model;
+use crate::ui::state::screen::{Panel, Rail};
 
 /// Updates the step's state from the run.
 pub fn follow(model: &mut Model) {
@@ -98,6 +99,10 @@ fn check_goal(model: &mut Model) {
 }
 
 fn record_success(model: &mut Model) {
+    // On a phone, the inspector or the logs may cover the feedback.
+    if model.screen.rail == Rail::Learn {
+        model.screen.panel = Panel::Learn;
+    }
     let graded = grade(model);
     model.playback.playing = false;
     let edition = model.player.edition();

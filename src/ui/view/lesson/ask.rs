@@ -49,7 +49,7 @@ fn picker(at: &Place, send: &Callback<Msg>) -> Html {
             <p class="how">{ "Press each of them, in the picture or here." }</p>
             <div class="answers short" role="group" aria-label="Your servers">{ for toggles }</div>
             <p class="row">
-                <button class="btn" disabled={is_closed} onclick={answer}>{ if picked.is_empty() { "Answer: none of them" } else { "Answer" } }</button>
+                <button class="btn" aria-disabled={is_closed.to_string()} onclick={answer}>{ if picked.is_empty() { "Answer: none of them" } else { "Answer" } }</button>
             </p>
         </>
     }
@@ -84,9 +84,9 @@ fn NumberField(props: &NumberFieldProps) -> Html {
     html! {
         <div class="answers number">
             <label>{ "Your answer" }
-                <input ref={field} type="text" inputmode="numeric" autocomplete="off" disabled={!props.is_open} onkeydown={key} />
+                <input ref={field} type="text" inputmode="numeric" autocomplete="off" readonly={!props.is_open} onkeydown={key} />
             </label>
-            <button class="btn" disabled={!props.is_open} onclick={press}>{ "Answer" }</button>
+            <button class="btn" aria-disabled={(!props.is_open).to_string()} onclick={press}>{ "Answer" }</button>
         </div>
     }
 }
@@ -105,9 +105,10 @@ fn option(choice: &Choice, place: usize, at: &Place, send: &Callback<Msg>) -> Ht
     };
     let predict = send.reform(move |_: MouseEvent| Msg::Learn(Learn::Answer(Some(place))));
     let class = classes!("choice", (happened == Some(true)).then_some("came-so"));
+    // A disabled button would lose the focus. Presses after the first are ignored anyway.
     let is_open = at.answer == Answer::Open;
     html! {
-        <button key={place} {class} disabled={!is_open} aria-pressed={(chosen == Some(place)).to_string()} onclick={predict}>
+        <button key={place} {class} aria-disabled={(!is_open).to_string()} aria-pressed={(chosen == Some(place)).to_string()} onclick={predict}>
             <b>{ mark }</b>{ prose(&format!("<span>{}</span>", choice.html)) }
         </button>
     }

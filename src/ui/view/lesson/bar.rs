@@ -25,7 +25,10 @@ pub fn top(learning: &Learning, send: &Callback<Msg>) -> Html {
             } else {
                 <p class="lesson-name">{ name(learning) }</p>
             }
-            <button class="btn plain square" aria-label="All lessons" title="Back to all lessons" onclick={leave}>{ "×" }</button>
+            if learning.link.is_some() {
+                <label class="btn plain show-logs"><input type="checkbox" />{ "Show logs" }</label>
+            }
+            <button class="btn plain leave" aria-label="All lessons" onclick={leave}><span>{ "All lessons" }</span></button>
             if let Some(lesson) = lesson {
                 <ol class="dots">{ for (0..lesson.steps.len()).map(|place| dot(learning, lesson, place)) }</ol>
                 if learning.listed { { titles(learning, lesson) } }
@@ -105,7 +108,7 @@ fn state(learning: &Learning, lesson: &Lesson, place: usize) -> (&'static str, &
         None => ("", ""),
         Some(Mark::Seen) => ("seen", ", seen"),
         Some(Mark::Wrong) => ("seen wrong", ", your guess was wrong"),
-        Some(Mark::Right) => ("seen right", ", right"),
+        Some(Mark::Right) => ("seen correct", ", right"),
     }
 }
 

@@ -56,7 +56,7 @@ fn review(learning: &Learning) -> Option<Offer> {
     let Part::Ask(ask) = &review.lesson.steps[review.step].part else { return None };
     // A button may hold neither paragraphs nor links.
     let words: String = ask.html.split(['<', '>']).step_by(2).collect();
-    Some(Offer { label: "You missed this one. Try again?", text: prose(&words), learn: Learn::OpenReview })
+    Some(Offer { label: "You missed this one", text: prose(&words), learn: Learn::OpenReview })
 }
 
 /// Offers the first step of the course that was never opened.
@@ -76,7 +76,7 @@ fn next_step(learning: &Learning) -> Option<Offer> {
 fn daily(learning: &Learning) -> Option<Offer> {
     let daily = learning.daily_challenge()?;
     let label = match learning.progress.solution(&daily.id) {
-        Some(_) => "Today's rule to break: solved ✓",
+        Some(_) => "Today's rule: broken ✓",
         None => "Today's rule to break",
     };
     Some(Offer { label, text: daily.title.clone().into(), learn: Learn::OpenDaily })

@@ -101,7 +101,7 @@ fn help(task: &Task, at: &Place, props: &Props) -> Html {
             if !task.hints.is_empty() && !locks.has(Lock::Hints) {
                 { one("Hint", at.hints < task.hints.len(), Learn::Hint) }
             }
-            { one("Start over", at.actions > 0 || is_played, Learn::Again) }
+            { one("Reset", at.actions > 0 || is_played, Learn::Again) }
             if !locks.has(Lock::Solutions) { { one(solution, !is_played, Learn::Solution) } }
         </>
     }

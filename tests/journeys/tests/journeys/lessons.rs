@@ -28,6 +28,10 @@ fn a_lesson_is_gone_through_by_keyboard() {
         }
         page.key("b").await;
         heading(&page, "Why a majority").await;
+        page.see("the steps of a run without time", async |page| {
+            (page.count(".sequence li").await == 3).then_some(())
+        })
+        .await;
         page.key("n").await;
         heading(&page, "Make one lead").await;
         let named = "#lesson=02-leader-election&step=make-one-lead";

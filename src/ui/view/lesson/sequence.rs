@@ -1,0 +1,56 @@
+//! The history of a lesson's run in which no time passes. On a time axis all its events would share one point, so they
+//! are listed in order instead.
+
+use yew::prelude::*;
+
+use crate::raft::Time;
+use crate::sim::event::{Event, News, Trigger};
+use crate::sim::statement::Statement;
+use crate::ui::draw::glyph::message::hue_of;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::types::place::Place;
+
+const MAX_STEPS: usize = 60;
+
+/// Draws the latest steps, or returns `None` if the run needs a time axis. Pressing a step goes back to it.
+pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Option<Html> {
+    if !model.learning.is_staged() || model.frame.cluster.settings.timers || model.latest > Time(0) {
+        return None;
+    }
+    let steps: Vec<_> =
+        model.player.events().iter().filter_map(|event| Some((event, describe(event)?))).collect();
+    let first = steps.len().saturating_sub(MAX_STEPS);
+    let steps = steps.into_iter().zip(1_usize..).skip(first).map(|((event, (title, detail)), number)| {
+        let id = event.id;
+        let go = send.reform(move |_: MouseEvent| Msg::GoTo(Place::Event(id)));
+        html! {
+            <li key={id.0} class={event.handled.as_deref().and_then(hue_of)}>
+                <button onclick={go}><small>{ number }</small><b>{ title }</b><span>{ detail }</span></button>
+            </li>
+        }
+    });
+    Some(html! {
+        <div class="sequence">
+            <p>{ "The clock is switched off in this run. Its steps so far:" }</p>
+            <div><ol>{ for steps }</ol></div>
+        </div>
+    })
+}
+
+/// Returns two lines about a delivery or an action, or `None` for an event that isn't worth a step.
+fn describe(event: &Event) -> Option<(String, String)> {
+    let packet = match (&event.handled, &event.trigger) {
+        (Some(packet), _) | (None, Trigger::Arrival(packet)) => packet,
+        (None, Trigger::Act(statement)) => {
+            let is_step = !matches!(**statement, Statement::Note(_) | Statement::Settle(_));
+            return is_step.then(|| (statement.to_string(), String::new()));
+        }
+        (None, Trigger::Written(_) | Trigger::Timer(_) | Trigger::ClientTimer(_) | Trigger::Load(_)) => {
+            return None;
+        }
+    };
+    let is_lost = event.news.iter().any(|news| matches!(news, News::Lost(lost, _) if lost.id == packet.id));
+    let fate = if is_lost { ", lost" } else { "" };
+    Some((format!("{} → {}{fate}", packet.from, packet.to), packet.body.kind().into()))
+}
