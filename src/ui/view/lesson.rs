@@ -170,7 +170,7 @@ fn step(props: &Props) -> Html {
             if first {
                 <p class="question">{ &lesson.question }</p>
                 { prose(&lesson.intro) }
-                if lesson.for_builders { <p class="over">{ "This lesson is for people who build Raft. Feel free to skip it." }</p> }
+                if lesson.for_builders && lesson.intro.is_empty() { <p class="over">{ "This lesson is for people who build Raft. Feel free to skip it." }</p> }
             }
             <h2 tabindex="-1">{ &step.title }</h2>
             { prose(&step.html) }

@@ -99,10 +99,7 @@ fn check_goal(model: &mut Model) {
 }
 
 fn record_success(model: &mut Model) {
-    // On a phone, the inspector or the logs may cover the feedback.
-    if model.screen.rail == Rail::Learn {
-        model.screen.panel = Panel::Learn;
-    }
+    uncover_task(model);
     let graded = grade(model);
     model.playback.playing = false;
     let edition = model.player.edition();
@@ -170,6 +167,15 @@ pub fn before_acting(model: &mut Model, statement: &Statement) -> Result<(), Str
 pub fn acted(model: &mut Model, statement: &Statement, before: EventId) {
     if model.learning.task().is_none() {
         take_over(model);
+    } else if model.learning.is_staged() && model.screen.panel == Panel::Server {
+        uncover_task(model);
     }
     consequence::show(model, statement, before);
+}
+
+/// Brings the task back on a phone, where the inspector or the logs take its place.
+fn uncover_task(model: &mut Model) {
+    if model.screen.rail == Rail::Learn {
+        model.screen.panel = Panel::Learn;
+    }
 }

@@ -13,6 +13,8 @@ use crate::ui::state::msg::Errand;
 use crate::ui::state::types::learning::Results;
 
 pub(crate) const ADDRESS: &str = "#verify";
+/// The table is redrawn after each batch.
+const CODES_PER_BATCH: usize = 10;
 
 /// Opens the table for a text, in place of any open lesson.
 pub(crate) fn show(model: &mut Model, text: Option<String>) {
@@ -39,12 +41,12 @@ pub(crate) fn load_editions(model: &mut Model) {
     }
 }
 
-/// Judges the first code that has no verdict yet.
+/// Judges the next batch of codes.
 pub(crate) fn judge_next(model: &mut Model) {
     let learning = edit(model);
     let (Some(results), Load::Here(sheets)) = (&mut learning.results, &learning.editions) else { return };
-    if let Some(next) = results.submissions.get(results.verdicts.len()) {
-        let verdict = judge(sheets.iter().map(|sheet| &sheet.challenge), &next.code);
-        Rc::make_mut(results).verdicts.push(Rc::new(verdict));
+    let Results { submissions, verdicts, .. } = Rc::make_mut(results);
+    for next in submissions.iter().skip(verdicts.len()).take(CODES_PER_BATCH) {
+        verdicts.push(Rc::new(judge(sheets.iter().map(|sheet| &sheet.challenge), &next.code)));
     }
 }

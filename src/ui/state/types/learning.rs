@@ -179,7 +179,7 @@ pub enum Learn {
     OpenDaily,
     /// Opens the table of result codes, with this pasted text if any.
     ShowResults(Option<String>),
-    /// Judges one more code of the table. One at a time keeps the page responsive.
+    /// Judges a few more codes of the table. Small batches keep the page responsive.
     JudgeNext,
     /// Copies a link that checks the open challenge's code.
     CopyResultLink,

@@ -51,7 +51,7 @@ struct TableProps {
     send: Callback<Msg>,
 }
 
-/// Draws the verdicts so far, and asks for the next one after each drawing.
+/// Draws the verdicts so far, and asks for more after each drawing.
 #[component]
 fn Table(props: &TableProps) -> Html {
     let Results { submissions, verdicts, .. } = &*props.results;

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::raft::Time;
 use crate::sim::event::{Event, News, Trigger};
+use crate::sim::packet::Packet;
 use crate::sim::statement::Statement;
 use crate::ui::draw::glyph::message::hue_of;
 use crate::ui::state::model::Model;
@@ -25,7 +26,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Option<Html> {
         let id = event.id;
         let go = send.reform(move |_: MouseEvent| Msg::GoTo(Place::Event(id)));
         html! {
-            <li key={id.0} class={event.handled.as_deref().and_then(hue_of)}>
+            <li key={id.0} class={delivered(event).and_then(hue_of)}>
                 <button onclick={go}><small>{ number }</small><b>{ title }</b><span>{ detail }</span></button>
             </li>
         }
@@ -40,17 +41,16 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Option<Html> {
 
 /// Returns two lines about a delivery or an action, or `None` for an event that isn't worth a step.
 fn describe(event: &Event) -> Option<(String, String)> {
-    let packet = match (&event.handled, &event.trigger) {
-        (Some(packet), _) | (None, Trigger::Arrival(packet)) => packet,
-        (None, Trigger::Act(statement)) => {
-            let is_step = !matches!(**statement, Statement::Note(_) | Statement::Settle(_));
-            return is_step.then(|| (statement.to_string(), String::new()));
-        }
-        (None, Trigger::Written(_) | Trigger::Timer(_) | Trigger::ClientTimer(_) | Trigger::Load(_)) => {
-            return None;
-        }
+    let Some(packet) = delivered(event) else {
+        let Trigger::Act(statement) = &event.trigger else { return None };
+        let is_step = !matches!(**statement, Statement::Note(_) | Statement::Settle(_));
+        return is_step.then(|| (statement.to_string(), String::new()));
     };
     let is_lost = event.news.iter().any(|news| matches!(news, News::Lost(lost, _) if lost.id == packet.id));
     let fate = if is_lost { ", lost" } else { "" };
     Some((format!("{} → {}{fate}", packet.from, packet.to), packet.body.kind().into()))
+}
+
+fn delivered(event: &Event) -> Option<&Packet> {
+    if let Trigger::Arrival(packet) = &event.trigger { Some(packet) } else { event.handled.as_deref() }
 }

@@ -244,6 +244,7 @@ fn client(client: &Client, wording: Wording, fates: impl Fn() -> Fates) -> Optio
     let call = client.latest()?;
     let fate = if call.is_unknown() { fates().find((client.id, call.sequence)) } else { None };
     let told = match fate {
+        Some(_) if wording.quiz => "gave up waiting".into(),
         Some(fate) => format!("unknown: {}", fate.word()),
         None => describe_outcome(call),
     };

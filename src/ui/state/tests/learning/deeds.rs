@@ -92,3 +92,12 @@ fn what_is_reached_in_too_many_actions_does_not_count_until_the_past_is_changed(
     learn(&mut model, Learn::Skip);
     assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
 }
+
+#[test]
+fn a_phone_returns_from_the_inspector_to_the_task() {
+    let mut model = lesson("make-one-lead");
+    update(&mut model, Msg::Select(Some(Selection::Server(ServerId(4)))));
+    assert_eq!(model.screen.panel, Panel::Server);
+    update(&mut model, Msg::Say(Statement::Timeout(ServerId(4))));
+    assert_eq!(model.screen.panel, Panel::Learn);
+}
