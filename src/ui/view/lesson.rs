@@ -96,8 +96,10 @@ pub fn Panel(props: &Props) -> Html {
 /// Moves the focus to a new step's heading, so that screen readers and the Tab key start there. Returns `None`, and
 /// leaves the focus alone, if it is outside the panel.
 fn focus_heading() -> Option<()> {
-    let panel = web_sys::window()?.document()?.active_element()?.closest(".lesson").ok()??;
-    panel.query_selector("h2[tabindex]").ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()
+    let document = web_sys::window()?.document().filter(|document| document.has_focus() == Ok(true))?;
+    // The body has the focus if the focused element went away with the previous step.
+    document.active_element().filter(|focused| focused.matches("body, .lesson *") == Ok(true))?;
+    document.query_selector(".lesson h2[tabindex]").ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()
 }
 
 /// Returns whether the page is in presentation mode.
