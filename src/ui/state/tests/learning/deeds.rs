@@ -98,6 +98,6 @@ fn a_phone_returns_from_the_inspector_to_the_task() {
     let mut model = lesson("make-one-lead");
     update(&mut model, Msg::Select(Some(Selection::Server(ServerId(4)))));
     assert_eq!(model.screen.panel, Panel::Server);
-    update(&mut model, Msg::Say(Statement::Timeout(ServerId(4))));
+    hear(&mut model, "timeout S4");
     assert_eq!(model.screen.panel, Panel::Learn);
 }
