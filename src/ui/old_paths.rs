@@ -88,7 +88,9 @@ pub mod app {
         }
     }
     pub mod linking {
-        pub use crate::ui::state::find::linking::{ATTRIBUTES, about, lane, lit, name, named};
+        pub use crate::ui::state::find::linking::{
+            ATTRIBUTES, events_of_entry as about, lane_of as lane, lit, name, named,
+        };
     }
     pub mod listing {
         pub use crate::ui::state::find::listing::filter::{Filter, servers};
@@ -109,7 +111,7 @@ pub mod app {
         pub use crate::ui::state::run::next_set::NextSet;
     }
     pub mod picker {
-        pub use crate::ui::browser::picker::{is_there, open, save};
+        pub use crate::ui::browser::picker::{is_supported as is_there, open, save};
     }
     pub mod playback {
         pub use crate::ui::state::time::playback::{FIRST_STOP, Pace, Playback, STOPS};
@@ -264,7 +266,9 @@ pub mod history {
         pub use crate::ui::state::time::picture::parts::{
             CallBar, CallEnd, ClientRow, Flights, Hit, Picture, Row, Stretches,
         };
-        pub use crate::ui::state::time::picture::{Canvas, MAX_MESSAGE_LINES as MOST_LINES, is_distant};
+        pub use crate::ui::state::time::picture::{
+            Canvas, MAX_MESSAGE_LINES as MOST_LINES, is_zoomed_far_out as is_distant,
+        };
         pub mod ruler {
             pub use crate::ui::state::time::picture::ruler::ends;
         }

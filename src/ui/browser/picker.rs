@@ -11,7 +11,7 @@ const OPEN: &str = "showOpenFilePicker";
 
 /// Returns whether the dialogs are available. They are not used in an iframe, where the browser may block
 /// them.
-pub fn is_there() -> bool {
+pub fn is_supported() -> bool {
     let Some(window) = web_sys::window() else { return false };
     let is_framed = window.top().ok().flatten().is_none_or(|top| top != window);
     !is_framed && [SAVE, OPEN].iter().all(|name| method(&window, name).is_some())

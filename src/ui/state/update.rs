@@ -34,12 +34,12 @@ use crate::ui::state::{guide, typing};
 pub fn update(model: &mut Model, msg: Msg) -> bool {
     let (frame, told) = (model.frame.clone(), model.reading.told.clone());
     let panes = model.screen.lasting_panes();
-    let is_read = change(model, msg);
+    let needs_full_render = change(model, msg);
     if model.screen.lasting_panes() != panes && !model.screen.embedded {
         model.errands.push(Errand::KeepPanes);
     }
-    model.reading.edition += u32::from(is_read);
-    is_read || !Rc::ptr_eq(&frame, &model.frame) || !Rc::ptr_eq(&told, &model.reading.told)
+    model.reading.edition += u32::from(needs_full_render);
+    needs_full_render || !Rc::ptr_eq(&frame, &model.frame) || !Rc::ptr_eq(&told, &model.reading.told)
 }
 
 /// Applies a message and returns whether more than the ring and the caption must be re-rendered.
@@ -53,14 +53,14 @@ fn change(model: &mut Model, msg: Msg) -> bool {
     if assigning::forbids(model, &msg) {
         return true;
     }
-    let drawn = matches!(msg, Msg::Tick(_) | Msg::Drag(_)).then(|| Drawn::of(model));
-    obey(model, msg);
-    drawn.is_none_or(|drawn| drawn != Drawn::of(model))
+    let before = matches!(msg, Msg::Tick(_) | Msg::Drag(_)).then(|| RenderKey::of(model));
+    apply_message(model, msg);
+    before.is_none_or(|before| before != RenderKey::of(model))
 }
 
 /// Returns the real time to count towards the next text update while time is moving, or `None` to update text
 /// at once.
-fn passed(model: &Model, wall: Option<f64>) -> Option<f64> {
+fn throttle_elapsed(model: &Model, wall: Option<f64>) -> Option<f64> {
     match model.window.is_dragged() {
         true => Some(wall.unwrap_or(0.0)),
         false => wall.filter(|_| model.playback.playing || model.goal.is_some()),
@@ -68,7 +68,7 @@ fn passed(model: &Model, wall: Option<f64>) -> Option<f64> {
 }
 
 /// The time-dependent inputs of the views around the stage. They re-render when this changes.
-struct Drawn {
+struct RenderKey {
     frame: Rc<Frame>,
     picture: Rc<Picture>,
     playing: bool,
@@ -79,9 +79,9 @@ struct Drawn {
     listing: Rc<Listing>,
 }
 
-impl Drawn {
-    fn of(model: &Model) -> Drawn {
-        Drawn {
+impl RenderKey {
+    fn of(model: &Model) -> RenderKey {
+        RenderKey {
             frame: model.reading.frame.clone(),
             picture: model.window.picture.clone(),
             playing: model.playback.playing,
@@ -94,8 +94,8 @@ impl Drawn {
     }
 }
 
-impl PartialEq for Drawn {
-    fn eq(&self, other: &Drawn) -> bool {
+impl PartialEq for RenderKey {
+    fn eq(&self, other: &RenderKey) -> bool {
         Rc::ptr_eq(&self.frame, &other.frame)
             && self.suggests == other.suggests
             && Rc::ptr_eq(&self.picture, &other.picture)
@@ -105,7 +105,7 @@ impl PartialEq for Drawn {
     }
 }
 
-fn obey(model: &mut Model, msg: Msg) {
+fn apply_message(model: &mut Model, msg: Msg) {
     if is_about_time(&msg) && stepping::goes(model) {
         stepping::stop(model);
         if msg == Msg::PlayOrPause {
@@ -117,16 +117,16 @@ fn obey(model: &mut Model, msg: Msg) {
         model.guide.idle = None;
         model.last_key.take_if(|_| !matches!(msg, Msg::Key { .. }));
     }
-    model.guide.shows_events |= travels(&msg);
+    model.guide.shows_events |= is_seek(&msg);
     if needs_history(&msg) && !model.screen.present && model.learning.link.is_none() {
         model.screen.open.set(Pane::History, true);
     }
-    carry_out(model, msg);
+    dispatch(model, msg);
     follow(model, wall);
 }
 
 /// Dispatches a message to its handler.
-fn carry_out(model: &mut Model, msg: Msg) {
+fn dispatch(model: &mut Model, msg: Msg) {
     match msg {
         Msg::Tick(wall) => tick(model, wall),
         Msg::Step(direction) => travel::step(model, direction),
@@ -174,7 +174,7 @@ fn carry_out(model: &mut Model, msg: Msg) {
         Msg::Draft(draft) => drafting::draft(model, draft),
         Msg::OpenNotes => model.errands.push(Errand::OpenNotes),
         Msg::NoNotes(text) => model.notice = Some(Notice { text, offer: None }),
-        Msg::Notes(wish) => wish.msg().into_iter().for_each(|msg| obey(model, msg)),
+        Msg::Notes(wish) => wish.msg().into_iter().for_each(|msg| apply_message(model, msg)),
         Msg::Assignment => assigning::tell(model),
         Msg::Dismiss => model.notice = None,
         Msg::Still(still) => model.playback.still = still,
@@ -219,20 +219,20 @@ fn carry_out(model: &mut Model, msg: Msg) {
         Msg::Remedy(statements) => guide::apply_remedy(model, statements),
         Msg::Toggle(pane) => screen::toggle(model, pane),
         Msg::Close(pane) => screen::close(model, pane),
-        Msg::Key { press, at } => typing::press(model, &press, at, obey_unless_locked),
+        Msg::Key { press, at } => typing::press(model, &press, at, apply_unless_locked),
     }
 }
 
-fn obey_unless_locked(model: &mut Model, msg: Msg) {
+fn apply_unless_locked(model: &mut Model, msg: Msg) {
     if !assigning::forbids(model, &msg) {
-        obey(model, msg);
+        apply_message(model, msg);
     }
 }
 
 /// Applies input to the palette and then runs the chosen action, if any.
 fn take_from_palette(model: &mut Model, change: palette::Move) {
     let Some(Taken { msg, focus }) = palette::take(model, change) else { return };
-    obey_unless_locked(model, msg);
+    apply_unless_locked(model, msg);
     model.errands.extend(focus);
 }
 
@@ -241,7 +241,7 @@ fn follow(model: &mut Model, wall: Option<f64>) {
     learning::follow::follow(model);
     guide::sync(model);
     screen::sync_panel(model);
-    model.reading.follow(&model.frame, passed(model, wall), model.window.is_dragged());
+    model.reading.follow(&model.frame, throttle_elapsed(model, wall), model.window.is_dragged());
     let is_real_time = model.blink().0 > 0;
     if !(model.window.is_dragged() || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
         model.reading.told = model.telling.told.clone();
@@ -272,7 +272,7 @@ fn is_from_visitor(msg: &Msg) -> bool {
 }
 
 /// Returns whether the message goes to another moment.
-fn travels(msg: &Msg) -> bool {
+fn is_seek(msg: &Msg) -> bool {
     matches!(
         msg,
         Msg::Step(_)
@@ -295,7 +295,7 @@ fn needs_history(msg: &Msg) -> bool {
 /// Returns whether the message goes to another moment or another run.
 fn is_about_time(msg: &Msg) -> bool {
     let plays = matches!(msg, Msg::PlayOrPause | Msg::Page(_));
-    travels(msg) || plays || matches!(msg, Msg::Fork(_) | Msg::List(_) | Msg::Learn(_) | Msg::Ask(_))
+    is_seek(msg) || plays || matches!(msg, Msg::Fork(_) | Msg::List(_) | Msg::Learn(_) | Msg::Ask(_))
 }
 
 fn tick(model: &mut Model, wall: f64) {

@@ -31,7 +31,7 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
                 <button class="btn" onclick={show(Dialog::NewRun)}>{ "New run with…" }</button>
                 <button class="btn" onclick={change(Change::Export)}>{ "Export .raft" }</button>
                 <button class="btn" onclick={show(Dialog::Picture)}>{ "Save picture…" }</button>
-                if picker::is_there() {
+                if picker::is_supported() {
                     <button class="btn" onclick={change(Change::SaveAs)}>{ "Save as…" }</button>
                 }
                 { import_button(send) }
@@ -51,7 +51,7 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
 fn import_button(send: &Callback<Msg>) -> Html {
     let ask = send.clone();
     let asked = Callback::from(move |event: MouseEvent| {
-        if picker::is_there() {
+        if picker::is_supported() {
             event.prevent_default();
             ask.emit(Msg::Runs(Change::Import));
         }

@@ -47,8 +47,8 @@ fn answer(Asked { why, news }: &Asked, cluster: &Cluster, send: &Callback<Msg>) 
             { list("What led to it", &why.steps, why.earlier, why.event, send) }
             <p>{ begun.unwrap_or_default() }</p>
             { list("What came together", &why.parts, 0, None, send) }
-            { at_once(news) }
-            { ruling(why.rule, &why.unruled, &why.beside, cluster, send) }
+            { all_effects(news) }
+            { rule_section(why.rule, &why.unruled, &why.beside, cluster, send) }
         </section>
     }
 }
@@ -117,7 +117,7 @@ fn list(
 }
 
 /// Renders all effects of the event, if there are more than the summary shows.
-fn at_once(news: &[String]) -> Html {
+fn all_effects(news: &[String]) -> Html {
     if news.len() < 2 {
         return html! {};
     }
@@ -129,7 +129,7 @@ fn at_once(news: &[String]) -> Html {
     }
 }
 
-fn ruling(
+fn rule_section(
     rule: Option<Rule>,
     unruled: &str,
     beside: &[Rule],

@@ -45,7 +45,7 @@ fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
         Selection::Client(id) => party_selectors(id.into()),
         Selection::Link(ends) => [party_selectors(ends.from), party_selectors(ends.to)].concat(),
         Selection::Entry(_, index) => {
-            let about = about(model, index).into_iter().flat_map(|event| event_selectors(event.id));
+            let about = events_of_entry(model, index).into_iter().flat_map(|event| event_selectors(event.id));
             std::iter::once(entry_selector(index)).chain(about).collect()
         }
         Selection::Message(id) => match model.frame.cluster.network.in_flight.get(&id) {
@@ -63,7 +63,7 @@ fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
 
 /// Returns the latest events that stored, committed or applied an entry. Returns nothing during playback,
 /// because searching in every frame would be slow.
-pub fn about(model: &Model, wanted: Index) -> Vec<&Event> {
+pub fn events_of_entry(model: &Model, wanted: Index) -> Vec<&Event> {
     let is_about = |news: &News| match news {
         News::Server(_, note) => entry_index(note) == Some(wanted),
         News::Applied { index, .. } => *index == wanted,
@@ -146,7 +146,7 @@ fn entry_index(note: &Note) -> Option<Index> {
 }
 
 /// Returns the server or client in whose history lane an event is drawn.
-pub fn lane(event: &Event) -> Option<Party> {
+pub fn lane_of(event: &Event) -> Option<Party> {
     match &event.trigger {
         Trigger::Arrival(packet) => Some(packet.to),
         Trigger::Timer(id) | Trigger::Written(id) => Some((*id).into()),

@@ -20,10 +20,10 @@ use crate::words;
 
 pub use crate::ui::state::types::comparing::{Beside, Wish};
 
-const MOST: usize = 300_000;
+const MAX_COMPARED_EVENTS: usize = 300_000;
 
 /// The time shown on each side of the playhead, in microseconds.
-const SEEN: u64 = 200_000;
+const HALF_WINDOW: u64 = 200_000;
 
 /// Applies a user action to the comparison.
 pub fn wish(model: &mut Model, wish: Wish) {
@@ -34,7 +34,7 @@ pub fn wish(model: &mut Model, wish: Wish) {
             begin(model, name, &run, latest);
         }
         Wish::With(line) => {
-            let changed = changed(model.player.recording(), line.trim());
+            let changed = with_change(model.player.recording(), line.trim());
             match changed {
                 Ok(run) => begin(model, format!("with {}", line.trim()), &run, model.latest),
                 Err(why) => model.said_beside = why,
@@ -45,7 +45,7 @@ pub fn wish(model: &mut Model, wish: Wish) {
 }
 
 /// Returns a copy of the recording with `line` applied to its setup.
-fn changed(recording: &Recording, line: &str) -> Result<Recording, String> {
+fn with_change(recording: &Recording, line: &str) -> Result<Recording, String> {
     let expected = "A setting, a rule or a seed is expected: `set latency=40..60ms`, `break RULE`, `mend RULE`, \
                     `seed 7`.";
     // `set` may be left out.
@@ -59,14 +59,14 @@ fn changed(recording: &Recording, line: &str) -> Result<Recording, String> {
     match parsed.ok_or(expected)? {
         Line::Act(Statement::Set(settings)) => {
             changed.setup.settings.set_all(&settings)?;
-            retain(&mut changed, |statement| sets_more(statement, &settings));
+            retain(&mut changed, |statement| remove_settings(statement, &settings));
         }
         Line::Act(Statement::Break(rules)) => {
             rules.iter().for_each(|rule| changed.setup.rules.break_rule(*rule));
         }
         Line::Act(Statement::Mend(rules)) => {
             rules.iter().for_each(|rule| changed.setup.rules.mend(*rule));
-            retain(&mut changed, |statement| breaks_more(statement, &rules));
+            retain(&mut changed, |statement| remove_rules(statement, &rules));
         }
         Line::Seed(seed) => changed.setup.seed = seed,
         _ => return Err(expected.into()),
@@ -82,14 +82,14 @@ fn retain(recording: &mut Recording, is_left: impl Fn(&mut Statement) -> bool) {
 }
 
 /// Removes the settings that would override `once` from a statement. Returns false if it becomes empty.
-fn sets_more(statement: &mut Statement, once: &[Setting]) -> bool {
+fn remove_settings(statement: &mut Statement, once: &[Setting]) -> bool {
     let Statement::Set(settings) = statement else { return true };
     settings.retain(|later| !once.iter().any(|one| discriminant(one) == discriminant(later)));
     !settings.is_empty()
 }
 
 /// Removes the `mended` rules from a `break` statement. Returns false if it becomes empty.
-fn breaks_more(statement: &mut Statement, mended: &[Rule]) -> bool {
+fn remove_rules(statement: &mut Statement, mended: &[Rule]) -> bool {
     let Statement::Break(rules) = statement else { return true };
     rules.retain(|rule| !mended.contains(rule));
     !rules.is_empty()
@@ -98,7 +98,7 @@ fn breaks_more(statement: &mut Statement, mended: &[Rule]) -> bool {
 fn begin(model: &mut Model, name: String, other: &Recording, latest: Time) {
     let own = model.player.recording();
     let until = model.latest.min(latest);
-    let found = compare::recordings((own, until), (other, until), MOST);
+    let found = compare::recordings((own, until), (other, until), MAX_COMPARED_EVENTS);
     let mut beside = model.player.clone();
     let players = beside.take_over(other.clone()).map(|()| [model.player.clone(), beside]);
     match (found, players) {
@@ -156,7 +156,7 @@ impl Beside {
 
     pub(crate) fn go(&mut self, at: Time) {
         self.at = at;
-        self.players.iter_mut().for_each(|player| player.seek(Time(at.0 + SEEN)));
+        self.players.iter_mut().for_each(|player| player.seek(Time(at.0 + HALF_WINDOW)));
         let lanes = self
             .players
             .iter()
@@ -174,7 +174,7 @@ impl Beside {
 pub const BOX: (f64, f64) = (900.0, 150.0);
 
 fn picture(player: &Player, at: Time, lanes: usize) -> Picture {
-    let (start, end) = (at.0 as f64 - SEEN as f64, at.0 + SEEN);
+    let (start, end) = (at.0 as f64 - HALF_WINDOW as f64, at.0 + HALF_WINDOW);
     let margins = Margins { left: 0.0, right: 0.0, top: 12.0, bottom: 18.0 };
     let canvas = Canvas {
         margins,
@@ -183,12 +183,12 @@ fn picture(player: &Player, at: Time, lanes: usize) -> Picture {
         origin: start,
         left: 0.0,
         end: end as f64,
-        scale: BOX.0 / (2 * SEEN) as f64,
+        scale: BOX.0 / (2 * HALF_WINDOW) as f64,
         latest: at,
         afar: false,
         lanes,
     };
-    let events = player.recall(Time(at.0.saturating_sub(SEEN + 100_000)), Time(end), 4_000);
+    let events = player.recall(Time(at.0.saturating_sub(HALF_WINDOW + 100_000)), Time(end), 4_000);
     let flights = canvas.flights(&player.frame(), player.chronicle(), &events);
     canvas.draw(&player.frame(), player.chronicle(), Rc::new(flights))
 }

@@ -90,7 +90,7 @@ pub fn read(text: &str) -> Result<Kept, Unkept> {
         Unread::NoScript(why) if mark.is_some() => Unkept::Newer(why),
         unread => Unkept::Unread(unread),
     })?;
-    let Some((now, stop, count)) = mark.and_then(left) else {
+    let Some((now, stop, count)) = mark.and_then(parse_header) else {
         let now = Moment::end_of(end);
         let branches = branches::read(text, &recording, now, end);
         return Ok(Kept { recording, end, now, branches, stop: None });
@@ -109,8 +109,8 @@ pub fn read(text: &str) -> Result<Kept, Unkept> {
 }
 
 /// Parses a header such as `1862007 us after 3 events, speed 2, 12 statements`.
-fn left(said: &str) -> Option<(Moment, usize, usize)> {
-    let (now, rest) = said.split_once(", speed ")?;
+fn parse_header(header: &str) -> Option<(Moment, usize, usize)> {
+    let (now, rest) = header.split_once(", speed ")?;
     let (stop, count) = rest.strip_suffix(" statements")?.split_once(", ")?;
     let stop = stop.parse().ok().filter(|stop| *stop < STOPS.len())?;
     Some((Moment::read(now)?, stop, count.parse().ok()?))

@@ -27,20 +27,20 @@ pub fn share(model: &mut Model, share: Share) {
         Share::ShowWith(choice) => {
             show_dialog(model, Locks::default());
             model.sharing.switch(choice);
-            write(model);
+            update_link(model);
         }
         Share::Switch(choice) => {
             model.sharing.switch(choice);
-            write(model);
+            update_link(model);
         }
         Share::Assign => show_dialog(model, Locks::default().with(Lock::Settings)),
         Share::OfLesson(of_lesson) => {
             model.sharing.of_lesson = of_lesson;
-            write(model);
+            update_link(model);
         }
         Share::Lock(lock) => {
             model.sharing.options.locks.switch(lock);
-            write(model);
+            update_link(model);
         }
         Share::Copy => copy(model, None),
         Share::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
@@ -67,19 +67,19 @@ fn show_dialog(model: &mut Model, locks: Locks) {
         ..Sharing::default()
     };
     model.screen.dialog = Some(Dialog::Share);
-    write(model);
+    update_link(model);
 }
 
 fn copy(model: &mut Model, frame: Option<(u32, u32)>) {
     model.errands.push(Errand::CopyAddress { fragment: model.sharing.fragment.clone(), frame });
 }
 
-fn write(model: &mut Model) {
+fn update_link(model: &mut Model) {
     let lesson = model.learning.link.as_ref().map(Goal::fragment);
     let named = lesson.or_else(|| model.guide.watched().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
         Some(fragment) => assigning::locked(&fragment, model.sharing.options.locks),
-        None => of_run(model),
+        None => run_fragment(model),
     };
     model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
     model.sharing.said.clear();
@@ -95,7 +95,7 @@ fn digest(model: &Model) -> (Digest, Moment) {
     (player.digest(), player.moment())
 }
 
-fn of_run(model: &Model) -> String {
+fn run_fragment(model: &Model) -> String {
     let (now, view) = match model.sharing.here {
         true => (model.moment(), seen(model)),
         false => (Moment::end_of(model.latest), View::default()),
@@ -116,7 +116,7 @@ fn seen(model: &Model) -> View {
 }
 
 /// Restores the view stored in a link, ignoring items that do not exist.
-fn see(model: &mut Model, view: &View) {
+fn restore_view(model: &mut Model, view: &View) {
     let stop = STOPS.iter().position(|stop| Some(*stop) == view.slowed);
     model.playback.stop = stop.unwrap_or(model.playback.stop);
     if let Some(seen) = view.seen {
@@ -157,26 +157,26 @@ pub fn open(model: &mut Model, fragment: &str) {
         return;
     }
     match Link::decode_with_origin(fragment) {
-        Ok((link, origin)) => show(model, link, origin),
-        Err(why) => tell(model, why.to_string()),
+        Ok((link, origin)) => open_link(model, link, origin),
+        Err(why) => show_error(model, why.to_string()),
     }
 }
 
-fn show(model: &mut Model, Link { recording, end, now, options, view }: Link, origin: Origin) {
+fn open_link(model: &mut Model, Link { recording, end, now, options, view }: Link, origin: Origin) {
     let kept = Kept { recording, end, now, branches: Default::default(), stop: None };
     if !runs::may_leave(model) {
         let why = model.runs.said.clone();
-        return tell(model, why);
+        return show_error(model, why);
     }
     match branches::instead(model, |model| runs::open_recording(model, kept, origin)) {
         Ok(()) => {
             model.runs.name = model.runs.free("Shared run");
             model.screen.dialog = None;
-            see(model, &view);
+            restore_view(model, &view);
             (model.playback.playing, model.guide.shows_events) = (options.playing, !options.playing);
-            open_so(model, options);
+            apply_options(model, options);
         }
-        Err(why) => tell(model, format!("This link holds no run that can be played: {why}.")),
+        Err(why) => show_error(model, format!("This link holds no run that can be played: {why}.")),
     }
 }
 
@@ -184,12 +184,12 @@ fn show(model: &mut Model, Link { recording, end, now, options, view }: Link, or
 /// applied.
 pub fn come_back(model: &mut Model, fragment: &str) {
     match Link::decode(fragment) {
-        Ok(link) if has_link(fragment) => open_so(model, link.options),
+        Ok(link) if has_link(fragment) => apply_options(model, link.options),
         _ => open(model, fragment),
     }
 }
 
-fn open_so(model: &mut Model, options: Options) {
+fn apply_options(model: &mut Model, options: Options) {
     let screen = &mut model.screen;
     screen.embedded |= options.embedded;
     screen.set_presenting(options.presenting);
@@ -198,7 +198,7 @@ fn open_so(model: &mut Model, options: Options) {
     assigning::lock(model, options.locks);
 }
 
-fn tell(model: &mut Model, text: String) {
+fn show_error(model: &mut Model, text: String) {
     // Also set the dialog's status, because a dialog may cover the notice.
     model.runs.said.clone_from(&text);
     model.notice = Some(Notice { text, offer: None });

@@ -19,7 +19,7 @@ fn is_lit(model: &Model, selector: &str) -> bool {
 }
 
 #[test]
-fn an_event_lights_its_row_its_servers_its_message_and_its_entry() {
+fn event_highlights_its_row_servers_message_and_entry() {
     let mut model = a_run();
     assert!(lit(&model).is_empty());
     let known = model.player.known();
@@ -43,7 +43,7 @@ fn an_event_lights_its_row_its_servers_its_message_and_its_entry() {
 }
 
 #[test]
-fn a_crash_lights_its_server_and_what_was_said() {
+fn crash_highlights_its_server_and_console_line() {
     let mut model = a_run();
     hearing::hear(&mut model, "kill S3");
     let event = model.player.events().last().unwrap().id;
@@ -57,7 +57,7 @@ fn a_crash_lights_its_server_and_what_was_said() {
 }
 
 #[test]
-fn an_entry_lights_what_it_went_through_once_time_stands() {
+fn entry_highlights_its_events_only_while_paused() {
     let mut model = a_run();
     model.playback.playing = false;
     update(&mut model, Msg::PointAt(Some(("data-entry", "S3:2".into()))));
@@ -72,7 +72,7 @@ fn an_entry_lights_what_it_went_through_once_time_stands() {
 }
 
 #[test]
-fn what_the_page_names_is_found() {
+fn data_attributes_parse_to_selections() {
     let model = a_run();
     let check = |attribute, value: &str, found| assert_eq!(named(&model, attribute, value), found, "{value}");
     check("data-server", "S3", Some(Selection::Server(ServerId(3))));
@@ -88,7 +88,7 @@ fn what_the_page_names_is_found() {
 }
 
 #[test]
-fn the_chain_of_causes_stands_in_the_history() {
+fn history_shows_the_chain_of_causes() {
     let mut model = a_run();
     let leader = model.frame.cluster.leader().unwrap();
     update(&mut model, Msg::Select(Some(Selection::Server(leader))));
@@ -101,7 +101,7 @@ fn the_chain_of_causes_stands_in_the_history() {
 }
 
 #[test]
-fn a_jump_tells_what_mattered_most_on_the_way() {
+fn seek_shows_the_most_important_skipped_event() {
     let (mut model, leader) = with_a_leader();
     hearing::hear(&mut model, &format!("kill {leader}"));
     hearing::hear(&mut model, "run 900ms");
@@ -113,7 +113,7 @@ fn a_jump_tells_what_mattered_most_on_the_way() {
 }
 
 #[test]
-fn what_is_pointed_at_in_the_lanes_lights_up_too() {
+fn hovering_in_the_history_highlights_the_event() {
     let mut model = a_run();
     update(&mut model, Msg::Measured { width: 1200.0, height: 150.0 });
     let hit = model.window.picture.flights.hits[0];
@@ -128,7 +128,7 @@ fn what_is_pointed_at_in_the_lanes_lights_up_too() {
 }
 
 #[test]
-fn nothing_is_lit_for_an_event_before_it_happens() {
+fn future_event_is_not_highlighted() {
     let mut model = a_run();
     let event = model.frame.event.as_ref().unwrap().id;
     update(&mut model, Msg::Select(Some(Selection::Event(event))));

@@ -67,7 +67,7 @@ pub struct Canvas {
 }
 
 /// Returns whether `scale` (pixels per microsecond) is so small that timer flags would overlap the playhead.
-pub fn is_distant(scale: f64) -> bool {
+pub fn is_zoomed_far_out(scale: f64) -> bool {
     scale * TIMER_HORIZON < 4.0
 }
 
@@ -181,7 +181,7 @@ impl Drawing<'_> {
     /// Returns the position of a server's election timeout, or `None` if timers are off or the view is zoomed
     /// too far out.
     fn timeout_x(&self, machine: &Machine) -> Option<f64> {
-        let runs = self.frame.cluster.settings.timers && !is_distant(self.canvas.scale);
+        let runs = self.frame.cluster.settings.timers && !is_zoomed_far_out(self.canvas.scale);
         machine.election_due().filter(|_| runs).map(|(at, _)| self.x(at))
     }
 

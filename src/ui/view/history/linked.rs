@@ -7,7 +7,7 @@ use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::{Party, Statement};
 use crate::ui::base::clock;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::find::linking::{about, lane};
+use crate::ui::state::find::linking::{events_of_entry, lane_of};
 use crate::ui::state::model::Model;
 use crate::ui::state::time::window::Window;
 use crate::{why, words};
@@ -45,7 +45,9 @@ pub fn linked(model: &Model) -> Linked {
                 linked.add_event(window, flight.and_then(|flight| find(model, flight.packet.sent_in)));
             }
             Selection::Entry(_, index) => {
-                about(model, index).into_iter().for_each(|event| linked.add_event(window, Some(event)));
+                events_of_entry(model, index)
+                    .into_iter()
+                    .for_each(|event| linked.add_event(window, Some(event)));
             }
             _ => {}
         }
@@ -85,7 +87,7 @@ fn find(model: &Model, id: EventId) -> Option<&Event> {
 
 /// Returns an event's coordinates, or `None` if it belongs to no lane.
 fn place(window: &Window, event: &Event) -> Option<(f64, f64)> {
-    Some((x(window, event.at), y(window, lane(event)?)?))
+    Some((x(window, event.at), y(window, lane_of(event)?)?))
 }
 
 fn x(window: &Window, at: Time) -> f64 {

@@ -21,7 +21,7 @@ use crate::ui::state::run::{branches, sharing};
 use crate::ui::state::time::travel::{arrived, take_up};
 
 /// Number of a run's last statements that are shown in the console when it opens.
-const SHOWN: usize = 30;
+const MAX_ECHOED_STATEMENTS: usize = 30;
 
 /// Reopens the run from the last visit, if there is one.
 pub fn resume(model: &mut Model, kept: Vec<Shelved>, left: Option<(String, String)>) {
@@ -127,7 +127,7 @@ pub(crate) fn open_recording(model: &mut Model, kept: Kept, origin: Origin) -> R
     let acts = &model.player.recording().acts;
     let talk = Rc::make_mut(&mut model.talk);
     let known = model.player.known();
-    for act in acts.from(acts.len().saturating_sub(SHOWN)) {
+    for act in acts.from(acts.len().saturating_sub(MAX_ECHOED_STATEMENTS)) {
         let said = |event: &&Event| matches!(&event.trigger, Trigger::Act(said) if **said == act.statement);
         let since = &known[known.partition_point(|event| event.at < act.at)..];
         talk.say(act.at, Words::Clicked(act.statement.to_string()));

@@ -8,7 +8,7 @@ use crate::recording::{Frame, Player};
 use crate::sim::event::EventId;
 use crate::ui::state::time::overview::Overview;
 use crate::ui::state::time::picture::parts::Flights;
-use crate::ui::state::time::picture::{Canvas, MAX_MESSAGE_LINES, is_distant};
+use crate::ui::state::time::picture::{Canvas, MAX_MESSAGE_LINES, is_zoomed_far_out};
 use crate::ui::state::time::window::{NAME, PLAYHEAD_FRACTION, SPANS, Window, max_span};
 
 /// Maximum number of events replayed for one picture; more than `MAX_MESSAGE_LINES` messages can cause.
@@ -137,7 +137,7 @@ impl Window {
     fn looks_the_same(&self, drawn: &PictureKey, frame: &Frame) -> bool {
         let pixel = 1.0 / self.scale();
         drawn.viewport.afar
-            && is_distant(self.scale())
+            && is_zoomed_far_out(self.scale())
             && frame.cluster.now.0 as f64 <= drawn.frame.cluster.now.0 as f64 + pixel
     }
 
