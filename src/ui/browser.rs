@@ -352,6 +352,11 @@ pub fn when_more_is_here(told: Callback<()>) -> Option<EventListener> {
     begins.then(|| EventListener::once(&window(), "more", move |_| told.emit(())))
 }
 
+/// Calls back once all of the WebAssembly has loaded.
+pub(crate) fn on_fully_loaded(loaded: Callback<()>) -> EventListener {
+    EventListener::once(&window(), "whole", move |_| loaded.emit(()))
+}
+
 fn on_window(event: &'static str, handler: impl FnMut(&Event) + 'static) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
     EventListener::new_with_options(&window(), event, options, handler)

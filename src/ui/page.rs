@@ -36,6 +36,7 @@ use crate::ui::state::msg::{Deed, Errand, Msg};
 use crate::ui::state::picture::cells;
 use crate::ui::state::run::runs;
 use crate::ui::state::time::picture::parts::Picture;
+use crate::ui::state::types::panes::Pane;
 use crate::ui::state::update::update;
 
 pub struct App {
@@ -52,7 +53,7 @@ pub struct App {
     /// Schedules animation frames.
     frames: Frames,
     /// Listener for the second WebAssembly part; `None` once it has loaded. Until then no event runs, and
-    /// only the ring and the logs are shown.
+    /// only the ring is shown.
     begins: Option<EventListener>,
     /// The worker of the running search.
     seeker: Option<Seeker>,
@@ -108,6 +109,8 @@ pub enum Call {
     Wake,
     /// The second WebAssembly part has loaded.
     More,
+    /// The last WebAssembly part has loaded, which an embedded page needs for its history.
+    Loaded,
     /// A message for the model.
     Send(Msg),
 }
@@ -123,6 +126,10 @@ impl Component for App {
         let mut model = Model::new(browser::remembered());
         model.keep_within(Bound { taken: browser::memory, most: 62_000_000 });
         browser::paint(&model.screen);
+        let mut listeners = browser::listen(&send, left);
+        if model.screen.embedded {
+            listeners.push(browser::on_fully_loaded(ctx.link().callback(|()| Call::Loaded)));
+        }
         let mut app = App {
             model,
             around: Around::default(),
@@ -140,7 +147,7 @@ impl Component for App {
             lit: Vec::new(),
             focus: focus::Keeper::new(),
             leaving: None,
-            _listeners: browser::listen(&send, left),
+            _listeners: listeners,
             send,
         };
         app.draw_around(false);
@@ -162,6 +169,11 @@ impl Component for App {
             }
             Call::More => {
                 self.begins = None;
+                return self.draw_around(false);
+            }
+            Call::Loaded => {
+                self.model.screen.open.set(Pane::History, true);
+                self.model.reading.edition += 1;
                 return self.draw_around(false);
             }
             Call::Send(msg) => {
@@ -290,6 +302,9 @@ impl App {
     /// Re-renders the outdated views around the ring and returns whether there were any. With `in_parts`, the
     /// work is spread over several frames.
     fn draw_around(&mut self, in_parts: bool) -> bool {
+        if self.begins.is_some() {
+            return false;
+        }
         let edition = Some(self.model.reading.edition);
         let picture = self.model.window.picture.clone();
         let is_moved = !Rc::ptr_eq(&picture, &self.around.picture);
@@ -302,9 +317,6 @@ impl App {
         // Render the oldest part first, unless the history has a new picture, which its animation needs at
         // once.
         due.sort_by_key(|part| (!(is_moved && *part == Part::Time), self.around.editions[*part as usize]));
-        if self.begins.is_some() {
-            due.retain(|part| *part == Part::Below);
-        }
         // During a long seek every frame has a new picture, so render two parts or the others would starve.
         let is_on_its_way = self.model.goal.is_some() && !self.model.window.is_dragged();
         due.truncate(match (in_parts, is_on_its_way) {

@@ -46,8 +46,8 @@ fn write(file: &Path, text: &str) -> Outcome {
 }
 
 /// Stylesheets that are not needed until the cluster moves.
-const LATER: [&str; 20] = [
-    "frame", "phone", "story", "touch", "console", "dialogs", "dials", "embed", "events", "faults",
+const LATER: [&str; 21] = [
+    "logs", "frame", "phone", "story", "touch", "console", "dialogs", "dials", "embed", "events", "faults",
     "figures", "history", "lesson", "marks", "new-run", "palette", "panels", "present", "rules", "why",
 ];
 

@@ -20,7 +20,7 @@ const WRITE_AFTER: f64 = 10_000_000.0;
 /// Idle microseconds after which a suggestion appears beside the leader.
 const SUGGEST_AFTER: f64 = 25_000_000.0;
 /// A longer frame means that the tab was hidden, which doesn't count as watching.
-const MAX_FRAME: f64 = 250_000.0;
+const MAX_FRAME: f64 = 120_000.0;
 
 /// Carries out one of the three buttons, and lets time run.
 pub(crate) fn act(model: &mut Model, action: Action) {

@@ -22,7 +22,7 @@ impl Model {
             (panes.has(Pane::Inspector) || inspects) && !screen.folded && !screen.embedded,
         );
         panes.set(Pane::Console, panes.has(Pane::Console) && !screen.folded);
-        if screen.embedded || self.has_lesson_history() {
+        if self.has_lesson_history() {
             panes.set(Pane::History, screen.lesson_history);
         }
         panes
@@ -35,7 +35,8 @@ impl Model {
     /// Returns whether the page is a workbench, with smaller type and Raft's own words: in a lesson, and from the second
     /// open pane on.
     pub(crate) fn is_workbench(&self) -> bool {
-        self.learning.link.is_some() || (self.screen.open.iter().count() > 1 && !self.screen.present)
+        self.learning.link.is_some()
+            || (self.screen.open.iter().count() > 1 && !self.screen.present && !self.screen.embedded)
     }
 }
 

@@ -247,7 +247,8 @@ fn follow(model: &mut Model, wall: Option<f64>) {
         model.reading.told = model.telling.told.clone();
     }
     model.window.large = model.screen.present;
-    if !is_real_time || model.panes().has(Pane::History) {
+    // A closed history would cost frames in real time, and bytes on a first visit.
+    if !(is_real_time || model.guide.idle.is_some()) || model.panes().has(Pane::History) {
         model.window.follow(&model.player, &model.reading.frame, model.now, model.latest);
     }
     if Rc::ptr_eq(&model.reading.frame, &model.frame) {

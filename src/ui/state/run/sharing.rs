@@ -17,6 +17,7 @@ use crate::ui::state::run::kept::Kept;
 use crate::ui::state::run::{assigning, branches, runs, scenario};
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::playback::STOPS;
+use crate::ui::state::types::panes::Pane;
 
 pub use crate::ui::state::types::sharing::{Choice, Share, Sharing};
 
@@ -193,6 +194,9 @@ fn apply_options(model: &mut Model, options: Options) {
     let screen = &mut model.screen;
     screen.embedded |= options.embedded;
     screen.set_presenting(options.presenting);
+    if options.embedded {
+        screen.open.set(Pane::History, true);
+    }
     screen.folded |= options.without_console;
     model.errands.push(Errand::Paint);
     assigning::lock(model, options.locks);

@@ -117,7 +117,7 @@ async fn visit(page: &Page, begins: bool, number: usize) -> Vec<u32> {
     // An embed starts with the second part already loaded.
     let within = if !begins && number % 4 == 3 { "?embed" } else { "" };
     page.go(&(page.address().await + within)).await;
-    let after = 60_000.min(6_000 * frame); // six hundred frames are enough, for time is slow by then
+    let after = 45_000.min(6_000 * frame); // before the write that an idle visitor gets
     let ran = page.ask_and_wait(VISIT, vec![json!(begins), json!(300), json!(after)]).await;
     page.devtools("Page.removeScriptToEvaluateOnNewDocument", added).await;
     ran
