@@ -44,6 +44,7 @@ impl App {
     pub(super) fn layout_classes(&self) -> Classes {
         let model = &self.model;
         let (screen, panes, in_lesson) = (&model.screen, model.panes(), model.learning.link.is_some());
+        let is_pinned = screen.open.has(Pane::Inspector) && !screen.folded;
         let classes = [
             ("app", true),
             ("has-console", panes.has(Pane::Console)),
@@ -51,7 +52,8 @@ impl App {
             ("has-inspector", panes.has(Pane::Inspector)),
             ("has-legend", panes.has(Pane::Legend)),
             ("bench", model.is_workbench()),
-            ("stacked", in_lesson || (screen.open.has(Pane::Inspector) && !screen.folded)),
+            ("stacked", model.is_workbench() || is_pinned),
+            ("pinned", is_pinned),
             ("embedded", screen.embedded),
             ("asks", model.asked.is_some()),
             ("is-modified", is_modified(&model.frame.cluster)),

@@ -147,7 +147,7 @@ pub const ACTIONS: &[Action] = &[
     action(Console, "Clear the console", &[], Msg::Edit(Edit::Clear)),
     action(Screen, "Do anything: search all actions", &["Mod+k"], Msg::Show(Dialog::Palette)),
     action(Screen, "All keys", &["?"], Msg::Show(Dialog::Keys)),
-    action(Screen, "Presenter view", &["p"], Msg::Present),
+    action(Screen, "Presenter view, for a projector", &["p"], Msg::Present),
     action(Screen, "Dark or light", &["d"], Msg::ChangeTheme),
     action(Screen, "Appearance and shortcuts", &[], Msg::Show(Dialog::Look)),
     action(Screen, "Fold both sides away, or back", &["\\"], Msg::Fold),

@@ -58,7 +58,11 @@ pub fn Logs(props: &Props) -> Html {
     let viewport = use_state_eq(|| Viewport { sight: Sight::end(12), columns: 4 });
     // The column after the last entry is for nextIndex, which plain logs don't show.
     let spare = u64::from(!props.plain);
-    let table = Table::padded(cluster, viewport.sight, viewport.columns, spare);
+    let mut table = Table::padded(cluster, viewport.sight, viewport.columns, spare);
+    if props.quiz {
+        let cells = table.rows.iter_mut().flat_map(|row| &mut row.cells);
+        cells.filter_map(|cell| cell.entry.as_mut()).for_each(|entry| entry.conflict = false);
+    }
     let set_viewport = viewport.setter();
     let looked = Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));
     let follow = use_follow(Axis::Right, (table.columns, table.end, viewport.sight.width), looked);

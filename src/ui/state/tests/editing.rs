@@ -91,7 +91,7 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
     );
     assert!(model.frame.cluster.machines[&ServerId(5)].host.is_none(), "what came before was done");
     check(&mut model, "expect leader S9\nheal", "Stopped at line 1 of 2", "expect leader S9\nheal");
-    check(&mut model, "heal\nkill S5", "Stopped at line 2 of 2: `kill S5`. It stands", "kill S5");
+    check(&mut model, "heal\nkill S5", "Stopped at line 2 of 2: `kill S5`. It is", "kill S5");
     update(&mut model, Msg::Edit(Edit::Type("start S5\nkill S1".into())));
     update(&mut model, Msg::Edit(Edit::Enter));
     assert!(model.frame.cluster.machines[&ServerId(1)].host.is_none(), "what was corrected is run by Enter");

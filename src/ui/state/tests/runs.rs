@@ -128,7 +128,7 @@ fn unsaved_run_cannot_be_closed() {
         [Change::New, Change::Opened { name: "a".into(), text: Ok(text) }, Change::Open("b".into())]
     {
         change(&mut model, leaving);
-        assert!(model.runs.said.contains("is not kept: export it"), "{}", model.runs.said);
+        assert!(model.runs.said.contains("is not saved. Export"), "{}", model.runs.said);
         assert_eq!(kept::write(&model), before);
     }
     // Deleting another run retries the save at once.
@@ -170,9 +170,5 @@ fn run_saved_by_another_tab_is_not_overwritten() {
     let name = model.runs.name.clone();
     change(&mut model, Change::Moved("Mine 2".into()));
     assert_eq!(model.runs.name, "Mine 2");
-    assert!(
-        model.runs.said.starts_with(&format!("What is kept as {name} is another run")),
-        "{}",
-        model.runs.said
-    );
+    assert!(model.runs.said.starts_with(&format!("Another run is saved as {name}")), "{}", model.runs.said);
 }

@@ -71,7 +71,7 @@ fn huge_script_needs_confirmation() {
     let mut model = opened(&long_script(6_000));
     assert_eq!(progress(&model), (0, false));
     let notice = model.notice.clone().unwrap();
-    assert!(notice.text.starts_with("12,000 lines are many"), "{}", notice.text);
+    assert!(notice.text.starts_with("12,000 lines take a while"), "{}", notice.text);
     update(&mut model, notice.offer.unwrap().1);
     assert!(progress(&model).0 > 0 && progress(&model).1);
 }
