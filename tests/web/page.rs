@@ -15,20 +15,20 @@ use web_sys::{
 };
 use yew::prelude::*;
 
-/// The app in a room of its own.
+/// The app, mounted in an element of its own.
 struct Page {
     root: HtmlElement,
     handle: AppHandle<App>,
 }
 
 impl Page {
-    /// A fresh page whose cluster has a leader and in which time stands.
+    /// Opens a fresh, paused page whose cluster has a leader.
     async fn new() -> Page {
         LocalStorage::clear();
         Page::open().await
     }
 
-    /// A page that finds what earlier ones left.
+    /// Opens a page with the storage of earlier ones.
     async fn open() -> Page {
         let root: HtmlElement = document().create_element("div").expect("an element").unchecked_into();
         document().body().expect("a body").append_child(&root).expect("it has room");
@@ -64,18 +64,18 @@ impl Page {
         self.one(selector).text_content().unwrap_or_default()
     }
 
-    /// What stands last in the console.
+    /// Returns the console's last line.
     fn last_line(&self) -> String {
         let lines = self.all(".output > div:last-child > *");
         lines.last().and_then(|line| line.text_content()).expect("something was said")
     }
 
-    /// What was said by click or key, without its moments.
+    /// Returns the statements that buttons and keys caused.
     fn clicked(&self) -> Vec<String> {
         self.all(".output .clicked b").iter().filter_map(|line| line.text_content()).collect()
     }
 
-    /// Types a line and says it.
+    /// Types a line and presses Enter.
     async fn type_in(&self, line: &str) {
         let field: HtmlInputElement = self.one("#command").unchecked_into();
         field.set_value(line);

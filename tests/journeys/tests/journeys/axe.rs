@@ -1,11 +1,11 @@
-//! For everybody: axe-core finds nothing against it, in any mode, theme and size.
+//! Accessibility: axe-core finds no violation in any mode, theme or size.
 
 use journeys::{Page, SCREENS, Screen, THEMES, journey};
 use serde_json::{Value, json};
 
 /// The rules of WCAG 2.2, levels A and AA, and what axe-core's authors recommend beyond it.
 const ALL: [&str; 6] = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
-/// In the dark all is as in the light but the contrasts.
+/// The dark theme differs only in its contrasts.
 const IN_THE_DARK: [&str; 1] = ["color-contrast"];
 const RUN: &str = "const [within, runOnly, done] = arguments;
     axe.run(within, { runOnly, resultTypes: ['violations'], preload: false })
@@ -13,13 +13,13 @@ const RUN: &str = "const [within, runOnly, done] = arguments;
             `${rule.id}: ${node.html.slice(0, 160)} (${node.any.concat(node.all, node.none).map(check => check.message).join('; ').slice(0, 200)})`))))
         .catch(error => done([String(error)]))";
 
-/// All there is; or, where the rest was looked at before, what changes with a tab, and with what is selected.
+/// The parts to check. After the whole page, only the part that changed is checked again.
 const PAGE: &str = "html";
 const RAIL: &str = ".rail";
 const SIDE: &str = ".side";
 const DIALOG: &str = "dialog[open]";
 
-/// How many tabs there are, and what the n-th is called once it is open.
+/// Opens the next tab and returns its name, or null after the last.
 const TAB: &str = "window.opened ??= new Set();
     const isNew = tab => tab.checkVisibility() && !opened.has(tab.textContent);
     const first = selector => [...document.querySelectorAll(selector)].find(isNew);
@@ -67,7 +67,7 @@ async fn all_of(page: &Page, screen: &Screen) -> Vec<String> {
     against
 }
 
-/// What lies over everything, by the words that find it in the palette.
+/// The dialogs, by the words that find them in the palette.
 const DIALOGS: [&str; 10] = [
     "all scenarios",
     "health term leader",
@@ -81,7 +81,7 @@ const DIALOGS: [&str; 10] = [
     "all keys",
 ];
 
-/// A lesson, at the step that asks.
+/// Checks a lesson with an open question.
 async fn in_a_lesson(page: &Page, screen: &Screen) -> Vec<String> {
     let address = page.address().await;
     page.go(&format!("{address}#lesson=02-leader-election")).await;
@@ -89,7 +89,7 @@ async fn in_a_lesson(page: &Page, screen: &Screen) -> Vec<String> {
     look(page, &format!("{}, a lesson", screen.name)).await
 }
 
-/// A run whose past was changed and whose rules are not all kept, and both its futures side by side.
+/// Checks a run with a rule off, and the comparison of its two branches.
 async fn with_two_futures(page: &Page, screen: &Screen) -> Vec<String> {
     page.key("Home").await;
     page.choose("break commit-own-term").await;
@@ -102,8 +102,7 @@ async fn with_two_futures(page: &Page, screen: &Screen) -> Vec<String> {
     against
 }
 
-/// The rules while a search is on, or has found what it looks for: how soon that is, nobody knows. Who presents
-/// has no rules in sight.
+/// Checks the rules panel during or after a search. The presenter view is left out.
 async fn while_it_searches(page: &Page, screen: &Screen) -> Vec<String> {
     if screen.present {
         return Vec::new();
@@ -113,7 +112,7 @@ async fn while_it_searches(page: &Page, screen: &Screen) -> Vec<String> {
     look(page, &format!("{}, a search", screen.name)).await
 }
 
-/// A desk whose owner asked for more contrast, or for few colours, and the page of marks.
+/// Checks more contrast, forced colours, and the page of marks.
 async fn for_other_eyes(page: &Page) -> Vec<String> {
     let screen = &SCREENS[0];
     page.open_on(screen, THEMES[0]).await;
@@ -201,12 +200,12 @@ async fn close(page: &Page) {
     page.see("no dialog", async |page| (page.count("dialog[open]").await == 0).then_some(())).await;
 }
 
-/// What is found against the page as it is, in both themes.
+/// Returns the violations of the whole page, in both themes.
 async fn look(page: &Page, state: &str) -> Vec<String> {
     look_at(page, PAGE, state).await
 }
 
-/// The same of a part of it.
+/// Returns the violations inside a selector, in both themes.
 async fn look_at(page: &Page, within: &str, state: &str) -> Vec<String> {
     let mut against = find(page, within, &ALL, state).await;
     page.prefer_theme(THEMES[1]).await;

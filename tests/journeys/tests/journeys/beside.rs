@@ -1,4 +1,4 @@
-//! An earlier release lies on the same origin: what it stored is open here, and stays as it is.
+//! With an earlier release on the same origin, its runs open here and its storage stays unchanged.
 
 use std::collections::BTreeMap;
 
@@ -8,14 +8,14 @@ use serde_json::{Value, json};
 /// Everything that release 0.1.0 kept in a browser.
 const STORED: &str = include_str!("../../../specimens/browser.json");
 
-/// Stores it, and a cache of that release; first all that the page stored itself goes.
+/// Replaces the page's storage with that release's items and a cache.
 const STORE: &str = "const [items, done] = arguments;
     localStorage.clear();
     sessionStorage.clear();
     for (const [name, text] of Object.entries(items)) localStorage.setItem(name, text);
     caches.open('raftarium 1 old').then(() => done(true))";
 
-/// What is kept under the names of that release.
+/// Returns the items under that release's names.
 const OLD: &str = "return Object.fromEntries(Object.entries(localStorage).filter(([name]) => name.startsWith('raftarium.')))";
 
 /// The names under which this page keeps runs.
@@ -32,7 +32,7 @@ fn what_an_earlier_release_stored_is_open_and_stays() {
         let items = &stored["localStorage"];
         let here = page.address().await;
         page.see("a leader", async |page| page.leader().await).await;
-        // From a document of the same site that keeps nothing when it is left.
+        // Use a plain file of the same origin, because the page would save its run when it is left.
         page.go(&format!("{here}boot.js")).await;
         page.ask_and_wait::<bool>(STORE, vec![items.clone()]).await;
 

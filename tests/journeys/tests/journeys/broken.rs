@@ -3,7 +3,7 @@
 use journeys::{Page, journey_that_breaks};
 use serde_json::Value;
 
-/// A browser that has no more elements: Yew panics at the next one that it wants to draw.
+/// Makes creating elements fail, so that Yew panics.
 const NO_MORE: &str = "const none = () => { throw new Error('no more elements') };
     document.createElement = document.createElementNS = none";
 

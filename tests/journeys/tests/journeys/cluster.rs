@@ -1,4 +1,4 @@
-//! A cluster lives before one's eyes: it elects, answers, survives, is cut, heals, grows, shrinks.
+//! A cluster elects a leader, answers, survives a crash and a split, grows and shrinks.
 
 use journeys::{Entry, Page, Server, journey};
 

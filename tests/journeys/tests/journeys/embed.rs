@@ -1,9 +1,8 @@
-//! The page in another: it fits, it takes no key that is not its own, and Tab leads through it.
+//! The embedded page fits its frame, ignores keys outside it, and doesn't trap the focus.
 
 use journeys::{Page, journey};
 
-/// A course page with a link before and one behind the frame. It is of the same site, in place of a text that each browser
-/// shows as it is: from nowhere in particular a browser lets no page look into this machine.
+/// Opens a host page with a link before and after the frame. It has the same origin, because a blank page may not load localhost.
 async fn in_a_course(page: &Page, home: &str, width: u32, height: u32) {
     page.go(&format!("{home}fonts.css")).await;
     let course = format!(
@@ -12,7 +11,7 @@ async fn in_a_course(page: &Page, home: &str, width: u32, height: u32) {
     page.ask::<()>("document.body.innerHTML = arguments[0]", vec![course.into()]).await;
 }
 
-/// How far what is in the frame reaches beyond it, and whether its header is seen.
+/// Returns the frame's overflow in both directions, and the height of its header.
 const BEYOND: &str = "const root = document.documentElement;
     return [root.scrollWidth - innerWidth, root.scrollHeight - innerHeight, document.querySelector('.top').offsetHeight]";
 

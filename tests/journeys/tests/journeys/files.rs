@@ -1,10 +1,9 @@
-//! What is no run: files that are dropped, and links that were cut, altered or never were one. Each gets a sentence, and
-//! what was open stays. And what is a long one, during which the page answers.
+//! Bad files and links get a message and leave the open run alone. A very long script doesn't freeze the page.
 
 use journeys::{Page, journey};
 use serde_json::{Value, json};
 
-/// Drops a file on the page, of these bytes so many times.
+/// Drops a file with a repeated text on the page.
 const DROP: &str = "const [name, text, times] = arguments;
     const data = new DataTransfer();
     data.items.add(new File([new Blob(Array(times).fill(text))], name));
@@ -13,13 +12,13 @@ const DROP: &str = "const [name, text, times] = arguments;
 /// Goes to another fragment, as by a link within the page.
 const FOLLOW: &str = "location.hash = arguments[0]";
 
-/// Calls the open run another name, and closes the dialog.
+/// Renames the open run and closes the dialog.
 const RENAME: &str = "const field = document.querySelector('#run-name');
     field.value = 'Mine';
     field.dispatchEvent(new Event('change', { bubbles: true }));
     document.querySelector('dialog[open]').close()";
 
-/// What is told of the run as a whole.
+/// Returns the text of the notice.
 const NOTICE: &str = "return document.querySelector('.notice')?.innerText ?? ''";
 
 /// A PNG's first bytes, as letters.
@@ -80,12 +79,12 @@ fn what_is_no_run_gets_a_sentence_and_the_open_one_stays() {
     });
 }
 
-/// Says how far a script is: so many of so many.
+/// Returns the number of lines that ran, and of all lines.
 const SAID: &str =
     "const said = document.querySelector('.stepping .fact')?.innerText.replaceAll(',', '').match(/\\d+/g) ?? [0, 1];
     return said.map(Number)";
 
-/// Says whether it was stopped.
+/// Returns whether the script was stopped.
 const STANDS: &str = "return [...document.querySelectorAll('.stepping button')].some(one => one.textContent === 'Run the rest')";
 
 #[test]

@@ -1,12 +1,11 @@
-//! The page as it is given away (`cargo xtask build --release`): its bytes, without a network, and in parts.
+//! The release build: its size, loading in parts, and working offline.
 
 use journeys::{File, Page, SCREENS, THEMES, files, journey, journey_at, journey_packed};
 
-/// Bytes in gzip that a first visit may fetch until a cluster moves, and until all of the page is there: what it is (205 kB
-/// and 365 kB) and a little.
+/// Maximum gzip bytes of a first visit: until the cluster moves, and until the first screen is complete.
 const BUDGETS: [usize; 2] = [210_000, 372_000];
 
-/// What was fetched, by addresses.
+/// Returns the URLs that were fetched.
 const FETCHED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
 
 #[test]
@@ -19,7 +18,7 @@ fn a_first_visit_stays_within_its_bytes() {
         let others: Vec<&String> = fetched.iter().filter(|name| !name.starts_with(&here)).collect();
         assert!(others.is_empty(), "another host is asked: {others:?}");
         let is_next = |name: &str| name.starts_with("whole-") || name.ends_with("_more.wasm");
-        // These come once all stands, and what works offline is fetched after that.
+        // These load after the first screen is complete.
         let is_late = |name: &str| [".woff2", "_rest.wasm"].iter().any(|end| name.ends_with(end));
         let first = |name: &str| !is_late(name) && fetched.contains(&format!("{here}{name}"));
         let files = files();
@@ -46,14 +45,14 @@ fn the_rest_comes_when_there_is_time() {
     });
 }
 
-/// Notes when the page's code waits for the rest, and everything with it.
+/// Records each blocking request for a later part of the WebAssembly.
 const WAITS: &str = "window.waits = [];
     XMLHttpRequest.prototype.open = new Proxy(XMLHttpRequest.prototype.open, { apply(open, request, asked) {
         waits.push(`${asked[1]} at ${document.querySelector('[data-time]')?.dataset.time}`);
         return Reflect.apply(open, request, asked);
     } });";
 
-/// The first timer has run out; then a pointer rests on a server for a frame or two.
+/// Waits for the first election, hovers over a server, and returns the blocking requests.
 const MOVED: &str = "const done = arguments[arguments.length - 1];
     const soon = deed => requestAnimationFrame(() => requestAnimationFrame(deed));
     const look = () => {
@@ -64,7 +63,7 @@ const MOVED: &str = "const done = arguments[arguments.length - 1];
     };
     look()";
 
-/// What a busy machine does to one visit is chance; what the first part lacks is missed in each.
+/// A busy machine can spoil one visit, but missing code spoils all of them.
 const VISITS: usize = 3;
 
 #[test]
@@ -102,7 +101,7 @@ fn on_a_slow_phone_and_a_slow_desk_a_leader_is_elected_without_the_rest() {
     });
 }
 
-/// Whether all that is kept for offline is there.
+/// Returns whether the offline cache is complete.
 const KEPT: &str = "const done = arguments[arguments.length - 1];
     caches.keys().then(async names => {
         const kept = names.length ? await (await caches.open(names[0])).keys() : [];

@@ -1,4 +1,4 @@
-//! What a hand does on the stage: with a mouse, with a finger, and by key, where the focus stays with what is done.
+//! Gestures on the stage by mouse and touch, and the same actions by keyboard.
 
 use journeys::{Page, journey};
 
@@ -66,7 +66,7 @@ fn what_a_hand_cuts_in_one_stroke_is_cut_at_one_moment() {
     });
 }
 
-/// How many messages the browser leads along by itself.
+/// Returns the number of messages that the browser animates.
 const LED: &str = "return document.getAnimations()
     .filter(animation => animation.effect.target.matches('.message')).length";
 
@@ -83,7 +83,7 @@ fn the_browser_leads_messages_along_while_time_passes_slowly() {
     });
 }
 
-/// Time stands, and the leader's heartbeats have half of their way behind them.
+/// Pauses with the leader's heartbeats halfway to the followers.
 async fn messages_are_half_on_their_way(page: &Page) {
     let leader = page.see("a leader", async |page| page.leader().await).await;
     page.chord("Space").await;
@@ -95,7 +95,7 @@ async fn messages_are_half_on_their_way(page: &Page) {
         .await;
 }
 
-/// Where a message is, and who sent it.
+/// Returns the positions of a message and of its sender.
 async fn a_message(page: &Page) -> ([f64; 2], [f64; 2]) {
     let message = "document.querySelector('[data-kind=AppendEntries]')";
     let sender = format!("document.querySelector(`button[data-server=${{{message}.dataset.from}}]`)");
@@ -156,7 +156,7 @@ async fn carry(page: &Page, from: [f64; 2], to: [f64; 2]) {
     page.mouse("mouseReleased", to).await;
 }
 
-/// Presses a button of the inspector by key; wherever it went, the focus is in the inspector, or with what is seen.
+/// Presses a button of the inspector by key, and checks that the focus isn't lost.
 async fn press_in_the_inspector(page: &Page, word: &str) {
     let script =
         "const b = [...document.querySelectorAll('.side button')].find(e => e.innerText === arguments[0]);

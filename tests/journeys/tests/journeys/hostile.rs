@@ -1,9 +1,9 @@
-//! What strangers send is data: markup, names that mean something to JavaScript, what is no run, and far too much.
+//! Hostile input stays data: markup, JavaScript's special names, invalid runs and huge texts.
 
 use journeys::{Page, journey};
 use serde_json::json;
 
-/// Would call out, if anything took it for more than text.
+/// Opens an alert if it is treated as HTML.
 const MARKUP: &str = "<img src=x onerror=alert(1)><script>alert(2)</script>";
 
 /// Opens a text as a run's file, once the field for it is there.

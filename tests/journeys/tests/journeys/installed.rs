@@ -5,7 +5,7 @@ use std::process::{Child, Command, Stdio};
 
 use journeys::{Page, journey};
 
-/// `raftarium open`, ended with the value.
+/// A running `raftarium open`, which ends when this is dropped.
 struct Opened {
     program: Child,
     address: String,

@@ -1,9 +1,9 @@
-//! What a lecturer does: a lesson is written and seen beside the editor, an assignment is given, progress is carried over.
+//! A lecturer previews a lesson, gives an assignment, and imports progress.
 
 use journeys::{Page, journey};
 use serde_json::json;
 
-/// A folder that somebody drops on the page: the browser's own entries cannot be made by a script.
+/// Drops a mock folder on the page, because a script can't create real directory entries.
 const DROP_A_FOLDER: &str = "
     const [text] = arguments;
     const file = { isFile: true, name: 'lesson.md', file: done => done(new File([window.draft], 'lesson.md')) };

@@ -83,7 +83,7 @@ fn the_first_task_is_in_sight_and_is_answered_without_play() {
     });
 }
 
-/// What is shown may have come to its end before: a busy machine is slow to press.
+/// Skips the step's animation, unless it has ended already.
 async fn skip_to_the_end(page: &Page) {
     page.see("the end of what is shown", async |page| {
         let script = "const skip = [...document.querySelectorAll('.shown button')].at(-1); skip?.click(); return !skip";

@@ -14,7 +14,7 @@ fn the_page_opens() {
 fn nothing_is_inline() {
     journey("nothing is inline", async |page: Page| {
         assert_eq!(page.count("meta[http-equiv=Content-Security-Policy]").await, 1);
-        // What moves has a style that script gave it; one in markup is a breach that the console shows.
+        // Scripts may set styles. A style in the markup would violate the policy, which the console reports.
         assert_eq!(page.count("script:not([src]), style").await, 0);
     });
 }
@@ -22,7 +22,7 @@ fn nothing_is_inline() {
 /// How far the run is, in microseconds.
 const TIME: &str = "return Number(document.querySelector('[data-time]')?.dataset.time ?? 0)";
 
-/// Whether what happened ends where the playhead stands, and what is to come begins there.
+/// Returns whether past and future meet at the playhead.
 const MEET: &str = "const box = element => element.getBoundingClientRect();
     const head = box(document.querySelector('.history .playhead').closest('svg')).left;
     const [past, ahead] = [...document.querySelectorAll('.history .sash')].map(box);
@@ -34,7 +34,7 @@ fn a_run_goes_on_where_it_was_left() {
         page.see("a leader", async |page| page.leader().await).await;
         page.open_panes(&["History"]).await;
         page.say("SET x 1").await;
-        // It is on its way for seconds, in which the page is busy.
+        // This keeps the page busy for seconds.
         page.say("run 3600s").await;
         let far = async |page: Page| (page.ask::<u64>(TIME, vec![]).await > 3_000_000).then_some(());
         page.see("that it is on its way", far).await;

@@ -1,5 +1,4 @@
-//! How it looks: the three sizes in both themes, with a fixed run at a fixed moment, beside what it looked like
-//! when somebody last looked. `cargo xtask screens --update` takes the pictures anew.
+//! Compares three sizes in both themes with reference pictures. `cargo xtask screens --update` replaces those.
 
 use std::fs;
 use std::path::PathBuf;
@@ -8,7 +7,7 @@ use journeys::{Page, SCREENS, THEMES, journey};
 
 /// At most this share of the pixels may differ.
 const TOLERATED: f64 = 0.001;
-/// A pixel differs if a channel does by more than this: less is how a letter's edge was rounded.
+/// Largest difference of a colour channel that counts as antialiasing.
 const CHANNEL: u8 = 16;
 
 #[test]
@@ -32,7 +31,7 @@ fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../screens")
 }
 
-/// What is wrong with a picture, if something is.
+/// Describes how a picture differs from its reference; `None` if it matches.
 fn compare(name: &str, picture: &[u8]) -> Option<String> {
     let reference = folder().join(format!("{name}.png"));
     let is = Picture::read(picture);
@@ -74,7 +73,7 @@ impl Picture {
         Picture { width: info.width, height: info.height, pixels }
     }
 
-    /// In coarse colours, so that it stays small: rounded by less than what counts as a difference.
+    /// Encodes the picture with rounded colours, to keep the file small. The rounding is below the tolerance.
     fn png(&self) -> Vec<u8> {
         let coarse = |channel: u8| ((u16::from(channel) + 4) / 8 * 8).min(255) as u8;
         let pixels: Vec<[u8; 3]> = self.pixels.iter().map(|pixel| pixel.map(coarse)).collect();
@@ -89,7 +88,7 @@ impl Picture {
         bytes
     }
 
-    /// How much, and a picture of where, if it is more than tolerated.
+    /// Describes and draws the difference; `None` if it is within the tolerance.
     fn differs_from(&self, other: &Picture) -> Option<(String, Picture)> {
         if (self.width, self.height) != (other.width, other.height) {
             let sizes = [self, other].map(|picture| format!("{}×{}", picture.width, picture.height));

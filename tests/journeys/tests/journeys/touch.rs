@@ -36,7 +36,7 @@ async fn nothing_is_wider_than_the_phone(page: &Page) {
     assert_eq!(page.ask::<u32>("return document.scrollingElement.scrollWidth", vec![]).await, 390);
 }
 
-/// The keyboard on glass has no Tab: what could stand next is tapped.
+/// Taps a completion, because an on-screen keyboard has no Tab key.
 async fn a_command_is_tapped_together(page: &Page) {
     page.tap("document.querySelector('#command')").await;
     page.see("the command line with the focus", async |page| (page.focus().await == "Command").then_some(()))
@@ -58,7 +58,7 @@ async fn a_command_is_tapped_together(page: &Page) {
     page.see("a leader", async |page| page.leader().await).await;
 }
 
-/// It is marked as such, and no server moves for that.
+/// Checks that Modified Raft is shown, and that the ring doesn't move for it.
 async fn a_rule_is_switched_off(page: &Page) {
     const TOP: &str = "return document.querySelector('[data-server]').getBoundingClientRect().top";
     page.tap_button("Change").await;
