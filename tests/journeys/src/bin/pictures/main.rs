@@ -42,6 +42,8 @@ fn main() {
         }
         page.open_on(&SCREENS[0], "light").await;
         page.open_file(&recorded(), &SCREENS[0]).await;
+        let _: Value = page.ask(CLOSE_SCRIPT, vec![]).await;
+        page.rest().await;
         std::fs::write(docs.join("stage.png"), page.picture().await).expect("docs/ can be written");
         page.open_on(&STAGE, "light").await;
         page.open_file(&docs.join("election.raft"), &STAGE).await;
