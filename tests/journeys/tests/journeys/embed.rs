@@ -2,13 +2,18 @@
 
 use journeys::{Page, journey};
 
+/// Replaces the page's content and waits for its frame. A script that runs in a frame while it loads gets no answer.
+const SHOW_FRAME: &str = "const [html, done] = arguments;
+    document.body.innerHTML = html;
+    document.querySelector('iframe').onload = () => done(null)";
+
 /// Opens a host page with a link before and after the frame. It has the same origin, because a blank page may not load localhost.
 async fn in_a_course(page: &Page, home: &str, width: u32, height: u32) {
     page.go(&format!("{home}fonts.css")).await;
     let course = format!(
         "<a id=before href=#>before</a><iframe src=\"{home}?embed\" width={width} height={height} title=Raftarium></iframe><a id=behind href=#>behind</a>"
     );
-    page.ask::<()>("document.body.innerHTML = arguments[0]", vec![course.into()]).await;
+    page.ask_and_wait::<()>(SHOW_FRAME, vec![course.into()]).await;
 }
 
 /// Returns the frame's overflow in both directions, and the height of its header.
@@ -36,7 +41,7 @@ fn it_runs_in_a_sandboxed_frame() {
         page.go(&format!("{home}fonts.css")).await;
         // Such a frame has no storage, no service worker, and may not read the page's stylesheets.
         let frame = format!("<iframe src=\"{home}\" sandbox=allow-scripts width=1200 height=700></iframe>");
-        page.ask::<()>("document.body.innerHTML = arguments[0]", vec![frame.into()]).await;
+        page.ask_and_wait::<()>(SHOW_FRAME, vec![frame.into()]).await;
         page.enter_frame(0).await;
         page.see("a leader", async |page| page.leader().await).await;
         page.see("all of the page", async |page| (page.count("[data-whole]").await == 1).then_some(())).await;
