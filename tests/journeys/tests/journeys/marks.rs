@@ -32,9 +32,9 @@ fn each_mark_is_drawn_in_each_state() {
     });
 }
 
-/// Counts, in every frame, the messages that have no position yet and those that are visible in the corner.
+/// Counts, in every frame and whenever one could be painted, the messages that have no position yet and those that are visible in the corner.
 /// Yew lets the browser paint after 16 ms of work, so a racing clock makes it do so in the middle of an update.
-const WATCH_FRAMES: &str = "let time = Date.now(); Date.now = () => time += 9;
+const WATCH_FRAMES: &str = "let time = Date.now(); window.Date.now = () => time += 9;
     const seen = window.seen = [0, 0];
     const look = () => {
         const field = document.querySelector('.field').getBoundingClientRect();
@@ -43,9 +43,10 @@ const WATCH_FRAMES: &str = "let time = Date.now(); Date.now = () => time += 9;
             if (!message.style.transform) seen[0]++;
             if (box.left < field.left && box.top < field.top && getComputedStyle(message).visibility == 'visible') seen[1]++;
         }
-        requestAnimationFrame(look);
     };
-    look(); return true";
+    new MutationObserver(look).observe(document.querySelector('.field'), { childList: true, subtree: true });
+    const frame = () => (look(), requestAnimationFrame(frame));
+    frame(); return true";
 
 #[test]
 fn no_frame_shows_a_message_in_the_corner() {
