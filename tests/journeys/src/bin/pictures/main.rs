@@ -17,7 +17,7 @@ const SCENES: [(u32, u32, u32); 5] =
 
 /// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
 const STAGE: Screen = Screen { name: "stage", size: (1100, 800), phone: false, present: false };
-const SCALE: f64 = 0.75;
+const SCALE: f64 = 0.64;
 
 /// Closes the script bar, which would only clutter the picture.
 const CLOSE_SCRIPT: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
