@@ -1,29 +1,23 @@
 //! Splits the page's WebAssembly into three parts: code that runs before the cluster moves, code that runs soon after,
 //! and the rest.
 //!
-//! - `split trace IN OUT` instruments each basic block ("stretch"). The release build runs this module in a browser.
-//! - `split divide IN LINKED RAN FIRST LATER...` writes the parts. RAN lists the blocks that ran, one line for each
+//! - `split trace IN OUT` instruments each function. The release build runs this module in a browser.
+//! - `split divide IN LINKED RAN FIRST LATER...` writes the parts. RAN lists the functions that ran, one line for each
 //!   part but the last. LINKED is the linker's output, with relocations.
 //! - `split imports IN` prints the names of the imports, which the first part replaces by numbers.
 //!
-//! [`trace`] instruments the blocks that [`body`] finds. [`outline`] moves cold code into new functions, using
-//! [`region`], [`live`] and [`piece`]. [`whole`] assigns functions to parts, [`order`] sorts them, and [`data`] assigns
+//! [`trace`] instruments the module. [`whole`] assigns functions to parts, [`order`] sorts them, and [`data`] assigns
 //! data with the help of [`linked`]. [`first`] and [`rest`] write the parts.
 //!
 //! A [`stub`] replaces each function that loads later. It calls `rest.loadN`, which the page provides, and then calls
 //! through the table. A later part imports memory, tables, globals and earlier functions from the module `first`, and
-//! adds its own functions to the table. Binaryen's wasm-split works similarly, but only moves whole functions and is
+//! adds its own functions to the table. Binaryen's wasm-split works similarly, but doesn't divide data and is
 //! not in npm's `binaryen`.
 
-mod body;
 mod data;
 mod first;
 mod linked;
-mod live;
 mod order;
-mod outline;
-mod piece;
-mod region;
 mod rest;
 mod stub;
 #[cfg(test)]
@@ -77,21 +71,18 @@ fn run(words: &[&str]) -> Outcome {
     }
 }
 
-/// Returns the parts. Each line of `ran` lists the blocks that one part needs; the last part gets the rest.
+/// Returns the parts. Each line of `ran` lists the functions that one part needs; the last part gets the rest.
 fn divide(bytes: &[u8], linked: &Linked, ran: &str) -> Outcome<Vec<Vec<u8>>> {
     let whole = Whole::read(bytes)?;
-    let stretches = whole.stretches()?;
     let mut homes = BTreeMap::new();
     for (part, line) in ran.lines().enumerate() {
-        for stretch in line.split_whitespace() {
-            homes.entry(stretch.parse::<u32>()?).or_insert(part);
+        for body in line.split_whitespace() {
+            homes.entry(body.parse::<usize>()?).or_insert(part);
         }
     }
     let last = ran.lines().count();
-    let home = |body: usize, stretch: u32| homes.get(&(stretches[body] + stretch)).copied().unwrap_or(last);
-    let (outlined, homes) = outline::outlined(&whole, home)?;
-    wasmparser::validate(&outlined)?;
-    let whole = Whole::read(&outlined)?;
+    let homes: Vec<usize> =
+        (0..whole.bodies.len()).map(|body| homes.get(&body).copied().unwrap_or(last)).collect();
     let plan = whole.plan(last + 1, &whole.keep_small_with_callers(&homes)?)?;
     let own: Vec<&[u32]> = plan.parts.iter().map(|part| &part.own[..]).collect();
     let data = data::divide(&whole, &own, linked)?;

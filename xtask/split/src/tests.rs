@@ -1,17 +1,15 @@
-//! Tests of outlining and data placement on tiny modules.
+//! Tests of the placement of functions and data on tiny modules.
 
 use std::collections::BTreeSet;
 
 use wasm_encoder::{
-    BlockType, CodeSection, ConstExpr, DataSection, Function, FunctionSection, Instruction as I,
-    MemorySection, MemoryType, Module, TypeSection, ValType,
+    CodeSection, ConstExpr, DataSection, Function, FunctionSection, Instruction as I, MemorySection,
+    MemoryType, Module, TypeSection, ValType,
 };
 
 use crate::data::{Chunk, divide};
 use crate::linked::Linked;
 use crate::order::order_by_similarity;
-use crate::outline::outlined;
-use crate::region::{Exit, regions};
 use crate::whole::Whole;
 
 /// Builds a module with one function, and a memory that holds `0123456789`.
@@ -46,48 +44,10 @@ fn module_of(bodies: &[&[I]]) -> Vec<u8> {
     module.finish()
 }
 
-/// Returns a body whose cold branch writes a local and may return 7 early.
-fn cold() -> Vec<I<'static>> {
-    let mut body = vec![I::LocalGet(0), I::I32Eqz, I::If(BlockType::Empty)];
-    for _ in 0..20 {
-        body.extend([I::LocalGet(0), I::I32Const(300), I::I32Add, I::LocalSet(1)]);
-    }
-    body.extend([I::LocalGet(1), I::If(BlockType::Empty), I::I32Const(7), I::Return, I::End]);
-    body.extend([I::End, I::LocalGet(1), I::End]);
-    body
-}
-
-#[test]
-fn a_piece_has_the_right_inputs_outputs_and_exits() {
-    let bytes = module(&cold());
-    let whole = Whole::read(&bytes).unwrap();
-    let bodies = whole.read_bodies().unwrap();
-    let found = regions(&bodies[0], |stretch| stretch != 1 && stretch != 2 && stretch != 3);
-    let [piece] = &found[..] else { panic!("{} pieces", found.len()) };
-    assert_eq!((&piece.takes[..], &piece.gives[..]), (&[0][..], &[1][..]));
-    assert!(piece.exits == [Exit::Return] && piece.falls);
-    assert_eq!(regions(&bodies[0], |_| true).len(), 0, "what ran stays");
-}
-
-#[test]
-fn a_piece_becomes_a_function_and_the_module_stays_valid() {
-    let bytes = module(&cold());
-    let whole = Whole::read(&bytes).unwrap();
-    let home = |_, stretch| if stretch == 0 || stretch == 4 { 0 } else { stretch as usize };
-    let (divided, homes) = outlined(&whole, home).unwrap();
-    assert_eq!(homes, [0, 1], "it is needed as soon as any of it ran");
-    wasmparser::validate(&divided).unwrap();
-    let divided = Whole::read(&divided).unwrap();
-    assert_eq!(divided.bodies.len(), 2);
-    let piece = &divided.types[divided.functions[1] as usize];
-    // The results are the exit number, the local and the return value.
-    assert_eq!((piece.params().len(), piece.results().len()), (1, 3));
-    assert!(divided.bodies[0].range().len() < whole.bodies[0].range().len() / 2);
-}
-
 #[test]
 fn small_functions_stay_with_their_callers() {
-    let (small, large) = ([I::LocalGet(0), I::End], cold());
+    let (small, large) =
+        ([I::LocalGet(0), I::End], [vec![I::Nop; 100], vec![I::LocalGet(0), I::End]].concat());
     let calls = [I::LocalGet(0), I::Call(1), I::Call(2), I::End];
     let bytes = module_of(&[&calls, &small, &large, &small]);
     let homes = Whole::read(&bytes).unwrap().keep_small_with_callers(&[0, 1, 2, 2]).unwrap();

@@ -1,4 +1,4 @@
-//! Instruments a module: the n-th basic block sets the exported global `ranN` to 1.
+//! Instruments a module: the n-th function sets the exported global `ranN` to 1.
 
 use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasm_encoder::{
@@ -7,18 +7,17 @@ use wasm_encoder::{
 };
 
 use crate::Outcome;
-use crate::body::ends_stretch;
 use crate::whole::Whole;
 
 struct Trace {
     globals: u32,
-    stretches: u32,
+    functions: u32,
     written: u32,
 }
 
 pub fn traced(whole: &Whole) -> Outcome<Vec<u8>> {
-    let stretches = whole.stretches()?.last().copied().unwrap_or_default();
-    let mut trace = Trace { globals: whole.globals.len() as u32, stretches, written: 0 };
+    let functions = whole.bodies.len() as u32;
+    let mut trace = Trace { globals: whole.globals.len() as u32, functions, written: 0 };
     let mut module = Module::new();
     trace.parse_core_module(&mut module, wasmparser::Parser::new(0), whole.bytes)?;
     Ok(module.finish())
@@ -44,7 +43,7 @@ impl Reencode for Trace {
     ) -> Written {
         utils::parse_global_section(self, globals, section)?;
         let mark = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
-        for _ in 0..self.stretches {
+        for _ in 0..self.functions {
             globals.global(mark, &ConstExpr::i32_const(0));
         }
         Ok(())
@@ -56,8 +55,8 @@ impl Reencode for Trace {
         section: wasmparser::ExportSectionReader<'_>,
     ) -> Written {
         utils::parse_export_section(self, exports, section)?;
-        for stretch in 0..self.stretches {
-            exports.export(&format!("ran{stretch}"), ExportKind::Global, self.globals + stretch);
+        for function in 0..self.functions {
+            exports.export(&format!("ran{function}"), ExportKind::Global, self.globals + function);
         }
         Ok(())
     }
@@ -68,14 +67,8 @@ impl Reencode for Trace {
         let mut operators = body.get_operators_reader()?;
         while !operators.eof() {
             let operator = operators.read()?;
-            let ends = ends_stretch(&operator);
             function.instruction(&self.instruction(operator)?);
-            if ends && !operators.eof() {
-                self.mark(&mut function);
-            }
         }
-        // Skip the empty block after the final `End`.
-        self.written += 1;
         code.function(&function);
         Ok(())
     }

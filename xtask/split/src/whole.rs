@@ -2,13 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use wasmparser::{
-    ElementItems, ExternalKind, FuncType, FunctionBody, Operator, Parser, Payload, TypeRef, ValidPayload,
-    Validator,
-};
+use wasmparser::{ElementItems, ExternalKind, FuncType, FunctionBody, Operator, Parser, Payload, TypeRef};
 
 use crate::Outcome;
-use crate::body::{Body, ends_stretch};
 use crate::order;
 
 /// The parsed module. Function indexes count the imports first.
@@ -144,31 +140,6 @@ impl<'a> Whole<'a> {
 
     pub fn body(&self, function: u32) -> &FunctionBody<'a> {
         &self.bodies[(function - self.imported) as usize]
-    }
-
-    /// Returns the number of basic blocks before each body, followed by the total.
-    pub fn stretches(&self) -> Outcome<Vec<u32>> {
-        let mut sums = vec![0];
-        for body in &self.bodies {
-            let mut count = 1;
-            for operator in body.get_operators_reader()? {
-                count += u32::from(ends_stretch(&operator?));
-            }
-            sums.push(sums[sums.len() - 1] + count);
-        }
-        Ok(sums)
-    }
-
-    pub fn read_bodies(&self) -> Outcome<Vec<Body<'a>>> {
-        let mut validator = Validator::new();
-        let mut bodies = Vec::new();
-        for payload in Parser::new(0).parse_all(self.bytes) {
-            if let ValidPayload::Func(function, body) = validator.payload(&payload?)? {
-                let ty = &self.types[function.ty as usize];
-                bodies.push(Body::read(function, &body, ty)?);
-            }
-        }
-        Ok(bodies)
     }
 
     /// Returns the functions that it calls directly.

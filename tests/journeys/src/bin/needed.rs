@@ -1,5 +1,5 @@
 //! Finds the WebAssembly code that the page needs at startup, and the code that it needs soon after. It reads
-//! the coverage marks that `split trace` inserts and writes both sets of region numbers to the given file,
+//! the coverage marks that `split trace` inserts and writes both sets of function numbers to the given file,
 //! one line each.
 //!
 //! Coverage depends on the run, the frame rate, the screen and the pointer, so the page is visited under
@@ -100,7 +100,7 @@ async fn collect_coverage(page: &Page, begins: bool) -> BTreeSet<u32> {
         quiet = if needed.len() == before { quiet + 1 } else { 0 };
         visits += 1;
     }
-    println!("{} stretches; {visits} visits, the last {quiet} of which showed nothing new", needed.len());
+    println!("{} functions; {visits} visits, the last {quiet} of which showed nothing new", needed.len());
     needed
 }
 

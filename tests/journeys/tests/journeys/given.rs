@@ -3,7 +3,7 @@
 use journeys::{File, Page, SCREENS, THEMES, files, journey, journey_at, journey_packed};
 
 /// Maximum gzip bytes of a first visit: until the cluster moves, and until the first screen is complete.
-const BUDGETS: [usize; 2] = [210_000, 372_000];
+const BUDGETS: [usize; 2] = [295_000, 490_000];
 
 /// Returns the URLs that were fetched.
 const FETCHED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
