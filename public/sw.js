@@ -1,7 +1,7 @@
 // Makes the page work offline after the first visit.
 //
 // A version is index.html, the files that it names and the lessons, in one cache. A page opens from the newest complete
-// version and stays with it. Meanwhile a newer one is downloaded, and the page is told when it is ready.
+// version and stays with it. Meanwhile a newer one is downloaded, and the page is notified when it is ready.
 
 const here = new URL('./', self.location.href);
 // Cache names contain the page's path, so that copies on one origin stay apart. Release 0.1.0 had no path in them. Its caches

@@ -64,7 +64,7 @@ fn script_of_link(link: &str) -> Result<String, String> {
     Ok(format!("{}{}", origin.comment(), link.recording.to_script(link.end)))
 }
 
-/// Plays a recording up to `end` and returns its digests. There are none if its setup is invalid.
+/// Plays a recording up to `end` and returns its digests. The result is empty if its setup is invalid.
 pub fn origin(recording: &Recording, end: Time) -> Origin {
     let Ok(mut player) = Player::open(recording.clone()) else { return Origin::today() };
     player.approach(end, MAX_EVENTS);

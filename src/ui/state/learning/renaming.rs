@@ -1,7 +1,7 @@
 //! Renames the servers of a question, so that remembering "it was S3" doesn't answer it a second time.
 //!
 //! Timers and latencies are random for each server, so a renamed script may play differently. A renaming is only used if
-//! a run confirms it: each server is in the same state as the one it stands in for, before and after the answer, and the
+//! a run confirms it: each server is in the same state as the one it replaces, before and after the answer, and the
 //! same choice comes true.
 
 use crate::lesson::Goal;
