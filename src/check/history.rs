@@ -185,8 +185,8 @@ impl History {
                 self.revision_log.begin_call(*call, operation, *reads);
             }
             Step::Copied { call } => {
-                let copied = self.open_calls.iter_mut().find(|open_calls| open_calls.call == *call);
-                copied.into_iter().for_each(|open_calls| open_calls.copied = true);
+                let copied = self.open_calls.iter_mut().find(|open| open.call == *call);
+                copied.into_iter().for_each(|open| open.copied = true);
             }
             Step::Ends { call, outcome } => {
                 sentence = self.revision_log.end_call(*call, outcome);
@@ -234,12 +234,12 @@ impl History {
     }
 
     /// Ends a call. Returns its line if that has just stopped being linearizable.
-    fn end(&mut self, call: CallId, what: CallEvent) -> Option<usize> {
-        let place = self.open_calls.iter().position(|open_calls| open_calls.call == call)?;
-        let OpenCall { line: number, copied, .. } = self.open_calls.swap_remove(place);
+    fn end(&mut self, call: CallId, event: CallEvent) -> Option<usize> {
+        let index = self.open_calls.iter().position(|open| open.call == call)?;
+        let OpenCall { line: number, copied, .. } = self.open_calls.swap_remove(index);
         let line = Arc::make_mut(&mut self.lines[number]);
         let before = line.verdict();
-        carry_out(line, call, &what.unless_copied(copied));
+        carry_out(line, call, &event.unless_copied(copied));
         let broken = line.verdict() == Verdict::NotLinearizable && before != Verdict::NotLinearizable;
         broken.then_some(number)
     }
@@ -300,11 +300,11 @@ impl History {
 }
 
 /// Passes an event of a call to its line.
-fn carry_out(line: &mut Line<KeyValue>, call: CallId, what: &CallEvent) {
-    match what {
+fn carry_out(line: &mut Line<KeyValue>, call: CallId, event: &CallEvent) {
+    match event {
         CallEvent::Begins(command) => line.begin(call, command.clone()),
         CallEvent::Answered(response) => match ExpectedAnswer::from_response(response) {
-            Some(told) => line.answer(call, &told),
+            Some(expected) => line.answer(call, &expected),
             None => line.lose(call),
         },
         CallEvent::Refused => line.withdraw(call),

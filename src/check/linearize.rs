@@ -13,15 +13,17 @@
 //! only records events, and retries later when known answers let it prune. If that fails too, it searches for a
 //! single order ([`recorded`](super::recorded)), and finally reports *not decided*.
 
+mod catch_up;
 mod worlds;
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::sync::Arc;
 
-use super::recorded::{Call, Calls, Foresee, order};
+use super::recorded::Foresee;
 use super::sparse_table::SparseTable;
-use worlds::{OpenCall, Reached, World, explain};
+use catch_up::CatchUp;
+use worlds::{OpenCall, World, WorldSet, worlds_after_answer};
 
 /// The sequential specification of an object.
 pub trait Model: Clone + Debug {
@@ -69,10 +71,10 @@ pub struct Line<M: Foresee> {
     /// The latest state that was the only one possible.
     certain: Arc<M::State>,
     /// The events since `certain`, including the start of each call that was open then.
-    heard: SparseTable<CallEvent<M>, EVENT_CHUNK>,
+    events: SparseTable<CallEvent<M>, EVENT_CHUNK>,
     count: u64,
-    /// The event count at which to retry, or `None` if the line isn't behind.
-    behind: Option<u64>,
+    /// `None` if the line isn't behind.
+    behind: Option<CatchUp<M>>,
 }
 
 /// A recorded event of a call.
@@ -85,7 +87,7 @@ enum CallEvent<M: Model> {
 }
 
 /// The budget for finding one order: a fixed number of steps, and a number per event.
-const EFFORT: (usize, usize) = (20_000, 20);
+const SEARCH_STEPS: (usize, usize) = (20_000, 20);
 
 /// The chunk size for recorded events. It is small because there are many lines with few events each.
 const EVENT_CHUNK: usize = 8;
@@ -105,7 +107,7 @@ impl<M: Foresee> Line<M> {
             budget,
             steps: usize::MAX,
             certain: state,
-            heard: SparseTable::default(),
+            events: SparseTable::default(),
             count: 0,
             behind: None,
         }
@@ -129,13 +131,15 @@ impl<M: Foresee> Line<M> {
     /// Returns the verdict after searching at most `steps` steps.
     pub fn verdict_after(&self, steps: usize) -> Verdict {
         match self.behind {
-            Some(_) if self.verdict != Verdict::NotLinearizable => self.search_order(steps),
+            Some(_) if self.verdict != Verdict::NotLinearizable => {
+                self.search_order(steps).err().unwrap_or(Verdict::Linearizable)
+            }
             _ => self.verdict,
         }
     }
 
     fn usual_steps(&self) -> usize {
-        (EFFORT.0 + EFFORT.1 * self.count as usize).min(self.steps)
+        (SEARCH_STEPS.0 + SEARCH_STEPS.1 * self.count as usize).min(self.steps)
     }
 
     /// Returns the state, if only one is possible, and the calls that may still happen in it.
@@ -146,30 +150,22 @@ impl<M: Foresee> Line<M> {
 
     /// Records the start of a call.
     pub fn begin(&mut self, id: CallId, call: Arc<M::Call>) {
-        self.begin_foreseen(id, call, None);
+        self.begin_with_answer(id, call, None);
     }
 
-    fn begin_foreseen(&mut self, id: CallId, call: Arc<M::Call>, foreseen: Option<M::Answer>) {
+    fn begin_with_answer(&mut self, id: CallId, call: Arc<M::Call>, known_answer: Option<M::Answer>) {
         self.record_event(CallEvent::Begins(id, call.clone()));
-        self.open_calls.push(OpenCall { id, call, lost: false, foreseen });
+        self.open_calls.push(OpenCall { id, call, lost: false, known_answer });
     }
 
     /// Records the answer to a call.
     pub fn answer(&mut self, id: CallId, answer: &M::Answer) {
-        if !self.process_answer(id, answer) {
-            return;
-        }
-        match self.replay() {
-            Some(line) => *self = Line { budget: self.budget, steps: self.steps, ..line },
-            None => {
-                self.verdict = self.search_order(self.usual_steps());
-                self.behind = Some(self.count + (self.count / 2).max(16));
-            }
-        }
+        self.process_answer(id, answer);
+        self.retry_if_due();
     }
 
-    /// Processes an answer. Returns whether the line is behind and should try to catch up now.
-    fn process_answer(&mut self, id: CallId, answer: &M::Answer) -> bool {
+    /// Removes the worlds in which an answer is wrong, or falls behind.
+    fn process_answer(&mut self, id: CallId, answer: &M::Answer) {
         self.record_event(CallEvent::Answered(id, answer.clone()));
         let alone = self.open_calls.len() == 1;
         let call = self.open_calls.iter().find(|call| call.id == id);
@@ -182,26 +178,17 @@ impl<M: Foresee> Line<M> {
                         self.set_worlds(Vec::new());
                     }
                 }
-                _ => match explain(&self.worlds, &self.open_calls, (id, answer), self.budget) {
+                _ => match worlds_after_answer(&self.worlds, &self.open_calls, (id, answer), self.budget) {
                     Some(worlds) => self.set_worlds(worlds),
                     None => {
                         self.verdict = Verdict::NotDecided;
-                        self.behind = Some(0);
+                        self.behind = Some(CatchUp::new());
                     }
                 },
             }
         }
         self.forget(id);
-        let quiet = self.open_calls.iter().all(|call| call.lost);
-        match self.behind {
-            Some(due) if self.verdict != Verdict::NotLinearizable => {
-                self.count <= MAX_EVENTS && (self.count >= due || quiet)
-            }
-            _ => {
-                self.drop_old_events();
-                false
-            }
-        }
+        self.drop_old_events();
     }
 
     /// Ends a call that is known not to have happened.
@@ -223,7 +210,7 @@ impl<M: Foresee> Line<M> {
         if read {
             self.forget(id); // No answer can depend on whether it happened.
         }
-        let mut reached = Reached::new();
+        let mut reached = WorldSet::new();
         for mut world in std::mem::take(&mut self.worlds) {
             if world.done.remove(&id).is_some() && !read {
                 world.spend(id);
@@ -239,11 +226,13 @@ impl<M: Foresee> Line<M> {
         self.open_calls.extend(other.open_calls);
         // The two lines were independent, so their events can simply be concatenated.
         self.certain = Arc::new(join(&self.certain, &other.certain));
-        other.heard.iter().for_each(|(_, heard)| self.record_event(heard.clone()));
-        self.behind = self.behind.or(other.behind);
-        if self.behind.is_some() || self.worlds.len() * other.worlds.len() > self.budget {
+        other.events.iter().for_each(|(_, event)| self.record_event(event.clone()));
+        if self.behind.is_some()
+            || other.behind.is_some()
+            || self.worlds.len() * other.worlds.len() > self.budget
+        {
             self.verdict = self.verdict.max(Verdict::NotDecided);
-            self.behind = Some(0);
+            self.behind = Some(CatchUp::new());
             return;
         }
         let left = std::mem::take(&mut self.worlds);
@@ -277,9 +266,9 @@ impl<M: Foresee> Line<M> {
             && matches!(&self.worlds[..], [world] if certain(world))
     }
 
-    fn record_event(&mut self, heard: CallEvent<M>) {
+    fn record_event(&mut self, event: CallEvent<M>) {
         if self.count <= MAX_EVENTS {
-            *self.heard.slot(self.count) = Some(heard);
+            *self.events.slot(self.count) = Some(event);
             self.count += 1;
         }
     }
@@ -288,68 +277,13 @@ impl<M: Foresee> Line<M> {
     fn drop_old_events(&mut self) {
         if self.count > 2 * self.open_calls.len() as u64 + 4 && self.is_certain() {
             self.certain = self.worlds[0].state.clone();
-            (self.heard, self.count) = (SparseTable::default(), 0);
+            (self.events, self.count) = (SparseTable::default(), 0);
             for OpenCall { id, call, .. } in self.open_calls.clone() {
                 self.record_event(CallEvent::Begins(id, call));
             }
         }
     }
-
-    /// Returns the position and answer of each answered call.
-    fn answers(&self) -> BTreeMap<CallId, (u64, &M::Answer)> {
-        let answered = self.heard.iter().filter_map(|(place, heard)| match heard {
-            CallEvent::Answered(id, answer) => Some((*id, (place, answer))),
-            _ => None,
-        });
-        answered.collect()
-    }
-
-    /// Replays the recorded events with all answers known in advance. Returns `None` if that also exceeds the budget.
-    fn replay(&self) -> Option<Line<M>> {
-        let answers = self.answers();
-        let mut line = Line::new(self.certain.as_ref().clone(), self.budget);
-        for (_, heard) in self.heard.iter() {
-            match heard {
-                CallEvent::Begins(id, call) => {
-                    line.begin_foreseen(
-                        *id,
-                        call.clone(),
-                        answers.get(id).map(|(_, answer)| (*answer).clone()),
-                    );
-                }
-                CallEvent::Answered(id, answer) => drop(line.process_answer(*id, answer)),
-                CallEvent::Withdrawn(id) => line.withdraw(*id),
-                CallEvent::Lost(id) => line.lose(*id),
-            }
-            if line.behind.is_some() {
-                return None;
-            }
-        }
-        Some(line)
-    }
-
-    /// Searches for one order of the recorded calls.
-    fn search_order(&self, mut steps: usize) -> Verdict {
-        if self.count > MAX_EVENTS {
-            return Verdict::NotDecided;
-        }
-        let answers = self.answers();
-        let withdrawn: Vec<CallId> = self
-            .heard
-            .iter()
-            .filter_map(|(_, heard)| match heard {
-                CallEvent::Withdrawn(id) => Some(*id),
-                _ => None,
-            })
-            .collect();
-        let calls = self.heard.iter().filter_map(|(begins, heard)| match heard {
-            CallEvent::Begins(id, call) if !withdrawn.contains(id) => {
-                let end = answers.get(id).map(|(end, answer)| (*end as usize, (*answer).clone()));
-                Some(Call::<M> { begins: begins as usize, deed: call.clone(), end })
-            }
-            _ => None,
-        });
-        let calls = Calls { state: self.certain.as_ref().clone(), calls: calls.collect() };
-        order(&calls, &mut steps)
-    }
 }
+
+#[cfg(test)]
+mod tests;

@@ -12,6 +12,7 @@ mod search;
 mod smallest;
 
 use super::linearize::Model;
+pub(super) use search::final_state;
 pub use search::{Foresee, order};
 pub use smallest::smallest;
 

@@ -1,6 +1,6 @@
 //! The possible states of an object, and how an answer narrows them down.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use super::{CallId, Model};
@@ -13,7 +13,7 @@ pub(super) struct OpenCall<M: Model> {
     /// It ended without an answer.
     pub lost: bool,
     /// Its answer, if that is known in advance.
-    pub foreseen: Option<M::Answer>,
+    pub known_answer: Option<M::Answer>,
 }
 
 /// One way in which everything may have happened.
@@ -28,24 +28,24 @@ pub(super) struct World<M: Model> {
 }
 
 /// A set of worlds without redundant ones.
-pub(super) struct Reached<M: Model> {
+pub(super) struct WorldSet<M: Model> {
     /// The minimal sets of lost calls that lead to each situation.
     spent_for: BTreeMap<Situation<M>, Vec<Vec<CallId>>>,
     count: usize,
 }
 
-/// What worlds are compared by: the state, and the calls under way that have happened.
+/// The key by which worlds are compared: the state, and the open calls that have taken effect.
 type Situation<M> = (Arc<<M as Model>::State>, BTreeMap<CallId, <M as Model>::Answer>);
 
 /// Returns the worlds in which the call gets this answer, or `None` if the budget runs out.
-pub(super) fn explain<M: Model>(
+pub(super) fn worlds_after_answer<M: Model<Call: Ord>>(
     from: &[World<M>],
     open_calls: &[OpenCall<M>],
     (id, answer): (CallId, &M::Answer),
     budget: usize,
 ) -> Option<Vec<World<M>>> {
-    let mut explained = Reached::new();
-    let mut tried = Reached::new();
+    let mut explained = WorldSet::new();
+    let mut tried = WorldSet::new();
     let mut queue: VecDeque<World<M>> = from.iter().cloned().collect();
     while let Some(mut world) = queue.pop_front() {
         if let Some(given) = world.done.remove(&id) {
@@ -60,8 +60,11 @@ pub(super) fn explain<M: Model>(
                 queue.push_back(later);
             }
         }
+        // Equal lost calls are interchangeable, so only the oldest is tried.
+        let mut tried_lost = BTreeSet::new();
         for call in open_calls.iter().filter(|call| !world.has(call.id)) {
-            if let Some(later) = world.after(call)
+            if (!call.lost || tried_lost.insert(&call.call))
+                && let Some(later) = world.after(call)
                 && tried.add(&later)
             {
                 queue.push_back(later);
@@ -89,7 +92,7 @@ impl<M: Model> World<M> {
     fn after(&self, call: &OpenCall<M>) -> Option<World<M>> {
         let mut state = self.state.clone();
         let answer = M::step(Arc::make_mut(&mut state), &call.call);
-        if call.foreseen.as_ref().is_some_and(|foreseen| *foreseen != answer) {
+        if call.known_answer.as_ref().is_some_and(|known_answer| *known_answer != answer) {
             return None;
         }
         if call.lost && state == self.state {
@@ -117,18 +120,18 @@ impl<M: Model> World<M> {
     }
 }
 
-impl<M: Model> Reached<M> {
-    pub fn new() -> Reached<M> {
-        Reached { spent_for: BTreeMap::new(), count: 0 }
+impl<M: Model> WorldSet<M> {
+    pub fn new() -> WorldSet<M> {
+        WorldSet { spent_for: BTreeMap::new(), count: 0 }
     }
 
     /// Adds a world unless the same situation is known with a subset of its lost calls. Returns whether it was added.
     pub fn add(&mut self, world: &World<M>) -> bool {
         let place = self.spent_for.entry((world.state.clone(), world.done.clone())).or_default();
-        if place.iter().any(|spent| is_within(spent, &world.spent)) {
+        if place.iter().any(|spent| is_subset(spent, &world.spent)) {
             return false;
         }
-        place.retain(|spent| !is_within(&world.spent, spent));
+        place.retain(|spent| !is_subset(&world.spent, spent));
         place.push(world.spent.clone());
         self.count += 1;
         true
@@ -143,6 +146,6 @@ impl<M: Model> Reached<M> {
 }
 
 /// Returns whether one sorted list is a subset of another.
-fn is_within(few: &[CallId], many: &[CallId]) -> bool {
+fn is_subset(few: &[CallId], many: &[CallId]) -> bool {
     few.iter().all(|id| many.binary_search(id).is_ok())
 }

@@ -42,9 +42,17 @@ pub trait Foresee: Model<Call: Ord> {
 
 /// Searches for an order. Each call tried costs one unit of `budget`; if that runs out, the verdict is *not decided*.
 pub fn order<M: Foresee>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
+    final_state(calls, budget).err().unwrap_or(Verdict::Linearizable)
+}
+
+/// Like [`order`], but returns the state after the order that it finds.
+pub(crate) fn final_state<M: Foresee>(
+    calls: &Calls<M>,
+    budget: &mut usize,
+) -> Result<Arc<M::State>, Verdict> {
     let mut search = Search::new(&calls.calls);
     if search.left == 0 {
-        return Verdict::Linearizable;
+        return Ok(Arc::new(calls.state.clone()));
     }
     let mut path = vec![search.place(Arc::new(calls.state.clone()), true)];
     while let Some(place) = path.last_mut() {
@@ -67,12 +75,12 @@ pub fn order<M: Foresee>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
             }
             continue;
         };
-        let Some(left) = budget.checked_sub(1) else { return Verdict::NotDecided };
+        let Some(left) = budget.checked_sub(1) else { return Err(Verdict::NotDecided) };
         *budget = left;
         let Some(state) = search.after(&place.state, step) else { continue };
         let taken = search.take(step);
         if search.left == 0 {
-            return Verdict::Linearizable;
+            return Ok(state);
         }
         let by_answer = matches!(step, Step::Answered(_));
         place.taken = Some(taken);
@@ -85,7 +93,7 @@ pub fn order<M: Foresee>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
             search.take_back(taken);
         }
     }
-    Verdict::NotLinearizable
+    Err(Verdict::NotLinearizable)
 }
 
 /// Whether the object was in this state before since the last answer, with fewer lost calls spent.
