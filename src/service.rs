@@ -9,6 +9,7 @@ mod journal_files;
 mod links;
 pub mod startup;
 mod storage;
+mod write_ahead;
 
 pub mod access;
 mod control;

@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 
 use crate::store::fnv;
 
-/// The format version of disks, journals and backups.
+/// The format version of journals, backups and the records of a disk.
 pub const VERSION: u8 = 1;
 
 /// Why a block can't be read.
@@ -28,7 +28,7 @@ impl fmt::Display for BlockError {
             BlockError::Incomplete => f.write_str("its end is missing"),
             BlockError::Damaged => f.write_str("its checksum or contents are wrong"),
             BlockError::Version(found) => {
-                write!(f, "it has format version {found}, and this program reads only version {VERSION}")
+                write!(f, "it has format version {found}, which this program can't read")
             }
         }
     }
@@ -38,9 +38,14 @@ impl std::error::Error for BlockError {}
 
 /// Encodes a value as one block.
 pub fn encode(value: &impl Serialize) -> Vec<u8> {
+    encode_version(VERSION, value)
+}
+
+/// Like [`encode`], for a format that has another version.
+pub fn encode_version(version: u8, value: &impl Serialize) -> Vec<u8> {
     let payload = postcard::to_allocvec(value).expect("our types have a known length");
     let (length, hash) = (payload.len() as u64, fnv::hash(&payload));
-    [&[VERSION][..], &length.to_le_bytes(), &hash.to_le_bytes(), &payload].concat()
+    [&[version][..], &length.to_le_bytes(), &hash.to_le_bytes(), &payload].concat()
 }
 
 /// Decodes the first block, and advances `bytes` past it if that succeeds.
@@ -48,8 +53,16 @@ pub fn encode(value: &impl Serialize) -> Vec<u8> {
 /// # Errors
 /// If the bytes don't begin with a valid block of this type.
 pub fn decode<T: DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, BlockError> {
+    decode_version(VERSION, bytes)
+}
+
+/// Like [`decode`], for a format that has another version.
+///
+/// # Errors
+/// If the bytes don't begin with a valid block of this type and version.
+pub fn decode_version<T: DeserializeOwned>(expected: u8, bytes: &mut &[u8]) -> Result<T, BlockError> {
     let (version, rest) = bytes.split_first().ok_or(BlockError::Incomplete)?;
-    if *version != VERSION {
+    if *version != expected {
         return Err(BlockError::Version(*version));
     }
     let (length, rest) = rest.split_first_chunk().ok_or(BlockError::Incomplete)?;

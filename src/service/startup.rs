@@ -77,7 +77,7 @@ fn create(options: &ServerOptions, folder: &Folder, address: &str, client: &Clie
     if JournalFolder::exists_in(&folder.path) {
         return Err(damaged(
             &Folder::disk_file(&folder.path),
-            "it is missing, although a server has run here",
+            "disk.redb is missing, although a server has run here",
         ));
     }
     let mut configuration = Configuration::default();

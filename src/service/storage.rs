@@ -1,24 +1,28 @@
 //! A server's folder: its lock, and its disk in redb.
 //!
-//! The disk is a list of records, each with the writes of one commit. A snapshot replaces them all with one record,
-//! which keeps the file bounded.
+//! The disk is a list of records, each with a series of writes. A snapshot replaces them all with one record, which
+//! keeps the file bounded. The newest writes are only in the [write-ahead log](super::write_ahead).
 
 use std::fmt::Display;
 use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use std::{panic, thread};
+use std::{io, panic, thread};
 
 use redb::{Database, ReadableDatabase, ReadableTable, TableDefinition};
 use serde::{Deserialize, Serialize};
 
+use super::write_ahead::WriteAheadLog;
 use crate::live::codec;
 use crate::live::frame::Contacts;
 use crate::live::settings::ClusterInfo;
 use crate::raft::ServerId;
 use crate::raft::server::{Durable, Write};
 
+/// The format of the disk, stored as the version of its identity. Format 1 has no write-ahead log.
+const FORMAT: u8 = 2;
 const DISK_FILE: &str = "disk.redb";
+const LOG_FILE: &str = "disk.wal";
 const LOCK_FILE: &str = "lock";
 const IDENTITY: TableDefinition<(), &[u8]> = TableDefinition::new("identity");
 /// The key is the number of writes up to and including the record.
@@ -94,16 +98,13 @@ impl Folder {
     pub fn create_disk(&self, identity: &Identity, disk: Durable) -> Result<(), String> {
         let (draft, file) = (self.path.join("disk.new"), Folder::disk_file(&self.path));
         let create = || -> Fallible<()> {
+            create_log(&file)?;
             File::create(&draft)?;
             let database = Database::create(&draft)?;
             commit(&database, Some(identity), Some((0, DiskRecord::Whole(disk))))?;
             database.close()?;
             fs::rename(&draft, &file)?;
-            // Windows can't sync a folder.
-            for folder in self.path.ancestors().take(2).filter_map(|folder| File::open(folder).ok()) {
-                folder.sync_all()?;
-            }
-            Ok(())
+            Ok(sync_folders(&file)?)
         };
         create().map_err(|error| write_failed(&file, error))
     }
@@ -117,6 +118,10 @@ pub struct Storage {
     pub written: u64,
     file: PathBuf,
     database: Database,
+    /// `None` for a disk of format 1, until its next write.
+    log: Option<WriteAheadLog>,
+    /// The writes that redb doesn't have yet.
+    recent: Vec<Write>,
 }
 
 impl Storage {
@@ -129,8 +134,9 @@ impl Storage {
         panic::set_hook(Box::new(|_| {}));
         let opened = panic::catch_unwind(|| Storage::read(&file));
         panic::set_hook(hook);
-        opened.unwrap_or_else(|_| Err("its structure is broken".into())).map_err(|error| {
-            match error.downcast_ref() {
+        let (mut storage, format) = opened
+            .unwrap_or_else(|_| Err("its structure is broken".into()))
+            .map_err(|error| match error.downcast_ref() {
                 Some(redb::DatabaseError::Storage(redb::StorageError::Io(io)))
                     if io.raw_os_error().is_some() =>
                 {
@@ -139,18 +145,22 @@ impl Storage {
                 _ if matches!(error.downcast_ref(), Some(codec::BlockError::Version(_))) => {
                     format!("{} can't be read: {error}. Use the release that wrote it", file.display())
                 }
-                _ => damaged(&file, error),
-            }
-        })
+                _ => damaged(&file, format_args!("{DISK_FILE}: {error}")),
+            })?;
+        if format == FORMAT {
+            storage.read_log()?;
+        }
+        Ok(storage)
     }
 
-    fn read(file: &Path) -> Fallible<Storage> {
+    /// Returns what redb holds, and the disk's format.
+    fn read(file: &Path) -> Fallible<(Storage, u8)> {
         let database =
             Database::builder().set_cache_size(CACHE_BYTES).set_check_integrity_on_open(true).open(file)?;
         let transaction = database.begin_read()?;
-        let identity =
-            transaction.open_table(IDENTITY)?.get(())?.map(|bytes| codec::decode(&mut bytes.value()));
-        let identity = identity.ok_or("it names no server")??;
+        let block = transaction.open_table(IDENTITY)?.get(())?.ok_or("it names no server")?.value().to_vec();
+        let format = if block.starts_with(&[1]) { 1 } else { FORMAT };
+        let identity = codec::decode_version(format, &mut &block[..])?;
         let (mut disk, mut written) = (None, 0);
         for row in transaction.open_table(RECORDS)?.iter()? {
             let (count, bytes) = row?;
@@ -166,25 +176,76 @@ impl Storage {
             written = count.value();
         }
         drop(transaction);
-        Ok(Storage { identity, disk: disk.ok_or("it has no records")?, written, file: file.into(), database })
+        let (disk, file) = (disk.ok_or("it has no records")?, file.into());
+        Ok((Storage { identity, disk, written, file, database, log: None, recent: Vec::new() }, format))
+    }
+
+    fn read_log(&mut self) -> Result<(), String> {
+        let path = self.file.with_file_name(LOG_FILE);
+        let (log, writes) = WriteAheadLog::open(&path, self.written).map_err(|error| match error.kind() {
+            io::ErrorKind::PermissionDenied => write_failed(&path, error),
+            _ => damaged(&self.file, format_args!("{LOG_FILE}: {error}")),
+        })?;
+        self.log = Some(log);
+        self.apply(writes);
+        Ok(())
     }
 
     /// Makes writes durable, and new contacts if there are any, with one sync for all.
     pub fn write(&mut self, writes: Vec<Write>, contacts: Option<Contacts>) -> Result<(), String> {
+        let is_logged = match &mut self.log {
+            Some(log) if contacts.is_none() && !has_snapshot(&writes) => log
+                .append(self.written, &writes)
+                .map_err(|error| write_failed(&self.file.with_file_name(LOG_FILE), error))?,
+            Some(_) | None => false,
+        };
+        self.apply(writes);
+        if !is_logged {
+            self.commit_recent(contacts).map_err(|error| write_failed(&self.file, error))?;
+        }
+        Ok(())
+    }
+
+    fn apply(&mut self, writes: Vec<Write>) {
         writes.iter().for_each(|write| self.disk.write(write));
         self.written += writes.len() as u64;
-        let record = if writes.iter().any(|write| write.snapshot.is_some()) {
-            Some(DiskRecord::Whole(self.disk.clone()))
-        } else {
-            (!writes.is_empty()).then_some(DiskRecord::Writes(writes))
-        };
-        let identity = contacts.map(|contacts| {
-            self.identity.contacts = contacts;
-            &self.identity
-        });
-        commit(&self.database, identity, record.map(|record| (self.written, record)))
-            .map_err(|error| write_failed(&self.file, error))
+        self.recent.extend(writes);
     }
+
+    /// Moves the recent writes into redb. This also upgrades a disk of format 1.
+    fn commit_recent(&mut self, contacts: Option<Contacts>) -> Fallible<()> {
+        let changes_identity = contacts.is_some() || self.log.is_none();
+        if let Some(contacts) = contacts {
+            self.identity.contacts = contacts;
+        }
+        let log = match &mut self.log {
+            Some(log) => log,
+            None => self.log.insert(create_log(&self.file)?),
+        };
+        let record = match std::mem::take(&mut self.recent) {
+            writes if writes.is_empty() => None,
+            writes if has_snapshot(&writes) => Some((self.written, DiskRecord::Whole(self.disk.clone()))),
+            writes => Some((self.written, DiskRecord::Writes(writes))),
+        };
+        commit(&self.database, changes_identity.then_some(&self.identity), record)?;
+        log.clear();
+        Ok(())
+    }
+}
+
+fn has_snapshot(writes: &[Write]) -> bool {
+    writes.iter().any(|write| write.snapshot.is_some())
+}
+
+fn create_log(disk_file: &Path) -> io::Result<WriteAheadLog> {
+    let log = WriteAheadLog::create(&disk_file.with_file_name(LOG_FILE))?;
+    sync_folders(disk_file).map(|()| log)
+}
+
+/// Makes the names of a new file and of its folder durable. Windows can't open a folder, so there it does nothing.
+fn sync_folders(file: &Path) -> io::Result<()> {
+    let mut folders = file.ancestors().skip(1).take(2).filter_map(|folder| File::open(folder).ok());
+    folders.try_for_each(|folder| folder.sync_all())
 }
 
 fn commit(
@@ -194,7 +255,7 @@ fn commit(
 ) -> Fallible<()> {
     let transaction = database.begin_write()?;
     if let Some(identity) = identity {
-        transaction.open_table(IDENTITY)?.insert((), &codec::encode(identity)[..])?;
+        transaction.open_table(IDENTITY)?.insert((), &codec::encode_version(FORMAT, identity)[..])?;
     }
     if let Some((count, record)) = record {
         if matches!(record, DiskRecord::Whole(_)) {
@@ -216,8 +277,11 @@ pub fn write_failed(file: &Path, error: impl Display) -> String {
 /// Returns the message for a disk that can't be trusted.
 pub fn damaged(file: &Path, why: impl Display) -> String {
     format!(
-        "{} is damaged or unreadable: {why}. A server that may have forgotten a promise must not run. If the other \
+        "the disk in {} is damaged or unreadable: {why}. A server that may have forgotten a promise must not run. If the other \
          servers are fine, `remove` this one and join with a new name and folder; otherwise use `raftarium restore`",
-        file.display()
+        file.parent().unwrap_or(file).display()
     )
 }
+
+#[cfg(test)]
+mod tests;

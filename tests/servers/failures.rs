@@ -43,26 +43,24 @@ fn a_full_disk_stops_the_server_and_keeps_what_it_confirmed() {
 #[test]
 fn a_damaged_outdated_or_missing_disk_is_refused() {
     let place = Place::new();
-    let disk = place.path("data/s1/disk.redb");
+    let files = ["data/s1/disk.redb", "data/s1/disk.wal"].map(|name| place.path(name));
     let [old, good] = ["first-value", "second-value"].map(|value| {
         let _server = place.serve(1, "");
         place.run(1, &format!("SET x {value}"));
-        fs::read(&disk).unwrap()
+        files.each_ref().map(|file| fs::read(file).unwrap())
     });
-    let flip = |text: &[u8]| {
-        let mut bytes = good.clone();
-        (0..good.len()).filter(|at| good[*at..].starts_with(text)).for_each(|at| bytes[at] ^= 1);
-        bytes
-    };
-    for bad in
-        [flip(b"first-value"), flip(b"second-value"), good[..5000].into(), Vec::new(), vec![7; 9999], old]
-    {
-        fs::write(&disk, bad).unwrap();
-        assert_contains(&place.try_serve(1, "").ends_with(2), "disk.redb is damaged");
+    // The restart moved the first value into redb. The second is only in the write-ahead log.
+    for ((file, old), good) in files.iter().zip(old).zip(good) {
+        let mut flipped = good.clone();
+        (0..good.len()).filter(|at| good[*at..].starts_with(b"-value")).for_each(|at| flipped[at] ^= 1);
+        for bad in [flipped, good[..5000].into(), Vec::new(), vec![7; good.len()], old] {
+            fs::write(file, bad).unwrap();
+            assert_contains(&place.try_serve(1, "").ends_with(2), "s1 is damaged");
+        }
+        fs::remove_file(file).unwrap();
+        assert_contains(&place.try_serve(1, "").ends_with(2), file.file_name().unwrap().to_str().unwrap());
+        fs::write(file, good).unwrap();
     }
-    fs::remove_file(&disk).unwrap();
-    assert_contains(&place.try_serve(1, "").ends_with(2), "it is missing");
-    fs::write(&disk, good).unwrap();
     let _server = place.serve(1, "");
     assert_eq!(place.run(1, "GET x"), "\"second-value\"");
 }

@@ -1,0 +1,60 @@
+use super::*;
+use crate::raft::log::{Entry, Payload};
+use crate::raft::{Index, Term, Time};
+
+fn new_folder() -> (tempfile::TempDir, Folder) {
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = Folder::lock(temporary.path()).unwrap();
+    let identity = Identity {
+        cluster: ClusterInfo::new(1, "").unwrap(),
+        server: ServerId(1),
+        contacts: Contacts::new(),
+    };
+    folder.create_disk(&identity, Durable::new(Default::default())).unwrap();
+    (temporary, folder)
+}
+
+fn append(storage: &mut Storage, command: &str) {
+    let entry = Entry { term: Term(1), stamp: Time(0), payload: Payload::Command(command.as_bytes().into()) };
+    let entries = Some((Index(storage.written + 1), vec![entry]));
+    let write = Write { term: None, vote: None, entries, snapshot: None, state: None, awaited: true };
+    storage.write(vec![write], None).unwrap();
+}
+
+#[test]
+fn every_write_is_there_after_a_restart_at_any_point() {
+    let (_temporary, folder) = new_folder();
+    let mut storage = Storage::open(&folder).unwrap();
+    for count in 1..=150 {
+        // The log fills up twice, and one write is too large for it.
+        append(&mut storage, &count.to_string().repeat(if count == 70 { 10_000 } else { 1 }));
+        let expected = storage.disk.clone();
+        drop(storage);
+        storage = Storage::open(&folder).unwrap();
+        assert_eq!((storage.written, &storage.disk), (count, &expected));
+    }
+}
+
+#[test]
+fn a_torn_last_commit_is_dropped_and_other_damage_to_the_log_is_refused() {
+    let (_temporary, folder) = new_folder();
+    let mut storage = Storage::open(&folder).unwrap();
+    ["first", "second", "third"].iter().for_each(|command| append(&mut storage, command));
+    drop(storage);
+    let path = folder.path.join(LOG_FILE);
+    let good = fs::read(&path).unwrap();
+    let open = || Storage::open(&folder).map(|storage| storage.written);
+    let open_damaged = |text: &str| {
+        let mut bytes = good.clone();
+        bytes[good.windows(text.len()).position(|window| window == text.as_bytes()).unwrap()] ^= 1;
+        fs::write(&path, bytes).unwrap();
+        open()
+    };
+    assert_eq!(open_damaged("third"), Ok(2));
+    assert!(open_damaged("second").unwrap_err().contains("disk.wal: a commit is missing"));
+    assert!(open_damaged("first").unwrap_err().contains("disk.wal: a commit is missing"));
+    fs::write(&path, &good[..5000]).unwrap();
+    assert!(open().unwrap_err().contains("disk.wal: it has the wrong size"));
+    fs::remove_file(&path).unwrap();
+    assert!(open().unwrap_err().contains("damaged or unreadable: disk.wal"));
+}
