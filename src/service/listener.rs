@@ -27,6 +27,8 @@ const MAX_CONNECTIONS: usize = 2000;
 pub const MAX_REQUEST_BYTES: usize = 128 << 10;
 /// How long a client may take to send a request or to read on, and how long an HTTP connection may be idle.
 const MAX_CLIENT_WAIT: Duration = Duration::from_secs(60);
+/// How long a connection may be idle if it was opened while the port was nearly full.
+const MAX_WAIT_WHEN_CROWDED: Duration = Duration::from_secs(1);
 const TOO_MANY: &[u8] =
     b"HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\n\r\ntoo many connections\n";
 
@@ -91,20 +93,25 @@ pub async fn in_time<T>(transfer: impl Future<Output = std::io::Result<T>>) -> s
 }
 
 /// Serves routes, with the checks and limits that all of them have.
+///
+/// The last eighth of the connections are closed as soon as they are idle, so that idle clients can't lock other servers out.
 pub async fn serve_http(listener: TcpListener, routes: Router, secret: Option<Secret>) {
     let routes = routes
         .layer(DefaultBodyLimit::max(MAX_REQUEST_BYTES))
         .layer(from_fn(enforce_limits))
         .layer(from_fn_with_state(secret, access::guard));
+    let long_lived = Arc::new(Semaphore::new(connection_limit() / 8 * 7));
     accept(listener, TOO_MANY, |stream| {
+        let permit = long_lived.clone().try_acquire_owned().ok();
         let mut stream = TimeoutWriter::new(stream);
         stream.set_timeout(Some(MAX_CLIENT_WAIT));
-        http1::Builder::new()
+        let connection = http1::Builder::new()
             .timer(TokioTimer::new())
-            .header_read_timeout(MAX_CLIENT_WAIT)
+            .header_read_timeout(if permit.is_some() { MAX_CLIENT_WAIT } else { MAX_WAIT_WHEN_CROWDED })
             .max_buf_size(MAX_REQUEST_BYTES)
             .serve_connection(TokioIo::new(Box::pin(stream)), TowerToHyperService::new(routes.clone()))
-            .with_upgrades()
+            .with_upgrades();
+        async move { drop((connection.await, permit)) }
     })
     .await;
 }

@@ -1,8 +1,9 @@
 //! Who is let in, and that nobody holds the others up.
 
 use std::io::Write;
+use std::process::Command;
 
-use crate::harness::{Place, assert_contains};
+use crate::harness::{PROGRAM, Place, assert_contains};
 
 #[test]
 fn no_other_site_can_command_a_server() {
@@ -79,4 +80,15 @@ fn silent_and_deaf_clients_hold_nobody_up() {
         open(1, b"GET /run?follow HTTP/1.1\r\nHost: localhost\r\n\r\n"),
     ];
     (1..=300).for_each(|count| assert_eq!(place.run(1, "INCR n"), count.to_string()));
+}
+
+#[test]
+fn a_server_can_join_although_idle_clients_have_filled_the_port() {
+    let place = Place::new();
+    // This allows 100 connections.
+    let limited = format!("ulimit -n 400; exec \"$0\" serve S1 --listen {}", place.address(1));
+    let _first = place.spawn(Command::new("sh").args(["-c", &limited, PROGRAM])).wait_for("listens");
+    let _idle: Vec<_> = (0..120).map(|_| place.connect(1)).collect();
+    let _second = place.serve(2, &format!("--join {}", place.address(1))).wait_for("has joined");
+    assert_eq!(place.run(2, "INCR n"), "1");
 }
