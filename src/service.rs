@@ -21,6 +21,7 @@ pub mod status;
 mod cache;
 mod redis;
 
+mod audit;
 mod collector;
 mod viewer;
 

@@ -49,6 +49,10 @@ pub struct Output {
 /// A running server: the Raft core and its store, a gateway for clients, and the journal of all that happens.
 #[derive(Debug)]
 pub struct Node {
+    /// How often the caller has found that the replay agrees with the servers.
+    pub replay_checks: u64,
+    /// The latest difference that any server has found, or `None` if none was reported to this one.
+    pub replay_difference: Option<String>,
     current: Checkpoint,
     settings: Settings,
     /// The cluster's time at which the caller's clock showed zero.
@@ -86,6 +90,8 @@ impl Node {
         let earlier_starts =
             contacts.get(&server).ok_or("a server needs its own contact")?.starts.saturating_sub(1);
         let mut node = Node {
+            replay_checks: 0,
+            replay_difference: None,
             gateway: Gateway::new(server, earlier_starts, settings.clone()),
             current: checkpoint,
             settings,

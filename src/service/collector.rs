@@ -157,6 +157,10 @@ impl Collector {
         })
     }
 
+    pub fn first_epoch(&self) -> Time {
+        self.epoch
+    }
+
     /// Reads on, at most into each server's next segment. Returns whether any server had one.
     pub fn read_more(&mut self, client: &Client, status: &Status) -> Result<bool, Obstacle> {
         let mut has_rotated = false;

@@ -31,6 +31,8 @@ pub enum Instruction {
     Admin(Admin),
     Fault(Fault),
     Save,
+    /// The replay differs from the real run, as described.
+    ReportDifference(String),
 }
 
 impl Instruction {

@@ -17,7 +17,7 @@ use super::event_loop::Handle;
 use super::journal_files::{JournalFolder, Listing};
 use super::keys::{self, RequestOptions};
 use super::status::Status;
-use super::{backup, links};
+use super::{backup, links, log};
 use crate::live::codec;
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::{Operation, ReadMode, Statement};
@@ -119,6 +119,10 @@ async fn obey(State(shared): Server, body: Bytes) -> Result<(), HttpError> {
             Instruction::Admin(admin) => return node.administer(admin, uptime),
             Instruction::Fault(fault) => node.cause_fault(fault, uptime),
             Instruction::Save => node.save(uptime),
+            Instruction::ReportDifference(why) => {
+                log(format_args!("The replay differs from the real run: {why}. /run?oldest has it."));
+                node.replay_difference = Some(why);
+            }
         }
         Ok(())
     });

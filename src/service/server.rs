@@ -19,7 +19,7 @@ use super::links::{Links, MAX_INCOMING_LINKS};
 use super::routes::{self, Shared};
 use super::status::Status;
 use super::storage::Folder;
-use super::{PageFiles, cache, listener, log, redis, startup, viewer};
+use super::{PageFiles, audit, cache, listener, log, redis, startup, viewer};
 use crate::live::journal::Admin;
 use crate::live::node::Node;
 use crate::raft::server::Role;
@@ -87,6 +87,7 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
         (Semaphore::new(MAX_INCOMING_LINKS).into(), options.supervisor.clone());
     let shared = Arc::new(Shared { id, node: node.clone(), client, journal, incoming_links, supervisor });
     ports.serve(&shared, options);
+    audit::spawn(shared.clone());
 
     let interrupt = interrupt()?;
     if options.supervisor.is_some() {

@@ -43,6 +43,11 @@ pub struct Status {
     pub cluster: ClusterInfo,
     pub contacts: Contacts,
     pub faults: Faults,
+    /// How often this process, as the leader, has found that the replay agrees with the servers.
+    #[serde(default)]
+    pub replay_checks: u64,
+    /// Where the replay last differed from the servers, or `None` if it never has since this process started.
+    pub replay_difference: Option<String>,
 }
 
 impl Status {
@@ -83,6 +88,8 @@ impl Status {
             cluster: current.cluster.clone(),
             contacts: node.contacts().clone(),
             faults: current.faults.clone(),
+            replay_checks: node.replay_checks,
+            replay_difference: node.replay_difference.clone(),
         }
     }
 
@@ -113,6 +120,11 @@ impl Status {
             ("pending_writes", "The writes that wait for the disk.", self.pending_writes),
             ("voters", "The number of voters.", self.voters.len() as u64),
             ("learners", "The number of learners.", self.learners.len() as u64),
+            (
+                "replay_differs",
+                "Whether the replay has differed from the servers.",
+                self.replay_difference.is_some().into(),
+            ),
             ("uptime_seconds", "The time since this process started.", self.uptime.0 / 1_000_000),
         ];
         let print = |(name, help, value): (&str, &str, u64)| {

@@ -7,7 +7,7 @@
 //! | `run` | A whole recording, which replaces the earlier one |
 //! | `more` | Its next lines. As with `run`, the last line gives the time reached |
 //! | `waiting` | Why there are no lines now |
-//! | `differs` | Where the replay differs from the servers. A new `run` follows |
+//! | `differs` | Where the replay differs from the servers, or did before the stream began. A new `run` follows |
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -96,6 +96,9 @@ async fn run(
             let event = Event::default().event(name).data(data.trim_end());
             runtime.block_on(sender.send_timeout(Ok::<_, Infallible>(event), MAX_STALL)).ok()
         };
+        if let Some(why) = viewer.status().ok().and_then(|status| status.replay_difference) {
+            send("differs", &why);
+        }
         while viewer.stream(&send).is_some() && !sender.is_closed() {
             thread::sleep(POLL_INTERVAL);
         }

@@ -1,10 +1,16 @@
 //! A server that can't run says why, and loses nothing.
 
 use std::fs;
+use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
+use std::path::PathBuf;
 use std::process::Command;
 
-use crate::harness::{PROGRAM, Place, assert_contains};
+use raftarium::live::codec;
+use raftarium::live::journal::{JournalEvent, Record, Segment};
+use raftarium::raft::Micros;
+
+use crate::harness::{PROGRAM, Place, assert_contains, eventually};
 
 #[test]
 fn a_folder_or_port_that_cannot_be_used_is_named() {
@@ -74,9 +80,7 @@ fn a_damaged_journal_costs_only_the_old_replay() {
     for (damage, round) in damages.into_iter().zip(1..) {
         (0..50).for_each(|_| drop(place.run(1, "INCR n")));
         drop(server);
-        let entries = |folder| fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-        let segment =
-            entries(entries(place.path("data/s1")).find(|path| path.is_dir()).unwrap()).max().unwrap();
+        let segment = newest_segment(&place, 1);
         let mut bytes = fs::read(&segment).unwrap();
         damage(&mut bytes);
         fs::write(segment, bytes).unwrap();
@@ -97,9 +101,36 @@ fn a_server_that_lost_its_folder_cannot_return_under_its_name() {
     fs::remove_dir_all(place.path("data/s3")).unwrap();
     assert_contains(&place.try_serve(3, &format!("--join {}", place.address(1))).ends_with(2), "new name");
     assert_contains(&place.get(1, "/run").unwrap_err().1, "Waiting for S3");
-    crate::harness::eventually(|| place.try_run(2, "remove S3").ok());
+    eventually(|| place.try_run(2, "remove S3").ok());
     place
         .raftarium("run -")
         .with_input(&(place.get(1, "/run").unwrap() + "expect S1 voters=S1,S2"))
         .ends_with(0);
+}
+
+#[test]
+fn a_replay_that_differs_is_noticed_while_nobody_watches() {
+    let place = Place::new();
+    let mut servers = place.servers(3, "");
+    eventually(|| (1..=3).find(|n| place.status(*n).replay_checks > 0));
+    assert_contains(&place.get(2, "/metrics").unwrap(), "\nraftarium_replay_differs 0");
+    servers[2] = None;
+    let file = newest_segment(&place, 3);
+    let bytes = fs::read(&file).unwrap();
+    let at = Segment::decode(&mut &bytes[..]).unwrap().end() + Micros(1);
+    let wrong = codec::encode(&vec![Record { at, event: JournalEvent::Digest(1) }]);
+    fs::File::options().append(true).open(file).unwrap().write_all(&wrong).unwrap();
+    for n in [1, 2] {
+        assert_contains(&eventually(|| place.status(n).replay_difference), "S3");
+    }
+    assert_contains(&place.get(2, "/metrics").unwrap(), "\nraftarium_replay_differs 1");
+    let mut page = place.connect(2);
+    page.write_all(b"GET /run?follow HTTP/1.1\r\nHost: localhost\r\n\r\n").unwrap();
+    let first = BufReader::new(page).lines().map(Result::unwrap).find(|line| line.starts_with("event:"));
+    assert_eq!(first.unwrap(), "event: differs");
+}
+
+fn newest_segment(place: &Place, n: u16) -> PathBuf {
+    let entries = |folder| fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    entries(entries(place.path(&format!("data/s{n}"))).find(|path| path.is_dir()).unwrap()).max().unwrap()
 }

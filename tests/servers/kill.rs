@@ -213,6 +213,7 @@ impl Nemesis<'_> {
             let process =
                 self.servers[usize::from(n) - 1].get_or_insert_with(|| self.place.serve(n, options));
             assert!(!process.has_ended(), "S{n} ended by itself");
+            assert!(!process.output().contains("replay differs"));
             process.signal(Signal::SIGCONT);
         }
     }

@@ -19,7 +19,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::types::branches::BranchMsg;
-use crate::ui::state::types::live::{Connection, Live, LiveMsg};
+use crate::ui::state::types::live::{Connection, Live, LiveMsg, Tracking};
 
 pub(crate) const FRAGMENT: &str = "#live";
 const RECONNECT_MILLIS: u32 = 1_000;
@@ -44,12 +44,8 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) {
         LiveMsg::Run(text) => live.begin(&text),
         LiveMsg::More(text) => drop(live.receive(&text)),
         LiveMsg::Waiting(why) => live.connection = Connection::Waiting(why),
-        LiveMsg::Differs(why) => warn(
-            model,
-            format!(
-                "The replay differs from the real servers: {why}. It begins again from their current state."
-            ),
-        ),
+        LiveMsg::Differs(why) if live.tracking == Tracking::Soon => live.early_difference = Some(why),
+        LiveMsg::Differs(why) => report_difference(model, &why),
         LiveMsg::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
             model.live = None;
             let text = "There are no real servers at this address, so this is a simulation. \
@@ -115,6 +111,13 @@ impl Live {
         }
         has_waited
     }
+}
+
+fn report_difference(model: &mut Model, why: &str) {
+    warn(
+        model,
+        format!("The replay differed from the real servers: {why}. It begins again from a later state."),
+    );
 }
 
 fn warn(model: &mut Model, text: String) {

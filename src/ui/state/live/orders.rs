@@ -29,7 +29,7 @@ pub(crate) fn take(model: &mut Model, statement: &Statement) -> bool {
         (live.answer, live.election) = (format!("{statement} …"), None);
         model.notice = None;
     } else if is_live && matches!(statement, Statement::Cut(_) | Statement::Heal(_)) {
-        // A stroke across the ring may also cross a client's link. Its other cuts must stay real.
+        // One drag can cut many links. Simulating this one would open a branch, and the rest would be cut there.
         refuse(model, "a real cluster only has links between servers");
     } else {
         return false;

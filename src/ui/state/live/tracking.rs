@@ -7,7 +7,7 @@ use crate::raft::{Micros, Time};
 use crate::recording::{Feed, Player};
 use crate::sim::real::RealEvent;
 use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::live::{FRAGMENT, election, warn};
+use crate::ui::state::live::{FRAGMENT, election, report_difference, warn};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
@@ -196,6 +196,9 @@ fn show_loaded(model: &mut Model, player: Player) {
     if let Some(live) = &mut model.live {
         live.tracking = Tracking::At(model.player.now());
         live.election = election::latest_after(&model.player, Default::default());
+        if let Some(why) = live.early_difference.take() {
+            report_difference(model, &why);
+        }
     }
     model.telling.update(&model.frame, model.player.events(), false);
     sync_with_player(model);

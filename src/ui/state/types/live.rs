@@ -56,6 +56,8 @@ pub(crate) struct Live {
     pub election: Option<Election>,
     /// Whether time stops at the end of `election`.
     pub replays_election: bool,
+    /// A difference between the replay and the servers that waits to be shown until the run is loaded.
+    pub early_difference: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
