@@ -21,6 +21,8 @@ pub enum Obstacle {
     Unreachable(ServerId),
     /// A segment was deleted meanwhile, or a new epoch hasn't reached every server. Begin again.
     Rotating,
+    /// The run depends on a former member whose journal is gone. The servers must save their disks again.
+    MissingJournal,
     Unusable(String),
 }
 
@@ -30,7 +32,9 @@ impl Obstacle {
             Obstacle::Unreachable(id) => format!(
                 "Waiting for {id}, whose journal is on a machine that doesn't answer. Start {id} again, or remove it."
             ),
-            Obstacle::Rotating => "Waiting for all servers to save their disks.".into(),
+            Obstacle::Rotating | Obstacle::MissingJournal => {
+                "Waiting for all servers to save their disks.".into()
+            }
             Obstacle::Unusable(why) => format!("The run can't be replayed: {why}."),
         }
     }
@@ -65,7 +69,8 @@ impl Reader {
     /// Returns `None` for a server that was removed and is gone.
     fn list(&self, client: &Client, status: &Status) -> Result<Option<Listing>, Obstacle> {
         let local = self.local().map(|folder| folder.listing());
-        match local.or_else(|| client.get_json(&self.contact.address, "/journal").ok()) {
+        let path = format!("/journal?disk={}", self.contact.disk_id);
+        match local.or_else(|| client.get_json(&self.contact.address, &path).ok()) {
             None if status.is_member(self.id) => Err(Obstacle::Unreachable(self.id)),
             listing => Ok(listing.filter(|listing| !listing.epochs.is_empty())),
         }
@@ -84,7 +89,7 @@ impl Reader {
             None => {
                 let bytes = client.get(
                     &self.contact.address,
-                    &format!("/journal/{}/{offset}", epoch.0),
+                    &format!("/journal/{}/{offset}?disk={}", epoch.0, self.contact.disk_id),
                     SHORT_TIMEOUT * 10,
                 );
                 bytes.map_err(|error| match error.0 {
@@ -149,7 +154,11 @@ impl Collector {
             return Err(Obstacle::Rotating);
         }
         let segments = journals.iter_mut().map(|(reader, listing)| reader.open(client, listing, epoch));
-        let merger = Merger::new(epoch, segments.collect::<Result<_, _>>()?).map_err(Obstacle::Unusable)?;
+        let segments: Vec<_> = segments.collect::<Result<_, _>>()?;
+        if segments.iter().all(|(segment, _)| segment.checkpoint.is_yet_to_join()) {
+            return Err(Obstacle::MissingJournal);
+        }
+        let merger = Merger::new(epoch, segments).map_err(Obstacle::Unusable)?;
         Ok(Collector {
             merger,
             readers: journals.into_iter().map(|(reader, _)| (reader.id, reader)).collect(),

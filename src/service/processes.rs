@@ -149,6 +149,9 @@ impl Processes {
         let mut children = self.children();
         let process = children.get_mut(&id).ok_or(format!("{id} is down"))?;
         signal(&process.child, is_paused)?;
+        if process.is_paused == is_paused {
+            return Err(format!("{id} {}", if is_paused { "is paused already" } else { "isn't paused" }));
+        }
         process.is_paused = is_paused;
         Ok(process.child.id())
     }

@@ -8,6 +8,7 @@ use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::{get, post};
 use axum::{Json, Router};
+use serde::Deserialize;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
@@ -26,6 +27,7 @@ use crate::store::Command;
 /// What a server's connections share.
 pub struct Shared {
     pub id: ServerId,
+    pub disk_id: u64,
     pub node: Handle,
     pub client: Client,
     pub journal: JournalFolder,
@@ -129,14 +131,32 @@ async fn obey(State(shared): Server, body: Bytes) -> Result<(), HttpError> {
     done.await.map_err(|refused| HttpError::refused(refused.0))
 }
 
-async fn list_journal(State(shared): Server) -> Json<Listing> {
-    Json(shared.journal.listing())
+/// Says whose journal is wanted, because another server may have taken over the address.
+#[derive(Deserialize)]
+struct JournalOwner {
+    disk: Option<u64>,
+}
+
+impl JournalOwner {
+    fn check(&self, shared: &Shared) -> Result<(), HttpError> {
+        let is_ours = self.disk.is_none_or(|disk| disk == shared.disk_id);
+        is_ours.then_some(()).ok_or_else(|| HttpError::refused("another server has this address now"))
+    }
+}
+
+async fn list_journal(
+    State(shared): Server,
+    Query(owner): Query<JournalOwner>,
+) -> Result<Json<Listing>, HttpError> {
+    owner.check(&shared).map(|()| Json(shared.journal.listing()))
 }
 
 async fn read_journal(
     State(shared): Server,
     Path((epoch, offset)): Path<(u64, u64)>,
+    Query(owner): Query<JournalOwner>,
 ) -> Result<Vec<u8>, HttpError> {
+    owner.check(&shared)?;
     let gone = |error: std::io::Error| HttpError(StatusCode::NOT_FOUND, error.to_string());
     blocking(move || shared.journal.read(Time(epoch), offset).map_err(gone)).await
 }

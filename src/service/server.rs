@@ -79,13 +79,14 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
 
     let storage = startup::open(options, &folder, &address, &client)?;
     let (node, started) = startup::start_node(&storage, &folder, &client, options.clock_ahead)?;
-    let journal = JournalFolder::of(node.own_contact());
+    let (journal, disk_id) = (JournalFolder::of(node.own_contact()), node.own_contact().disk_id);
     let (writer, links) = (JournalWriter::new(journal.clone()), Links::new(options.secret.clone()));
     let (event_loop, node) = EventLoop::new(node, started, storage, writer, links);
 
     let (incoming_links, supervisor) =
         (Semaphore::new(MAX_INCOMING_LINKS).into(), options.supervisor.clone());
-    let shared = Arc::new(Shared { id, node: node.clone(), client, journal, incoming_links, supervisor });
+    let shared =
+        Arc::new(Shared { id, disk_id, node: node.clone(), client, journal, incoming_links, supervisor });
     ports.serve(&shared, options);
     audit::spawn(shared.clone());
 
@@ -192,8 +193,13 @@ fn exit_with_supervisor() {
 async fn ask_to_be_added(shared: Arc<Shared>, marker: PathBuf) {
     let (id, mut status) = (shared.id, shared.node.call(Status::of).await);
     if !marker.exists() {
+        let cluster = status.cluster.id;
         let answers = tokio::task::spawn_blocking(move || shared.client.statuses(status.addresses())).await;
-        if answers.iter().flatten().any(|(other, _)| other.is_leader() && !other.is_member(id)) {
+        if answers
+            .iter()
+            .flatten()
+            .any(|(other, _)| other.cluster.id == cluster && other.is_leader() && !other.is_member(id))
+        {
             log(format_args!("{id} is not a member; the statement `add {id}` makes it one again."));
         }
         return;

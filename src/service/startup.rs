@@ -56,14 +56,19 @@ pub(super) fn open(
     cluster.check_unchanged(&options.settings)?;
     // A server whose peers have all moved finds them again through `--join`.
     if let Some(status) = options.join.as_ref().and_then(|address| client.status(address).ok()) {
-        if status.cluster.id != cluster.id {
+        let mismatch =
+            format!("{} belongs to another cluster than {}", folder.path.display(), status.address);
+        if status.cluster.id == cluster.id {
+            contacts
+                .extend(status.contacts.into_iter().filter(|(id, _)| *id == status.server && *id != server));
+        } else if contacts.len() > 1 {
+            // The other server may have lost its folder. This one's cluster needs it all the more then.
+            log(format_args!("{mismatch}, so {server} ignores --join and stays in its own cluster."));
+        } else {
             return Err(format!(
-                "{} belongs to another cluster than {}; to join, use an empty --dir",
-                folder.path.display(),
-                status.address
+                "{mismatch}. Leave --join out to serve its data, or choose a new --dir to join"
             ));
         }
-        contacts.extend(status.contacts.into_iter().filter(|(id, _)| *id == status.server && *id != server));
     }
     let own = contacts.entry(server).or_default();
     (own.starts, own.address, own.folder) =

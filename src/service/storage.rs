@@ -57,10 +57,13 @@ pub struct Folder {
 }
 
 impl Folder {
-    /// Creates the folder if necessary, and locks it.
+    /// Locks a folder. If it has to be created, only this user may read it.
     pub fn lock(path: &Path) -> Result<Folder, String> {
         let failed = |error| format!("the folder {} can't be written to: {error}", path.display());
-        fs::create_dir_all(path).map_err(failed)?;
+        let mut builder = fs::DirBuilder::new();
+        #[cfg(unix)]
+        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+        builder.recursive(true).create(path).map_err(failed)?;
         let lock = File::create(path.join(LOCK_FILE)).map_err(failed)?;
         for _ in 0..MAX_LOCK_ATTEMPTS {
             match lock.try_lock() {

@@ -116,7 +116,11 @@ impl Viewer {
         let attempts = (0..MAX_ATTEMPTS).map(|_| {
             // Every journal must have passed the moment of the request, or the caller's last write could be missing.
             thread::sleep(POLL_INTERVAL * 2);
-            self.merge(since)
+            let merged = match self.merge(since) {
+                Err(Obstacle::MissingJournal) if since == Since::Oldest => self.merge(Since::Newest),
+                merged => merged,
+            };
+            merged.map_err(|obstacle| self.clear_if_possible(obstacle))
         });
         let result = attempts.into_iter().find(|result| *result != Err(Obstacle::Rotating));
         result
@@ -132,10 +136,7 @@ impl Viewer {
                 Ok(()) if has_more => {}
                 Ok(()) => break String::new(),
                 Err(MergeError::LateRecord) => return Err(Obstacle::Rotating),
-                Err(MergeError::MissingJournal) if since == Since::Oldest => {
-                    return self.merge(Since::Newest);
-                }
-                Err(MergeError::MissingJournal) => return Err(self.save_disks()),
+                Err(MergeError::MissingJournal) => return Err(Obstacle::MissingJournal),
                 Err(MergeError::Full) => break "# The run goes on, but a script can't hold more.\n".into(),
                 Err(MergeError::Differs(why)) => {
                     break format!("# The replay differs from the real run: {why}.\n");
@@ -148,6 +149,7 @@ impl Viewer {
     /// Sends one recording for as long as it can go on. Returns `None` if the viewer is gone.
     fn stream(&self, send: &dyn Fn(&str, &str) -> Option<()>) -> Option<()> {
         let wait = |obstacle: Obstacle| {
+            let obstacle = self.clear_if_possible(obstacle);
             send("waiting", &obstacle.describe())?;
             thread::sleep(POLL_INTERVAL * if obstacle == Obstacle::Rotating { 1 } else { 20 });
             Some(())
@@ -165,7 +167,9 @@ impl Viewer {
                     wait(obstacle)?;
                     continue;
                 }
-                Err(obstacle @ (Obstacle::Rotating | Obstacle::Unusable(_))) => return wait(obstacle),
+                Err(obstacle @ (Obstacle::Rotating | Obstacle::MissingJournal | Obstacle::Unusable(_))) => {
+                    return wait(obstacle);
+                }
             }
             let merged = collector.merger.advance(MARGIN);
             if merged != Err(MergeError::MissingJournal) {
@@ -182,6 +186,10 @@ impl Viewer {
                 }
             }
         }
+    }
+
+    fn clear_if_possible(&self, obstacle: Obstacle) -> Obstacle {
+        if obstacle == Obstacle::MissingJournal { self.save_disks() } else { obstacle }
     }
 
     /// Makes the servers save their disks, so that the next replay begins after what is in its way.

@@ -72,6 +72,8 @@ fn the_prompt_answers_as_the_simulated_one_and_outlives_its_server() {
     let commands =
         "SET k v\nGET k\nHSET h f:v\nHGET h f\nSSET s m\nSHAS s m\nSDEL s m\nDEL k\nGET k\nEXIT\nGET k\n";
     assert_eq!(prompt(commands).ends_with(0), "OK\n\"v\"\n1\n\"v\"\n1\nyes\n1\n1\nnil\n");
+    assert_contains(&prompt("SSET s a #b\n").ends_with(0), "begins a comment");
+    assert_contains(&prompt("resume S2\n").ends_with(2), "S2 isn't paused");
     assert_contains(&prompt("step\n").ends_with(2), "can't be done to real servers");
     let output = prompt("kill S1\nrun until leader\nINCR n\nexpect reply 1\nstatus\nsave out\n").ends_with(0);
     ["was killed", "leader in term", "doesn't answer"].iter().for_each(|part| assert_contains(&output, part));

@@ -3,6 +3,7 @@
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
+use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -17,6 +18,7 @@ fn a_folder_or_port_that_cannot_be_used_is_named() {
     let place = Place::new();
     let first = place.serve(1, "");
     place.run(1, "SET x 1");
+    assert_eq!(fs::metadata(place.path("data/s1")).unwrap().permissions().mode() & 0o777, 0o700);
     assert_contains(&place.try_serve(2, "--dir data/s1").ends_with(2), "in use by another server");
     assert_contains(&place.try_serve(2, "--dir data/s1/lock/below").ends_with(2), "can't be written to");
     let _taken = TcpListener::bind(place.address(3)).unwrap();
@@ -106,6 +108,25 @@ fn a_server_that_lost_its_folder_cannot_return_under_its_name() {
         .raftarium("run -")
         .with_input(&(place.get(1, "/run").unwrap() + "expect S1 voters=S1,S2"))
         .ends_with(0);
+}
+
+#[test]
+fn the_others_go_on_when_the_founder_loses_its_folder_and_founds_a_second_cluster() {
+    let place = Place::new();
+    let mut servers = place.servers(3, "");
+    place.run(1, "SET x 1");
+    eventually(|| [2, 3].iter().all(|n| place.get(*n, "/readyz").is_ok()).then_some(()));
+    (servers[0], servers[1]) = (None, None);
+    fs::remove_dir_all(place.path("data/s1")).unwrap();
+    let stranger = place.serve(1, "");
+    let join = |n| format!("--join {}", place.address(n));
+    let _second = place.serve(2, &join(1)).wait_for("ignores --join");
+    assert_eq!(place.run(2, "GET x"), "\"1\"");
+    assert_contains(&place.get(2, "/run").unwrap_err().1, "Waiting for S1");
+    eventually(|| place.try_run(2, "remove S1").ok());
+    place.replay(2, "expect S2 holds x=1");
+    drop(stranger);
+    assert_contains(&place.try_serve(1, &join(2)).ends_with(2), "Leave --join out");
 }
 
 #[test]

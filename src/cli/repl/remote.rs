@@ -11,7 +11,7 @@ use crate::cli::output::Output;
 use crate::recording::Recording;
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT, Line};
 use crate::script::run::{NoObserver, Report, run_case};
-use crate::script::{KnownNames, Script, help, parse_lines};
+use crate::script::{KnownNames, Script, help, hint, parse_lines};
 use crate::service::access::Secret;
 use crate::service::client::{Client, HttpError, LONG_TIMEOUT};
 use crate::service::status::Status;
@@ -24,6 +24,8 @@ pub struct Remote {
     /// The addresses to try, in order.
     addresses: Vec<String>,
     supervisor: Option<String>,
+    /// The id of the cluster, or `None` before the first answer.
+    cluster: Option<u64>,
     known: KnownNames,
     output: Output,
     had_error: bool,
@@ -33,8 +35,15 @@ impl Remote {
     pub fn connect(address: &str, secret_file: Option<&Path>) -> Result<Remote, String> {
         let client = Client::new(Secret::load(secret_file)?);
         let (addresses, known) = (vec![address.into()], KnownNames::default());
-        let mut remote =
-            Remote { client, addresses, supervisor: None, known, output: Output::new(), had_error: false };
+        let mut remote = Remote {
+            client,
+            addresses,
+            supervisor: None,
+            cluster: None,
+            known,
+            output: Output::new(),
+            had_error: false,
+        };
         remote.find_server().map(|_| remote)
     }
 
@@ -43,6 +52,9 @@ impl Remote {
         let mut first_error = None;
         for _ in 0..self.addresses.len() {
             match self.client.status(&self.addresses[0]) {
+                Ok(status) if *self.cluster.get_or_insert(status.cluster.id) != status.cluster.id => {
+                    first_error.get_or_insert(format!("{} belongs to another cluster now", status.address));
+                }
                 Ok(status) => {
                     let new =
                         status.addresses().into_iter().filter(|address| !self.addresses.contains(address));
@@ -116,7 +128,8 @@ impl Remote {
 
     fn status(&mut self) -> Result<String, String> {
         let first = self.find_server()?;
-        let answers = self.client.statuses(first.addresses());
+        let mut answers = self.client.statuses(first.addresses());
+        answers.retain(|(status, _)| status.cluster.id == first.cluster.id);
         let lines = first.contacts.iter().map(|(id, contact)| {
             let state = match answers.iter().find(|(status, _)| status.server == *id) {
                 _ if !first.is_member(*id) => "not a member".into(),
@@ -161,7 +174,7 @@ impl Interpreter for Remote {
             }
             None => parse_lines(text).map_err(|error| error.explain("repl", text)).and_then(|lines| {
                 let run = |line| self.run_line(line).map(|answer| self.print(Ok(answer)));
-                lines.iter().try_for_each(run).map(|()| String::new())
+                lines.iter().try_for_each(run).map(|()| hint(text).unwrap_or_default())
             }),
         };
         self.print(result);
