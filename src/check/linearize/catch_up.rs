@@ -8,6 +8,7 @@ use crate::check::recorded::{Call, Calls, Foresee, final_state};
 
 /// The minimum number of events between two attempts while calls are open.
 const MIN_RETRY_INTERVAL: u64 = 16;
+const MAX_WAITING_FOR_REPLAY: usize = 6;
 
 /// The results of earlier attempts to catch up. A line is *idle* when no call waits for its answer.
 #[derive(Clone, Debug)]
@@ -42,11 +43,16 @@ impl<M: Foresee> Line<M> {
     }
 
     fn is_idle(&self) -> bool {
-        self.open_calls.iter().all(|call| call.lost)
+        self.waiting_calls() == 0
+    }
+
+    fn waiting_calls(&self) -> usize {
+        self.open_calls.iter().filter(|call| !call.lost).count()
     }
 
     fn retry(&mut self, mut behind: CatchUp<M>) {
-        if behind.can_replay {
+        // With more calls waiting, the replay would most likely fall behind at its last answer.
+        if behind.can_replay && self.waiting_calls() <= MAX_WAITING_FOR_REPLAY {
             let replay = self.replay();
             if replay.behind.is_none() {
                 *self = replay;

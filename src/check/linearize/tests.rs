@@ -125,6 +125,14 @@ fn a_line_that_is_behind_does_not_repeat_its_history_for_every_answer() {
 }
 
 #[test]
+fn worlds_that_cannot_fit_the_budget_are_not_explored() {
+    let mut line = Line::<Number>::new(0, 4000);
+    (0..50).for_each(|client| line.begin((client, 1), Arc::new(Operation::Increment)));
+    line.answer((0, 1), &1);
+    assert_eq!((line.verdict(), STEPS.get()), (Verdict::Linearizable, 1));
+}
+
+#[test]
 fn equal_lost_calls_do_not_multiply_the_worlds() {
     let mut line = Line::<Number>::new(0, 200);
     run_together(&mut line, 0, &[(Operation::Increment, None); 50]);

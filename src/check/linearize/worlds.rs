@@ -44,6 +44,9 @@ pub(super) fn worlds_after_answer<M: Model<Call: Ord>>(
     (id, answer): (CallId, &M::Answer),
     budget: usize,
 ) -> Option<Vec<World<M>>> {
+    if from.first().is_some_and(|world| world.min_successors(open_calls, id) > budget) {
+        return None;
+    }
     let mut explained = WorldSet::new();
     let mut tried = WorldSet::new();
     let mut queue: VecDeque<World<M>> = from.iter().cloned().collect();
@@ -80,6 +83,20 @@ pub(super) fn worlds_after_answer<M: Model<Call: Ord>>(
 impl<M: Model> World<M> {
     fn has(&self, id: CallId) -> bool {
         self.done.contains_key(&id) || self.spent.binary_search(&id).is_ok()
+    }
+
+    /// Returns a lower bound on the worlds that must be explored from here to place the call `id`.
+    ///
+    /// Any subset of the calls whose answers are still unknown may take effect before it.
+    fn min_successors(&self, open_calls: &[OpenCall<M>], id: CallId) -> usize {
+        let is_free = |call: &&OpenCall<M>| {
+            call.id != id && !call.lost && call.known_answer.is_none() && !self.has(call.id)
+        };
+        if self.has(id) {
+            0
+        } else {
+            2usize.saturating_pow(open_calls.iter().filter(is_free).count() as u32) - 1
+        }
     }
 
     pub fn spend(&mut self, id: CallId) {
