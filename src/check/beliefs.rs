@@ -22,7 +22,7 @@ pub(super) fn check_match_index(
     else {
         return;
     };
-    // After a pause it may have learned of a later term in the same event, and its log is that of a follower now.
+    // A resumed leader may have stepped down later in the same event, so its log may have changed since.
     if !matches!(server.role, Role::Leader(_)) {
         return;
     }

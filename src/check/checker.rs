@@ -242,7 +242,7 @@ impl InvariantChecker {
         }
     }
 
-    /// Records a sent message. Copies and hand-made messages aren't held against their sender.
+    /// Records a sent message. Duplicates and hand-made messages aren't checked against their sender's state.
     fn record_sent(&mut self, cluster: &Cluster, event: &Event, packet: &Packet) {
         match (&packet.body, packet.copy_of) {
             (Body::Request(request), Some(_)) => {
@@ -330,8 +330,8 @@ fn check_running(
     known.running = Some(Running::of(server, compared));
 }
 
-/// Forgets the memory of a server that is down. A leader may have committed entries in the event in which it crashed,
-/// and told others: those count as committed by it, under its configuration.
+/// Drops the recorded volatile state of a crashed server. If it committed entries in the event in which it crashed,
+/// they are recorded first, because other servers may learn of them.
 #[cold]
 fn check_crashed(
     (cluster, event): (&Cluster, &Event),
@@ -375,7 +375,8 @@ fn check_disk(
     commits::check_disk_change(id, term, &known.disk, &change, past, report);
 }
 
-/// Returns how much of a log to compare. Only a broken rule should change its middle, but sweeps verify that.
+/// Returns how much of a log to compare. Usually only its end can change, so the whole log is compared only if a rule
+/// is off or a full comparison is due.
 fn extent(cluster: &Cluster, swept: bool) -> Extent {
     let modified = cluster.rules != Rules::default();
     if modified || swept { Extent::Anything } else { Extent::End }

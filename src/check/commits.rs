@@ -89,7 +89,7 @@ fn commit_entry(advance: &Advance, index: Index, term: Term, past: &mut Past, re
     }
     // An entry committed by the setup was committed in its own term at the earliest.
     let given = advance.event.id == EventId(0);
-    // Saved servers may have committed it under a configuration whose other members are gone.
+    // In a replay, the entry may have been committed by servers that have since left the cluster.
     let saved = given && advance.cluster.is_replay();
     let commit_term = if given && !saved { term } else { advance.term };
     let committed = Committed { term: Some(term), by: id, in_term: commit_term };

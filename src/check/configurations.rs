@@ -20,7 +20,7 @@ pub(super) fn check_overlap(observed: &Observation, index: Index, new: &Configur
         Payload::Noop | Payload::Command(_) => None,
     });
     let old = earlier.into_iter().next().unwrap_or(&log.prefix.configuration);
-    // A new server knows no configuration before the first that it is sent.
+    // A new server has an empty configuration until it receives its first one.
     if old.voters.is_empty() || halves(old).any(|old| halves(new).any(|new| overlap(old, new))) {
         return;
     }

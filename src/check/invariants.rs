@@ -8,11 +8,11 @@ use crate::sim::event::EventId;
 /// A safety property. The first five are those of Figure 3.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Invariant {
-    /// At most one leader ever in a term.
+    /// Each term has at most one leader.
     ElectionSafety,
     /// No leader's log lost or changed an entry during its term.
     LeaderAppendOnly,
-    /// Two logs with an entry of one index and term are the same up to there.
+    /// If two logs have an entry with the same index and term, they are identical up to that entry.
     LogMatching,
     /// Every committed entry is in the log of every leader of a later term.
     LeaderCompleteness,
@@ -32,7 +32,7 @@ pub enum Invariant {
     TrueMatches,
     /// No leader holds a lease once another server leads a later term.
     LoneLease,
-    /// Two configurations that follow each other can't decide without each other.
+    /// Any two majorities of consecutive configurations overlap.
     SharedMajorities,
 }
 
@@ -54,7 +54,7 @@ pub struct Violation {
 }
 
 impl Invariant {
-    /// All of them, in the order of the reference.
+    /// All invariants, in the order of `docs/script.md`.
     pub const ALL: [Invariant; 13] = [
         Invariant::ElectionSafety,
         Invariant::LeaderAppendOnly,
@@ -76,12 +76,12 @@ impl Invariant {
         self.words().0
     }
 
-    /// Returns its name for people, as in Figure 3.
+    /// Returns the display name, as in Figure 3.
     pub fn name(self) -> &'static str {
         self.words().1
     }
 
-    /// Returns what it requires, in words.
+    /// Returns a description of the invariant.
     pub fn text(self) -> &'static str {
         self.words().2
     }

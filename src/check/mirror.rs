@@ -29,7 +29,7 @@ pub(super) enum Extent {
     Anything,
 }
 
-/// How a log differs from what was remembered.
+/// The difference between a log and the checker's copy of it.
 #[derive(Clone, Debug)]
 pub(super) struct Change {
     /// The first new or changed entry; one past the end if there is none.
@@ -43,7 +43,7 @@ pub(super) struct Change {
 }
 
 impl Mirror {
-    /// Remembers a log as it is.
+    /// Copies a log.
     pub fn of(log: &Log) -> Mirror {
         let prefix = (log.prefix.index, log.prefix.term);
         let mut mirror = Mirror { prefix, last: prefix.0, entries: ChunkedVec::default() };
@@ -64,7 +64,7 @@ impl Mirror {
         index < self.prefix.0 || self.term(index).is_some_and(|own| term.is_none_or(|term| own == term))
     }
 
-    /// Whether the log begins and ends as it did.
+    /// Whether the log and this copy have the same prefix and the same last entry.
     #[inline]
     pub fn has_same_ends(&self, log: &Log) -> bool {
         let same_prefix = self.prefix == (log.prefix.index, log.prefix.term);

@@ -37,9 +37,9 @@ pub struct StoredKey {
 pub enum StoredValue {
     /// A STRING.
     Text(Bytes),
-    /// A HASH, shared by the states that agree on it.
+    /// A HASH. Cloned states share it until one of them changes it.
     Fields(Arc<BTreeMap<Bytes, Bytes>>),
-    /// A SET, shared likewise.
+    /// A SET. Cloned states share it until one of them changes it.
     Members(Arc<BTreeSet<Bytes>>),
 }
 
@@ -75,7 +75,7 @@ pub enum ExpectedAnswer {
     Refused(Code),
 }
 
-/// Whether a command leaves every store as it is.
+/// Whether a command is read-only.
 pub fn reads_only(command: &Command) -> bool {
     if let Command::Multi { commands } = command {
         return commands.iter().all(reads_only);
@@ -109,7 +109,7 @@ impl Model for KeyValue {
         reads_only(command)
     }
 
-    /// Expires each key with a deadline in turn.
+    /// Returns the states that can follow without a command: one for each key that may expire.
     fn by_itself(keys: &Keys) -> impl Iterator<Item = Keys> {
         let mortal = keys.iter().filter(|(_, kept)| kept.mortal).map(|(key, _)| key);
         mortal.map(|gone| {

@@ -117,7 +117,7 @@ impl Naive {
     }
 }
 
-/// Whether two logs with an entry of one index and term are the same up to there.
+/// Whether the two logs satisfy Log Matching.
 fn match_up(one: &Log, other: &Log) -> bool {
     let both = one.iter().filter_map(|(index, entry)| Some((entry, other.get(index)?)));
     let pairs: Vec<_> = both.collect();
@@ -125,7 +125,7 @@ fn match_up(one: &Log, other: &Log) -> bool {
     last_shared.is_none_or(|last| pairs[..=last].iter().all(|(one, other)| is_same_entry(one, other)))
 }
 
-/// Any rule that breaks a safety property, or none.
+/// Picks a safety rule to switch off, or `None` to keep all rules.
 fn broken_rule(dice: &mut Dice) -> Option<Rule> {
     let safety = |breaks: &str| Invariant::named(breaks).is_some();
     let rules: Vec<Rule> =

@@ -31,9 +31,9 @@ pub(super) struct Running {
     pub voted_for: Option<ServerId>,
     pub commit_index: Index,
     pub last_applied: Index,
-    /// The term it leads, if it does.
+    /// Its term if it is the leader, or else `None`.
     pub leads: Option<Term>,
-    /// The applied index at which its store was last dealt with, or `None` if a comparison is pending.
+    /// The applied index at the last check of its store, or `None` if a comparison is pending.
     pub compared: Option<Index>,
 }
 

@@ -16,10 +16,10 @@ pub(super) use search::final_state;
 pub use search::{Foresee, order};
 pub use smallest::smallest;
 
-/// A call of one object.
+/// One operation in a history, with its start and its end.
 #[derive(Clone, Debug)]
 pub struct Call<M: Model> {
-    /// When it began. No two moments of a history are equal.
+    /// The start time. All start and end times in a history are distinct.
     pub begins: usize,
     /// The operation.
     pub deed: Arc<M::Call>,
@@ -32,7 +32,7 @@ pub struct Call<M: Model> {
 pub struct Calls<M: Model> {
     /// The initial state.
     pub state: M::State,
-    /// In the order in which they began.
+    /// The calls, sorted by start time.
     pub calls: Vec<Call<M>>,
 }
 

@@ -34,7 +34,7 @@ pub(super) struct IndexRecord {
 pub(super) struct Seen {
     pub term: Term,
     pub payload: Payload,
-    /// The term of the entry before it, where that was seen.
+    /// The term of the preceding entry, or `None` if it is unknown.
     pub before: Option<Term>,
     /// The server in whose log it was seen first.
     pub at: ServerId,
@@ -79,7 +79,7 @@ impl Past {
         self.places.get(index.0)
     }
 
-    /// Returns all that is committed from an index on, in order.
+    /// Returns the committed entries from `index` on, in order.
     pub fn committed_from(&self, index: Index) -> impl Iterator<Item = (Index, &Committed)> {
         self.places.from(index.0).filter_map(|(index, place)| Some((Index(index), place.committed.as_ref()?)))
     }

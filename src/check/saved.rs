@@ -1,4 +1,4 @@
-//! What the judge assumes about the time before a run that begins with saved servers.
+//! Builds the initial history for a replay of real servers, whose stores are not empty at the start.
 
 use super::history::{Beginning, History, Moment, Step};
 use crate::raft::Time;

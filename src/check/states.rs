@@ -85,7 +85,8 @@ pub(super) fn check_snapshot_end(observed: &Observation, past: &mut Past, report
     }
 }
 
-/// Computes the store's digest from scratch and compares it, if that is due. Returns the index that is dealt with.
+/// Recomputes and compares the store's digest if that is due. Returns the applied index, or `None` if the comparison
+/// has to wait.
 pub(super) fn compare(observed: &Observation, past: &mut Past, report: &mut Report) -> Option<Index> {
     let (index, store) = (observed.server.last_applied, &observed.host.store);
     let before = observed.before.and_then(|before| before.compared);

@@ -36,7 +36,7 @@ impl RecordSum {
         result
     }
 
-    /// Returns the digest of the store that has this sum: its records, clock, revisions and sessions.
+    /// Returns the store's digest, which combines this sum with the store's clock, revisions and sessions.
     pub fn digest(self, store: &Store) -> u64 {
         let mut hasher = WordHasher::default();
         (self.0, store.clock(), store.revision(), store.oldest_revision()).hash(&mut hasher);

@@ -16,9 +16,9 @@ pub struct Poll {
     pub client: u32,
     /// The number of the watch among the client's watches.
     pub watch: u64,
-    /// The last revision that it knows.
+    /// The last revision that the client knows.
     pub after: u64,
-    /// What it watches.
+    /// The watched key or prefix.
     pub watched: WatchTarget,
 }
 

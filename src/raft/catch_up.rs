@@ -23,7 +23,7 @@ use super::{Index, Micros, ServerId, Term, Time};
 /// voters to answer.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct CatchUp {
-    /// Those that must catch up.
+    /// The servers that must catch up.
     pub servers: BTreeSet<ServerId>,
     /// The new voters.
     pub voters: BTreeSet<ServerId>,
@@ -33,7 +33,7 @@ pub struct CatchUp {
     pub target: Index,
     /// When the round began.
     pub(super) began: Time,
-    /// Whether a round was short enough.
+    /// Whether the servers have caught up: a round took less than the minimum election timeout.
     ready: bool,
     /// The new learners.
     learners: BTreeSet<ServerId>,
@@ -45,9 +45,9 @@ pub struct CatchUp {
 
 /// A new server that needs more rounds than this is too slow.
 const MAX_ROUNDS: u32 = 10;
-/// The leader gives a change up after this number of the longest election timeouts without progress.
+/// How long a change may go without progress before the leader gives up, in maximum election timeouts.
 const MAX_IDLE_TIMEOUTS: u64 = 10;
-/// The leader gives a change up after this number of the longest election timeouts in any case.
+/// How long a change may take in total, in maximum election timeouts.
 const MAX_TIMEOUTS: u64 = 100;
 
 // The next step.
@@ -84,13 +84,14 @@ impl Server {
         }
     }
 
-    /// Whether a majority of these voters answers the leader, so that they can commit what comes.
+    /// Whether a majority of these voters has answered recently, so that they could commit new entries.
     fn majority_answers(&self, voters: &BTreeSet<ServerId>, now: Time) -> bool {
         let answering = voters.iter().filter(|id| self.has_answered_recently(**id, now)).count();
         answering >= majority(voters.len()) || !self.catches_up_first()
     }
 
-    /// Sends a heartbeat if a change waits only for answers: with timers off there would be none.
+    /// Sends heartbeats if a change is only waiting to hear from voters. With timers off, nothing else would prompt
+    /// them.
     pub(super) fn ask_for_answers(&mut self, context: &mut StepContext) {
         let Role::Leader(leader) = &self.role else { return };
         let now = context.now;
@@ -225,7 +226,7 @@ impl Server {
         latest.min(advanced + self.timeouts(MAX_IDLE_TIMEOUTS))
     }
 
-    /// Returns the length of `count` of the longest election timeouts.
+    /// Returns `count` times the maximum election timeout.
     pub(super) fn timeouts(&self, count: u64) -> Micros {
         Micros(self.options.election_timeout.1.0.saturating_mul(count))
     }
@@ -261,8 +262,8 @@ impl Server {
         }
     }
 
-    /// Takes back a removal that can't be committed, just before the removed `candidate` deposes this leader.
-    /// Afterwards nobody could be elected to do so.
+    /// Reverts a removal that can't be committed, just before the removed `candidate` deposes this leader. Later
+    /// would be too late, because no new leader could be elected.
     pub(super) fn take_back_removal(&mut self, candidate: ServerId, term: Term, context: &mut StepContext) {
         let is_changing = matches!(&self.role, Role::Leader(leader) if leader.changed_at.is_some());
         if is_changing && term > self.current_term && !self.configuration().contains(candidate) {

@@ -18,7 +18,7 @@ const VOLUME: usize = 16;
 /// A list stored in pages. Clones share the full pages.
 #[derive(Clone)]
 pub struct ChunkedVec<T> {
-    /// The full pages, of [`PAGE`] items each, [`VOLUME`] of them together.
+    /// The full pages, grouped into volumes.
     full: Vec<Arc<Volume<T>>>,
     /// The items after the full pages.
     tail: Vec<T>,
@@ -37,12 +37,12 @@ impl<T: Clone> ChunkedVec<T> {
         self.bound + self.tail.len() - self.skipped
     }
 
-    /// Whether there is none.
+    /// Whether the list is empty.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Returns the item at a place, from 0.
+    /// Returns the item at `index`, counted from 0.
     pub fn get(&self, place: usize) -> Option<&T> {
         let at = place + self.skipped;
         match at.checked_sub(self.bound) {
@@ -73,7 +73,7 @@ impl<T: Clone> ChunkedVec<T> {
         self.from(0)
     }
 
-    /// Returns the items from a place on, in order.
+    /// Returns the items from `index` on, in order.
     pub fn from(&self, place: usize) -> impl DoubleEndedIterator<Item = &T> + Clone {
         let at = place + self.skipped;
         let behind = at.saturating_sub(self.bound).min(self.tail.len());

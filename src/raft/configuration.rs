@@ -9,11 +9,11 @@ use super::ServerId;
 /// The servers of one configuration (D 4.1). The latest one in a server's log is in force.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Configuration {
-    /// Those who vote and whose copies count.
+    /// The servers that vote and count towards majorities.
     pub voters: BTreeSet<ServerId>,
     /// While joint: the voters of the outgoing configuration, whose majority is needed too (D 4.3).
     pub outgoing: Option<BTreeSet<ServerId>>,
-    /// Those who get the log and count towards no majority (D 4.2.1).
+    /// The servers that receive the log but don't count towards majorities (D 4.2.1).
     pub learners: BTreeSet<ServerId>,
 }
 

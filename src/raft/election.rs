@@ -40,8 +40,8 @@ impl Server {
         }
     }
 
-    /// Why it begins no election: learners never do, nor does a server that knows its removal is
-    /// committed. One that only read of its removal may still be needed (D 4.2.2).
+    /// Returns why this server may not start an election: it is a learner, or it knows that its removal is committed.
+    /// A server whose removal is uncommitted may still be needed as leader (D 4.2.2).
     pub(super) fn withheld(&self) -> Option<Withheld> {
         let configuration = self.configuration();
         if configuration.is_voter(self.id) {
@@ -140,7 +140,7 @@ impl Server {
         self.is_leader() || self.heard_leader_at.is_some_and(|heard| context.now < heard + shortest)
     }
 
-    /// Whether its timer cannot have fired by now: leases rely on that (D 6.4.1).
+    /// Whether a leader's lease may rely on this server's election timer not firing yet (D 6.4.1).
     pub fn relies_on_timer(&self, now: Time) -> bool {
         let shortest = self.options.election_timeout.0;
         self.options.lease && self.heard_leader_at.is_some_and(|heard| now < heard + shortest)
@@ -150,7 +150,7 @@ impl Server {
         if self.is_stale(request.term) {
             return Some(Denial::StaleTerm);
         }
-        // A PreVote of a later term asks about a vote that is still free.
+        // The server hasn't voted in a later term yet, so its current vote doesn't block a PreVote for one.
         let voted_for = self.voted_for.filter(|_| request.term <= self.current_term);
         match voted_for {
             Some(other) if other != request.candidate_id && self.rules.keep(Rule::OneVoteATerm) => {
@@ -228,7 +228,7 @@ impl Server {
         }
     }
 
-    /// Returns the votes a candidate has and needs, for showing: those counted, and the majority.
+    /// Returns how many votes a candidate has and how many it needs, for display.
     pub fn votes(&self) -> Option<(usize, usize)> {
         let (Role::Candidate { votes } | Role::PreCandidate { votes }) = &self.role else { return None };
         Some(Quorum::new(self.configuration(), self.id, self.rules).votes(votes))

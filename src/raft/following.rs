@@ -39,8 +39,8 @@ impl Server {
         }
     }
 
-    /// A candidate that hears from a leader of its term follows it (Figure 2, candidates). A leader hears of no other
-    /// one of its term, but if a rule is broken.
+    /// Whether this server accepts another as leader of its term. A candidate does (Figure 2, candidates). A leader
+    /// only meets a second leader of its term if a rule is off.
     fn yields_to_leader(&self) -> bool {
         match self.role {
             Role::Follower { .. } => true,
@@ -70,8 +70,8 @@ impl Server {
         (own, first.unwrap_or(prev))
     }
 
-    /// Tells a leader of an older term only the current term. It may lead again by now, and must not take this for an
-    /// answer in its new term.
+    /// Refuses a request from an older term, replying with only the current term. The sender may have been re-elected
+    /// since, and must not mistake the reply for one to a new request.
     fn refuse_term(&self, leader: ServerId, context: &mut StepContext) {
         let reply = AppendEntriesReply {
             term: self.current_term,

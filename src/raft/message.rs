@@ -10,39 +10,39 @@ use super::configuration::Configuration;
 use super::log::Entry;
 use super::{Index, ServerId, Term};
 
-/// What servers say to each other.
+/// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Message {
     /// Invoked by candidates to gather votes (Figure 2).
     RequestVote(RequestVote),
-    /// Its answer.
+    /// The answer to RequestVote.
     RequestVoteReply(VoteReply),
     /// Asks whether an election of that term could be won; raises nobody's term (D 9.6).
     PreVote(RequestVote),
-    /// Its answer.
+    /// The answer to PreVote.
     PreVoteReply(VoteReply),
     /// Invoked by the leader to replicate entries, and as heartbeat (Figure 2).
     AppendEntries(AppendEntries),
-    /// Its answer.
+    /// The answer to AppendEntries.
     AppendEntriesReply(AppendEntriesReply),
     /// Invoked by the leader to send a snapshot's chunk (Figure 13).
     InstallSnapshot(InstallSnapshot),
-    /// Its answer.
+    /// The answer to InstallSnapshot.
     InstallSnapshotReply(InstallSnapshotReply),
     /// Tells the target of a leadership transfer to begin an election (D 3.10).
     TimeoutNow(TimeoutNow),
     /// A follower asks the leader for the index at which it may read (D 6.4).
     ReadIndex(ReadIndex),
-    /// Its answer.
+    /// The answer to ReadIndex.
     ReadIndexReply(ReadIndexReply),
 }
 
 /// RequestVote and PreVote.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct RequestVote {
-    /// The candidate's term; of a PreVote, the term of the election it would begin.
+    /// The candidate's term. In a PreVote, the term of the election that it would start.
     pub term: Term,
-    /// Who asks.
+    /// The candidate that requests the vote.
     pub candidate_id: ServerId,
     /// The index of its last log entry.
     pub last_log_index: Index,
@@ -58,7 +58,7 @@ pub struct RequestVote {
 /// The answer to RequestVote and PreVote.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct VoteReply {
-    /// The answering server's term; of a granted PreVote, the term asked about.
+    /// The answering server's term. If a PreVote is granted, the term from the request.
     pub term: Term,
     /// True means the candidate received the vote.
     pub vote_granted: bool,
@@ -102,7 +102,7 @@ pub struct AppendEntriesReply {
     pub match_index: Index,
     /// On refusal, the term of the conflicting entry; zero if the log is too short (§5.3).
     pub conflict_term: Term,
-    /// On refusal, the first index the follower holds of that term, or the one after its log's end.
+    /// On refusal, the follower's first index with `conflict_term`, or its last index + 1 if the log is too short.
     pub conflict_index: Index,
     /// The request's number, so that the leader knows what was sent before it; zero in a message made by hand.
     pub number: u64,
@@ -136,10 +136,10 @@ pub struct InstallSnapshot {
 pub struct InstallSnapshotReply {
     /// The follower's term.
     pub term: Term,
-    /// The bytes of that snapshot it holds now.
+    /// How many bytes of the snapshot the follower has received.
     pub offset: u64,
-    /// The snapshot it speaks of, so that an answer about an older one is known as such; `None` in a
-    /// message made by hand. Zero in the answer to a leader of an older term, which says only that the term is over.
+    /// Identifies the snapshot, so that the leader can ignore replies about an older one. It is `None` in a hand-made
+    /// message, and zero if the request had a stale term.
     pub last_included_index: Option<Index>,
     /// Whether the follower holds everything that the snapshot covers.
     pub installed: bool,
@@ -170,11 +170,11 @@ pub struct ReadIndexReply {
     pub term: Term,
     /// The index that must be applied before the read.
     pub index: Index,
-    /// The request's read.
+    /// The `read` id from the request.
     pub read: u64,
 }
 
-/// A field's value, as expectations compare and inspectors show it.
+/// The value of a message field, for expectations and for display.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Field {
     /// A term, an index, a round or a number of bytes.

@@ -42,7 +42,7 @@ pub enum Note {
     Elected { term: Term },
     /// As a new leader it keeps its entries from `from` to `to`, which are not known to be committed.
     OwnEntriesKept { from: Index, to: Index },
-    /// It follows this leader from now on; the vote that it gave in this term stays given.
+    /// It follows this leader from now on, and keeps its vote of this term.
     Follows { leader: ServerId, term: Term, vote: Option<ServerId> },
     /// As leader it put an entry at the end of its log.
     Appended { index: Index, term: Term },
@@ -56,7 +56,7 @@ pub enum Note {
     Refused { leader: ServerId, prev: Index, prev_term: Term, why: Refusal },
     /// It deleted its entries from `from` to `to`: they conflict with the leader's.
     Deleted { from: Index, to: Index },
-    /// It tries a follower again from further back.
+    /// It lowered a follower's nextIndex to retry from an earlier entry.
     BackedUp { follower: ServerId, from: Index, to: Index },
     /// It knows that a follower holds its log up to here.
     Matched { follower: ServerId, index: Index },
@@ -66,7 +66,7 @@ pub enum Note {
     Committed { index: Index, by: CommittedBy },
     /// Enough servers hold this entry, but this rule prevents the commit.
     CommitHeldBack { index: Index, term: Term, why: Rule },
-    /// A message's leaderCommit is beyond what the message checked.
+    /// The message's leaderCommit was capped at the last entry that the message verified.
     CommitCapped { leader_commit: Index, index: Index },
     /// A configuration is in force from here on.
     Configured { index: Index, configuration: Arc<Configuration> },
@@ -80,9 +80,10 @@ pub enum Note {
     CaughtUp { server: ServerId },
     /// Ten rounds were not enough: the server stays a learner.
     CatchUpGivenUp { server: ServerId },
-    /// These do not become the voters: it gave the change up.
+    /// It gave up the change to these voters.
     ChangeGivenUp { voters: BTreeSet<ServerId>, why: GivenUp },
-    /// As a new leader it leaves these servers learners: if a change was to make voters of them, it is lost.
+    /// As a new leader it keeps these servers as learners. It doesn't continue an earlier leader's plan to promote
+    /// them.
     LearnersStay { learners: BTreeSet<ServerId> },
     /// As leader it delays a read.
     ReadWaits { why: Rule, index: Index },
@@ -111,7 +112,7 @@ pub enum Note {
     StaleIgnored { from: ServerId, term: Term },
 }
 
-/// Why a due election does not begin.
+/// Why a server starts no election although its timer fired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Withheld {
     /// It is a learner.
@@ -181,7 +182,7 @@ pub enum CommittedBy {
     Snapshot,
 }
 
-/// Why a change of membership, a transfer, a snapshot or a process does not begin.
+/// Why a membership change, a transfer, a snapshot or a restart is refused.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ChangeRefusal {
     /// It does not lead.
@@ -200,7 +201,7 @@ pub enum ChangeRefusal {
     Transferring,
     /// The server lacks committed entries.
     NotCaughtUp { server: ServerId },
-    /// The server is no voter, or the leader itself.
+    /// The target is not a voter, or is the leader itself.
     NoTarget { server: ServerId },
     /// Nothing new is applied that a snapshot could cover.
     NothingToCompact,
@@ -217,7 +218,7 @@ pub enum GivenUp {
     TakenBack,
     /// Another change takes its place.
     Replaced,
-    /// The leader leads no more.
+    /// The leader stepped down.
     LeadershipLost,
 }
 

@@ -1,4 +1,4 @@
-//! What a leader knows of its followers, and what else exists only while a server leads.
+//! A leader's volatile state, including the progress of each follower.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::RangeInclusive;
@@ -23,22 +23,22 @@ pub struct Leader {
     pub heartbeat_deadline: Time,
     /// The requests whose entries are not applied yet, in the order of the log.
     pub(super) requests: VecDeque<(Index, RequestId)>,
-    /// The latest round of confirming that it leads, and when each unconfirmed one began (D 6.4).
+    /// The number of the latest heartbeat round that confirms leadership for reads (D 6.4).
     pub(super) round: u64,
     pub(super) rounds_began: VecDeque<(u64, Time)>,
     pub(super) confirmed_round: u64,
     pub(super) reads: Vec<PendingRead>,
-    /// Until when, on its own clock, no other server can be elected; `None` if it has no lease (D 6.4.1).
+    /// When its lease ends, on its own clock; `None` if it has no lease (D 6.4.1).
     pub lease_until: Option<Time>,
-    /// Since when it leads, on its own clock.
+    /// When it was elected, on its own clock.
     pub led_since: Time,
     /// The time from which silence counts for the quorum check, on its own clock.
     pub(super) watches_since: Time,
-    /// Whether the election timeout was shortened, and the timers haven't followed yet.
+    /// Whether the election timeout was shortened and the running timers still need adjusting.
     pub(super) timeout_shortened: bool,
     /// The last index that it inherited from earlier terms.
     pub(super) inherited: Index,
-    /// Entries that a snapshot covers already, for followers that lag a little.
+    /// Compacted entries that it keeps in memory for followers that lag a little.
     pub(crate) compacted: Option<Log>,
     /// The handover in progress (D 3.10).
     pub transfer: Option<Transfer>,
@@ -58,16 +58,16 @@ pub struct Progress {
     pub next_index: Index,
     /// Index of highest log entry known to be replicated on it.
     pub match_index: Index,
-    /// Whether it refused entries and has taken none since: the leader looks for where the logs agree, and sends
-    /// one message with entries at a time.
+    /// Whether the follower rejected entries and has accepted none since. The leader then sends one batch at a time,
+    /// until it finds where the logs match.
     pub probing: bool,
     /// The snapshot transfer under way to it.
     pub snapshot: Option<SnapshotProgress>,
-    /// The snapshot that is sent: a transfer that has begun ends, though the leader makes newer ones meanwhile.
+    /// The snapshot being sent. The transfer continues with it even if the leader takes a newer one.
     sending: Option<Arc<Snapshot>>,
     /// The number of answers in a row that reported fewer bytes of the snapshot than an earlier answer.
     pub(super) lower_offsets: u8,
-    /// When it last answered, on the leader's clock; at first, since when the leader speaks to it.
+    /// When it last answered, on the leader's clock. Initially, when the leader began to track it.
     pub heard_at: Time,
     /// Whether it ever answered this leader. A vote is an answer.
     pub(super) has_answered: bool,
@@ -97,7 +97,7 @@ struct Sent {
     numbers: RangeInclusive<u64>,
 }
 
-/// Limits the records for a server that is down.
+/// The maximum number of unanswered messages tracked per follower. It bounds memory use while a follower is down.
 const MAX_UNANSWERED: usize = 256;
 
 impl Leader {
@@ -130,7 +130,7 @@ impl Leader {
         proposals.chain(self.reads.into_iter().filter_map(|read| read.request()))
     }
 
-    /// Returns the request whose entry is at `index`, which is applied now.
+    /// Removes and returns the request whose entry at `index` is being applied.
     pub(super) fn take_request(&mut self, index: Index) -> Option<RequestId> {
         if let Some((_, request)) = self.requests.pop_front_if(|(at, _)| *at == index) {
             return Some(request);
@@ -164,8 +164,8 @@ impl Progress {
         self.unanswered.iter().filter(|sent| sent.last > sent.prev).count() as u64
     }
 
-    /// Records a sent message and returns its number. It overtakes messages with entries after `on_the_way`, which
-    /// wait for the leader's disk.
+    /// Records a sent message and returns its number. The record goes before those with entries after `on_the_way`,
+    /// because such messages still wait for the leader's disk.
     pub(super) fn record_sent(&mut self, prev: Index, last: Index, on_the_way: Index) -> u64 {
         self.sent += 1;
         let number = self.sent;
@@ -209,7 +209,7 @@ impl Progress {
         }
     }
 
-    /// Returns the snapshot that is sent and how far it was sent; if none is, the newest begins.
+    /// Returns the snapshot being sent and its progress. Starts with `newest` if no transfer is under way.
     pub(super) fn snapshot_under_way(&mut self, newest: &Arc<Snapshot>) -> (Arc<Snapshot>, SnapshotProgress) {
         let new = SnapshotProgress { last_included_index: newest.prefix.index, offset: 0 };
         let snapshot = self.sending.get_or_insert_with(|| newest.clone()).clone();

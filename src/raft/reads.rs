@@ -122,14 +122,15 @@ impl Server {
         leader.round
     }
 
-    /// Returns the round that heartbeats carry: a new one if reads wait or a lease is to be renewed, else none.
+    /// Returns the round number for the next heartbeats: a new one if reads are waiting or a lease needs renewing, or
+    /// else 0.
     pub(super) fn heartbeat_round(&mut self, now: Time) -> u64 {
         let Role::Leader(leader) = &self.role else { return 0 };
         let reads_wait = leader.reads.iter().any(|r| r.index.is_some());
         if reads_wait || self.options.lease { self.begin_round(now) } else { 0 }
     }
 
-    /// A follower answered in this term: it confirms the round of the message that it answers, and those before.
+    /// Records a follower's answer in this term, which acknowledges `round` and all earlier rounds.
     pub(super) fn heard_follower(&mut self, from: ServerId, round: u64, context: &mut StepContext) {
         let own_round = self.rules.keep(Rule::ReadAcksTheirOwnRound);
         let Role::Leader(leader) = &mut self.role else { return };
@@ -202,13 +203,13 @@ impl Server {
         }
     }
 
-    /// Whether reads do not wait until their index is applied: only if a rule is broken.
+    /// Whether reads skip waiting for their index to be applied. That only happens with a rule off.
     fn reads_at_once(&self) -> bool {
         !self.rules.keep(Rule::ReadAfterApply)
     }
 
-    /// Returns how long after the beginning of a round no other server can be elected, on the leader's clock: the
-    /// shortest election timeout, less what clocks may run apart (D 6.4.1).
+    /// Returns how long a lease lasts from the start of a round: the minimum election timeout, minus an allowance for
+    /// clock drift (D 6.4.1).
     fn lease_length(&self) -> Micros {
         let drift = u64::from(self.options.clock_drift).min(1_000_000);
         Micros(self.options.election_timeout.0.0 * (1_000_000 - drift) / (1_000_000 + drift))
@@ -251,7 +252,7 @@ impl Server {
         context.send(leader, Message::ReadIndex(ReadIndex { term: self.current_term, read }));
     }
 
-    /// Returns the number of a new question.
+    /// Allocates the number for a new ReadIndex or PreVote request.
     pub(super) fn number_question(&mut self) -> u64 {
         let number = self.next_question;
         self.next_question = number.wrapping_add(1);

@@ -26,19 +26,19 @@ pub(super) struct Incoming {
     bytes: Vec<u8>,
 }
 
-/// Nothing is kept for a follower that hasn't answered for this number of the longest election timeouts: it may be down.
+/// How long a follower may be silent, in maximum election timeouts, before the leader stops keeping entries for it.
 const MAX_SILENT_TIMEOUTS: u64 = 2;
 /// The maximum number of compacted entries that a leader keeps for followers that lag.
 const MAX_COMPACTED: u64 = 10_000;
 
-/// The number of answers in a row with too low an offset that are ignored as late. The leader believes the next one:
-/// the follower has restarted, and an old message has hidden that.
+/// How many replies in a row with a lower offset are ignored as late. After that, the leader assumes that the
+/// follower has restarted and lost its chunks.
 const MAX_LATE_OFFSETS: u8 = 2;
 
-// Taking and sending one.
+// Taking and sending snapshots.
 impl Server {
-    /// Replaces the log up to the applied index by the state there. If `keeps_entries`, followers that still answer
-    /// get the entries that they lack; else all of them are gone at once.
+    /// Replaces the log up to the applied index with a snapshot. With `keeps_entries`, a leader keeps in memory the
+    /// entries that responsive followers still need.
     pub(super) fn compact(
         &mut self,
         applied: Index,
@@ -77,14 +77,14 @@ impl Server {
         context.snapshot = Some(SnapshotWrite { snapshot, keeps_log, with_state: true });
     }
 
-    /// Keeps the entries up to `index`, which a snapshot replaces, in the leader's memory for the followers that still
-    /// answer: so one that lags a little needs no snapshot, nor does one that just got an older snapshot.
+    /// Keeps compacted entries up to `index` in the leader's memory for responsive followers. That saves sending a
+    /// snapshot to a follower that lags a little or has just installed an older one.
     fn keep_for_followers(&mut self, index: Index, now: Time) {
         let Role::Leader(leader) = &self.role else { return };
         let patience = self.timeouts(MAX_SILENT_TIMEOUTS);
         let followers = leader.progress.values().filter(|p| now < p.heard_at + patience);
         let held = followers.map(|p| p.snapshot.map_or(p.match_index, |sent| sent.last_included_index));
-        // One that holds nothing yet needs the whole log: that is no small lag.
+        // Keep nothing for a follower with an empty log, because it would need every entry.
         let held = held.filter(|held| *held > Index(0)).min();
         let Some(held) = held.filter(|held| *held < index) else { return self.forget_compacted() };
         let mut kept = leader.compacted.clone().unwrap_or_else(|| Log::after(self.log.prefix.clone()));
@@ -106,7 +106,7 @@ impl Server {
         }
     }
 
-    /// Returns the log that holds what follows `prev`: mostly the log itself, else what the leader kept of it.
+    /// Returns the log with the entries after `prev`: the server's log, or the compacted entries kept for followers.
     pub(super) fn log_after(&self, prev: Index) -> &Log {
         match &self.role {
             Role::Leader(leader) if prev < self.log.prefix.index => {
@@ -132,7 +132,7 @@ impl Server {
         }
     }
 
-    /// Sends the chunk after what the follower holds. It is a heartbeat too, and confirms the latest round.
+    /// Sends the follower's next chunk. It also serves as a heartbeat of the latest read round.
     pub(super) fn send_chunk(&mut self, to: ServerId, context: &mut StepContext) {
         let (Some(newest), id, term) = (self.snapshot.clone(), self.id, self.current_term) else { return };
         let chunk = self.options.snapshot_chunk;
@@ -161,7 +161,8 @@ impl Server {
         context.send(to, Message::InstallSnapshot(message));
     }
 
-    /// Whether the follower holds nothing yet of the snapshot that it is sent, and would need another one after it.
+    /// Whether the snapshot being sent should be replaced: the follower has none of it yet, and would need a newer
+    /// one anyway.
     fn is_outdated(&self, to: ServerId) -> bool {
         let sent = self.progress(to).and_then(|p| p.snapshot).filter(|sent| sent.offset == 0);
         let last = sent.map(|sent| sent.last_included_index);
@@ -188,7 +189,7 @@ impl Server {
         self.confirm_reads(context);
     }
 
-    /// The follower holds everything that a snapshot covers: what follows it is sent as entries again.
+    /// Handles a follower's confirmation of a snapshot, and resumes sending entries.
     fn on_snapshot_installed(&mut self, from: ServerId, index: Option<Index>, context: &mut StepContext) {
         let last = self.log.last_index();
         let Some(progress) = self.progress_mut(from) else { return };
@@ -220,7 +221,7 @@ impl Server {
             progress.lower_offsets = 0;
             self.send_chunk(from, context);
         } else if reply.offset == 0 {
-            // One that crashed holds nothing any more: the next heartbeat begins the newest snapshot.
+            // The follower lost its chunks in a crash. The next heartbeat starts over with the newest snapshot.
             progress.end_snapshot();
         } else if reply.offset < sent.offset {
             progress.lower_offsets += 1;
@@ -231,7 +232,7 @@ impl Server {
     }
 }
 
-// Receiving one.
+// Receiving snapshots.
 impl Server {
     /// InstallSnapshot, receiver implementation (Figure 13).
     pub(super) fn on_install_snapshot(&mut self, request: InstallSnapshot, context: &mut StepContext) {
@@ -291,7 +292,7 @@ impl Server {
         context.send(request.leader_id, Message::InstallSnapshotReply(reply));
     }
 
-    /// Tells a leader of an older term that its term is over, and nothing of any snapshot.
+    /// Refuses a snapshot from a leader of an older term. The reply carries only the current term.
     fn refuse_snapshot(&self, leader: ServerId, context: &mut StepContext) {
         let reply = InstallSnapshotReply {
             term: self.current_term,

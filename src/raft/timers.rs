@@ -1,10 +1,10 @@
-//! What becomes of running timers when the options change, timers were off for a while, or the clock is put forward.
+//! Adjusts running timers when the options change, timers are switched back on, or the clock jumps forward.
 
 use super::server::{Role, Server};
 use super::{Micros, RandomSource, Time};
 
 impl Server {
-    /// Shortens the timers that run longer than the options now allow. None waits longer than if it began now.
+    /// Shortens running timers to the longest duration that the current options allow.
     pub fn shorten_timers(&mut self, now: Time, chance: &mut dyn RandomSource) {
         let (latest, heartbeat) = (now + self.options.election_timeout.1, now + self.options.heartbeat);
         if let Role::Leader(leader) = &mut self.role {
@@ -33,7 +33,7 @@ impl Server {
         }
     }
 
-    /// Starts every timer again: while timers were off, no time-out can have passed.
+    /// Restarts every timer, because time spent with timers off must not count towards a timeout.
     pub fn restart_timers(&mut self, now: Time, chance: &mut dyn RandomSource) {
         let (latest, heartbeat) = (now + self.options.election_timeout.1, now + self.options.heartbeat);
         if let Role::Leader(leader) = &mut self.role {

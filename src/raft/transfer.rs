@@ -25,7 +25,7 @@ pub struct Transfer {
 }
 
 impl Server {
-    /// Begins to hand over; a transfer under way is replaced. One to the same server keeps its deadline.
+    /// Starts a leadership transfer, replacing any in progress. If the target is the same, the deadline stays.
     pub(super) fn transfer(&mut self, to: ServerId, context: &mut StepContext) {
         let latest = context.now + self.options.election_timeout.1;
         let is_voter = self.configuration().is_voter(to);
@@ -52,7 +52,7 @@ impl Server {
         }
     }
 
-    /// Whether a transfer forbids leases: it is under way, or the target was told and may yet be elected.
+    /// Whether a transfer rules out leases: it is in progress, or TimeoutNow was sent and the target may still win.
     pub(super) fn has_no_lease(&self, leader: &Leader) -> bool {
         let hands_over = leader.transfer.is_some() || leader.ordered_election;
         hands_over && self.rules.keep(Rule::TransferEndsLease)

@@ -16,7 +16,7 @@ use offers::Offers;
 /// The completions for the end of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Completion {
-    /// Where the word that they would replace begins, in bytes.
+    /// The byte offset of the word that a completion replaces.
     pub start: usize,
     pub words: Vec<String>,
 }
@@ -71,7 +71,7 @@ fn is_valid_with(before: &str, word: &str) -> bool {
     let line = format!("{before}{word}");
     let count = |line: &str| text::words(line).map_or(0, |words| words.len());
     let is_missing = |error: Error| error.column > line.chars().count();
-    // The word count does not rise inside a comment.
+    // If the word count didn't grow, the word is inside a comment.
     count(&line) > count(before) && exact_line(&line).map_or_else(is_missing, |_| true)
 }
 

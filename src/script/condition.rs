@@ -64,7 +64,7 @@ impl StatementEffects {
         event.news.iter().skip(usize::from(by_hand)).for_each(|news| self.record_detail(news, rules));
     }
 
-    /// Records one piece of news.
+    /// Records one detail of an event.
     pub fn record_detail(&mut self, news: &EventDetail, rules: Rules) {
         self.fired.extend(news.rules().filter(|(rule, _)| rules.keep(*rule)));
         if let EventDetail::Sent(packet) = news {

@@ -6,7 +6,7 @@ pub struct ConditionInfo {
     pub usage: &'static str,
     /// When it holds.
     pub summary: &'static str,
-    /// Conditions to try.
+    /// Example conditions.
     pub examples: &'static [&'static str],
 }
 

@@ -7,7 +7,7 @@ use crate::raft::ServerId;
 use crate::sim::packet::Between;
 use crate::sim::statement::{Ends, Party};
 
-/// A place between the words of a statement.
+/// A position in the words of a statement.
 pub(super) struct Cursor<'a> {
     words: &'a [Word],
     at: usize,
@@ -78,7 +78,7 @@ impl<'a> Cursor<'a> {
         self.one("a server", values::server)
     }
 
-    /// `S1 -> S2`, `S1 - S2`
+    /// Parses a link: `S1 -> S2` or `S1 - S2`.
     pub fn ends(&mut self) -> Result<Ends, Error> {
         let mut parts = split_at_arrow(self.next("the two ends of a link")?);
         while parts.len() < 3 {
@@ -147,7 +147,7 @@ impl<'a> Cursor<'a> {
     }
 }
 
-/// What is missing after one part of a link, and after two.
+/// What an error reports as missing if a link ends after its first or second word.
 const MISSING_LINK_PART: [&str; 2] = ["-> or -", "the other end"];
 
 fn ends(from: &Word, arrow: &Word, to: &Word) -> Result<Ends, Error> {

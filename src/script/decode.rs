@@ -33,7 +33,8 @@ pub fn windows_1252(bytes: &[u8]) -> Option<String> {
     if has_mark || std::str::from_utf8(bytes).is_ok() {
         return None;
     }
-    // A few pairs, such as `ß“`, are valid UTF-8 by chance, so the majority decides.
+    // Some Windows-1252 pairs, such as `ß“`, happen to be valid UTF-8. So compare the counts of valid and invalid
+    // characters.
     let valid = bytes.utf8_chunks().flat_map(|chunk| chunk.valid().chars()).filter(|c| !c.is_ascii());
     if valid.count() > bytes.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count() {
         return None;
@@ -52,7 +53,7 @@ pub fn windows_1252(bytes: &[u8]) -> Option<String> {
 pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
     let text = decoded(bytes)?;
     let text = if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text };
-    // Word processors separate lines with these. In a text with ordinary line ends they belong to a value.
+    // Word processors end lines with these characters. If the text has ordinary line ends, they are kept as data.
     let text =
         if text.trim_end().contains('\n') { text } else { text.replace(['\u{2028}', '\u{2029}'], "\n") };
     // `copy` on Windows ends a file with Ctrl-Z.

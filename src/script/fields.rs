@@ -150,7 +150,7 @@ impl FieldInfo {
     }
 }
 
-/// `term>=3`
+/// Parses a test of a server field, such as `term>=3`.
 pub(super) fn claim(word: &Word) -> Result<FieldClaim, Error> {
     let Some((name, comparison, value)) = word.split_comparison() else {
         return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));

@@ -14,7 +14,7 @@ use super::parse::parse_lines;
 pub const MAX_SCRIPT_BYTES: usize = 16 << 20;
 /// Maximum number of wrapped lines that are joined to one statement.
 const MAX_JOINED_LINES: usize = 5;
-/// Minimum length of a line that a mail may have wrapped.
+/// Minimum length of a line that an email program may have wrapped.
 const MIN_WRAPPED_LENGTH: usize = 50;
 /// Maximum number of errors reported per file.
 const MAX_REPORTED_ERRORS: usize = 20;
@@ -33,7 +33,7 @@ pub struct Source {
     /// Its number in the file, from 1.
     pub number: usize,
     pub text: String,
-    /// The parsed line, or an error that a following `expect refused` anticipates.
+    /// The parsed line. An error is kept here only if the next line is `expect refused`.
     pub line: Result<Line, Error>,
 }
 
@@ -136,7 +136,8 @@ fn read(text: &str, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
     lines
 }
 
-/// Parses the first line, joined with the next ones if a mail wrapped it. Also returns the number of lines used.
+/// Parses the first line, joined with the next ones if an email program wrapped it. Also returns the number of lines
+/// used.
 fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
     let first = parse_lines(lines[0]);
     if first.is_err() && lines[0].chars().count() >= MIN_WRAPPED_LENGTH {
@@ -145,7 +146,7 @@ fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
             if next.trim().is_empty() || parse_lines(next).is_ok() {
                 break;
             }
-            // A mail repeats its quote mark on each line.
+            // A quoted email has a `>` at the start of each line.
             text = format!("{text} {}", next.trim_start_matches(|c: char| c == '>' || c.is_whitespace()));
             if let Ok(said) = parse_lines(&text) {
                 return (text, Ok(said), taken + 1);

@@ -30,7 +30,7 @@ pub enum Line {
     Run(Micros),
     /// `run until CONDITION within 5s`
     RunUntil {
-        /// What is waited for.
+        /// The condition to wait for.
         condition: Condition,
         /// The time limit; `None` means [`DEFAULT_TIME_LIMIT`].
         within: Option<Micros>,
@@ -63,7 +63,7 @@ pub struct Condition {
     pub claim: Claim,
 }
 
-/// Something that holds or does not.
+/// An assertion about the state of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
     /// `leader`, `leader S2`
@@ -102,7 +102,7 @@ pub enum ClaimSubject {
     All,
 }
 
-/// `term>=3`
+/// A test of one server field, such as `term>=3`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldClaim {
     pub field: ServerField,
@@ -198,9 +198,9 @@ impl FateIs {
 /// An expected watch event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExpectedWatchEvent {
-    /// `x=1`: it changed and holds this.
+    /// `x=1`: the key changed to this value.
     Change(Item),
-    /// `-x`: it is gone.
+    /// `-x`: the key was removed.
     Gone(Bytes),
     /// `compacted`: some changes are no longer available.
     Compacted,
@@ -229,7 +229,7 @@ pub enum Reply {
     Error(Option<String>),
     /// No answer yet.
     Pending,
-    /// It may have happened or not.
+    /// The client doesn't know whether the operation took effect.
     Unknown,
 }
 

@@ -38,7 +38,7 @@ pub(super) fn any_duration(text: &str) -> Option<u64> {
     let unit = &text[digits.len()..];
     let (_, size) = UNITS.iter().find(|(names, _)| names.contains(&unit))?;
     let digits = match digits.split_once(',') {
-        // In English a comma like this one separates thousands.
+        // `1,500` is ambiguous: the comma may separate thousands or decimals.
         Some((whole, fraction)) if fraction.len() == 3 && whole != "0" => return None,
         Some((whole, fraction)) => format!("{whole}.{fraction}"),
         None if digits.starts_with('.') => format!("0{digits}"),

@@ -22,7 +22,7 @@ use crate::sim::statement::{ClientId, Party, Statement};
 pub struct Names {
     /// The servers, crashed ones too.
     pub servers: BTreeSet<ServerId>,
-    /// The clients that have asked something.
+    /// The known clients.
     pub clients: BTreeSet<ClientId>,
 }
 

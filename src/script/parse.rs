@@ -36,7 +36,7 @@ const MAX_LENIENT: usize = 10_000;
 /// If the exact syntax fails, other spellings are tried: `run 10 ms`, `crash S1`.
 pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
     exact_line(line).or_else(|error| {
-        // Chats put code between backticks.
+        // Code pasted from a chat is often wrapped in backticks.
         let line = line.trim().strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(line);
         let Some(words) = text::words(line).ok().filter(|_| line.len() <= MAX_LENIENT) else {
             return Err(error);
@@ -89,7 +89,7 @@ fn without_prompt(words: &[Word]) -> Vec<Word> {
         text.strip_suffix(['.', ')']).is_some_and(|number| number.parse::<u16>().is_ok())
     };
     let skipped = match words {
-        // Our own prompt while rules are off.
+        // The REPL shows this prompt while a rule is switched off.
         [modified, raft, ..] if modified.is("modified") && raft.is("raft>") => 2,
         _ => words.iter().take_while(|word| is_mark(word) || is_prompt(word) || is_number(word)).count(),
     };

@@ -24,7 +24,7 @@ pub struct Report {
 /// A failed expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// Its line and what was found.
+    /// The position of the expectation, and a message with the actual state.
     pub error: Error,
     /// The text of the line.
     pub source: String,

@@ -41,9 +41,9 @@ pub struct Timed {
 /// The result of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LineResult {
-    /// It is done.
+    /// The line was executed.
     Done,
-    /// It could not be done now, for this reason; nothing changed.
+    /// The line was refused for this reason, and changed nothing.
     Refused(String),
     /// The expectation holds.
     Held,
@@ -103,7 +103,7 @@ impl Session {
         self.record(line, &mut Vec::new(), observer)
     }
 
-    /// Runs a line like [`run_line`](Session::say), and appends its statement to `acts` if it caused an event.
+    /// Runs a line like [`run_line`](Session::run_line), and appends its statement to `acts` if it caused an event.
     pub fn record(&mut self, line: &Line, acts: &mut Vec<Timed>, observer: &mut EventCallback) -> LineResult {
         match line {
             Line::Expect(condition) => return self.expect(condition),

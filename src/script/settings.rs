@@ -20,7 +20,7 @@ pub struct SettingInfo {
     pub default: &'static str,
     /// What it does, in one sentence.
     pub summary: &'static str,
-    /// Whether `link` sets it too, for one link alone.
+    /// Whether `link` can set it for a single link.
     pub of_link: bool,
     values: Values,
 }

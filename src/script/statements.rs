@@ -17,7 +17,7 @@ pub struct StatementInfo {
     pub usage: &'static str,
     /// What it does, in one or two sentences.
     pub summary: &'static str,
-    /// Lines to try.
+    /// Example lines.
     pub examples: &'static [&'static str],
     /// Its chapter in the reference.
     pub chapter: Chapter,
@@ -48,15 +48,15 @@ pub enum Chapter {
 pub(super) enum Takes {
     /// A keyword that may appear once.
     Word(&'static str),
-    /// A number or a duration, such as these.
+    /// A number or a duration, with sample values to offer.
     Sample(&'static [&'static str]),
     /// `S1`
     Server,
-    /// A server that is not there yet.
+    /// A server that doesn't exist yet.
     NewServer,
     /// `c1`
     Client,
-    /// A client that did not ask yet.
+    /// A client that hasn't sent a request yet.
     NewClient,
     /// `->` or `-` after the first end of a link.
     Arrow,

@@ -21,7 +21,7 @@ fn or_else(word: &Word, known: &[&str], otherwise: impl Fn() -> String) -> Strin
 
 fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
     let typed = typed.to_ascii_lowercase();
-    // A third of the letters may be wrong; longer words than any known one are not compared at all.
+    // Up to a third of the letters may be wrong. Words that are too long to match are skipped.
     let max = (typed.chars().count() / 3).max(1);
     let longest = known.iter().map(|name| name.len()).max().unwrap_or(0);
     if typed.is_empty() || typed.len() > longest + max {

@@ -45,7 +45,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
 /// Statements whose synonyms take other arguments: `isolate S3` does not mean `partition S3`.
 const OTHER_ARGUMENTS: [&str; 3] = ["partition", "link", "transfer"];
 
-/// Words that only a prompt understands, and what they do there.
+/// The commands that only work at a prompt, with their descriptions.
 const PROMPT_COMMANDS: [(&str, &str); 6] = [
     ("exit", "`exit` leaves the prompt; a script ends with its last line"),
     ("quit", "`quit` leaves the prompt; a script ends with its last line"),

@@ -44,7 +44,8 @@ fn of_statement(info: &StatementInfo) -> String {
     }
 }
 
-/// Returns the hint for `SET` or `set`. Capitals mean the store; the start of a setting's name means the setting.
+/// Returns the hint for `SET` or `set`. Upper case selects the store command, and a partly typed setting selects that
+/// setting.
 fn of_set(info: &StatementInfo, name: &str, rest: &[Word]) -> String {
     let store = Usage::of(b"SET").map_or("", |usage| usage.usage);
     let Some(first) = rest.first() else {
@@ -69,7 +70,7 @@ fn of_words(info: &StatementInfo, rest: &[Word]) -> Option<String> {
     }
 }
 
-/// `loss=0%  The chance that a message is lost. 0% to 100%`
+/// Returns the hint for a setting: its default, its summary and its allowed values.
 fn of_setting(words: &[Word], of_link: bool) -> Option<String> {
     let typed = words.last()?;
     let name = typed.split_once(b'=').map_or_else(|| typed.bare(), |(name, _)| name.bare())?;
@@ -95,7 +96,7 @@ fn of_condition(info: &StatementInfo, rest: &[Word]) -> Option<String> {
     forms(rest).map(|forms| format!("{before} {forms}"))
 }
 
-/// Returns the conditions that use a keyword already typed, or all that fit the named server or client.
+/// Returns the syntax of the conditions that match the keyword, server or client typed so far.
 fn forms(rest: &[Word]) -> Option<String> {
     let usages = || CONDITIONS.iter().map(|info| info.usage);
     let arguments = rest.iter().filter(|word| !values::is_party(word));

@@ -15,7 +15,7 @@ pub const MAX_NUMBER: u64 = 1_000_000_000_000;
 /// Maximum length of a list of terms.
 pub const MAX_ENTRIES: usize = 10_000;
 
-/// `S3`
+/// Parses a server, such as `S3`.
 pub(super) fn server(word: &Word) -> Result<ServerId, Error> {
     match named(word, "a server such as S1")? {
         Party::Server(id) => Ok(id),
@@ -23,7 +23,7 @@ pub(super) fn server(word: &Word) -> Result<ServerId, Error> {
     }
 }
 
-/// `S3` or `c1`
+/// Parses a server or a client, such as `S3` or `c1`.
 pub(super) fn party(word: &Word) -> Result<Party, Error> {
     named(word, "a server such as S1 or a client such as c1")
 }
@@ -60,7 +60,7 @@ pub(super) fn is_arrow(word: &Word) -> bool {
     word.is("->") || word.is("-")
 }
 
-/// `m17`
+/// Parses a message number, such as `m17`.
 pub(super) fn message_number(word: &Word) -> Option<u64> {
     named_number(word).and_then(|(letter, number)| (letter == 'm').then_some(number?.into()))
 }
@@ -91,7 +91,7 @@ pub(super) fn servers(word: &Word) -> Result<Vec<ServerId>, Error> {
     word.split(b',').iter().map(server).collect()
 }
 
-/// `true` or `false`
+/// Parses `true` or `false`.
 pub(super) fn truth(word: &Word) -> Result<bool, Error> {
     match () {
         () if word.is("true") => Ok(true),
@@ -116,7 +116,7 @@ pub(super) fn terms(word: &Word) -> Result<Vec<Term>, Error> {
     Ok(terms)
 }
 
-/// `2` or `2*99`
+/// Parses a term with an optional count: `2` or `2*99`.
 pub(super) fn repeated_term(word: &Word) -> Result<(Term, usize), Error> {
     let term = |word: &Word| {
         number(word, 1, MAX_NUMBER).map(Term).map_err(|_| {

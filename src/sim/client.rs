@@ -20,11 +20,11 @@ pub struct Client {
     pub believes: ServerId,
     /// The operation under way.
     pub open: Option<Call>,
-    /// The operations that wait for it to end.
+    /// The operations queued after the open one.
     pub waiting: ChunkedVec<Arc<Operation>>,
     /// The operations that ended, oldest first.
     pub closed: ChunkedVec<Arc<Call>>,
-    /// What it watches.
+    /// Its active watches.
     pub watches: Vec<Watch>,
     /// The events that its watches received, in order.
     pub heard: ChunkedVec<Arc<WatchEvent>>,
@@ -32,7 +32,7 @@ pub struct Client {
     pub deadline: Option<Deadline>,
     /// Its position in the retry order S1, S2, …. Only timeouts advance it.
     pub(super) retry_server: ServerId,
-    /// Its writes with an unknown outcome whose [`Fate`] is still open.
+    /// The sequence numbers of its writes that ended as unknown and whose [`Fate`] isn't decided yet.
     pub(super) unsettled: BTreeSet<u64>,
     pub(super) next_sequence: u64,
     pub(super) next_watch: u64,
@@ -72,7 +72,7 @@ pub struct Call {
     pub applied: Option<Index>,
     /// The real outcome, if the client doesn't know it but the simulator does.
     pub fate: Option<Fate>,
-    /// How many hints it followed since it last timed out.
+    /// The number of redirects that it followed since its last timeout.
     pub(super) hops: u32,
 }
 
@@ -129,7 +129,8 @@ impl Client {
         self.open.as_ref().or(self.closed.last().map(Arc::as_ref))
     }
 
-    /// Returns an operation that began, by its number. Simulated clients count from 1; real ones may skip numbers.
+    /// Looks up an open or closed call by its sequence number. Simulated clients count from 1; real ones may skip
+    /// numbers.
     pub fn call(&self, sequence: u64) -> Option<&Call> {
         if sequence >= self.next_sequence {
             return None;

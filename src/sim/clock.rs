@@ -6,7 +6,7 @@ use crate::raft::{Micros, Time};
 /// A clock with its own offset and rate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clock {
-    /// How fast it runs, against the run's own clock; never zero.
+    /// Its speed relative to simulation time; never zero.
     pub rate: Share,
     since: Time,
     showed: Time,
@@ -15,7 +15,7 @@ pub struct Clock {
 const EXACT: u128 = 1_000_000;
 
 impl Clock {
-    /// Returns a clock that shows the run's own time.
+    /// Creates a clock that matches simulation time.
     pub fn new() -> Clock {
         Clock { rate: Share(EXACT as u32), since: Time(0), showed: Time(0) }
     }
@@ -26,7 +26,7 @@ impl Clock {
         Time(self.showed.0.saturating_add(passed as u64))
     }
 
-    /// Returns the first moment of the run at which it shows at least `time`.
+    /// Returns the earliest simulation time at which this clock shows at least `time`.
     pub fn moment(&self, time: Time) -> Time {
         let passed = u128::from((time - self.showed).0) * EXACT;
         let passed = passed.div_ceil(u128::from(self.rate.0));

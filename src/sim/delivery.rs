@@ -144,7 +144,7 @@ impl Cluster {
 }
 
 impl ClientRequest {
-    /// Returns how it is served if it only reads.
+    /// Chooses how the request is served if it is a read.
     pub(super) fn read_path(&self, reads: Reads) -> ReadPath {
         match (self.operation.how, reads) {
             (ReadMode::Local, _) | (ReadMode::AsSet, Reads::Local) => ReadPath::Local,
@@ -154,7 +154,7 @@ impl ClientRequest {
         }
     }
 
-    /// Adds the settings that travel with a request through the log.
+    /// Converts it to a request for the store, adding the settings that are recorded in the log entry.
     pub(super) fn for_store(&self, settings: &Settings) -> Request {
         Request {
             client: self.client_id.0,

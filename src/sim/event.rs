@@ -24,7 +24,7 @@ pub struct Event {
     pub at: Time,
     /// The event that caused it, or `None` for a statement.
     pub cause: Option<EventId>,
-    /// What set it off.
+    /// What triggered the event.
     pub trigger: Trigger,
     /// The message in flight that the statement acted on, if any.
     pub handled: Option<Arc<Packet>>,
@@ -32,7 +32,7 @@ pub struct Event {
     pub news: Vec<EventDetail>,
 }
 
-/// What sets an event off.
+/// What triggers an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Trigger {
     /// A statement.
@@ -60,7 +60,7 @@ pub enum EventDetail {
     Lost(Arc<Packet>, Loss),
     /// A message reached a paused or blocked server and waits in its inbox.
     Queued(Arc<Packet>),
-    /// A server's store applied an entry. The response is there if it held a command.
+    /// A server's store applied an entry. `response` is `None` unless the entry held a command.
     Applied {
         server: ServerId,
         index: Index,
@@ -83,7 +83,7 @@ pub enum EventDetail {
     Stalled { server: ServerId, paused: bool },
     /// A client began an operation.
     Invoked { client: ClientId, sequence: u64, command: Command },
-    /// A client asks a server, the first time or again.
+    /// A client sent or resent its request to a server.
     Asked { client: ClientId, sequence: u64, server: ServerId, attempt: u32 },
     /// A client got an answer that does not end its operation.
     Told { client: ClientId, sequence: u64, by: ServerId, answer: Answer },
@@ -132,16 +132,16 @@ pub enum Loss {
 pub enum Outcome {
     /// The store's response.
     Answered(Response),
-    /// It was not done: the server asked does not lead. Only for `@S3`.
+    /// Refused, because the server isn't the leader. Only for requests to a named server, such as `@S3`.
     NotLeader,
-    /// It was not done: too much is uncommitted. Only for `@S3`.
+    /// Refused, because too many entries are uncommitted. Only for requests to a named server.
     Busy,
-    /// It may have happened or not, and may happen yet.
+    /// The client doesn't know whether the operation has taken effect or still will.
     Unknown,
 }
 
 impl Event {
-    /// Returns the messages sent in it, lost ones included.
+    /// Returns the messages sent during the event, including lost ones.
     pub fn sent(&self) -> impl Iterator<Item = &Arc<Packet>> {
         self.news.iter().filter_map(|news| match news {
             EventDetail::Sent(packet) => Some(packet),
@@ -149,7 +149,7 @@ impl Event {
         })
     }
 
-    /// Returns what servers decided in it.
+    /// Returns the servers' notes on their decisions during the event.
     pub fn notes(&self) -> impl Iterator<Item = (ServerId, &Note)> {
         self.news.iter().filter_map(|news| match news {
             EventDetail::Server(id, note) => Some((*id, note)),
@@ -157,7 +157,7 @@ impl Event {
         })
     }
 
-    /// Returns the message whose arrival set it off.
+    /// Returns the message whose arrival triggered the event, if any.
     pub fn arrival(&self) -> Option<(MessageId, Party)> {
         match &self.trigger {
             Trigger::Arrival(packet) => Some((packet.id, packet.to)),

@@ -113,8 +113,8 @@ impl Cluster {
         }
     }
 
-    /// Whether a client's open operation was applied or can still be, though a server refused it. Without a second
-    /// request there is nothing to look for.
+    /// Whether a client's open operation was or can still be applied, although a server refused it. That is only
+    /// possible if the request was retried or duplicated.
     pub(super) fn may_happen(&self, id: ClientId) -> bool {
         let open = self.clients.get(&id).and_then(|client| client.open.as_ref());
         open.filter(|call| call.attempts > 1 || call.copied).is_some_and(|call| {
@@ -140,7 +140,7 @@ impl Cluster {
     }
 }
 
-/// Returns a message that waits for a stalled process.
+/// Returns the message in an inbox item, or `None` for a finished write.
 fn queued_message(arrived: &InboxItem) -> Option<&Body> {
     match arrived {
         InboxItem::Message(packet) => Some(&packet.body),

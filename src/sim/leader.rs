@@ -46,7 +46,8 @@ impl Statement {
     }
 }
 
-/// Lists the leader once among new voters, and refuses a link from the leader to itself.
+/// Handles a server that is named twice once `leader` is resolved: removes the duplicate from a list of voters, and
+/// refuses a link from the leader to itself.
 fn without_repeats(mut statement: Statement, leader: ServerId) -> Result<Statement, Refused> {
     if let Statement::Reconfigure { voters, .. } = &mut statement {
         let mut is_named = false;

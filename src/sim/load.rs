@@ -13,7 +13,7 @@ use crate::store::{Bytes, Command};
 /// The maximum number of operations a second.
 pub const MAX_RATE: u32 = 10_000;
 
-/// The maximum number of keys of a kind.
+/// The maximum number of keys of each type.
 pub const MAX_KEYS: u32 = 1_000;
 
 /// The operations that a generator sends, and their rate.
@@ -46,9 +46,9 @@ pub enum Kind {
 /// The state of a load generator.
 #[derive(Clone, Debug)]
 pub struct Generator {
-    /// What it asks.
+    /// The operations that it sends, and their rate.
     pub load: Load,
-    /// Its next turn.
+    /// When its next operation is due.
     pub at: Time,
     pub(super) since: EventId,
     pub(super) order: u64,
@@ -109,7 +109,7 @@ impl Default for Load {
 }
 
 impl Generator {
-    /// Lets its next turn come one interval from now.
+    /// Schedules the next operation one interval from now.
     pub(super) fn restart(&mut self, now: Time, since: EventId) {
         (self.at, self.since) = (now + self.interval(), since);
     }

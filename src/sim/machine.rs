@@ -23,7 +23,7 @@ pub struct Machine {
     pub disk: Disk,
     /// Its own clock.
     pub clock: Clock,
-    /// Its next timer, in the run's time; `None` if it waits for nothing.
+    /// Its next timer, or `None` if no timer is set.
     pub timer: Option<Timer>,
     /// What arrived while it was paused or waited for its disk, oldest first.
     pub inbox: VecDeque<InboxItem>,
@@ -33,7 +33,7 @@ pub struct Machine {
 /// When a server's next timer fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
-    /// The moment, in the run's time.
+    /// The deadline, in simulation time.
     pub at: Time,
     /// The event in which it was set.
     pub since: EventId,
@@ -76,13 +76,13 @@ impl Machine {
         self.host.is_some() && !self.paused
     }
 
-    /// Whether its process reads messages and timers now: it runs, and does not wait for a disk that blocks.
+    /// Whether the process can handle messages and timers now: it is running and not blocked by its disk.
     pub fn is_responsive(&self) -> bool {
         self.is_running() && !self.disk.is_blocking()
     }
 
-    /// Returns when its election timer fires, in the run's time, and how long it was set to; `None` for a leader, a
-    /// learner and a process that is down.
+    /// Returns the election timer's deadline in simulation time, and its full duration. Returns `None` for a leader,
+    /// a learner or a crashed server.
     pub fn election_due(&self) -> Option<(Time, Micros)> {
         let server = &self.host.as_ref()?.server;
         server.next_deadline().filter(|_| !server.is_leader())?;

@@ -83,7 +83,7 @@ impl Network {
         self.links.get(&(from, to))?.own.as_ref()
     }
 
-    /// Returns what went over this link in this direction.
+    /// Returns the message counts for one direction of a link.
     pub fn counts(&self, from: Party, to: Party) -> Counts {
         self.links.get(&(from, to)).map_or_else(Counts::default, |link| link.counts)
     }
@@ -149,7 +149,7 @@ impl Network {
         self.holds.iter().rev().find(|hold| hold.pattern.fits(packet)).is_some_and(|hold| hold.holds)
     }
 
-    /// Returns the oldest message in flight that fits.
+    /// Returns the oldest message in flight that matches the pattern.
     pub fn oldest(&self, pattern: &Pattern) -> Option<&Flight> {
         self.in_flight.values().find(|flight| pattern.fits(&flight.packet))
     }

@@ -30,7 +30,7 @@ pub struct Packet {
     pub arrives_at: Time,
     /// The event in which it was sent.
     pub sent_in: EventId,
-    /// The message that it is a copy of.
+    /// The original message, if this one is a duplicate.
     pub copy_of: Option<MessageId>,
 }
 
@@ -43,9 +43,9 @@ pub enum Body {
     Request(ClientRequest),
     /// To a client.
     Reply(ClientReply),
-    /// From a client that watches.
+    /// A client's request for changes to watched keys.
     Watch(WatchRequest),
-    /// To a client that watches.
+    /// A server's report of changes to watched keys.
     News(WatchReply),
 }
 
@@ -63,7 +63,7 @@ pub struct ClientRequest {
 pub struct ClientReply {
     /// The request it answers.
     pub sequence_num: u64,
-    /// What the client is told.
+    /// The server's answer.
     pub answer: Answer,
 }
 
@@ -73,9 +73,9 @@ pub struct WatchRequest {
     pub client_id: ClientId,
     /// The number of the watch among the client's watches.
     pub watch: u64,
-    /// The last revision that it knows.
+    /// The last revision that the client knows.
     pub after: u64,
-    /// What it watches.
+    /// The watched key or prefix.
     pub watched: WatchTarget,
 }
 
@@ -84,7 +84,7 @@ pub struct WatchRequest {
 pub struct WatchReply {
     /// The number of the watch among the client's watches.
     pub watch: u64,
-    /// What happened.
+    /// The changes to the watched keys.
     pub report: Report,
 }
 
@@ -108,7 +108,7 @@ pub struct Between {
     pub both: bool,
 }
 
-/// `term>=2`
+/// A test of one message field, such as `term>=2`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldTest {
     /// The field's name.
@@ -136,7 +136,7 @@ pub enum Comparison {
     AtLeast,
 }
 
-/// The kinds of client message and their fields, beside [`KINDS`] of the servers.
+/// The kinds of client message and their fields. [`KINDS`] lists those between servers.
 pub const CLIENT_KINDS: &[(&str, &[(&str, crate::raft::message::FieldKind)])] = &[
     (
         "ClientRequest",
@@ -201,7 +201,7 @@ impl Packet {
         }
     }
 
-    /// Returns the message, if servers exchange it.
+    /// Returns the Raft message, or `None` if the packet is to or from a client.
     pub fn message(&self) -> Option<&Message> {
         match &self.body {
             Body::Server(message) => Some(message),

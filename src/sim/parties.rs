@@ -5,7 +5,7 @@ use super::statement::{ClientId, Party, Statement};
 use crate::raft::ServerId;
 use crate::raft::message::Field;
 
-/// What to do with each server and each client. It may replace them.
+/// Callbacks for each server and client in a statement. They may change the ids.
 pub(crate) struct Visitor<'a> {
     pub server: &'a mut dyn FnMut(&mut ServerId),
     pub client: &'a mut dyn FnMut(&mut ClientId),

@@ -25,9 +25,9 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::store::fnv;
 pub use requests::serve;
 
-/// Above this size of its snapshot, a server's digest leaves the contents of the store out, to stay fast.
+/// The largest snapshot size at which a server's digest includes the store's contents. Hashing more would be slow.
 const MAX_DIGESTED_BYTES: usize = 1 << 20;
-/// Clocks are corrected by a few microseconds after each start. That is not worth an event.
+/// The smallest clock correction that is shown as an event. Tiny ones happen after every start.
 const MIN_VISIBLE_SKIP: Micros = Micros::millis(100);
 
 /// One step of a real cluster.
@@ -47,7 +47,7 @@ pub enum RealEvent {
     Request { server: ServerId, client: ClientId, sequence: u64, operation: Operation },
     /// `real refused c7`: the client learns that no leader took its request.
     Refused(ClientId),
-    /// `real start S1 2`: a process starts. Its disk has `kept` of the writes that its crash interrupted.
+    /// `real start S1 2`: a server starts. `kept` is how many of the writes pending at its crash reached the disk.
     Start { server: ServerId, kept: u64 },
     /// `real skip S1 20s`: a server puts its clock forward to that of the cluster.
     Skip(ServerId, Micros),
@@ -59,10 +59,10 @@ pub enum RealEvent {
     Off,
 }
 
-/// How long the consequences of an event took. They only serve to draw them.
+/// The measured durations of an event's messages and write. They are only used for drawing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Durations {
-    /// For each message to a server, in order; `None` if it isn't known to have arrived.
+    /// The travel time of each message to a server, in sending order; `None` if it isn't known to have arrived.
     pub messages: VecDeque<Option<Micros>>,
     pub write: Option<Micros>,
 }
@@ -72,7 +72,7 @@ pub struct Durations {
 pub(super) struct Replay {
     /// What the servers' clocks show at time 0.
     pub clock: Time,
-    /// Those of the current event.
+    /// The measured durations for the current event.
     pub durations: Durations,
     /// The pending writes of crashed servers. Only the restart shows which of them reached the disk.
     pub interrupted: BTreeMap<ServerId, VecDeque<PendingWrite>>,
@@ -117,7 +117,7 @@ pub fn digest(Host { server, store, .. }: &Host) -> u64 {
 }
 
 impl Cluster {
-    /// Whether this replays real servers, so that nothing happens by itself.
+    /// Whether the run replays real servers. In a replay, only statements cause events.
     pub fn is_replay(&self) -> bool {
         self.replay.is_some()
     }

@@ -22,7 +22,7 @@ pub struct Settings {
     pub snapshot_every: u64,
     /// How long a client waits before it asks the next server.
     pub client_timeout: Micros,
-    /// How long a silent session lives in log time; zero for ever.
+    /// How long an idle session is kept, in log time; zero means forever.
     pub session_timeout: Micros,
     /// How many old revisions the store keeps.
     pub revisions: u64,
@@ -39,7 +39,7 @@ pub struct LinkSettings {
     pub duplicate: Share,
 }
 
-/// A share of the whole in parts per million: 20 % is 200,000.
+/// A fraction in parts per million: 20 % is 200,000.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Share(pub u32);
 

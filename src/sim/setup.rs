@@ -82,7 +82,7 @@ impl Cluster {
     }
 }
 
-/// Returns how fast a server's clock runs: drawn once, at most `drift` off.
+/// Picks a random speed for a server's clock. It differs from 100 % by at most `drift`.
 pub(super) fn drawn_rate(seed: u64, id: ServerId, drift: Share) -> Share {
     let mut stream = RandomStream::new(seed, Purpose::Clock(id));
     let off = u64::from(drift.0).min(999_999);

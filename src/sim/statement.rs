@@ -27,10 +27,10 @@ pub enum Party {
     Client(ClientId),
 }
 
-/// What a run begins with.
+/// The initial state of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setup {
-    /// How many servers, S1 to S`n`, all voters; at least 1.
+    /// The number of servers, at least 1. All are voters.
     pub servers: u16,
     /// The random seed.
     pub seed: u64,
@@ -43,7 +43,7 @@ pub struct Setup {
     pub saved: Vec<Saved>,
 }
 
-/// What one server holds at time 0.
+/// The initial state of one server, from a `given` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Given {
     pub server: ServerId,
@@ -51,7 +51,7 @@ pub struct Given {
     pub term: Option<Term>,
     /// Its vote in that term.
     pub vote: Option<ServerId>,
-    /// A snapshot of an empty store before the log, as last index and term.
+    /// The last index and term of its snapshot, if it has one. The snapshot holds an empty store.
     pub snapshot: Option<(Index, Term)>,
     /// Its entries.
     pub log: Vec<GivenEntries>,
@@ -59,7 +59,7 @@ pub struct Given {
     pub commit: Option<Index>,
 }
 
-/// A run of equal entries, stored once because a short line can give thousands.
+/// Consecutive equal entries, stored as one entry and a count, because there can be thousands.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GivenEntries {
     /// The term of each.
@@ -82,7 +82,7 @@ impl Given {
     }
 }
 
-/// Something done to a running cluster at one moment.
+/// An action on a running cluster, such as a fault or a client's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
     /// `set NAME=VALUE …`
@@ -170,13 +170,13 @@ pub enum DiskFault {
     Fails,
     /// Writes wait until there is space again.
     Full,
-    /// It confirms writes that it has not kept: a crash loses all since the fault began.
+    /// Writes are confirmed but not persisted: a crash loses every write since the fault began.
     Forgets,
     /// A write takes a time in this range and blocks the whole server: it reads no messages, and no timer fires.
     Blocks(Micros, Micros),
 }
 
-/// How long a write on a disk that blocks takes if no time is given.
+/// The default write time for `disk S1 blocks`.
 const DEFAULT_BLOCK_TIME: Micros = Micros::millis(500);
 
 impl DiskFault {
@@ -215,7 +215,7 @@ pub struct Ends {
 pub struct HandMade {
     /// The claimed sender.
     pub from: ServerId,
-    /// Who gets it.
+    /// The receiver.
     pub to: ServerId,
     /// Its kind, as in [`crate::raft::message::KINDS`].
     pub kind: &'static str,
@@ -229,7 +229,7 @@ pub struct Operation {
     pub command: Command,
     /// `@S3`: ask this server only, once.
     pub at: Option<ServerId>,
-    /// How a read is served; `None` uses the `reads` setting.
+    /// How a read is served.
     pub how: ReadMode,
     /// `@5`: read as of this revision.
     pub revision: Option<u64>,
@@ -238,7 +238,7 @@ pub struct Operation {
 /// How a read is served.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum ReadMode {
-    /// As the setting `reads` says.
+    /// As chosen by the `reads` setting.
     #[default]
     AsSet,
     /// From the server's own state, which may be stale.
@@ -247,7 +247,7 @@ pub enum ReadMode {
     Follower,
 }
 
-/// A statement that could not be done, and why. Nothing changed.
+/// The reason why a statement was refused. A refused statement changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refused(pub String);
 
@@ -264,7 +264,7 @@ impl Statement {
         }
     }
 
-    /// Whether it acts on a server's configuration through a leader.
+    /// Whether the statement asks a leader to change the cluster's membership.
     #[deprecated(since = "0.2.0", note = "match on the statement")]
     pub fn is_membership_change(&self) -> bool {
         matches!(

@@ -14,10 +14,10 @@ use super::statement::ClientId;
 use crate::raft::ServerId;
 use crate::store::{Told, WatchTarget};
 
-/// One thing that a client watches.
+/// A client's watch on a key or prefix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Watch {
-    /// Which of the client's watches it is, from 1.
+    /// Its number among the client's watches, from 1.
     pub number: u64,
     /// What is watched.
     pub watched: WatchTarget,

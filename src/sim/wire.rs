@@ -4,17 +4,17 @@
 //! by a flag:
 //!
 //! ```text
-//! message   version 1 byte: 1, kind 1 byte, and its fields, numbers if nothing else is said
+//! message   version 1 byte: 1, kind 1 byte, and its fields, which are numbers unless noted
 //!   1 to 11 of servers: host::wire
-//!   12 ClientRequest   clientId, sequenceNum, server if one alone is asked, how 1 byte: 0 as set, 1 local,
+//!   12 ClientRequest   clientId, sequenceNum, server if one is named, how 1 byte: 0 as set, 1 local,
 //!                      2 follower; revision if it is not the latest; command
-//!   13 ClientReply     sequenceNum, answer 1 byte: 0 done, and behind it the response; 1 not the leader, 2 leadership
-//!                      lost, and behind each the server that leads, if it is known; 3 busy
+//!   13 ClientReply     sequenceNum, answer 1 byte: 0 done, followed by the response; 1 not the leader, 2 leadership
+//!                      lost, each followed by the leader if it is known; 3 busy
 //!   14 WatchRequest    clientId, watch, after, prefix flag, name bytes
-//!   15 WatchReply      watch, after, upto, missed if some are, changes: how many, then as many times
-//!                      revision, key bytes, and the value if it is there
-//! value     0 and bytes for a string; 1, how many, then pairs of bytes, rising, for a hash; 2, how many, then bytes,
-//!           rising, for a set
+//!   15 WatchReply      watch, after, upto, missed if any, changes: count, then for each
+//!                      revision, key bytes, and the value if any
+//! value     0 and bytes for a string; 1, count, then pairs of bytes, sorted, for a hash; 2, count, then bytes,
+//!           sorted, for a set
 //! ```
 //!
 //! Commands and responses are written as in an [entry](crate::store::wire).

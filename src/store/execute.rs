@@ -1,7 +1,7 @@
 //! Executes single commands.
 //!
-//! Commands reach a value through one of three helpers: `view` reads it, `put` adds to it or creates it, and
-//! `take` removes from it. Each fails with WRONGTYPE, and changes nothing, if the key holds another type.
+//! Commands reach a value through one of three helpers: `read_value`, `update_value` and `remove_items`. Each fails
+//! with WRONGTYPE, and changes nothing, if the key holds another type.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -53,7 +53,7 @@ impl Store {
         self.serve(request, guarantee)
     }
 
-    /// Applies an entry that carries nothing for the store, a no-op or a configuration.
+    /// Applies an entry without a command: a no-op or a configuration.
     pub fn apply_nothing(&mut self, index: u64, stamp: u64) {
         self.advance(index, stamp, None);
     }

@@ -1,4 +1,4 @@
-//! True Refusals, True Matches, Lone Lease, Shared Majorities.
+//! Tests violations of True Refusals, True Matches, Lone Lease and Shared Majorities.
 
 use super::*;
 use crate::raft::note::Note;
@@ -56,7 +56,7 @@ fn a_follower_that_lacks_what_its_leader_counts() {
         },
         &[(TrueMatches, "S1 takes S2 to hold entry 4, which is not on its disk")],
     );
-    // In a later term it may have lost the entry since it said that it had it.
+    // A follower in a later term may have deleted the entry after acknowledging it.
     check(
         |fixture| {
             fixture.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(2);

@@ -1,4 +1,4 @@
-//! Log Matching, State Machine Safety, Committed Stays.
+//! Tests violations of Log Matching, State Machine Safety and Committed Stays.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Election Safety, Leader Append-Only, Leader Completeness.
+//! Tests violations of Election Safety, Leader Append-Only and Leader Completeness.
 
 use super::*;
 

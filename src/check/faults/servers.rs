@@ -1,4 +1,4 @@
-//! Monotonic, Well-Formed, Linearizability.
+//! Tests violations of Monotonic, Well-Formed and Linearizability.
 
 use super::*;
 

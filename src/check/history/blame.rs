@@ -20,14 +20,14 @@ const START_INTERVAL: usize = 8;
 /// The budget of the search, in steps.
 const EFFORT: usize = 2_000_000;
 
-/// The latest calls of a line, and what each was answered.
+/// The latest calls on one group of keys, with their answers.
 struct LineCalls {
     ids: Vec<(CallId, Option<Response>)>,
     calls: Calls<KeyValue>,
     commands: BTreeMap<CallId, Arc<Command>>,
 }
 
-/// Describes why a line isn't linearizable.
+/// Describes why the calls on one group of keys aren't linearizable.
 pub(super) fn describe(history: &History, line: usize) -> String {
     let line_calls = LineCalls::of(history, line);
     let blamed = smallest(&line_calls.calls, EFFORT);
@@ -130,7 +130,7 @@ fn start(moments: &[(CallId, CallEvent)], given: Keys) -> (usize, Keys, BTreeSet
     found
 }
 
-/// Returns where the latest calls begin.
+/// Returns the position in `moments` at which the last [`MAX_RECENT_CALLS`] calls begin.
 fn begin_of_latest(moments: &[(CallId, CallEvent)]) -> usize {
     let begins =
         moments.iter().enumerate().rev().filter(|(_, (_, what))| matches!(what, CallEvent::Begins(_)));

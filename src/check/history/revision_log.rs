@@ -32,12 +32,12 @@ pub(super) struct RevisionLog {
     broken: bool,
 }
 
-/// A read of revisions that has not ended.
+/// An unanswered read whose answer depends on revisions.
 #[derive(Clone, Debug)]
 struct Read {
     call: CallId,
     operation: Arc<Operation>,
-    /// The lowest values of the latest and the oldest revision that its answer may reflect.
+    /// Lower bounds for the store's latest and oldest revision at the time when the read is served.
     latest: u64,
     oldest: u64,
 }
@@ -45,11 +45,11 @@ struct Read {
 #[derive(Clone, Debug)]
 struct Watch {
     watched: WatchTarget,
-    /// The last revision delivered, and its last key delivered; `None` for all of its keys.
+    /// The revision and key of the last change delivered. The key is `None` if the whole revision was delivered.
     told: (u64, Option<Bytes>),
 }
 
-/// A change of a key.
+/// A revision, a key that it changed, and the new value (`None` if the key was deleted).
 type One<'a> = (u64, &'a Bytes, Option<&'a StoredValue>);
 
 impl RevisionLog {
@@ -78,7 +78,7 @@ impl RevisionLog {
 
 // Watches.
 impl RevisionLog {
-    /// Checks that a watch which asks for changes after a revision has received all up to it.
+    /// Checks that a watch has received every change up to revision `after` before it asks for later ones.
     pub fn check_watch_request(
         &mut self,
         watch: CallId,
@@ -145,7 +145,7 @@ impl RevisionLog {
     }
 }
 
-/// Whether its answer depends on revisions, and not on the latest state only.
+/// Whether the operation's answer depends on revisions, and not only on the latest state.
 pub(in crate::check) fn needs_revisions(operation: &Operation) -> bool {
     match operation.command {
         Command::History { .. } | Command::Watch { .. } => true,
@@ -214,8 +214,8 @@ impl RevisionLog {
         keys
     }
 
-    /// Whether `response` was the key's history at some revision in `latest`, with compaction anywhere between
-    /// `oldest` and now.
+    /// Whether `response` is a valid answer to `HISTORY` at some revision in `latest`. The store may have been
+    /// compacted up to any revision from `oldest` to the oldest one kept now.
     fn is_possible_history(
         &self,
         key: &Bytes,
@@ -260,7 +260,7 @@ fn describe_watcher((client, _): CallId, watch: &Watch) -> String {
     format!("c{client} watches {} and", watch.watched)
 }
 
-/// `x=1 of revision 4`
+/// Formats a change, as in `x=1 of revision 4`.
 fn describe_change((revision, key, held): One) -> String {
     let key = text::name(key);
     let list =

@@ -35,7 +35,7 @@ fn asks(history: &mut History, watched: &str, after: u64) -> Option<String> {
     take(history, Step::Asks { watch: (2, 1), watched, after })
 }
 
-/// `4 x=1`, `4 -x`, `missed 3`
+/// Delivers a watch event, written as `4 x=1`, `4 -x` or `missed 3`. Returns the violation, if any.
 fn receive(history: &mut History, reported: &str) -> Option<String> {
     let (revision, change) = reported.split_once(' ').unwrap();
     let heard = match (revision, change.split_once('=')) {

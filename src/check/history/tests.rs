@@ -40,8 +40,8 @@ impl History {
     }
 }
 
-/// Plays lines such as `c1: SET x 1`, `c1 -> OK`, `c1 unknown` and `c1 refused`, and compares the first violation, or
-/// `safe`.
+/// Builds a history from lines such as `c1: SET x 1`, `c1 -> OK`, `c1 unknown` and `c1 refused`. Checks that its
+/// first violation is `message`; `safe` means none.
 fn check(lines: &str, message: &str) {
     let mut history = History::new(&[]);
     let mut sequences = [0u64; 10];
@@ -243,7 +243,7 @@ fn beyond_the_budget_nothing_is_claimed() {
     assert_eq!(history.verdict(), Verdict::NotDecided);
 }
 
-/// Returns a few calls on few keys.
+/// Generates a command from a small set, so that calls often use the same key.
 fn few_commands() -> impl Strategy<Value = Command> {
     let lines = [
         "INCR x",
@@ -283,7 +283,7 @@ fn few_commands() -> impl Strategy<Value = Command> {
     prop::sample::select(lines.map(command).to_vec())
 }
 
-/// One call of a small history: when it begins and ends, and what became of it.
+/// A generated call with its start time, end time and outcome.
 #[derive(Clone, Debug)]
 struct Small {
     command: Command,

@@ -11,7 +11,7 @@ pub type Value = Option<Arc<str>>;
 /// The register's value.
 pub type State = Value;
 
-/// One value that is read, written, swapped and appended to.
+/// A register that supports read, write, compare-and-swap and append.
 #[derive(Clone, Copy, Debug)]
 pub struct Cell;
 
@@ -33,7 +33,7 @@ pub enum Deed {
 pub enum Said {
     /// The value that was read.
     Found(Value),
-    /// Written, or appended.
+    /// The write or append succeeded.
     Done,
     /// Whether it was swapped.
     Swapped(bool),

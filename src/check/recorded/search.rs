@@ -96,7 +96,8 @@ pub(crate) fn final_state<M: Foresee>(
     Err(Verdict::NotLinearizable)
 }
 
-/// Whether the object was in this state before since the last answer, with fewer lost calls spent.
+/// Whether the path already reached this state since its last answered call. Reaching it again only wastes lost
+/// calls.
 fn was_visited<M: Foresee>(path: &[Node<M>], state: &Arc<M::State>) -> bool {
     let since = path.iter().rposition(|place| place.by_answer).unwrap_or(0);
     path[since..].iter().any(|place| place.state == *state)
@@ -123,7 +124,7 @@ struct Search<'a, M: Foresee> {
     /// One past the highest position of an ordered call.
     reached: usize,
     lost: Vec<Lost<'a, M>>,
-    /// Whether a value can grow.
+    /// Whether the history contains a call that builds on the previous value, such as an append.
     grows: bool,
     tried: BTreeMap<Point<M>, Vec<Spent>>,
 }
@@ -138,21 +139,21 @@ struct Answered<'a, M: Foresee> {
     changes: bool,
     previous: usize,
     next: usize,
-    /// The neighbours in the order of their ends.
+    /// The neighbours in the list that is sorted by end time.
     previous_end: usize,
     next_end: usize,
 }
 
-/// Lost calls with the same operation.
+/// A group of calls that have the same operation and never got an answer.
 struct Lost<'a, M: Foresee> {
     deed: &'a M::Call,
-    /// When they began, in order.
+    /// Their start times, in ascending order.
     begin: Vec<usize>,
-    /// How many have happened.
+    /// How many of them the current order uses.
     spent: usize,
 }
 
-/// What happens next.
+/// One way to extend the order.
 #[derive(Clone, Copy)]
 enum Step {
     Answered(usize),
@@ -172,17 +173,17 @@ struct Taken {
 struct Node<M: Foresee> {
     state: Arc<M::State>,
     options: Vec<Step>,
-    /// What comes after the options.
+    /// The group of steps to try once `options` is empty.
     left: Left,
     taken: Option<Taken>,
-    /// Whether it was reached by a call that was answered.
+    /// Whether the step to this node was an answered call.
     by_answer: bool,
 }
 
-/// What to try when a node's options are used up.
+/// The group of steps that a node tries next.
 #[derive(Clone, Copy)]
 enum Left {
-    /// All answered calls but the first few.
+    /// The answered calls that were not among the first options.
     Others,
     Lost,
     Nothing,
@@ -191,7 +192,7 @@ enum Left {
 /// A cache key: the state, `reached`, and the earlier calls that aren't ordered yet.
 type Point<M> = (Arc<<M as Model>::State>, usize, Vec<usize>);
 
-/// The number of lost calls used of each kind, without zeros.
+/// Pairs of a group of lost calls and how many of them are used. Unused groups are left out.
 type Spent = Vec<(usize, usize)>;
 
 impl<'a, M: Foresee> Search<'a, M> {
@@ -264,7 +265,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         self.answered.get(self.first_end).map_or(usize::MAX, |call| call.ends)
     }
 
-    /// Returns the calls that end first among those that may come next, in the order of their ends.
+    /// Returns the first few calls that may come next, sorted by end time.
     fn first_candidates(&self) -> Vec<usize> {
         let deadline = self.deadline();
         let known = |place: usize| (place != NONE).then_some(place);
@@ -273,7 +274,8 @@ impl<'a, M: Foresee> Search<'a, M> {
         by_end.take(FIRST_OPTIONS).filter(|place| self.answered[*place].begins <= deadline).collect()
     }
 
-    /// Returns all others that may come next in this state, the best last.
+    /// Returns the possible steps that `first_candidates` left out, except lost calls. The most promising one is
+    /// last.
     fn other_candidates(&self, state: &Arc<M::State>) -> Vec<Step> {
         let (deadline, few) = (self.deadline(), self.first_candidates());
         let next = self.remaining().take_while(|place| self.answered[*place].begins <= deadline);
@@ -284,7 +286,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         alone.chain(next.into_iter().map(Step::Answered)).collect()
     }
 
-    /// Returns the lost calls that may come next in this state and change it, the best last.
+    /// Returns the lost calls that may come next and would change the state. The most promising one is last.
     fn lost_before(&self, deadline: usize, state: &Arc<M::State>) -> Vec<Step> {
         let begun = |lost: &Lost<M>| lost.begin.get(lost.spent).is_some_and(|begins| *begins < deadline);
         let kinds = (0..self.lost.len()).filter(|kind| begun(&self.lost[*kind])).map(Step::Lost);
@@ -314,7 +316,7 @@ impl<'a, M: Foresee> Search<'a, M> {
             Step::Answered(place) => {
                 let call = &self.answered[place];
                 if M::reads_only(call.deed) {
-                    // A state that is not written to is not copied.
+                    // A read runs on a temporary copy, so the next node keeps sharing the state.
                     M::step(&mut (**state).clone(), call.deed) == *call.said
                 } else {
                     M::step(Arc::make_mut(&mut after), call.deed) == *call.said
@@ -425,7 +427,7 @@ impl<'a, M: Foresee> Search<'a, M> {
         }
     }
 
-    /// Whether this point is a known dead end, even with fewer lost calls used.
+    /// Whether the search already failed from here, with at least as many lost calls left to use.
     fn is_dead_end(&self, state: &Arc<M::State>) -> bool {
         !self.tried.is_empty() && {
             let known = self.tried.get(&self.point(state));

@@ -11,7 +11,7 @@ use crate::check::linearize::Verdict;
 /// The base budget of one attempt, in steps.
 const ATTEMPT_BUDGET: usize = 200_000;
 
-/// Returns the positions of the calls to blame in a history without an order. `effort` limits the total steps.
+/// Returns the indexes of a small set of calls that makes the history non-linearizable. `effort` limits the steps.
 pub fn smallest<M: Foresee>(calls: &Calls<M>, effort: usize) -> Vec<usize> {
     let mut effort = Effort { left: effort };
     let cut = effort.cut(calls);
@@ -39,7 +39,7 @@ struct Effort {
 }
 
 impl Effort {
-    /// Whether it is certain that there is no order.
+    /// Whether the calls are proven non-linearizable within the budget.
     fn has_no_order<M: Foresee>(&mut self, calls: &Calls<M>) -> bool {
         let share = self.left.min(ATTEMPT_BUDGET + 20 * calls.calls.len());
         let mut budget = share;
@@ -48,7 +48,7 @@ impl Effort {
         verdict == Verdict::NotLinearizable
     }
 
-    /// Finds the smallest set of fewer than `count` calls without an order. It must include the last answered call.
+    /// Finds the smallest non-linearizable set of fewer than `count` calls that includes the last answered call.
     fn fewer_than<M: Foresee>(&mut self, count: usize, cut: &Calls<M>) -> Option<Vec<usize>> {
         let ends =
             cut.calls.iter().enumerate().filter_map(|(place, call)| Some((call.end.as_ref()?.0, place)));
@@ -60,7 +60,7 @@ impl Effort {
             .find_map(|more| self.extend_to_conflict(vec![last.1], more, &others, cut))
     }
 
-    /// Tries to extend `these` by `more` of the `others` to a set without an order.
+    /// Tries to make `these` non-linearizable by adding `more` calls from `others`.
     fn extend_to_conflict<M: Foresee>(
         &mut self,
         these: Vec<usize>,
@@ -84,7 +84,7 @@ impl Effort {
         self.has_no_order(&with_answers_of(cut, &these)).then_some(these)
     }
 
-    /// Returns the history up to the first answer that leaves no order.
+    /// Returns the shortest prefix of the history that is not linearizable.
     fn cut<M: Foresee>(&mut self, calls: &Calls<M>) -> Calls<M> {
         let mut ends: Vec<usize> = calls.calls.iter().filter_map(|call| Some(call.end.as_ref()?.0)).collect();
         ends.sort_unstable();
@@ -101,7 +101,7 @@ fn history_until<M: Foresee>(calls: &Calls<M>, moment: usize) -> Calls<M> {
     Calls { state: calls.state.clone(), calls: known.collect() }
 }
 
-/// Returns the history with only the answers of `some`.
+/// Returns the history with all answers removed, except those of the calls at the given indexes.
 fn with_answers_of<M: Foresee>(calls: &Calls<M>, some: &[usize]) -> Calls<M> {
     let claimed = |(place, call): (usize, &Call<M>)| Call {
         end: call.end.clone().filter(|_| some.binary_search(&place).is_ok()),

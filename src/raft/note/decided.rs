@@ -72,7 +72,7 @@ impl Note {
         self.rule().into_iter().chain(self.supporting_rules().iter().copied())
     }
 
-    /// Returns the rules beside the one that decided it.
+    /// Returns the rules that the decision relies on, other than the deciding one.
     fn supporting_rules(&self) -> &'static [Rule] {
         match self {
             Note::ElectionStarted { .. } => &[Rule::RandomTimeout, Rule::PersistTerm, Rule::PersistVote],
@@ -103,8 +103,8 @@ impl Note {
     }
 }
 
-/// Returns the rules involved in accepting entries: whether some were written, some matched, and some follow them in
-/// the log.
+/// Returns the rules involved in accepting entries. The flags say whether entries were written, whether some were
+/// already in the log, and whether the log continues after them.
 fn acceptance_rules(written: bool, matching: bool, behind: bool) -> &'static [Rule] {
     use Rule::{AcknowledgeWhatWasChecked, KeepMatching, PersistEntries};
     match (written, matching, behind) {

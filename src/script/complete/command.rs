@@ -27,7 +27,7 @@ pub fn candidates_after(words: &[Word], known: &KnownNames) -> Vec<Candidate> {
     }
 }
 
-/// Returns the name that the usage gives the next argument.
+/// Returns the name of the next argument in the command's usage, such as `key`.
 fn argument(usage: &Usage, before: &[Word]) -> Option<&'static str> {
     let watches_prefix = usage.name == "WATCH" && before.first().is_some_and(|word| word.is("prefix"));
     let last = usage.arguments().last().filter(|_| usage.usage.ends_with('…'));

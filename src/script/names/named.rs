@@ -5,7 +5,7 @@ use crate::script::line::{Claim, Condition, Line};
 use crate::sim::real::RealEvent;
 use crate::sim::statement::{Given, Party, Statement};
 
-/// What a line names, in order.
+/// The servers and clients that a line names, in order.
 #[derive(Default)]
 pub struct Named {
     /// Those that must already exist.

@@ -56,7 +56,7 @@ pub fn ask(client: ClientId, words: &[Word], end: Span) -> Result<Line, Error> {
 /// The usage shown for errors in `@` suffixes.
 const ADDRESS_USAGE: &str = "GET x [@S3 [local | follower]] [@5]";
 
-/// `@S3`, `@S3 local`, `@5`
+/// Parses the suffixes `@S3`, `@S3 local` and `@5` into the operation.
 fn parse_address(words: &mut Cursor, operation: &mut Operation) -> Result<(), Error> {
     let word = words.next("@S3")?;
     let Some((before, name)) = word.split_once(b'@').filter(|(before, _)| before.bytes().is_empty()) else {
@@ -144,7 +144,7 @@ fn hash(words: &[Word]) -> Vec<Argument> {
     if !words.iter().all(is_pair) {
         return words.iter().map(whole).collect();
     }
-    // Only a colon outside quotes can end a name that has colons itself: `"a:b":c`.
+    // A field name that contains a colon is quoted, so split at the first unquoted colon: `"a:b":c`.
     let named = |word: &Word| word.split_once(b':').filter(|(field, _)| field.bytes().contains(&b':'));
     if words.iter().all(|word| named(word).is_none()) {
         return words.iter().map(|word| (pair(word), word.span)).collect();

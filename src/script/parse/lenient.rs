@@ -18,7 +18,7 @@ const SERVER_STATEMENTS: [&str; 14] = [
     "promote", "demote", "remove",
 ];
 
-/// A line with more words was not written by hand.
+/// The maximum number of words that are rewritten. Nobody types a longer line by hand.
 const MAX_WORDS: usize = 500;
 
 /// Words that are ignored.
@@ -193,14 +193,14 @@ fn server_name(word: &str) -> String {
     if is_number { format!("S{digits}") } else { word.to_owned() }
 }
 
-/// `S1,S2 | S3`, `S1,S2 S3`, `[S1 S2] [S3]`, `S1 S2 vs S3`
+/// Normalizes the groups of a partition: `S1,S2 | S3`, `S1,S2 S3`, `[S1 S2] [S3]` or `S1 S2 vs S3`.
 fn groups(words: &[Word]) -> Vec<Word> {
     let texts: Vec<String> = words.iter().filter_map(Word::bare).collect();
     let has = |signs: &[char]| texts.iter().any(|text| text.contains(signs));
     let is_bracketed = has(&['[', '{', '(']);
     let has_bar = has(&['|', '/', ';']) || texts.iter().any(|text| text.eq_ignore_ascii_case("vs"));
     let is_open = texts.iter().any(|text| text.starts_with(',') || text.ends_with(','));
-    // Without any other sign, commas join and spaces separate.
+    // Without brackets or bars, spaces separate the groups, and commas separate the servers in a group.
     let by_words = !is_bracketed && !has_bar && !is_open && has(&[',']);
     let bar = |word: &Word| Word::typed("|", word.span);
     let mut all: Vec<Word> = Vec::new();
@@ -268,7 +268,7 @@ fn normalize_arrows(text: &str) -> String {
     both.iter().fold(text, |text, sign| text.replace(sign, " - ")).replace(',', " ")
 }
 
-/// `S1 is leader`, `leader = S2`, `S2 crashed`
+/// Normalizes conditions such as `S1 is leader`, `leader = S2` and `S2 crashed`.
 fn condition(words: &[Word]) -> Vec<Word> {
     let words = words.iter().filter(|word| !word.bare().is_some_and(|text| is_filler(&text)));
     let mut all: Vec<Word> = Vec::new();
@@ -284,7 +284,7 @@ fn condition(words: &[Word]) -> Vec<Word> {
                 field
             },
         );
-        // The paper calls a role a state.
+        // The Raft paper says "state" for a role, so accept `state=leader` as `role=leader`.
         let role = word.split_once(b'=').filter(|(name, value)| {
             name.is("state")
                 && ROLES.iter().any(|role| value.is(role))

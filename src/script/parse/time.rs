@@ -10,7 +10,7 @@ use crate::script::measures::{self, MAX_DURATION};
 use crate::script::text::Word;
 use crate::script::values;
 
-/// The last moment that `at` reaches.
+/// The latest time that `at` accepts.
 pub const MAX_TIME: Micros = Micros(1_000_000_000_000);
 /// Maximum count of `step`.
 pub const MAX_STEPS: u64 = 1_000_000;

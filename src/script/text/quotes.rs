@@ -2,17 +2,17 @@
 
 /// The position of a text in quotes other than `"…"`.
 pub struct Quoted {
-    /// Its first character.
+    /// The index of the first character inside the quotes.
     pub from: usize,
-    /// The place after its last character.
+    /// The index after the last character inside the quotes.
     pub to: usize,
-    /// The place after its closing mark.
+    /// The index after the closing quote.
     pub end: usize,
     /// Whether backslashes are literal.
     pub is_plain: bool,
 }
 
-/// Opening marks and what may close them. Where editors curl quotes, one of the two may have stayed straight.
+/// Each opening quote with the quotes that may close it. Editors sometimes make only one quote of a pair curly.
 const MARKS: &[(char, &[char])] = &[
     ('"', &['”', '“']),
     ('“', &['”', '"', '“']),
@@ -26,10 +26,10 @@ const MARKS: &[(char, &[char])] = &[
     ('‚', &['‘', '’']),
 ];
 
-/// These marks are apostrophes too.
+/// Single quotes, which can also be apostrophes.
 const SINGLE: [char; 4] = ['\'', '‘', '’', '‚'];
 
-/// Characters that may follow a closing single quote. Before a letter it is an apostrophe.
+/// Characters that may follow a closing single quote. A quote followed by a letter is an apostrophe.
 const AFTER: [char; 10] = ['=', ':', ',', '.', ';', '/', '*', ')', ']', '}'];
 
 /// Returns whether a quotation or a JSON value may begin with this character.
@@ -47,7 +47,7 @@ pub fn closing(line: &[char], at: usize) -> Option<Quoted> {
         closers.contains(&line[*place]) && line[place - 1] != '\\' && (!is_plain || ends_word(*place))
     };
     let end = (at + 1..line.len()).find(closes)?;
-    // French has a space within its marks: « Ada ».
+    // French puts spaces inside its quotes: « Ada ».
     let is_spaced =
         opening == '«' && end > at + 3 && line[at + 1].is_whitespace() && line[end - 1].is_whitespace();
     let space = usize::from(is_spaced);

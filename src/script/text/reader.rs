@@ -68,7 +68,7 @@ impl Reader {
             may_quote = SEPARATORS.contains(&c);
             end = if is_zero_width(c) { end } else { self.at };
         }
-        // Zero-width characters at its end came along when the word was copied.
+        // Drop trailing zero-width characters, which come from copying and pasting.
         word.letters.retain(|letter| letter.column <= end);
         word.span.length = (end - start).max(1);
         Ok(Some(word))

@@ -98,7 +98,7 @@ impl Cluster {
         self.await_write(id);
         match fault {
             DiskFault::Fails if writes => self.crash(id),
-            // Writes that waited for room on a full disk go on.
+            // If the disk was full, its waiting writes can now continue.
             DiskFault::Blocks(..) => self.shorten_writes(id),
             DiskFault::Fails | DiskFault::Full | DiskFault::Forgets => {}
         }

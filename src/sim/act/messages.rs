@@ -54,7 +54,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Takes a message out of flight.
+    /// Removes a message from the network.
     pub(super) fn take_from_flight(&mut self, packet: &Packet) {
         self.unqueue(Due::Arrival(packet.id));
         self.network.in_flight.remove(&packet.id);
@@ -65,7 +65,7 @@ impl Cluster {
         found.ok_or_else(|| Refused("no such message is in flight".into()))
     }
 
-    /// Holds future messages that match, or the one message in flight with this number.
+    /// Holds future messages that match the pattern. If it is a message number, holds that message in flight.
     pub(super) fn hold(&mut self, pattern: &Pattern) {
         self.network.hold(pattern.clone());
         if let Pattern::Number(id) = pattern

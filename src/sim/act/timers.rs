@@ -85,7 +85,7 @@ impl Cluster {
         self.keep_new_if(done, &new)
     }
 
-    /// Starts servers that are not there yet, with empty disks.
+    /// Starts those of the servers that don't exist yet, with empty disks.
     pub(super) fn start_new(
         &mut self,
         servers: impl IntoIterator<Item = ServerId>,

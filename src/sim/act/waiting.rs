@@ -20,7 +20,7 @@ impl Cluster {
         self.shorten_flights();
     }
 
-    /// Starts every timer again. While timers were off no time-out can have passed.
+    /// Restarts every timer, because time spent with `timers=off` must not count towards a timeout.
     pub(super) fn restart_timers(&mut self) {
         let ids: Vec<ServerId> = self.machines.keys().copied().collect();
         for id in ids {
@@ -45,7 +45,7 @@ impl Cluster {
         }
     }
 
-    /// Shortens flights to the longest current latency, plus any time added by `delay`.
+    /// Caps the remaining travel time of each message at its link's maximum latency, plus any time added by `delay`.
     pub(super) fn shorten_flights(&mut self) {
         let latest = |packet: &Packet, delayed: Micros| {
             let own = self.network.link_settings(packet.from, packet.to);
@@ -69,7 +69,7 @@ impl Cluster {
         }
     }
 
-    /// Returns the deadlines of all clients, and of all that they watch.
+    /// Returns the deadlines of all clients and their watches.
     fn client_deadlines(&mut self) -> impl Iterator<Item = &mut Deadline> {
         self.clients.values_mut().flat_map(|client| {
             let watches = client.watches.iter_mut().map(|watch| &mut watch.deadline);
