@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use super::changes::written_keys;
 use super::linearize::Model;
-use super::recorded::Foresee;
+use super::recorded::Lookahead;
 use crate::store::{Bytes, Code, Command, Response, Value};
 
 /// The contents of the store.
@@ -121,7 +121,7 @@ impl Model for KeyValue {
 }
 
 /// No lookahead: one answer says too little about a state of several keys.
-impl Foresee for KeyValue {
+impl Lookahead for KeyValue {
     type Sight = ();
 
     fn sight<'a>(_: &Command, _: &'a ExpectedAnswer) -> Option<&'a ()> {

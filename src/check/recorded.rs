@@ -13,7 +13,7 @@ mod smallest;
 
 use super::linearize::Model;
 pub(super) use search::final_state;
-pub use search::{Foresee, order};
+pub use search::{Lookahead, order};
 pub use smallest::smallest;
 
 /// One operation in a history, with its start and its end.
@@ -35,6 +35,10 @@ pub struct Calls<M: Model> {
     /// The calls, sorted by start time.
     pub calls: Vec<Call<M>>,
 }
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+pub use Lookahead as Foresee;
 
 #[cfg(test)]
 mod tests;

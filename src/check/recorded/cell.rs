@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::Foresee;
+use super::Lookahead;
 use crate::check::linearize::Model;
 
 /// A value, or nil.
@@ -17,7 +17,7 @@ pub struct Cell;
 
 /// An operation on the register.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Deed {
+pub enum Operation {
     /// Returns the value.
     Read,
     /// Sets the value.
@@ -30,7 +30,7 @@ pub enum Deed {
 
 /// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Said {
+pub enum Answer {
     /// The value that was read.
     Found(Value),
     /// The write or append succeeded.
@@ -41,32 +41,32 @@ pub enum Said {
 
 impl Model for Cell {
     type State = State;
-    type Call = Deed;
-    type Answer = Said;
+    type Call = Operation;
+    type Answer = Answer;
 
-    fn step(state: &mut State, deed: &Deed) -> Said {
-        match deed {
-            Deed::Read => Said::Found(state.clone()),
-            Deed::Write(value) => {
+    fn step(state: &mut State, operation: &Operation) -> Answer {
+        match operation {
+            Operation::Read => Answer::Found(state.clone()),
+            Operation::Write(value) => {
                 state.clone_from(value);
-                Said::Done
+                Answer::Done
             }
-            Deed::Swap(expected, new) => {
+            Operation::Swap(expected, new) => {
                 let fits = state == expected;
                 if fits {
                     state.clone_from(new);
                 }
-                Said::Swapped(fits)
+                Answer::Swapped(fits)
             }
-            Deed::Append(text) => {
+            Operation::Append(text) => {
                 *state = Some([state.as_deref().unwrap_or_default(), text].concat().into());
-                Said::Done
+                Answer::Done
             }
         }
     }
 
-    fn reads_only(deed: &Deed) -> bool {
-        *deed == Deed::Read
+    fn reads_only(operation: &Operation) -> bool {
+        *operation == Operation::Read
     }
 
     fn by_itself(_: &State) -> impl Iterator<Item = State> {
@@ -74,12 +74,12 @@ impl Model for Cell {
     }
 }
 
-impl Foresee for Cell {
+impl Lookahead for Cell {
     type Sight = Value;
 
-    fn sight<'a>(_: &Deed, said: &'a Said) -> Option<&'a Value> {
-        match said {
-            Said::Found(value) => Some(value),
+    fn sight<'a>(_: &Operation, answer: &'a Answer) -> Option<&'a Value> {
+        match answer {
+            Answer::Found(value) => Some(value),
             _ => None,
         }
     }
@@ -95,18 +95,22 @@ impl Foresee for Cell {
         }
     }
 
-    fn leads_to(deed: &Deed, sight: &Value, grows: bool) -> bool {
-        match deed {
-            Deed::Write(value) | Deed::Swap(_, value) => Cell::is_in_sight(value, sight, grows),
-            Deed::Read | Deed::Append(_) => false,
+    fn leads_to(operation: &Operation, sight: &Value, grows: bool) -> bool {
+        match operation {
+            Operation::Write(value) | Operation::Swap(_, value) => Cell::is_in_sight(value, sight, grows),
+            Operation::Read | Operation::Append(_) => false,
         }
     }
 
-    fn grows(deed: &Deed) -> bool {
-        matches!(deed, Deed::Append(_))
+    fn grows(operation: &Operation) -> bool {
+        matches!(operation, Operation::Append(_))
     }
 
-    fn changed_nothing(deed: &Deed, said: &Said) -> bool {
-        Cell::reads_only(deed) || *said == Said::Swapped(false)
+    fn changed_nothing(operation: &Operation, answer: &Answer) -> bool {
+        Cell::reads_only(operation) || *answer == Answer::Swapped(false)
     }
 }
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+pub use {Answer as Said, Operation as Deed};

@@ -17,7 +17,7 @@ use super::{Call, Calls};
 use crate::check::linearize::{Model, Verdict};
 
 /// A model in which some answers reveal the state, so that the search can look ahead.
-pub trait Foresee: Model<Call: Ord> {
+pub trait Lookahead: Model<Call: Ord> {
     /// What an answer reveals about the state.
     type Sight: Ord;
 
@@ -41,12 +41,12 @@ pub trait Foresee: Model<Call: Ord> {
 }
 
 /// Searches for an order. Each call tried costs one unit of `budget`; if that runs out, the verdict is *not decided*.
-pub fn order<M: Foresee>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
+pub fn order<M: Lookahead>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
     final_state(calls, budget).err().unwrap_or(Verdict::Linearizable)
 }
 
 /// Like [`order`], but returns the state after the order that it finds.
-pub(crate) fn final_state<M: Foresee>(
+pub(crate) fn final_state<M: Lookahead>(
     calls: &Calls<M>,
     budget: &mut usize,
 ) -> Result<Arc<M::State>, Verdict> {
@@ -54,43 +54,43 @@ pub(crate) fn final_state<M: Foresee>(
     if search.left == 0 {
         return Ok(Arc::new(calls.state.clone()));
     }
-    let mut path = vec![search.place(Arc::new(calls.state.clone()), true)];
-    while let Some(place) = path.last_mut() {
-        let Some(step) = place.options.pop() else {
-            match std::mem::replace(&mut place.left, Left::Nothing) {
-                Left::Others => {
-                    (place.options, place.left) = (search.other_candidates(&place.state), Left::Lost);
+    let mut path = vec![search.new_node(Arc::new(calls.state.clone()), true)];
+    while let Some(node) = path.last_mut() {
+        let Some(step) = node.options.pop() else {
+            match std::mem::replace(&mut node.next_group, StepGroup::Nothing) {
+                StepGroup::OtherAnswered => {
+                    (node.options, node.next_group) = (search.other_candidates(&node.state), StepGroup::Lost);
                     continue;
                 }
-                Left::Lost => {
-                    place.options = search.lost_before(search.deadline(), &place.state);
+                StepGroup::Lost => {
+                    node.options = search.lost_candidates(search.earliest_end(), &node.state);
                     *budget = budget.saturating_sub(search.lost.len());
                     continue;
                 }
-                Left::Nothing => search.remember(&place.state),
+                StepGroup::Nothing => search.record_dead_end(&node.state),
             }
             path.pop();
-            if let Some(step) = path.last().and_then(|place| place.taken) {
-                search.take_back(step);
+            if let Some(step) = path.last().and_then(|node| node.taken) {
+                search.undo_step(step);
             }
             continue;
         };
         let Some(left) = budget.checked_sub(1) else { return Err(Verdict::NotDecided) };
         *budget = left;
-        let Some(state) = search.after(&place.state, step) else { continue };
+        let Some(state) = search.state_after(&node.state, step) else { continue };
         let taken = search.take(step);
         if search.left == 0 {
             return Ok(state);
         }
         let by_answer = matches!(step, Step::Answered(_));
-        place.taken = Some(taken);
-        if !search.is_doomed(&state)
+        node.taken = Some(taken);
+        if !search.has_unreachable_read(&state)
             && !search.is_dead_end(&state)
             && (by_answer || !was_visited(&path, &state))
         {
-            path.push(search.place(state, by_answer));
+            path.push(search.new_node(state, by_answer));
         } else {
-            search.take_back(taken);
+            search.undo_step(taken);
         }
     }
     Err(Verdict::NotLinearizable)
@@ -98,43 +98,43 @@ pub(crate) fn final_state<M: Foresee>(
 
 /// Whether the path already reached this state since its last answered call. Reaching it again only wastes lost
 /// calls.
-fn was_visited<M: Foresee>(path: &[Node<M>], state: &Arc<M::State>) -> bool {
-    let since = path.iter().rposition(|place| place.by_answer).unwrap_or(0);
-    path[since..].iter().any(|place| place.state == *state)
+fn was_visited<M: Lookahead>(path: &[Node<M>], state: &Arc<M::State>) -> bool {
+    let since = path.iter().rposition(|node| node.by_answer).unwrap_or(0);
+    path[since..].iter().any(|node| node.state == *state)
 }
 
 /// The number of calls that are tried before all options are listed.
-const FIRST_OPTIONS: usize = 8;
+const MAX_FIRST_CANDIDATES: usize = 8;
 
 /// The number of upcoming calls whose answers are checked for being reachable.
 const LOOKAHEAD: usize = 64;
 
 /// Marks the end of a linked list.
-const NONE: usize = usize::MAX;
+const END_OF_LIST: usize = usize::MAX;
 
-struct Search<'a, M: Foresee> {
-    answered: Vec<Answered<'a, M>>,
+struct Search<'a, M: Lookahead> {
+    answered: Vec<AnsweredCall<'a, M>>,
     /// The heads of the two linked lists of remaining calls: by start and by end.
     first: usize,
     first_end: usize,
     /// The remaining calls that changed nothing, by what their answers reveal.
-    quiet: BTreeMap<Option<&'a M::Sight>, BTreeSet<usize>>,
+    reads_by_value: BTreeMap<Option<&'a M::Sight>, BTreeSet<usize>>,
     /// The number of remaining calls.
     left: usize,
     /// One past the highest position of an ordered call.
     reached: usize,
-    lost: Vec<Lost<'a, M>>,
+    lost: Vec<LostCalls<'a, M>>,
     /// Whether the history contains a call that builds on the previous value, such as an append.
     grows: bool,
-    tried: BTreeMap<Point<M>, Vec<Spent>>,
+    dead_ends: BTreeMap<CacheKey<M>, Vec<LostCallCounts>>,
 }
 
 /// An answered call, as a node of both linked lists.
-struct Answered<'a, M: Foresee> {
+struct AnsweredCall<'a, M: Lookahead> {
     begins: usize,
     ends: usize,
-    deed: &'a M::Call,
-    said: &'a M::Answer,
+    operation: &'a M::Call,
+    answer: &'a M::Answer,
     /// Whether it may have changed something.
     changes: bool,
     previous: usize,
@@ -145,12 +145,12 @@ struct Answered<'a, M: Foresee> {
 }
 
 /// A group of calls that have the same operation and never got an answer.
-struct Lost<'a, M: Foresee> {
-    deed: &'a M::Call,
+struct LostCalls<'a, M: Lookahead> {
+    operation: &'a M::Call,
     /// Their start times, in ascending order.
-    begin: Vec<usize>,
+    start_times: Vec<usize>,
     /// How many of them the current order uses.
-    spent: usize,
+    used: usize,
 }
 
 /// One way to extend the order.
@@ -159,174 +159,189 @@ enum Step {
     Answered(usize),
     Lost(usize),
     /// The state changes without a call.
-    ByItself(usize),
+    Spontaneous(usize),
 }
 
 /// A step on the path, with the earlier value of `reached` for backtracking.
 #[derive(Clone, Copy)]
-struct Taken {
+struct TakenStep {
     step: Step,
     reached: usize,
 }
 
 /// A node on the search path.
-struct Node<M: Foresee> {
+struct Node<M: Lookahead> {
     state: Arc<M::State>,
     options: Vec<Step>,
     /// The group of steps to try once `options` is empty.
-    left: Left,
-    taken: Option<Taken>,
+    next_group: StepGroup,
+    taken: Option<TakenStep>,
     /// Whether the step to this node was an answered call.
     by_answer: bool,
 }
 
 /// The group of steps that a node tries next.
 #[derive(Clone, Copy)]
-enum Left {
+enum StepGroup {
     /// The answered calls that were not among the first options.
-    Others,
+    OtherAnswered,
     Lost,
     Nothing,
 }
 
 /// A cache key: the state, `reached`, and the earlier calls that aren't ordered yet.
-type Point<M> = (Arc<<M as Model>::State>, usize, Vec<usize>);
+type CacheKey<M> = (Arc<<M as Model>::State>, usize, Vec<usize>);
 
 /// Pairs of a group of lost calls and how many of them are used. Unused groups are left out.
-type Spent = Vec<(usize, usize)>;
+type LostCallCounts = Vec<(usize, usize)>;
 
-impl<'a, M: Foresee> Search<'a, M> {
+impl<'a, M: Lookahead> Search<'a, M> {
     fn new(calls: &'a [Call<M>]) -> Search<'a, M> {
         let ended = calls.iter().filter_map(|call| Some((call, call.end.as_ref()?)));
-        let mut answered: Vec<Answered<M>> = ended
+        let mut answered: Vec<AnsweredCall<M>> = ended
             .zip(0usize..)
-            .map(|((Call { begins, deed, .. }, (ends, said)), place)| Answered {
+            .map(|((Call { begins, deed: operation, .. }, (ends, answer)), index)| AnsweredCall {
                 begins: *begins,
                 ends: *ends,
-                deed: &**deed,
-                said,
-                changes: !M::changed_nothing(deed, said),
-                previous: place.checked_sub(1).unwrap_or(NONE),
-                next: place + 1,
-                previous_end: NONE,
-                next_end: NONE,
+                operation: &**operation,
+                answer,
+                changes: !M::changed_nothing(operation, answer),
+                previous: index.checked_sub(1).unwrap_or(END_OF_LIST),
+                next: index + 1,
+                previous_end: END_OF_LIST,
+                next_end: END_OF_LIST,
             })
             .collect();
         if let Some(last) = answered.last_mut() {
-            last.next = NONE;
+            last.next = END_OF_LIST;
         }
         let mut by_end: Vec<usize> = (0..answered.len()).collect();
-        by_end.sort_unstable_by_key(|place| answered[*place].ends);
+        by_end.sort_unstable_by_key(|index| answered[*index].ends);
         for pair in by_end.windows(2) {
             (answered[pair[0]].next_end, answered[pair[1]].previous_end) = (pair[1], pair[0]);
         }
-        let mut quiet: BTreeMap<Option<&M::Sight>, BTreeSet<usize>> = BTreeMap::new();
-        for (place, call) in answered.iter().enumerate() {
+        let mut reads_by_value: BTreeMap<Option<&M::Sight>, BTreeSet<usize>> = BTreeMap::new();
+        for (index, call) in answered.iter().enumerate() {
             if !call.changes {
-                quiet.entry(M::sight(call.deed, call.said)).or_default().insert(place);
+                reads_by_value.entry(M::sight(call.operation, call.answer)).or_default().insert(index);
             }
         }
         let mut lost: BTreeMap<&M::Call, Vec<usize>> = BTreeMap::new();
         for call in calls.iter().filter(|call| call.end.is_none() && !M::reads_only(&call.deed)) {
             lost.entry(&*call.deed).or_default().push(call.begins);
         }
-        let lost = lost.into_iter().map(|(deed, begin)| Lost { deed, begin, spent: 0 }).collect();
+        let lost = lost
+            .into_iter()
+            .map(|(operation, start_times)| LostCalls { operation, start_times, used: 0 })
+            .collect();
         let grows = calls.iter().any(|call| M::grows(&call.deed));
         let left = answered.len();
-        let first_end = by_end.first().copied().unwrap_or(NONE);
-        Search { answered, first: 0, first_end, quiet, left, reached: 0, lost, grows, tried: BTreeMap::new() }
+        let first_end = by_end.first().copied().unwrap_or(END_OF_LIST);
+        Search {
+            answered,
+            first: 0,
+            first_end,
+            reads_by_value,
+            left,
+            reached: 0,
+            lost,
+            grows,
+            dead_ends: BTreeMap::new(),
+        }
     }
 
     /// Creates a node with the first few options, the best one last.
-    fn place(&self, state: Arc<M::State>, by_answer: bool) -> Node<M> {
-        let at_once = self.at_once(&state);
-        let left = if at_once.is_some() { Left::Nothing } else { Left::Others };
-        let options = match at_once {
-            Some(place) => vec![Step::Answered(place)],
+    fn new_node(&self, state: Arc<M::State>, by_answer: bool) -> Node<M> {
+        let read = self.find_matching_read(&state);
+        let next_group = if read.is_some() { StepGroup::Nothing } else { StepGroup::OtherAnswered };
+        let options = match read {
+            Some(index) => vec![Step::Answered(index)],
             None => self.first_candidates().into_iter().rev().map(Step::Answered).collect(),
         };
-        Node { state, options, left, taken: None, by_answer }
+        Node { state, options, next_group, taken: None, by_answer }
     }
 
     /// Finds a call that may come next, changes nothing, and whose answer fits this state.
-    fn at_once(&self, state: &Arc<M::State>) -> Option<usize> {
-        let deadline = self.deadline();
-        let fits = |place: &&usize| self.after(state, Step::Answered(**place)).is_some();
-        let told = |sight: Option<&M::Sight>| {
-            let calls = self.quiet.get(&sight).into_iter().flatten();
-            calls.take_while(|place| self.answered[**place].begins <= deadline).find(fits).copied()
+    fn find_matching_read(&self, state: &Arc<M::State>) -> Option<usize> {
+        let deadline = self.earliest_end();
+        let fits = |index: &&usize| self.state_after(state, Step::Answered(**index)).is_some();
+        let find_matching = |sight: Option<&M::Sight>| {
+            let calls = self.reads_by_value.get(&sight).into_iter().flatten();
+            calls.take_while(|index| self.answered[**index].begins <= deadline).find(fits).copied()
         };
-        let seen = M::seen_in(state).and_then(|sight| told(Some(sight)));
-        seen.or_else(|| told(None))
+        let seen = M::seen_in(state).and_then(|sight| find_matching(Some(sight)));
+        seen.or_else(|| find_matching(None))
     }
 
     /// Returns the earliest end of a remaining call. A call that starts later can't come next.
-    fn deadline(&self) -> usize {
+    fn earliest_end(&self) -> usize {
         self.answered.get(self.first_end).map_or(usize::MAX, |call| call.ends)
     }
 
     /// Returns the first few calls that may come next, sorted by end time.
     fn first_candidates(&self) -> Vec<usize> {
-        let deadline = self.deadline();
-        let known = |place: usize| (place != NONE).then_some(place);
+        let deadline = self.earliest_end();
+        let known = |index: usize| (index != END_OF_LIST).then_some(index);
         let by_end =
-            std::iter::successors(known(self.first_end), |place| known(self.answered[*place].next_end));
-        by_end.take(FIRST_OPTIONS).filter(|place| self.answered[*place].begins <= deadline).collect()
+            std::iter::successors(known(self.first_end), |index| known(self.answered[*index].next_end));
+        by_end.take(MAX_FIRST_CANDIDATES).filter(|index| self.answered[*index].begins <= deadline).collect()
     }
 
     /// Returns the possible steps that `first_candidates` left out, except lost calls. The most promising one is
     /// last.
     fn other_candidates(&self, state: &Arc<M::State>) -> Vec<Step> {
-        let (deadline, few) = (self.deadline(), self.first_candidates());
-        let next = self.remaining().take_while(|place| self.answered[*place].begins <= deadline);
-        let mut next: Vec<usize> = next.filter(|place| !few.contains(place)).collect();
-        next.sort_unstable_by_key(|place| std::cmp::Reverse(self.answered[*place].ends));
+        let (deadline, few) = (self.earliest_end(), self.first_candidates());
+        let next = self.remaining().take_while(|index| self.answered[*index].begins <= deadline);
+        let mut next: Vec<usize> = next.filter(|index| !few.contains(index)).collect();
+        next.sort_unstable_by_key(|index| std::cmp::Reverse(self.answered[*index].ends));
         // Options are taken from the end, so changes without a call are tried last.
-        let alone = (0..M::by_itself(state).count()).map(Step::ByItself);
+        let alone = (0..M::by_itself(state).count()).map(Step::Spontaneous);
         alone.chain(next.into_iter().map(Step::Answered)).collect()
     }
 
     /// Returns the lost calls that may come next and would change the state. The most promising one is last.
-    fn lost_before(&self, deadline: usize, state: &Arc<M::State>) -> Vec<Step> {
-        let begun = |lost: &Lost<M>| lost.begin.get(lost.spent).is_some_and(|begins| *begins < deadline);
+    fn lost_candidates(&self, deadline: usize, state: &Arc<M::State>) -> Vec<Step> {
+        let begun =
+            |lost: &LostCalls<M>| lost.start_times.get(lost.used).is_some_and(|begins| *begins < deadline);
         let kinds = (0..self.lost.len()).filter(|kind| begun(&self.lost[*kind])).map(Step::Lost);
-        let waits = |place: &usize| self.after(state, Step::Answered(*place)).is_none();
+        let waits = |index: &usize| self.state_after(state, Step::Answered(*index)).is_none();
         let waiting: Vec<usize> = self
             .remaining()
-            .take_while(|place| self.answered[*place].begins < deadline)
+            .take_while(|index| self.answered[*index].begins < deadline)
             .filter(waits)
             .collect();
-        let later = kinds.filter_map(|step| Some((step, self.after(state, step)?)));
-        let explains =
-            |state: &Arc<M::State>| waiting.iter().any(|p| self.after(state, Step::Answered(*p)).is_some());
+        let later = kinds.filter_map(|step| Some((step, self.state_after(state, step)?)));
+        let explains = |state: &Arc<M::State>| {
+            waiting.iter().any(|p| self.state_after(state, Step::Answered(*p)).is_some())
+        };
         let (good, bad): (Vec<_>, Vec<_>) = later.partition(|(_, state)| explains(state));
         bad.into_iter().chain(good).map(|(step, _)| step).collect()
     }
 
     /// Returns the remaining calls by start time.
     fn remaining(&self) -> impl Iterator<Item = usize> {
-        let known = |place: usize| (place != NONE).then_some(place);
-        std::iter::successors(known(self.first), move |place| known(self.answered[*place].next))
+        let known = |index: usize| (index != END_OF_LIST).then_some(index);
+        std::iter::successors(known(self.first), move |index| known(self.answered[*index].next))
     }
 
     /// Returns the state after a step, or `None` if its answer is wrong or it is useless.
-    fn after(&self, state: &Arc<M::State>, step: Step) -> Option<Arc<M::State>> {
+    fn state_after(&self, state: &Arc<M::State>, step: Step) -> Option<Arc<M::State>> {
         let mut after = state.clone();
         let fits = match step {
-            Step::Answered(place) => {
-                let call = &self.answered[place];
-                if M::reads_only(call.deed) {
+            Step::Answered(index) => {
+                let call = &self.answered[index];
+                if M::reads_only(call.operation) {
                     // A read runs on a temporary copy, so the next node keeps sharing the state.
-                    M::step(&mut (**state).clone(), call.deed) == *call.said
+                    M::step(&mut (**state).clone(), call.operation) == *call.answer
                 } else {
-                    M::step(Arc::make_mut(&mut after), call.deed) == *call.said
+                    M::step(Arc::make_mut(&mut after), call.operation) == *call.answer
                 }
             }
             Step::Lost(kind) => {
-                M::step(Arc::make_mut(&mut after), self.lost[kind].deed);
+                M::step(Arc::make_mut(&mut after), self.lost[kind].operation);
                 after != *state
             }
-            Step::ByItself(nth) => {
+            Step::Spontaneous(nth) => {
                 after = Arc::new(M::by_itself(state).nth(nth)?);
                 true
             }
@@ -335,9 +350,9 @@ impl<'a, M: Foresee> Search<'a, M> {
     }
 
     /// Whether the answer of an upcoming read is unreachable from this state.
-    fn is_doomed(&self, state: &M::State) -> bool {
-        let next = self.remaining().take(LOOKAHEAD).map(|place| &self.answered[place]);
-        let mut seen = next.filter_map(|call| Some((M::sight(call.deed, call.said)?, call.ends)));
+    fn has_unreachable_read(&self, state: &M::State) -> bool {
+        let next = self.remaining().take(LOOKAHEAD).map(|index| &self.answered[index]);
+        let mut seen = next.filter_map(|call| Some((M::sight(call.operation, call.answer)?, call.ends)));
         seen.any(|(sight, ends)| !self.may_become(state, sight, ends))
     }
 
@@ -346,49 +361,49 @@ impl<'a, M: Foresee> Search<'a, M> {
         if M::is_in_sight(state, sight, self.grows) {
             return true;
         }
-        for (count, place) in self.remaining().enumerate() {
-            let call = &self.answered[place];
+        for (count, index) in self.remaining().enumerate() {
+            let call = &self.answered[index];
             if call.begins > before {
                 break;
             }
-            if count == LOOKAHEAD || M::leads_to(call.deed, sight, self.grows) {
+            if count == LOOKAHEAD || M::leads_to(call.operation, sight, self.grows) {
                 return true;
             }
         }
         self.lost.iter().any(|lost| {
-            lost.begin.get(lost.spent).is_some_and(|begins| *begins < before)
-                && M::leads_to(lost.deed, sight, self.grows)
+            lost.start_times.get(lost.used).is_some_and(|begins| *begins < before)
+                && M::leads_to(lost.operation, sight, self.grows)
         })
     }
 
-    fn take(&mut self, step: Step) -> Taken {
-        let taken = Taken { step, reached: self.reached };
+    fn take(&mut self, step: Step) -> TakenStep {
+        let taken = TakenStep { step, reached: self.reached };
         match step {
-            Step::ByItself(_) => {}
-            Step::Lost(kind) => self.lost[kind].spent += 1,
-            Step::Answered(place) => {
-                let Answered { previous, next, previous_end, next_end, .. } = self.answered[place];
+            Step::Spontaneous(_) => {}
+            Step::Lost(kind) => self.lost[kind].used += 1,
+            Step::Answered(index) => {
+                let AnsweredCall { previous, next, previous_end, next_end, .. } = self.answered[index];
                 self.link(previous, next);
                 self.link_ends(previous_end, next_end);
-                self.set_quiet(place, false);
+                self.set_read_remaining(index, false);
                 self.left -= 1;
-                self.reached = self.reached.max(place + 1);
+                self.reached = self.reached.max(index + 1);
             }
         }
         taken
     }
 
-    fn take_back(&mut self, Taken { step, reached }: Taken) {
+    fn undo_step(&mut self, TakenStep { step, reached }: TakenStep) {
         match step {
-            Step::ByItself(_) => {}
-            Step::Lost(kind) => self.lost[kind].spent -= 1,
-            Step::Answered(place) => {
-                let Answered { previous, next, previous_end, next_end, .. } = self.answered[place];
-                self.link(previous, place);
-                self.link(place, next);
-                self.link_ends(previous_end, place);
-                self.link_ends(place, next_end);
-                self.set_quiet(place, true);
+            Step::Spontaneous(_) => {}
+            Step::Lost(kind) => self.lost[kind].used -= 1,
+            Step::Answered(index) => {
+                let AnsweredCall { previous, next, previous_end, next_end, .. } = self.answered[index];
+                self.link(previous, index);
+                self.link(index, next);
+                self.link_ends(previous_end, index);
+                self.link_ends(index, next_end);
+                self.set_read_remaining(index, true);
                 self.left += 1;
             }
         }
@@ -416,45 +431,47 @@ impl<'a, M: Foresee> Search<'a, M> {
     }
 
     /// Adds a call that changed nothing to the index, or removes it.
-    fn set_quiet(&mut self, place: usize, is_to_come: bool) {
-        let Answered { deed, said, changes, .. } = self.answered[place];
-        if !changes && let Some(calls) = self.quiet.get_mut(&M::sight(deed, said)) {
-            if is_to_come {
-                calls.insert(place)
+    fn set_read_remaining(&mut self, index: usize, is_remaining: bool) {
+        let AnsweredCall { operation, answer, changes, .. } = self.answered[index];
+        if !changes && let Some(calls) = self.reads_by_value.get_mut(&M::sight(operation, answer)) {
+            if is_remaining {
+                calls.insert(index)
             } else {
-                calls.remove(&place)
+                calls.remove(&index)
             };
         }
     }
 
     /// Whether the search already failed from here, with at least as many lost calls left to use.
     fn is_dead_end(&self, state: &Arc<M::State>) -> bool {
-        !self.tried.is_empty() && {
-            let known = self.tried.get(&self.point(state));
-            known.is_some_and(|known| known.iter().any(|fewer| is_within(fewer, &self.spent())))
+        !self.dead_ends.is_empty() && {
+            let known = self.dead_ends.get(&self.cache_key(state));
+            known.is_some_and(|known| {
+                known.iter().any(|fewer| uses_no_more_than(fewer, &self.lost_call_counts()))
+            })
         }
     }
 
     /// Caches this point as a dead end.
-    fn remember(&mut self, state: &Arc<M::State>) {
-        let (point, spent) = (self.point(state), self.spent());
-        let known = self.tried.entry(point).or_default();
-        known.retain(|more| !is_within(&spent, more));
-        known.push(spent);
+    fn record_dead_end(&mut self, state: &Arc<M::State>) {
+        let (key, used) = (self.cache_key(state), self.lost_call_counts());
+        let known = self.dead_ends.entry(key).or_default();
+        known.retain(|more| !uses_no_more_than(&used, more));
+        known.push(used);
     }
 
-    fn point(&self, state: &Arc<M::State>) -> Point<M> {
-        (state.clone(), self.reached, self.remaining().take_while(|place| *place < self.reached).collect())
+    fn cache_key(&self, state: &Arc<M::State>) -> CacheKey<M> {
+        (state.clone(), self.reached, self.remaining().take_while(|index| *index < self.reached).collect())
     }
 
-    fn spent(&self) -> Spent {
-        self.lost.iter().map(|lost| lost.spent).enumerate().filter(|(_, n)| *n > 0).collect()
+    fn lost_call_counts(&self) -> LostCallCounts {
+        self.lost.iter().map(|lost| lost.used).enumerate().filter(|(_, n)| *n > 0).collect()
     }
 }
 
 /// Whether `few` uses no more lost calls of any kind than `many`.
-fn is_within(few: &Spent, many: &Spent) -> bool {
+fn uses_no_more_than(few: &LostCallCounts, many: &LostCallCounts) -> bool {
     few.iter().all(|(kind, n)| {
-        many.binary_search_by_key(kind, |(kind, _)| *kind).is_ok_and(|place| *n <= many[place].1)
+        many.binary_search_by_key(kind, |(kind, _)| *kind).is_ok_and(|index| *n <= many[index].1)
     })
 }

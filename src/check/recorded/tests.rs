@@ -1,7 +1,7 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use super::cell::{Cell, Deed, Said, Value};
+use super::cell::{Answer, Cell, Operation, Value};
 use super::*;
 use crate::check::linearize::{Line, Model, Verdict};
 
@@ -9,34 +9,35 @@ fn value() -> impl Strategy<Value = Value> {
     prop::sample::select(vec![None, Some("1".into()), Some("2".into())])
 }
 
-fn deed() -> impl Strategy<Value = Deed> {
+fn operation() -> impl Strategy<Value = Operation> {
     prop_oneof![
-        2 => Just(Deed::Read),
-        1 => value().prop_map(Deed::Write),
-        1 => (value(), value()).prop_map(|(old, new)| Deed::Swap(old, new)),
-        1 => Just(Deed::Append("1".into())),
+        2 => Just(Operation::Read),
+        1 => value().prop_map(Operation::Write),
+        1 => (value(), value()).prop_map(|(old, new)| Operation::Swap(old, new)),
+        1 => Just(Operation::Append("1".into())),
     ]
 }
 
 /// Generates calls at random times. Some get a wrong answer, or none.
 fn calls() -> impl Strategy<Value = Calls<Cell>> {
-    let call = (deed(), [0..500usize, 0..500usize, 0..500usize], 0..8u8, value());
+    let call = (operation(), [0..500usize, 0..500usize, 0..500usize], 0..8u8, value());
     vec(call, 1..8).prop_map(|drawn| {
         let mut drawn: Vec<_> = drawn
             .into_iter()
             .zip(0..)
-            .map(|((deed, mut at, fate, other), number)| {
+            .map(|((operation, mut at, fate, other), number)| {
                 at.sort_unstable();
-                (deed, at.map(|at| 20 * at + 2 * number), fate, other)
+                (operation, at.map(|at| 20 * at + 2 * number), fate, other)
             })
             .collect();
         drawn.sort_by_key(|(_, at, ..)| at[1]);
         let mut state = None;
         let mut calls: Vec<Call<Cell>> = drawn
             .into_iter()
-            .map(|(deed, [begins, _, ends], fate, other)| {
-                let said = if fate == 0 { Said::Found(other) } else { Cell::step(&mut state, &deed) };
-                Call { begins, deed: deed.into(), end: (fate != 1).then_some((ends + 1, said)) }
+            .map(|(operation, [begins, _, ends], fate, other)| {
+                let answer =
+                    if fate == 0 { Answer::Found(other) } else { Cell::step(&mut state, &operation) };
+                Call { begins, deed: operation.into(), end: (fate != 1).then_some((ends + 1, answer)) }
             })
             .collect();
         calls.sort_by_key(|call| call.begins);
@@ -45,43 +46,43 @@ fn calls() -> impl Strategy<Value = Calls<Cell>> {
 }
 
 /// Tries every order of every subset.
-fn naive(calls: &[Call<Cell>], state: &Value, happened: &mut Vec<usize>) -> bool {
-    let waits = |place: usize| !happened.contains(&place) && calls[place].end.is_some();
+fn has_order_by_brute_force(calls: &[Call<Cell>], state: &Value, happened: &mut Vec<usize>) -> bool {
+    let waits = |index: usize| !happened.contains(&index) && calls[index].end.is_some();
     if !(0..calls.len()).any(waits) {
         return true;
     }
     let deadline =
-        (0..calls.len()).filter(|place| waits(*place)).filter_map(|p| Some(calls[p].end.as_ref()?.0));
+        (0..calls.len()).filter(|index| waits(*index)).filter_map(|p| Some(calls[p].end.as_ref()?.0));
     let deadline = deadline.min().unwrap_or(usize::MAX);
-    (0..calls.len()).any(|place| {
-        let call = &calls[place];
+    (0..calls.len()).any(|index| {
+        let call = &calls[index];
         let mut state = state.clone();
-        let said = Cell::step(&mut state, &call.deed);
-        let may = !happened.contains(&place) && call.begins < deadline;
-        if !may || call.end.as_ref().is_some_and(|(_, told)| *told != said) {
+        let answer = Cell::step(&mut state, &call.deed);
+        let may = !happened.contains(&index) && call.begins < deadline;
+        if !may || call.end.as_ref().is_some_and(|(_, recorded)| *recorded != answer) {
             return false;
         }
-        happened.push(place);
-        let found = naive(calls, &state, happened);
+        happened.push(index);
+        let found = has_order_by_brute_force(calls, &state, happened);
         happened.pop();
         found
     })
 }
 
 /// Returns the verdict of the incremental checker.
-fn live(calls: &Calls<Cell>) -> Verdict {
+fn incremental_verdict(calls: &Calls<Cell>) -> Verdict {
     let mut line: Line<Cell> = Line::new(calls.state.clone(), 100_000);
     let begins = calls.calls.iter().zip(0..).map(|(call, id)| (call.begins, id, None));
     let ends = calls.calls.iter().zip(0..).filter_map(|(call, id)| {
-        let (at, said) = call.end.as_ref()?;
-        Some((*at, id, Some(said)))
+        let (at, answer) = call.end.as_ref()?;
+        Some((*at, id, Some(answer)))
     });
-    let mut moments: Vec<(usize, u64, Option<&Said>)> = begins.chain(ends).collect();
+    let mut moments: Vec<(usize, u64, Option<&Answer>)> = begins.chain(ends).collect();
     moments.sort_by_key(|(at, ..)| *at);
-    for (_, id, said) in moments {
-        match said {
+    for (_, id, answer) in moments {
+        match answer {
             None => line.begin((1, id), calls.calls[id as usize].deed.clone()),
-            Some(said) => line.answer((1, id), said),
+            Some(answer) => line.answer((1, id), answer),
         }
     }
     line.verdict()
@@ -91,25 +92,25 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(1_000))]
 
     #[test]
-    fn the_naive_search_and_the_live_judge_agree(calls in calls()) {
-        let naive = naive(&calls.calls, &calls.state, &mut Vec::new());
+    fn brute_force_and_the_incremental_checker_agree(calls in calls()) {
+        let naive = has_order_by_brute_force(&calls.calls, &calls.state, &mut Vec::new());
         let expected = if naive { Verdict::Linearizable } else { Verdict::NotLinearizable };
         prop_assert_eq!(order(&calls, &mut 1_000_000), expected);
-        prop_assert_eq!(live(&calls), expected);
+        prop_assert_eq!(incremental_verdict(&calls), expected);
         if !naive {
             let blamed = smallest(&calls, 2_000_000);
             let claimed = |some: &[usize]| {
-                let known = |(place, call): (usize, &Call<Cell>)| Call {
-                    end: call.end.clone().filter(|_| some.contains(&place)),
+                let known = |(index, call): (usize, &Call<Cell>)| Call {
+                    end: call.end.clone().filter(|_| some.contains(&index)),
                     ..call.clone()
                 };
                 let calls = Calls { state: None, calls: calls.calls.iter().enumerate().map(known).collect() };
                 order(&calls, &mut 1_000_000)
             };
             prop_assert_eq!(claimed(&blamed), Verdict::NotLinearizable, "they have no order");
-            let end = |place: &usize| calls.calls[*place].end.as_ref().map(|(at, _)| *at);
+            let end = |index: &usize| calls.calls[*index].end.as_ref().map(|(at, _)| *at);
             let last = blamed.iter().filter_map(end).max();
-            let by_then: Vec<usize> = (0..calls.calls.len()).filter(|place| end(place) <= last).collect();
+            let by_then: Vec<usize> = (0..calls.calls.len()).filter(|index| end(index) <= last).collect();
             for fewer in subsets(&by_then, blamed.len() - 1) {
                 prop_assert_eq!(claimed(&fewer), Verdict::Linearizable, "and there are no fewer");
             }
@@ -134,28 +135,28 @@ fn subsets(these: &[usize], count: usize) -> Vec<Vec<usize>> {
 fn beyond_the_budget_nothing_is_claimed() {
     let call = |n: usize| Call::<Cell> {
         begins: n,
-        deed: Arc::new(Deed::Append(n.to_string().into())),
-        end: Some((1_000 + n, Said::Done)),
+        deed: Arc::new(Operation::Append(n.to_string().into())),
+        end: Some((1_000 + n, Answer::Done)),
     };
-    let deed = Deed::Swap(Some("no".into()), None);
-    let last = Call { begins: 3_000, deed: deed.into(), end: Some((3_001, Said::Swapped(true))) };
+    let operation = Operation::Swap(Some("no".into()), None);
+    let last = Call { begins: 3_000, deed: operation.into(), end: Some((3_001, Answer::Swapped(true))) };
     let calls = Calls { state: None, calls: (0..30).map(call).chain([last]).collect() };
     assert_eq!(order(&calls, &mut 10_000), Verdict::NotDecided);
 }
 
 #[test]
-fn many_lost_calls_and_a_long_history_are_no_trouble() {
+fn long_histories_with_many_lost_calls_are_decided() {
     let lost = (0..500).map(|n| Call::<Cell> {
         begins: n,
-        deed: Arc::new(Deed::Write(Some((n % 5).to_string().into()))),
+        deed: Arc::new(Operation::Write(Some((n % 5).to_string().into()))),
         end: None,
     });
     let reads = (0..5_000).map(|n| {
         let value = Some(((n / 3) % 5).to_string().into());
         Call {
             begins: 10_000 + 2 * n,
-            deed: Deed::Read.into(),
-            end: Some((10_001 + 2 * n, Said::Found(value))),
+            deed: Operation::Read.into(),
+            end: Some((10_001 + 2 * n, Answer::Found(value))),
         }
     });
     // Each value is written a hundred times at most.
