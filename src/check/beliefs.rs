@@ -3,8 +3,8 @@
 //! A wrong `matchIndex` or lease rarely does visible harm, so checking them directly finds faults much earlier.
 
 use super::invariants::Invariant;
-use super::records::Past;
-use super::report::{Found, Report, in_term, pair_key};
+use super::records::Records;
+use super::report::{Report, ViolationDetails, in_term, pair_key};
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
@@ -15,7 +15,7 @@ pub(super) fn check_match_index(
     leader: ServerId,
     follower: ServerId,
     index: Index,
-    past: &Past,
+    records: &Records,
     report: &mut Report,
 ) {
     let Some(server) = cluster.machines.get(&leader).and_then(|machine| Some(&machine.host.as_ref()?.server))
@@ -29,12 +29,12 @@ pub(super) fn check_match_index(
     let Some(disk) = cluster.machines.get(&follower).map(|machine| &machine.disk) else { return };
     let (durable, log) = (&disk.durable, &disk.durable.log);
     // The answer may be old. A later leader may have replaced the entry since, or the disk may have been wiped.
-    if durable.current_term > server.current_term || disk.wiped || past.wiped.contains_key(&follower) {
+    if durable.current_term > server.current_term || disk.wiped || records.wiped.contains_key(&follower) {
         return;
     }
     let term = server.log.term(index);
     if index > log.last_index() || index > log.prefix.index && term.is_some() && log.term(index) != term {
-        report.add(Invariant::TrueMatches, pair_key(leader, follower), || Found {
+        report.add(Invariant::TrueMatches, pair_key(leader, follower), || ViolationDetails {
             servers: vec![leader, follower],
             index: Some(index),
             terms: vec![server.current_term],
@@ -44,8 +44,8 @@ pub(super) fn check_match_index(
 }
 
 /// Checks that no leader holds a lease after another was elected in a later term.
-pub(super) fn check_leases(cluster: &Cluster, past: &Past, report: &mut Report) {
-    let Some((latest, others)) = past.leaders.last_key_value() else { return };
+pub(super) fn check_leases(cluster: &Cluster, records: &Records, report: &mut Report) {
+    let Some((latest, others)) = records.leaders.last_key_value() else { return };
     for (id, machine) in &cluster.machines {
         let Some(server) = machine.host.as_ref().map(|host| &host.server) else { continue };
         let Role::Leader(leader) = &server.role else { continue };
@@ -53,13 +53,13 @@ pub(super) fn check_leases(cluster: &Cluster, past: &Past, report: &mut Report) 
         let holds = server.options.lease && leader.lease_until.is_some_and(|until| now < until);
         let Some(other) = others.first().map(|other| other.server) else { continue };
         if holds && *latest > server.current_term {
-            lease(*id, server.current_term, other, *latest, report);
+            report_stale_lease(*id, server.current_term, other, *latest, report);
         }
     }
 }
 
-fn lease(id: ServerId, term: Term, other: ServerId, later: Term, report: &mut Report) {
-    report.add(Invariant::LoneLease, in_term(id, term), || Found {
+fn report_stale_lease(id: ServerId, term: Term, other: ServerId, later: Term, report: &mut Report) {
+    report.add(Invariant::LoneLease, in_term(id, term), || ViolationDetails {
         servers: vec![id, other],
         index: None,
         terms: vec![term, later],

@@ -8,15 +8,15 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use super::changes::Changes;
-use super::commits::{self, Advance};
+use super::commits::{self, CommitAdvance};
 use super::history::{History, Moment, Step};
 use super::invariants::{Invariant, Violation};
 use super::linearize::Verdict;
-use super::mirror::{Extent, Mirror};
-use super::observation::{Observation, Running, ServerRecord};
-use super::records::Past;
+use super::mirror::{CompareScope, LogCopy};
+use super::observation::{Observation, ServerRecord, VolatileState};
+use super::records::Records;
 use super::refusals::Refusals;
-use super::report::{Found, Report};
+use super::report::{Report, ViolationDetails};
 use super::states::AppliedEntry;
 use super::{beliefs, elections, logs, monotonic, states, well_formed};
 use crate::host::Host;
@@ -41,7 +41,7 @@ const SWEEP_INTERVAL: u64 = 4096;
 pub struct InvariantChecker {
     /// Indexed by server number.
     servers: Vec<Option<Box<ServerRecord>>>,
-    past: Past,
+    records: Records,
     changes: Changes,
     history: History,
     refusals: Refusals,
@@ -55,7 +55,7 @@ impl InvariantChecker {
     pub fn new(setup: &Setup, cluster: &Cluster) -> InvariantChecker {
         let mut checker = InvariantChecker {
             servers: Vec::new(),
-            past: Past::default(),
+            records: Records::default(),
             changes: Changes::given(&setup.given),
             history: if cluster.is_replay() {
                 super::saved::history(cluster)
@@ -68,7 +68,7 @@ impl InvariantChecker {
         };
         for (id, machine) in &cluster.machines {
             checker.record_given(*id, machine);
-            checker.check_server(*id, cluster, &beginning(), Extent::Anything);
+            checker.check_server(*id, cluster, &initial_event(), CompareScope::WholeLog);
         }
         checker
     }
@@ -76,27 +76,27 @@ impl InvariantChecker {
     /// Checks the cluster after an event.
     pub fn check(&mut self, cluster: &Cluster, event: &Event) {
         self.report.begin(event);
-        let (touched, swept) = (affected_server(event), swept(cluster, event));
-        let extent = |id| extent(cluster, swept == Some(id));
+        let (touched, swept) = (affected_server(event), server_due_for_sweep(cluster, event));
+        let scope_for = |id| compare_scope(cluster, swept == Some(id));
         // A client's call only sends a message. Any other statement may change any server.
         if matches!(&event.trigger, Trigger::Act(statement) if !matches!(**statement, Statement::Ask { .. }))
         {
-            cluster.machines.keys().for_each(|id| self.check_server(*id, cluster, event, extent(*id)));
+            cluster.machines.keys().for_each(|id| self.check_server(*id, cluster, event, scope_for(*id)));
         } else {
             let others = swept.filter(|swept| touched != Some(*swept));
             touched
                 .into_iter()
                 .chain(others)
-                .for_each(|id| self.check_server(id, cluster, event, extent(id)));
+                .for_each(|id| self.check_server(id, cluster, event, scope_for(id)));
         }
         for news in &event.news {
-            self.check_news(cluster, event, news);
+            self.check_detail(cluster, event, news);
         }
         for (id, index, digest) in cluster.store_digests.as_deref().unwrap_or_default() {
-            states::compare_digest(*id, *index, *digest, &mut self.past, &mut self.report);
+            states::compare_digest(*id, *index, *digest, &mut self.records, &mut self.report);
         }
         if cluster.settings.server.lease {
-            beliefs::check_leases(cluster, &self.past, &mut self.report);
+            beliefs::check_leases(cluster, &self.records, &mut self.report);
         }
     }
 
@@ -106,7 +106,7 @@ impl InvariantChecker {
     pub fn check_snapshots(&mut self, cluster: &Cluster) {
         for (id, machine) in &cluster.machines {
             if let Some(snapshot) = &machine.disk.durable.snapshot {
-                states::compare_snapshot(*id, snapshot, &mut self.past, &mut self.report);
+                states::compare_snapshot(*id, snapshot, &mut self.records, &mut self.report);
             }
         }
     }
@@ -116,7 +116,7 @@ impl InvariantChecker {
         let mut mirrors: Vec<_> =
             self.servers.iter_mut().flatten().flat_map(|known| [&mut known.disk, &mut known.log]).collect();
         mirrors.sort_by_key(|mirror| Reverse(mirror.last));
-        share_with_previous(&mut mirrors, Mirror::share_memory_with);
+        share_with_previous(&mut mirrors, LogCopy::share_memory_with);
     }
 
     /// Returns the violations so far, oldest first, each fault once.
@@ -142,21 +142,21 @@ impl InvariantChecker {
 
 // The state of servers.
 impl InvariantChecker {
-    fn check_server(&mut self, id: ServerId, cluster: &Cluster, event: &Event, extent: Extent) {
+    fn check_server(&mut self, id: ServerId, cluster: &Cluster, event: &Event, extent: CompareScope) {
         let Some(machine) = cluster.machines.get(&id) else { return };
         let number = usize::from(id.0);
         if number >= self.servers.len() {
             self.servers.resize(number + 1, None);
         }
         let known = self.servers[number].get_or_insert_with(|| Box::new(ServerRecord::new(machine)));
-        let (past, report) = (&mut self.past, &mut self.report);
-        if extent == Extent::Anything || !known.is_disk_unchanged(&machine.disk.durable) {
-            check_disk(id, machine, known, extent, past, report);
+        let (records, report) = (&mut self.records, &mut self.report);
+        if extent == CompareScope::WholeLog || !known.is_disk_unchanged(&machine.disk.durable) {
+            check_disk(id, machine, known, extent, records, report);
         }
         match &machine.host {
-            None => check_crashed((cluster, event), id, known, past, report),
-            Some(host) if extent == Extent::End && known.is_server_unchanged(&host.server) => {}
-            Some(host) => check_running((cluster, event), host, known, extent, past, report),
+            None => check_crashed((cluster, event), id, known, records, report),
+            Some(host) if extent == CompareScope::End && known.is_server_unchanged(&host.server) => {}
+            Some(host) => check_running((cluster, event), host, known, extent, records, report),
         }
     }
 
@@ -165,39 +165,46 @@ impl InvariantChecker {
         let Some(Host { server, .. }) = &machine.host else { return };
         for (index, entry) in server.log.iter().take_while(|(index, _)| *index <= server.last_applied) {
             let what = AppliedEntry { payload: Some(&entry.payload), outcome: None };
-            states::check_applied(id, index, entry.term, what, &mut self.past, &mut self.report);
+            states::check_applied(id, index, entry.term, what, &mut self.records, &mut self.report);
         }
     }
 }
 
 // The details of events.
 impl InvariantChecker {
-    fn check_news(&mut self, cluster: &Cluster, event: &Event, news: &EventDetail) {
+    fn check_detail(&mut self, cluster: &Cluster, event: &Event, news: &EventDetail) {
         match news {
             EventDetail::Applied { server, index, term, payload, response, repeated } => {
-                let outcome = states::outcome(response.as_ref(), *repeated, self.expired.take());
+                let outcome = states::hash_outcome(response.as_ref(), *repeated, self.expired.take());
                 let what = AppliedEntry { payload: Some(payload), outcome: Some(outcome) };
-                states::check_applied(*server, *index, *term, what, &mut self.past, &mut self.report);
-                self.refusals.applied(*server, *index, payload, *repeated, &mut self.report);
-                let made = self.changes.applied(*server, *index, payload, *repeated);
+                states::check_applied(*server, *index, *term, what, &mut self.records, &mut self.report);
+                self.refusals.record_applied(*server, *index, payload, *repeated, &mut self.report);
+                let made = self.changes.record_applied(*server, *index, payload, *repeated);
                 made.into_iter().for_each(|made| self.record_step(cluster, event, made.into()));
             }
             EventDetail::Expired { server, index, keys } => {
                 self.expired = Some(hash(keys));
-                self.changes.expired(*server, *index, keys);
+                self.changes.record_expired(*server, *index, keys);
             }
-            EventDetail::Server(leader, Note::Matched { follower, index }) if !is_by_hand(event) => {
-                beliefs::check_match_index(cluster, *leader, *follower, *index, &self.past, &mut self.report);
+            EventDetail::Server(leader, Note::Matched { follower, index }) if !is_hand_made(event) => {
+                beliefs::check_match_index(
+                    cluster,
+                    *leader,
+                    *follower,
+                    *index,
+                    &self.records,
+                    &mut self.report,
+                );
             }
             EventDetail::Fate { client, sequence, fate: Fate::CannotHappen, .. } => {
-                self.refusals.refused(*client, *sequence, &mut self.report);
+                self.refusals.record_refused(*client, *sequence, &mut self.report);
             }
             EventDetail::Server(id, Note::Elected { term }) => {
-                elections::record_election(*id, *term, &mut self.past, &mut self.report);
+                elections::record_election(*id, *term, &mut self.records, &mut self.report);
             }
             EventDetail::Sent(packet) => self.record_sent(cluster, event, packet),
             EventDetail::Invoked { client, sequence, .. } => {
-                if let Some(operation) = operation(cluster, *client, *sequence) {
+                if let Some(operation) = find_operation(cluster, *client, *sequence) {
                     let (call, reads) = ((client.0, *sequence), cluster.settings.reads);
                     self.record_step(
                         cluster,
@@ -211,8 +218,8 @@ impl InvariantChecker {
                 self.record_step(cluster, event, Step::Ends { call, outcome: outcome.clone() });
                 let writes = |operation: &Arc<Operation>| !operation.command.reads_only();
                 let refused = matches!(outcome, Outcome::NotLeader | Outcome::Busy);
-                if refused && operation(cluster, *client, *sequence).is_some_and(writes) {
-                    self.refusals.refused(*client, *sequence, &mut self.report);
+                if refused && find_operation(cluster, *client, *sequence).is_some_and(writes) {
+                    self.refusals.record_refused(*client, *sequence, &mut self.report);
                 }
             }
             EventDetail::Heard { client, watch, heard } => {
@@ -227,7 +234,7 @@ impl InvariantChecker {
     #[inline(never)]
     fn record_step(&mut self, cluster: &Cluster, event: &Event, step: Step) {
         if step.asks_for_revisions() {
-            let made = self.changes.asked();
+            let made = self.changes.apply_deferred();
             made.into_iter().for_each(|made| self.record_step(cluster, event, made.into()));
         }
         let fault = match &step {
@@ -262,7 +269,7 @@ impl InvariantChecker {
             return;
         }
         if let Some(Some(known)) = self.servers.get_mut(usize::from(from.0)) {
-            known.revealed.sent(from, to, message);
+            known.revealed.record_sent(from, to, message);
             if let Some(running) = &known.running {
                 well_formed::check_sent(from, running.current_term, to, message, &mut self.report);
             }
@@ -278,7 +285,7 @@ impl InvariantChecker {
         if !cluster.settings.sessions {
             text += " (sessions=off)";
         }
-        let found = || Found { servers: Vec::new(), index: None, terms: Vec::new(), text };
+        let found = || ViolationDetails { servers: Vec::new(), index: None, terms: Vec::new(), text };
         self.report.add(Invariant::Linearizability, fault, found);
     }
 }
@@ -289,8 +296,8 @@ fn check_running(
     (cluster, event): (&Cluster, &Event),
     host: &Host,
     known: &mut ServerRecord,
-    extent: Extent,
-    past: &mut Past,
+    extent: CompareScope,
+    records: &mut Records,
     report: &mut Report,
 ) {
     let server = &host.server;
@@ -301,7 +308,7 @@ fn check_running(
     }
     let from = before.as_ref().map_or(Index(0), |before| before.commit_index);
     let configuration = known.latest.as_ref().map(|(_, configuration)| &**configuration);
-    let advance = Advance {
+    let advance = CommitAdvance {
         cluster,
         event,
         id: server.id,
@@ -310,8 +317,8 @@ fn check_running(
         from,
         configurations: [configuration, Some(server.configuration())],
     };
-    commits::advance(&advance, &server.log, server.commit_index, past, report);
-    let extent = if before.is_none() { Extent::Anything } else { extent };
+    commits::advance(&advance, &server.log, server.commit_index, records, report);
+    let extent = if before.is_none() { CompareScope::WholeLog } else { extent };
     let mut change = known.log.update(&server.log, extent);
     if before.is_none() {
         change.from = server.log.first_index();
@@ -320,14 +327,14 @@ fn check_running(
     let (before, log, change) = (before.as_ref(), &known.log, &change);
     let observed = Observation { cluster, id: server.id, host, server, before, log, change };
     if change.prefix_moved || change.from <= log.last {
-        logs::check(&observed, past, report);
+        logs::check(&observed, records, report);
     }
-    elections::check(&observed, past, report);
+    elections::check(&observed, records, report);
     well_formed::check(&observed, known.latest.as_ref(), report);
     monotonic::check(&observed, report);
-    states::check_snapshot_end(&observed, past, report);
-    let compared = states::compare(&observed, past, report);
-    known.running = Some(Running::of(server, compared));
+    states::check_snapshot_end(&observed, records, report);
+    let compared = states::check_store(&observed, records, report);
+    known.running = Some(VolatileState::of(server, compared));
 }
 
 /// Drops the recorded volatile state of a crashed server. If it committed entries in the event in which it crashed,
@@ -337,13 +344,13 @@ fn check_crashed(
     (cluster, event): (&Cluster, &Event),
     id: ServerId,
     known: &mut ServerRecord,
-    past: &mut Past,
+    records: &mut Records,
     report: &mut Report,
 ) {
     let (Some(before), Some((_, configuration))) = (known.running.take(), known.latest.take()) else {
         return;
     };
-    let advance = Advance {
+    let advance = CommitAdvance {
         cluster,
         event,
         id,
@@ -353,7 +360,7 @@ fn check_crashed(
         configurations: [Some(&configuration), None],
     };
     if before.leads.is_some() {
-        commits::advance_before_crash(&advance, past, report);
+        commits::advance_before_crash(&advance, records, report);
     }
 }
 
@@ -362,28 +369,28 @@ fn check_disk(
     id: ServerId,
     machine: &Machine,
     known: &mut ServerRecord,
-    extent: Extent,
-    past: &mut Past,
+    extent: CompareScope,
+    records: &mut Records,
     report: &mut Report,
 ) {
     let log = &machine.disk.durable.log;
     if machine.disk.wiped && known.disk.last > Index(0) {
-        past.wiped.insert(id, std::mem::replace(&mut known.disk, Mirror::of(log)));
+        records.wiped.insert(id, std::mem::replace(&mut known.disk, LogCopy::of(log)));
     }
     let change = known.disk.update(log, extent);
     let term = std::mem::replace(&mut known.disk_term, machine.disk.durable.current_term);
-    commits::check_disk_change(id, term, &known.disk, &change, past, report);
+    commits::check_disk_change(id, term, &known.disk, &change, records, report);
 }
 
 /// Returns how much of a log to compare. Usually only its end can change, so the whole log is compared only if a rule
 /// is off or a full comparison is due.
-fn extent(cluster: &Cluster, swept: bool) -> Extent {
+fn compare_scope(cluster: &Cluster, swept: bool) -> CompareScope {
     let modified = cluster.rules != Rules::default();
-    if modified || swept { Extent::Anything } else { Extent::End }
+    if modified || swept { CompareScope::WholeLog } else { CompareScope::End }
 }
 
 /// Returns the server whose logs are due for a full comparison, if any.
-fn swept(cluster: &Cluster, event: &Event) -> Option<ServerId> {
+fn server_due_for_sweep(cluster: &Cluster, event: &Event) -> Option<ServerId> {
     let turn = event.id.0 / SWEEP_INTERVAL;
     let now = event.id.0.is_multiple_of(SWEEP_INTERVAL) && !cluster.machines.is_empty();
     now.then(|| cluster.machines.keys().nth((turn % cluster.machines.len() as u64) as usize).copied())?
@@ -402,19 +409,19 @@ fn affected_server(event: &Event) -> Option<ServerId> {
 }
 
 /// Looks up a client's operation.
-fn operation(cluster: &Cluster, client: ClientId, sequence: u64) -> Option<&Arc<Operation>> {
+fn find_operation(cluster: &Cluster, client: ClientId, sequence: u64) -> Option<&Arc<Operation>> {
     let client = cluster.clients.get(&client)?;
     let calls = client.open.iter().chain(client.closed.iter().rev().map(AsRef::as_ref));
     calls.into_iter().find(|call| call.sequence == sequence).map(|call| &call.operation)
 }
 
 /// Whether the event is a hand-made message, whose contents may be false.
-fn is_by_hand(event: &Event) -> bool {
+fn is_hand_made(event: &Event) -> bool {
     matches!(&event.trigger, Trigger::Act(act) if matches!(&**act, Statement::Send(_)))
 }
 
 /// Returns a placeholder event for the initial check.
-fn beginning() -> Event {
+fn initial_event() -> Event {
     let note = Statement::Note(String::new());
     Event {
         id: EventId(0),

@@ -10,9 +10,9 @@
 
 use super::elections;
 use super::invariants::Invariant;
-use super::mirror::{Change, Mirror};
-use super::records::{Committed, Past};
-use super::report::{Found, Report, in_term};
+use super::mirror::{Change, LogCopy};
+use super::records::{Committed, Records};
+use super::report::{Report, ViolationDetails, in_term};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Log;
 use crate::raft::note::Note;
@@ -21,14 +21,14 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId};
 
 /// A server whose commit index may have advanced.
-pub(super) struct Advance<'a> {
+pub(super) struct CommitAdvance<'a> {
     pub cluster: &'a Cluster,
     pub event: &'a Event,
     pub id: ServerId,
     /// Its current term.
     pub term: Term,
     /// Its log before the event.
-    pub log_before: &'a Mirror,
+    pub log_before: &'a LogCopy,
     /// Its commit index before the event.
     pub from: Index,
     /// Its configuration before and after the event; `None` if it was down.
@@ -36,9 +36,15 @@ pub(super) struct Advance<'a> {
 }
 
 /// Records the entries that a server has just marked as committed.
-pub(super) fn advance(advance: &Advance, log: &Log, commit: Index, past: &mut Past, report: &mut Report) {
-    let Advance { log_before, from, .. } = advance;
-    if commit <= past.committed_up_to.max(*from) {
+pub(super) fn advance(
+    advance: &CommitAdvance,
+    log: &Log,
+    commit: Index,
+    records: &mut Records,
+    report: &mut Report,
+) {
+    let CommitAdvance { log_before, from, .. } = advance;
+    if commit <= records.committed_up_to.max(*from) {
         return;
     }
     // Entries that were compacted in this event are only in the earlier log.
@@ -46,19 +52,19 @@ pub(super) fn advance(advance: &Advance, log: &Log, commit: Index, past: &mut Pa
     let compacted = known.0..log.prefix.index.0.min(log_before.last.next().0);
     for index in compacted.map(Index) {
         if let Some(term) = log_before.term(index) {
-            commit_entry(advance, index, term, past, report);
+            commit_entry(advance, index, term, records, report);
         }
     }
     let rest = from.next().max(log.prefix.index).0..=commit.min(log.last_index()).0;
     for index in rest.map(Index).filter(|index| index.0 > 0) {
         if let Some(term) = log.term(index) {
-            commit_entry(advance, index, term, past, report);
+            commit_entry(advance, index, term, records, report);
         }
     }
 }
 
 /// Records what a leader committed in the event in which it crashed. Its memory is gone, so its notes are used.
-pub(super) fn advance_before_crash(advance: &Advance, past: &mut Past, report: &mut Report) {
+pub(super) fn advance_before_crash(advance: &CommitAdvance, records: &mut Records, report: &mut Report) {
     let mut commit = advance.from;
     for news in &advance.event.news {
         match news {
@@ -69,20 +75,26 @@ pub(super) fn advance_before_crash(advance: &Advance, past: &mut Past, report: &
     }
     for index in (advance.from.next().0..=commit.0).map(Index) {
         if let Some(term) = advance.log_before.term(index) {
-            commit_entry(advance, index, term, past, report);
+            commit_entry(advance, index, term, records, report);
         }
     }
 }
 
-fn commit_entry(advance: &Advance, index: Index, term: Term, past: &mut Past, report: &mut Report) {
+fn commit_entry(
+    advance: &CommitAdvance,
+    index: Index,
+    term: Term,
+    records: &mut Records,
+    report: &mut Report,
+) {
     let id = advance.id;
-    if index == past.committed_up_to.next() {
-        past.committed_up_to = index;
+    if index == records.committed_up_to.next() {
+        records.committed_up_to = index;
     }
-    if past.committed_at(index).is_some_and(|known| known.term.is_some()) {
+    if records.committed_at(index).is_some_and(|known| known.term.is_some()) {
         return;
     }
-    let slot = &mut past.at(index).committed;
+    let slot = &mut records.at(index).committed;
     if let Some(known) = slot {
         known.term = known.term.or(Some(term));
         return;
@@ -94,20 +106,20 @@ fn commit_entry(advance: &Advance, index: Index, term: Term, past: &mut Past, re
     let commit_term = if given && !saved { term } else { advance.term };
     let committed = Committed { term: Some(term), by: id, in_term: commit_term };
     *slot = Some(committed);
-    if !saved && !on_a_majority(advance, index, term, past) {
-        report.add(Invariant::CommittedStays, in_term(id, commit_term), || Found {
+    if !saved && !is_on_majority_of_disks(advance, index, term, records) {
+        report.add(Invariant::CommittedStays, in_term(id, commit_term), || ViolationDetails {
             servers: vec![id],
             index: Some(index),
             terms: vec![term, commit_term],
             text: format!("{id} committed entry {index} of term {term}, which no majority has on disk"),
         });
     }
-    elections::check_later_leaders(advance.cluster, index, &committed, past, report);
+    elections::check_later_leaders(advance.cluster, index, &committed, records, report);
 }
 
 /// Whether the entry is on the disks of a majority, in a configuration that the server used in this event.
-fn on_a_majority(advance: &Advance, index: Index, term: Term, past: &Past) -> bool {
-    let holds = |id: ServerId| on_disk(advance.cluster, past, id, index, term);
+fn is_on_majority_of_disks(advance: &CommitAdvance, index: Index, term: Term, records: &Records) -> bool {
+    let holds = |id: ServerId| is_on_disk(advance.cluster, records, id, index, term);
     let id = advance.id;
     let named = advance.event.news.iter().filter_map(|news| match news {
         EventDetail::Server(at, Note::Configured { configuration, .. }) if *at == id => {
@@ -122,10 +134,10 @@ fn on_a_majority(advance: &Advance, index: Index, term: Term, past: &Past) -> bo
     used.into_iter().any(|configuration| is_majority(configuration, holds))
 }
 
-fn on_disk(cluster: &Cluster, past: &Past, id: ServerId, index: Index, term: Term) -> bool {
+fn is_on_disk(cluster: &Cluster, records: &Records, id: ServerId, index: Index, term: Term) -> bool {
     let Some(machine) = cluster.machines.get(&id) else { return false };
     let log = &machine.disk.durable.log;
-    let wiped = past.wiped.get(&id).filter(|_| machine.disk.wiped);
+    let wiped = records.wiped.get(&id).filter(|_| machine.disk.wiped);
     index < log.prefix.index
         || log.term(index) == Some(term)
         || wiped.is_some_and(|disk| disk.holds(index, Some(term)))
@@ -141,22 +153,22 @@ fn is_majority(configuration: &Configuration, holds: impl Fn(ServerId) -> bool) 
 pub(super) fn check_disk_change(
     id: ServerId,
     term: Term,
-    disk: &Mirror,
+    disk: &LogCopy,
     change: &Change,
-    past: &Past,
+    records: &Records,
     report: &mut Report,
 ) {
     let committed = change.lost.iter().filter_map(|(index, of)| {
-        let committed = past.committed_at(*index).filter(|committed| committed.in_term <= term)?;
+        let committed = records.committed_at(*index).filter(|committed| committed.in_term <= term)?;
         let lost = committed.term == Some(*of) && !disk.holds(*index, committed.term);
         lost.then_some((*index, committed, *of))
     });
     let uncovered = change.uncovered.clone().map(Index).filter_map(|index| {
-        let committed = past.committed_at(index).filter(|committed| committed.in_term <= term)?;
+        let committed = records.committed_at(index).filter(|committed| committed.in_term <= term)?;
         Some((index, committed, committed.term?))
     });
     for (index, Committed { by, in_term, .. }, term) in committed.chain(uncovered) {
-        report.add(Invariant::CommittedStays, (id.0.into(), u64::MAX), || Found {
+        report.add(Invariant::CommittedStays, (id.0.into(), u64::MAX), || ViolationDetails {
             servers: vec![id, *by],
             index: Some(index),
             terms: vec![term, *in_term],

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use super::invariants::Invariant;
 use super::observation::Observation;
-use super::report::{Found, Report};
+use super::report::{Report, ViolationDetails};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
@@ -21,11 +21,13 @@ pub(super) fn check_overlap(observed: &Observation, index: Index, new: &Configur
     });
     let old = earlier.into_iter().next().unwrap_or(&log.prefix.configuration);
     // A new server has an empty configuration until it receives its first one.
-    if old.voters.is_empty() || halves(old).any(|old| halves(new).any(|new| overlap(old, new))) {
+    if old.voters.is_empty()
+        || voter_sets(old).any(|old| voter_sets(new).any(|new| majorities_overlap(old, new)))
+    {
         return;
     }
     let id = observed.id;
-    report.add(Invariant::SharedMajorities, (index.0, 0), || Found {
+    report.add(Invariant::SharedMajorities, (index.0, 0), || ViolationDetails {
         servers: vec![id],
         index: Some(index),
         terms: Vec::new(),
@@ -36,12 +38,12 @@ pub(super) fn check_overlap(observed: &Observation, index: Index, new: &Configur
 }
 
 /// Returns the sets of voters that need a majority each.
-fn halves(configuration: &Configuration) -> impl Iterator<Item = &BTreeSet<ServerId>> {
+fn voter_sets(configuration: &Configuration) -> impl Iterator<Item = &BTreeSet<ServerId>> {
     std::iter::once(&configuration.voters).chain(&configuration.outgoing)
 }
 
 /// Whether every majority of one set has a server in common with every majority of the other.
-fn overlap(one: &BTreeSet<ServerId>, other: &BTreeSet<ServerId>) -> bool {
+fn majorities_overlap(one: &BTreeSet<ServerId>, other: &BTreeSet<ServerId>) -> bool {
     let majority = |voters: &BTreeSet<ServerId>| voters.len() / 2 + 1;
     majority(one) + majority(other) > one.union(other).count()
 }

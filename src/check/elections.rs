@@ -5,41 +5,41 @@
 
 use super::invariants::Invariant;
 use super::observation::Observation;
-use super::records::{Committed, Leader, Past};
-use super::report::{Fault, Found, Report, in_term, pair_key};
+use super::records::{Committed, Leader, Records};
+use super::report::{FaultKey, Report, ViolationDetails, in_term, pair_key};
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 
 /// Returns the server's term if it is the leader.
-pub(super) fn led_term(server: &Server) -> Option<Term> {
+pub(super) fn term_as_leader(server: &Server) -> Option<Term> {
     matches!(server.role, Role::Leader(_)).then_some(server.current_term)
 }
 
-pub(super) fn check(observed: &Observation, past: &mut Past, report: &mut Report) {
-    let Some(term) = led_term(observed.server) else { return };
-    append_only(observed, term, report);
+pub(super) fn check(observed: &Observation, records: &mut Records, report: &mut Report) {
+    let Some(term) = term_as_leader(observed.server) else { return };
+    check_append_only(observed, term, report);
     if observed.before.and_then(|before| before.leads) != Some(term) {
-        check_single_leader(observed.id, term, past, report);
-        check_completeness(observed, term, past, report);
-        record_leader(observed, term, past);
+        check_single_leader(observed.id, term, records, report);
+        check_completeness(observed, term, records, report);
+        record_leader(observed, term, records);
     }
 }
 
 /// Records an election, even if the leader stepped down again within the same event.
-pub(super) fn record_election(id: ServerId, term: Term, past: &mut Past, report: &mut Report) {
-    let known = past.leaders.get(&term).into_iter().flatten().any(|leader| leader.server == id);
+pub(super) fn record_election(id: ServerId, term: Term, records: &mut Records, report: &mut Report) {
+    let known = records.leaders.get(&term).into_iter().flatten().any(|leader| leader.server == id);
     if !known {
-        check_single_leader(id, term, past, report);
-        past.leaders.entry(term).or_default().push(Leader { server: id, log: None });
+        check_single_leader(id, term, records, report);
+        records.leaders.entry(term).or_default().push(Leader { server: id, log: None });
     }
 }
 
 /// A leader never overwrites or deletes entries in its log; it only appends new entries (§5.3).
-fn append_only(observed: &Observation, term: Term, report: &mut Report) {
+fn check_append_only(observed: &Observation, term: Term, report: &mut Report) {
     let Some((index, lost)) = observed.change.lost.first() else { return };
     let id = observed.id;
-    report.add(Invariant::LeaderAppendOnly, in_term(id, term), || Found {
+    report.add(Invariant::LeaderAppendOnly, in_term(id, term), || ViolationDetails {
         servers: vec![id],
         index: Some(*index),
         terms: vec![term, *lost],
@@ -48,10 +48,10 @@ fn append_only(observed: &Observation, term: Term, report: &mut Report) {
 }
 
 /// At most one leader can be elected in a given term (§5.2).
-fn check_single_leader(id: ServerId, term: Term, past: &Past, report: &mut Report) {
-    let others = past.leaders.get(&term).into_iter().flatten().map(|leader| leader.server);
+fn check_single_leader(id: ServerId, term: Term, records: &Records, report: &mut Report) {
+    let others = records.leaders.get(&term).into_iter().flatten().map(|leader| leader.server);
     for other in others.filter(|other| *other != id) {
-        report.add(Invariant::ElectionSafety, (term.0, between_hash(id, other)), || Found {
+        report.add(Invariant::ElectionSafety, (term.0, server_pair_hash(id, other)), || ViolationDetails {
             servers: vec![other, id],
             index: None,
             terms: vec![term],
@@ -60,15 +60,15 @@ fn check_single_leader(id: ServerId, term: Term, past: &Past, report: &mut Repor
     }
 }
 
-fn between_hash(one: ServerId, other: ServerId) -> u64 {
+fn server_pair_hash(one: ServerId, other: ServerId) -> u64 {
     let (low, high) = pair_key(one, other);
     (low << 16) | high
 }
 
 /// If a log entry is committed in a given term, it is in the logs of the leaders of all later terms (§5.4).
-fn check_completeness(observed: &Observation, term: Term, past: &Past, report: &mut Report) {
+fn check_completeness(observed: &Observation, term: Term, records: &Records, report: &mut Report) {
     // Entries covered by its snapshot count as present.
-    let earlier = past.committed_from(observed.log.prefix.0);
+    let earlier = records.committed_from(observed.log.prefix.0);
     let earlier = earlier.filter(|(_, committed)| committed.in_term < term);
     let mut lacking = earlier.filter(|(index, committed)| !observed.log.holds(*index, committed.term));
     if let Some((index, committed)) = lacking.next() {
@@ -81,13 +81,14 @@ pub(super) fn check_later_leaders(
     cluster: &Cluster,
     index: Index,
     committed: &Committed,
-    past: &Past,
+    records: &Records,
     report: &mut Report,
 ) {
-    for (term, leaders) in past.leaders.range(committed.in_term.next()..) {
+    for (term, leaders) in records.leaders.range(committed.in_term.next()..) {
         for Leader { server, log } in leaders {
             let now = cluster.machines.get(server).and_then(|machine| machine.host.as_ref());
-            let now = now.filter(|host| led_term(&host.server) == Some(*term)).map(|host| &host.server.log);
+            let now =
+                now.filter(|host| term_as_leader(&host.server) == Some(*term)).map(|host| &host.server.log);
             let then = log.as_ref().is_none_or(|log| log.holds(index, committed.term));
             let still = now.is_none_or(|log| index < log.prefix.index || log.term(index) == committed.term);
             if !then || !still {
@@ -99,8 +100,8 @@ pub(super) fn check_later_leaders(
 
 fn report_missing_entry(id: ServerId, term: Term, index: Index, committed: &Committed, report: &mut Report) {
     let Committed { term: entry, by, in_term } = *committed;
-    let fault: Fault = (id.0.into(), term.0);
-    report.add(Invariant::LeaderCompleteness, fault, || Found {
+    let fault: FaultKey = (id.0.into(), term.0);
+    report.add(Invariant::LeaderCompleteness, fault, || ViolationDetails {
         servers: vec![id, by],
         index: Some(index),
         terms: [Some(term), entry, Some(in_term)].into_iter().flatten().collect(),
@@ -114,12 +115,12 @@ fn report_missing_entry(id: ServerId, term: Term, index: Index, committed: &Comm
 }
 
 /// Records a leader. Its log is kept while an earlier leader is running, because that one may still commit.
-fn record_leader(observed: &Observation, term: Term, past: &mut Past) {
+fn record_leader(observed: &Observation, term: Term, records: &mut Records) {
     let running = observed.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
-    let oldest = running.filter_map(|host| led_term(&host.server)).min().unwrap_or(term);
+    let oldest = running.filter_map(|host| term_as_leader(&host.server)).min().unwrap_or(term);
     let log = (oldest < term).then(|| observed.log.clone());
-    past.leaders.entry(term).or_default().push(Leader { server: observed.id, log });
-    for leader in past.leaders.range_mut(..=oldest).flat_map(|(_, leaders)| leaders) {
+    records.leaders.entry(term).or_default().push(Leader { server: observed.id, log });
+    for leader in records.leaders.range_mut(..=oldest).flat_map(|(_, leaders)| leaders) {
         leader.log = None;
     }
 }

@@ -73,17 +73,17 @@ impl Invariant {
 
     /// Returns its name in scripts.
     pub fn id(self) -> &'static str {
-        self.words().0
+        self.id_name_and_text().0
     }
 
     /// Returns the display name, as in Figure 3.
     pub fn name(self) -> &'static str {
-        self.words().1
+        self.id_name_and_text().1
     }
 
     /// Returns a description of the invariant.
     pub fn text(self) -> &'static str {
-        self.words().2
+        self.id_name_and_text().2
     }
 
     /// Returns the invariant with this id.
@@ -91,7 +91,7 @@ impl Invariant {
         Invariant::ALL.into_iter().find(|invariant| invariant.id() == id)
     }
 
-    fn words(self) -> (&'static str, &'static str, &'static str) {
+    fn id_name_and_text(self) -> (&'static str, &'static str, &'static str) {
         match self {
             Invariant::ElectionSafety => {
                 ("election-safety", "Election Safety", "at most one leader ever in a term")
@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ids_name_their_invariants() {
+    fn invariants_are_found_by_id() {
         for invariant in Invariant::ALL {
             assert_eq!(Invariant::named(invariant.id()), Some(invariant));
         }

@@ -7,12 +7,12 @@ use super::configurations;
 use super::invariants::Invariant;
 use super::mirror::same_payload;
 use super::observation::Observation;
-use super::records::{Past, Seen};
-use super::report::{Found, Report, pair_key};
+use super::records::{Records, SeenEntry};
+use super::report::{Report, ViolationDetails, pair_key};
 use crate::raft::log::{Entry, Payload};
 use crate::raft::{Index, Term};
 
-pub(super) fn check(observed: &Observation, past: &mut Past, report: &mut Report) {
+pub(super) fn check(observed: &Observation, records: &mut Records, report: &mut Report) {
     let (prefix, prefix_term) = observed.log.prefix;
     if let Some(first) = observed.log.term(prefix.next()).filter(|first| *first < prefix_term) {
         report_falling_term(observed, prefix.next(), first, report);
@@ -20,7 +20,7 @@ pub(super) fn check(observed: &Observation, past: &mut Past, report: &mut Report
     for index in (observed.change.from.0..=observed.log.last.0).map(Index) {
         let Some(entry) = observed.server.log.get(index) else { continue };
         let before = observed.log.term(index.previous());
-        matches_others(observed, index, entry, before, past, report);
+        check_against_other_logs(observed, index, entry, before, records, report);
         if let Payload::Configuration(new) = &entry.payload {
             configurations::check_overlap(observed, index, new, report);
         }
@@ -30,24 +30,24 @@ pub(super) fn check(observed: &Observation, past: &mut Past, report: &mut Report
     }
 }
 
-fn matches_others(
+fn check_against_other_logs(
     observed: &Observation,
     index: Index,
     entry: &Entry,
     before: Option<Term>,
-    past: &mut Past,
+    records: &mut Records,
     report: &mut Report,
 ) {
-    let known = past.seen_at(index).into_iter().flat_map(|place| &place.entries);
+    let known = records.seen_at(index).into_iter().flat_map(|record| &record.entries);
     let known = known.filter(|seen| seen.term == entry.term && (before.is_none() || seen.before == before));
     if known.into_iter().any(|seen| same_payload(&seen.payload, &entry.payload)) {
         return;
     }
-    let place = past.at(index);
-    let Some(seen) = place.entries.iter_mut().find(|seen| seen.term == entry.term) else {
+    let record = records.at(index);
+    let Some(seen) = record.entries.iter_mut().find(|seen| seen.term == entry.term) else {
         // Most indexes only ever have one entry.
-        place.entries.reserve_exact(1);
-        place.entries.push(Seen {
+        record.entries.reserve_exact(1);
+        record.entries.push(SeenEntry {
             term: entry.term,
             payload: entry.payload.clone(),
             before,
@@ -66,7 +66,7 @@ fn matches_others(
     } else {
         format!("differ before it, at index {}", index.previous())
     };
-    report.add(Invariant::LogMatching, pair_key(id, other), || Found {
+    report.add(Invariant::LogMatching, pair_key(id, other), || ViolationDetails {
         servers: vec![other, id],
         index: Some(index),
         terms: vec![term],
@@ -80,7 +80,7 @@ fn matches_others(
 
 fn report_falling_term(observed: &Observation, index: Index, term: Term, report: &mut Report) {
     let id = observed.id;
-    report.add(Invariant::WellFormed, (id.0.into(), 0), || Found {
+    report.add(Invariant::WellFormed, (id.0.into(), 0), || ViolationDetails {
         servers: vec![id],
         index: Some(index),
         terms: vec![term],

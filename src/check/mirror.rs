@@ -12,7 +12,7 @@ use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::{Index, Term};
 
 #[derive(Clone, Debug)]
-pub(super) struct Mirror {
+pub(super) struct LogCopy {
     /// The last index and term covered by the snapshot.
     pub prefix: (Index, Term),
     /// The index of the last entry, or of the prefix.
@@ -22,11 +22,11 @@ pub(super) struct Mirror {
 
 /// How much of a log may have changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Extent {
+pub(super) enum CompareScope {
     /// Only a suffix.
     End,
     /// Any entry.
-    Anything,
+    WholeLog,
 }
 
 /// The difference between a log and the checker's copy of it.
@@ -42,11 +42,11 @@ pub(super) struct Change {
     pub prefix_moved: bool,
 }
 
-impl Mirror {
+impl LogCopy {
     /// Copies a log.
-    pub fn of(log: &Log) -> Mirror {
+    pub fn of(log: &Log) -> LogCopy {
         let prefix = (log.prefix.index, log.prefix.term);
-        let mut mirror = Mirror { prefix, last: prefix.0, entries: ChunkedVec::default() };
+        let mut mirror = LogCopy { prefix, last: prefix.0, entries: ChunkedVec::default() };
         mirror.copy(log, log.first_index());
         mirror
     }
@@ -72,10 +72,10 @@ impl Mirror {
     }
 
     /// Updates the copy and returns what changed.
-    pub fn update(&mut self, log: &Log, extent: Extent) -> Change {
+    pub fn update(&mut self, log: &Log, extent: CompareScope) -> Change {
         let prefix = (log.prefix.index, log.prefix.term);
         // Usually the log has only grown, if it has changed at all.
-        if extent == Extent::End
+        if extent == CompareScope::End
             && prefix == self.prefix
             && is_same_entry(self.entries.last(), log.get(self.last))
         {
@@ -89,7 +89,7 @@ impl Mirror {
     }
 
     #[cold]
-    fn rewrite(&mut self, log: &Log, extent: Extent) -> Change {
+    fn rewrite(&mut self, log: &Log, extent: CompareScope) -> Change {
         let prefix = (log.prefix.index, log.prefix.term);
         let from = self.first_changed(log, extent);
         let lost = self.lost_entries(log, from);
@@ -103,35 +103,38 @@ impl Mirror {
     }
 
     /// Makes equal parts of both mirrors share memory.
-    pub fn share_memory_with(&mut self, with: &Mirror) {
+    pub fn share_memory_with(&mut self, with: &LogCopy) {
         if self.prefix == with.prefix {
             self.entries.share_memory_with(&with.entries);
         }
     }
 
-    fn first_changed(&self, log: &Log, extent: Extent) -> Index {
+    fn first_changed(&self, log: &Log, extent: CompareScope) -> Index {
         if log.prefix.index < self.prefix.0 {
             return log.first_index();
         }
         let first = log.first_index();
         let end = self.last.min(log.last_index()).max(log.prefix.index).next();
-        if extent == Extent::Anything {
-            return (first.0..end.0).map(Index).find(|index| !self.agrees(log, *index)).unwrap_or(end);
+        if extent == CompareScope::WholeLog {
+            return (first.0..end.0)
+                .map(Index)
+                .find(|index| !self.has_same_entry_at(log, *index))
+                .unwrap_or(end);
         }
         let mut from = end;
-        while from > first && !self.agrees(log, from.previous()) {
+        while from > first && !self.has_same_entry_at(log, from.previous()) {
             from = from.previous();
         }
         from
     }
 
-    fn agrees(&self, log: &Log, index: Index) -> bool {
+    fn has_same_entry_at(&self, log: &Log, index: Index) -> bool {
         is_same_entry(self.get(index), log.get(index))
     }
 
     fn lost_entries(&self, log: &Log, from: Index) -> Vec<(Index, Term)> {
         let old = (from.0..=self.last.0).map(Index);
-        let gone = old.filter(|index| *index > log.prefix.index && !self.agrees(log, *index));
+        let gone = old.filter(|index| *index > log.prefix.index && !self.has_same_entry_at(log, *index));
         gone.filter_map(|index| Some((index, self.get(index)?.term))).collect()
     }
 

@@ -5,7 +5,7 @@
 
 use super::invariants::Invariant;
 use super::observation::Observation;
-use super::report::{Fault, Found, Report};
+use super::report::{FaultKey, Report, ViolationDetails};
 use super::well_formed;
 use crate::raft::message::Message;
 use crate::raft::server::Server;
@@ -13,16 +13,16 @@ use crate::raft::{ServerId, Term};
 
 /// The term and vote that a server has revealed in its messages.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Revealed {
+pub(super) struct SentTermAndVote {
     /// The highest term.
     term: Term,
     /// Its latest vote.
     vote: Option<(Term, ServerId)>,
 }
 
-impl Revealed {
+impl SentTermAndVote {
     /// Records a message that the server sent.
-    pub fn sent(&mut self, id: ServerId, to: ServerId, message: &Message) {
+    pub fn record_sent(&mut self, id: ServerId, to: ServerId, message: &Message) {
         if well_formed::carries_own_term(message) {
             self.term = self.term.max(message.term());
         }
@@ -35,7 +35,7 @@ impl Revealed {
 }
 
 /// Checks that a restarted server still has the term and vote that it sent.
-pub(super) fn check_restart(server: &Server, revealed: &Revealed, report: &mut Report) {
+pub(super) fn check_restart(server: &Server, revealed: &SentTermAndVote, report: &mut Report) {
     let (id, term, vote) = (server.id, server.current_term, server.voted_for);
     if term < revealed.term {
         let text = || format!("{id} is back in term {term}, but told others of term {}", revealed.term);
@@ -82,6 +82,11 @@ fn report_fault(
     report: &mut Report,
     text: impl FnOnce() -> String,
 ) {
-    let fault: Fault = (id.0.into(), number);
-    report.add(Invariant::Monotonic, fault, || Found { servers: vec![id], index: None, terms, text: text() });
+    let fault: FaultKey = (id.0.into(), number);
+    report.add(Invariant::Monotonic, fault, || ViolationDetails {
+        servers: vec![id],
+        index: None,
+        terms,
+        text: text(),
+    });
 }

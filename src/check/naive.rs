@@ -12,7 +12,7 @@ use crate::sim::event::EventDetail;
 use crate::world::{Dice, World};
 
 #[derive(Default)]
-struct Naive {
+struct NaiveChecker {
     leaders: BTreeSet<(Term, ServerId)>,
     committed: Vec<(Index, Term, Term)>,
     applied: Vec<(Index, Term, Payload)>,
@@ -25,7 +25,7 @@ fn running_servers(cluster: &Cluster) -> impl Iterator<Item = &Server> {
     cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server))
 }
 
-fn leads(server: &Server) -> bool {
+fn is_leader(server: &Server) -> bool {
     matches!(server.role, Role::Leader(_))
 }
 
@@ -37,7 +37,7 @@ fn is_same_entry(one: &Entry, other: &Entry) -> bool {
     (one.term, &one.payload) == (other.term, &other.payload)
 }
 
-impl Naive {
+impl NaiveChecker {
     fn check(&mut self, cluster: &Cluster, event: &Event) -> BTreeSet<Invariant> {
         let mut broken = BTreeSet::new();
         let mut expect = |holds: bool, invariant: Invariant| {
@@ -49,7 +49,7 @@ impl Naive {
         let one_each =
             self.leaders.iter().zip(self.leaders.iter().skip(1)).all(|(one, other)| one.0 != other.0);
         expect(one_each, Invariant::ElectionSafety);
-        for server in running_servers(cluster).filter(|server| leads(server)) {
+        for server in running_servers(cluster).filter(|server| is_leader(server)) {
             let complete = self.committed.iter().filter(|(.., in_term)| *in_term < server.current_term);
             let complete = complete.into_iter().all(|(index, term, _)| holds(&server.log, *index, *term));
             expect(complete, Invariant::LeaderCompleteness);
@@ -63,7 +63,7 @@ impl Naive {
         }
         for one in running_servers(cluster) {
             let others = running_servers(cluster).filter(|other| one.id < other.id);
-            others.for_each(|other| expect(match_up(&one.log, &other.log), Invariant::LogMatching));
+            others.for_each(|other| expect(logs_match(&one.log, &other.log), Invariant::LogMatching));
         }
         let agree = self.applied.iter().all(|(index, term, payload)| {
             self.applied
@@ -84,7 +84,7 @@ impl Naive {
     fn record_event(&mut self, cluster: &Cluster, event: &Event) {
         let old = self.before.as_ref();
         for server in running_servers(cluster) {
-            if leads(server) {
+            if is_leader(server) {
                 self.leaders.insert((server.current_term, server.id));
             }
             let before = old.and_then(|old| running_servers(old).find(|old| old.id == server.id));
@@ -118,7 +118,7 @@ impl Naive {
 }
 
 /// Whether the two logs satisfy Log Matching.
-fn match_up(one: &Log, other: &Log) -> bool {
+fn logs_match(one: &Log, other: &Log) -> bool {
     let both = one.iter().filter_map(|(index, entry)| Some((entry, other.get(index)?)));
     let pairs: Vec<_> = both.collect();
     let last_shared = pairs.iter().rposition(|(one, other)| one.term == other.term);
@@ -147,7 +147,7 @@ fn the_checker_finds_what_the_naive_one_finds() {
         let rule = broken_rule(&mut Dice::new(seed));
         rule.into_iter().for_each(|rule| world.setup.rules.break_rule(rule));
         let mut watched = CheckedCluster::new(&world.setup).unwrap();
-        let mut naive = Naive::default();
+        let mut naive = NaiveChecker::default();
         for _ in 0..400 {
             let happened = match world.statement(&watched.cluster) {
                 Some(Statement::Settle(_)) => vec![],
@@ -157,10 +157,10 @@ fn the_checker_finds_what_the_naive_one_finds() {
             for event in happened {
                 for invariant in naive.check(&watched.cluster, &event) {
                     // Completeness is undefined once two different entries are committed at one index.
-                    let unsaid = invariant == Invariant::LeaderCompleteness
+                    let is_undefined = invariant == Invariant::LeaderCompleteness
                         && watched.witness.violated(Invariant::StateMachineSafety);
                     assert!(
-                        unsaid || watched.witness.violated(invariant),
+                        is_undefined || watched.witness.violated(invariant),
                         "seed {seed}, {rule:?}, {invariant} at {event:?}"
                     );
                     found.insert(invariant);

@@ -1,9 +1,9 @@
 //! The state of a server at the previous check, and the input of the next check.
 
 use super::elections;
-use super::mirror::{Change, Mirror};
-use super::monotonic::Revealed;
-use super::well_formed::Latest;
+use super::mirror::{Change, LogCopy};
+use super::monotonic::SentTermAndVote;
+use super::well_formed::LatestConfiguration;
 use crate::host::Host;
 use crate::raft::server::{Durable, Server};
 use crate::raft::{Index, ServerId, Term};
@@ -13,20 +13,20 @@ use crate::sim::machine::Machine;
 /// A server at the previous check.
 #[derive(Clone, Debug)]
 pub(super) struct ServerRecord {
-    pub disk: Mirror,
+    pub disk: LogCopy,
     /// The term on its disk.
     pub disk_term: Term,
     /// Its log in memory, if it runs.
-    pub log: Mirror,
-    pub revealed: Revealed,
-    pub running: Option<Running>,
+    pub log: LogCopy,
+    pub revealed: SentTermAndVote,
+    pub running: Option<VolatileState>,
     /// The last configuration in its log, or `None` if it is down.
-    pub latest: Option<Latest>,
+    pub latest: Option<LatestConfiguration>,
 }
 
 /// The volatile state of a server at the previous check.
 #[derive(Clone, Debug)]
-pub(super) struct Running {
+pub(super) struct VolatileState {
     pub current_term: Term,
     pub voted_for: Option<ServerId>,
     pub commit_index: Index,
@@ -44,22 +44,22 @@ pub(super) struct Observation<'a> {
     pub host: &'a Host,
     pub server: &'a Server,
     /// Its state at the previous check, or `None` if it has just started.
-    pub before: Option<&'a Running>,
+    pub before: Option<&'a VolatileState>,
     /// Its log.
-    pub log: &'a Mirror,
+    pub log: &'a LogCopy,
     /// What changed in its log.
     pub change: &'a Change,
 }
 
 impl ServerRecord {
     pub fn new(machine: &Machine) -> ServerRecord {
-        let disk = Mirror::of(&machine.disk.durable.log);
+        let disk = LogCopy::of(&machine.disk.durable.log);
         let disk_term = machine.disk.durable.current_term;
         ServerRecord {
             log: disk.clone(),
             disk,
             disk_term,
-            revealed: Revealed::default(),
+            revealed: SentTermAndVote::default(),
             running: None,
             latest: None,
         }
@@ -78,21 +78,21 @@ impl ServerRecord {
     }
 }
 
-impl Running {
-    pub fn of(server: &Server, compared: Option<Index>) -> Running {
-        Running {
+impl VolatileState {
+    pub fn of(server: &Server, compared: Option<Index>) -> VolatileState {
+        VolatileState {
             current_term: server.current_term,
             voted_for: server.voted_for,
             commit_index: server.commit_index,
             last_applied: server.last_applied,
-            leads: elections::led_term(server),
+            leads: elections::term_as_leader(server),
             compared,
         }
     }
 
     fn matches(&self, server: &Server) -> bool {
         (self.current_term, self.voted_for, self.leads)
-            == (server.current_term, server.voted_for, elections::led_term(server))
+            == (server.current_term, server.voted_for, elections::term_as_leader(server))
             && (self.commit_index, self.last_applied) == (server.commit_index, server.last_applied)
             && self.compared == Some(server.last_applied)
     }

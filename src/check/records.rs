@@ -2,27 +2,27 @@
 
 use std::collections::BTreeMap;
 
-use super::mirror::Mirror;
+use super::mirror::LogCopy;
 use super::sparse_table::SparseTable;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId, Term};
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Past {
-    places: SparseTable<IndexRecord, 16>,
+pub(super) struct Records {
+    by_index: SparseTable<IndexRecord, 16>,
     /// All entries up to this index are recorded as committed.
     pub committed_up_to: Index,
     /// The leaders of each term, in the order they were seen.
     pub leaders: BTreeMap<Term, Vec<Leader>>,
     /// What disks held when they were wiped.
-    pub wiped: BTreeMap<ServerId, Mirror>,
+    pub wiped: BTreeMap<ServerId, LogCopy>,
 }
 
 /// What was seen at one index.
 #[derive(Clone, Debug, Default)]
 pub(super) struct IndexRecord {
     /// Every entry that any log had at this index.
-    pub entries: Vec<Seen>,
+    pub entries: Vec<SeenEntry>,
     pub committed: Option<Committed>,
     pub applied: Option<Applied>,
     /// The first server that applied this index, and the digest of its store.
@@ -31,7 +31,7 @@ pub(super) struct IndexRecord {
 
 /// An entry that was in some log.
 #[derive(Clone, Debug)]
-pub(super) struct Seen {
+pub(super) struct SeenEntry {
     pub term: Term,
     pub payload: Payload,
     /// The term of the preceding entry, or `None` if it is unknown.
@@ -66,22 +66,24 @@ pub(super) struct Applied {
 pub(super) struct Leader {
     pub server: ServerId,
     /// Its log when it was elected. `None` once no earlier leader is running that could still commit.
-    pub log: Option<Mirror>,
+    pub log: Option<LogCopy>,
 }
 
-impl Past {
+impl Records {
     pub fn at(&mut self, index: Index) -> &mut IndexRecord {
-        self.places.slot(index.0).get_or_insert_default()
+        self.by_index.slot(index.0).get_or_insert_default()
     }
 
     /// Returns the record of an index, if there is one.
     pub fn seen_at(&self, index: Index) -> Option<&IndexRecord> {
-        self.places.get(index.0)
+        self.by_index.get(index.0)
     }
 
     /// Returns the committed entries from `index` on, in order.
     pub fn committed_from(&self, index: Index) -> impl Iterator<Item = (Index, &Committed)> {
-        self.places.from(index.0).filter_map(|(index, place)| Some((Index(index), place.committed.as_ref()?)))
+        self.by_index
+            .from(index.0)
+            .filter_map(|(index, record)| Some((Index(index), record.committed.as_ref()?)))
     }
 
     /// Returns the committed entry at an index.

@@ -6,20 +6,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::invariants::Invariant;
-use super::report::{Found, Report};
+use super::report::{Report, ViolationDetails};
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 use crate::sim::statement::ClientId;
 use crate::store::wire::asked_by;
 
 /// A client and the number of its request.
-type Asked = (u32, u64);
+type RequestKey = (u32, u64);
 
 /// The refused and the applied writes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Refusals {
     /// The writes that were refused or ruled out.
-    refused: Arc<BTreeSet<Asked>>,
+    refused: Arc<BTreeSet<RequestKey>>,
     /// Each client's last applied request, with its index and first server. Clients have one request open at a time,
     /// so earlier ones can't be refused any more.
     applied: BTreeMap<u32, (u64, Index, ServerId)>,
@@ -29,7 +29,7 @@ pub(super) struct Refusals {
 
 impl Refusals {
     /// Records that a write was refused or ruled out.
-    pub fn refused(&mut self, client: ClientId, sequence: u64, report: &mut Report) {
+    pub fn record_refused(&mut self, client: ClientId, sequence: u64, report: &mut Report) {
         Arc::make_mut(&mut self.refused).insert((client.0, sequence));
         if let Some((_, index, server)) = self.applied.get(&client.0).filter(|(last, ..)| *last == sequence) {
             report_applied_refusal((client.0, sequence), *index, *server, report);
@@ -37,7 +37,7 @@ impl Refusals {
     }
 
     /// Records an applied entry, if this server is the first to apply it.
-    pub fn applied(
+    pub fn record_applied(
         &mut self,
         server: ServerId,
         index: Index,
@@ -58,8 +58,13 @@ impl Refusals {
     }
 }
 
-fn report_applied_refusal((client, sequence): Asked, index: Index, server: ServerId, report: &mut Report) {
-    report.add(Invariant::TrueRefusals, (client.into(), sequence), || Found {
+fn report_applied_refusal(
+    (client, sequence): RequestKey,
+    index: Index,
+    server: ServerId,
+    report: &mut Report,
+) {
+    report.add(Invariant::TrueRefusals, (client.into(), sequence), || ViolationDetails {
         servers: vec![server],
         index: Some(index),
         terms: Vec::new(),

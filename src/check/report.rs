@@ -11,18 +11,18 @@ use crate::raft::{Index, ServerId, Term, Time};
 use crate::sim::event::{Event, EventId};
 
 /// The key that identifies a fault, such as two servers, or a server and a term.
-pub(super) type Fault = (u64, u64);
+pub(super) type FaultKey = (u64, u64);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Report {
     event: EventId,
     at: Time,
-    faults: BTreeSet<(Invariant, Fault)>,
+    faults: BTreeSet<(Invariant, FaultKey)>,
     violations: Arc<Vec<Violation>>,
 }
 
 /// The details of a violation.
-pub(super) struct Found {
+pub(super) struct ViolationDetails {
     pub servers: Vec<ServerId>,
     pub index: Option<Index>,
     pub terms: Vec<Term>,
@@ -42,9 +42,9 @@ impl Report {
     /// Adds a violation unless its fault is already known.
     #[cold]
     #[inline(never)]
-    pub fn add(&mut self, invariant: Invariant, fault: Fault, found: impl FnOnce() -> Found) {
+    pub fn add(&mut self, invariant: Invariant, fault: FaultKey, found: impl FnOnce() -> ViolationDetails) {
         if self.faults.insert((invariant, fault)) {
-            let Found { servers, index, terms, text } = found();
+            let ViolationDetails { servers, index, terms, text } = found();
             let (event, at) = (self.event, self.at);
             let violation = Violation { invariant, event, at, servers, index, terms, text };
             Arc::make_mut(&mut self.violations).push(violation);
@@ -53,11 +53,11 @@ impl Report {
 }
 
 /// Returns the key for a fault between two servers, in either order.
-pub(super) fn pair_key(one: ServerId, other: ServerId) -> Fault {
+pub(super) fn pair_key(one: ServerId, other: ServerId) -> FaultKey {
     (one.min(other).0.into(), one.max(other).0.into())
 }
 
 /// Returns the key for a fault of a server in a term.
-pub(super) fn in_term(server: ServerId, term: Term) -> Fault {
+pub(super) fn in_term(server: ServerId, term: Term) -> FaultKey {
     (server.0.into(), term.0)
 }

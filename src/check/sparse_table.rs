@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 /// Chunks per group.
-const GROUP: u64 = 64;
+const CHUNKS_PER_GROUP: u64 = 64;
 
 /// Items by number, stored in chunks of `ITEMS`. Use small chunks for tables that are numerous and short.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub(super) struct SparseTable<T, const ITEMS: usize = 64> {
     groups: Vec<(u64, Arc<Group<T, ITEMS>>)>,
 }
 
-/// At most [`GROUP`] chunks.
+/// At most [`CHUNKS_PER_GROUP`] chunks.
 type Group<T, const ITEMS: usize> = Vec<Option<Arc<[Option<T>; ITEMS]>>>;
 
 impl<T, const ITEMS: usize> Default for SparseTable<T, ITEMS> {
@@ -27,27 +27,31 @@ impl<T, const ITEMS: usize> Default for SparseTable<T, ITEMS> {
 
 impl<T: Clone, const ITEMS: usize> SparseTable<T, ITEMS> {
     /// Items per chunk.
-    const CHUNK: u64 = ITEMS as u64;
+    const ITEMS_PER_CHUNK: u64 = ITEMS as u64;
 
     pub fn get(&self, number: u64) -> Option<&T> {
-        let (_, group) = &self.groups[self.find(number / Self::CHUNK / GROUP).ok()?];
-        group.get((number / Self::CHUNK % GROUP) as usize)?.as_ref()?[(number % Self::CHUNK) as usize]
+        let (_, group) = &self.groups[self.find(number / Self::ITEMS_PER_CHUNK / CHUNKS_PER_GROUP).ok()?];
+        group.get((number / Self::ITEMS_PER_CHUNK % CHUNKS_PER_GROUP) as usize)?.as_ref()?
+            [(number % Self::ITEMS_PER_CHUNK) as usize]
             .as_ref()
     }
 
     /// Returns an item's slot for writing. Clones aren't affected.
     pub fn slot(&mut self, number: u64) -> &mut Option<T> {
-        let group = number / Self::CHUNK / GROUP;
+        let group = number / Self::ITEMS_PER_CHUNK / CHUNKS_PER_GROUP;
         let at = self.find(group).unwrap_or_else(|at| {
             self.groups.insert(at, (group, Arc::default()));
             at
         });
-        let (group, chunk) = (Arc::make_mut(&mut self.groups[at].1), (number / Self::CHUNK % GROUP) as usize);
+        let (group, chunk) = (
+            Arc::make_mut(&mut self.groups[at].1),
+            (number / Self::ITEMS_PER_CHUNK % CHUNKS_PER_GROUP) as usize,
+        );
         if chunk >= group.len() {
             group.resize(chunk + 1, None);
         }
         let chunk = group[chunk].get_or_insert_with(|| Arc::new([const { None }; ITEMS]));
-        &mut Arc::make_mut(chunk)[(number % Self::CHUNK) as usize]
+        &mut Arc::make_mut(chunk)[(number % Self::ITEMS_PER_CHUNK) as usize]
     }
 
     /// Returns the position of a group, or where to insert it.
@@ -68,15 +72,17 @@ impl<T: Clone, const ITEMS: usize> SparseTable<T, ITEMS> {
 
     /// Returns the items from this number on, in order.
     pub fn from(&self, first: u64) -> impl Iterator<Item = (u64, &T)> {
-        let start = self.find(first / Self::CHUNK / GROUP).unwrap_or_else(|at| at);
+        let start = self.find(first / Self::ITEMS_PER_CHUNK / CHUNKS_PER_GROUP).unwrap_or_else(|at| at);
         let chunks = self.groups[start..].iter().flat_map(move |(group, chunks)| {
-            let before = (first / Self::CHUNK).saturating_sub(group * GROUP).min(GROUP);
-            (group * GROUP + before..).zip(chunks.get(before as usize..).unwrap_or_default())
+            let before = (first / Self::ITEMS_PER_CHUNK)
+                .saturating_sub(group * CHUNKS_PER_GROUP)
+                .min(CHUNKS_PER_GROUP);
+            (group * CHUNKS_PER_GROUP + before..).zip(chunks.get(before as usize..).unwrap_or_default())
         });
         let chunks = chunks.filter_map(|(number, chunk)| Some((number, chunk.as_ref()?)));
         let numbered = chunks.flat_map(move |(chunk, items)| {
-            let before = first.saturating_sub(chunk * Self::CHUNK);
-            (chunk * Self::CHUNK + before..).zip(&items[before as usize..])
+            let before = first.saturating_sub(chunk * Self::ITEMS_PER_CHUNK);
+            (chunk * Self::ITEMS_PER_CHUNK + before..).zip(&items[before as usize..])
         });
         numbered.filter_map(|(number, item)| Some((number, item.as_ref()?)))
     }
@@ -93,7 +99,7 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(64))]
         #[test]
-        fn it_is_a_table_whose_clones_never_change(
+        fn behaves_like_a_map_with_independent_clones(
             ranges in proptest::collection::vec((prop_oneof![0..400u64, 3_900..4_300u64], 1..100u64), 0..20),
         ) {
             let (mut table, mut map, mut clones) = (SparseTable::<u64>::default(), BTreeMap::new(), Vec::new());

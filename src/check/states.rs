@@ -7,8 +7,8 @@
 use super::invariants::Invariant;
 use super::mirror::same_payload;
 use super::observation::Observation;
-use super::records::{Applied, Past};
-use super::report::{Found, Report, pair_key};
+use super::records::{Applied, Records};
+use super::report::{Report, ViolationDetails, pair_key};
 use crate::host::digest::{RecordSum, hash};
 use crate::raft::log::Payload;
 use crate::raft::server::{Effect, Snapshot};
@@ -23,12 +23,12 @@ const MAX_RECOMPUTED_INDEX: Index = Index(64);
 pub(super) struct AppliedEntry<'a> {
     /// `None` if only the term is known, because the entry is the end of a snapshot.
     pub payload: Option<&'a Payload>,
-    /// The hash of its result from [`outcome`], or `None` if that wasn't seen.
+    /// The hash of its result from [`hash_outcome`], or `None` if that wasn't seen.
     pub outcome: Option<u64>,
 }
 
 /// Hashes the result of an entry: its answer, whether it was a duplicate, and the keys that expired first.
-pub(super) fn outcome(response: Option<&Response>, repeated: bool, expired: Option<u64>) -> u64 {
+pub(super) fn hash_outcome(response: Option<&Response>, repeated: bool, expired: Option<u64>) -> u64 {
     hash(&(response, repeated, expired))
 }
 
@@ -38,12 +38,12 @@ pub(super) fn check_applied(
     index: Index,
     term: Term,
     what: AppliedEntry,
-    past: &mut Past,
+    records: &mut Records,
     report: &mut Report,
 ) {
     let AppliedEntry { payload, outcome } = what;
     let known =
-        past.seen_at(index).and_then(|place| place.applied.as_ref()).filter(|first| first.term == term);
+        records.seen_at(index).and_then(|record| record.applied.as_ref()).filter(|first| first.term == term);
     let payloads = known.and_then(|first| first.payload.as_ref()).zip(payload);
     let outcomes = known.and_then(|first| first.outcome).zip(outcome);
     if payloads.is_some_and(|(first, second)| same_payload(first, second))
@@ -51,7 +51,7 @@ pub(super) fn check_applied(
     {
         return;
     }
-    let known = &mut past.at(index).applied;
+    let known = &mut records.at(index).applied;
     let Some(first) = known else {
         *known = Some(Applied { term, payload: payload.cloned(), outcome, by: id });
         return;
@@ -60,7 +60,7 @@ pub(super) fn check_applied(
     let came_apart = first.outcome.zip(outcome).is_some_and(|(first, second)| first != second);
     if first.term != term || differs || came_apart {
         let (other, other_term) = (first.by, first.term);
-        report.add(Invariant::StateMachineSafety, pair_key(id, other), || Found {
+        report.add(Invariant::StateMachineSafety, pair_key(id, other), || ViolationDetails {
             servers: vec![other, id],
             index: Some(index),
             terms: vec![other_term, term],
@@ -78,16 +78,20 @@ pub(super) fn check_applied(
 }
 
 /// Treats the last entry of a new snapshot as applied.
-pub(super) fn check_snapshot_end(observed: &Observation, past: &mut Past, report: &mut Report) {
+pub(super) fn check_snapshot_end(observed: &Observation, records: &mut Records, report: &mut Report) {
     let (index, term) = observed.log.prefix;
     if index > Index(0) && (observed.change.prefix_moved || observed.before.is_none()) {
-        check_applied(observed.id, index, term, AppliedEntry::default(), past, report);
+        check_applied(observed.id, index, term, AppliedEntry::default(), records, report);
     }
 }
 
 /// Recomputes and compares the store's digest if that is due. Returns the applied index, or `None` if the comparison
 /// has to wait.
-pub(super) fn compare(observed: &Observation, past: &mut Past, report: &mut Report) -> Option<Index> {
+pub(super) fn check_store(
+    observed: &Observation,
+    records: &mut Records,
+    report: &mut Report,
+) -> Option<Index> {
     let (index, store) = (observed.server.last_applied, &observed.host.store);
     let before = observed.before.and_then(|before| before.compared);
     let has_digests = observed.cluster.store_digests.is_some();
@@ -97,25 +101,36 @@ pub(super) fn compare(observed: &Observation, past: &mut Past, report: &mut Repo
     if before == Some(index) && !observed.change.prefix_moved {
         return before;
     }
-    if is_under_way(observed) {
+    if store_lags_behind(observed) {
         return None;
     }
-    compare_digest(observed.id, index, RecordSum::of(store).digest(store), past, report);
+    compare_digest(observed.id, index, RecordSum::of(store).digest(store), records, report);
     Some(index)
 }
 
 /// Decodes a snapshot and compares it with the stores that were seen at its index.
-pub(super) fn compare_snapshot(id: ServerId, snapshot: &Snapshot, past: &mut Past, report: &mut Report) {
+pub(super) fn compare_snapshot(
+    id: ServerId,
+    snapshot: &Snapshot,
+    records: &mut Records,
+    report: &mut Report,
+) {
     let store = Store::from_snapshot(&snapshot.data).unwrap_or_default();
-    compare_digest(id, snapshot.prefix.index, RecordSum::of(&store).digest(&store), past, report);
+    compare_digest(id, snapshot.prefix.index, RecordSum::of(&store).digest(&store), records, report);
 }
 
 /// Compares the digest of a server's store with that of the first server that applied `index`.
-pub(super) fn compare_digest(id: ServerId, index: Index, digest: u64, past: &mut Past, report: &mut Report) {
-    let known = past.seen_at(index).and_then(|place| place.state);
-    let (other, first) = known.unwrap_or_else(|| *past.at(index).state.insert((id, digest)));
+pub(super) fn compare_digest(
+    id: ServerId,
+    index: Index,
+    digest: u64,
+    records: &mut Records,
+    report: &mut Report,
+) {
+    let known = records.seen_at(index).and_then(|record| record.state);
+    let (other, first) = known.unwrap_or_else(|| *records.at(index).state.insert((id, digest)));
     if first != digest {
-        report.add(Invariant::StateMachineSafety, pair_key(id, other), || Found {
+        report.add(Invariant::StateMachineSafety, pair_key(id, other), || ViolationDetails {
             servers: vec![other, id],
             index: Some(index),
             terms: Vec::new(),
@@ -125,6 +140,6 @@ pub(super) fn compare_digest(id: ServerId, index: Index, digest: u64, past: &mut
 }
 
 /// Whether the store lags behind `last_applied`, because effects wait for the disk.
-fn is_under_way(observed: &Observation) -> bool {
+fn store_lags_behind(observed: &Observation) -> bool {
     observed.host.held_back().any(|effect| matches!(effect, Effect::Apply { .. } | Effect::Restore(_)))
 }

@@ -50,7 +50,7 @@ fn sharing_memory_does_not_change_a_run() {
 }
 
 /// Returns the verdict on a setup, given the entry terms and the commit index of S1, S2 and S3.
-fn given(servers: [(&[u64], u64); 3]) -> String {
+fn setup_verdict(servers: [(&[u64], u64); 3]) -> String {
     let given = |(place, (log, commit)): (usize, (&[u64], u64))| Given {
         server: ServerId(1 + place as u16),
         term: Some(Term(9)),
@@ -64,18 +64,18 @@ fn given(servers: [(&[u64], u64); 3]) -> String {
 }
 
 #[test]
-fn what_is_given_must_be_possible() {
-    assert_eq!(given([(&[1, 1, 2], 2), (&[1, 1], 0), (&[1, 3], 0)]), "fine");
+fn a_setup_that_breaks_an_invariant_is_refused() {
+    assert_eq!(setup_verdict([(&[1, 1, 2], 2), (&[1, 1], 0), (&[1, 3], 0)]), "fine");
     assert_eq!(
-        given([(&[1, 1, 2], 2), (&[1], 0), (&[1, 3], 0)]),
+        setup_verdict([(&[1, 1, 2], 2), (&[1], 0), (&[1, 3], 0)]),
         "what is given breaks committed-stays: S1 committed entry 2 of term 1, which no majority has on disk"
     );
     assert_eq!(
-        given([(&[1, 2], 0), (&[2, 2], 0), (&[], 0)]),
+        setup_verdict([(&[1, 2], 0), (&[2, 2], 0), (&[], 0)]),
         "what is given breaks log-matching: S1 and S2 have an entry 2 of term 2, and their logs differ before it, at index 1"
     );
     assert_eq!(
-        given([(&[1, 2], 2), (&[1, 2], 2), (&[1, 3], 2)]),
+        setup_verdict([(&[1, 2], 2), (&[1, 2], 2), (&[1, 3], 2)]),
         "what is given breaks state-machine-safety: S1 applied term 2 at index 2, S3 applied term 3"
     );
 }

@@ -5,16 +5,16 @@ use std::sync::Arc;
 use super::invariants::Invariant;
 use super::mirror::Change;
 use super::observation::Observation;
-use super::report::{Found, Report};
+use super::report::{Report, ViolationDetails};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Log, Payload};
 use crate::raft::message::Message;
 use crate::raft::{Index, ServerId, Term};
 
 /// The last configuration in a log and its index.
-pub(super) type Latest = (Index, Arc<Configuration>);
+pub(super) type LatestConfiguration = (Index, Arc<Configuration>);
 
-pub(super) fn check(observed: &Observation, latest: Option<&Latest>, report: &mut Report) {
+pub(super) fn check(observed: &Observation, latest: Option<&LatestConfiguration>, report: &mut Report) {
     let server = observed.server;
     let (prefix, last) = (server.log.prefix.index, server.log.last_index());
     let steps = [
@@ -63,12 +63,12 @@ fn report_fault(
     report: &mut Report,
     text: impl FnOnce() -> String,
 ) {
-    let found = || Found { servers: vec![id], index, terms: Vec::new(), text: text() };
+    let found = || ViolationDetails { servers: vec![id], index, terms: Vec::new(), text: text() };
     report.add(Invariant::WellFormed, (id.0.into(), number), found);
 }
 
 /// Updates `latest` after a change of the log.
-pub(super) fn update(latest: &mut Option<Latest>, log: &Log, change: &Change) {
+pub(super) fn update(latest: &mut Option<LatestConfiguration>, log: &Log, change: &Change) {
     if change.prefix_moved || latest.as_ref().is_some_and(|(index, _)| *index >= change.from) {
         *latest = None;
     }

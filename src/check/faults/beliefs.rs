@@ -5,7 +5,7 @@ use crate::raft::note::Note;
 use crate::raft::server::Role;
 use crate::sim::fate::Fate;
 
-fn closed(sequence: u64, outcome: Outcome) -> EventDetail {
+fn call_closed(sequence: u64, outcome: Outcome) -> EventDetail {
     EventDetail::Closed { client: ClientId(1), sequence, asked: s(1), outcome }
 }
 
@@ -20,16 +20,16 @@ fn applied(fixture: &mut Fixture) -> EventDetail {
 fn a_refused_write_that_is_applied() {
     const EXPECTED: &[(Invariant, &str)] =
         &[(TrueRefusals, "request 3 of c1 was said not to have been done, and S1 applied it at index 4")];
-    check(|fixture| vec![closed(3, Outcome::Busy), applied(fixture)], EXPECTED);
-    check(|fixture| vec![applied(fixture), closed(3, Outcome::NotLeader)], EXPECTED);
-    check(|fixture| vec![closed(3, Outcome::Unknown), applied(fixture)], &[]);
+    check(|fixture| vec![call_closed(3, Outcome::Busy), applied(fixture)], EXPECTED);
+    check(|fixture| vec![applied(fixture), call_closed(3, Outcome::NotLeader)], EXPECTED);
+    check(|fixture| vec![call_closed(3, Outcome::Unknown), applied(fixture)], &[]);
     let command = Command::parse(&["SET", "z", "1"].map(Into::into)).unwrap();
     let ruled_out = EventDetail::Fate { client: ClientId(1), sequence: 3, command, fate: Fate::CannotHappen };
-    check(|fixture| vec![closed(3, Outcome::Unknown), ruled_out, applied(fixture)], EXPECTED);
+    check(|fixture| vec![call_closed(3, Outcome::Unknown), ruled_out, applied(fixture)], EXPECTED);
 }
 
 #[test]
-fn an_entry_that_did_not_do_the_same_everywhere() {
+fn an_entry_with_different_results_is_reported() {
     check(
         |fixture| {
             let first = applied(fixture);
@@ -45,7 +45,7 @@ fn an_entry_that_did_not_do_the_same_everywhere() {
 }
 
 #[test]
-fn a_follower_that_lacks_what_its_leader_counts() {
+fn a_match_index_beyond_the_followers_disk_is_reported() {
     let matched = |index| EventDetail::Server(s(1), Note::Matched { follower: s(2), index: Index(index) });
     check(|_| vec![matched(3)], &[]);
     check(|_| vec![matched(4)], &[(TrueMatches, "S1 takes S2 to hold entry 4, which is not on its disk")]);
@@ -67,7 +67,7 @@ fn a_follower_that_lacks_what_its_leader_counts() {
 }
 
 #[test]
-fn a_lease_beside_a_later_leader() {
+fn a_lease_held_after_a_later_election_is_reported() {
     let lease = |fixture: &mut Fixture, until: u64| {
         fixture.watched.cluster.settings.server.lease = true;
         let server = fixture.server(1);
@@ -95,7 +95,7 @@ fn a_lease_beside_a_later_leader() {
 }
 
 #[test]
-fn configurations_that_can_decide_without_each_other() {
+fn configurations_with_disjoint_majorities_are_reported() {
     let append = |fixture: &mut Fixture, configuration: Configuration| {
         let entry = Entry { payload: Payload::Configuration(configuration.into()), ..noop(1) };
         fixture.server(1).log.append(entry);

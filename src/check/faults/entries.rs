@@ -30,7 +30,7 @@ fn two_logs_that_differ_before_an_entry_they_share() {
 }
 
 #[test]
-fn earlier_contents_of_a_log_count() {
+fn log_matching_also_covers_deleted_entries() {
     check(
         |fixture| {
             fixture.server(2).log.append(noop(2));
@@ -119,7 +119,7 @@ fn committed_in_memory_only() {
 }
 
 #[test]
-fn committed_by_a_majority_of_the_incoming_half_alone() {
+fn a_joint_commit_without_the_old_majority_is_reported() {
     check(
         |fixture| {
             let outgoing = Some([s(2), s(3)].into());
@@ -138,7 +138,7 @@ fn committed_by_a_majority_of_the_incoming_half_alone() {
 }
 
 #[test]
-fn a_disk_that_loses_what_is_committed() {
+fn losing_a_committed_entry_is_reported() {
     check(
         |fixture| {
             fixture.disk(3).truncate(Index(3));
@@ -149,7 +149,7 @@ fn a_disk_that_loses_what_is_committed() {
 }
 
 #[test]
-fn a_disk_that_loses_what_only_its_snapshot_held() {
+fn losing_a_snapshot_is_reported() {
     let snapshot = |index: u64| {
         let configuration = Configuration::of_voters(3).into();
         Log::after(Prefix { index: Index(index), term: Term(1), configuration })
@@ -166,7 +166,7 @@ fn a_disk_that_loses_what_only_its_snapshot_held() {
 }
 
 #[test]
-fn a_disk_may_lose_what_a_snapshot_covers_or_nobody_committed_or_when_it_is_wiped() {
+fn losing_compacted_uncommitted_or_wiped_entries_is_allowed() {
     check(
         |fixture| {
             fixture.disk(1).truncate(Index(4));
@@ -216,7 +216,7 @@ fn stores_are_compared_at_every_index_of_a_long_run() {
 }
 
 #[test]
-fn a_snapshot_on_disk_that_lacks_something() {
+fn an_incomplete_snapshot_is_reported() {
     let mut fixture = Fixture::new();
     let watched = &mut fixture.watched;
     watched.act(&Statement::Snapshot(s(3))).unwrap();

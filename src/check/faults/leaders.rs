@@ -15,7 +15,7 @@ fn two_leaders_in_a_term() {
 }
 
 #[test]
-fn a_leader_that_keeps_its_role_in_a_new_term_leads_that_too() {
+fn a_leader_that_changes_term_counts_as_leader_of_the_new_term() {
     check(
         |fixture| {
             make_leader(fixture, 3, 2);
@@ -71,7 +71,7 @@ fn a_leader_without_a_committed_entry() {
 }
 
 #[test]
-fn an_old_leader_that_commits_what_a_later_one_lacks() {
+fn committing_an_entry_that_a_later_leader_lacks_is_reported() {
     check(
         |fixture| {
             make_leader(fixture, 3, 2);
@@ -86,7 +86,7 @@ fn an_old_leader_that_commits_what_a_later_one_lacks() {
 }
 
 #[test]
-fn a_later_leader_counts_even_when_it_is_gone() {
+fn completeness_also_covers_former_leaders() {
     check(
         |fixture| {
             make_leader(fixture, 3, 2);

@@ -18,10 +18,10 @@ const MAX_RECENT_CALLS: usize = 24;
 const START_INTERVAL: usize = 8;
 
 /// The budget of the search, in steps.
-const EFFORT: usize = 2_000_000;
+const MAX_SEARCH_STEPS: usize = 2_000_000;
 
 /// The latest calls on one group of keys, with their answers.
-struct LineCalls {
+struct RecentCalls {
     ids: Vec<(CallId, Option<Response>)>,
     calls: Calls<KeyValue>,
     commands: BTreeMap<CallId, Arc<Command>>,
@@ -29,22 +29,17 @@ struct LineCalls {
 
 /// Describes why the calls on one group of keys aren't linearizable.
 pub(super) fn describe(history: &History, line: usize) -> String {
-    let line_calls = LineCalls::of(history, line);
-    let blamed = smallest(&line_calls.calls, EFFORT);
-    let some: Vec<String> = blamed
-        .iter()
-        .rev()
-        .take(MAX_RECENT_CALLS)
-        .rev()
-        .map(|place| line_calls.describe_call(*place))
-        .collect();
+    let recent = RecentCalls::of(history, line);
+    let blamed = smallest(&recent.calls, MAX_SEARCH_STEPS);
+    let some: Vec<String> =
+        blamed.iter().rev().take(MAX_RECENT_CALLS).rev().map(|index| recent.describe_call(*index)).collect();
     let more = blamed.len().saturating_sub(MAX_RECENT_CALLS);
     let more = if more > 0 { format!("{more} calls and ") } else { String::new() };
     format!("no single store answers so: {more}{}", some.join(", "))
 }
 
-impl LineCalls {
-    fn of(history: &History, line: usize) -> LineCalls {
+impl RecentCalls {
+    fn of(history: &History, line: usize) -> RecentCalls {
         let here = |key: &Bytes| history.line_of.get(key) == Some(&line);
         let mut commands = BTreeMap::new();
         let mut moments = Vec::new();
@@ -74,30 +69,29 @@ impl LineCalls {
         }
         let given = history.given.iter().filter(|(key, _)| here(key));
         let given: Keys = given.map(|(key, kept)| (key.clone(), kept.clone())).collect();
-        let (begin, state, open) = start(&moments, given);
-        let mut line_calls =
-            LineCalls { ids: Vec::new(), calls: Calls { state, calls: Vec::new() }, commands };
-        for (place, (call, what)) in moments.iter().enumerate() {
+        let (begin, state, open) = find_known_state(&moments, given);
+        let mut recent = RecentCalls { ids: Vec::new(), calls: Calls { state, calls: Vec::new() }, commands };
+        for (index, (call, what)) in moments.iter().enumerate() {
             if let CallEvent::Begins(command) = what
-                && (place >= begin || open.contains(call))
+                && (index >= begin || open.contains(call))
             {
-                let end = moments.iter().enumerate().skip(place + 1).find(|(_, (other, _))| other == call);
+                let end = moments.iter().enumerate().skip(index + 1).find(|(_, (other, _))| other == call);
                 let end = match end {
                     Some((_, (_, CallEvent::Refused))) => continue,
                     Some((end, (_, CallEvent::Answered(response)))) => {
-                        model::ExpectedAnswer::from_response(response).map(|line_calls| (end, line_calls))
+                        model::ExpectedAnswer::from_response(response).map(|recent| (end, recent))
                     }
                     _ => None,
                 };
-                line_calls.ids.push((*call, end.as_ref().and_then(|(end, _)| answer(&moments[*end].1))));
-                line_calls.calls.calls.push(Call { begins: place, deed: command.clone(), end });
+                recent.ids.push((*call, end.as_ref().and_then(|(end, _)| answer(&moments[*end].1))));
+                recent.calls.calls.push(Call { begins: index, deed: command.clone(), end });
             }
         }
-        line_calls
+        recent
     }
 
-    fn describe_call(&self, place: usize) -> String {
-        let (call, answer) = &self.ids[place];
+    fn describe_call(&self, index: usize) -> String {
+        let (call, answer) = &self.ids[index];
         let command = &self.commands[call];
         match answer {
             Some(response) => format!("c{}: {command} -> {response}", call.0),
@@ -115,24 +109,24 @@ fn answer(what: &CallEvent) -> Option<Response> {
 
 /// Finds a point before the latest calls at which only one state was possible. Returns its position, the state, and
 /// the calls open there.
-fn start(moments: &[(CallId, CallEvent)], given: Keys) -> (usize, Keys, BTreeSet<CallId>) {
-    let last = begin_of_latest(moments);
+fn find_known_state(moments: &[(CallId, CallEvent)], given: Keys) -> (usize, Keys, BTreeSet<CallId>) {
+    let last = start_of_recent_calls(moments);
     let mut line: Line<KeyValue> = Line::new(given.clone(), BUDGET);
     let mut found = (0, given, BTreeSet::new());
-    for (place, (call, what)) in moments.iter().enumerate().take(last) {
+    for (index, (call, what)) in moments.iter().enumerate().take(last) {
         carry_out(&mut line, *call, what);
         if let Some((state, open)) = line.certain()
-            && (place + 1 == last || place.is_multiple_of(START_INTERVAL))
+            && (index + 1 == last || index.is_multiple_of(START_INTERVAL))
         {
-            found = (place + 1, state.clone(), open.collect());
+            found = (index + 1, state.clone(), open.collect());
         }
     }
     found
 }
 
 /// Returns the position in `moments` at which the last [`MAX_RECENT_CALLS`] calls begin.
-fn begin_of_latest(moments: &[(CallId, CallEvent)]) -> usize {
+fn start_of_recent_calls(moments: &[(CallId, CallEvent)]) -> usize {
     let begins =
         moments.iter().enumerate().rev().filter(|(_, (_, what))| matches!(what, CallEvent::Begins(_)));
-    begins.take(MAX_RECENT_CALLS).last().map_or(0, |(place, _)| place)
+    begins.take(MAX_RECENT_CALLS).last().map_or(0, |(index, _)| index)
 }

@@ -25,7 +25,7 @@ pub(super) struct RevisionLog {
     changes: SparseTable<Arc<Change>>,
     revision: u64,
     oldest: u64,
-    reads: Vec<Read>,
+    reads: Vec<OpenRead>,
     watches: Arc<BTreeMap<CallId, Watch>>,
     /// Whether the revisions are unknown, which turns these checks off.
     pub is_disabled: bool,
@@ -34,7 +34,7 @@ pub(super) struct RevisionLog {
 
 /// An unanswered read whose answer depends on revisions.
 #[derive(Clone, Debug)]
-struct Read {
+struct OpenRead {
     call: CallId,
     operation: Arc<Operation>,
     /// Lower bounds for the store's latest and oldest revision at the time when the read is served.
@@ -46,11 +46,11 @@ struct Read {
 struct Watch {
     watched: WatchTarget,
     /// The revision and key of the last change delivered. The key is `None` if the whole revision was delivered.
-    told: (u64, Option<Bytes>),
+    last_delivered: (u64, Option<Bytes>),
 }
 
 /// A revision, a key that it changed, and the new value (`None` if the key was deleted).
-type One<'a> = (u64, &'a Bytes, Option<&'a StoredValue>);
+type KeyVersion<'a> = (u64, &'a Bytes, Option<&'a StoredValue>);
 
 impl RevisionLog {
     pub fn verdict(&self) -> Verdict {
@@ -86,21 +86,21 @@ impl RevisionLog {
         after: u64,
     ) -> Option<String> {
         let Some(known) = self.watches.get(&watch) else {
-            let new = Watch { watched: watched.clone(), told: (after, None) };
+            let new = Watch { watched: watched.clone(), last_delivered: (after, None) };
             Arc::make_mut(&mut self.watches).insert(watch, new);
             return None;
         };
-        let untold = self.next(known).filter(|(revision, ..)| *revision <= after);
-        let why = untold
+        let skipped = self.next_undelivered(known).filter(|(revision, ..)| *revision <= after);
+        let why = skipped
             .map(|one| format!("{} was not told {}", describe_watcher(watch, known), describe_change(one)));
         self.set_last_reported(watch, (after, None));
         self.report_violation(why)
     }
 
     /// Checks an event that a watch received.
-    pub fn check_watch_event(&mut self, watch: CallId, heard: &WatchEvent) -> Option<String> {
+    pub fn check_watch_event(&mut self, watch: CallId, event: &WatchEvent) -> Option<String> {
         let known = self.watches.get(&watch)?;
-        let (why, reported) = match heard {
+        let (why, reported) = match event {
             WatchEvent::Missed { upto } => {
                 let oldest = self.oldest;
                 let why = format!(
@@ -112,7 +112,7 @@ impl RevisionLog {
             WatchEvent::Change(reported) => {
                 let held = reported.value.as_ref().map(StoredValue::of);
                 let one = (reported.revision, &reported.key, held.as_ref());
-                let expected = self.next(known);
+                let expected = self.next_undelivered(known);
                 let why = (expected != Some(one)).then(|| {
                     let instead = expected.map_or("nothing".into(), describe_change);
                     format!(
@@ -130,17 +130,17 @@ impl RevisionLog {
 
     fn set_last_reported(&mut self, watch: CallId, reported: (u64, Option<Bytes>)) {
         if let Some(known) = Arc::make_mut(&mut self.watches).get_mut(&watch) {
-            known.told = reported;
+            known.last_delivered = reported;
         }
     }
 
     /// Returns the first change that a watch hasn't received.
-    fn next(&self, watch: &Watch) -> Option<One<'_>> {
-        let (revision, key) = &watch.told;
+    fn next_undelivered(&self, watch: &Watch) -> Option<KeyVersion<'_>> {
+        let (revision, key) = &watch.last_delivered;
         let ones = self.changes.from(*revision).flat_map(|(revision, change)| {
             change.keys.iter().map(move |(key, kept)| (revision, key, kept.as_ref().map(|kept| &kept.held)))
         });
-        let is_told = |one: &One| one.0 == *revision && key.as_ref().is_none_or(|key| one.1 <= key);
+        let is_told = |one: &KeyVersion| one.0 == *revision && key.as_ref().is_none_or(|key| one.1 <= key);
         ones.into_iter().find(|one| !is_told(one) && watch.watched.covers(one.1))
     }
 }
@@ -160,15 +160,15 @@ impl RevisionLog {
         if needs_revisions(operation) {
             let promised = is_promised(operation, reads);
             let (latest, oldest) = if promised { (self.revision, self.oldest) } else { (0, 0) };
-            self.reads.push(Read { call, operation: operation.clone(), latest, oldest });
+            self.reads.push(OpenRead { call, operation: operation.clone(), latest, oldest });
         }
     }
 
     pub fn end_call(&mut self, call: CallId, outcome: &Outcome) -> Option<String> {
-        let place = self.reads.iter().position(|read| read.call == call)?;
-        let read = self.reads.swap_remove(place);
+        let index = self.reads.iter().position(|read| read.call == call)?;
+        let read = self.reads.swap_remove(index);
         let Outcome::Answered(response) = outcome else { return None };
-        let why = (!self.explains(&read, response)).then(|| {
+        let why = (!self.is_valid_answer(&read, response)).then(|| {
             format!(
                 "no state of the store explains this answer: c{}: {} -> {response}",
                 call.0, read.operation
@@ -177,7 +177,7 @@ impl RevisionLog {
         self.report_violation(why)
     }
 
-    fn explains(&self, read: &Read, response: &Response) -> bool {
+    fn is_valid_answer(&self, read: &OpenRead, response: &Response) -> bool {
         let Operation { command, revision, .. } = &*read.operation;
         match (response, revision) {
             (Response::Error(error), _) if error.code == Code::SessionExpired => true,
@@ -193,7 +193,7 @@ impl RevisionLog {
                     Command::History { key } => self.is_possible_history(key, latest, read.oldest, response),
                     command => {
                         let reported = KeyValue::step(&mut self.keys_at(*latest.end(), command), command);
-                        ExpectedAnswer::from_response(response).is_none_or(|said| said == reported)
+                        ExpectedAnswer::from_response(response).is_none_or(|actual| actual == reported)
                     }
                 }
             }
@@ -236,7 +236,7 @@ impl RevisionLog {
         let is_told = |begin: usize, end: usize| {
             // The value at the oldest revision is part of the history, if there was one.
             let first = begin.checked_sub(1).filter(|first| versions[*first].1.is_some() && *first < end);
-            let all = first.into_iter().chain(begin..end).map(|place| versions[place]);
+            let all = first.into_iter().chain(begin..end).map(|index| versions[index]);
             all.flat_map(|(revision, kept)| [Response::Count(revision as i64), history_value(kept)])
                 .eq(reported.iter().cloned())
         };
@@ -261,7 +261,7 @@ fn describe_watcher((client, _): CallId, watch: &Watch) -> String {
 }
 
 /// Formats a change, as in `x=1 of revision 4`.
-fn describe_change((revision, key, held): One) -> String {
+fn describe_change((revision, key, held): KeyVersion) -> String {
     let key = text::name(key);
     let list =
         |words: Vec<&Bytes>| words.into_iter().map(|word| text::name(word)).collect::<Vec<_>>().join(",");

@@ -3,7 +3,7 @@ use crate::check::changes::Changes;
 use crate::store::{Code, Error, Told, Value};
 
 /// Returns a history with these commands applied and revisions kept from `oldest` on.
-fn after(commands: &[&str], oldest: u64) -> History {
+fn history_after(commands: &[&str], oldest: u64) -> History {
     let mut history = History::new(&[]);
     apply(&mut history, commands, oldest);
     history
@@ -15,7 +15,7 @@ fn apply(history: &mut History, commands: &[&str], oldest: u64) {
     for change in Changes::of(&commands) {
         if change.revision > history.revisions().0 {
             let change = Change { oldest: oldest.min(change.revision), ..change };
-            assert_eq!(take(history, Step::Changed(change.into())), None);
+            assert_eq!(record_step(history, Step::Changed(change.into())), None);
         }
     }
 }
@@ -25,14 +25,14 @@ fn command(line: &str) -> Command {
     Command::parse(&words).unwrap()
 }
 
-fn take(history: &mut History, step: Step) -> Option<String> {
+fn record_step(history: &mut History, step: Step) -> Option<String> {
     history.take(Moment { at: Time(0), step })
 }
 
-fn asks(history: &mut History, watched: &str, after: u64) -> Option<String> {
+fn request_changes(history: &mut History, watched: &str, after: u64) -> Option<String> {
     let prefix = watched.strip_suffix('*');
     let watched = WatchTarget { name: prefix.unwrap_or(watched).into(), prefix: prefix.is_some() };
-    take(history, Step::Asks { watch: (2, 1), watched, after })
+    record_step(history, Step::Asks { watch: (2, 1), watched, after })
 }
 
 /// Delivers a watch event, written as `4 x=1`, `4 -x` or `missed 3`. Returns the violation, if any.
@@ -46,24 +46,24 @@ fn receive(history: &mut History, reported: &str) -> Option<String> {
             WatchEvent::Change(Told { revision: revision.parse().unwrap(), key: key.into(), value })
         }
     };
-    take(history, Step::Heard { watch: (2, 1), heard: heard.into() })
+    record_step(history, Step::Heard { watch: (2, 1), heard: heard.into() })
 }
 
 const LOG: [&str; 5] = ["SET x 1", "SET y 1", "MULTI SET x 2; SET xx 3 EXEC", "DEL x", "SET x 4"];
 
 #[track_caller]
 fn check_watch(watched: &str, from: u64, reported: &[&str], upto: u64, message: Option<&str>) {
-    let mut history = after(&LOG, 1);
-    assert_eq!(asks(&mut history, watched, from), None);
+    let mut history = history_after(&LOG, 1);
+    assert_eq!(request_changes(&mut history, watched, from), None);
     let mut found = reported.iter().find_map(|reported| receive(&mut history, reported));
-    found = found.or_else(|| asks(&mut history, watched, upto));
+    found = found.or_else(|| request_changes(&mut history, watched, upto));
     assert_eq!(found.as_deref(), message);
     let expected = if message.is_none() { Verdict::Linearizable } else { Verdict::NotLinearizable };
     assert_eq!(history.verdict(), expected);
 }
 
 #[test]
-fn a_watcher_is_told_every_change_in_order_and_once() {
+fn a_watch_must_receive_every_change_once_and_in_order() {
     check_watch("x", 0, &["1 x=1", "3 x=2", "4 -x", "5 x=4"], 5, None);
     check_watch("x*", 2, &["3 x=2", "3 xx=3", "4 -x", "5 x=4"], 5, None);
     check_watch("x", 0, &["1 x=1"], 2, None);
@@ -87,9 +87,9 @@ fn a_watcher_is_told_every_change_in_order_and_once() {
 
 #[test]
 fn watches_are_not_judged_once_the_state_is_unknown() {
-    let mut history = after(&LOG, 1);
-    take(&mut history, Step::Unclear);
-    asks(&mut history, "x", 0);
+    let mut history = history_after(&LOG, 1);
+    record_step(&mut history, Step::Unclear);
+    request_changes(&mut history, "x", 0);
     assert_eq!(receive(&mut history, "7 x=9"), None);
     assert_eq!(history.verdict(), Verdict::Linearizable);
 }
@@ -97,14 +97,15 @@ fn watches_are_not_judged_once_the_state_is_unknown() {
 /// Checks a read that overlaps the second half of the log.
 #[track_caller]
 fn check_read(asked: &str, how: ReadMode, answer: Response, holds: bool) {
-    let mut history = after(&LOG[..3], 0);
+    let mut history = history_after(&LOG[..3], 0);
     let (asked, revision) =
         asked.split_once(" @").map_or((asked, None), |(asked, at)| (asked, at.parse().ok()));
     let operation = Arc::new(Operation { command: command(asked), at: None, how, revision });
     let call = (1, 1);
-    take(&mut history, Step::Begins { call, operation, reads: Reads::Index });
+    record_step(&mut history, Step::Begins { call, operation, reads: Reads::Index });
     apply(&mut history, &LOG, 2);
-    let violation = take(&mut history, Step::Ends { call, outcome: Outcome::Answered(answer.clone()) });
+    let violation =
+        record_step(&mut history, Step::Ends { call, outcome: Outcome::Answered(answer.clone()) });
     assert_eq!(violation.is_none(), holds, "{asked} -> {answer}: {violation:?}");
     assert_eq!(history.verdict() == Verdict::Linearizable, holds);
 }
@@ -114,7 +115,7 @@ fn refused(code: Code) -> Response {
 }
 
 #[test]
-fn an_old_revision_is_what_it_was() {
+fn a_read_of_an_old_revision_must_return_the_old_value() {
     let check =
         |asked: &str, answer: Response, holds: bool| check_read(asked, ReadMode::AsSet, answer, holds);
     let value = |value: &str| Response::Value(value.into());
@@ -162,7 +163,7 @@ fn a_history_answer_must_match_a_moment_within_its_call() {
 }
 
 #[test]
-fn a_watch_begins_at_a_revision_of_its_call() {
+fn a_watch_must_start_at_a_revision_current_during_its_call() {
     let check = |asked: &str, how, from, holds| check_read(asked, how, Response::Count(from), holds);
     for (from, holds) in [(2, false), (3, true), (5, true), (6, false)] {
         check("WATCH x", ReadMode::AsSet, from, holds);

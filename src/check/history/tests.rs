@@ -70,7 +70,7 @@ fn check(lines: &str, message: &str) {
 }
 
 #[test]
-fn one_after_the_other() {
+fn sequential_calls_must_take_effect_in_order() {
     check("c1: GET x\n c1 -> nil\n c1: SET x 1\n c1 -> OK\n c2: GET x\n c2 -> \"1\"", "safe");
     check(
         "c1: SET x 1\n c1 -> OK\n c2: GET x\n c2 -> nil",
@@ -177,7 +177,7 @@ fn a_command_on_all_keys_joins_present_and_future_keys() {
 }
 
 #[test]
-fn what_is_to_blame_is_found_among_much() {
+fn conflicting_calls_are_found_in_a_long_history() {
     let noise = |n: usize| format!("c1: SET x {n}\n c1 -> OK\n c2: GET x\n c2 -> \"{n}\"\n");
     let noise: String = (0..40).map(noise).collect();
     check(
@@ -191,7 +191,7 @@ fn what_is_to_blame_is_found_among_much() {
 }
 
 #[test]
-fn reads_that_promise_nothing_do_not_count() {
+fn explicitly_stale_reads_are_not_checked() {
     let stale = |how, revision, reads| {
         let mut history = History::new(&[]);
         history.invoked(ClientId(1), 1, &operation("SET x 1"), reads);
@@ -233,7 +233,7 @@ fn given_commands_have_happened_or_may_still_happen() {
 }
 
 #[test]
-fn beyond_the_budget_nothing_is_claimed() {
+fn an_exhausted_budget_gives_no_verdict() {
     let mut history = History::new(&[]);
     for client in 1..=20 {
         let line = format!("SSET s {client}");
@@ -244,7 +244,7 @@ fn beyond_the_budget_nothing_is_claimed() {
 }
 
 /// Generates a command from a small set, so that calls often use the same key.
-fn few_commands() -> impl Strategy<Value = Command> {
+fn colliding_command() -> impl Strategy<Value = Command> {
     let lines = [
         "INCR x",
         "INCR y 2",
@@ -285,7 +285,7 @@ fn few_commands() -> impl Strategy<Value = Command> {
 
 /// A generated call with its start time, end time and outcome.
 #[derive(Clone, Debug)]
-struct Small {
+struct GeneratedCall {
     command: Command,
     begins: usize,
     ends: usize,
@@ -293,8 +293,8 @@ struct Small {
 }
 
 /// Generates calls at random times. Most are answered correctly, some are not.
-fn small_history() -> impl Strategy<Value = Vec<Small>> {
-    let call = (few_commands(), 0..1000usize, 0..1000usize, 0..1000usize, 0..20u8);
+fn small_history() -> impl Strategy<Value = Vec<GeneratedCall>> {
+    let call = (colliding_command(), 0..1000usize, 0..1000usize, 0..1000usize, 0..20u8);
     vec(call, 1..7).prop_map(|drawn| {
         let mut order: Vec<usize> = (0..drawn.len()).collect();
         let within = |(_, a, b, c, _): &(Command, usize, usize, usize, u8)| {
@@ -302,12 +302,12 @@ fn small_history() -> impl Strategy<Value = Vec<Small>> {
             times.sort();
             times
         };
-        order.sort_by_key(|place| within(&drawn[*place])[1]);
+        order.sort_by_key(|index| within(&drawn[*index])[1]);
         let mut keys = Keys::new();
         let mut ends = vec![Outcome::Unknown; drawn.len()];
-        for place in order {
-            let (command, .., fate) = &drawn[place];
-            ends[place] = match fate {
+        for index in order {
+            let (command, .., fate) = &drawn[index];
+            ends[index] = match fate {
                 0 => Outcome::NotLeader,
                 1 => Outcome::Unknown,
                 2 => Outcome::Answered(Response::Count(1)),
@@ -321,7 +321,7 @@ fn small_history() -> impl Strategy<Value = Vec<Small>> {
         }
         let small = |(call, end): (&(Command, usize, usize, usize, u8), Outcome)| {
             let [begins, _, ends] = within(call);
-            Small { command: call.0.clone(), begins, ends, end }
+            GeneratedCall { command: call.0.clone(), begins, ends, end }
         };
         drawn.iter().zip(ends).map(small).collect()
     })
@@ -343,19 +343,19 @@ fn response_for(answer: ExpectedAnswer) -> Response {
 }
 
 /// Tries every order of every subset of the calls.
-fn naive(calls: &[Small], keys: &Keys, done: &mut Vec<usize>) -> bool {
-    let must = |call: &Small| matches!(call.end, Outcome::Answered(_));
-    if (0..calls.len()).all(|place| done.contains(&place) || !must(&calls[place])) {
+fn has_order_by_brute_force(calls: &[GeneratedCall], keys: &Keys, done: &mut Vec<usize>) -> bool {
+    let must = |call: &GeneratedCall| matches!(call.end, Outcome::Answered(_));
+    if (0..calls.len()).all(|index| done.contains(&index) || !must(&calls[index])) {
         return true;
     }
     // Any key with a deadline may expire now.
-    if KeyValue::by_itself(keys).any(|keys| naive(calls, &keys, done)) {
+    if KeyValue::by_itself(keys).any(|keys| has_order_by_brute_force(calls, &keys, done)) {
         return true;
     }
     (0..calls.len()).any(|next| {
         let call = &calls[next];
         let waits =
-            |place: usize| !done.contains(&place) && must(&calls[place]) && calls[place].ends < call.begins;
+            |index: usize| !done.contains(&index) && must(&calls[index]) && calls[index].ends < call.begins;
         if done.contains(&next) || matches!(call.end, Outcome::NotLeader) || (0..calls.len()).any(waits) {
             return false;
         }
@@ -367,26 +367,26 @@ fn naive(calls: &[Small], keys: &Keys, done: &mut Vec<usize>) -> bool {
             return false;
         }
         done.push(next);
-        let found = naive(calls, &keys, done);
+        let found = has_order_by_brute_force(calls, &keys, done);
         done.pop();
         found
     })
 }
 
-fn judged(calls: &[Small]) -> Verdict {
+fn checker_verdict(calls: &[GeneratedCall]) -> Verdict {
     let mut history = History::new(&[]);
     let mut moments: Vec<(usize, bool, usize)> = Vec::new();
-    for (place, call) in calls.iter().enumerate() {
-        moments.push((call.begins, false, place));
-        moments.push((call.ends, true, place));
+    for (index, call) in calls.iter().enumerate() {
+        moments.push((call.begins, false, index));
+        moments.push((call.ends, true, index));
     }
     moments.sort();
-    for (_, ends, place) in moments {
-        let id = (1 + place as u32, 1);
+    for (_, ends, index) in moments {
+        let id = (1 + index as u32, 1);
         if ends {
-            history.end(id, CallEvent::of(&calls[place].end));
+            history.end(id, CallEvent::of(&calls[index].end));
         } else {
-            history.begin(id, calls[place].command.clone());
+            history.begin(id, calls[index].command.clone());
         }
     }
     history.verdict()
@@ -397,9 +397,9 @@ proptest! {
 
     #[test]
     fn the_naive_search_agrees(calls in small_history()) {
-        let naive = naive(&calls, &Keys::new(), &mut Vec::new());
+        let naive = has_order_by_brute_force(&calls, &Keys::new(), &mut Vec::new());
         let expected = if naive { Verdict::Linearizable } else { Verdict::NotLinearizable };
-        prop_assert_eq!(judged(&calls), expected);
+        prop_assert_eq!(checker_verdict(&calls), expected);
     }
 }
 

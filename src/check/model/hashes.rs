@@ -14,27 +14,27 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<ExpectedAnswer>
             Some(StoredValue::Fields(fields)) => ExpectedAnswer::Found(fields.get(field).cloned()),
             Some(_) => ExpectedAnswer::Refused(Code::WrongType),
         },
-        Command::HSet { key, fields } => on_fields(keys, key, |held| {
+        Command::HSet { key, fields } => modify_hash(keys, key, |held| {
             held.extend(fields.iter().cloned());
         }),
-        Command::HDel { key, fields } => on_fields(keys, key, |held| {
+        Command::HDel { key, fields } => modify_hash(keys, key, |held| {
             held.retain(|field, _| !fields.contains(field));
         }),
-        Command::HGetAll { key } => of_fields(keys, key, |fields| {
+        Command::HGetAll { key } => read_hash(keys, key, |fields| {
             ExpectedAnswer::All(
                 fields.iter().flat_map(|(field, value)| [field.clone(), value.clone()]).collect(),
             )
         }),
         Command::HKeys { key } => {
-            of_fields(keys, key, |fields| ExpectedAnswer::All(fields.keys().cloned().collect()))
+            read_hash(keys, key, |fields| ExpectedAnswer::All(fields.keys().cloned().collect()))
         }
-        Command::HLen { key } => of_fields(keys, key, |fields| ExpectedAnswer::Many(fields.len() as i64)),
+        Command::HLen { key } => read_hash(keys, key, |fields| ExpectedAnswer::Many(fields.len() as i64)),
         _ => return None,
     })
 }
 
 /// Reads a hash. A missing key counts as empty.
-fn of_fields(
+fn read_hash(
     keys: &Keys,
     key: &Bytes,
     look: impl FnOnce(&BTreeMap<Bytes, Bytes>) -> ExpectedAnswer,
@@ -47,7 +47,11 @@ fn of_fields(
 }
 
 /// Modifies a hash and returns the number of fields added or removed.
-fn on_fields(keys: &mut Keys, key: &Bytes, work: impl FnOnce(&mut BTreeMap<Bytes, Bytes>)) -> ExpectedAnswer {
+fn modify_hash(
+    keys: &mut Keys,
+    key: &Bytes,
+    work: impl FnOnce(&mut BTreeMap<Bytes, Bytes>),
+) -> ExpectedAnswer {
     let mut fields = match value_of(keys, key) {
         None => Arc::default(),
         Some(StoredValue::Fields(fields)) => fields.clone(),

@@ -42,12 +42,12 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<ExpectedAnswer>
         Command::Keys { prefix } => {
             ExpectedAnswer::All(keys.keys().filter(|key| key.starts_with(prefix)).cloned().collect())
         }
-        Command::Multi { commands } => all_or_none(keys, commands),
+        Command::Multi { commands } => run_atomically(keys, commands),
         _ => return None,
     })
 }
 
-fn all_or_none(keys: &mut Keys, commands: &[Command]) -> ExpectedAnswer {
+fn run_atomically(keys: &mut Keys, commands: &[Command]) -> ExpectedAnswer {
     let mut after = keys.clone();
     let mut all = Vec::new();
     for command in commands {

@@ -14,20 +14,20 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<ExpectedAnswer>
             Some(StoredValue::Members(members)) => ExpectedAnswer::Is(members.contains(member)),
             Some(_) => ExpectedAnswer::Refused(Code::WrongType),
         },
-        Command::SSet { key, members } => on_members(keys, key, |held| held.extend(members.iter().cloned())),
-        Command::SDel { key, members } => on_members(keys, key, |held| {
+        Command::SSet { key, members } => modify_set(keys, key, |held| held.extend(members.iter().cloned())),
+        Command::SDel { key, members } => modify_set(keys, key, |held| {
             held.retain(|member| !members.contains(member));
         }),
         Command::SMembers { key } => {
-            of_members(keys, key, |members| ExpectedAnswer::All(members.iter().cloned().collect()))
+            read_set(keys, key, |members| ExpectedAnswer::All(members.iter().cloned().collect()))
         }
-        Command::SCard { key } => of_members(keys, key, |members| ExpectedAnswer::Many(members.len() as i64)),
+        Command::SCard { key } => read_set(keys, key, |members| ExpectedAnswer::Many(members.len() as i64)),
         _ => return None,
     })
 }
 
 /// Reads a set. A missing key counts as empty.
-fn of_members(
+fn read_set(
     keys: &Keys,
     key: &Bytes,
     look: impl FnOnce(&BTreeSet<Bytes>) -> ExpectedAnswer,
@@ -40,7 +40,7 @@ fn of_members(
 }
 
 /// Modifies a set and returns the number of members added or removed.
-fn on_members(keys: &mut Keys, key: &Bytes, work: impl FnOnce(&mut BTreeSet<Bytes>)) -> ExpectedAnswer {
+fn modify_set(keys: &mut Keys, key: &Bytes, work: impl FnOnce(&mut BTreeSet<Bytes>)) -> ExpectedAnswer {
     let mut members = match value_of(keys, key) {
         None => Arc::default(),
         Some(StoredValue::Members(members)) => members.clone(),

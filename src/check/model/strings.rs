@@ -32,16 +32,16 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<ExpectedAnswer>
                 Some(_) => ExpectedAnswer::Refused(Code::WrongType),
             }
         }
-        Command::Incr { key, by } => on_text(keys, key, |text| {
+        Command::Incr { key, by } => modify_string(keys, key, |text| {
             let held = match text {
                 None => 0,
-                Some(digits) => digits_of(digits).ok_or(Code::NotANumber)?,
+                Some(digits) => parse_integer(digits).ok_or(Code::NotANumber)?,
             };
             let sum = held.checked_add(*by).ok_or(Code::Overflow)?;
             *text = Some(sum.to_string().into_bytes());
             Ok(ExpectedAnswer::Many(sum))
         }),
-        Command::Append { key, value } => on_text(keys, key, |text| {
+        Command::Append { key, value } => modify_string(keys, key, |text| {
             let both = [text.as_deref().unwrap_or_default(), value].concat();
             if both.len() > MAX_VALUE_BYTES {
                 return Err(Code::TooLong);
@@ -50,15 +50,15 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<ExpectedAnswer>
             *text = Some(both);
             Ok(answer)
         }),
-        Command::Cas { key, expected, new } => on_text(keys, key, |text| {
+        Command::Cas { key, expected, new } => modify_string(keys, key, |text| {
             let fits = text == expected;
             if fits {
                 *text = Some(new.clone());
             }
             Ok(ExpectedAnswer::Is(fits))
         }),
-        Command::GetDel { key } => on_text(keys, key, |text| Ok(ExpectedAnswer::Found(text.take()))),
-        Command::StrLen { key } => on_text(keys, key, |text| {
+        Command::GetDel { key } => modify_string(keys, key, |text| Ok(ExpectedAnswer::Found(text.take()))),
+        Command::StrLen { key } => modify_string(keys, key, |text| {
             Ok(ExpectedAnswer::Many(text.as_ref().map_or(0, |text| text.len() as i64)))
         }),
         _ => return None,
@@ -66,7 +66,7 @@ pub(super) fn step(keys: &mut Keys, command: &Command) -> Option<ExpectedAnswer>
 }
 
 /// Modifies a string, which is `None` if the key is missing.
-fn on_text(
+fn modify_string(
     keys: &mut Keys,
     key: &Bytes,
     work: impl FnOnce(&mut Option<Bytes>) -> Result<ExpectedAnswer, Code>,
@@ -86,7 +86,7 @@ fn on_text(
 }
 
 /// Parses an integer without a plus sign or leading zeros.
-fn digits_of(text: &[u8]) -> Option<i64> {
+fn parse_integer(text: &[u8]) -> Option<i64> {
     let digits = text.strip_prefix(b"-").unwrap_or(text);
     let is_plain = match digits {
         [] => false,

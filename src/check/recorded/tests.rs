@@ -132,7 +132,7 @@ fn subsets(these: &[usize], count: usize) -> Vec<Vec<usize>> {
 }
 
 #[test]
-fn beyond_the_budget_nothing_is_claimed() {
+fn an_exhausted_budget_gives_no_verdict() {
     let call = |n: usize| Call::<Cell> {
         begins: n,
         deed: Arc::new(Operation::Append(n.to_string().into())),
