@@ -13,14 +13,14 @@ use std::sync::Arc;
 use super::cluster::Cluster;
 use super::event::Trigger;
 use super::settings::{Setting, Share};
-use super::setup::drawn_rate;
+use super::setup::random_clock_rate;
 use super::statement::{Party, Refused, Statement};
 use crate::raft::ServerId;
 use crate::raft::membership::Change;
 use crate::raft::rules::Rule;
 use crate::raft::server::Input;
 
-type Done = Result<(), Refused>;
+type ActResult = Result<(), Refused>;
 
 /// The number of events after which a `settle` counts as endless.
 pub const MAX_SETTLE_STEPS: u32 = 10_000;
@@ -35,7 +35,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the statement is refused, which changes nothing, or if a `settle` exceeds [`MAX_SETTLE_STEPS`] events.
-    pub fn act(&mut self, statement: &Statement) -> Done {
+    pub fn act(&mut self, statement: &Statement) -> ActResult {
         if let Statement::Settle(among) = statement {
             let endless = (0..MAX_SETTLE_STEPS).all(|_| self.settle_once(among));
             return if endless { refuse("messages go on without end") } else { Ok(()) };
@@ -43,22 +43,22 @@ impl Cluster {
         if let Statement::Real(event) = statement {
             return self.replay_event(event);
         }
-        self.begin();
+        self.begin_event();
         let handled = statement.handles().and_then(|pattern| self.network.oldest(pattern));
         self.current.handled = handled.map(|flight| flight.packet.clone());
         match self.perform(statement) {
             Ok(()) => {
-                self.end(None, Trigger::Act(Arc::new(statement.clone())));
+                self.end_event(None, Trigger::Act(Arc::new(statement.clone())));
                 Ok(())
             }
             Err(refused) => {
-                self.cancel();
+                self.cancel_event();
                 Err(refused)
             }
         }
     }
 
-    fn perform(&mut self, statement: &Statement) -> Done {
+    fn perform(&mut self, statement: &Statement) -> ActResult {
         match statement {
             Statement::Set(settings) => self.set(settings),
             Statement::Break(rules) => self.switch_rules(rules, false),
@@ -68,8 +68,8 @@ impl Cluster {
             Statement::Wipe(id) => self.wipe(*id),
             Statement::Pause(id) => self.pause(*id),
             Statement::Resume(id) => self.resume(*id),
-            Statement::Clock(id, rate) => self.clock(*id, *rate),
-            Statement::Disk(id, own) => self.disk(*id, *own),
+            Statement::Clock(id, rate) => self.set_clock_rate(*id, *rate),
+            Statement::Disk(id, own) => self.set_write_time(*id, *own),
             Statement::DiskFault(id, fault) => self.break_disk(*id, *fault),
             Statement::ClockJump { server, by, back } => self.jump(*server, *by, *back),
             Statement::Partition(groups) => self.partition(groups),
@@ -91,20 +91,20 @@ impl Cluster {
             Statement::Delay(pattern, by) => self.delay(pattern, *by),
             Statement::Duplicate(pattern) => self.duplicate(pattern),
             Statement::Send(hand_made) => self.send_by_hand(hand_made),
-            Statement::Ask { client, operation } => self.ask_for(*client, operation),
+            Statement::Ask { client, operation } => self.submit_operation(*client, operation),
             Statement::Load { client, load: None } => match self.loads.remove(client) {
                 Some(_) => Ok(()),
                 None => refuse(format!("{client} has no load to stop")),
             },
             always => {
-                self.perform_always(always);
+                self.perform_infallible(always);
                 Ok(())
             }
         }
     }
 
     /// Runs a statement that is never refused.
-    fn perform_always(&mut self, statement: &Statement) {
+    fn perform_infallible(&mut self, statement: &Statement) {
         match statement {
             Statement::Heal(None) => self.network.heal_all(),
             Statement::Heal(Some(ends)) => self.network.set_cut(*ends, false),
@@ -118,14 +118,14 @@ impl Cluster {
 
 // Settings and rules.
 impl Cluster {
-    fn set(&mut self, settings: &[Setting]) -> Done {
+    fn set(&mut self, settings: &[Setting]) -> ActResult {
         let mut new = self.settings.clone();
         new.set_all(settings).map_err(Refused)?;
         let old = std::mem::replace(&mut self.settings, new);
         if self.settings.server.clock_drift != old.server.clock_drift {
             let drift = Share(self.settings.server.clock_drift);
             for (id, machine) in &mut self.machines {
-                machine.clock.set_rate(drawn_rate(self.seed, *id, drift), self.now);
+                machine.clock.set_rate(random_clock_rate(self.seed, *id, drift), self.now);
             }
         }
         self.settings_changed();
@@ -136,7 +136,7 @@ impl Cluster {
         Ok(())
     }
 
-    fn switch_rules(&mut self, rules: &[Rule], keep: bool) -> Done {
+    fn switch_rules(&mut self, rules: &[Rule], keep: bool) -> ActResult {
         if let Some(rule) = rules.iter().find(|rule| !keep && rule.info().breaks.is_none()) {
             return refuse(format!("`{}` cannot be switched off", rule.id()));
         }

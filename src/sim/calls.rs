@@ -40,7 +40,7 @@ impl Cluster {
     }
 
     pub(super) fn ask(&mut self, id: ClientId, server: ServerId) {
-        let order = self.order();
+        let order = self.allocate_order();
         let (now, since) = (self.now, self.current.id);
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(call) = &mut client.open else { return };
@@ -73,7 +73,7 @@ impl Cluster {
         let retries = client.open.as_ref().is_some_and(|call| call.operation.at.is_none());
         // A real client retries by itself, and the journals say when.
         let waits = self.is_replay() && retries && !matches!(reply.answer, Answer::Done(_));
-        let reaction = if waits { Reaction::Wait } else { self.unless_it_may_happen(id, reaction) };
+        let reaction = if waits { Reaction::Wait } else { self.override_uncertain_refusal(id, reaction) };
         if !matches!(reaction, Reaction::Close(_)) {
             let (sequence, answer) = (reply.sequence_num, reply.answer.clone());
             self.emit(EventDetail::Told { client: id, sequence, by, answer });
@@ -83,7 +83,7 @@ impl Cluster {
 
     /// Overrides a refusal if a copy of the request was applied or still can be. Neither the client nor the refusing
     /// server can know that.
-    fn unless_it_may_happen(&self, id: ClientId, reaction: Reaction) -> Reaction {
+    fn override_uncertain_refusal(&self, id: ClientId, reaction: Reaction) -> Reaction {
         let Reaction::Close(Outcome::NotLeader | Outcome::Busy) = reaction else { return reaction };
         let open = self.clients.get(&id).and_then(|client| client.open.as_ref());
         let write = open.filter(|call| !call.operation.command.reads_only());

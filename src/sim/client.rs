@@ -73,7 +73,7 @@ pub struct Call {
     /// The real outcome, if the client doesn't know it but the simulator does.
     pub fate: Option<Fate>,
     /// The number of redirects that it followed since its last timeout.
-    pub(super) hops: u32,
+    pub(super) redirects: u32,
 }
 
 /// The end of an operation.
@@ -163,7 +163,7 @@ impl Client {
             end: None,
             applied: None,
             fate: None,
-            hops: 0,
+            redirects: 0,
         });
         asked
     }
@@ -179,8 +179,8 @@ impl Client {
             Answer::LeadershipLost(_) if once => Reaction::Close(Outcome::Unknown),
             Answer::NotLeader(Some(hint)) | Answer::LeadershipLost(Some(hint)) => {
                 // Two servers that name each other as leader would redirect it forever.
-                call.hops += 1;
-                if call.hops as usize > servers { Reaction::Wait } else { Reaction::Ask(*hint) }
+                call.redirects += 1;
+                if call.redirects as usize > servers { Reaction::Wait } else { Reaction::Ask(*hint) }
             }
             Answer::NotLeader(None) | Answer::LeadershipLost(None) => Reaction::Wait,
         }
@@ -192,7 +192,7 @@ impl Client {
         if call.operation.at.is_some() {
             return Reaction::Close(Outcome::Unknown);
         }
-        call.hops = 0;
+        call.redirects = 0;
         let next = servers.clone().find(|id| *id > self.retry_server).or(servers.clone().next());
         self.retry_server = next.unwrap_or(self.retry_server);
         Reaction::Ask(self.retry_server)

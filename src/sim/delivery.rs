@@ -21,7 +21,7 @@ impl Cluster {
     /// Sends a message: its link decides whether and when it arrives, and how often.
     pub(super) fn send(&mut self, from: Party, to: Party, body: Body) {
         let cut = self.network.is_cut(from, to);
-        let fate = self.network.fate(from, to, &self.settings.link);
+        let fate = self.network.draw_delivery(from, to, &self.settings.link);
         let latency = match (&mut self.replay, &body) {
             (None, _) => fate.latency,
             (Some(replay), Body::Server(_)) => {
@@ -36,7 +36,7 @@ impl Cluster {
             return;
         }
         let original = packet.clone();
-        self.launch(packet);
+        self.put_in_flight(packet);
         if let Some(latency) = fate.copy {
             self.copy(&original, latency);
         }
@@ -53,7 +53,7 @@ impl Cluster {
         let copy = self.packet(original.from, original.to, body, latency, Some(original.id));
         let id = copy.id;
         self.emit(EventDetail::Sent(copy.clone()));
-        self.launch(copy);
+        self.put_in_flight(copy);
         id
     }
 
@@ -71,9 +71,9 @@ impl Cluster {
         Arc::new(Packet { id, from, to, body, sent_at, arrives_at, sent_in, copy_of })
     }
 
-    fn launch(&mut self, packet: Arc<Packet>) {
+    fn put_in_flight(&mut self, packet: Arc<Packet>) {
         let held = self.network.is_held(&packet);
-        let order = self.order();
+        let order = self.allocate_order();
         if !held {
             self.queue.insert((packet.arrives_at, order), Due::Arrival(packet.id));
         }

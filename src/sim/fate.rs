@@ -30,7 +30,7 @@ pub enum Fate {
 }
 
 /// A client's number and a sequence number.
-type Asked = (u32, u64);
+type RequestKey = (u32, u64);
 
 /// Whether this outcome leaves the client unsure if its operation happened.
 pub(super) fn is_unknown(outcome: &Outcome) -> bool {
@@ -43,15 +43,15 @@ pub(super) fn is_unknown(outcome: &Outcome) -> bool {
 
 impl Cluster {
     /// Records an applied entry. `asked` is its request, unless that is a duplicate.
-    pub(super) fn record_applied(&mut self, index: Index, asked: Option<Asked>) {
-        if index <= self.first_applied {
+    pub(super) fn record_applied(&mut self, index: Index, asked: Option<RequestKey>) {
+        if index <= self.highest_applied {
             return;
         }
-        self.first_applied = index;
+        self.highest_applied = index;
         if let Some((client, sequence)) = asked {
             self.mark_applied(ClientId(client), sequence, index);
         }
-        self.current.fates_are_open = true;
+        self.current.should_check_fates = true;
     }
 
     fn mark_applied(&mut self, id: ClientId, sequence: u64, index: Index) {
@@ -77,16 +77,16 @@ impl Cluster {
         client.unsettled.insert(sequence);
         match applied {
             Some(index) => self.settle_fate(id, sequence, Fate::Happened(index)),
-            None => self.current.fates_are_open = true,
+            None => self.current.should_check_fates = true,
         }
     }
 
     fn settle_fate(&mut self, id: ClientId, sequence: u64, fate: Fate) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.unsettled.remove(&sequence);
-        let behind = client.closed.iter().rev().position(|call| call.sequence == sequence);
-        let place = behind.map_or(0, |behind| client.closed.len() - 1 - behind);
-        let Some(call) = client.closed.get_mut(place).filter(|_| behind.is_some()) else { return };
+        let from_end = client.closed.iter().rev().position(|call| call.sequence == sequence);
+        let position = from_end.map_or(0, |from_end| client.closed.len() - 1 - from_end);
+        let Some(call) = client.closed.get_mut(position).filter(|_| from_end.is_some()) else { return };
         Arc::make_mut(call).fate = Some(fate);
         let command = call.operation.command.clone();
         self.emit(EventDetail::Fate { client: id, sequence, command, fate });
@@ -94,18 +94,18 @@ impl Cluster {
 
     /// Rules out the writes that are no longer in any message or log. Runs at the end of an event, after all its
     /// sends and writes.
-    pub(super) fn rule_out(&mut self) {
+    pub(super) fn rule_out_lost_writes(&mut self) {
         // A real client may send a request again at any time.
         if self.is_replay() {
             return;
         }
         let unsettled =
             self.clients.iter().flat_map(|(id, client)| client.unsettled.iter().map(|s| (id.0, *s)));
-        let mut gone: BTreeSet<Asked> = unsettled.collect();
+        let mut gone: BTreeSet<RequestKey> = unsettled.collect();
         if gone.is_empty() {
             return;
         }
-        for asked in self.requests_left() {
+        for asked in self.pending_requests() {
             gone.remove(&asked);
         }
         for (client, sequence) in gone {
@@ -118,17 +118,17 @@ impl Cluster {
     pub(super) fn may_happen(&self, id: ClientId) -> bool {
         let open = self.clients.get(&id).and_then(|client| client.open.as_ref());
         open.filter(|call| call.attempts > 1 || call.copied).is_some_and(|call| {
-            call.applied.is_some() || self.requests_left().any(|asked| asked == (id.0, call.sequence))
+            call.applied.is_some() || self.pending_requests().any(|asked| asked == (id.0, call.sequence))
         })
     }
 
     /// Returns the requests in messages, unapplied entries and pending writes, possibly with repeats. That also
     /// covers messages that wait for a disk.
-    fn requests_left(&self) -> impl Iterator<Item = Asked> {
+    fn pending_requests(&self) -> impl Iterator<Item = RequestKey> {
         let flying = self.network.in_flight.values().map(|flight| &flight.packet.body);
         let bodies = flying
             .chain(self.machines.values().flat_map(|machine| &machine.inbox).filter_map(queued_message));
-        let applied = self.first_applied;
+        let applied = self.highest_applied;
         let hosts = self.machines.values().filter_map(|machine| machine.host.as_ref());
         let disks = self.machines.values().map(|machine| &machine.disk);
         let writes =
@@ -136,7 +136,9 @@ impl Cluster {
         let writes = writes.flat_map(move |(from, entries)| unapplied(*from, entries, applied));
         let logs = disks.map(|disk| &disk.durable.log).chain(hosts.map(|host| &host.server.log));
         let logs = logs.flat_map(move |log| log.from(log.first_index().max(applied.next())));
-        bodies.flat_map(move |body| in_body(body, applied)).chain(writes.chain(logs).filter_map(request))
+        bodies
+            .flat_map(move |body| requests_in_message(body, applied))
+            .chain(writes.chain(logs).filter_map(request_in_entry))
     }
 }
 
@@ -149,11 +151,13 @@ fn queued_message(arrived: &InboxItem) -> Option<&Body> {
 }
 
 /// Returns the requests in a message.
-fn in_body(body: &Body, applied: Index) -> Vec<Asked> {
+fn requests_in_message(body: &Body, applied: Index) -> Vec<RequestKey> {
     match body {
         Body::Request(request) => vec![(request.client_id.0, request.sequence_num)],
         Body::Server(Message::AppendEntries(append)) => {
-            unapplied(append.prev_log_index.next(), &append.entries, applied).filter_map(request).collect()
+            unapplied(append.prev_log_index.next(), &append.entries, applied)
+                .filter_map(request_in_entry)
+                .collect()
         }
         Body::Server(_) | Body::Reply(_) | Body::Watch(_) | Body::News(_) => Vec::new(),
     }
@@ -164,7 +168,7 @@ fn unapplied(from: Index, entries: &[Entry], applied: Index) -> impl Iterator<It
     entries.iter().skip(applied.next().0.saturating_sub(from.0) as usize)
 }
 
-fn request(entry: &Entry) -> Option<Asked> {
+fn request_in_entry(entry: &Entry) -> Option<RequestKey> {
     match &entry.payload {
         Payload::Command(bytes) => asked_by(bytes),
         Payload::Noop | Payload::Configuration(_) => None,

@@ -118,7 +118,7 @@ impl Generator {
         Micros(1_000_000 / u64::from(self.load.rate.max(1)))
     }
 
-    fn draw(&mut self) -> Command {
+    fn random_command(&mut self) -> Command {
         let below =
             |stream: &mut RandomStream, n: u64| stream.within((Micros(0), Micros(n.saturating_sub(1)))).0;
         let all = self.load.mix.iter().map(|(_, weight)| u64::from(*weight)).sum();
@@ -140,27 +140,27 @@ impl Cluster {
     /// Starts or replaces a client's load.
     pub(super) fn begin_load(&mut self, id: ClientId, load: Load) {
         let stream = RandomStream::new(self.seed, Purpose::Load(id));
-        let (at, since, order) = (self.now, self.current.id, self.order());
+        let (at, since, order) = (self.now, self.current.id, self.allocate_order());
         let mut generator = Generator { load, at, since, order, stream, turns: 0 };
         generator.at = at + generator.interval();
         self.loads.insert(id, generator);
     }
 
     /// Sends a generator's next operation, unless its client is busy.
-    pub(super) fn take_turn(&mut self, id: ClientId) {
-        let order = self.order();
+    pub(super) fn send_next_load_operation(&mut self, id: ClientId) {
+        let order = self.allocate_order();
         let is_busy = self.clients.get(&id).is_some_and(|client| client.open.is_some());
         let Some(generator) = self.loads.get_mut(&id) else { return };
         let cause = generator.since;
         generator.at = generator.at + generator.interval();
         generator.order = order;
         generator.turns += 1;
-        let command = generator.draw();
-        self.begin();
+        let command = generator.random_command();
+        self.begin_event();
         if !is_busy {
             self.call(id, Operation { command, at: None, how: ReadMode::AsSet, revision: None });
         }
-        self.end(Some(cause), Trigger::Load(id));
+        self.end_event(Some(cause), Trigger::Load(id));
     }
 }
 

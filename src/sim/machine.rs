@@ -86,7 +86,7 @@ impl Machine {
     pub fn election_due(&self) -> Option<(Time, Micros)> {
         let server = &self.host.as_ref()?.server;
         server.next_deadline().filter(|_| !server.is_leader())?;
-        Some((self.clock.moment(server.election_deadline), server.election_timeout))
+        Some((self.clock.simulation_time(server.election_deadline), server.election_timeout))
     }
 }
 

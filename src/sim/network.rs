@@ -62,7 +62,7 @@ struct Hold {
 
 /// What a link does to one message.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Fate {
+pub(super) struct Delivery {
     pub(super) lost: bool,
     pub(super) latency: Micros,
     pub(super) copy: Option<Micros>,
@@ -123,14 +123,14 @@ impl Network {
         }
     }
 
-    pub(super) fn fate(&mut self, from: Party, to: Party, common: &LinkSettings) -> Fate {
+    pub(super) fn draw_delivery(&mut self, from: Party, to: Party, common: &LinkSettings) -> Delivery {
         let link = self.link(from, to);
         let settings = link.own.clone().unwrap_or_else(|| common.clone());
         let lost = link.chance.hits(settings.loss);
         let latency = link.chance.within(settings.latency);
         let copied = link.chance.hits(settings.duplicate);
         let later = link.chance.within(settings.latency);
-        Fate { lost, latency, copy: copied.then_some(later) }
+        Delivery { lost, latency, copy: copied.then_some(later) }
     }
 
     pub(super) fn hold(&mut self, pattern: Pattern) {

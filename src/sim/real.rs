@@ -129,8 +129,8 @@ impl Cluster {
         }
         match event {
             RealEvent::Timer(id, durations) => {
-                self.must_run(*id)?;
-                self.with_durations(durations, |cluster| cluster.fire(*id));
+                self.require_running(*id)?;
+                self.with_durations(durations, |cluster| cluster.fire_server_timer(*id));
             }
             RealEvent::Arrival(id, durations) => {
                 let packet = self.take_packet(*id)?;
@@ -138,12 +138,12 @@ impl Cluster {
             }
             RealEvent::Lost(id) => {
                 let packet = self.take_packet(*id)?;
-                self.begin();
+                self.begin_event();
                 self.emit(EventDetail::Lost(packet.clone(), Loss::Chance));
-                self.end(Some(packet.sent_in), Trigger::Arrival(packet));
+                self.end_event(Some(packet.sent_in), Trigger::Arrival(packet));
             }
             RealEvent::Late { from, to, message, durations } => {
-                self.must_run(*to)?;
+                self.require_running(*to)?;
                 let body = Body::Server(message.clone());
                 let packet = self.packet((*from).into(), (*to).into(), body, Micros(0), None);
                 self.with_durations(durations, |cluster| cluster.replay_arrival(packet));
@@ -187,9 +187,9 @@ impl Cluster {
     }
 
     fn as_event(&mut self, statement: Statement, run: impl FnOnce(&mut Cluster)) {
-        self.begin();
+        self.begin_event();
         run(self);
-        self.end(None, Trigger::Act(statement.into()));
+        self.end_event(None, Trigger::Act(statement.into()));
     }
 
     fn with_durations(&mut self, durations: &Durations, run: impl FnOnce(&mut Cluster)) {
@@ -215,13 +215,13 @@ impl Cluster {
     }
 
     fn replay_arrival(&mut self, packet: Arc<Packet>) {
-        self.begin();
+        self.begin_event();
         self.arrive(&packet);
-        self.end(Some(packet.sent_in).filter(|event| *event != EventId(0)), Trigger::Arrival(packet));
+        self.end_event(Some(packet.sent_in).filter(|event| *event != EventId(0)), Trigger::Arrival(packet));
     }
 
     fn replay_start(&mut self, id: ServerId, kept: u64) -> Result<(), Refused> {
-        if self.must_be_up(id).is_ok() {
+        if self.require_up(id).is_ok() {
             return refuse(format!("{id} runs already"));
         }
         let interrupted = self.replay.as_ref().and_then(|replay| replay.interrupted.get(&id));
@@ -236,7 +236,7 @@ impl Cluster {
             let Some(machine) = cluster.machines.get_mut(&id) else { return };
             let disk = &mut machine.disk.durable;
             interrupted.iter().flatten().take(kept as usize).for_each(|pending| disk.write(&pending.write));
-            let now = machine.clock.shows(cluster.now);
+            let now = machine.clock.local_time(cluster.now);
             let Process { mut host, random } = Process::start(id, disk, &cluster.settings, cluster.seed, now);
             if cluster.store_digests.is_some() {
                 host.enable_digests();

@@ -32,14 +32,14 @@ pub enum Purpose {
 impl RandomStream {
     /// Returns the stream for this purpose in a run of this seed.
     pub fn new(seed: u64, purpose: Purpose) -> RandomStream {
-        let place = match purpose {
+        let stream = match purpose {
             Purpose::Timer(id) => 1 << 60 | u64::from(id.0),
             Purpose::Disk(id) => 2 << 60 | u64::from(id.0),
             Purpose::Clock(id) => 3 << 60 | u64::from(id.0),
             Purpose::Load(id) => 5 << 60 | u64::from(id.0),
-            Purpose::Link(from, to) => 4 << 60 | party(from) << 29 | party(to),
+            Purpose::Link(from, to) => 4 << 60 | party_number(from) << 29 | party_number(to),
         };
-        RandomStream(Pcg32::new(seed, place))
+        RandomStream(Pcg32::new(seed, stream))
     }
 
     /// Returns true with this probability.
@@ -64,7 +64,7 @@ impl RandomSource for RandomStream {
     }
 }
 
-fn party(party: Party) -> u64 {
+fn party_number(party: Party) -> u64 {
     match party {
         Party::Server(id) => u64::from(id.0),
         Party::Client(id) => 1 << 28 | u64::from(id.0 & 0xfff_ffff),

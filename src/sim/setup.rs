@@ -37,8 +37,8 @@ impl Cluster {
                 return Err(Refused(format!("what {id} holds is given already: put all of it in one line")));
             }
             let first = Configuration::of_voters(setup.servers);
-            let durable =
-                given.map_or_else(|| Ok(Durable::new(first.clone())), |given| durable(given, &first))?;
+            let durable = given
+                .map_or_else(|| Ok(Durable::new(first.clone())), |given| disk_from_given(given, &first))?;
             cluster.add_machine(id, durable);
             cluster.boot(id, false, given.and_then(|given| given.commit));
         }
@@ -51,7 +51,7 @@ impl Cluster {
 
     pub(super) fn add_machine(&mut self, id: ServerId, durable: Durable) {
         let mut machine = Machine::new(id, self.seed, durable);
-        let drift = drawn_rate(self.seed, id, Share(self.settings.server.clock_drift));
+        let drift = random_clock_rate(self.seed, id, Share(self.settings.server.clock_drift));
         match &self.replay {
             Some(replay) => machine.clock.jump(replay.clock - Time(0), false, self.now),
             None => machine.clock.set_rate(drift, self.now),
@@ -64,7 +64,7 @@ impl Cluster {
         let (options, rules, guarantee) = (self.settings.server.clone(), self.rules, self.guarantee());
         let snapshot_every = self.settings.snapshot_every;
         let Some(machine) = self.machines.get_mut(&id) else { return };
-        let now = machine.clock.shows(self.now);
+        let now = machine.clock.local_time(self.now);
         let mut call = HostContext { now, chance: &mut machine.chance, actions: Vec::new() };
         let mut host = Host::start(id, &machine.disk.durable, options, rules, restarted, &mut call);
         host.guarantee = guarantee;
@@ -83,20 +83,20 @@ impl Cluster {
 }
 
 /// Picks a random speed for a server's clock. It differs from 100 % by at most `drift`.
-pub(super) fn drawn_rate(seed: u64, id: ServerId, drift: Share) -> Share {
+pub(super) fn random_clock_rate(seed: u64, id: ServerId, drift: Share) -> Share {
     let mut stream = RandomStream::new(seed, Purpose::Clock(id));
     let off = u64::from(drift.0).min(999_999);
     let range = (crate::raft::Micros(1_000_000 - off), crate::raft::Micros(1_000_000 + off));
     Share(stream.within(range).0 as u32)
 }
 
-fn durable(given: &Given, first: &Configuration) -> Result<Durable, Refused> {
+fn disk_from_given(given: &Given, first: &Configuration) -> Result<Durable, Refused> {
     let id = given.server;
     let prefix = given.snapshot.unwrap_or_default();
     let terms = || [prefix.1].into_iter().chain(given.log.iter().map(|entries| entries.term));
-    if let Some((before, behind)) = terms().zip(terms().skip(1)).find(|(before, behind)| before > behind) {
+    if let Some((before, after)) = terms().zip(terms().skip(1)).find(|(before, after)| before > after) {
         return Err(Refused(format!(
-            "{id} cannot hold an entry of term {behind} after one of term {before}: terms never fall in a log"
+            "{id} cannot hold an entry of term {after} after one of term {before}: terms never fall in a log"
         )));
     }
     let last_term = given.log.last().map_or(prefix.1, |entries| entries.term);

@@ -29,9 +29,9 @@ impl Cluster {
 
 /// Makes each item share memory with the previous one. Sort them longest first, so that equal ones are adjacent.
 pub(crate) fn share_with_previous<T>(all: &mut [&mut T], share: impl Fn(&mut T, &T)) {
-    for place in 1..all.len() {
-        let (before, behind) = all.split_at_mut(place);
-        share(behind[0], before[place - 1]);
+    for index in 1..all.len() {
+        let (before, after) = all.split_at_mut(index);
+        share(after[0], before[index - 1]);
     }
 }
 

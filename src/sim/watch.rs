@@ -12,7 +12,7 @@ use super::event::EventDetail;
 use super::packet::{Body, WatchReply, WatchRequest};
 use super::statement::ClientId;
 use crate::raft::ServerId;
-use crate::store::{Told, WatchTarget};
+use crate::store::{KeyChange, WatchTarget};
 
 /// A client's watch on a key or prefix.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub struct Watch {
 /// An event that a watch received.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WatchEvent {
-    Change(Told),
+    Change(KeyChange),
     /// The changes up to this revision were compacted and can't be delivered.
     Missed {
         upto: u64,
@@ -52,7 +52,7 @@ impl Cluster {
     }
 
     fn poll_watch(&mut self, id: ClientId, number: u64, server: ServerId) {
-        let order = self.order();
+        let order = self.allocate_order();
         let (at, since) = (self.now + self.settings.client_timeout, self.current.id);
         let Some(watch) = self.watch(id, number) else { return };
         watch.asked = server;

@@ -24,7 +24,7 @@ use super::statement::{ClientId, Operation, ReadMode};
 use crate::host::{Answer, wire};
 use crate::raft::ServerId;
 use crate::store::octets::{Reader, Writer};
-use crate::store::{Report, Told, WatchTarget, WireError};
+use crate::store::{KeyChange, Report, WatchTarget, WireError};
 
 /// The version of the encoding: that of the servers' messages.
 pub const VERSION: u8 = wire::VERSION;
@@ -160,7 +160,7 @@ impl Reader<'_> {
         let missed = self.optional(Reader::number)?;
         let told = |reader: &mut Self| {
             let (revision, key) = (reader.number()?, reader.bytes()?.to_vec());
-            Ok(Told { revision, key, value: reader.optional(Reader::value)? })
+            Ok(KeyChange { revision, key, value: reader.optional(Reader::value)? })
         };
         let told = (0..self.number()?).map(|_| told(self)).collect::<Result<_, WireError>>()?;
         Ok(WatchReply { watch, report: Report { after, upto, missed, told } })
@@ -208,17 +208,17 @@ mod tests {
         );
         let local = ask("GET x", Some(ServerId(3)), ReadMode::Local, Some(5));
         check(local, b"\x01\x0c\x01\xac\x02\x01\x03\x01\x01\x05\x02\x01\x01x");
-        let tell = |answer| Body::Reply(ClientReply { sequence_num: 2, answer });
-        check(tell(Answer::Done(Response::Value(b"1".to_vec()))), b"\x01\x0d\x02\x00\x04\x011");
+        let reply_with = |answer| Body::Reply(ClientReply { sequence_num: 2, answer });
+        check(reply_with(Answer::Done(Response::Value(b"1".to_vec()))), b"\x01\x0d\x02\x00\x04\x011");
         let error = Error { code: Code::Overflow, sentence: "no".into() };
-        check(tell(Answer::Done(Response::Error(error))), b"\x01\x0d\x02\x00\x07\x03\x02no");
-        check(tell(Answer::NotLeader(Some(ServerId(3)))), b"\x01\x0d\x02\x01\x01\x03");
-        check(tell(Answer::LeadershipLost(None)), b"\x01\x0d\x02\x02\x00");
-        check(tell(Answer::Busy), b"\x01\x0d\x02\x03");
+        check(reply_with(Answer::Done(Response::Error(error))), b"\x01\x0d\x02\x00\x07\x03\x02no");
+        check(reply_with(Answer::NotLeader(Some(ServerId(3)))), b"\x01\x0d\x02\x01\x01\x03");
+        check(reply_with(Answer::LeadershipLost(None)), b"\x01\x0d\x02\x02\x00");
+        check(reply_with(Answer::Busy), b"\x01\x0d\x02\x03");
         let watched = WatchTarget { name: b"us".to_vec(), prefix: true };
         let asks = WatchRequest { client_id: ClientId(2), watch: 1, after: 7, watched };
         check(Body::Watch(asks), b"\x01\x0e\x02\x01\x07\x01\x02us");
-        let told = |revision, key: &[u8], value| Told { revision, key: key.to_vec(), value };
+        let told = |revision, key: &[u8], value| KeyChange { revision, key: key.to_vec(), value };
         let hash = Value::Hash([(b"k".to_vec(), b"1".to_vec())].into());
         let told = vec![
             told(8, b"x", Some(Value::String(b"1".to_vec()))),

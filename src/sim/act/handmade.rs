@@ -19,7 +19,7 @@ impl Cluster {
     /// Delivers a hand-made message now.
     pub(super) fn send_by_hand(&mut self, hand_made: &HandMade) -> Result<(), Refused> {
         let HandMade { from, to, .. } = *hand_made;
-        self.must_run(to)?;
+        self.require_running(to)?;
         if from == to {
             return refuse(format!("{from} does not send messages to itself"));
         }
@@ -72,7 +72,7 @@ impl Fields<'_> {
                 term: self.term(),
                 offset: self.number("offset"),
                 last_included_index: None,
-                installed: self.truth("installed"),
+                installed: self.flag("installed"),
                 round: self.number("round"),
             }),
             "TimeoutNow" => Message::TimeoutNow(TimeoutNow { term: self.term() }),
@@ -91,13 +91,13 @@ impl Fields<'_> {
             candidate_id: self.server("candidateId"),
             last_log_index: self.index("lastLogIndex"),
             last_log_term: Term(self.number("lastLogTerm")),
-            transfer: self.truth("transfer"),
+            transfer: self.flag("transfer"),
             number: 0,
         }
     }
 
     fn vote_reply(&self) -> VoteReply {
-        VoteReply { term: self.term(), vote_granted: self.truth("voteGranted"), number: 0 }
+        VoteReply { term: self.term(), vote_granted: self.flag("voteGranted"), number: 0 }
     }
 
     fn append(&self) -> AppendEntries {
@@ -121,7 +121,7 @@ impl Fields<'_> {
     fn append_reply(&self) -> AppendEntriesReply {
         AppendEntriesReply {
             term: self.term(),
-            success: self.truth("success"),
+            success: self.flag("success"),
             round: self.number("round"),
             prev_log_index: self.index("prevLogIndex"),
             match_index: self.index("matchIndex"),
@@ -143,7 +143,7 @@ impl Fields<'_> {
             configuration: None,
             offset: self.number("offset"),
             data: Arc::new([]),
-            done: self.truth("done"),
+            done: self.flag("done"),
             round: self.number("round"),
         })
     }
@@ -170,7 +170,7 @@ impl Fields<'_> {
         Index(self.number(name))
     }
 
-    fn truth(&self, name: &str) -> bool {
+    fn flag(&self, name: &str) -> bool {
         self.get(name) == Some(&Field::Bool(true))
     }
 

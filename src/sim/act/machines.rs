@@ -1,6 +1,6 @@
 //! Statements about machines: crashes, restarts, disks, pauses and clocks.
 
-use super::{Done, refuse};
+use super::{ActResult, refuse};
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{ChangeRefusal, Note};
 use crate::raft::rules::Rule;
@@ -12,20 +12,20 @@ use crate::sim::settings::Share;
 use crate::sim::statement::DiskFault;
 
 impl Cluster {
-    pub(super) fn kill(&mut self, id: ServerId) -> Done {
-        self.must_be_up(id)?;
+    pub(super) fn kill(&mut self, id: ServerId) -> ActResult {
+        self.require_up(id)?;
         self.crash(id);
         Ok(())
     }
 
-    pub(super) fn start(&mut self, id: ServerId) -> Done {
+    pub(super) fn start(&mut self, id: ServerId) -> ActResult {
         let wiped_may_return = !self.rules.keep(Rule::NewDiskNewServer);
         match self.machines.get_mut(&id) {
             None => return refuse(format!("there is no {id}")),
             Some(machine) if machine.host.is_some() => return refuse(format!("{id} runs already")),
             Some(machine) if machine.disk.wiped && !wiped_may_return => {
                 self.emit(EventDetail::Server(id, Note::ChangeRefused { why: ChangeRefusal::DiskLost }));
-                return self.refused_by_server();
+                return self.check_server_refusal();
             }
             Some(machine) => machine.disk.wiped = false,
         }
@@ -34,7 +34,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn wipe(&mut self, id: ServerId) -> Done {
+    pub(super) fn wipe(&mut self, id: ServerId) -> ActResult {
         let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
         if machine.host.is_some() {
             return refuse(format!("{id} runs: kill it before its disk is wiped"));
@@ -46,8 +46,8 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn pause(&mut self, id: ServerId) -> Done {
-        self.must_run(id)?;
+    pub(super) fn pause(&mut self, id: ServerId) -> ActResult {
+        self.require_running(id)?;
         if let Some(machine) = self.machines.get_mut(&id) {
             machine.paused = true;
         }
@@ -55,7 +55,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn resume(&mut self, id: ServerId) -> Done {
+    pub(super) fn resume(&mut self, id: ServerId) -> ActResult {
         let Some(machine) = self.machines.get_mut(&id).filter(|m| m.paused) else {
             return refuse(format!("{id} is not paused"));
         };
@@ -73,7 +73,7 @@ impl Cluster {
         }
     }
 
-    pub(super) fn clock(&mut self, id: ServerId, rate: Share) -> Done {
+    pub(super) fn set_clock_rate(&mut self, id: ServerId, rate: Share) -> ActResult {
         let now = self.now;
         let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
         machine.clock.set_rate(rate, now);
@@ -81,7 +81,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn disk(&mut self, id: ServerId, own: Option<(Micros, Micros)>) -> Done {
+    pub(super) fn set_write_time(&mut self, id: ServerId, own: Option<(Micros, Micros)>) -> ActResult {
         let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
         machine.disk.own = own;
         machine.disk.set_fault(None);
@@ -90,7 +90,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn break_disk(&mut self, id: ServerId, fault: DiskFault) -> Done {
+    pub(super) fn break_disk(&mut self, id: ServerId, fault: DiskFault) -> ActResult {
         let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
         machine.disk.set_fault(Some(fault));
         let writes = !machine.disk.pending.is_empty();
@@ -106,7 +106,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn jump(&mut self, id: ServerId, by: Micros, back: bool) -> Done {
+    pub(super) fn jump(&mut self, id: ServerId, by: Micros, back: bool) -> ActResult {
         let now = self.now;
         let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
         machine.clock.jump(by, back, now);
@@ -114,7 +114,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn sync(&mut self, id: ServerId) -> Done {
+    pub(super) fn sync(&mut self, id: ServerId) -> ActResult {
         let waits = self.machines.get(&id).is_some_and(|m| !m.disk.pending.is_empty());
         if !waits {
             return refuse(format!("{id} waits for no write"));
@@ -127,13 +127,13 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn snapshot(&mut self, id: ServerId) -> Done {
-        self.must_run(id)?;
+    pub(super) fn snapshot(&mut self, id: ServerId) -> ActResult {
+        self.require_running(id)?;
         self.with_host(id, |host, call| host.compact(call));
-        self.refused_by_server()
+        self.check_server_refusal()
     }
 
-    pub(in crate::sim) fn must_be_up(&self, id: ServerId) -> Done {
+    pub(in crate::sim) fn require_up(&self, id: ServerId) -> ActResult {
         match self.machines.get(&id) {
             None => refuse(format!("there is no {id}")),
             Some(machine) if machine.host.is_none() => refuse(format!("{id} is down")),
@@ -141,8 +141,8 @@ impl Cluster {
         }
     }
 
-    pub(in crate::sim) fn must_run(&self, id: ServerId) -> Done {
-        self.must_be_up(id)?;
+    pub(in crate::sim) fn require_running(&self, id: ServerId) -> ActResult {
+        self.require_up(id)?;
         match self.machines.get(&id) {
             Some(machine) if machine.paused => refuse(format!("{id} is paused")),
             Some(machine) if machine.disk.is_blocking() => {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Done, refuse};
+use super::{ActResult, refuse};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::{Cluster, Due};
 use crate::sim::event::{EventDetail, Loss};
@@ -12,7 +12,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Ends, Operation, Refused};
 
 impl Cluster {
-    pub(super) fn partition(&mut self, groups: &[Vec<ServerId>]) -> Done {
+    pub(super) fn partition(&mut self, groups: &[Vec<ServerId>]) -> ActResult {
         let named: Vec<ServerId> = groups.iter().flatten().copied().collect();
         if let Some(id) = named.iter().find(|id| !self.machines.contains_key(id)) {
             return refuse(format!("there is no {id}"));
@@ -30,7 +30,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn cut(&mut self, ends: Ends) -> Done {
+    pub(super) fn cut(&mut self, ends: Ends) -> ActResult {
         self.network.set_cut(ends, true);
         self.lose_on_cut_links();
         Ok(())
@@ -42,20 +42,20 @@ impl Cluster {
         let lost: Vec<Arc<Packet>> =
             self.network.in_flight.values().filter(lost).map(|f| f.packet.clone()).collect();
         for packet in lost {
-            self.take_from_flight(&packet);
+            self.remove_in_flight(&packet);
             self.emit(EventDetail::Lost(packet, Loss::Cut));
         }
     }
 
-    pub(super) fn link(&mut self, ends: Ends, settings: &[Setting]) -> Done {
+    pub(super) fn link(&mut self, ends: Ends, settings: &[Setting]) -> ActResult {
         let common = self.settings.link.clone();
         self.network.set_link(ends, &common, |link| settings.iter().for_each(|s| link.put(*s)));
-        self.shorten_flights();
+        self.shorten_travel_times();
         Ok(())
     }
 
     /// Removes a message from the network.
-    pub(super) fn take_from_flight(&mut self, packet: &Packet) {
+    pub(super) fn remove_in_flight(&mut self, packet: &Packet) {
         self.unqueue(Due::Arrival(packet.id));
         self.network.in_flight.remove(&packet.id);
     }
@@ -86,22 +86,22 @@ impl Cluster {
         }
     }
 
-    pub(super) fn drop_message(&mut self, pattern: &Pattern) -> Done {
+    pub(super) fn drop_message(&mut self, pattern: &Pattern) -> ActResult {
         let packet = self.find(pattern)?;
-        self.take_from_flight(&packet);
+        self.remove_in_flight(&packet);
         self.emit(EventDetail::Lost(packet, Loss::Dropped));
         Ok(())
     }
 
-    pub(super) fn deliver_message(&mut self, pattern: &Pattern) -> Done {
+    pub(super) fn deliver_message(&mut self, pattern: &Pattern) -> ActResult {
         let packet = self.find(pattern)?;
-        self.take_from_flight(&packet);
+        self.remove_in_flight(&packet);
         self.arrive(&packet);
         Ok(())
     }
 
     /// Postpones a message's arrival, even if it is held.
-    pub(super) fn delay(&mut self, pattern: &Pattern, by: Micros) -> Done {
+    pub(super) fn delay(&mut self, pattern: &Pattern, by: Micros) -> ActResult {
         let packet = self.find(pattern)?;
         if let Some(flight) = self.network.in_flight.get_mut(&packet.id) {
             flight.delayed = Micros(flight.delayed.0.saturating_add(by.0));
@@ -110,7 +110,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn duplicate(&mut self, pattern: &Pattern) -> Done {
+    pub(super) fn duplicate(&mut self, pattern: &Pattern) -> ActResult {
         let packet = self.find(pattern)?;
         let rest = packet.arrives_at - self.now;
         let delayed = self.network.in_flight.get(&packet.id).map_or(Micros(0), |flight| flight.delayed);
@@ -119,7 +119,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn ask_for(&mut self, client: ClientId, operation: &Operation) -> Done {
+    pub(super) fn submit_operation(&mut self, client: ClientId, operation: &Operation) -> ActResult {
         if let Some(id) = operation.at.filter(|id| !self.machines.contains_key(id)) {
             return refuse(format!("there is no {id}"));
         }

@@ -1,6 +1,6 @@
 //! Statements that fire timers or instruct a leader: membership changes and transfers.
 
-use super::{Done, refuse};
+use super::{ActResult, refuse};
 use crate::raft::ServerId;
 use crate::raft::configuration::Configuration;
 use crate::raft::membership::Change;
@@ -12,14 +12,14 @@ use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::{ClientId, Refused};
 
 impl Cluster {
-    pub(super) fn timeout(&mut self, id: ServerId) -> Done {
-        self.must_run(id)?;
+    pub(super) fn timeout(&mut self, id: ServerId) -> ActResult {
+        self.require_running(id)?;
         let Some(machine) = self.machines.get(&id) else { return Ok(()) };
         let Some(host) = &machine.host else { return Ok(()) };
         if host.server.is_leader() {
             return refuse(format!("{id} leads: a leader has no election timer"));
         }
-        if host.server.relies_on_timer(machine.clock.shows(self.now)) {
+        if host.server.relies_on_timer(machine.clock.local_time(self.now)) {
             return refuse(format!(
                 "{id} heard a leader within the shortest election timeout: with `reads=lease` its timer cannot fire yet"
             ));
@@ -28,7 +28,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn timeout_client(&mut self, id: ClientId) -> Done {
+    pub(super) fn timeout_client(&mut self, id: ClientId) -> ActResult {
         let Some(client) = self.clients.get(&id) else { return refuse(format!("{id} waits for no answer")) };
         let watches: Vec<u64> = client.watches.iter().map(|watch| watch.number).collect();
         if client.open.is_none() && watches.is_empty() {
@@ -42,8 +42,8 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn force_heartbeat(&mut self, id: ServerId) -> Done {
-        self.must_run(id)?;
+    pub(super) fn force_heartbeat(&mut self, id: ServerId) -> ActResult {
+        self.require_running(id)?;
         let leads =
             self.machines.get(&id).and_then(|m| m.host.as_ref()).is_some_and(|h| h.server.is_leader());
         if !leads {
@@ -53,19 +53,19 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn change(&mut self, at: Option<ServerId>, change: Change) -> Done {
+    pub(super) fn change(&mut self, at: Option<ServerId>, change: Change) -> ActResult {
         self.hand_to_leader(at, Input::Change(change))
     }
 
     /// Gives an input directly to server `at`, or else to the leader with the highest term.
-    pub(super) fn hand_to_leader(&mut self, at: Option<ServerId>, input: Input) -> Done {
+    pub(super) fn hand_to_leader(&mut self, at: Option<ServerId>, input: Input) -> ActResult {
         let Some(leader) = at.or_else(|| self.leader()) else { return refuse("there is no leader now") };
-        self.must_run(leader)?;
+        self.require_running(leader)?;
         self.with_host(leader, |host, call| host.input(input, call));
-        self.refused_by_server()
+        self.check_server_refusal()
     }
 
-    pub(super) fn refused_by_server(&self) -> Done {
+    pub(super) fn check_server_refusal(&self) -> ActResult {
         let refusal = |news: &EventDetail| match news {
             EventDetail::Server(id, Note::ChangeRefused { why }) => Some(Refused::by_server(*id, why)),
             _ => None,
@@ -73,20 +73,20 @@ impl Cluster {
         self.current_details().iter().find_map(refusal).map_or(Ok(()), Err)
     }
 
-    pub(super) fn add(&mut self, server: ServerId, learner: bool, at: Option<ServerId>) -> Done {
-        let new = self.start_new([server])?;
+    pub(super) fn add(&mut self, server: ServerId, learner: bool, at: Option<ServerId>) -> ActResult {
+        let new = self.start_new_servers([server])?;
         let done = self.change(at, Change::Add { server, learner });
-        self.keep_new_if(done, &new)
+        self.remove_new_servers_if_refused(done, &new)
     }
 
-    pub(super) fn reconfigure(&mut self, voters: &[ServerId], at: Option<ServerId>) -> Done {
-        let new = self.start_new(voters.iter().copied())?;
+    pub(super) fn reconfigure(&mut self, voters: &[ServerId], at: Option<ServerId>) -> ActResult {
+        let new = self.start_new_servers(voters.iter().copied())?;
         let done = self.change(at, Change::Reconfigure(voters.iter().copied().collect()));
-        self.keep_new_if(done, &new)
+        self.remove_new_servers_if_refused(done, &new)
     }
 
     /// Starts those of the servers that don't exist yet, with empty disks.
-    pub(super) fn start_new(
+    pub(super) fn start_new_servers(
         &mut self,
         servers: impl IntoIterator<Item = ServerId>,
     ) -> Result<Vec<ServerId>, Refused> {
@@ -102,7 +102,7 @@ impl Cluster {
         Ok(new)
     }
 
-    pub(super) fn keep_new_if(&mut self, done: Done, new: &[ServerId]) -> Done {
+    pub(super) fn remove_new_servers_if_refused(&mut self, done: ActResult, new: &[ServerId]) -> ActResult {
         if done.is_err() {
             self.machines.retain(|id, _| !new.contains(id));
         }

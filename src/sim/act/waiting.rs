@@ -17,7 +17,7 @@ impl Cluster {
         }
         let latest = self.now + self.settings.client_timeout;
         self.client_deadlines().for_each(|deadline| deadline.at = deadline.at.min(latest));
-        self.shorten_flights();
+        self.shorten_travel_times();
     }
 
     /// Restarts every timer, because time spent with `timers=off` must not count towards a timeout.
@@ -46,7 +46,7 @@ impl Cluster {
     }
 
     /// Caps the remaining travel time of each message at its link's maximum latency, plus any time added by `delay`.
-    pub(super) fn shorten_flights(&mut self) {
+    pub(super) fn shorten_travel_times(&mut self) {
         let latest = |packet: &Packet, delayed: Micros| {
             let own = self.network.link_settings(packet.from, packet.to);
             self.now + own.unwrap_or(&self.settings.link).latency.1 + delayed
