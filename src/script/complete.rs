@@ -11,7 +11,7 @@ use super::KnownNames;
 use super::error::Error;
 use super::parse::exact_line;
 use super::text;
-use offers::Offers;
+use offers::CandidateSource;
 
 /// The completions for the end of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,13 +31,13 @@ struct Candidate {
 
 /// Returns the completions of the last word of `line`.
 pub fn complete(line: &str, known: &KnownNames) -> Completion {
-    let start = last_word(line);
+    let start = last_word_start(line);
     let (before, typed) = line.split_at(start);
     let begins = |word: &str| {
         word.len() >= typed.len() && word.as_bytes()[..typed.len()].eq_ignore_ascii_case(typed.as_bytes())
     };
     let mut words: Vec<String> = Vec::new();
-    for Candidate { word, probe } in (Offers { known }).candidates_after(before, typed) {
+    for Candidate { word, probe } in (CandidateSource { known }).candidates_after(before, typed) {
         if begins(&word) && !words.contains(&word) && probe.is_none_or(|probe| is_valid_with(before, &probe))
         {
             words.push(word);
@@ -47,7 +47,7 @@ pub fn complete(line: &str, known: &KnownNames) -> Completion {
 }
 
 /// Returns the byte offset of the last word. Spaces in quotes do not end a word.
-fn last_word(line: &str) -> usize {
+fn last_word_start(line: &str) -> usize {
     let (mut start, mut quoted, mut escaped) = (0, false, false);
     for (at, c) in line.char_indices() {
         match c {

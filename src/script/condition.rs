@@ -14,7 +14,7 @@ pub use replies::format_outcome;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::line::{Claim, ClaimSubject, Condition, ExpectedWatchEvent, FateIs, Reply};
+use super::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Reply};
 use crate::check::history::History;
 use crate::check::{Invariant, Verdict, Violation};
 use crate::raft::ServerId;
@@ -54,7 +54,7 @@ pub struct Scene<'a> {
 }
 
 /// A description of the actual state: `Ok` if it matches the claim, `Err` if not.
-type Found = Result<String, String>;
+type ClaimResult = Result<String, String>;
 
 impl StatementEffects {
     /// Records the effects of an event under these rules.
@@ -76,27 +76,27 @@ impl StatementEffects {
 impl Scene<'_> {
     /// Checks a condition. The error says what was found instead.
     pub fn check(&self, condition: &Condition) -> Result<(), String> {
-        match (self.claim(&condition.claim), condition.negated) {
+        match (self.check_claim(&condition.claim), condition.negated) {
             (Ok(_), false) | (Err(_), true) => Ok(()),
             (Err(found), false) => Err(found),
             (Ok(found), true) => Err(format!("{found}, expected not")),
         }
     }
 
-    fn claim(&self, claim: &Claim) -> Found {
-        match &*self.named(claim)? {
+    fn check_claim(&self, claim: &Claim) -> ClaimResult {
+        match &*self.resolve_leader(claim)? {
             Claim::Leader(who) => self.leader(*who),
             Claim::Fields(who, fields) => {
-                self.of_each(*who, |id, machine| server::fields(id, machine, fields))
+                self.check_each_server(*who, |id, machine| server::fields(id, machine, fields))
             }
             Claim::Holds(who, item) => {
-                self.of_each(*who, |id, machine| stored_values::holds(id, machine, item))
+                self.check_each_server(*who, |id, machine| stored_values::holds(id, machine, item))
             }
             Claim::Lacks(who, item) => {
-                self.of_each(*who, |id, machine| stored_values::lacks(id, machine, item))
+                self.check_each_server(*who, |id, machine| stored_values::lacks(id, machine, item))
             }
-            Claim::Reply(client, reply) => self.reply(*client, reply),
-            Claim::Fate(client, is) => self.fate(*client, *is),
+            Claim::Reply(client, reply) => self.check_reply(*client, reply),
+            Claim::Fate(client, is) => self.check_fate(*client, *is),
             Claim::Told(client, expected) => self.check_watch_events(*client, expected),
             Claim::Sent(pattern, count) => self.check_sent(pattern, *count),
             Claim::Fired(rule, server) => self.check_fired(*rule, *server),
@@ -108,11 +108,11 @@ impl Scene<'_> {
                 self.violations.first().map_or(Ok("no invariant is broken".into()), |v| Err(broken(v)))
             }
             Claim::Violated(invariant) => self.check_violated(*invariant),
-            Claim::Linearizable => self.linearizable(),
+            Claim::Linearizable => self.check_linearizable(),
         }
     }
 
-    fn leader(&self, who: Option<ServerId>) -> Found {
+    fn leader(&self, who: Option<ServerId>) -> ClaimResult {
         let running = || self.cluster.machines.values().filter(|m| m.is_running()).filter_map(server::of);
         let Some(highest) = running().map(|s| s.current_term).max() else {
             return Err("no server is running".into());
@@ -133,7 +133,11 @@ impl Scene<'_> {
     }
 
     /// Checks one server, or every running server.
-    fn of_each(&self, who: ClaimSubject, ask: impl Fn(ServerId, &Machine) -> Found) -> Found {
+    fn check_each_server(
+        &self,
+        who: ClaimSubject,
+        ask: impl Fn(ServerId, &Machine) -> ClaimResult,
+    ) -> ClaimResult {
         let machines = &self.cluster.machines;
         match who {
             ClaimSubject::One(id) => {
@@ -147,7 +151,7 @@ impl Scene<'_> {
         }
     }
 
-    fn reply(&self, client: Option<ClientId>, expected: &Reply) -> Found {
+    fn check_reply(&self, client: Option<ClientId>, expected: &Reply) -> ClaimResult {
         let Some(id) = client.or(self.asker) else { return Err("nothing was asked yet".into()) };
         if !self.cluster.clients.contains_key(&id) {
             return Err(format!("{id} has asked nothing yet"));
@@ -162,27 +166,28 @@ impl Scene<'_> {
     }
 
     /// Checks the fate of the client's latest operation with an unknown outcome.
-    fn fate(&self, id: ClientId, expected: FateIs) -> Found {
+    fn check_fate(&self, id: ClientId, expected: ExpectedFate) -> ClaimResult {
         let mut closed = self.cluster.clients.get(&id).into_iter().flat_map(|c| c.closed.iter().rev());
         let Some(call) = closed.find(|call| call.is_unknown()) else {
             return Err(format!("{id} has no operation with an unknown outcome"));
         };
         let (is, found) = match call.fate {
-            None => (FateIs::Open, "it is open whether it happened".into()),
-            Some(Fate::Happened(index)) => (FateIs::Happened, format!("it happened, at index {index}")),
-            Some(Fate::CannotHappen) => (FateIs::RuledOut, "it can no longer happen".into()),
+            None => (ExpectedFate::Open, "it is open whether it happened".into()),
+            Some(Fate::Happened(index)) => (ExpectedFate::Happened, format!("it happened, at index {index}")),
+            Some(Fate::CannotHappen) => (ExpectedFate::RuledOut, "it can no longer happen".into()),
         };
         let found = format!("{id}: {}: {found}", call.operation.command);
         if is == expected { Ok(found) } else { Err(found) }
     }
 
     /// Checks the watch events that a client received.
-    fn check_watch_events(&self, id: ClientId, expected: &[ExpectedWatchEvent]) -> Found {
-        let heard = self.cluster.clients.get(&id).map(|client| &client.heard);
-        let heard: Vec<&WatchEvent> = heard.iter().flat_map(|heard| heard.iter().map(Arc::as_ref)).collect();
-        let found = format!("{id} was told {}", watch_events::format_events(heard.iter().copied()));
-        let fits = heard.len() == expected.len()
-            && heard.iter().zip(expected).all(|(one, e)| watch_events::matches(one, e));
+    fn check_watch_events(&self, id: ClientId, expected: &[ExpectedWatchEvent]) -> ClaimResult {
+        let events = self.cluster.clients.get(&id).map(|client| &client.heard);
+        let events: Vec<&WatchEvent> =
+            events.iter().flat_map(|events| events.iter().map(Arc::as_ref)).collect();
+        let found = format!("{id} was told {}", watch_events::format_events(events.iter().copied()));
+        let fits = events.len() == expected.len()
+            && events.iter().zip(expected).all(|(one, e)| watch_events::matches(one, e));
         if fits { Ok(found) } else { Err(found) }
     }
 
@@ -198,11 +203,11 @@ impl Scene<'_> {
         self.outcome(client.or(self.asker)?).map(format_outcome)
     }
 
-    fn check_sent(&self, pattern: &Pattern, count: Option<(Comparison, u64)>) -> Found {
+    fn check_sent(&self, pattern: &Pattern, count: Option<(Comparison, u64)>) -> ClaimResult {
         let number = self.deeds.sent.iter().filter(|packet| pattern.fits(packet)).count() as u64;
         let (comparison, expected) = count.unwrap_or((Comparison::AtLeast, 1));
         let found = match number {
-            0 => format!("no such message was sent; sent were {}", self.all_sent()),
+            0 => format!("no such message was sent; sent were {}", self.describe_sent()),
             1 => "1 such message was sent".into(),
             number => format!("{number} such messages were sent"),
         };
@@ -214,7 +219,7 @@ impl Scene<'_> {
     }
 
     /// Lists the messages that the statement sent, by sender, receiver and kind.
-    fn all_sent(&self) -> String {
+    fn describe_sent(&self) -> String {
         let mut kinds: BTreeMap<String, usize> = BTreeMap::new();
         for packet in &self.deeds.sent {
             *kinds.entry(format!("{} -> {} {}", packet.from, packet.to, packet.kind())).or_default() += 1;
@@ -231,7 +236,7 @@ impl Scene<'_> {
         }
     }
 
-    fn check_fired(&self, rule: Rule, server: ServerId) -> Found {
+    fn check_fired(&self, rule: Rule, server: ServerId) -> ClaimResult {
         if self.deeds.fired.contains(&(rule, server)) {
             return Ok(format!("{} fired at {server}", rule.id()));
         }
@@ -241,7 +246,7 @@ impl Scene<'_> {
         Err(format!("{} did not fire at {server}; fired there: {others}", rule.id()))
     }
 
-    fn check_violated(&self, invariant: Invariant) -> Found {
+    fn check_violated(&self, invariant: Invariant) -> ClaimResult {
         let this = self.violations.iter().find(|violation| violation.invariant == invariant);
         match (this, self.violations.first()) {
             (Some(violation), _) => Ok(broken(violation)),
@@ -250,7 +255,7 @@ impl Scene<'_> {
         }
     }
 
-    fn linearizable(&self) -> Found {
+    fn check_linearizable(&self) -> ClaimResult {
         let broken =
             self.violations.iter().find(|violation| violation.invariant == Invariant::Linearizability);
         match (broken, self.history.verdict_now()) {
@@ -270,7 +275,7 @@ pub(crate) fn broken(violation: &Violation) -> String {
     format!("{} is broken: {}", violation.invariant.id(), violation.text)
 }
 
-fn split_results(all: impl Iterator<Item = Found>) -> (Vec<String>, Vec<String>) {
+fn split_results(all: impl Iterator<Item = ClaimResult>) -> (Vec<String>, Vec<String>) {
     let (mut held, mut failed) = (Vec::new(), Vec::new());
     all.for_each(|found| match found {
         Ok(found) => held.push(found),

@@ -29,7 +29,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Returns the position of the next word, or the end.
-    pub fn place(&self) -> Span {
+    pub fn next_span(&self) -> Span {
         self.peek().map_or(self.end, |word| word.span)
     }
 
@@ -62,7 +62,7 @@ impl<'a> Cursor<'a> {
     /// Parses the next word with `read`.
     pub fn one<T>(&mut self, what: &str, read: impl FnOnce(&Word) -> Result<T, Error>) -> Result<T, Error> {
         let word = self.next(what)?;
-        read(word).map_err(|error| self.explained(error))
+        read(word).map_err(|error| self.with_usage(error))
     }
 
     /// Parses all remaining words with `read`. There must be at least one.
@@ -85,13 +85,13 @@ impl<'a> Cursor<'a> {
             parts.extend(split_at_arrow(self.next(MISSING_LINK_PART[parts.len() - 1])?));
             if let Some(other) = parts.get(1).filter(|part| !is_arrow(part)) {
                 let message = format!("expected -> or -, found {}", other.name());
-                return Err(self.explained(other.error(message)));
+                return Err(self.with_usage(other.error(message)));
             }
         }
         let [from, arrow, to] = parts.as_slice() else {
             return Err(self.unexpected(&parts[3]));
         };
-        ends(from, arrow, to).map_err(|error| self.explained(error))
+        ends(from, arrow, to).map_err(|error| self.with_usage(error))
     }
 
     /// Parses `S1 -> S2`, where either end is optional. Returns `None` if no link follows.
@@ -99,34 +99,34 @@ impl<'a> Cursor<'a> {
         let mut parts: Vec<Word> = Vec::new();
         while let Some(word) = self.peek() {
             let more = [parts.clone(), split_at_arrow(word)].concat();
-            if !begins_between(&more) {
+            if !starts_link_pattern(&more) {
                 break;
             }
             parts = more;
             self.at += 1;
         }
-        let Some(place) = parts.iter().position(is_arrow) else {
-            return parts.first().map_or(Ok(None), |_| Err(self.missing_here("-> or -")));
+        let Some(index) = parts.iter().position(is_arrow) else {
+            return parts.first().map_or(Ok(None), |_| Err(self.expected_here("-> or -")));
         };
         let end = |part: Option<&Word>| part.map(values::party).transpose();
-        let from = end(parts[..place].first()).map_err(|error| self.explained(error))?;
-        let to = end(parts.get(place + 1)).map_err(|error| self.explained(error))?;
+        let from = end(parts[..index].first()).map_err(|error| self.with_usage(error))?;
+        let to = end(parts.get(index + 1)).map_err(|error| self.with_usage(error))?;
         if let (Some(from), Some(to)) = (from, to) {
-            check_ends(from, to, &parts[place + 1]).map_err(|error| self.explained(error))?;
+            check_ends(from, to, &parts[index + 1]).map_err(|error| self.with_usage(error))?;
         }
-        Ok(Some(Between { from, to, both: parts[place].is("-") }))
+        Ok(Some(Between { from, to, both: parts[index].is("-") }))
     }
 
     /// Reports that `what` was expected instead of the next word.
-    pub fn missing_here(&self, what: &str) -> Error {
+    pub fn expected_here(&self, what: &str) -> Error {
         match self.peek() {
-            Some(word) => self.explained(word.error(format!("expected {what}, found {}", word.name()))),
+            Some(word) => self.with_usage(word.error(format!("expected {what}, found {}", word.name()))),
             None => self.missing(what),
         }
     }
 
     /// Checks that no words remain.
-    pub fn end(&self) -> Result<(), Error> {
+    pub fn expect_end(&self) -> Result<(), Error> {
         self.peek().map_or(Ok(()), |word| Err(self.unexpected(word)))
     }
 
@@ -141,7 +141,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Appends the statement's usage to an error.
-    pub fn explained(&self, error: Error) -> Error {
+    pub fn with_usage(&self, error: Error) -> Error {
         let message = format!("{}: `{}`", error.message, self.usage);
         Error { message, ..error }
     }
@@ -165,9 +165,9 @@ fn check_ends(from: Party, to: Party, word: &Word) -> Result<(), Error> {
 }
 
 /// Returns whether these words can begin `S1 -> S2`, `S1 ->` or `-> S2`.
-fn begins_between(parts: &[Word]) -> bool {
+fn starts_link_pattern(parts: &[Word]) -> bool {
     let arrows = parts.iter().filter(|part| is_arrow(part)).count();
-    let ends = parts.iter().filter(|part| values::is_end(part)).count();
+    let ends = parts.iter().filter(|part| values::is_link_end(part)).count();
     let apart = parts.windows(2).all(|two| is_arrow(&two[0]) != is_arrow(&two[1]));
     arrows <= 1 && arrows + ends == parts.len() && apart
 }
@@ -176,7 +176,9 @@ fn begins_between(parts: &[Word]) -> bool {
 fn split_at_arrow(word: &Word) -> Vec<Word> {
     let parts = word.split_operators();
     match word.split_around(b'-') {
-        Some(dashed) if parts.len() == 1 && values::is_end(&dashed[0]) && values::is_end(&dashed[2]) => {
+        Some(dashed)
+            if parts.len() == 1 && values::is_link_end(&dashed[0]) && values::is_link_end(&dashed[2]) =>
+        {
             dashed.into()
         }
         _ => parts,

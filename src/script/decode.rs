@@ -1,6 +1,6 @@
 //! Decodes text files, however an editor or a spreadsheet saved them.
 
-use super::sheet::text_of_sheet;
+use super::sheet::unquote_spreadsheet;
 
 /// The characters of Windows-1252 from 0x80 to 0x9f, with NUL for unused bytes. All others are as in Unicode.
 const WINDOWS_1252: &str = "€\0‚ƒ„…†‡ˆ‰Š‹Œ\0Ž\0\0‘’“”•–—˜™š›œ\0žŸ";
@@ -51,18 +51,18 @@ pub fn windows_1252(bytes: &[u8]) -> Option<String> {
 /// # Errors
 /// If the bytes are not text in one of these encodings.
 pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
-    let text = decoded(bytes)?;
+    let text = decode_unicode(bytes)?;
     let text = if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text };
     // Word processors end lines with these characters. If the text has ordinary line ends, they are kept as data.
     let text =
         if text.trim_end().contains('\n') { text } else { text.replace(['\u{2028}', '\u{2029}'], "\n") };
     // `copy` on Windows ends a file with Ctrl-Z.
     let text = text.strip_suffix('\u{1a}').map(String::from).unwrap_or(text);
-    Ok(text_of_sheet(&text).unwrap_or(text))
+    Ok(unquote_spreadsheet(&text).unwrap_or(text))
 }
 
 /// Decodes UTF-8 or UTF-16, with or without a byte order mark.
-fn decoded(bytes: Vec<u8>) -> Result<String, String> {
+fn decode_unicode(bytes: Vec<u8>) -> Result<String, String> {
     let wide = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]])).collect();
         let text = String::from_utf16(&units).ok().filter(|_| bytes.len().is_multiple_of(2));
@@ -96,7 +96,7 @@ fn decoded(bytes: Vec<u8>) -> Result<String, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{decode, decode_or_guess, decoded};
+    use super::{decode, decode_or_guess, decode_unicode};
 
     #[test]
     fn windows_1252_is_read_with_a_notice() {
@@ -134,17 +134,17 @@ mod tests {
             wide,
             big,
         ] {
-            assert_eq!(decoded(bytes).unwrap(), text);
+            assert_eq!(decode_unicode(bytes).unwrap(), text);
         }
         assert_eq!(
-            decoded(b"a\n\xe9".to_vec()).unwrap_err(),
+            decode_unicode(b"a\n\xe9".to_vec()).unwrap_err(),
             "is not UTF-8 text: see line 2, and save it as UTF-8"
         );
-        assert!(decoded(vec![0xff, 0xfe, 0x00, 0xd8]).unwrap_err().contains("UTF-16"));
+        assert!(decode_unicode(vec![0xff, 0xfe, 0x00, 0xd8]).unwrap_err().contains("UTF-16"));
     }
 
     #[test]
-    fn word_processor_files_are_read_or_named() {
+    fn word_processor_files_are_decoded_or_identified() {
         assert_eq!(decode("heal\u{2028}step\u{1a}".into()).unwrap(), "heal\nstep");
         assert!(decode(b"{\\rtf1 heal}".into()).unwrap_err().contains("plain text"));
         assert!(decode(b"PK\x03\x04".into()).unwrap_err().contains("CSV"));

@@ -44,7 +44,7 @@ pub struct Error {
 }
 
 /// Maximum number of characters shown of a line.
-const WIDTH: usize = 100;
+const MAX_EXCERPT_CHARS: usize = 100;
 
 impl Span {
     /// Extends the span to the end of `last`.
@@ -78,8 +78,8 @@ impl Error {
 
     /// Formats the error for a terminal. `source` is the text of the line.
     pub fn explain(&self, file: &str, source: &str) -> String {
-        let place = format!("{}:{}:{}", escaped(file), self.line, self.column);
-        format!("{place}: {}\n{}", self.message, excerpt(self.line, self.span(), source))
+        let location = format!("{}:{}:{}", escaped(file), self.line, self.column);
+        format!("{location}: {}\n{}", self.message, excerpt(self.line, self.span(), source))
     }
 }
 
@@ -100,8 +100,9 @@ pub fn escaped(text: &str) -> String {
 fn underlined(span: Span, source: &str) -> (String, String) {
     let characters: Vec<char> = source.chars().collect();
     let start = span.column.saturating_sub(1).min(characters.len());
-    let from = if characters.len() <= WIDTH { 0 } else { start.saturating_sub(WIDTH / 2) };
-    let to = characters.len().min(from + WIDTH);
+    let from =
+        if characters.len() <= MAX_EXCERPT_CHARS { 0 } else { start.saturating_sub(MAX_EXCERPT_CHARS / 2) };
+    let to = characters.len().min(from + MAX_EXCERPT_CHARS);
     let end = (start + span.length).min(to.max(start + 1));
     let dots = |cut: bool| if cut { "…" } else { "" };
     let text = |range: &[char]| -> String { range.iter().copied().map(shown).collect() };

@@ -18,12 +18,12 @@ pub struct FieldInfo {
     /// What it is, in a few words.
     pub summary: &'static str,
     field: ServerField,
-    values: Values,
+    values: ValueKind,
 }
 
 /// What values a field has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Values {
+enum ValueKind {
     Words(&'static [&'static str]),
     Number,
     Server,
@@ -34,36 +34,51 @@ enum Values {
 const STATES: &[&str] = &["running", "crashed", "paused"];
 const ROLES: &[&str] = &["follower", "candidate", "precandidate", "leader", "learner"];
 /// A placeholder for the server that the statement names.
-const NAMED: crate::raft::ServerId = crate::raft::ServerId(0);
+const PLACEHOLDER_SERVER: crate::raft::ServerId = crate::raft::ServerId(0);
 
 /// Every field, in reading order.
 pub const FIELDS: &[FieldInfo] = &[
-    row("state", ServerField::State, Values::Words(STATES), "running, crashed or paused"),
+    row("state", ServerField::State, ValueKind::Words(STATES), "running, crashed or paused"),
     row(
         "role",
         ServerField::Role,
-        Values::Words(ROLES),
+        ValueKind::Words(ROLES),
         "follower, candidate, precandidate, leader or learner",
     ),
-    row("term", ServerField::Term, Values::Number, "its current term"),
-    row("vote", ServerField::Vote, Values::Server, "whom it voted for in that term, or none"),
-    row("leader", ServerField::Leader, Values::Server, "whom it follows (itself if it leads), or none"),
-    row("log", ServerField::Log, Values::Terms, "the terms of its entries from its first index on, or none"),
-    row("first", ServerField::First, Values::Number, "the first index of its log"),
-    row("last", ServerField::Last, Values::Number, "the last index of its log"),
-    row("snapshot", ServerField::Snapshot, Values::Number, "the last index compacted"),
-    row("commit", ServerField::Commit, Values::Number, "its commit index"),
-    row("applied", ServerField::Applied, Values::Number, "the last index applied"),
-    row("voters", ServerField::Voters, Values::Servers, "the voters of the configuration it uses"),
+    row("term", ServerField::Term, ValueKind::Number, "its current term"),
+    row("vote", ServerField::Vote, ValueKind::Server, "whom it voted for in that term, or none"),
+    row("leader", ServerField::Leader, ValueKind::Server, "whom it follows (itself if it leads), or none"),
+    row(
+        "log",
+        ServerField::Log,
+        ValueKind::Terms,
+        "the terms of its entries from its first index on, or none",
+    ),
+    row("first", ServerField::First, ValueKind::Number, "the first index of its log"),
+    row("last", ServerField::Last, ValueKind::Number, "the last index of its log"),
+    row("snapshot", ServerField::Snapshot, ValueKind::Number, "the last index compacted"),
+    row("commit", ServerField::Commit, ValueKind::Number, "its commit index"),
+    row("applied", ServerField::Applied, ValueKind::Number, "the last index applied"),
+    row("voters", ServerField::Voters, ValueKind::Servers, "the voters of the configuration it uses"),
     row(
         "learners",
         ServerField::Learners,
-        Values::Servers,
+        ValueKind::Servers,
         "the learners of the configuration it uses, or none",
     ),
-    row("joint", ServerField::Joint, Values::Servers, "the outgoing voters, or none"),
-    row("next", ServerField::Next(NAMED), Values::Number, "next(S2): the leader's nextIndex for S2"),
-    row("match", ServerField::Match(NAMED), Values::Number, "match(S2): the leader's matchIndex for S2"),
+    row("joint", ServerField::Joint, ValueKind::Servers, "the outgoing voters, or none"),
+    row(
+        "next",
+        ServerField::Next(PLACEHOLDER_SERVER),
+        ValueKind::Number,
+        "next(S2): the leader's nextIndex for S2",
+    ),
+    row(
+        "match",
+        ServerField::Match(PLACEHOLDER_SERVER),
+        ValueKind::Number,
+        "match(S2): the leader's matchIndex for S2",
+    ),
 ];
 
 /// Aliases in lower case, including the names in Figure 2.
@@ -97,19 +112,19 @@ pub(super) fn normalize_spelling(claim: &str) -> String {
     }
 }
 
-const fn row(name: &'static str, field: ServerField, values: Values, summary: &'static str) -> FieldInfo {
+const fn row(name: &'static str, field: ServerField, values: ValueKind, summary: &'static str) -> FieldInfo {
     FieldInfo { name, summary, field, values }
 }
 
 impl FieldInfo {
     /// Returns the form shown in help: `next(S2)`.
     pub fn written(&self) -> String {
-        if self.of_server() { format!("{}(S2)", self.name) } else { self.name.into() }
+        if self.takes_server() { format!("{}(S2)", self.name) } else { self.name.into() }
     }
 
     /// Returns the field's name for each server: `next(S1)`, `next(S2)`, …
     pub(super) fn names(&self, there: &Names) -> Vec<String> {
-        match self.of_server() {
+        match self.takes_server() {
             true => there.servers.iter().map(|id| format!("{}({id})", self.name)).collect(),
             false => vec![self.name.into()],
         }
@@ -120,32 +135,32 @@ impl FieldInfo {
         let none = || ["none".to_string()];
         let servers = there.servers.iter().map(ToString::to_string);
         match self.values {
-            Values::Words(words) => words.iter().map(ToString::to_string).collect(),
-            Values::Number => Vec::new(),
-            Values::Server => servers.chain(none()).collect(),
-            Values::Terms => none().into(),
-            Values::Servers => [servers.collect::<Vec<_>>().join(",")].into_iter().chain(none()).collect(),
+            ValueKind::Words(words) => words.iter().map(ToString::to_string).collect(),
+            ValueKind::Number => Vec::new(),
+            ValueKind::Server => servers.chain(none()).collect(),
+            ValueKind::Terms => none().into(),
+            ValueKind::Servers => [servers.collect::<Vec<_>>().join(",")].into_iter().chain(none()).collect(),
         }
     }
 
-    fn of_server(&self) -> bool {
+    fn takes_server(&self) -> bool {
         matches!(self.field, ServerField::Next(_) | ServerField::Match(_))
     }
 
     fn value(&self, value: &Word) -> Result<Value, Error> {
         let none = value.is("none");
         match self.values {
-            Values::Words(known) => {
+            ValueKind::Words(known) => {
                 let found = known.iter().find(|name| value.is(name)).map(|name| Value::Word(name));
                 found.ok_or_else(|| {
                     value.error(format!("{} is {}, not {}", self.name, self.summary, value.name()))
                 })
             }
-            Values::Number => values::number(value, 0, MAX_NUMBER).map(Value::Number),
-            Values::Server if none => Ok(Value::Server(None)),
-            Values::Server => values::server(value).map(|id| Value::Server(Some(id))),
-            Values::Terms => values::terms(value).map(Value::Terms),
-            Values::Servers => values::servers(value).map(|all| Value::Servers(all.into_iter().collect())),
+            ValueKind::Number => values::number(value, 0, MAX_NUMBER).map(Value::Number),
+            ValueKind::Server if none => Ok(Value::Server(None)),
+            ValueKind::Server => values::server(value).map(|id| Value::Server(Some(id))),
+            ValueKind::Terms => values::terms(value).map(Value::Terms),
+            ValueKind::Servers => values::servers(value).map(|all| Value::Servers(all.into_iter().collect())),
         }
     }
 }
@@ -156,7 +171,7 @@ pub(super) fn claim(word: &Word) -> Result<FieldClaim, Error> {
         return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));
     };
     let (info, field) = field(&name)?;
-    if info.values != Values::Number && !matches!(comparison, Comparison::Is | Comparison::IsNot) {
+    if info.values != ValueKind::Number && !matches!(comparison, Comparison::Is | Comparison::IsNot) {
         return Err(word.error(format!("{} is not a number: compare it with = or !=", info.name)));
     }
     Ok(FieldClaim { field, comparison, value: info.value(&value)? })
@@ -171,7 +186,7 @@ fn field(name: &Word) -> Result<(&'static FieldInfo, ServerField), Error> {
         let all: Vec<&str> = FIELDS.iter().map(|info| info.name).collect();
         known.error(format!("a server has no {}{}", known.name(), did_you_mean(&known, &all)))
     })?;
-    match (info.of_server(), argument.and_then(|word| word.split_once(b')'))) {
+    match (info.takes_server(), argument.and_then(|word| word.split_once(b')'))) {
         (false, _) if name.split_once(b'(').is_none() => Ok((info, info.field)),
         (true, Some((server, rest))) if rest.bytes().is_empty() => {
             let server = values::server(&server)?;

@@ -82,7 +82,7 @@ impl Source {
 
     /// Returns the position of the statement within the line.
     pub fn span(&self) -> Span {
-        extent(&self.text)
+        statement_span(&self.text)
     }
 }
 
@@ -111,13 +111,13 @@ fn read(text: &str, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let all: Vec<&str> = text.lines().collect();
     let mut parsed = Vec::new();
-    let mut place = 0;
-    while place < all.len() {
-        let (text, said, taken) = line_at(&all[place..]);
-        let number = place + 1;
-        place += taken;
+    let mut index = 0;
+    while index < all.len() {
+        let (text, statements, taken) = parse_wrapped_line(&all[index..]);
+        let number = index + 1;
+        index += taken;
         let source = |line| Source { number, text: text.clone(), line };
-        match said {
+        match statements {
             Ok(lines) => parsed.extend(lines.into_iter().map(|line| source(reject_help(line, &text)))),
             Err(error) => parsed.push(source(Err(error))),
         }
@@ -138,7 +138,7 @@ fn read(text: &str, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
 
 /// Parses the first line, joined with the next ones if an email program wrapped it. Also returns the number of lines
 /// used.
-fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
+fn parse_wrapped_line(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
     let first = parse_lines(lines[0]);
     if first.is_err() && lines[0].chars().count() >= MIN_WRAPPED_LENGTH {
         let mut text = lines[0].trim_end().to_owned();
@@ -148,8 +148,8 @@ fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
             }
             // A quoted email has a `>` at the start of each line.
             text = format!("{text} {}", next.trim_start_matches(|c: char| c == '>' || c.is_whitespace()));
-            if let Ok(said) = parse_lines(&text) {
-                return (text, Ok(said), taken + 1);
+            if let Ok(statements) = parse_lines(&text) {
+                return (text, Ok(statements), taken + 1);
             }
         }
     }
@@ -158,13 +158,13 @@ fn line_at(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
 
 fn reject_help(line: Line, text: &str) -> Result<Line, Error> {
     match line {
-        Line::Help(_) => Err(Error::new(extent(text), "`help` is for a prompt, not for a script")),
+        Line::Help(_) => Err(Error::new(statement_span(text), "`help` is for a prompt, not for a script")),
         line => Ok(line),
     }
 }
 
 /// Returns the position of the statement within a line.
-fn extent(text: &str) -> Span {
+fn statement_span(text: &str) -> Span {
     let words = super::text::words(text).unwrap_or_default();
     let ends = words.first().zip(words.last());
     ends.map_or(Span { column: 1, length: 1 }, |(first, last)| first.span.to(last.span))
@@ -196,10 +196,10 @@ fn check(case: &Case, lines: &[Source], errors: &mut Vec<(Error, String)>) {
         _ => None,
     });
     let mut names = Names::of_cluster(size.unwrap_or(3));
-    for (place, source) in all.iter().enumerate() {
+    for (index, source) in all.iter().enumerate() {
         let Ok(line) = &source.line else { continue };
-        let refusal = all.get(place + 1).is_some_and(|next| next.expects_refusal());
-        let found = match place > begins && line.is_set_up() {
+        let refusal = all.get(index + 1).is_some_and(|next| next.expects_refusal());
+        let found = match index > begins && line.is_set_up() {
             true => Err(late_set_up_error(source, line)),
             false if refusal => Ok(()),
             false => names.check(line, &source.text),

@@ -30,8 +30,8 @@ pub fn help(topic: Option<&str>) -> Result<String, String> {
         return Ok(table(&list));
     }
     // `SET` and `set` share a name, so show both.
-    let statement = StatementInfo::named(topic).map(of_statement);
-    let command = Usage::of(topic.as_bytes()).map(of_command);
+    let statement = StatementInfo::named(topic).map(statement_help);
+    let command = Usage::of(topic.as_bytes()).map(command_help);
     let rule = RULES.iter().find(|info| info.id.eq_ignore_ascii_case(topic)).map(|info| {
         format!(
             "{}: {} ({}). Without it: {}.",
@@ -44,10 +44,10 @@ pub fn help(topic: Option<&str>) -> Result<String, String> {
     let setting = SettingInfo::named(topic)
         .map(|info| format!("set {}={}\n  {} ({})", info.name, info.default, info.summary, info.allowed()));
     let found: Vec<String> = [statement, command, rule, setting].into_iter().flatten().collect();
-    if found.is_empty() { Err(no_help(topic)) } else { Ok(found.join("\n\n")) }
+    if found.is_empty() { Err(unknown_topic_message(topic)) } else { Ok(found.join("\n\n")) }
 }
 
-fn no_help(topic: &str) -> String {
+fn unknown_topic_message(topic: &str) -> String {
     let topic = crate::store::text::name(topic.as_bytes());
     format!(
         "no help on {topic}: there is help on every statement, command, setting and rule, and on {}",
@@ -74,7 +74,7 @@ fn first_sentence(text: &str) -> &str {
     text.find(". ").map_or(text, |end| &text[..=end])
 }
 
-fn of_statement(info: &StatementInfo) -> String {
+fn statement_help(info: &StatementInfo) -> String {
     let mut text = format!("{}\n  {}\n{}", info.usage, info.summary, examples(info.examples));
     let more = match info.name {
         "expect" => Some(("Conditions", "conditions")),
@@ -87,7 +87,7 @@ fn of_statement(info: &StatementInfo) -> String {
     text
 }
 
-fn of_command(usage: &Usage) -> String {
+fn command_help(usage: &Usage) -> String {
     let text = format!(
         "{}\n  {}\n  Answers {}.\n{}",
         usage.usage,
@@ -141,7 +141,7 @@ fn table(rows: &[(String, String)]) -> String {
 const MAX_COLUMN_WIDTH: usize = 44;
 
 /// Returns the line without its first `words` words.
-pub(super) fn rest_of(line: &str, words: usize) -> Option<&str> {
+pub(super) fn skip_words(line: &str, words: usize) -> Option<&str> {
     let all = text::words(line).ok()?;
     let column = all.get(words)?.span.column;
     line.char_indices().nth(column - 1).map(|(at, _)| &line[at..])

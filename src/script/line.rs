@@ -79,7 +79,7 @@ pub enum Claim {
     /// `c2 told x=1 -y`: all watch events that this client received.
     Told(ClientId, Vec<ExpectedWatchEvent>),
     /// `c1 fate open`: the fate of its latest operation with an unknown outcome.
-    Fate(ClientId, FateIs),
+    Fate(ClientId, ExpectedFate),
     /// `sent MSG`, `sent MSG count<=3`
     Sent(Pattern, Option<(Comparison, u64)>),
     /// `fired RULE at S1`
@@ -175,7 +175,7 @@ pub enum Item {
 
 /// What the simulator knows about an operation whose outcome its client does not know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FateIs {
+pub enum ExpectedFate {
     /// `open`: it may still happen.
     Open,
     /// `happened`: it took effect.
@@ -184,14 +184,17 @@ pub enum FateIs {
     RuledOut,
 }
 
-impl FateIs {
+impl ExpectedFate {
     /// All values with their keywords.
-    pub const ALL: [(FateIs, &str); 3] =
-        [(FateIs::Open, "open"), (FateIs::Happened, "happened"), (FateIs::RuledOut, "ruled-out")];
+    pub const ALL: [(ExpectedFate, &str); 3] = [
+        (ExpectedFate::Open, "open"),
+        (ExpectedFate::Happened, "happened"),
+        (ExpectedFate::RuledOut, "ruled-out"),
+    ];
 
     /// Returns the keyword.
     pub fn word(self) -> &'static str {
-        FateIs::ALL.iter().find(|(is, _)| *is == self).map_or("", |(_, word)| word)
+        ExpectedFate::ALL.iter().find(|(is, _)| *is == self).map_or("", |(_, word)| word)
     }
 }
 
@@ -258,5 +261,8 @@ impl Line {
 }
 
 // The names of release 0.1.0.
+#[doc(hidden)]
+pub use ExpectedFate as FateIs;
+
 #[doc(hidden)]
 pub use {ClaimSubject as Who, DEFAULT_TIME_LIMIT as PATIENCE, ExpectedWatchEvent as Tiding};

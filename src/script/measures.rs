@@ -11,8 +11,8 @@ pub const MAX_DURATION: Micros = Micros::millis(3_600_000);
 
 /// Parses a duration from `min` to `max`. `0` needs no unit.
 pub(super) fn duration(word: &Word, min: Micros, max: Micros) -> Result<Micros, Error> {
-    let text = word.bare().unwrap_or_default();
-    let found = any_duration(&text).or((text == "0").then_some(0));
+    let text = word.unquoted_text().unwrap_or_default();
+    let found = parse_duration_leniently(&text).or((text == "0").then_some(0));
     check_duration(word, found, min, max)
 }
 
@@ -26,7 +26,7 @@ const UNITS: [(&[&str], u64); 5] = [
 ];
 
 /// Parses `500ms`, `0,5s`, `.5s` or `500msec` to microseconds. Returns `None` if it is invalid or ambiguous.
-pub(super) fn any_duration(text: &str) -> Option<u64> {
+pub(super) fn parse_duration_leniently(text: &str) -> Option<u64> {
     let text = text.to_lowercase();
     // As Go prints them: `1m30s`.
     if let Some((minutes, seconds)) = text.strip_suffix('s').and_then(|rest| rest.split_once('m'))
@@ -49,29 +49,29 @@ pub(super) fn any_duration(text: &str) -> Option<u64> {
 
 /// Parses `1..3ms`, `500us..3ms`, or one duration for both ends. The ends may be in either order.
 pub(super) fn range(word: &Word, min: Micros, max: Micros) -> Result<(Micros, Micros), Error> {
-    let text = word.bare().unwrap_or_default();
+    let text = word.unquoted_text().unwrap_or_default();
     let Some((low, high)) = text.split_once("..").or_else(|| text.split_once(['-', '–', '—', '…']))
     else {
         let both = duration(word, min, max)?;
         return Ok((both, both));
     };
     let unit = high.trim_start_matches(|c: char| !c.is_alphabetic());
-    let low = any_duration(low).or_else(|| any_duration(&format!("{low}{unit}")));
+    let low = parse_duration_leniently(low).or_else(|| parse_duration_leniently(&format!("{low}{unit}")));
     let low = check_duration(word, low, min, max)?;
-    let high = check_duration(word, any_duration(high), min, max)?;
+    let high = check_duration(word, parse_duration_leniently(high), min, max)?;
     Ok((low.min(high), low.max(high)))
 }
 
 fn check_duration(word: &Word, found: Option<u64>, min: Micros, max: Micros) -> Result<Micros, Error> {
     found.map(Micros).filter(|span| (min..=max).contains(span)).ok_or_else(|| {
         let allowed = format!("from {} to {}", print_span(min), print_span(max));
-        let text = word.bare().unwrap_or_default();
+        let text = word.unquoted_text().unwrap_or_default();
         let meant = match text.parse::<u64>() {
             Ok(number) => format!(" ({number}ms?)"),
             Err(_)
                 if found.is_none()
                     && text.contains(',')
-                    && any_duration(&text.replace(',', "")).is_some() =>
+                    && parse_duration_leniently(&text.replace(',', "")).is_some() =>
             {
                 format!(" ({} or {}?)", text.replace(',', ""), text.replace(',', "."))
             }
@@ -101,7 +101,7 @@ pub(super) fn print_range(low: Micros, high: Micros) -> String {
 
 /// Parses a percentage from `min` to `max`, such as `0.5%`.
 pub(super) fn share(word: &Word, min: Share, max: Share) -> Result<Share, Error> {
-    let text = word.bare().unwrap_or_default().replace(',', ".");
+    let text = word.unquoted_text().unwrap_or_default().replace(',', ".");
     let parts =
         text.strip_suffix('%').and_then(|digits| decimal(digits, 10_000)).filter(|p| *p <= max.0.into());
     parts.map(|parts| Share(parts as u32)).filter(|share| *share >= min).ok_or_else(|| {

@@ -7,7 +7,7 @@ mod named;
 
 use std::collections::BTreeSet;
 
-use named::Named;
+use named::NamedParties;
 
 use super::error::{Error, Span};
 use super::line::Line;
@@ -41,17 +41,18 @@ impl Names {
 
     /// Reports the first unknown name in the line. `source` is the line's text.
     pub fn check(&self, line: &Line, source: &str) -> Result<(), Error> {
-        let mut named = Named::default();
+        let mut named = NamedParties::default();
         named.line(line);
         let unknown = named.needed.iter().find(|party| !self.has(**party));
         unknown.map_or(Ok(()), |party| {
-            Err(Error::new(find_in_line(*party, line, source), self.message(*party)).of_content())
+            Err(Error::new(find_in_line(*party, line, source), self.unknown_name_message(*party))
+                .of_content())
         })
     }
 
     /// Adds the servers and clients that the line creates.
     pub fn learn(&mut self, line: &Line) {
-        let mut named = Named::default();
+        let mut named = NamedParties::default();
         named.line(line);
         for party in named.new {
             match party {
@@ -71,7 +72,7 @@ impl Names {
         }
     }
 
-    fn message(&self, party: Party) -> String {
+    fn unknown_name_message(&self, party: Party) -> String {
         match party {
             Party::Server(id) => {
                 let servers: Vec<String> = self.servers.iter().map(ServerId::to_string).collect();
@@ -88,9 +89,9 @@ impl Names {
     }
 
     /// Returns whether both neighbouring numbers exist, so that `…` can replace this server.
-    fn has_both_neighbours(&self, place: usize) -> bool {
+    fn has_both_neighbours(&self, index: usize) -> bool {
         let all: Vec<u16> = self.servers.iter().map(|id| id.0).collect();
-        let near = place.checked_sub(1).and_then(|before| Some((all.get(before)?, all.get(place + 1)?)));
+        let near = index.checked_sub(1).and_then(|before| Some((all.get(before)?, all.get(index + 1)?)));
         near.is_some_and(|(before, after)| before + 2 == *after)
     }
 }
@@ -98,8 +99,8 @@ impl Names {
 /// Joins names, shortening consecutive ones: `S1…S5, S7`.
 fn join_as_ranges(names: Vec<String>, in_middle: impl Fn(usize) -> bool) -> String {
     let mut text = String::new();
-    for (place, name) in names.iter().enumerate() {
-        match in_middle(place) {
+    for (index, name) in names.iter().enumerate() {
+        match in_middle(index) {
             true if !text.ends_with('…') => text.push('…'),
             true => {}
             false if text.is_empty() || text.ends_with('…') => text.push_str(name),
@@ -115,22 +116,22 @@ fn join_as_ranges(names: Vec<String>, in_middle: impl Fn(usize) -> bool) -> Stri
 /// Finds a name in the line, outside quotes: its last occurrence in a store command, and otherwise its first.
 fn find_in_line(party: Party, line: &Line, source: &str) -> Span {
     let words = text::words(source).unwrap_or_default();
-    let mut places =
+    let mut spans =
         words.iter().filter(|word| !word.is_quoted()).flat_map(|word| find_in_word(word, &party.to_string()));
     let asks = |line: &Line| matches!(line, Line::Act(Statement::Ask { .. }));
     let is_asked = match line {
         Line::At { line: Some(inner), .. } => asks(inner),
         line => asks(line),
     };
-    let found = if is_asked { places.last() } else { places.next() };
+    let found = if is_asked { spans.last() } else { spans.next() };
     found.or(words.first().map(|word| word.span)).unwrap_or(Span { column: 1, length: 1 })
 }
 
 /// Finds a whole name within a word: `S2` in `vote=S2` and `S1->S2`, but not in `S21`.
 fn find_in_word(word: &Word, name: &str) -> Vec<Span> {
-    let text: Vec<char> = word.bare().unwrap_or_default().to_ascii_lowercase().chars().collect();
+    let text: Vec<char> = word.unquoted_text().unwrap_or_default().to_ascii_lowercase().chars().collect();
     let name: Vec<char> = name.to_ascii_lowercase().chars().collect();
-    let is_letter = |place: Option<&char>| place.is_some_and(|c| c.is_alphanumeric());
+    let is_letter = |neighbour: Option<&char>| neighbour.is_some_and(|c| c.is_alphanumeric());
     let stands_at = |from: usize| {
         let before = from.checked_sub(1).and_then(|before| text.get(before));
         text[from..].starts_with(&name) && !is_letter(before) && !is_letter(text.get(from + name.len()))

@@ -29,7 +29,7 @@ use crate::store::USAGES;
 pub const NO_SUGGESTION: &str = "`help` lists them all";
 
 /// Maximum length in bytes of a line for which other spellings are tried.
-const MAX_LENIENT: usize = 10_000;
+const MAX_LENIENT_LINE_BYTES: usize = 10_000;
 
 /// Parses a line. Returns `None` if it is empty or a comment.
 ///
@@ -38,7 +38,7 @@ pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
     exact_line(line).or_else(|error| {
         // Code pasted from a chat is often wrapped in backticks.
         let line = line.trim().strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(line);
-        let Some(words) = text::words(line).ok().filter(|_| line.len() <= MAX_LENIENT) else {
+        let Some(words) = text::words(line).ok().filter(|_| line.len() <= MAX_LENIENT_LINE_BYTES) else {
             return Err(error);
         };
         let words = without_prompt(&words);
@@ -61,11 +61,11 @@ pub(crate) fn exact_line(line: &str) -> Result<Option<Line>, Error> {
 /// Parses a line that may hold several statements, such as `kill S1, S2`.
 pub fn parse_lines(line: &str) -> Result<Vec<Line>, Error> {
     parse_line(line).map(|line| line.into_iter().collect()).or_else(|error| {
-        if line.len() > MAX_LENIENT {
+        if line.len() > MAX_LENIENT_LINE_BYTES {
             return Err(error);
         }
         let words = text::words(line).map(|words| without_prompt(&words)).unwrap_or_default();
-        let parts = lenient::several(&words);
+        let parts = lenient::split_statements(&words);
         let read =
             |words: &Vec<Word>| statement(words).ok().or_else(|| statement(&lenient::rewritten(words)?).ok());
         let all: Option<Vec<Line>> = parts.iter().map(read).collect();
@@ -79,13 +79,13 @@ fn without_prompt(words: &[Word]) -> Vec<Word> {
         ["$", "•", "-", "*", "–", "❯", "›", "»", "redis", "redis-cli"].iter().any(|mark| word.is(mark))
     };
     let is_prompt =
-        |word: &Word| word.bare().is_some_and(|text| text.ends_with('>') && !text.ends_with("->"));
+        |word: &Word| word.unquoted_text().is_some_and(|text| text.ends_with('>') && !text.ends_with("->"));
     // Ignore Markdown code fences and list numbers.
-    if words.first().and_then(Word::bare).is_some_and(|text| text.starts_with("```")) {
+    if words.first().and_then(Word::unquoted_text).is_some_and(|text| text.starts_with("```")) {
         return Vec::new();
     }
     let is_number = |word: &Word| {
-        let text = word.bare().unwrap_or_default();
+        let text = word.unquoted_text().unwrap_or_default();
         text.strip_suffix(['.', ')']).is_some_and(|number| number.parse::<u16>().is_ok())
     };
     let skipped = match words {
@@ -95,8 +95,10 @@ fn without_prompt(words: &[Word]) -> Vec<Word> {
     };
     let mut words = words[skipped..].to_vec();
     // A quote mark need not be followed by a space.
-    while let Some((before, rest)) =
-        words.first().filter(|word| word.span.length <= MAX_LENIENT).and_then(|word| word.split_once(b'>'))
+    while let Some((before, rest)) = words
+        .first()
+        .filter(|word| word.span.length <= MAX_LENIENT_LINE_BYTES)
+        .and_then(|word| word.split_once(b'>'))
         && before.bytes().is_empty()
         && !rest.bytes().is_empty()
     {
@@ -109,9 +111,9 @@ fn without_prompt(words: &[Word]) -> Vec<Word> {
 fn before_comment(words: &[Word]) -> Option<Vec<Word>> {
     let is_asked =
         words.first().is_none_or(|word| ask::is_command(word) || ask::split_client(word).is_some());
-    let place = words.iter().position(|word| word.before_comment().is_some()).filter(|_| !is_asked)?;
-    let last = words[place].before_comment().filter(|word| !word.bytes().is_empty());
-    Some(words[..place].iter().cloned().chain(last).collect())
+    let index = words.iter().position(|word| word.before_comment().is_some()).filter(|_| !is_asked)?;
+    let last = words[index].before_comment().filter(|word| !word.bytes().is_empty());
+    Some(words[..index].iter().cloned().chain(last).collect())
 }
 
 /// Adds a hint to the error if a `#` may have turned a value into a comment.
@@ -120,7 +122,7 @@ fn add_comment_hint(error: Error, line: &str) -> Error {
         Some(comment)
             if !line.contains("# ")
                 && (error.column + error.length + 1 >= comment.column
-                    || synonyms::lost_value(line).is_some()) =>
+                    || synonyms::value_mistaken_for_comment(line).is_some()) =>
         {
             let message = format!(
                 "{} (a `#` after a space begins a comment; in a value it is written in quotes)",
@@ -143,20 +145,20 @@ pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
             ask::client_command(&client, &[&[command], rest].concat(), end)
         };
     }
-    if ask::is_command(first) && !sets_settings(first, rest) {
+    if ask::is_command(first) && !is_settings_statement(first, rest) {
         return ask::ask(ask::DEFAULT_CLIENT, words, end);
     }
-    let info = first.bare().and_then(|name| StatementInfo::named(&name));
+    let info = first.unquoted_text().and_then(|name| StatementInfo::named(&name));
     let found = info.map(|info| (info.usage, info.parse)).or_else(|| super::real::parser_for(first));
     let (usage, parse) = found.ok_or_else(|| unknown_statement(first, rest))?;
     let mut cursor = Cursor::new(rest, usage, end);
     let line = parse(&mut cursor)?;
-    cursor.end()?;
+    cursor.expect_end()?;
     Ok(line)
 }
 
 /// Distinguishes `set NAME=VALUE` from the store's `SET`.
-fn sets_settings(first: &Word, rest: &[Word]) -> bool {
+fn is_settings_statement(first: &Word, rest: &[Word]) -> bool {
     first.is("set") && rest.first().is_some_and(|word| word.split_once(b'=').is_some())
 }
 
@@ -164,7 +166,7 @@ fn unknown_statement(word: &Word, rest: &[Word]) -> Error {
     if let Ok(Party::Client(id)) = values::party(word) {
         return word.error(format!("put a colon after the client, as in `{id}: GET x`"));
     }
-    if let Some(why) = synonyms::of_prompt(word) {
+    if let Some(why) = synonyms::describe_prompt_command(word) {
         return word.error(why);
     }
     if let Some(ours) = synonyms::translate(word, rest) {

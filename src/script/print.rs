@@ -74,16 +74,16 @@ impl Display for Statement {
             Statement::Beat(id) => write!(f, "beat {id}"),
             Statement::Sync(id) => write!(f, "sync {id}"),
             Statement::Snapshot(id) => write!(f, "snapshot {id}"),
-            Statement::Hold(pattern) => handling(f, "hold", pattern),
+            Statement::Hold(pattern) => write_pattern_statement(f, "hold", pattern),
             Statement::Release(None) => f.write_str("release"),
-            Statement::Release(Some(pattern)) => handling(f, "release", pattern),
-            Statement::Drop(pattern) => handling(f, "drop", pattern),
-            Statement::Deliver(pattern) => handling(f, "deliver", pattern),
+            Statement::Release(Some(pattern)) => write_pattern_statement(f, "release", pattern),
+            Statement::Drop(pattern) => write_pattern_statement(f, "drop", pattern),
+            Statement::Deliver(pattern) => write_pattern_statement(f, "deliver", pattern),
             Statement::Delay(pattern, by) => {
-                handling(f, "delay", pattern)?;
+                write_pattern_statement(f, "delay", pattern)?;
                 write!(f, " {}", print_span(*by))
             }
-            Statement::Duplicate(pattern) => handling(f, "duplicate", pattern),
+            Statement::Duplicate(pattern) => write_pattern_statement(f, "duplicate", pattern),
             Statement::Send(message) => write!(f, "send {message}"),
             Statement::Ask { client, operation } if *client == DEFAULT_CLIENT => operation.fmt(f),
             Statement::Ask { client, operation } => write!(f, "{client}: {operation}"),
@@ -101,13 +101,13 @@ impl Display for Statement {
             | Statement::Promote { .. }
             | Statement::Demote { .. }
             | Statement::Remove { .. }
-            | Statement::Reconfigure { .. } => change(self, f),
+            | Statement::Reconfigure { .. } => write_membership_change(self, f),
         }
     }
 }
 
 /// Prints a membership change or a transfer, with its `@` suffix.
-fn change(statement: &Statement, f: &mut Formatter<'_>) -> fmt::Result {
+fn write_membership_change(statement: &Statement, f: &mut Formatter<'_>) -> fmt::Result {
     let at = match statement {
         Statement::Transfer { to, at } => {
             write!(f, "transfer {to}")?;
@@ -142,7 +142,7 @@ fn write_target(f: &mut Formatter<'_>, at: Option<ServerId>) -> fmt::Result {
     at.map_or(Ok(()), |id| write!(f, " @{id}"))
 }
 
-fn handling(f: &mut Formatter<'_>, verb: &str, pattern: &Pattern) -> fmt::Result {
+fn write_pattern_statement(f: &mut Formatter<'_>, verb: &str, pattern: &Pattern) -> fmt::Result {
     write!(
         f,
         "{}",
@@ -157,13 +157,13 @@ impl Display for Given {
         self.vote.map_or(Ok(()), |vote| write!(f, " vote={vote}"))?;
         self.snapshot.map_or(Ok(()), |(index, term)| write!(f, " snapshot={index}:{term}"))?;
         if !self.log.is_empty() {
-            write!(f, " log={}", entries(&self.log))?;
+            write!(f, " log={}", format_entries(&self.log))?;
         }
         self.commit.map_or(Ok(()), |commit| write!(f, " commit={commit}"))
     }
 }
 
-fn entries(log: &[GivenEntries]) -> String {
+fn format_entries(log: &[GivenEntries]) -> String {
     let alike = |GivenEntries { term, command, times }: &GivenEntries| {
         let one = match command {
             Some(command) => text::quoted(format!("{term}:{command}").as_bytes()),
@@ -263,10 +263,10 @@ impl Display for Claim {
                 write!(f, "reply {reply}")
             }
             Claim::Fate(client, is) => write!(f, "{client} fate {}", is.word()),
-            Claim::Told(client, told) if told.is_empty() => write!(f, "{client} told none"),
-            Claim::Told(client, told) => write!(f, "{client} told {}", joined(told, " ")),
+            Claim::Told(client, events) if events.is_empty() => write!(f, "{client} told none"),
+            Claim::Told(client, events) => write!(f, "{client} told {}", joined(events, " ")),
             Claim::Sent(pattern, count) => {
-                handling(f, "sent", pattern)?;
+                write_pattern_statement(f, "sent", pattern)?;
                 count.map_or(Ok(()), |(comparison, count)| write!(f, " count{comparison}{count}"))
             }
             Claim::Fired(rule, id) => write!(f, "fired {} at {id}", rule.id()),
@@ -291,14 +291,14 @@ impl Display for Item {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let value = match self {
             Item::Key(key, value) => {
-                f.write_str(&place(key))?;
+                f.write_str(&format_key(key))?;
                 value
             }
             Item::Field(key, field, value) => {
-                write!(f, "{}.{}", place(key), text::word(field))?;
+                write!(f, "{}.{}", format_key(key), text::word(field))?;
                 value
             }
-            Item::Member(key, member) => return write!(f, "{}/{}", place(key), text::word(member)),
+            Item::Member(key, member) => return write!(f, "{}/{}", format_key(key), text::word(member)),
         };
         value.as_ref().map_or(Ok(()), |value| write!(f, "={}", text::word(value)))
     }
@@ -327,7 +327,7 @@ impl Display for ExpectedWatchEvent {
 }
 
 /// Formats a key, in quotes if it contains `.` or `/`.
-fn place(key: &[u8]) -> String {
+fn format_key(key: &[u8]) -> String {
     if key.iter().any(|byte| matches!(byte, b'.' | b'/')) { text::quoted(key) } else { text::word(key) }
 }
 

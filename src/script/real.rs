@@ -46,7 +46,7 @@ fn saved(words: &mut Cursor) -> Result<Line, Error> {
 /// `real timer S1 280us ? write 906us`
 fn real(words: &mut Cursor) -> Result<Line, Error> {
     let kind = words.next(KINDS)?;
-    let event = match kind.bare().unwrap_or_default().to_ascii_lowercase().as_str() {
+    let event = match kind.unquoted_text().unwrap_or_default().to_ascii_lowercase().as_str() {
         "timer" => RealEvent::Timer(server(words)?, durations(words)?),
         "arrival" => RealEvent::Arrival(words.one("a message such as m17", message_id)?, durations(words)?),
         "lost" => RealEvent::Lost(words.one("a message such as m17", message_id)?),
@@ -117,7 +117,7 @@ fn duration(word: &Word) -> Result<Micros, Error> {
 }
 
 fn message_id(word: &Word) -> Result<MessageId, Error> {
-    let number = word.bare().and_then(|text| text.strip_prefix('m')?.parse().ok());
+    let number = word.unquoted_text().and_then(|text| text.strip_prefix('m')?.parse().ok());
     number.map(MessageId).ok_or_else(|| word.error("expected a message such as m17"))
 }
 

@@ -131,23 +131,23 @@ struct Runner<'a> {
 
 impl Runner<'_> {
     fn run(&mut self) {
-        for place in 0..self.lines.len() {
-            let source = self.lines[place];
+        for index in 0..self.lines.len() {
+            let source = self.lines[index];
             if source.line.as_ref().is_ok_and(|line| self.session.needs_cluster(line)) {
-                self.begin(place);
+                self.begin(index);
             }
             self.observer.line(source);
-            let result = self.run_line(place);
-            self.report_result(place, result);
+            let result = self.run_line(index);
+            self.report_result(index, result);
         }
         self.begin(self.lines.len());
-        self.end();
+        self.finish_case();
     }
 
-    fn run_line(&mut self, place: usize) -> LineResult {
-        let Source { line, text, .. } = self.lines[place];
+    fn run_line(&mut self, index: usize) -> LineResult {
+        let Source { line, text, .. } = self.lines[index];
         // Names cannot be checked during the set-up, because a later line may add servers.
-        let is_known = self.session.has_begun() || self.refusal_is_expected(place);
+        let is_known = self.session.has_begun() || self.refusal_is_expected(index);
         let line = match line {
             Ok(line) if is_known => self.session.names().check(line, text).map(|()| line),
             Ok(line) => Ok(line),
@@ -162,13 +162,13 @@ impl Runner<'_> {
         }
     }
 
-    /// Builds the cluster before the line at `place`. An invalid `given` is reported at its own line.
-    fn begin(&mut self, place: usize) {
+    /// Builds the cluster before the line at `index`. An invalid `given` is reported at its own line.
+    fn begin(&mut self, index: usize) {
         let fresh = !self.session.has_begun();
         for (given, refused) in self.session.begin() {
-            let at = (0..place).rev().find(|at| self.lines[*at].line == Ok(Line::Given(given.clone())));
+            let at = (0..index).rev().find(|at| self.lines[*at].line == Ok(Line::Given(given.clone())));
             if let Some(at) = at {
-                if at + 1 == place {
+                if at + 1 == index {
                     self.session.deeds.refused = Some(refused.0.clone());
                 }
                 self.report_result(at, LineResult::Refused(refused.0));
@@ -179,22 +179,22 @@ impl Runner<'_> {
         }
     }
 
-    fn report_result(&mut self, place: usize, result: LineResult) {
+    fn report_result(&mut self, index: usize, result: LineResult) {
         match result {
             LineResult::Done => {}
             LineResult::Held => self.report.passed += 1,
-            LineResult::Refused(_) if self.refusal_is_expected(place) => {}
-            LineResult::Refused(why) => self.fail(place, format!("refused: {why}")),
-            LineResult::Failed(found) => self.fail(place, found),
+            LineResult::Refused(_) if self.refusal_is_expected(index) => {}
+            LineResult::Refused(why) => self.fail(index, format!("refused: {why}")),
+            LineResult::Failed(found) => self.fail(index, found),
         }
     }
 
-    fn refusal_is_expected(&self, place: usize) -> bool {
-        self.lines.get(place + 1).is_some_and(|next| next.expects_refusal())
+    fn refusal_is_expected(&self, index: usize) -> bool {
+        self.lines.get(index + 1).is_some_and(|next| next.expects_refusal())
     }
 
-    fn fail(&mut self, place: usize, message: String) {
-        let source = self.lines[place];
+    fn fail(&mut self, index: usize, message: String) {
+        let source = self.lines[index];
         let error = Error::new(source.span(), message).in_line(source.number);
         let case = self.case.name.clone();
         let failure = Failure { error, source: source.text.clone(), case, rules: self.session.rules() };
@@ -203,7 +203,7 @@ impl Runner<'_> {
     }
 
     /// Ends the case and reports unexpected violations.
-    fn end(&mut self) {
+    fn finish_case(&mut self) {
         let rules = self.session.rules();
         let name = self.case.name.as_deref();
         self.session.watched.iter().for_each(|watched| self.observer.ended(name, watched));

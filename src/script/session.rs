@@ -85,14 +85,14 @@ impl Session {
 
     /// Removes the last `given` whose removal makes the set-up valid.
     fn remove_invalid_given(&mut self) -> Given {
-        let possible_without = |place: &usize| {
+        let possible_without = |index: &usize| {
             let mut setup = self.setup.clone();
-            setup.given.remove(*place);
+            setup.given.remove(*index);
             CheckedCluster::new(&setup).is_ok()
         };
         let last = self.setup.given.len().checked_sub(1).expect("a cluster without givens can be built");
-        let place = (0..=last).rev().find(possible_without).unwrap_or(last);
-        self.setup.given.remove(place)
+        let index = (0..=last).rev().find(possible_without).unwrap_or(last);
+        self.setup.given.remove(index)
     }
 
     /// Runs a line.

@@ -22,12 +22,12 @@ pub struct SettingInfo {
     pub summary: &'static str,
     /// Whether `link` can set it for a single link.
     pub of_link: bool,
-    values: Values,
+    values: ValueKind,
 }
 
 /// The type and bounds of a setting, with its constructor.
 #[derive(Clone, Copy, Debug)]
-enum Values {
+enum ValueKind {
     Switch(fn(bool) -> Setting),
     Span(Micros, fn(Micros) -> Setting),
     Range(Micros, fn(Micros, Micros) -> Setting),
@@ -38,7 +38,7 @@ enum Values {
 
 const MIN_TIMEOUT: Micros = Micros::millis(1);
 const ZERO: Micros = Micros(0);
-const ALL: Share = Share(1_000_000);
+const HUNDRED_PERCENT: Share = Share(1_000_000);
 const READS: &[(&str, Setting)] = &[
     ("index", Setting::Reads(Reads::Index)),
     ("lease", Setting::Reads(Reads::Lease)),
@@ -50,7 +50,7 @@ const MEMBERSHIP: &[(&str, Setting)] =
 
 /// Every setting, in reading order.
 pub const SETTINGS: &[SettingInfo] = {
-    use Values::{Choice, Count, Range, Share as Percent, Span, Switch};
+    use ValueKind::{Choice, Count, Range, Share as Percent, Span, Switch};
     &[
         row(
             "election-timeout",
@@ -64,17 +64,17 @@ pub const SETTINGS: &[SettingInfo] = {
             Span(MIN_TIMEOUT, Setting::Heartbeat),
             "How long a leader waits between two heartbeats.",
         ),
-        of_link(
+        link_row(
             "latency",
             "10..15ms",
             Range(ZERO, Setting::Latency),
             "How long a message travels, each way.",
         ),
-        of_link("loss", "0%", Percent(ALL, Setting::Loss), "The chance that a message is lost."),
-        of_link(
+        link_row("loss", "0%", Percent(HUNDRED_PERCENT, Setting::Loss), "The chance that a message is lost."),
+        link_row(
             "duplicate",
             "0%",
-            Percent(ALL, Setting::Duplicate),
+            Percent(HUNDRED_PERCENT, Setting::Duplicate),
             "The chance that a message arrives twice.",
         ),
         row(
@@ -178,16 +178,16 @@ pub const SETTINGS: &[SettingInfo] = {
 const fn row(
     name: &'static str,
     default: &'static str,
-    values: Values,
+    values: ValueKind,
     summary: &'static str,
 ) -> SettingInfo {
     SettingInfo { name, default, summary, of_link: false, values }
 }
 
-const fn of_link(
+const fn link_row(
     name: &'static str,
     default: &'static str,
-    values: Values,
+    values: ValueKind,
     summary: &'static str,
 ) -> SettingInfo {
     SettingInfo { of_link: true, ..row(name, default, values, summary) }
@@ -202,7 +202,7 @@ impl SettingInfo {
     }
 
     /// Finds a setting by name, or else by prefix.
-    pub(super) fn beginning(name: &str) -> Option<&'static SettingInfo> {
+    pub(super) fn find_by_prefix(name: &str) -> Option<&'static SettingInfo> {
         let begins = |info: &&SettingInfo| info.name.starts_with(&name.to_ascii_lowercase());
         SettingInfo::named(name).or_else(|| SETTINGS.iter().filter(|_| !name.is_empty()).find(begins))
     }
@@ -210,28 +210,30 @@ impl SettingInfo {
     /// Returns whether there are only a few values to choose from.
     #[deprecated(since = "0.2.0", note = "use `choices`")]
     pub fn is_choice(&self) -> bool {
-        matches!(self.values, Values::Switch(_) | Values::Choice(_))
+        matches!(self.values, ValueKind::Switch(_) | ValueKind::Choice(_))
     }
 
     /// Returns the values that are allowed.
     pub fn allowed(&self) -> String {
         match self.values {
-            Values::Switch(_) => "on, off".into(),
-            Values::Span(least, _) => format!("{} to {}", print_span(least), print_span(MAX_DURATION)),
-            Values::Range(least, _) => {
+            ValueKind::Switch(_) => "on, off".into(),
+            ValueKind::Span(least, _) => format!("{} to {}", print_span(least), print_span(MAX_DURATION)),
+            ValueKind::Range(least, _) => {
                 format!("{} to {}, or a range", print_span(least), print_span(MAX_DURATION))
             }
-            Values::Share(most, _) => format!("0% to {}", print_share(most)),
-            Values::Count(least, most, _) => format!("{least} to {most}"),
-            Values::Choice(choices) => choices.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", "),
+            ValueKind::Share(most, _) => format!("0% to {}", print_share(most)),
+            ValueKind::Count(least, most, _) => format!("{least} to {most}"),
+            ValueKind::Choice(choices) => {
+                choices.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
+            }
         }
     }
 
     /// Returns the values for completion: the choices, or the default.
     pub fn offers(&self) -> Vec<&'static str> {
         match self.values {
-            Values::Switch(_) => vec!["on", "off"],
-            Values::Choice(choices) => choices.iter().map(|(name, _)| *name).collect(),
+            ValueKind::Switch(_) => vec!["on", "off"],
+            ValueKind::Choice(choices) => choices.iter().map(|(name, _)| *name).collect(),
             _ => vec![self.default],
         }
     }
@@ -239,9 +241,11 @@ impl SettingInfo {
     /// Returns every value of a switch or a choice. Empty for a number.
     pub fn choices(&self) -> Vec<Setting> {
         match self.values {
-            Values::Switch(make) => vec![make(false), make(true)],
-            Values::Choice(choices) => choices.iter().map(|(_, setting)| *setting).collect(),
-            Values::Span(..) | Values::Range(..) | Values::Share(..) | Values::Count(..) => Vec::new(),
+            ValueKind::Switch(make) => vec![make(false), make(true)],
+            ValueKind::Choice(choices) => choices.iter().map(|(_, setting)| *setting).collect(),
+            ValueKind::Span(..) | ValueKind::Range(..) | ValueKind::Share(..) | ValueKind::Count(..) => {
+                Vec::new()
+            }
         }
     }
 
@@ -250,30 +254,30 @@ impl SettingInfo {
     pub fn with_bounds(&self, low: u64, high: u64) -> Option<Setting> {
         let within = |min: u64, max: u64| min <= low && low <= high && high <= max;
         match self.values {
-            Values::Span(min, make) => within(min.0, MAX_DURATION.0).then(|| make(Micros(low))),
-            Values::Range(min, make) => {
+            ValueKind::Span(min, make) => within(min.0, MAX_DURATION.0).then(|| make(Micros(low))),
+            ValueKind::Range(min, make) => {
                 within(min.0, MAX_DURATION.0).then(|| make(Micros(low), Micros(high)))
             }
-            Values::Share(max, make) => within(0, max.0.into()).then(|| make(Share(low as u32))),
-            Values::Count(min, max, make) => within(min, max).then(|| make(low)),
-            Values::Switch(_) | Values::Choice(_) => None,
+            ValueKind::Share(max, make) => within(0, max.0.into()).then(|| make(Share(low as u32))),
+            ValueKind::Count(min, max, make) => within(min, max).then(|| make(low)),
+            ValueKind::Switch(_) | ValueKind::Choice(_) => None,
         }
     }
 
     fn read(&self, value: &Word) -> Result<Setting, Error> {
         match self.values {
-            Values::Switch(make) => match () {
+            ValueKind::Switch(make) => match () {
                 () if ["on", "true", "yes", "1"].iter().any(|on| value.is(on)) => Ok(make(true)),
                 () if ["off", "false", "no", "0"].iter().any(|off| value.is(off)) => Ok(make(false)),
                 () => Err(value.error("not on or off")),
             },
-            Values::Span(least, make) => measures::duration(value, least, MAX_DURATION).map(make),
-            Values::Range(least, make) => {
+            ValueKind::Span(least, make) => measures::duration(value, least, MAX_DURATION).map(make),
+            ValueKind::Range(least, make) => {
                 measures::range(value, least, MAX_DURATION).map(|(low, high)| make(low, high))
             }
-            Values::Share(most, make) => measures::share(value, Share(0), most).map(make),
-            Values::Count(least, most, make) => values::number(value, least, most).map(make),
-            Values::Choice(choices) => {
+            ValueKind::Share(most, make) => measures::share(value, Share(0), most).map(make),
+            ValueKind::Count(least, most, make) => values::number(value, least, most).map(make),
+            ValueKind::Choice(choices) => {
                 let found = choices.iter().find(|(name, _)| value.is(name));
                 found.map(|(_, setting)| *setting).ok_or_else(|| value.error("no such choice"))
             }
@@ -287,7 +291,8 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
     let Some((name, value)) = word.split_once(b'=') else {
         return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));
     };
-    let info = name.bare().and_then(|n| SettingInfo::named(&n)).filter(|info| info.of_link || !of_link);
+    let info =
+        name.unquoted_text().and_then(|n| SettingInfo::named(&n)).filter(|info| info.of_link || !of_link);
     let info = info.ok_or_else(|| {
         let all = known().collect::<Vec<_>>();
         let known = match of_link {
@@ -359,15 +364,15 @@ pub(crate) fn printed(setting: Setting) -> (&'static str, String) {
         Setting::Duplicate(share) => ("duplicate", print_share(share)),
         Setting::Fsync(low, high) => ("fsync", print_range(low, high)),
         Setting::ClockDrift(share) => ("clock-drift", print_share(share)),
-        Setting::Timers(on) => ("timers", switch(on)),
-        Setting::Prevote(on) => ("prevote", switch(on)),
-        Setting::Stickiness(on) => ("stickiness", switch(on)),
-        Setting::Checkquorum(on) => ("checkquorum", switch(on)),
+        Setting::Timers(on) => ("timers", on_or_off(on)),
+        Setting::Prevote(on) => ("prevote", on_or_off(on)),
+        Setting::Stickiness(on) => ("stickiness", on_or_off(on)),
+        Setting::Checkquorum(on) => ("checkquorum", on_or_off(on)),
         Setting::Reads(_) => ("reads", choice_name(READS, setting)),
-        Setting::Sessions(on) => ("sessions", switch(on)),
+        Setting::Sessions(on) => ("sessions", on_or_off(on)),
         Setting::Membership(_) => ("membership", choice_name(MEMBERSHIP, setting)),
-        Setting::EarlySend(on) => ("early-send", switch(on)),
-        Setting::Noop(on) => ("noop", switch(on)),
+        Setting::EarlySend(on) => ("early-send", on_or_off(on)),
+        Setting::Noop(on) => ("noop", on_or_off(on)),
         Setting::SnapshotEvery(count) => ("snapshot-every", count.to_string()),
         Setting::SnapshotChunk(bytes) => ("snapshot-chunk", bytes.to_string()),
         Setting::MaxBatch(count) => ("max-batch", count.to_string()),
@@ -379,7 +384,7 @@ pub(crate) fn printed(setting: Setting) -> (&'static str, String) {
     }
 }
 
-fn switch(on: bool) -> String {
+fn on_or_off(on: bool) -> String {
     if on { "on" } else { "off" }.into()
 }
 

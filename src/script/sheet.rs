@@ -4,7 +4,7 @@
 const SEPARATORS: [char; 3] = [',', ';', '\t'];
 
 /// Returns the text that was in the sheet. `None` if the text does not come from one.
-pub fn text_of_sheet(text: &str) -> Option<String> {
+pub fn unquote_spreadsheet(text: &str) -> Option<String> {
     SEPARATORS.into_iter().find_map(|separator| {
         // Without quoting or padding there is nothing to undo.
         let is_changed = |line: &str| line.starts_with('"') || line.ends_with(separator);
@@ -63,21 +63,21 @@ fn quoted_cell(mut rest: &str) -> Option<(String, &str)> {
 
 #[cfg(test)]
 mod tests {
-    use super::text_of_sheet;
+    use super::unquote_spreadsheet;
 
     #[test]
     fn only_spreadsheet_output_is_unquoted() {
         let text = "cluster 5\nSET x \"a, b\"\npartition S1,S2 | S3\n";
         let one_column = "cluster 5\n\"SET x \"\"a, b\"\"\"\n\"partition S1,S2 | S3\"\n";
-        assert_eq!(text_of_sheet(one_column).as_deref(), Some(text));
+        assert_eq!(unquote_spreadsheet(one_column).as_deref(), Some(text));
         for separator in [",", ";", "\t"] {
             let columns = "heal##\ngiven S1 log=1#1#4\n".replace('#', separator);
             let text = "heal\ngiven S1 log=1#1#4\n".replace('#', separator);
-            assert_eq!(text_of_sheet(&columns), Some(text));
+            assert_eq!(unquote_spreadsheet(&columns), Some(text));
         }
         let history = "{:process 0, :type :invoke}\n{:process 0, :type :ok}\n";
         for other in [text, "cluster 5\nheal\n", history, "{\"a\": 1,\n\"b\": 2}\n", "\"a\n", ""] {
-            assert_eq!(text_of_sheet(other), None, "{other}");
+            assert_eq!(unquote_spreadsheet(other), None, "{other}");
         }
     }
 }

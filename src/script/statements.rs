@@ -22,7 +22,7 @@ pub struct StatementInfo {
     /// Its chapter in the reference.
     pub chapter: Chapter,
     /// The kinds of argument, for completion.
-    pub(super) takes: &'static [Takes],
+    pub(super) takes: &'static [ArgumentKind],
     pub(super) parse: fn(&mut Cursor) -> Result<Line, Error>,
 }
 
@@ -45,7 +45,7 @@ pub enum Chapter {
 
 /// A kind of word that a statement takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Takes {
+pub(super) enum ArgumentKind {
     /// A keyword that may appear once.
     Word(&'static str),
     /// A number or a duration, with sample values to offer.
@@ -84,12 +84,14 @@ pub(super) enum Takes {
     Topic,
 }
 
-use Takes::{Arrow, At, Client, LinkSetting, NewClient, NewServer, Rule, Sample, Server, Setting, Word};
+use ArgumentKind::{
+    Arrow, At, Client, LinkSetting, NewClient, NewServer, Rule, Sample, Server, Setting, Word,
+};
 
-const PARTIES: &[Takes] = &[Server, Client];
-const LINK: &[Takes] = &[Server, Client, Arrow];
-const MESSAGE: &[Takes] = &[Server, Client, Arrow, Takes::Message];
-const CHANGE: &[Takes] = &[Server, At];
+const PARTIES: &[ArgumentKind] = &[Server, Client];
+const LINK: &[ArgumentKind] = &[Server, Client, Arrow];
+const MESSAGE: &[ArgumentKind] = &[Server, Client, Arrow, ArgumentKind::Message];
+const CHANGE: &[ArgumentKind] = &[Server, At];
 
 /// Every statement, in reading order.
 pub const STATEMENTS: &[StatementInfo] = &[
@@ -139,7 +141,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
             "given S3 snapshot=5:2 log=2,3",
         ],
         chapter: Chapter::SetUp,
-        takes: &[Server, Takes::Given],
+        takes: &[Server, ArgumentKind::Given],
         parse: setup::given,
     },
     StatementInfo {
@@ -324,7 +326,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
                   append cas hset hget sset shas multi. The default is rate=10/s mix=get:1,set:1 keys=3.",
         examples: &["load c2 rate=20/s mix=get:4,set:1", "load c3 mix=incr,multi:2 keys=1", "load c2 off"],
         chapter: Chapter::Faults,
-        takes: &[Client, NewClient, Word("off"), Takes::Load],
+        takes: &[Client, NewClient, Word("off"), ArgumentKind::Load],
         parse: load::load,
     },
     StatementInfo {
@@ -388,7 +390,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         examples: &["hold AppendEntries", "hold S1 -> S2", "hold m17", "hold"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
-        parse: |words| message::handling(words, Statement::Hold),
+        parse: |words| message::pattern_statement(words, Statement::Hold),
     },
     StatementInfo {
         name: "release",
@@ -406,7 +408,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         examples: &["drop S1 -> S2 AppendEntries", "drop m17"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
-        parse: |words| message::handling(words, Statement::Drop),
+        parse: |words| message::pattern_statement(words, Statement::Drop),
     },
     StatementInfo {
         name: "deliver",
@@ -415,7 +417,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         examples: &["deliver S1 -> S2 AppendEntries term=2", "deliver c1 -> S1", "deliver"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
-        parse: |words| message::handling(words, Statement::Deliver),
+        parse: |words| message::pattern_statement(words, Statement::Deliver),
     },
     StatementInfo {
         name: "delay",
@@ -423,7 +425,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Delays the oldest matching message. Later messages may overtake it.",
         examples: &["delay m17 20ms", "delay S1 -> S2 AppendEntries 20ms", "delay 5ms"],
         chapter: Chapter::Messages,
-        takes: &[Server, Client, Arrow, Takes::Message, Sample(&["20ms"])],
+        takes: &[Server, Client, Arrow, ArgumentKind::Message, Sample(&["20ms"])],
         parse: message::delay,
     },
     StatementInfo {
@@ -433,7 +435,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         examples: &["duplicate S1 -> S2 AppendEntries entries!=none"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
-        parse: |words| message::handling(words, Statement::Duplicate),
+        parse: |words| message::pattern_statement(words, Statement::Duplicate),
     },
     StatementInfo {
         name: "send",
@@ -454,7 +456,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Advances time, by a duration or until a condition holds. The default limit is 10 s.",
         examples: &["run 500ms", "run until leader", "run until c2 reply OK within 5s"],
         chapter: Chapter::Time,
-        takes: &[Sample(&["500ms", "5s"]), Word("until"), Takes::Condition, Word("within")],
+        takes: &[Sample(&["500ms", "5s"]), Word("until"), ArgumentKind::Condition, Word("within")],
         parse: time::run,
     },
     StatementInfo {
@@ -483,7 +485,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
                   them. Without a statement it only advances time.",
         examples: &["at 1500ms kill S1", "at 1500ms/2 SET x 1", "at 1862ms"],
         chapter: Chapter::Time,
-        takes: &[Takes::Moment, Takes::Statement],
+        takes: &[ArgumentKind::Moment, ArgumentKind::Statement],
         parse: time::at,
     },
     StatementInfo {
@@ -501,7 +503,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Checks at this moment whether a condition holds.",
         examples: &["expect leader S2", "expect S1 role=follower term=3", "expect not violated log-matching"],
         chapter: Chapter::Expectations,
-        takes: &[Takes::Condition],
+        takes: &[ArgumentKind::Condition],
         parse: time::expect,
     },
     StatementInfo {
@@ -510,7 +512,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Describes all statements, one of them, or `conditions`, `fields`, `messages`, `settings`, `rules` or `invariants`.",
         examples: &["help", "help kill", "help SET", "help rules"],
         chapter: Chapter::Expectations,
-        takes: &[Takes::Topic],
+        takes: &[ArgumentKind::Topic],
         parse: time::help,
     },
 ];

@@ -6,16 +6,16 @@ use super::text::Word;
 
 /// Returns `; did you mean kill?`, or a list of all known words if none is close.
 pub(super) fn did_you_mean(word: &Word, known: &[&str]) -> String {
-    or_else(word, known, || format!("; expected one of {}", known.join(", ")))
+    suggestion_or_else(word, known, || format!("; expected one of {}", known.join(", ")))
 }
 
 /// Returns `; did you mean kill?`, or the advice if no word is close.
 pub(super) fn did_you_mean_or(word: &Word, known: &[&str], advice: &str) -> String {
-    or_else(word, known, || format!("; {advice}"))
+    suggestion_or_else(word, known, || format!("; {advice}"))
 }
 
-fn or_else(word: &Word, known: &[&str], otherwise: impl Fn() -> String) -> String {
-    let near = nearest(&word.bare().unwrap_or_default(), known);
+fn suggestion_or_else(word: &Word, known: &[&str], otherwise: impl Fn() -> String) -> String {
+    let near = nearest(&word.unquoted_text().unwrap_or_default(), known);
     near.map_or_else(otherwise, |name| format!("; did you mean {name}?"))
 }
 

@@ -43,7 +43,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
 ];
 
 /// Statements whose synonyms take other arguments: `isolate S3` does not mean `partition S3`.
-const OTHER_ARGUMENTS: [&str; 3] = ["partition", "link", "transfer"];
+const TAKE_DIFFERENT_ARGUMENTS: [&str; 3] = ["partition", "link", "transfer"];
 
 /// The commands that only work at a prompt, with their descriptions.
 const PROMPT_COMMANDS: [(&str, &str); 6] = [
@@ -61,23 +61,23 @@ pub fn synonyms() -> impl Iterator<Item = &'static str> {
 }
 
 /// Explains a command that only the prompt understands.
-pub(super) fn of_prompt(word: &Word) -> Option<&'static str> {
+pub(super) fn describe_prompt_command(word: &Word) -> Option<&'static str> {
     PROMPT_COMMANDS.iter().find(|(name, _)| word.is(name)).map(|(_, why)| *why)
 }
 
 /// Returns the statement that this synonym can replace directly.
-pub(super) fn of_statement(word: &Word) -> Option<&'static str> {
-    named(word).filter(|name| StatementInfo::named(name).is_some_and(|info| info.name == *name))
+pub(super) fn statement_for(word: &Word) -> Option<&'static str> {
+    canonical_name(word).filter(|name| StatementInfo::named(name).is_some_and(|info| info.name == *name))
 }
 
 /// Returns the store command for a synonym.
-pub(super) fn of_store(word: &Word) -> Option<&'static str> {
-    named(word).filter(|name| Usage::of(name.as_bytes()).is_some_and(|usage| usage.name == *name))
+pub(super) fn store_command_for(word: &Word) -> Option<&'static str> {
+    canonical_name(word).filter(|name| Usage::of(name.as_bytes()).is_some_and(|usage| usage.name == *name))
 }
 
-fn named(word: &Word) -> Option<&'static str> {
+fn canonical_name(word: &Word) -> Option<&'static str> {
     let (name, _) = SYNONYMS.iter().find(|(_, others)| others.iter().any(|other| word.is(other)))?;
-    Some(*name).filter(|name| !OTHER_ARGUMENTS.contains(name))
+    Some(*name).filter(|name| !TAKE_DIFFERENT_ARGUMENTS.contains(name))
 }
 
 /// Returns the corrected line for a synonym, or the usage if its arguments do not fit.
@@ -85,7 +85,7 @@ pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
     let (name, _) = SYNONYMS.iter().find(|(_, others)| others.iter().any(|other| word.is(other)))?;
     let words: Vec<String> = rest.iter().map(Word::name).collect();
     let same = format!("{name} {}", words.join(" "));
-    if !OTHER_ARGUMENTS.contains(name) && !rest.is_empty() && parse_line(&same).is_ok() {
+    if !TAKE_DIFFERENT_ARGUMENTS.contains(name) && !rest.is_empty() && parse_line(&same).is_ok() {
         return Some(same);
     }
     let command = || Usage::of(name.as_bytes()).map(|usage| usage.usage);
@@ -104,23 +104,23 @@ pub fn hint(line: &str) -> Option<String> {
         let pattern = String::from_utf8(pattern.bytes()).ok()?;
         return Some(format!("In quotes the * is part of the key; a prefix is `KEYS {pattern}`."));
     }
-    if let Some(value) = lost_value(line) {
+    if let Some(value) = value_mistaken_for_comment(line) {
         return Some(format!(
             "A `#` after a space begins a comment. As a value, write {}.",
             quoted(value.as_bytes())
         ));
     }
     let [first, name, rest @ ..] = words.as_slice() else { return None };
-    let info = SettingInfo::named(name.bare()?.trim_end_matches(':')).filter(|_| first.is("set"))?;
+    let info = SettingInfo::named(name.unquoted_text()?.trim_end_matches(':')).filter(|_| first.is("set"))?;
     parse_line(line).ok()?.filter(|line| !line.sets())?;
-    let typed = rest.first().and_then(Word::bare);
+    let typed = rest.first().and_then(Word::unquoted_text);
     let can_be_set = |value: &String| parse_line(&format!("set {}={value}", info.name)).is_ok();
     let value = typed.filter(can_be_set).unwrap_or_else(|| info.default.into());
     Some(format!("That goes to the store, as a key; the setting is `set {}={value}`.", info.name))
 }
 
 /// Returns the comment of a store command if it looks like a value: `#ff8800`.
-pub(super) fn lost_value(line: &str) -> Option<String> {
+pub(super) fn value_mistaken_for_comment(line: &str) -> Option<String> {
     let start = line.contains('#').then(|| text::comment(line))??.column - 1;
     let comment: String = line.trim_end().chars().skip(start).collect();
     let words = text::words(line).ok()?;

@@ -37,7 +37,7 @@ fn examples() -> Vec<String> {
 }
 
 #[test]
-fn every_example_of_the_tables_is_read_and_prints_as_it_stands() {
+fn every_example_parses_and_prints_unchanged() {
     for info in STATEMENTS {
         for example in info.examples {
             assert!(example.starts_with(info.name) || info.name == "help", "{example}");
@@ -161,7 +161,7 @@ fn unambiguous_spellings_are_accepted() {
 }
 
 #[test]
-fn redis_words_are_read_for_what_the_store_can_do() {
+fn supported_redis_commands_are_translated() {
     check("SET k v EX 10", "SET k v TTL 10s");
     check("set k v px 500", "SET k v TTL 500ms");
     check("SET k v TTL 0,5 s", "SET k v TTL 500ms");
@@ -220,7 +220,7 @@ fn a_lock_with_a_ttl_is_taken_once_and_expires() {
 }
 
 #[test]
-fn the_leader_goes_to_the_group_that_says_leader() {
+fn a_partition_puts_the_leader_where_the_keyword_is() {
     for groups in ["leader | S1 S2 S3", "S1 S2 S3 | leader"] {
         check_script(&format!("partition {groups}\ntimeout S2\nsettle\nexpect S1 term=1\nexpect S3 term=2"));
     }
@@ -255,7 +255,7 @@ fn punctuation_from_prose_and_other_languages_is_accepted() {
 }
 
 #[test]
-fn an_ambiguous_form_gets_the_form_that_works() {
+fn an_ambiguous_line_gets_a_suggestion() {
     for (typed, advice) in [
         ("run 1,500ms", "1500ms or 1.500ms?"),
         ("set loss=0.2", "20% or 0.2%?"),
@@ -276,7 +276,7 @@ fn an_ambiguous_form_gets_the_form_that_works() {
 }
 
 #[test]
-fn a_value_is_what_was_typed() {
+fn values_are_stored_as_typed() {
     for value in
         ["http://a.example/#top", "#ff8800x", "a#b", "5\"", "it's", "{\"a\":1}", "{\"a\": [1, \"b c\"]}"]
     {
@@ -311,7 +311,7 @@ fn several_statements_may_be_in_one_line() {
 }
 
 #[test]
-fn an_empty_line_says_nothing() {
+fn an_empty_line_has_no_statement() {
     for line in ["", "  \t", "# kill S1", "   # kill S1"] {
         assert_eq!(parse_line(line), Ok(None));
     }
@@ -319,14 +319,14 @@ fn an_empty_line_says_nothing() {
 
 proptest! {
     #[test]
-    fn what_is_printed_is_read_again(line in random::line()) {
+    fn printed_lines_round_trip(line in random::line()) {
         let printed = line.to_string();
         prop_assert_eq!(parse_line(&printed), Ok(Some(line)), "{}", printed);
     }
 
     #[test]
-    fn whatever_is_typed_is_a_line_or_an_error_within_it(line: String) {
-        judge(&line)?;
+    fn any_input_parses_or_has_a_valid_error_position(line: String) {
+        check_parse_result(&line)?;
     }
 
     #[test]
@@ -342,12 +342,12 @@ proptest! {
             let to = (from + length.index(4)).min(text.len());
             text.splice(from..to, new.chars());
         }
-        judge(&text.into_iter().collect::<String>())?;
+        check_parse_result(&text.into_iter().collect::<String>())?;
     }
 }
 
 /// Limits the time that a line advances.
-fn short(line: Line) -> Line {
+fn limit_duration(line: Line) -> Line {
     let shortened = |span: Micros| Micros(span.0 % 300_000);
     match line {
         Line::Run(span) => Line::Run(shortened(span)),
@@ -364,7 +364,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(RUNS))]
 
     #[test]
-    fn a_session_survives_any_lines(lines in prop::collection::vec(random::line().prop_map(short), 1..60)) {
+    fn a_session_survives_any_lines(lines in prop::collection::vec(random::line().prop_map(limit_duration), 1..60)) {
         let mut session = Session::default();
         let mut events = 0;
         for line in &lines {
@@ -386,7 +386,7 @@ proptest! {
 const RUNS: u32 = 64;
 
 /// Checks that an error points into the line, and that a parsed line survives printing.
-fn judge(line: &str) -> Result<(), TestCaseError> {
+fn check_parse_result(line: &str) -> Result<(), TestCaseError> {
     match parse_line(line) {
         Ok(None) => {}
         Ok(Some(parsed)) => {

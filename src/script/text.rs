@@ -17,7 +17,7 @@ use crate::sim::packet::Comparison;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Word {
     pub span: Span,
-    letters: Vec<Letter>,
+    letters: Vec<WordByte>,
     /// Whether it contains quotes, even empty ones.
     quoted: bool,
     /// The line that it is in.
@@ -26,7 +26,7 @@ pub(super) struct Word {
 
 /// One byte of a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Letter {
+struct WordByte {
     byte: u8,
     quoted: bool,
     column: usize,
@@ -52,7 +52,7 @@ pub(super) fn split_at_semicolons(words: &[Word]) -> Vec<Vec<Word>> {
 impl Word {
     /// Creates an unquoted word that replaces the text at `span`.
     pub fn typed(text: &str, span: Span) -> Word {
-        let letter = |byte| Letter { byte, quoted: false, column: span.column };
+        let letter = |byte| WordByte { byte, quoted: false, column: span.column };
         Word { span, letters: text.bytes().map(letter).collect(), quoted: false, source: Rc::new([]) }
     }
 
@@ -72,19 +72,19 @@ impl Word {
         let span = self.span.to(last.span);
         let from = span.column - 1;
         let mut word = Word { span, letters: Vec::new(), quoted: true, source: self.source.clone() };
-        for (place, c) in self.source.iter().enumerate().skip(from).take(span.length) {
-            word.push(*c, true, place + 1);
+        for (index, c) in self.source.iter().enumerate().skip(from).take(span.length) {
+            word.push(*c, true, index + 1);
         }
         word
     }
 
     /// Returns whether it ends with an unquoted character that matches.
-    pub fn ends_bare(&self, is_meant: impl Fn(char) -> bool) -> bool {
+    pub fn ends_with_unquoted(&self, is_meant: impl Fn(char) -> bool) -> bool {
         self.letters.last().is_some_and(|l| !l.quoted && is_meant(l.byte.into()))
     }
 
     /// Returns the text, or `None` if the word has quotes or is not UTF-8.
-    pub fn bare(&self) -> Option<String> {
+    pub fn unquoted_text(&self) -> Option<String> {
         let text = if self.quoted { None } else { String::from_utf8(self.bytes()).ok() };
         text.map(|text| if text.is_ascii() { text } else { text.replace(is_invisible, "") })
     }
@@ -94,11 +94,12 @@ impl Word {
         let is_same = self.letters.iter().map(|l| l.byte.to_ascii_lowercase()).eq(keyword.bytes());
         let is_ascii = self.letters.iter().all(|l| l.byte.is_ascii());
         !self.quoted
-            && (is_same || !is_ascii && self.bare().is_some_and(|text| text.eq_ignore_ascii_case(keyword)))
+            && (is_same
+                || !is_ascii && self.unquoted_text().is_some_and(|text| text.eq_ignore_ascii_case(keyword)))
     }
 
     /// Returns whether it begins with this character outside quotes.
-    pub fn begins_bare(&self, byte: u8) -> bool {
+    pub fn starts_with_unquoted(&self, byte: u8) -> bool {
         self.letters.first().is_some_and(|l| l.byte == byte && !l.quoted)
     }
 
@@ -205,7 +206,7 @@ impl Word {
         })
     }
 
-    fn find(&self, wanted: impl Fn(&Letter) -> bool) -> Option<usize> {
+    fn find(&self, wanted: impl Fn(&WordByte) -> bool) -> Option<usize> {
         self.letters.iter().position(|l| !l.quoted && wanted(l))
     }
 
@@ -232,7 +233,7 @@ impl Word {
     fn push(&mut self, c: char, quoted: bool, column: usize) {
         let mut buffer = [0; 4];
         let bytes = c.encode_utf8(&mut buffer).bytes();
-        self.letters.extend(bytes.map(|byte| Letter { byte, quoted, column }));
+        self.letters.extend(bytes.map(|byte| WordByte { byte, quoted, column }));
     }
 }
 
@@ -248,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn words_are_parted_by_white_space_and_a_comment_ends_them() {
+    fn words_split_at_white_space_and_stop_at_a_comment() {
         let check = |line: &str, expected: &[&str]| {
             assert_eq!(bytes(line), expected.iter().map(|w| w.as_bytes()).collect::<Vec<_>>())
         };
@@ -264,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_is_what_was_meant_in_any_quotes() {
+    fn all_styles_of_quotes_are_understood() {
         let check = |typed: &str, value: &str| {
             let words = words(typed).unwrap();
             assert_eq!(words.len(), 1, "{typed}");
@@ -348,7 +349,7 @@ mod tests {
     fn arrows_and_bars_are_separate_words() {
         let check = |word: &str, parts: &[&str]| {
             let found = words(word).unwrap()[0].split_operators();
-            assert_eq!(found.iter().map(|w| w.bare().unwrap()).collect::<Vec<_>>(), parts);
+            assert_eq!(found.iter().map(|w| w.unquoted_text().unwrap()).collect::<Vec<_>>(), parts);
         };
         check("S1->S2", &["S1", "->", "S2"]);
         check("S1", &["S1"]);
@@ -359,13 +360,13 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_word_printed_is_read_again(all: Vec<Vec<u8>>) {
+        fn printed_words_round_trip(all: Vec<Vec<u8>>) {
             let line: Vec<String> = all.iter().map(|bytes| printed(bytes)).collect();
             prop_assert_eq!(bytes(&line.join(" ")), all);
         }
 
         #[test]
-        fn any_line_is_words_or_an_error_within_it(line: String) {
+        fn any_line_splits_or_has_a_valid_error_position(line: String) {
             let length = line.chars().count();
             match words(&line) {
                 Ok(words) => for word in words {

@@ -3,10 +3,10 @@
 
 use super::conditions::CONDITIONS;
 use super::fields::{FIELDS, FieldInfo};
-use super::help::rest_of;
+use super::help::skip_words;
 use super::parse::ask;
 use super::settings::SettingInfo;
-use super::statements::{StatementInfo, Takes};
+use super::statements::{ArgumentKind, StatementInfo};
 use super::text::{self, Word};
 use super::values;
 use crate::raft::rules::RULES;
@@ -18,18 +18,18 @@ pub fn usage(line: &str) -> Option<String> {
     let (first, rest) = words.split_first()?;
     if let Some((client, command)) = ask::split_client(first) {
         let command = Some(command).filter(|command| !command.bytes().is_empty());
-        return of_client(&client, command.as_ref().or(rest.first()));
+        return client_hint(&client, command.as_ref().or(rest.first()));
     }
-    let name = first.bare()?;
+    let name = first.unquoted_text()?;
     match StatementInfo::named(&name) {
-        Some(info) if info.name == "at" && rest.len() > 1 => rest_of(line, 2).and_then(usage),
-        Some(info) if info.name == "set" => Some(of_set(info, &name, rest)),
-        Some(info) => Some(of_words(info, rest).unwrap_or_else(|| of_statement(info))),
+        Some(info) if info.name == "at" && rest.len() > 1 => skip_words(line, 2).and_then(usage),
+        Some(info) if info.name == "set" => Some(set_hint(info, &name, rest)),
+        Some(info) => Some(last_word_hint(info, rest).unwrap_or_else(|| statement_hint(info))),
         None => Usage::of(name.as_bytes()).map(|usage| usage.usage.into()),
     }
 }
 
-fn of_client(client: &Word, command: Option<&Word>) -> Option<String> {
+fn client_hint(client: &Word, command: Option<&Word>) -> Option<String> {
     match command {
         Some(command) => Usage::of(&command.bytes()).map(|usage| usage.usage.into()),
         None => Some(format!("{}: and what it asks the store, such as GET x", client.name())),
@@ -37,7 +37,7 @@ fn of_client(client: &Word, command: Option<&Word>) -> Option<String> {
 }
 
 /// Returns a statement's usage, with the syntax of its message pattern if it takes one.
-fn of_statement(info: &StatementInfo) -> String {
+fn statement_hint(info: &StatementInfo) -> String {
     match info.usage.contains("MSG") {
         true => format!("{} · MSG is m17, or any part of S1 -> S2 AppendEntries term=2", info.usage),
         false => info.usage.into(),
@@ -46,46 +46,48 @@ fn of_statement(info: &StatementInfo) -> String {
 
 /// Returns the hint for `SET` or `set`. Upper case selects the store command, and a partly typed setting selects that
 /// setting.
-fn of_set(info: &StatementInfo, name: &str, rest: &[Word]) -> String {
+fn set_hint(info: &StatementInfo, name: &str, rest: &[Word]) -> String {
     let store = Usage::of(b"SET").map_or("", |usage| usage.usage);
     let Some(first) = rest.first() else {
         return if name == "SET" { store.into() } else { format!("{store} · {}", info.usage) };
     };
-    let begins_setting = first.bare().is_some_and(|typed| SettingInfo::beginning(&typed).is_some());
+    let begins_setting =
+        first.unquoted_text().is_some_and(|typed| SettingInfo::find_by_prefix(&typed).is_some());
     let is_store = name == "SET" || rest.len() > 1 || !begins_setting;
     match first.split_once(b'=') {
         None if is_store => store.into(),
-        _ => of_setting(rest, false).unwrap_or_else(|| info.usage.into()),
+        _ => setting_hint(rest, false).unwrap_or_else(|| info.usage.into()),
     }
 }
 
 /// Returns the hint for the last word, if there is one.
-fn of_words(info: &StatementInfo, rest: &[Word]) -> Option<String> {
-    let takes = |takes: Takes| info.takes.contains(&takes);
+fn last_word_hint(info: &StatementInfo, rest: &[Word]) -> Option<String> {
+    let takes = |takes: ArgumentKind| info.takes.contains(&takes);
     match () {
-        () if takes(Takes::LinkSetting) => of_setting(rest, true),
-        () if takes(Takes::Rule) => of_rule(rest.last()?),
-        () if takes(Takes::Condition) => of_condition(info, rest),
+        () if takes(ArgumentKind::LinkSetting) => setting_hint(rest, true),
+        () if takes(ArgumentKind::Rule) => rule_hint(rest.last()?),
+        () if takes(ArgumentKind::Condition) => condition_hint(info, rest),
         () => None,
     }
 }
 
 /// Returns the hint for a setting: its default, its summary and its allowed values.
-fn of_setting(words: &[Word], of_link: bool) -> Option<String> {
+fn setting_hint(words: &[Word], of_link: bool) -> Option<String> {
     let typed = words.last()?;
-    let name = typed.split_once(b'=').map_or_else(|| typed.bare(), |(name, _)| name.bare())?;
-    let info = SettingInfo::beginning(&name).filter(|info| info.of_link || !of_link)?;
+    let name =
+        typed.split_once(b'=').map_or_else(|| typed.unquoted_text(), |(name, _)| name.unquoted_text())?;
+    let info = SettingInfo::find_by_prefix(&name).filter(|info| info.of_link || !of_link)?;
     Some(format!("{}={} · {} {}", info.name, info.default, info.summary, info.allowed()))
 }
 
-fn of_rule(word: &Word) -> Option<String> {
+fn rule_hint(word: &Word) -> Option<String> {
     let info = RULES.iter().find(|info| word.is(info.id))?;
     Some(format!("{} · {} ({})", info.id, info.text, info.source))
 }
 
 /// Returns the hint for an unfinished condition or field.
-fn of_condition(info: &StatementInfo, rest: &[Word]) -> Option<String> {
-    let compared = rest.last().and_then(Word::split_comparison).and_then(|(name, ..)| name.bare());
+fn condition_hint(info: &StatementInfo, rest: &[Word]) -> Option<String> {
+    let compared = rest.last().and_then(Word::split_comparison).and_then(|(name, ..)| name.unquoted_text());
     let is_field =
         |field: &&FieldInfo| compared.as_ref().is_some_and(|name| name.split('(').next() == Some(field.name));
     let of_server = rest.iter().find(|word| values::is_party(word) || word.is("all"));
@@ -93,18 +95,18 @@ fn of_condition(info: &StatementInfo, rest: &[Word]) -> Option<String> {
         return Some(format!("{} · {}", field.written(), field.summary));
     }
     let before = if info.name == "run" { "run until" } else { "expect [not]" };
-    forms(rest).map(|forms| format!("{before} {forms}"))
+    matching_condition_usages(rest).map(|forms| format!("{before} {forms}"))
 }
 
 /// Returns the syntax of the conditions that match the keyword, server or client typed so far.
-fn forms(rest: &[Word]) -> Option<String> {
+fn matching_condition_usages(rest: &[Word]) -> Option<String> {
     let usages = || CONDITIONS.iter().map(|info| info.usage);
     let arguments = rest.iter().filter(|word| !values::is_party(word));
     let of_keyword =
         arguments.filter_map(|word| usages().find(|usage| usage.split(' ').any(|part| word.is(part))));
     let named = rest.iter().find(|word| values::is_party(word));
     let of_named = || {
-        let begin = if named?.bare()?.starts_with(['s', 'S']) { "S1" } else { "c" };
+        let begin = if named?.unquoted_text()?.starts_with(['s', 'S']) { "S1" } else { "c" };
         let of_kind = usages().filter(|usage| usage.trim_start_matches('[').starts_with(begin));
         Some(of_kind.collect::<Vec<_>>().join(" · "))
     };
@@ -116,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_usage_of_what_is_typed() {
+    fn the_hint_matches_the_typed_statement() {
         let check = |line: &str, expected: &str| {
             let found = usage(line).unwrap_or_default();
             assert!(

@@ -17,7 +17,7 @@ pub const MAX_ENTRIES: usize = 10_000;
 
 /// Parses a server, such as `S3`.
 pub(super) fn server(word: &Word) -> Result<ServerId, Error> {
-    match named(word, "a server such as S1")? {
+    match parse_party(word, "a server such as S1")? {
         Party::Server(id) => Ok(id),
         Party::Client(id) => Err(word.error(format!("{id} is a client; expected a server such as S1"))),
     }
@@ -25,14 +25,14 @@ pub(super) fn server(word: &Word) -> Result<ServerId, Error> {
 
 /// Parses a server or a client, such as `S3` or `c1`.
 pub(super) fn party(word: &Word) -> Result<Party, Error> {
-    named(word, "a server such as S1 or a client such as c1")
+    parse_party(word, "a server such as S1 or a client such as c1")
 }
 
-fn named(word: &Word, expected: &str) -> Result<Party, Error> {
+fn parse_party(word: &Word, expected: &str) -> Result<Party, Error> {
     if word.is("leader") {
         return Ok(ServerId::LEADER.into());
     }
-    let number = named_number(word).filter(|(letter, _)| *letter != 'm').ok_or_else(|| {
+    let number = split_letter_and_number(word).filter(|(letter, _)| *letter != 'm').ok_or_else(|| {
         let is_number = number(word, 1, MAX_SERVERS.into()).is_ok();
         let meant = if is_number { format!(" (S{}?)", word.name()) } else { String::new() };
         word.error(format!("expected {expected}, found {}{meant}", word.name()))
@@ -47,11 +47,11 @@ fn named(word: &Word, expected: &str) -> Result<Party, Error> {
 
 /// Returns whether the word looks like a server or a client, of whatever number.
 pub(super) fn is_party(word: &Word) -> bool {
-    named_number(word).is_some_and(|(letter, _)| letter != 'm')
+    split_letter_and_number(word).is_some_and(|(letter, _)| letter != 'm')
 }
 
 /// Returns whether the word looks like an end of a link: a server, the leader or a client.
-pub(super) fn is_end(word: &Word) -> bool {
+pub(super) fn is_link_end(word: &Word) -> bool {
     is_party(word) || word.is("leader")
 }
 
@@ -62,12 +62,12 @@ pub(super) fn is_arrow(word: &Word) -> bool {
 
 /// Parses a message number, such as `m17`.
 pub(super) fn message_number(word: &Word) -> Option<u64> {
-    named_number(word).and_then(|(letter, number)| (letter == 'm').then_some(number?.into()))
+    split_letter_and_number(word).and_then(|(letter, number)| (letter == 'm').then_some(number?.into()))
 }
 
 /// Splits `S3`, `c1` or `m17` into a lower-case letter and a number, which is `None` on overflow.
-fn named_number(word: &Word) -> Option<(char, Option<u32>)> {
-    let text = word.bare()?.to_ascii_lowercase();
+fn split_letter_and_number(word: &Word) -> Option<(char, Option<u32>)> {
+    let text = word.unquoted_text()?.to_ascii_lowercase();
     let digits = text.strip_prefix(['s', 'c', 'm'])?;
     let is_number = !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit());
     is_number.then(|| (text.as_bytes()[0].into(), digits.parse().ok()))
@@ -75,7 +75,8 @@ fn named_number(word: &Word) -> Option<(char, Option<u32>)> {
 
 /// Parses an integer from `min` to `max`.
 pub(super) fn number(word: &Word, min: u64, max: u64) -> Result<u64, Error> {
-    let text = word.bare().filter(|text| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit()));
+    let text =
+        word.unquoted_text().filter(|text| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit()));
     let found = text.as_ref().and_then(|text| text.parse().ok()).filter(|n| (min..=max).contains(n));
     found.ok_or_else(|| {
         let error = word.error(format!("expected a number from {min} to {max}, found {}", word.name()));
@@ -92,7 +93,7 @@ pub(super) fn servers(word: &Word) -> Result<Vec<ServerId>, Error> {
 }
 
 /// Parses `true` or `false`.
-pub(super) fn truth(word: &Word) -> Result<bool, Error> {
+pub(super) fn boolean(word: &Word) -> Result<bool, Error> {
     match () {
         () if word.is("true") => Ok(true),
         () if word.is("false") => Ok(false),
@@ -157,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn terms_are_counted() {
+    fn repeated_terms_are_written_with_a_count() {
         let check = |text: &str, count: usize, printed: &str| {
             let terms = terms(&word(text)).unwrap();
             assert_eq!((terms.len(), print_terms(&terms).as_str()), (count, printed));

@@ -13,22 +13,25 @@ pub fn names() -> impl Iterator<Item = Candidate> {
 /// Returns the candidates after these words, the first of which may be a command.
 pub fn candidates_after(words: &[Word], known: &KnownNames) -> Vec<Candidate> {
     let Some((first, rest)) = words.split_first() else { return names().collect() };
-    if let Some(last) = rest.last().filter(|_| rest.iter().any(|word| word.begins_bare(b'@'))) {
+    if let Some(last) = rest.last().filter(|_| rest.iter().any(|word| word.starts_with_unquoted(b'@'))) {
         let how = ["local", "follower"].map(Candidate::of);
-        return addresses(known).chain(how.into_iter().filter(|_| last.begins_bare(b'@'))).collect();
+        return suffix_candidates(known)
+            .chain(how.into_iter().filter(|_| last.starts_with_unquoted(b'@')))
+            .collect();
     }
-    match first.bare().and_then(|name| Usage::of(name.as_bytes())) {
+    match first.unquoted_text().and_then(|name| Usage::of(name.as_bytes())) {
         None => Vec::new(),
-        Some(usage) if usage.name == "MULTI" => in_multi(rest, known),
+        Some(usage) if usage.name == "MULTI" => candidates_in_multi(rest, known),
         Some(usage) => {
-            let argument = argument(usage, rest).map_or_else(Vec::new, |name| named(name, rest, known));
-            argument.into_iter().chain(addresses(known)).collect()
+            let argument = next_argument_name(usage, rest)
+                .map_or_else(Vec::new, |name| candidates_for_argument(name, rest, known));
+            argument.into_iter().chain(suffix_candidates(known)).collect()
         }
     }
 }
 
 /// Returns the name of the next argument in the command's usage, such as `key`.
-fn argument(usage: &Usage, before: &[Word]) -> Option<&'static str> {
+fn next_argument_name(usage: &Usage, before: &[Word]) -> Option<&'static str> {
     let watches_prefix = usage.name == "WATCH" && before.first().is_some_and(|word| word.is("prefix"));
     let last = usage.arguments().last().filter(|_| usage.usage.ends_with('…'));
     match (usage.name, before.len()) {
@@ -38,7 +41,7 @@ fn argument(usage: &Usage, before: &[Word]) -> Option<&'static str> {
     }
 }
 
-fn named(argument: &str, before: &[Word], known: &KnownNames) -> Vec<Candidate> {
+fn candidates_for_argument(argument: &str, before: &[Word], known: &KnownNames) -> Vec<Candidate> {
     let key = before.first().map(Word::bytes).unwrap_or_default();
     match argument {
         "key" | "prefix" => known.keys().map(Candidate::unchecked).collect(),
@@ -67,7 +70,7 @@ fn stored_string(key: &[u8], known: &KnownNames) -> Option<String> {
 }
 
 /// Completes the last command of a `MULTI`.
-fn in_multi(words: &[Word], known: &KnownNames) -> Vec<Candidate> {
+fn candidates_in_multi(words: &[Word], known: &KnownNames) -> Vec<Candidate> {
     let stretches = text::split_at_semicolons(words);
     let last = stretches.last().map_or(&[][..], Vec::as_slice);
     let inner =
@@ -79,7 +82,7 @@ fn in_multi(words: &[Word], known: &KnownNames) -> Vec<Candidate> {
 }
 
 /// Returns the `@` suffixes that name a server or a revision.
-fn addresses(known: &KnownNames) -> impl Iterator<Item = Candidate> {
+fn suffix_candidates(known: &KnownNames) -> impl Iterator<Item = Candidate> {
     let servers = known.names.servers.iter().map(|id| format!("@{id}"));
     let revision = Some(known.store.revision()).filter(|revision| *revision > 0).map(|at| format!("@{at}"));
     servers.chain(revision).map(Candidate::of)

@@ -2,12 +2,12 @@
 
 use super::super::KnownNames;
 use super::super::fields::FIELDS;
-use super::super::help::{TOPICS, rest_of};
-use super::super::line::{FateIs, Item};
-use super::super::parse::condition::{ERRORS, SIMPLE};
-use super::super::parse::setup::GIVEN;
+use super::super::help::{TOPICS, skip_words};
+use super::super::line::{ExpectedFate, Item};
+use super::super::parse::condition::{ERROR_CODES, ONE_WORD_CONDITIONS};
+use super::super::parse::setup::GIVEN_FIELDS;
 use super::super::print_span;
-use super::super::statements::{STATEMENTS, StatementInfo, Takes};
+use super::super::statements::{ArgumentKind, STATEMENTS, StatementInfo};
 use super::super::text::{self, Word};
 use super::pairs::{Pair, load, pairs, settings};
 use super::{Candidate, command};
@@ -20,20 +20,20 @@ use crate::sim::statement::ClientId;
 use crate::store::value::Value;
 
 /// The source of candidates for one cluster.
-pub struct Offers<'a> {
+pub struct CandidateSource<'a> {
     pub known: &'a KnownNames,
 }
 
-impl Offers<'_> {
+impl CandidateSource<'_> {
     /// Returns the candidates after `before`. `typed` is the unfinished word.
     pub fn candidates_after(&self, before: &str, typed: &str) -> Vec<Candidate> {
         let Ok(words) = text::words(before) else { return Vec::new() };
         let Some((first, rest)) = words.split_first() else { return self.first_words() };
-        if first.bare().is_some_and(|name| name.ends_with(':')) {
+        if first.unquoted_text().is_some_and(|name| name.ends_with(':')) {
             return command::candidates_after(rest, self.known);
         }
         let of_command = || command::candidates_after(&words, self.known);
-        match first.bare().and_then(|name| StatementInfo::named(&name)) {
+        match first.unquoted_text().and_then(|name| StatementInfo::named(&name)) {
             Some(info) if info.name == "set" => self.setting_or_key(info, &words, before, typed),
             Some(info) => self.words(info, rest, before, typed),
             None => of_command(),
@@ -58,18 +58,20 @@ impl Offers<'_> {
         typed: &str,
     ) -> Vec<Candidate> {
         let settings = || self.words(info, &words[1..], before, typed);
-        let of_store = || command::candidates_after(words, self.known);
+        let store_command_for = || command::candidates_after(words, self.known);
         match words {
             [_, word, ..] if word.split_once(b'=').is_some() => settings(),
-            [_, _, ..] => of_store(),
-            [first] if first.bare().is_some_and(|name| name == "SET") && !typed.contains('=') => of_store(),
-            _ => [settings(), of_store()].concat(),
+            [_, _, ..] => store_command_for(),
+            [first] if first.unquoted_text().is_some_and(|name| name == "SET") && !typed.contains('=') => {
+                store_command_for()
+            }
+            _ => [settings(), store_command_for()].concat(),
         }
     }
 
     fn words(&self, info: &StatementInfo, rest: &[Word], before: &str, typed: &str) -> Vec<Candidate> {
         let takes = info.takes;
-        if takes.contains(&Takes::Condition)
+        if takes.contains(&ArgumentKind::Condition)
             && let Some(items) = self.items(rest)
         {
             return items;
@@ -77,40 +79,46 @@ impl Offers<'_> {
         takes.iter().flat_map(|takes| self.argument_candidates(*takes, rest, before, typed)).collect()
     }
 
-    fn argument_candidates(&self, takes: Takes, rest: &[Word], before: &str, typed: &str) -> Vec<Candidate> {
+    fn argument_candidates(
+        &self,
+        takes: ArgumentKind,
+        rest: &[Word],
+        before: &str,
+        typed: &str,
+    ) -> Vec<Candidate> {
         match takes {
-            Takes::Word("|") => vec![Candidate::partial("|", "| S25")],
-            Takes::Word(word) => vec![Candidate::of(word)],
-            Takes::Sample(words) => to_candidates(words),
-            Takes::Server => self.servers(""),
-            Takes::NewServer => {
+            ArgumentKind::Word("|") => vec![Candidate::partial("|", "| S25")],
+            ArgumentKind::Word(word) => vec![Candidate::of(word)],
+            ArgumentKind::Sample(words) => to_candidates(words),
+            ArgumentKind::Server => self.servers(""),
+            ArgumentKind::NewServer => {
                 let last = self.known.names.servers.last().map_or(0, |id| id.0);
                 vec![Candidate::of(format!("S{}", last + 1))]
             }
-            Takes::Client => self.clients().map(|id| Candidate::of(id.to_string())).collect(),
-            Takes::NewClient => vec![Candidate::of(self.new_client().to_string())],
-            Takes::Arrow => to_candidates(&["->", "-"]),
-            Takes::At => self.servers("@"),
-            Takes::Rule => RULES.iter().map(|info| Candidate::of(info.id)).collect(),
-            Takes::Setting => pairs(typed, settings(false)),
-            Takes::LinkSetting => pairs(typed, settings(true)),
-            Takes::Given => pairs(typed, self.given_fields()),
-            Takes::Load => pairs(typed, load()),
-            Takes::Message => self.messages(rest, typed),
-            Takes::Condition => self.conditions(rest, typed),
-            Takes::Moment => {
+            ArgumentKind::Client => self.clients().map(|id| Candidate::of(id.to_string())).collect(),
+            ArgumentKind::NewClient => vec![Candidate::of(self.new_client().to_string())],
+            ArgumentKind::Arrow => to_candidates(&["->", "-"]),
+            ArgumentKind::At => self.servers("@"),
+            ArgumentKind::Rule => RULES.iter().map(|info| Candidate::of(info.id)).collect(),
+            ArgumentKind::Setting => pairs(typed, settings(false)),
+            ArgumentKind::LinkSetting => pairs(typed, settings(true)),
+            ArgumentKind::Given => pairs(typed, self.given_fields()),
+            ArgumentKind::Load => pairs(typed, load()),
+            ArgumentKind::Message => self.messages(rest, typed),
+            ArgumentKind::Condition => self.conditions(rest, typed),
+            ArgumentKind::Moment => {
                 let next = Micros(self.known.now.0.next_multiple_of(1_000));
                 vec![Candidate::of(print_span(next))]
             }
-            Takes::Statement => match rest_of(&format!("{before}x"), 2) {
+            ArgumentKind::Statement => match skip_words(&format!("{before}x"), 2) {
                 Some(inner) => self.candidates_after(&inner[..inner.len() - 1], typed),
                 None => Vec::new(),
             },
-            Takes::Topic if rest.is_empty() => {
+            ArgumentKind::Topic if rest.is_empty() => {
                 let statements = STATEMENTS.iter().map(|info| Candidate::of(info.name));
                 statements.chain(command::names()).chain(to_candidates(&TOPICS)).collect()
             }
-            Takes::Topic => Vec::new(),
+            ArgumentKind::Topic => Vec::new(),
         }
     }
 
@@ -136,13 +144,13 @@ impl Offers<'_> {
             values: if name == "vote" { self.server_names() } else { Vec::new() },
             sample: if name == "snapshot" { "1:1" } else { "1" },
         };
-        GIVEN.iter().map(|name| pair(name)).collect()
+        GIVEN_FIELDS.iter().map(|name| pair(name)).collect()
     }
 
     /// Offers message kinds and ids, or the fields of a kind already typed.
     fn messages(&self, rest: &[Word], typed: &str) -> Vec<Candidate> {
         let kind = all_kinds().find(|(kind, _)| {
-            rest.iter().any(|word| word.bare().is_some_and(|bare| bare.eq_ignore_ascii_case(kind)))
+            rest.iter().any(|word| word.unquoted_text().is_some_and(|bare| bare.eq_ignore_ascii_case(kind)))
         });
         let fields =
             all_kinds().filter(|all| kind.is_none_or(|kind| kind.0 == all.0)).flat_map(|(_, fields)| *fields);
@@ -169,13 +177,16 @@ impl Offers<'_> {
             names.into_iter().map(|name| Pair { name, values: info.offers(&self.known.names), sample: "1" })
         });
         let rules = RULES.iter().map(|info| Candidate::of(info.id));
-        let words = to_candidates(&WORDS).into_iter().chain(to_candidates(&SIMPLE)).chain(self.servers(""));
+        let words = to_candidates(&CONDITION_KEYWORDS)
+            .into_iter()
+            .chain(to_candidates(&ONE_WORD_CONDITIONS))
+            .chain(self.servers(""));
         words
             .chain(self.clients().map(|id| Candidate::of(id.to_string())))
             .chain(pairs(typed, of_server.collect()))
-            .chain(to_candidates(&ANSWERS))
-            .chain(to_candidates(&ERRORS))
-            .chain(to_candidates(&FateIs::ALL.map(|(_, word)| word)))
+            .chain(to_candidates(&ANSWER_KEYWORDS))
+            .chain(to_candidates(&ERROR_CODES))
+            .chain(to_candidates(&ExpectedFate::ALL.map(|(_, word)| word)))
             .chain(to_candidates(&Invariant::ALL.map(Invariant::id)))
             .chain(rules)
             .chain(to_candidates(&["->", "-"]))
@@ -214,12 +225,12 @@ fn items(key: &[u8], value: &Value, bare: bool) -> Vec<Item> {
 }
 
 /// The keywords of conditions that have several words.
-const WORDS: [&str; 13] = [
+const CONDITION_KEYWORDS: [&str; 13] = [
     "not", "leader", "all", "reply", "sent", "fired", "violated", "holds", "lacks", "told", "fate", "at",
     "error",
 ];
 /// Answers that are words.
-const ANSWERS: [&str; 7] = ["OK", "nil", "yes", "no", "none", "pending", "unknown"];
+const ANSWER_KEYWORDS: [&str; 7] = ["OK", "nil", "yes", "no", "none", "pending", "unknown"];
 
 fn to_candidates(words: &[&str]) -> Vec<Candidate> {
     words.iter().map(|word| Candidate::of(*word)).collect()

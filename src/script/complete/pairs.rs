@@ -20,8 +20,8 @@ pub fn pairs(typed: &str, pairs: Vec<Pair>) -> Vec<Candidate> {
         };
         return pairs.iter().map(begun).collect();
     };
-    let (name, behind) = typed.split_at(at);
-    let signs = behind.len() - behind.trim_start_matches(['=', '!', '<', '>']).len();
+    let (name, after) = typed.split_at(at);
+    let signs = after.len() - after.trim_start_matches(['=', '!', '<', '>']).len();
     let compared = &typed[..at + signs];
     let of_name = pairs.into_iter().filter(|pair| pair.name.eq_ignore_ascii_case(name));
     of_name.flat_map(|pair| pair.values).map(|value| Candidate::of(format!("{compared}{value}"))).collect()

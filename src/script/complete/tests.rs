@@ -54,7 +54,7 @@ fn the_last_word_is_completed_from_the_tables() {
 }
 
 #[test]
-fn settings_have_names_and_values_and_do_not_hide_the_keys() {
+fn set_completes_both_settings_and_keys() {
     let check = |line: &str, expected: &[&str]| assert_eq!(words(line), expected, "{line}");
     check("set pre", &["prevote="]);
     check("set prevote=", &["prevote=on", "prevote=off"]);
@@ -133,7 +133,7 @@ fn message_ids_and_the_current_time_are_offered() {
 }
 
 /// Prefixes that are followed by free text.
-const FREE: [&str; 5] = ["case ", "note ", "seed ", "reply ", "\""];
+const FREE_TEXT_PREFIXES: [&str; 5] = ["case ", "note ", "seed ", "reply ", "\""];
 
 #[test]
 fn every_position_in_the_examples_has_a_completion() {
@@ -143,9 +143,9 @@ fn every_position_in_the_examples_has_a_completion() {
     let commands = USAGES.iter().map(|usage| format!("{} ", usage.name)).filter(|name| name != "UNWATCH ");
     let known = known();
     for line in statements.chain(conditions).chain(commands) {
-        let places = line.match_indices(' ').map(|(at, _)| &line[..=at]);
-        for place in places.filter(|place| !FREE.iter().any(|free| place.contains(free))) {
-            assert!(!complete(place, &known).words.is_empty(), "{place:?} of {line:?}");
+        let prefixes = line.match_indices(' ').map(|(at, _)| &line[..=at]);
+        for prefix in prefixes.filter(|prefix| !FREE_TEXT_PREFIXES.iter().any(|free| prefix.contains(free))) {
+            assert!(!complete(prefix, &known).words.is_empty(), "{prefix:?} of {line:?}");
         }
     }
 }

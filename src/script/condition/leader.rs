@@ -11,7 +11,7 @@ impl Scene<'_> {
     ///
     /// # Errors
     /// If the claim names the leader and there is none.
-    pub(super) fn named<'a>(&self, claim: &'a Claim) -> Result<Cow<'a, Claim>, String> {
+    pub(super) fn resolve_leader<'a>(&self, claim: &'a Claim) -> Result<Cow<'a, Claim>, String> {
         let mut says_leader = false;
         let leader = self.cluster.leader();
         let mut named = claim.clone();
@@ -37,7 +37,7 @@ impl Claim {
             Claim::Holds(who, _) | Claim::Lacks(who, _) => visit_subject(who, visit),
             Claim::Fields(who, fields) => {
                 visit_subject(who, visit);
-                fields.iter_mut().for_each(|field| of_field(field, visit));
+                fields.iter_mut().for_each(|field| visit_field(field, visit));
             }
             Claim::Sent(pattern, _) => pattern.each_server(visit),
             Claim::Fired(_, id) => visit(id),
@@ -58,7 +58,7 @@ fn visit_subject(who: &mut ClaimSubject, visit: &mut impl FnMut(&mut ServerId)) 
     }
 }
 
-fn of_field(claim: &mut FieldClaim, visit: &mut impl FnMut(&mut ServerId)) {
+fn visit_field(claim: &mut FieldClaim, visit: &mut impl FnMut(&mut ServerId)) {
     if let ServerField::Next(id) | ServerField::Match(id) = &mut claim.field {
         visit(id);
     }

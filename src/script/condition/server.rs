@@ -1,6 +1,6 @@
 //! Conditions on a server's fields. For a crashed server they read its disk.
 
-use super::{Found, sign, split_results};
+use super::{ClaimResult, sign, split_results};
 use crate::raft::progress::Progress;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Term};
@@ -14,13 +14,13 @@ pub fn of(machine: &Machine) -> Option<&Server> {
 }
 
 /// Checks each field against its claim.
-pub fn fields(id: ServerId, machine: &Machine, claims: &[FieldClaim]) -> Found {
-    let (held, failed) = split_results(claims.iter().map(|claim| of_field(machine, claim)));
+pub fn fields(id: ServerId, machine: &Machine, claims: &[FieldClaim]) -> ClaimResult {
+    let (held, failed) = split_results(claims.iter().map(|claim| check_field(machine, claim)));
     let describe = |parts: Vec<String>| format!("{id} {}", parts.join("; "));
     if failed.is_empty() { Ok(describe(held)) } else { Err(describe(failed)) }
 }
 
-fn of_field(machine: &Machine, claim: &FieldClaim) -> Found {
+fn check_field(machine: &Machine, claim: &FieldClaim) -> ClaimResult {
     let value = value(machine, claim.field);
     let holds = satisfies(value.as_ref(), claim.comparison, &claim.value);
     let found = match value {

@@ -5,10 +5,10 @@ use crate::sim::watch::WatchEvent;
 use crate::store::Value;
 
 /// Formats watch events as an expectation writes them.
-pub fn format_events<'a>(heard: impl Iterator<Item = &'a WatchEvent>) -> String {
-    let words: Vec<String> = heard
-        .map(|heard| match heard {
-            WatchEvent::Change(told) => told.to_string(),
+pub fn format_events<'a>(events: impl Iterator<Item = &'a WatchEvent>) -> String {
+    let words: Vec<String> = events
+        .map(|event| match event {
+            WatchEvent::Change(change) => change.to_string(),
             WatchEvent::Missed { .. } => "compacted".into(),
         })
         .collect();
@@ -16,12 +16,14 @@ pub fn format_events<'a>(heard: impl Iterator<Item = &'a WatchEvent>) -> String 
 }
 
 /// Returns whether a watch event matches.
-pub fn matches(heard: &WatchEvent, expected: &ExpectedWatchEvent) -> bool {
-    match (heard, expected) {
+pub fn matches(event: &WatchEvent, expected: &ExpectedWatchEvent) -> bool {
+    match (event, expected) {
         (WatchEvent::Missed { .. }, expected) => *expected == ExpectedWatchEvent::Compacted,
-        (WatchEvent::Change(told), ExpectedWatchEvent::Gone(key)) => told.value.is_none() && told.key == *key,
-        (WatchEvent::Change(told), ExpectedWatchEvent::Change(item)) => {
-            told.value.as_ref().is_some_and(|value| holds(&told.key, value, item))
+        (WatchEvent::Change(change), ExpectedWatchEvent::Gone(key)) => {
+            change.value.is_none() && change.key == *key
+        }
+        (WatchEvent::Change(change), ExpectedWatchEvent::Change(item)) => {
+            change.value.as_ref().is_some_and(|value| holds(&change.key, value, item))
         }
         (WatchEvent::Change(_), ExpectedWatchEvent::Compacted) => false,
     }

@@ -7,14 +7,14 @@ use crate::sim::statement::{Given, Party, Statement};
 
 /// The servers and clients that a line names, in order.
 #[derive(Default)]
-pub struct Named {
+pub struct NamedParties {
     /// Those that must already exist.
     pub needed: Vec<Party>,
     /// Those that the line creates.
     pub new: Vec<Party>,
 }
 
-impl Named {
+impl NamedParties {
     /// Adds the names in a line.
     pub fn line(&mut self, line: &Line) {
         match line {

@@ -15,7 +15,7 @@ pub const DEFAULT_CLIENT: ClientId = ClientId(1);
 /// Splits `c2:` or `c2:GET` into the client and the rest.
 pub fn split_client(word: &Word) -> Option<(Word, Word)> {
     let (client, rest) = word.split_once(b':')?;
-    let looks = values::is_party(&client) && !client.bare()?.starts_with(['s', 'S']);
+    let looks = values::is_party(&client) && !client.unquoted_text()?.starts_with(['s', 'S']);
     looks.then_some((client, rest))
 }
 
@@ -32,21 +32,21 @@ pub fn client_command(client: &Word, words: &[Word], end: Span) -> Result<Line, 
 
 /// Parses a command and its `@` suffixes.
 pub fn ask(client: ClientId, words: &[Word], end: Span) -> Result<Line, Error> {
-    let split = words.iter().position(|word| word.begins_bare(b'@')).unwrap_or(words.len());
-    let (asked, behind) = words.split_at(split);
-    let command = command(asked, behind.first().map_or(end, |word| word.span)).map_err(|error| {
+    let split = words.iter().position(|word| word.starts_with_unquoted(b'@')).unwrap_or(words.len());
+    let (asked, suffixes) = words.split_at(split);
+    let command = command(asked, suffixes.first().map_or(end, |word| word.span)).map_err(|error| {
         let is_value = |word: &&Word| {
             word.span.column == error.column
-                && word.split_once(b'@').is_some_and(|(_, name)| !values::is_end(&name))
+                && word.split_once(b'@').is_some_and(|(_, name)| !values::is_link_end(&name))
         };
-        match behind.first().filter(is_value) {
+        match suffixes.first().filter(is_value) {
             Some(word) => word
                 .error(format!("`@` names the server to ask; write such a value in quotes: {}", word.name())),
             None => error,
         }
     })?;
     let mut operation = Operation { command, at: None, how: ReadMode::AsSet, revision: None };
-    let mut cursor = Cursor::new(behind, ADDRESS_USAGE, end);
+    let mut cursor = Cursor::new(suffixes, ADDRESS_USAGE, end);
     while cursor.peek().is_some() {
         parse_address(&mut cursor, &mut operation)?;
     }
@@ -63,50 +63,55 @@ fn parse_address(words: &mut Cursor, operation: &mut Operation) -> Result<(), Er
         return Err(words.unexpected(word));
     };
     debug_assert!(!before.is_quoted(), "a word that starts with @ has no prefix");
-    if values::is_end(&name) {
-        return at_server(words, word, &name, operation);
+    if values::is_link_end(&name) {
+        return parse_target_server(words, word, &name, operation);
     }
     if operation.revision.is_some() {
         return Err(words.unexpected(word));
     }
-    reads_only(words, word, operation)?;
+    require_read_only(words, word, operation)?;
     let revision = values::number(&name, 0, values::MAX_NUMBER);
     operation.revision = Some(revision.map_err(|_| {
-        words.explained(name.error(format!("expected @S3, or @5 for a revision, found {}", word.name())))
+        words.with_usage(name.error(format!("expected @S3, or @5 for a revision, found {}", word.name())))
     })?);
     Ok(())
 }
 
-fn at_server(words: &mut Cursor, word: &Word, name: &Word, operation: &mut Operation) -> Result<(), Error> {
+fn parse_target_server(
+    words: &mut Cursor,
+    word: &Word,
+    name: &Word,
+    operation: &mut Operation,
+) -> Result<(), Error> {
     if operation.at.is_some() || operation.revision.is_some() {
         return Err(words.unexpected(word));
     }
-    operation.at = Some(values::server(name).map_err(|error| words.explained(error))?);
+    operation.at = Some(values::server(name).map_err(|error| words.with_usage(error))?);
     let how = words.peek();
     operation.how = match () {
         () if words.keyword("local") => ReadMode::Local,
         () if words.keyword("follower") => ReadMode::Follower,
         () => return Ok(()),
     };
-    how.map_or(Ok(()), |word| reads_only(words, word, operation))
+    how.map_or(Ok(()), |word| require_read_only(words, word, operation))
 }
 
-fn reads_only(words: &Cursor, word: &Word, operation: &Operation) -> Result<(), Error> {
+fn require_read_only(words: &Cursor, word: &Word, operation: &Operation) -> Result<(), Error> {
     let name = operation.command.name();
     let error = || word.error(format!("{} is for commands that read, {name} writes", word.name()));
-    if operation.command.reads_only() { Ok(()) } else { Err(words.explained(error())) }
+    if operation.command.reads_only() { Ok(()) } else { Err(words.with_usage(error())) }
 }
 
 /// Parses a command in our syntax or in that of Redis.
 pub fn command(words: &[Word], end: Span) -> Result<Command, Error> {
-    own_command(words, end).or_else(|error| match redis::translate(words) {
+    parse_native_command(words, end).or_else(|error| match redis::translate(words) {
         None => Err(error),
-        Some(ours) => own_command(&ours?, end),
+        Some(ours) => parse_native_command(&ours?, end),
     })
 }
 
 /// Calls the store's parser, and maps its error to a position.
-fn own_command(words: &[Word], end: Span) -> Result<Command, Error> {
+fn parse_native_command(words: &[Word], end: Span) -> Result<Command, Error> {
     if let [first, body @ .., last] = words
         && first.is("multi")
         && last.is("exec")
@@ -121,7 +126,7 @@ fn own_command(words: &[Word], end: Span) -> Result<Command, Error> {
         }
         [name, _, fields @ ..] if name.is("hset") && !fields.is_empty() => {
             arguments.truncate(2);
-            arguments.extend(hash(fields));
+            arguments.extend(hash_arguments(fields));
         }
         [name, pattern] if name.is("keys") => {
             arguments.truncate(1);
@@ -138,7 +143,7 @@ fn own_command(words: &[Word], end: Span) -> Result<Command, Error> {
 type Argument = (Bytes, Span);
 
 /// Reads hash fields as `field:value`, or as alternating fields and values if any word has no colon.
-fn hash(words: &[Word]) -> Vec<Argument> {
+fn hash_arguments(words: &[Word]) -> Vec<Argument> {
     let whole = |word: &Word| (word.value(), word.span);
     let is_pair = |word: &Word| word.bytes().contains(&b':');
     if !words.iter().all(is_pair) {
@@ -173,7 +178,7 @@ fn pair(word: &Word) -> Bytes {
 
 /// Converts a Redis pattern such as `user:*` to a prefix.
 fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
-    let text = pattern.bare().unwrap_or_default();
+    let text = pattern.unquoted_text().unwrap_or_default();
     match text.trim_end_matches('*') {
         _ if pattern.is_quoted() => Ok(Some((pattern.value(), pattern.span))),
         prefix if prefix.contains(['*', '?']) => Err(pattern.error(
@@ -187,26 +192,26 @@ fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
 /// Parses the commands between `MULTI` and `EXEC`. A quoted `;` does not separate them.
 fn parse_multi(body: &[Word], exec: Span) -> Result<Command, Error> {
     let parts = text::split_at_semicolons(body);
-    let places: Vec<Span> = parts.iter().map(|part| part.first().map_or(exec, |word| word.span)).collect();
+    let spans: Vec<Span> = parts.iter().map(|part| part.first().map_or(exec, |word| word.span)).collect();
     if let Some(nth) = parts.iter().position(Vec::is_empty) {
         return Err(Error::new(
-            places[nth],
+            spans[nth],
             "expected a store command here, as in `MULTI SET x 1; INCR n EXEC`",
         ));
     }
-    let ends = places.iter().skip(1).copied().chain([exec]);
+    let ends = spans.iter().skip(1).copied().chain([exec]);
     let commands = parts.iter().zip(ends).map(|(part, end)| command(part, end));
     Command::multi(commands.collect::<Result<_, _>>()?)
-        .map_err(|(nth, message)| Error::new(places[nth], message))
+        .map_err(|(nth, message)| Error::new(spans[nth], message))
 }
 
 /// Parses a text as one command.
-pub fn command_in(line: &str) -> Result<Command, Error> {
+pub fn parse_command_text(line: &str) -> Result<Command, Error> {
     let words = text::words(line)?;
     command(&words, Span { column: 1, length: 1 })
 }
 
 /// Returns whether a word is a store command or a known Redis command.
 pub fn is_command(word: &Word) -> bool {
-    redis::is_command(word) || word.bare().is_some_and(|name| Usage::of(name.as_bytes()).is_some())
+    redis::is_command(word) || word.unquoted_text().is_some_and(|name| Usage::of(name.as_bytes()).is_some())
 }

@@ -6,7 +6,7 @@ use crate::raft::{Micros, ServerId};
 use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::fields;
-use crate::script::line::{Claim, ClaimSubject, Condition, ExpectedWatchEvent, FateIs, Item, Reply};
+use crate::script::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Item, Reply};
 use crate::script::suggest::{did_you_mean, did_you_mean_or};
 use crate::script::text::{self, Word};
 use crate::script::values;
@@ -19,7 +19,7 @@ use super::message;
 pub fn condition(words: &mut Cursor) -> Result<Condition, Error> {
     let negated = words.keyword("not");
     let claim = claim(words)?;
-    words.end()?;
+    words.expect_end()?;
     Ok(Condition { negated, claim })
 }
 
@@ -28,26 +28,28 @@ fn claim(words: &mut Cursor) -> Result<Claim, Error> {
     if let Some(claim) = one_word_claim(first) {
         return Ok(claim);
     }
-    match first.bare().unwrap_or_default().to_ascii_lowercase().as_str() {
+    match first.unquoted_text().unwrap_or_default().to_ascii_lowercase().as_str() {
         "leader" => leader(words),
-        "all" => of_servers(ClaimSubject::All, words),
+        "all" => server_claim(ClaimSubject::All, words),
         "reply" => Ok(Claim::Reply(None, reply(words)?)),
         "sent" => Ok(Claim::Sent(message::pattern(words)?, message::count(words)?)),
         "fired" => fired(words),
         "violated" => words.one("an invariant", invariant).map(Claim::Violated),
-        _ if values::is_party(first) => match values::party(first).map_err(|error| words.explained(error))? {
-            Party::Server(id) => of_servers(ClaimSubject::One(id), words),
-            Party::Client(id) if words.keyword("reply") => Ok(Claim::Reply(Some(id), reply(words)?)),
-            Party::Client(id) if words.keyword("fate") => Ok(Claim::Fate(id, words.one("a fate", fate)?)),
-            Party::Client(id) if words.keyword("told") => Ok(Claim::Told(id, watch_events(words)?)),
-            Party::Client(_) => Err(words.missing_here("`reply`, `told` or `fate`")),
-        },
-        _ => Err(words.explained(unknown_condition(first))),
+        _ if values::is_party(first) => {
+            match values::party(first).map_err(|error| words.with_usage(error))? {
+                Party::Server(id) => server_claim(ClaimSubject::One(id), words),
+                Party::Client(id) if words.keyword("reply") => Ok(Claim::Reply(Some(id), reply(words)?)),
+                Party::Client(id) if words.keyword("fate") => Ok(Claim::Fate(id, words.one("a fate", fate)?)),
+                Party::Client(id) if words.keyword("told") => Ok(Claim::Told(id, watch_events(words)?)),
+                Party::Client(_) => Err(words.expected_here("`reply`, `told` or `fate`")),
+            }
+        }
+        _ => Err(words.with_usage(unknown_condition(first))),
     }
 }
 
 /// The conditions that are one word.
-pub const SIMPLE: [&str; 3] = ["refused", "safe", "linearizable"];
+pub const ONE_WORD_CONDITIONS: [&str; 3] = ["refused", "safe", "linearizable"];
 
 fn one_word_claim(word: &Word) -> Option<Claim> {
     match () {
@@ -68,13 +70,13 @@ fn unknown_condition(word: &Word) -> Error {
 fn leader(words: &mut Cursor) -> Result<Claim, Error> {
     let claims = |word: &Word| word.is("holds") || word.is("lacks") || word.split_comparison().is_some();
     if words.peek().is_some_and(claims) {
-        return of_servers(ClaimSubject::One(ServerId::LEADER), words);
+        return server_claim(ClaimSubject::One(ServerId::LEADER), words);
     }
     let who = if words.peek().is_some() { Some(words.server()?) } else { None };
     Ok(Claim::Leader(who))
 }
 
-fn of_servers(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, Error> {
+fn server_claim(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, Error> {
     match () {
         () if words.keyword("holds") => Ok(Claim::Holds(who, words.one("what it holds", item)?)),
         () if words.keyword("lacks") => Ok(Claim::Lacks(who, words.one("what it lacks", item)?)),
@@ -82,9 +84,9 @@ fn of_servers(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, Error> {
     }
 }
 
-fn fate(word: &Word) -> Result<FateIs, Error> {
-    let known = FateIs::ALL.map(|(_, name)| name);
-    let found = FateIs::ALL.iter().find(|(_, name)| word.is(name)).map(|(is, _)| *is);
+fn fate(word: &Word) -> Result<ExpectedFate, Error> {
+    let known = ExpectedFate::ALL.map(|(_, name)| name);
+    let found = ExpectedFate::ALL.iter().find(|(_, name)| word.is(name)).map(|(is, _)| *is);
     found.ok_or_else(|| word.error(format!("unknown fate {}{}", word.name(), did_you_mean(word, &known))))
 }
 
@@ -95,7 +97,7 @@ fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, Error> {
     }
     words.many("what it was told, such as x=1, -x or none", |word| match word.split_once(b'-') {
         _ if word.is("compacted") => Ok(ExpectedWatchEvent::Compacted),
-        Some((_, key)) if word.begins_bare(b'-') => match key.bytes() {
+        Some((_, key)) if word.starts_with_unquoted(b'-') => match key.bytes() {
             key if key.is_empty() => Err(word.error("expected a key after -")),
             key => Ok(ExpectedWatchEvent::Gone(key)),
         },
@@ -105,25 +107,25 @@ fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, Error> {
 
 /// Parses `x=1`, `h.k=v`, `s/v`, or a key alone.
 fn item(word: &Word) -> Result<Item, Error> {
-    let (place, value) = match word.split_once(b'=') {
-        Some((place, value)) => (place, Some(value.value())),
+    let (path, value) = match word.split_once(b'=') {
+        Some((path, value)) => (path, Some(value.value())),
         None => (word.clone(), None),
     };
-    let item = match (place.split_once(b'.'), place.split_once(b'/')) {
+    let item = match (path.split_once(b'.'), path.split_once(b'/')) {
         (Some((key, field)), slash)
             if slash.as_ref().is_none_or(|(before, _)| before.bytes().len() > key.bytes().len()) =>
         {
             Item::Field(key.bytes(), field.bytes(), value)
         }
         (_, Some((key, member))) if value.is_none() => Item::Member(key.bytes(), member.bytes()),
-        _ => Item::Key(place.bytes(), value),
+        _ => Item::Key(path.bytes(), value),
     };
     let (Item::Key(key, _) | Item::Field(key, ..) | Item::Member(key, _)) = &item;
     if key.is_empty() { Err(word.error("expected a key")) } else { Ok(item) }
 }
 
 /// The error codes that `reply error` accepts.
-pub const ERRORS: [&str; 9] = [
+pub const ERROR_CODES: [&str; 9] = [
     "WRONGTYPE",
     "NOTANUMBER",
     "OVERFLOW",
@@ -138,16 +140,16 @@ pub const ERRORS: [&str; 9] = [
 /// Parses an answer, or several separated by `;`.
 fn reply(words: &mut Cursor) -> Result<Reply, Error> {
     let parts = text::split_at_semicolons(words.rest());
-    let end = words.place();
+    let end = words.next_span();
     if let [one] = parts.as_slice() {
         let mut words = words.part(one, end);
         let reply = one_reply(&mut words)?;
-        return words.end().map(|()| reply);
+        return words.expect_end().map(|()| reply);
     }
     let each = parts.iter().map(|part| {
         let mut words = words.part(part, end);
         let reply = one_reply(&mut words)?;
-        words.end().map(|()| reply)
+        words.expect_end().map(|()| reply)
     });
     each.collect::<Result<_, _>>().map(Reply::Each)
 }
@@ -155,9 +157,9 @@ fn reply(words: &mut Cursor) -> Result<Reply, Error> {
 fn one_reply(words: &mut Cursor) -> Result<Reply, Error> {
     let first = words.next("an answer")?;
     if first.is_quoted() {
-        return values_of(first, words);
+        return value_list(first, words);
     }
-    match first.bare().unwrap_or_default().to_ascii_lowercase().as_str() {
+    match first.unquoted_text().unwrap_or_default().to_ascii_lowercase().as_str() {
         "ok" => Ok(Reply::Ok),
         "nil" => Ok(Reply::Nil),
         "yes" => Ok(Reply::Yes),
@@ -166,20 +168,20 @@ fn one_reply(words: &mut Cursor) -> Result<Reply, Error> {
         "pending" => Ok(Reply::Pending),
         "unknown" => Ok(Reply::Unknown),
         "error" => error_code(words),
-        other => number_or_span(other).ok_or_else(|| {
+        other => number_or_duration(other).ok_or_else(|| {
             let known =
                 "OK, nil, yes, no, a number, a duration, a value in quotes, error, pending or unknown";
-            words.explained(first.error(format!("expected {known}, found {}", first.name())))
+            words.with_usage(first.error(format!("expected {known}, found {}", first.name())))
         }),
     }
 }
 
-fn number_or_span(text: &str) -> Option<Reply> {
+fn number_or_duration(text: &str) -> Option<Reply> {
     let span = || duration::parse(text).map(|micros| Reply::Lasts(Micros(micros)));
     text.parse().ok().map(Reply::Count).or_else(span)
 }
 
-fn values_of(first: &Word, words: &mut Cursor) -> Result<Reply, Error> {
+fn value_list(first: &Word, words: &mut Cursor) -> Result<Reply, Error> {
     let mut all = vec![first.value()];
     while words.peek().is_some() {
         all.push(words.one("a value in quotes", |word| match word.is_quoted() {
@@ -195,9 +197,10 @@ fn error_code(words: &mut Cursor) -> Result<Reply, Error> {
         return Ok(Reply::Error(None));
     }
     words.one("an error", |word| {
-        let text = word.bare().unwrap_or_default();
-        let code = ERRORS.iter().find(|code| code.eq_ignore_ascii_case(&text));
-        let unknown = || word.error(format!("unknown error {}{}", word.name(), did_you_mean(word, &ERRORS)));
+        let text = word.unquoted_text().unwrap_or_default();
+        let code = ERROR_CODES.iter().find(|code| code.eq_ignore_ascii_case(&text));
+        let unknown =
+            || word.error(format!("unknown error {}{}", word.name(), did_you_mean(word, &ERROR_CODES)));
         Ok(Reply::Error(Some((*code.ok_or_else(unknown)?).into())))
     })
 }
@@ -205,7 +208,7 @@ fn error_code(words: &mut Cursor) -> Result<Reply, Error> {
 fn fired(words: &mut Cursor) -> Result<Claim, Error> {
     let rule = words.one("a rule", rule)?;
     if !words.keyword("at") {
-        return Err(words.missing_here("`at` and a server"));
+        return Err(words.expected_here("`at` and a server"));
     }
     Ok(Claim::Fired(rule, words.server()?))
 }

@@ -47,7 +47,7 @@ pub fn timeout(words: &mut Cursor) -> Result<Line, Error> {
 pub fn clock(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
     let statement = words.one("a speed such as 50%, or a jump such as +5s", |word| {
-        let back = word.begins_bare(b'-');
+        let back = word.starts_with_unquoted(b'-');
         match word.split_once(if back { b'-' } else { b'+' }).filter(|(sign, _)| sign.bytes().is_empty()) {
             Some((_, span)) => {
                 let by = measures::duration(&span, Micros(1), MAX_DURATION)?;
@@ -93,16 +93,16 @@ pub fn partition(words: &mut Cursor) -> Result<Line, Error> {
     let mut groups = vec![Vec::new()];
     let mut named = BTreeSet::new();
     for word in &parts {
-        let is_bar = word.bare().is_some_and(|text| text == "|");
+        let is_bar = word.unquoted_text().is_some_and(|text| text == "|");
         match groups.last_mut() {
             Some(group) if is_bar && group.is_empty() => {
-                return Err(words.explained(word.error("this group is empty")));
+                return Err(words.with_usage(word.error("this group is empty")));
             }
             _ if is_bar => groups.push(Vec::new()),
             group => {
-                let server = values::server(word).map_err(|error| words.explained(error))?;
+                let server = values::server(word).map_err(|error| words.with_usage(error))?;
                 if !named.insert(server) {
-                    return Err(words.explained(word.error(format!("{server} is named twice")).of_content()));
+                    return Err(words.with_usage(word.error(format!("{server} is named twice")).of_content()));
                 }
                 group.into_iter().for_each(|group| group.push(server));
             }
@@ -110,7 +110,7 @@ pub fn partition(words: &mut Cursor) -> Result<Line, Error> {
     }
     match (groups.last(), parts.last()) {
         (Some(group), Some(bar)) if group.is_empty() => {
-            Err(words.explained(bar.error("the group after it is empty")))
+            Err(words.with_usage(bar.error("the group after it is empty")))
         }
         _ => Ok(Line::Act(Statement::Partition(groups))),
     }

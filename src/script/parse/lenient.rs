@@ -38,12 +38,12 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
     }
     if let Some((client, command)) = ask::split_client(first) {
         let command = Some(command).filter(|command| !command.bytes().is_empty());
-        let ours = synonyms::of_store(command.as_ref().or(rest.first())?)?;
+        let ours = synonyms::store_command_for(command.as_ref().or(rest.first())?)?;
         let rest = if command.is_some() { rest } else { &rest[1..] };
-        let client = Word::typed(&format!("{}:", client.bare()?), first.span);
+        let client = Word::typed(&format!("{}:", client.unquoted_text()?), first.span);
         return Some([vec![client, Word::typed(ours, first.span)], rest.to_vec()].concat());
     }
-    let text = first.bare()?;
+    let text = first.unquoted_text()?;
     if text.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name).is_some()) {
         return rewritten(&[&[Word::typed("set", first.span)], words].concat());
     }
@@ -51,7 +51,7 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
         "?" => "help",
         text => match StatementInfo::named(text).filter(|info| info.name.eq_ignore_ascii_case(text)) {
             Some(info) => info.name,
-            None => synonyms::of_statement(first).or_else(|| synonyms::of_store(first))?,
+            None => synonyms::statement_for(first).or_else(|| synonyms::store_command_for(first))?,
         },
     };
     let rest = match name {
@@ -59,7 +59,7 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
             return None;
         }
         // Values and texts stay as they were typed.
-        _ if matches!(name, "case" | "note") || synonyms::of_store(first).is_some() => rest.to_vec(),
+        _ if matches!(name, "case" | "note") || synonyms::store_command_for(first).is_some() => rest.to_vec(),
         _ if rest.iter().any(|word| ["holds", "lacks", "reply", "told"].iter().any(|name| word.is(name))) => {
             join_split_words(rest)
         }
@@ -68,19 +68,21 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
     let rest = match name {
         "heal" if matches!(&rest[..], [all] if all.is("all") || all.is("network")) => Vec::new(),
         "transfer" if rest.first().is_some_and(|word| word.is("to")) => servers(&rest[1..]),
-        "partition" => groups(&rest),
+        "partition" => normalize_groups(&rest),
         "cut" | "heal" | "link" => normalize_link(&rest, "-"),
         "hold" | "release" | "drop" | "deliver" | "delay" | "duplicate" | "send" => {
             normalize_link(&rest, "->")
         }
         "reconfigure" | "settle" => servers(&rest),
-        "expect" => condition(&rest),
+        "expect" => normalize_condition(&rest),
         "run" => match rest.split_first() {
-            Some((until, rest)) if until.is("until") => [vec![until.clone()], condition(rest)].concat(),
+            Some((until, rest)) if until.is("until") => {
+                [vec![until.clone()], normalize_condition(rest)].concat()
+            }
             Some((word, rest)) if word.is("for") => rest.to_vec(),
             _ => rest,
         },
-        "case" | "note" => one_text(&rest),
+        "case" | "note" => join_as_text(&rest),
         name if SERVER_STATEMENTS.contains(&name) => servers(&rest),
         "clock" | "disk" => match rest.split_first() {
             Some((server, rest)) => [servers(std::slice::from_ref(server)), rest.to_vec()].concat(),
@@ -92,7 +94,7 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
 }
 
 /// Splits `kill S1, S2` or `kill S1; heal` into statements. Empty if the line is not of that form.
-pub fn several(words: &[Word]) -> Vec<Vec<Word>> {
+pub fn split_statements(words: &[Word]) -> Vec<Vec<Word>> {
     let stretches = crate::script::text::split_at_semicolons(words);
     if stretches.len() > 1 {
         return stretches.into_iter().filter(|stretch| !stretch.is_empty()).collect();
@@ -102,16 +104,16 @@ pub fn several(words: &[Word]) -> Vec<Vec<Word>> {
         && let [time, inner @ ..] = &join_split_words(rest)[..]
         && !inner.iter().any(|word| word.is("at"))
     {
-        let mut all = several(inner);
+        let mut all = split_statements(inner);
         if let Some(statement) = all.first_mut() {
             statement.splice(..0, [first.clone(), time.clone()]);
         }
         return all;
     }
-    let name = first.bare().and_then(|name| StatementInfo::named(&name)).map(|info| info.name);
-    let name = name.or_else(|| synonyms::of_statement(first)).unwrap_or_default();
+    let name = first.unquoted_text().and_then(|name| StatementInfo::named(&name)).map(|info| info.name);
+    let name = name.or_else(|| synonyms::statement_for(first)).unwrap_or_default();
     let servers = servers(rest);
-    match SERVER_STATEMENTS.contains(&name) && servers.len() > 1 && servers.iter().all(values::is_end) {
+    match SERVER_STATEMENTS.contains(&name) && servers.len() > 1 && servers.iter().all(values::is_link_end) {
         true => servers.into_iter().map(|server| vec![Word::typed(name, first.span), server]).collect(),
         false => Vec::new(),
     }
@@ -120,7 +122,7 @@ pub fn several(words: &[Word]) -> Vec<Vec<Word>> {
 /// Replaces `==` and `≥` by our signs, and drops a final full stop. If `commas`, also drops the commas that end words.
 fn without_punctuation(words: &[Word], commas: bool) -> Vec<Word> {
     let clean = |(index, word): (usize, &Word)| {
-        let Some(text) = word.bare() else { return word.clone() };
+        let Some(text) = word.unquoted_text() else { return word.clone() };
         let text = text.replace("==", "=").replace('≥', ">=").replace('≤', "<=").replace('≠', "!=");
         let is_dropped = |c| c == ',' && commas || c == '.' && index + 1 == words.len();
         Word::typed(text.strip_suffix(is_dropped).filter(|rest| !rest.is_empty()).unwrap_or(&text), word.span)
@@ -133,13 +135,13 @@ fn join_split_words(words: &[Word]) -> Vec<Word> {
     let mut all: Vec<Word> = Vec::new();
     let is_sign = |c: char| matches!(c, '=' | '!' | '<' | '>');
     for word in words {
-        let text = word.bare().unwrap_or_default();
-        let last = all.last().map(|last| (last.bare(), last.clone()));
+        let text = word.unquoted_text().unwrap_or_default();
+        let last = all.last().map(|last| (last.unquoted_text(), last.clone()));
         let Some((before, last)) = last else {
             all.push(word.clone());
             continue;
         };
-        let ends_with_sign = last.ends_bare(is_sign) && !values::is_arrow(&last);
+        let ends_with_sign = last.ends_with_unquoted(is_sign) && !values::is_arrow(&last);
         let begins_with_sign = text.starts_with(is_sign) && text != "<-" && !values::is_arrow(word);
         let is_measure = || {
             let number = before.as_ref().filter(|text| text.ends_with(|c: char| c.is_ascii_digit()));
@@ -148,7 +150,7 @@ fn join_split_words(words: &[Word]) -> Vec<Word> {
             };
             let is_unit = !text.is_empty() && text.chars().all(|c| c.is_alphabetic() || c == '%');
             number.is_some_and(|number| {
-                is_unit && (text == "%" || measures::any_duration(&whole(number)).is_some())
+                is_unit && (text == "%" || measures::parse_duration_leniently(&whole(number)).is_some())
             })
         };
         let is_range = text.starts_with("..") || before.as_ref().is_some_and(|text| text.ends_with(".."));
@@ -169,7 +171,7 @@ fn servers(words: &[Word]) -> Vec<Word> {
 
 /// Applies `change` to each word and splits it at spaces. Normalizes server names and drops fillers.
 fn split_and_normalize(words: &[Word], change: impl Fn(&str) -> String) -> Vec<Word> {
-    let pieces = |word: &Word| match word.bare() {
+    let pieces = |word: &Word| match word.unquoted_text() {
         None => vec![word.clone()],
         Some(text) => {
             let changed = change(&text);
@@ -194,8 +196,8 @@ fn server_name(word: &str) -> String {
 }
 
 /// Normalizes the groups of a partition: `S1,S2 | S3`, `S1,S2 S3`, `[S1 S2] [S3]` or `S1 S2 vs S3`.
-fn groups(words: &[Word]) -> Vec<Word> {
-    let texts: Vec<String> = words.iter().filter_map(Word::bare).collect();
+fn normalize_groups(words: &[Word]) -> Vec<Word> {
+    let texts: Vec<String> = words.iter().filter_map(Word::unquoted_text).collect();
     let has = |signs: &[char]| texts.iter().any(|text| text.contains(signs));
     let is_bracketed = has(&['[', '{', '(']);
     let has_bar = has(&['|', '/', ';']) || texts.iter().any(|text| text.eq_ignore_ascii_case("vs"));
@@ -233,17 +235,17 @@ fn normalize_link(words: &[Word], usual: &str) -> Vec<Word> {
     }
     let mut all: Vec<Word> = Vec::new();
     let mut ends = 0;
-    for (place, word) in words.iter().enumerate() {
+    for (index, word) in words.iter().enumerate() {
         if ends == 2 || word.split_comparison().is_some() && !values::is_arrow(word) && !has_arrow(word) {
-            all.extend_from_slice(&words[place..]);
+            all.extend_from_slice(&words[index..]);
             break;
         }
         for part in split_and_normalize(std::slice::from_ref(word), normalize_arrows) {
-            let is_end = values::is_end(&part);
-            if is_end && all.last().is_some_and(values::is_end) {
+            let is_link_end = values::is_link_end(&part);
+            if is_link_end && all.last().is_some_and(values::is_link_end) {
                 all.push(Word::typed(usual, part.span));
             }
-            ends += usize::from(is_end);
+            ends += usize::from(is_link_end);
             all.push(part);
         }
     }
@@ -251,7 +253,7 @@ fn normalize_link(words: &[Word], usual: &str) -> Vec<Word> {
 }
 
 fn has_arrow(word: &Word) -> bool {
-    word.bare().is_some_and(|text| normalize_arrows(&text) != text)
+    word.unquoted_text().is_some_and(|text| normalize_arrows(&text) != text)
 }
 
 fn normalize_arrows(text: &str) -> String {
@@ -269,14 +271,14 @@ fn normalize_arrows(text: &str) -> String {
 }
 
 /// Normalizes conditions such as `S1 is leader`, `leader = S2` and `S2 crashed`.
-fn condition(words: &[Word]) -> Vec<Word> {
-    let words = words.iter().filter(|word| !word.bare().is_some_and(|text| is_filler(&text)));
+fn normalize_condition(words: &[Word]) -> Vec<Word> {
+    let words = words.iter().filter(|word| !word.unquoted_text().is_some_and(|text| is_filler(&text)));
     let mut all: Vec<Word> = Vec::new();
     for word in words {
         // `S1.term=1`
         let dotted = word
             .split_once(b'.')
-            .filter(|(server, _)| values::is_end(server) && all.iter().all(|word| word.is("not")));
+            .filter(|(server, _)| values::is_link_end(server) && all.iter().all(|word| word.is("not")));
         let word = &dotted.map_or_else(
             || word.clone(),
             |(server, field)| {
@@ -295,15 +297,19 @@ fn condition(words: &[Word]) -> Vec<Word> {
             .split_comparison()
             .filter(|(name, ..)| name.is("leader") && !all.iter().any(values::is_party));
         let of_server = all.iter().any(|word| values::is_party(word) || word.is("all"));
-        let field =
-            |name: &str| Word::typed(&format!("{name}={}", word.bare().unwrap_or_default()), word.span);
+        let field = |name: &str| {
+            Word::typed(&format!("{name}={}", word.unquoted_text().unwrap_or_default()), word.span)
+        };
         match leader {
             Some((leader, _, id)) => all.extend([leader, id]),
             None if all.is_empty() && word.is("no") => all.push(Word::typed("not", word.span)),
             None if of_server && ROLES.iter().any(|role| word.is(role)) => all.push(field("role")),
             None if of_server && STATES.iter().any(|state| word.is(state)) => all.push(field("state")),
             None => {
-                match word.bare().filter(|_| word.split_comparison().is_some() && !values::is_arrow(word)) {
+                match word
+                    .unquoted_text()
+                    .filter(|_| word.split_comparison().is_some() && !values::is_arrow(word))
+                {
                     Some(claim) => all.push(Word::typed(&fields::normalize_spelling(&claim), word.span)),
                     None => all.push(word.clone()),
                 }
@@ -317,7 +323,7 @@ const ROLES: [&str; 5] = ["follower", "candidate", "precandidate", "leader", "le
 const STATES: [&str; 3] = ["running", "crashed", "paused"];
 
 /// Joins unquoted words into one text.
-fn one_text(words: &[Word]) -> Vec<Word> {
+fn join_as_text(words: &[Word]) -> Vec<Word> {
     match words {
         [first, .., last] if !words.iter().any(Word::is_quoted) => vec![first.up_to(last)],
         _ => words.to_vec(),

@@ -11,38 +11,38 @@ use crate::sim::statement::Statement;
 /// `transfer S2`
 pub fn transfer(words: &mut Cursor) -> Result<Line, Error> {
     let to = words.server()?;
-    Ok(Line::Act(Statement::Transfer { to, at: at(words)? }))
+    Ok(Line::Act(Statement::Transfer { to, at: optional_target(words)? }))
 }
 
 /// `add S6`, `add S6 learner`
 pub fn add(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
     let learner = words.keyword("learner");
-    Ok(Line::Act(Statement::Add { server, learner, at: at(words)? }))
+    Ok(Line::Act(Statement::Add { server, learner, at: optional_target(words)? }))
 }
 
 /// `promote S6`
 pub fn promote(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
-    Ok(Line::Act(Statement::Promote { server, at: at(words)? }))
+    Ok(Line::Act(Statement::Promote { server, at: optional_target(words)? }))
 }
 
 /// `demote S2`
 pub fn demote(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
-    Ok(Line::Act(Statement::Demote { server, at: at(words)? }))
+    Ok(Line::Act(Statement::Demote { server, at: optional_target(words)? }))
 }
 
 /// `remove S2`
 pub fn remove(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
-    Ok(Line::Act(Statement::Remove { server, at: at(words)? }))
+    Ok(Line::Act(Statement::Remove { server, at: optional_target(words)? }))
 }
 
 /// `reconfigure S1 S2 S6`
 pub fn reconfigure(words: &mut Cursor) -> Result<Line, Error> {
     let mut voters: Vec<ServerId> = vec![words.server()?];
-    while words.peek().is_some_and(|word| !word.begins_bare(b'@')) {
+    while words.peek().is_some_and(|word| !word.starts_with_unquoted(b'@')) {
         let server = words.one("a server", |word| match values::server(word)? {
             server if voters.contains(&server) => {
                 Err(word.error(format!("{server} is named twice")).of_content())
@@ -51,13 +51,13 @@ pub fn reconfigure(words: &mut Cursor) -> Result<Line, Error> {
         })?;
         voters.push(server);
     }
-    Ok(Line::Act(Statement::Reconfigure { voters, at: at(words)? }))
+    Ok(Line::Act(Statement::Reconfigure { voters, at: optional_target(words)? }))
 }
 
 /// Parses an optional `@S1`.
-fn at(words: &mut Cursor) -> Result<Option<ServerId>, Error> {
+fn optional_target(words: &mut Cursor) -> Result<Option<ServerId>, Error> {
     match words.peek() {
-        Some(word) if word.begins_bare(b'@') => words.one("@S1", server_at).map(Some),
+        Some(word) if word.starts_with_unquoted(b'@') => words.one("@S1", server_at).map(Some),
         _ => Ok(None),
     }
 }

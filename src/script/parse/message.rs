@@ -22,12 +22,13 @@ pub fn pattern(words: &mut Cursor) -> Result<Pattern, Error> {
         return Ok(Pattern::Number(MessageId(id)));
     }
     let between = words.between()?;
-    let kind = match words.peek().filter(|word| word.split_comparison().is_none() && !is_measure(word)) {
+    let kind = match words.peek().filter(|word| word.split_comparison().is_none() && !starts_with_digit(word))
+    {
         Some(_) => Some(words.one("a message", kind)?),
         None => None,
     };
     let mut fields = Vec::new();
-    while words.peek().is_some_and(|word| !is_count(word) && !is_measure(word)) {
+    while words.peek().is_some_and(|word| !is_count(word) && !starts_with_digit(word)) {
         fields.push(words.one("FIELD=VALUE", |word| field_test(word, kind))?);
     }
     Ok(Pattern::Fits { between, kind: kind.map(|(name, _)| name), fields })
@@ -42,8 +43,8 @@ pub fn count(words: &mut Cursor) -> Result<Option<(Comparison, u64)>, Error> {
 }
 
 /// Returns whether a word starts with a digit, like the `20ms` after a pattern.
-fn is_measure(word: &Word) -> bool {
-    word.bare().is_some_and(|text| text.starts_with(|first: char| first.is_ascii_digit()))
+fn starts_with_digit(word: &Word) -> bool {
+    word.unquoted_text().is_some_and(|text| text.starts_with(|first: char| first.is_ascii_digit()))
 }
 
 fn is_count(word: &Word) -> bool {
@@ -51,7 +52,7 @@ fn is_count(word: &Word) -> bool {
 }
 
 /// Parses a statement that takes a pattern, such as `hold MSG`.
-pub fn handling(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, Error> {
+pub fn pattern_statement(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, Error> {
     pattern(words).map(make).map(Line::Act)
 }
 
@@ -76,7 +77,7 @@ pub fn send(words: &mut Cursor) -> Result<Line, Error> {
     let Ends { from: Party::Server(from), to: Party::Server(to), both: false } = ends else {
         let span = first.expect("ends have a first word");
         return Err(
-            words.explained(Error::new(span, "a message made by hand goes from one server to another"))
+            words.with_usage(Error::new(span, "a message made by hand goes from one server to another"))
         );
     };
     let kind = words.one("a message", |word| {
@@ -104,7 +105,7 @@ fn given_field(word: &Word, kind: Kind, before: &[(&str, Field)]) -> Result<(&'s
 }
 
 fn kind(word: &Word) -> Result<Kind, Error> {
-    let text = word.bare().unwrap_or_default();
+    let text = word.unquoted_text().unwrap_or_default();
     let found = all_kinds().find(|(name, _)| name.eq_ignore_ascii_case(&text));
     found.copied().ok_or_else(|| {
         let known: Vec<&str> = all_kinds().map(|(name, _)| *name).collect();
@@ -126,7 +127,7 @@ fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, Error> {
 }
 
 fn field(name: &Word, of: Option<Kind>) -> Result<(&'static str, FieldKind), Error> {
-    let text = name.bare().unwrap_or_default();
+    let text = name.unquoted_text().unwrap_or_default();
     let kinds = all_kinds().filter(|kind| of.is_none_or(|of| of.0 == kind.0));
     let fields: Vec<(&str, FieldKind)> = kinds.flat_map(|(_, fields)| fields.iter().copied()).collect();
     let found = fields.iter().find(|(known, _)| known.eq_ignore_ascii_case(&text));
@@ -146,7 +147,7 @@ fn field_value(value: &Word, kind: FieldKind, name: &str) -> Result<Field, Error
             Party::Server(_) => Err(value.error("expected a client such as c1")),
         },
         FieldKind::Number => values::number(value, 0, MAX_NUMBER).map(Field::Number),
-        FieldKind::Bool => values::truth(value).map(Field::Bool),
+        FieldKind::Bool => values::boolean(value).map(Field::Bool),
         FieldKind::Server => values::server(value).map(Field::Server),
         FieldKind::Terms => values::terms(value).map(Field::Terms),
     }

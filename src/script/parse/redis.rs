@@ -10,11 +10,11 @@ use crate::store::{duration, text};
 
 /// How a Redis command is translated.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
+enum Translation {
     /// Only the name differs.
     Renamed(&'static str),
     /// A `MULTI` with one command per argument. The number says how many leading arguments they share.
-    Each(&'static str, usize),
+    PerArgument(&'static str, usize),
     /// A command that takes a time, and its default unit.
     Time(&'static str, &'static str),
     /// A special case with its own code.
@@ -23,47 +23,47 @@ enum Form {
     Unsupported(&'static str),
 }
 
-const COMMANDS: &[(&str, Form)] = &[
-    ("sadd", Form::Renamed("SSET")),
-    ("srem", Form::Renamed("SDEL")),
-    ("sismember", Form::Renamed("SHAS")),
-    ("smismember", Form::Each("SHAS", 1)),
-    ("hmset", Form::Renamed("HSET")),
-    ("hmget", Form::Each("HGET", 1)),
-    ("mget", Form::Each("GET", 0)),
-    ("mset", Form::Special),
-    ("unlink", Form::Renamed("DEL")),
-    ("delete", Form::Renamed("DEL")),
-    ("incrby", Form::Renamed("INCR")),
-    ("decr", Form::Special),
-    ("decrby", Form::Special),
-    ("pttl", Form::Renamed("TTL")),
-    ("expire", Form::Time("EXPIRE", "s")),
-    ("pexpire", Form::Time("EXPIRE", "ms")),
-    ("set", Form::Special),
-    ("setnx", Form::Special),
-    ("setex", Form::Special),
-    ("psetex", Form::Special),
-    ("getset", Form::Special),
-    ("scan", Form::Special),
-    ("hexists", Form::Unsupported("HGET key field")),
-    ("hvals", Form::Unsupported("HGETALL key")),
-    ("hsetnx", Form::Unsupported("HSET key field:value")),
-    ("hincrby", Form::Unsupported("INCR key n")),
-    ("msetnx", Form::Unsupported("MULTI CAS x nil 1; CAS y nil 2 EXEC")),
-    ("rename", Form::Unsupported("MULTI DEL old; SET new value EXEC")),
-    ("lpush", Form::Unsupported("APPEND key value")),
-    ("rpush", Form::Unsupported("APPEND key value")),
-    ("zadd", Form::Unsupported("HSET key field:value")),
-    ("spop", Form::Unsupported("SDEL key member")),
-    ("ping", Form::Unsupported("GET key")),
-    ("dbsize", Form::Unsupported("KEYS")),
-    ("exec", Form::Unsupported("MULTI SET x 1; INCR n EXEC")),
-    ("discard", Form::Unsupported("MULTI SET x 1; INCR n EXEC")),
-    ("flushall", Form::Unsupported("DEL key …")),
-    ("flushdb", Form::Unsupported("DEL key …")),
-    ("subscribe", Form::Unsupported("WATCH key")),
-    ("psubscribe", Form::Unsupported("WATCH PREFIX prefix")),
+const COMMANDS: &[(&str, Translation)] = &[
+    ("sadd", Translation::Renamed("SSET")),
+    ("srem", Translation::Renamed("SDEL")),
+    ("sismember", Translation::Renamed("SHAS")),
+    ("smismember", Translation::PerArgument("SHAS", 1)),
+    ("hmset", Translation::Renamed("HSET")),
+    ("hmget", Translation::PerArgument("HGET", 1)),
+    ("mget", Translation::PerArgument("GET", 0)),
+    ("mset", Translation::Special),
+    ("unlink", Translation::Renamed("DEL")),
+    ("delete", Translation::Renamed("DEL")),
+    ("incrby", Translation::Renamed("INCR")),
+    ("decr", Translation::Special),
+    ("decrby", Translation::Special),
+    ("pttl", Translation::Renamed("TTL")),
+    ("expire", Translation::Time("EXPIRE", "s")),
+    ("pexpire", Translation::Time("EXPIRE", "ms")),
+    ("set", Translation::Special),
+    ("setnx", Translation::Special),
+    ("setex", Translation::Special),
+    ("psetex", Translation::Special),
+    ("getset", Translation::Special),
+    ("scan", Translation::Special),
+    ("hexists", Translation::Unsupported("HGET key field")),
+    ("hvals", Translation::Unsupported("HGETALL key")),
+    ("hsetnx", Translation::Unsupported("HSET key field:value")),
+    ("hincrby", Translation::Unsupported("INCR key n")),
+    ("msetnx", Translation::Unsupported("MULTI CAS x nil 1; CAS y nil 2 EXEC")),
+    ("rename", Translation::Unsupported("MULTI DEL old; SET new value EXEC")),
+    ("lpush", Translation::Unsupported("APPEND key value")),
+    ("rpush", Translation::Unsupported("APPEND key value")),
+    ("zadd", Translation::Unsupported("HSET key field:value")),
+    ("spop", Translation::Unsupported("SDEL key member")),
+    ("ping", Translation::Unsupported("GET key")),
+    ("dbsize", Translation::Unsupported("KEYS")),
+    ("exec", Translation::Unsupported("MULTI SET x 1; INCR n EXEC")),
+    ("discard", Translation::Unsupported("MULTI SET x 1; INCR n EXEC")),
+    ("flushall", Translation::Unsupported("DEL key …")),
+    ("flushdb", Translation::Unsupported("DEL key …")),
+    ("subscribe", Translation::Unsupported("WATCH key")),
+    ("psubscribe", Translation::Unsupported("WATCH PREFIX prefix")),
 ];
 
 /// Returns whether a word is a known Redis command.
@@ -77,22 +77,22 @@ pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let (_, form) = COMMANDS.iter().find(|(name, _)| first.is(name))?;
     let name = |name: &str| Word::typed(name, first.span);
     Some(match *form {
-        Form::Renamed(ours) => Ok([vec![name(ours)], rest.to_vec()].concat()),
-        Form::Each(ours, before) if rest.len() > before => Ok(multi(
+        Translation::Renamed(ours) => Ok([vec![name(ours)], rest.to_vec()].concat()),
+        Translation::PerArgument(ours, before) if rest.len() > before => Ok(multi(
             first,
             rest[before..]
                 .iter()
                 .map(|word| [&[name(ours)], &rest[..before], std::slice::from_ref(word)].concat()),
         )),
-        Form::Each(ours, _) => Ok([vec![name(ours)], rest.to_vec()].concat()),
-        Form::Time(ours, unit) => {
+        Translation::PerArgument(ours, _) => Ok([vec![name(ours)], rest.to_vec()].concat()),
+        Translation::Time(ours, unit) => {
             let [key, time @ ..] = rest else { return Some(Ok(vec![name(ours)])) };
             Ok([vec![name(ours), key.clone()], with_unit(time, unit)].concat())
         }
-        Form::Unsupported(near) => {
+        Translation::Unsupported(near) => {
             Err(first.error(format!("the store has no {}; the closest is `{near}`", first.name())))
         }
-        Form::Special => return translate_special(first, rest),
+        Translation::Special => return translate_special(first, rest),
     })
 }
 
@@ -108,10 +108,10 @@ fn multi(first: &Word, commands: impl Iterator<Item = Vec<Word>>) -> Vec<Word> {
 
 fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let typed = |text: &str| Word::typed(text, first.span);
-    let name = first.bare()?.to_ascii_lowercase();
+    let name = first.unquoted_text()?.to_ascii_lowercase();
     Some(Ok(match (name.as_str(), rest) {
         ("set", [key, sign, value])
-            if sign.is("=") && key.bare().is_none_or(|name| SettingInfo::named(&name).is_none()) =>
+            if sign.is("=") && key.unquoted_text().is_none_or(|name| SettingInfo::named(&name).is_none()) =>
         {
             vec![typed("SET"), key.clone(), value.clone()]
         }
@@ -139,7 +139,7 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Er
         }
         ("decr", [key]) => vec![typed("INCR"), key.clone(), typed("-1")],
         ("decrby", [key, by]) => {
-            let by_text = by.bare()?;
+            let by_text = by.unquoted_text()?;
             let opposite = by_text.strip_prefix('-').map_or_else(|| format!("-{by_text}"), String::from);
             vec![typed("INCR"), key.clone(), Word::typed(&opposite, by.span)]
         }
@@ -198,7 +198,8 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
 fn with_unit(words: &[Word], unit: &str) -> Vec<Word> {
     let Some((first, last)) = words.first().zip(words.last()) else { return Vec::new() };
     let span: Span = first.span.to(last.span);
-    let text: String = words.iter().filter_map(Word::bare).collect();
-    let micros = measures::any_duration(&text).or_else(|| measures::any_duration(&format!("{text}{unit}")));
+    let text: String = words.iter().filter_map(Word::unquoted_text).collect();
+    let micros = measures::parse_duration_leniently(&text)
+        .or_else(|| measures::parse_duration_leniently(&format!("{text}{unit}")));
     micros.map_or_else(|| words.to_vec(), |micros| vec![Word::typed(&duration::print(micros), span)])
 }

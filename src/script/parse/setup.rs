@@ -35,7 +35,7 @@ pub fn given(words: &mut Cursor) -> Result<Line, Error> {
     let mut seen = Vec::new();
     while words.peek().is_some() {
         words.one("NAME=VALUE", |word| {
-            let (name, value) = named(word)?;
+            let (name, value) = split_given_field(word)?;
             if seen.contains(&name) {
                 return Err(word.error(format!("{name} is given twice")));
             }
@@ -55,13 +55,13 @@ fn numbered_server(word: &Word) -> Result<ServerId, Error> {
 }
 
 /// The fields of `given`.
-pub const GIVEN: [&str; 5] = ["term", "vote", "log", "commit", "snapshot"];
+pub const GIVEN_FIELDS: [&str; 5] = ["term", "vote", "log", "commit", "snapshot"];
 
-fn named(word: &Word) -> Result<(&'static str, Word), Error> {
+fn split_given_field(word: &Word) -> Result<(&'static str, Word), Error> {
     let (name, value) = word.split_once(b'=').unwrap_or((word.clone(), word.clone()));
-    let found = GIVEN.into_iter().find(|known| name.is(known) && word.split_once(b'=').is_some());
+    let found = GIVEN_FIELDS.into_iter().find(|known| name.is(known) && word.split_once(b'=').is_some());
     let unknown =
-        || name.error(format!("`given` has no field {}{}", name.name(), did_you_mean(&name, &GIVEN)));
+        || name.error(format!("`given` has no field {}{}", name.name(), did_you_mean(&name, &GIVEN_FIELDS)));
     Ok((found.ok_or_else(unknown)?, value))
 }
 
@@ -122,6 +122,6 @@ fn command_entry(part: &Word) -> Result<(Term, Command), Error> {
         text.split_once(':').ok_or_else(|| part.error("expected an entry such as \"1:SET x 1\""))?;
     let term = term.parse().ok().filter(|term| (1..=MAX_NUMBER).contains(term));
     let term = term.ok_or_else(|| part.error("expected a term before the `:`, as in \"1:SET x 1\""))?;
-    let command = ask::command_in(command).map_err(|error| part.error(error.message))?;
+    let command = ask::parse_command_text(command).map_err(|error| part.error(error.message))?;
     Ok((Term(term), command))
 }

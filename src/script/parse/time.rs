@@ -23,7 +23,7 @@ pub fn run(words: &mut Cursor) -> Result<Line, Error> {
         })?;
         return Ok(Line::Run(span));
     }
-    let start = words.place();
+    let start = words.next_span();
     let all = words.rest();
     let split = all.iter().rposition(|word| word.is("within"));
     let (asked, within) = split.map_or((all, &[][..]), |at| all.split_at(at));
@@ -36,7 +36,7 @@ pub fn run(words: &mut Cursor) -> Result<Line, Error> {
         }
         false => None,
     };
-    rest.end()?;
+    rest.expect_end()?;
     Ok(Line::RunUntil { condition, within })
 }
 
@@ -50,7 +50,7 @@ pub fn step(words: &mut Cursor) -> Result<Line, Error> {
 
 /// `at 1500ms/2 STATEMENT`
 pub fn at(words: &mut Cursor) -> Result<Line, Error> {
-    let (time, nth) = words.one("a moment such as 1500ms", moment)?;
+    let (time, nth) = words.one("a moment such as 1500ms", parse_time)?;
     let inner = words.rest();
     let line = match inner.first() {
         None => None,
@@ -69,7 +69,7 @@ fn timed_line(first: &Word, words: &[Word]) -> Result<Line, Error> {
     }
 }
 
-fn moment(word: &Word) -> Result<(Time, Option<u32>), Error> {
+fn parse_time(word: &Word) -> Result<(Time, Option<u32>), Error> {
     let (time, nth) = word.split_once(b'/').map_or((word.clone(), None), |(time, nth)| (time, Some(nth)));
     let time = measures::duration(&time, Micros(0), MAX_TIME)?;
     let nth = nth.map(|nth| values::number(&nth, 0, MAX_STEPS)).transpose()?;

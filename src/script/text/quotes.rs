@@ -13,7 +13,7 @@ pub struct Quoted {
 }
 
 /// Each opening quote with the quotes that may close it. Editors sometimes make only one quote of a pair curly.
-const MARKS: &[(char, &[char])] = &[
+const QUOTE_PAIRS: &[(char, &[char])] = &[
     ('"', &['”', '“']),
     ('“', &['”', '"', '“']),
     ('”', &['”', '"']),
@@ -27,24 +27,26 @@ const MARKS: &[(char, &[char])] = &[
 ];
 
 /// Single quotes, which can also be apostrophes.
-const SINGLE: [char; 4] = ['\'', '‘', '’', '‚'];
+const SINGLE_QUOTES: [char; 4] = ['\'', '‘', '’', '‚'];
 
 /// Characters that may follow a closing single quote. A quote followed by a letter is an apostrophe.
-const AFTER: [char; 10] = ['=', ':', ',', '.', ';', '/', '*', ')', ']', '}'];
+const ALLOWED_AFTER_CLOSING_QUOTE: [char; 10] = ['=', ':', ',', '.', ';', '/', '*', ')', ']', '}'];
 
 /// Returns whether a quotation or a JSON value may begin with this character.
 pub fn is_opening(c: char) -> bool {
-    matches!(c, '{' | '[') || MARKS.iter().any(|(mark, _)| *mark == c)
+    matches!(c, '{' | '[') || QUOTE_PAIRS.iter().any(|(mark, _)| *mark == c)
 }
 
 /// Returns the quotation that starts at `at`, or `None` if none starts there or it is not closed.
 pub fn closing(line: &[char], at: usize) -> Option<Quoted> {
     let opening = line[at];
-    let (_, closers) = MARKS.iter().find(|(mark, _)| *mark == opening)?;
-    let is_plain = SINGLE.contains(&opening);
-    let ends_word = |place: usize| line.get(place + 1).is_none_or(|c| c.is_whitespace() || AFTER.contains(c));
-    let closes = |place: &usize| {
-        closers.contains(&line[*place]) && line[place - 1] != '\\' && (!is_plain || ends_word(*place))
+    let (_, closers) = QUOTE_PAIRS.iter().find(|(mark, _)| *mark == opening)?;
+    let is_plain = SINGLE_QUOTES.contains(&opening);
+    let ends_word = |index: usize| {
+        line.get(index + 1).is_none_or(|c| c.is_whitespace() || ALLOWED_AFTER_CLOSING_QUOTE.contains(c))
+    };
+    let closes = |index: &usize| {
+        closers.contains(&line[*index]) && line[index - 1] != '\\' && (!is_plain || ends_word(*index))
     };
     let end = (at + 1..line.len()).find(closes)?;
     // French puts spaces inside its quotes: « Ada ».
@@ -62,7 +64,7 @@ pub fn json_end(line: &[char], at: usize) -> Option<usize> {
     if !matches!(line[at], '{' | '[') {
         return None;
     }
-    for (place, c) in line.iter().enumerate().skip(at) {
+    for (index, c) in line.iter().enumerate().skip(at) {
         match c {
             _ if is_escaped => is_escaped = false,
             '\\' if in_text => is_escaped = true,
@@ -71,7 +73,7 @@ pub fn json_end(line: &[char], at: usize) -> Option<usize> {
             '{' => open.push('}'),
             '[' => open.push(']'),
             '}' | ']' if open.pop() != Some(*c) => return None,
-            '}' | ']' if open.is_empty() => return has_text.then_some(place + 1),
+            '}' | ']' if open.is_empty() => return has_text.then_some(index + 1),
             _ => {}
         }
     }

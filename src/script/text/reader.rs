@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::quotes::{closing, is_opening, json_end};
-use super::{Letter, Word};
+use super::{Word, WordByte};
 use crate::script::error::{Error, Span};
 
 /// Returns the words of a line.
@@ -30,7 +30,7 @@ struct Reader {
 }
 
 /// The limit for `searched`, which avoids quadratic time.
-const MAX_SEARCHED: usize = 1_000_000;
+const MAX_SEARCHED_CHARS: usize = 1_000_000;
 
 impl Reader {
     fn new(line: &str) -> Reader {
@@ -77,19 +77,19 @@ impl Reader {
     /// Reads a quotation or a JSON value. Returns false if none starts here.
     fn quotation(&mut self, opening: char, word: &mut Word) -> Result<bool, Error> {
         let is_mark = opening == '"' || is_opening(opening);
-        if !is_mark || opening != '"' && self.searched > MAX_SEARCHED {
+        if !is_mark || opening != '"' && self.searched > MAX_SEARCHED_CHARS {
             return Ok(false);
         }
         if let Some(end) = json_end(&self.line, self.at) {
-            for place in self.at..end {
-                word.push(self.line[place], true, place + 1);
+            for index in self.at..end {
+                word.push(self.line[index], true, index + 1);
             }
             self.at = end;
             return Ok(true);
         }
         if opening == '"' {
             self.at += 1;
-            self.straight(word)?;
+            self.read_double_quoted(word)?;
             return Ok(true);
         }
         let Some(quoted) = closing(&self.line, self.at) else {
@@ -114,7 +114,7 @@ impl Reader {
     }
 
     /// Reads up to the closing `"`, or up to a curly one if there is no other.
-    fn straight(&mut self, word: &mut Word) -> Result<(), Error> {
+    fn read_double_quoted(&mut self, word: &mut Word) -> Result<(), Error> {
         let opening = self.at;
         loop {
             let column = self.at + 1;
@@ -147,7 +147,7 @@ impl Reader {
             Some('x') => {
                 let byte =
                     self.byte().ok_or_else(|| self.error_at(column, "`\\x` needs two hexadecimal digits"))?;
-                word.letters.push(Letter { byte, quoted: true, column });
+                word.letters.push(WordByte { byte, quoted: true, column });
             }
             _ => {
                 return Err(self.error_at(
