@@ -10,7 +10,7 @@ use super::report::{Report, ViolationDetails};
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 use crate::sim::statement::ClientId;
-use crate::store::wire::asked_by;
+use crate::store::wire::client_and_sequence;
 
 /// A client and the number of its request.
 type RequestKey = (u32, u64);
@@ -50,7 +50,7 @@ impl Refusals {
         }
         self.last = index;
         let Payload::Command(bytes) = payload else { return };
-        let Some((client, sequence)) = asked_by(bytes).filter(|_| !repeated) else { return };
+        let Some((client, sequence)) = client_and_sequence(bytes).filter(|_| !repeated) else { return };
         self.applied.insert(client, (sequence, index, server));
         if self.refused.contains(&(client, sequence)) {
             report_applied_refusal((client, sequence), index, server, report);

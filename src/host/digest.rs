@@ -93,7 +93,7 @@ mod tests {
         fn the_tracked_sum_is_that_of_the_whole_store(commands in random::commands()) {
             let mut store = Store::new();
             let mut sum = RecordSum::of(&store);
-            for request in commands.into_iter().map(Request::of_nobody) {
+            for request in commands.into_iter().map(Request::without_session) {
                 let (before, sum_before) = (store.clone(), sum.0);
                 sum.track(&mut store, request.command.keys(), |store| store.serve(&request, Guarantee::AtLeastOnce));
                 prop_assert_eq!(sum.0, RecordSum::of(&store).0);

@@ -19,7 +19,7 @@ impl<'de> Deserialize<'de> for Store {
 
 impl Serialize for Command {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_bytes(&encode_request(&Request::of_nobody(self.clone())))
+        serializer.serialize_bytes(&encode_request(&Request::without_session(self.clone())))
     }
 }
 

@@ -17,7 +17,7 @@ use super::statement::ClientId;
 use crate::raft::Index;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
-use crate::store::wire::asked_by;
+use crate::store::wire::client_and_sequence;
 use crate::store::{Code, Response};
 
 /// The real outcome of a write.
@@ -170,7 +170,7 @@ fn unapplied(from: Index, entries: &[Entry], applied: Index) -> impl Iterator<It
 
 fn request_in_entry(entry: &Entry) -> Option<RequestKey> {
     match &entry.payload {
-        Payload::Command(bytes) => asked_by(bytes),
+        Payload::Command(bytes) => client_and_sequence(bytes),
         Payload::Noop | Payload::Configuration(_) => None,
     }
 }

@@ -127,7 +127,7 @@ fn disk_from_given(given: &Given, first: &Configuration) -> Result<Durable, Refu
 
 fn entry(term: Term, command: Option<&Command>) -> Entry {
     let payload = command.map_or(Payload::Noop, |command| {
-        Payload::Command(encode_request(&Request::of_nobody(command.clone())).into())
+        Payload::Command(encode_request(&Request::without_session(command.clone())).into())
     });
     Entry { term, stamp: Time(0), payload }
 }

@@ -120,7 +120,7 @@ impl Command {
     }
 
     /// Whether the command is or contains `KEYS`, whose answer can depend on any key.
-    pub fn looks_at_all(&self) -> bool {
+    pub fn reads_all_keys(&self) -> bool {
         self.parts().iter().any(|part| matches!(part, Command::Keys { .. }))
     }
 
@@ -279,6 +279,14 @@ fn assignment((field, value): &(Bytes, Bytes)) -> String {
 
 fn first(words: &[Bytes]) -> String {
     words.first().map_or_else(String::new, |word| text::escaped(word))
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Command {
+    pub fn looks_at_all(&self) -> bool {
+        self.reads_all_keys()
+    }
 }
 
 #[cfg(test)]

@@ -113,15 +113,15 @@ impl Store {
     }
 
     fn text(&self, command: &Command) -> Result<Option<&Bytes>, Error> {
-        self.view(command, Kind::String, Value::string)
+        self.read_value(command, Kind::String, Value::string)
     }
 
     fn fields(&self, command: &Command) -> Result<Option<&BTreeMap<Bytes, Bytes>>, Error> {
-        self.view(command, Kind::Hash, Value::hash)
+        self.read_value(command, Kind::Hash, Value::hash)
     }
 
     fn members(&self, command: &Command) -> Result<Option<&BTreeSet<Bytes>>, Error> {
-        self.view(command, Kind::Set, Value::set)
+        self.read_value(command, Kind::Set, Value::set)
     }
 
     /// Returns the key's number plus `by`. A missing key counts as 0.
@@ -132,7 +132,7 @@ impl Store {
     }
 
     /// Reads the key's value as the type `needs`; `None` if the key does not exist.
-    fn view<'a, T>(
+    fn read_value<'a, T>(
         &'a self,
         command: &Command,
         needs: Kind,

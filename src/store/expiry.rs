@@ -62,9 +62,9 @@ mod tests {
     use crate::store::{Guarantee, random};
 
     /// Runs lines of `at command -> answer`, `at` being the entry's stamp in milliseconds.
-    fn check(story: &str) -> Store {
+    fn check(script: &str) -> Store {
         let mut store = Store::new();
-        let lines = story.lines().map(str::trim).filter(|line| !line.is_empty());
+        let lines = script.lines().map(str::trim).filter(|line| !line.is_empty());
         for (line, index) in lines.zip(1..) {
             let (command, answer) = line.split_once(" -> ").unwrap();
             let (at, command) = command.split_once(' ').unwrap();
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_that_falls_back_does_not_keep_a_key() {
+    fn an_earlier_stamp_does_not_delay_expiry() {
         let mut store = check("50 SET x 1 TTL 10ms -> OK");
         store.apply_nothing(2, 60_000);
         assert!(store.get(b"x").is_none());
@@ -148,7 +148,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_list_of_deadlines_follows_from_the_keys(store in random::store()) {
+        fn the_deadline_index_matches_the_records(store in random::store()) {
             prop_assert_eq!(&*store.deadlines, &deadlines(&store.records));
             prop_assert!(store.deadlines.iter().all(|(deadline, _)| *deadline > store.clock));
         }

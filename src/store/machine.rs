@@ -189,7 +189,7 @@ impl Store {
     /// Deletes the hashes and sets that the command left empty.
     fn remove_emptied(&mut self, command: &Command) {
         for key in command.keys() {
-            if self.get(key).is_some_and(|record| record.value.is_gone()) {
+            if self.get(key).is_some_and(|record| record.value.is_empty_collection()) {
                 self.remove(key);
             }
         }
@@ -248,13 +248,13 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::store::naive::Naive;
+    use crate::store::naive::NaiveStore;
     use crate::store::random;
 
     /// Runs lines of `command -> answer` from the empty store.
-    fn check(story: &str) -> Store {
+    fn check(script: &str) -> Store {
         let mut store = Store::new();
-        let lines = story.lines().map(str::trim).filter(|line| !line.is_empty());
+        let lines = script.lines().map(str::trim).filter(|line| !line.is_empty());
         for (line, index) in lines.zip(1..) {
             let (command, answer) = line.split_once(" -> ").unwrap();
             let applied = store.apply(index, 0, &random::request_of(command, index), Guarantee::ExactlyOnce);
@@ -374,7 +374,7 @@ mod tests {
         let mut store = check("SET x 1 -> OK");
         let mut append = |length: usize, answer: &str| {
             let command = Command::Append { key: b"x".into(), value: vec![b'a'; length] };
-            let request = Request::of_nobody(command);
+            let request = Request::without_session(command);
             let applied = store.apply(2, 0, &request, Guarantee::ExactlyOnce);
             assert_eq!(applied.response.to_string(), answer);
         };
@@ -482,11 +482,11 @@ mod tests {
     proptest! {
         #[test]
         fn answers_match_the_naive_store(commands in random::commands()) {
-            let (mut store, mut naive) = (Store::new(), Naive::default());
+            let (mut store, mut naive) = (Store::new(), NaiveStore::default());
             // The naive store has no revisions; `revisions.rs` and `watch.rs` test those.
-            let is_supported = |command: &&Command| !random::OF_REVISIONS.contains(&command.name());
+            let is_supported = |command: &&Command| !random::REVISION_COMMANDS.contains(&command.name());
             for (command, index) in commands.iter().filter(is_supported).zip(1..) {
-                let request = Request::of_nobody(command.clone());
+                let request = Request::without_session(command.clone());
                 let now = 1000 * index;
                 store.apply_nothing(index, now);
                 let read = command.reads_only().then(|| store.read(command, None));
@@ -516,7 +516,7 @@ mod tests {
             let mut store = Store::new();
             for command in commands {
                 let before = store.clone();
-                let request = Request::of_nobody(command);
+                let request = Request::without_session(command);
                 let applied = store.apply(1, 0, &request, Guarantee::AtLeastOnce);
                 prop_assert_eq!(store.revision() - before.revision(), u64::from(applied.changed));
                 prop_assert!(applied.changed || store.records == before.records);

@@ -13,7 +13,7 @@ pub const MAX_COMMANDS: usize = 100;
 pub use MAX_COMMANDS as MOST;
 
 /// The commands that are not allowed in a `MULTI`.
-const FORBIDDEN: [&str; 4] = ["MULTI", "HISTORY", "WATCH", "UNWATCH"];
+const FORBIDDEN_COMMANDS: [&str; 4] = ["MULTI", "HISTORY", "WATCH", "UNWATCH"];
 
 impl Command {
     /// Combines commands into a `MULTI`.
@@ -25,7 +25,7 @@ impl Command {
             let found = commands.len();
             return Err((0, format!("`MULTI` takes 1 to {MAX_COMMANDS} commands, found {found}")));
         }
-        let forbidden = commands.iter().position(|command| FORBIDDEN.contains(&command.name()));
+        let forbidden = commands.iter().position(|command| FORBIDDEN_COMMANDS.contains(&command.name()));
         match forbidden {
             Some(nth) => Err((nth, format!("`{}` is not allowed in a `MULTI`", commands[nth].name()))),
             None => Ok(Command::Multi { commands }),
@@ -154,7 +154,7 @@ mod tests {
     #[test]
     fn it_prints_as_one_would_type_it() {
         let request =
-            Request::of_nobody(Command::parse(&random::words("multi set x a=b; get x exec")).unwrap());
+            Request::without_session(Command::parse(&random::words("multi set x a=b; get x exec")).unwrap());
         assert_eq!(request.command.to_string(), "MULTI SET x \"a=b\"; GET x EXEC");
         assert_eq!(request.command.short(), "[x a=…");
     }

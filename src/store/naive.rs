@@ -7,7 +7,7 @@ use std::collections::{HashMap, HashSet};
 use super::Bytes;
 
 #[derive(Clone, Default)]
-pub struct Naive {
+pub struct NaiveStore {
     strings: HashMap<Bytes, Bytes>,
     hashes: HashMap<Bytes, HashMap<Bytes, Bytes>>,
     sets: HashMap<Bytes, HashSet<Bytes>>,
@@ -15,7 +15,7 @@ pub struct Naive {
     now: u64,
 }
 
-impl Naive {
+impl NaiveStore {
     pub fn len(&self) -> usize {
         self.strings.len() + self.hashes.len() + self.sets.len()
     }

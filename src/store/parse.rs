@@ -64,7 +64,7 @@ impl Command {
             "HISTORY" => Command::History { key: rest.name()? },
             name => unreachable!("{name} is in USAGES but is not parsed"),
         };
-        rest.end()?;
+        rest.expect_end()?;
         Ok(command)
     }
 }
@@ -200,7 +200,7 @@ impl<'a> Words<'a> {
         Ok(all)
     }
 
-    fn end(&mut self) -> Result<(), CommandError> {
+    fn expect_end(&mut self) -> Result<(), CommandError> {
         match self.words.get(self.at) {
             None => Ok(()),
             Some(_) => {

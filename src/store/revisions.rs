@@ -131,9 +131,9 @@ mod tests {
     use crate::store::{Guarantee, Request, random};
 
     /// Runs lines of `command -> answer`. A command that ends in `@5` reads revision 5.
-    fn check(revisions: u64, story: &str) -> Store {
+    fn check(revisions: u64, script: &str) -> Store {
         let mut store = Store::new();
-        let lines = story.lines().map(str::trim).filter(|line| !line.is_empty());
+        let lines = script.lines().map(str::trim).filter(|line| !line.is_empty());
         for (line, index) in lines.zip(1..) {
             let (command, answer) = line.split_once(" -> ").unwrap();
             let (command, as_of) = command
@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn a_read_as_of_a_revision_sees_what_was_there_then() {
+    fn reading_an_old_revision_returns_the_old_values() {
         check(
             9,
             r#"
@@ -224,7 +224,7 @@ mod tests {
         fn earlier_states_are_rebuilt_exactly(commands in random::commands(), revisions in 0..30u64) {
             let (mut store, mut then) = (Store::new(), vec![Store::new()]);
             for (command, index) in commands.into_iter().zip(1..) {
-                let request = Request { revisions, ..Request::of_nobody(command) };
+                let request = Request { revisions, ..Request::without_session(command) };
                 // Expiring keys make a separate revision.
                 store.apply_nothing(index, 1000 * index);
                 (store.revision() >= then.len() as u64).then(|| then.push(store.clone()));
@@ -246,7 +246,7 @@ mod tests {
         fn history_agrees_with_reads_of_old_revisions(commands in random::commands()) {
             let mut store = Store::new();
             for (command, index) in commands.into_iter().zip(1..) {
-                let request = Request { revisions: 20, ..Request::of_nobody(command) };
+                let request = Request { revisions: 20, ..Request::without_session(command) };
                 store.apply(index, 1000 * index, &request, Guarantee::ExactlyOnce);
             }
             for key in [b"a", b"b", b"c"] {

@@ -39,7 +39,7 @@ pub struct Request {
 
 impl Request {
     /// Creates a request with no session and default settings.
-    pub fn of_nobody(command: Command) -> Request {
+    pub fn without_session(command: Command) -> Request {
         let (client, sequence, first_outstanding, session_timeout) = (0, 0, 0, 0);
         Request {
             client,
@@ -119,6 +119,14 @@ impl Session {
     }
 }
 
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Request {
+    pub fn of_nobody(command: Command) -> Request {
+        Request::without_session(command)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
@@ -128,9 +136,9 @@ mod tests {
 
     /// Applies lines of `client.sequence first_outstanding command -> answer`. A trailing ` again` marks a
     /// duplicate.
-    fn check(guarantee: Guarantee, story: &str) -> Store {
+    fn check(guarantee: Guarantee, script: &str) -> Store {
         let mut store = Store::new();
-        let lines = story.lines().map(str::trim).filter(|line| !line.is_empty());
+        let lines = script.lines().map(str::trim).filter(|line| !line.is_empty());
         for (line, index) in lines.zip(1..) {
             let (request, answer) = line.split_once(" -> ").unwrap();
             let applied = store.apply(index, 0, &parse(request), guarantee);
@@ -149,7 +157,7 @@ mod tests {
             client: client.parse().unwrap(),
             sequence: sequence.parse().unwrap(),
             first_outstanding,
-            ..Request::of_nobody(command)
+            ..Request::without_session(command)
         }
     }
 
@@ -255,12 +263,12 @@ mod tests {
 
     #[test]
     fn duplicates_are_detected_after_sessions_are_switched_on() {
-        let story = "
+        let script = "
             1.1 1 INCR n -> 1
             1.2 2 INCR n -> 2
             1.1 1 INCR n -> 3
             ";
-        let mut store = check(Guarantee::AtLeastOnce, story);
+        let mut store = check(Guarantee::AtLeastOnce, script);
         let mut again = |line: &str| store.apply(4, 0, &parse(line), Guarantee::ExactlyOnce);
         assert_eq!(again("1.2 2 INCR n").response.to_string(), "2");
         assert!(again("1.1 1 INCR n").repeated);

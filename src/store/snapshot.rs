@@ -134,7 +134,7 @@ impl Reader<'_> {
         let revision = self.number()?;
         let deadline = Some(self.number()?).filter(|deadline| *deadline > 0);
         let value = self.value()?;
-        if value.is_gone() {
+        if value.is_empty_collection() {
             return Err(self.wrong("a key without anything in it"));
         }
         if revision == 0 || revision > store_revision {
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn the_digest_is_this_number_on_every_machine() {
+    fn the_digest_is_the_same_on_every_platform() {
         assert_eq!(Store::new().digest(), 0x0230_1129_5a2f_105d);
     }
 

@@ -52,7 +52,7 @@ impl Value {
     }
 
     /// Whether this is an empty hash or set, whose key must be deleted.
-    pub fn is_gone(&self) -> bool {
+    pub fn is_empty_collection(&self) -> bool {
         match self {
             Value::String(_) => false,
             Value::Hash(fields) => fields.is_empty(),
@@ -136,5 +136,13 @@ impl fmt::Display for Kind {
             Kind::Hash => "HASH",
             Kind::Set => "SET",
         })
+    }
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Value {
+    pub fn is_gone(&self) -> bool {
+        self.is_empty_collection()
     }
 }

@@ -153,7 +153,7 @@ mod tests {
         fn successive_reports_list_each_change_once(commands in random::commands(), limit in 1..5usize) {
             let mut store = Store::new();
             for (command, index) in commands.into_iter().zip(1..) {
-                store.apply(index, 1000 * index, &Request::of_nobody(command), Guarantee::ExactlyOnce);
+                store.apply(index, 1000 * index, &Request::without_session(command), Guarantee::ExactlyOnce);
             }
             let watched = WatchTarget { name: b"a".into(), prefix: false };
             let (mut reported, mut known) = (Vec::new(), 0);

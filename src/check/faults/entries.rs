@@ -76,7 +76,7 @@ fn equal_applied_indexes_and_different_states() {
     check(
         |fixture| {
             let command = Command::parse(&["SET", "x", "2"].map(Into::into)).unwrap();
-            let request = Request::of_nobody(command);
+            let request = Request::without_session(command);
             for id in [1, 3] {
                 let host = fixture.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
                 if id == 3 {
@@ -197,7 +197,7 @@ fn stores_are_compared_at_every_index_of_a_long_run() {
     // This gives the same answers, and the second write below removes the difference again.
     let request = |line| {
         let Statement::Ask { operation, .. } = ask(line) else { unreachable!() };
-        Request::of_nobody(operation.command)
+        Request::without_session(operation.command)
     };
     for (id, line) in [(1, "SET x 2"), (2, "SET x 2"), (3, "SET x 3")] {
         let host = fixture.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();

@@ -54,7 +54,7 @@ impl RecentCalls {
             match &moment.step {
                 Step::Begins { call, operation, reads } if is_ordered(operation, *reads) => {
                     let command = &operation.command;
-                    if command.keys().into_iter().any(here) || command.looks_at_all() {
+                    if command.keys().into_iter().any(here) || command.reads_all_keys() {
                         let command = Arc::new(command.clone());
                         commands.insert(*call, command.clone());
                         moments.push((*call, CallEvent::Begins(command)));

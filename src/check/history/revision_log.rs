@@ -202,7 +202,7 @@ impl RevisionLog {
 
     /// Returns what the keys of a command held at a revision.
     fn keys_at(&self, revision: u64, command: &Command) -> Keys {
-        let (all, named) = (command.looks_at_all(), command.keys());
+        let (all, named) = (command.reads_all_keys(), command.keys());
         let mut keys = Keys::new();
         let until = self.changes.iter().take_while(|(number, _)| *number <= revision);
         for (key, kept) in until.flat_map(|(_, change)| change.keys.iter()) {

@@ -408,9 +408,9 @@ proptest! {
     fn the_model_answers_as_the_store_does(commands in random::commands()) {
         let (mut keys, mut store) = (Keys::new(), Store::new());
         // The model has no revisions.
-        for command in commands.into_iter().filter(|command| !random::OF_REVISIONS.contains(&command.name())) {
+        for command in commands.into_iter().filter(|command| !random::REVISION_COMMANDS.contains(&command.name())) {
             let answer = KeyValue::step(&mut keys, &command);
-            let request = Request::of_nobody(command);
+            let request = Request::without_session(command);
             let applied = store.apply(1, 0, &request, Guarantee::AtLeastOnce);
             prop_assert_eq!(Some(answer), ExpectedAnswer::from_response(&applied.response));
         }
