@@ -210,7 +210,10 @@ impl Server {
         let Role::Leader(leader) = &self.role else { return };
         if leader.catch_up.as_ref().is_some_and(|c| context.now >= self.catch_up_deadline(leader, c)) {
             self.give_up_catch_up(context);
-        } else if leader.changed_at.is_some_and(|at| context.now >= at + self.timeouts(MAX_IDLE_TIMEOUTS)) {
+        } else if leader
+            .changed_at
+            .is_some_and(|at| context.now >= at + self.max_election_timeouts(MAX_IDLE_TIMEOUTS))
+        {
             self.take_back_change(context);
         }
     }
@@ -222,12 +225,12 @@ impl Server {
         // All must catch up, so the slowest server sets the deadline.
         let late = catch_up.servers.iter().filter(|id| !self.holds(**id, catch_up.target));
         let advanced = late.map(advanced_at).min().map_or(advanced, |late| late.max(catch_up.asked_at));
-        let latest = catch_up.asked_at + self.timeouts(MAX_TIMEOUTS);
-        latest.min(advanced + self.timeouts(MAX_IDLE_TIMEOUTS))
+        let latest = catch_up.asked_at + self.max_election_timeouts(MAX_TIMEOUTS);
+        latest.min(advanced + self.max_election_timeouts(MAX_IDLE_TIMEOUTS))
     }
 
     /// Returns `count` times the maximum election timeout.
-    pub(super) fn timeouts(&self, count: u64) -> Micros {
+    pub(super) fn max_election_timeouts(&self, count: u64) -> Micros {
         Micros(self.options.election_timeout.1.0.saturating_mul(count))
     }
 
@@ -287,7 +290,7 @@ impl Server {
     }
 
     /// Returns the previous configuration if `change` asks to undo the change in progress.
-    pub(super) fn way_back(&self, change: &Change) -> Option<Configuration> {
+    pub(super) fn configuration_to_revert_to(&self, change: &Change) -> Option<Configuration> {
         let previous = self.previous_configuration()?;
         let now = &self.configuration().voters;
         let mut wanted = now.clone();

@@ -11,9 +11,9 @@ use std::sync::Arc;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// Items per page.
-const PAGE: usize = 32;
+const ITEMS_PER_PAGE: usize = 32;
 /// Pages per volume.
-const VOLUME: usize = 16;
+const PAGES_PER_VOLUME: usize = 16;
 
 /// A list stored in pages. Clones share the full pages.
 #[derive(Clone)]
@@ -43,29 +43,31 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     /// Returns the item at `index`, counted from 0.
-    pub fn get(&self, place: usize) -> Option<&T> {
-        let at = place + self.skipped;
+    pub fn get(&self, index: usize) -> Option<&T> {
+        let at = index + self.skipped;
         match at.checked_sub(self.bound) {
-            Some(behind) => self.tail.get(behind),
-            None => self.full[at / PAGE / VOLUME][at / PAGE % VOLUME].get(at % PAGE),
+            Some(tail_index) => self.tail.get(tail_index),
+            None => self.full[at / ITEMS_PER_PAGE / PAGES_PER_VOLUME][at / ITEMS_PER_PAGE % PAGES_PER_VOLUME]
+                .get(at % ITEMS_PER_PAGE),
         }
     }
 
     /// Returns an item for writing. Clones aren't affected.
-    pub fn get_mut(&mut self, place: usize) -> Option<&mut T> {
-        let at = place + self.skipped;
+    pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
+        let at = index + self.skipped;
         match at.checked_sub(self.bound) {
-            Some(behind) => self.tail.get_mut(behind),
+            Some(tail_index) => self.tail.get_mut(tail_index),
             None => {
-                let volume = Arc::make_mut(&mut self.full[at / PAGE / VOLUME]);
-                Arc::make_mut(&mut volume[at / PAGE % VOLUME]).get_mut(at % PAGE)
+                let volume = Arc::make_mut(&mut self.full[at / ITEMS_PER_PAGE / PAGES_PER_VOLUME]);
+                Arc::make_mut(&mut volume[at / ITEMS_PER_PAGE % PAGES_PER_VOLUME])
+                    .get_mut(at % ITEMS_PER_PAGE)
             }
         }
     }
 
     /// Returns the last item.
     pub fn last(&self) -> Option<&T> {
-        self.tail.last().or_else(|| self.len().checked_sub(1).and_then(|place| self.get(place)))
+        self.tail.last().or_else(|| self.len().checked_sub(1).and_then(|index| self.get(index)))
     }
 
     /// Returns all items in order.
@@ -74,28 +76,30 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     /// Returns the items from `index` on, in order.
-    pub fn from(&self, place: usize) -> impl DoubleEndedIterator<Item = &T> + Clone {
-        let at = place + self.skipped;
-        let behind = at.saturating_sub(self.bound).min(self.tail.len());
-        let (first, rest) = self.full[(at / PAGE / VOLUME).min(self.full.len())..].split_first().unzip();
-        let first = first.map_or(&[][..], |volume| &volume[(at / PAGE % VOLUME).min(volume.len())..]);
+    pub fn from(&self, index: usize) -> impl DoubleEndedIterator<Item = &T> + Clone {
+        let at = index + self.skipped;
+        let tail_index = at.saturating_sub(self.bound).min(self.tail.len());
+        let (first, rest) =
+            self.full[(at / ITEMS_PER_PAGE / PAGES_PER_VOLUME).min(self.full.len())..].split_first().unzip();
+        let first = first
+            .map_or(&[][..], |volume| &volume[(at / ITEMS_PER_PAGE % PAGES_PER_VOLUME).min(volume.len())..]);
         let (page, pages) = first.split_first().unzip();
-        let page = page.map_or(&[][..], |page| &page[at % PAGE..]);
+        let page = page.map_or(&[][..], |page| &page[at % ITEMS_PER_PAGE..]);
         let rest = rest.unwrap_or_default().iter().flat_map(|volume| volume.iter());
         let pages = pages.unwrap_or_default().iter().chain(rest);
-        page.iter().chain(pages.flat_map(|page| page.iter())).chain(&self.tail[behind..])
+        page.iter().chain(pages.flat_map(|page| page.iter())).chain(&self.tail[tail_index..])
     }
 
     /// Puts an item at the end.
     pub fn push(&mut self, item: T) {
         self.tail.push(item);
-        if self.tail.len() == PAGE {
+        if self.tail.len() == ITEMS_PER_PAGE {
             let page = self.tail.drain(..).collect();
-            match self.full.last_mut().filter(|volume| volume.len() < VOLUME) {
+            match self.full.last_mut().filter(|volume| volume.len() < PAGES_PER_VOLUME) {
                 Some(volume) => Arc::make_mut(volume).push(page),
                 None => self.full.push(Arc::new(vec![page])),
             }
-            self.bound += PAGE;
+            self.bound += ITEMS_PER_PAGE;
         }
     }
 
@@ -110,14 +114,15 @@ impl<T: Clone> ChunkedVec<T> {
     pub fn truncate(&mut self, keep: usize) {
         let at = keep + self.skipped;
         match at.checked_sub(self.bound) {
-            Some(behind) => self.tail.truncate(behind),
+            Some(tail_index) => self.tail.truncate(tail_index),
             None => {
-                let (volume, page) = (at / PAGE / VOLUME, at / PAGE % VOLUME);
-                self.tail = self.full[volume][page][..at % PAGE].to_vec();
+                let (volume, page) =
+                    (at / ITEMS_PER_PAGE / PAGES_PER_VOLUME, at / ITEMS_PER_PAGE % PAGES_PER_VOLUME);
+                self.tail = self.full[volume][page][..at % ITEMS_PER_PAGE].to_vec();
                 self.full.truncate(volume + usize::from(page > 0));
                 self.full.get_mut(volume).into_iter().for_each(|last| Arc::make_mut(last).truncate(page));
-                self.bound = at / PAGE * PAGE;
-                self.settle();
+                self.bound = at / ITEMS_PER_PAGE * ITEMS_PER_PAGE;
+                self.free_dropped_volumes();
             }
         }
     }
@@ -125,11 +130,11 @@ impl<T: Clone> ChunkedVec<T> {
     /// Drops the first `gone` items.
     pub fn forget(&mut self, gone: usize) {
         self.skipped += gone.min(self.len());
-        let volumes = (self.skipped.min(self.bound) / PAGE / VOLUME).min(self.full.len());
+        let volumes = (self.skipped.min(self.bound) / ITEMS_PER_PAGE / PAGES_PER_VOLUME).min(self.full.len());
         self.full.drain(..volumes);
-        self.skipped -= volumes * VOLUME * PAGE;
-        self.bound -= volumes * VOLUME * PAGE;
-        self.settle();
+        self.skipped -= volumes * PAGES_PER_VOLUME * ITEMS_PER_PAGE;
+        self.bound -= volumes * PAGES_PER_VOLUME * ITEMS_PER_PAGE;
+        self.free_dropped_volumes();
     }
 
     /// Makes equal pages of both lists share memory. It works backwards and stops at the first volume that is already
@@ -150,7 +155,7 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     /// Frees the volumes once all their items are dropped.
-    fn settle(&mut self) {
+    fn free_dropped_volumes(&mut self) {
         if self.skipped >= self.bound {
             self.full.clear();
             self.tail.drain(..self.skipped - self.bound);
@@ -168,8 +173,8 @@ impl<T> Default for ChunkedVec<T> {
 impl<T: Clone> Index<usize> for ChunkedVec<T> {
     type Output = T;
 
-    fn index(&self, place: usize) -> &T {
-        self.get(place).expect("it lies in the list")
+    fn index(&self, index: usize) -> &T {
+        self.get(index).expect("it lies in the list")
     }
 }
 
@@ -224,7 +229,7 @@ impl<T: Clone> ChunkedVec<T> {
 
 impl<T: Clone + Serialize> Serialize for ChunkedVec<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq((0..self.len()).map(|place| &self[place]))
+        serializer.collect_seq((0..self.len()).map(|index| &self[index]))
     }
 }
 
@@ -240,13 +245,13 @@ mod tests {
 
     use super::*;
 
-    fn is(pages: &ChunkedVec<u32>, list: &[u32]) {
+    fn assert_same_items(pages: &ChunkedVec<u32>, list: &[u32]) {
         assert!(pages.iter().eq(list), "{pages:?}");
         assert!(pages.iter().rev().eq(list.iter().rev()));
         assert_eq!((pages.len(), pages.is_empty(), pages.last()), (list.len(), list.is_empty(), list.last()));
-        for place in (0..list.len() + 300).step_by(7) {
-            assert_eq!(pages.get(place), list.get(place));
-            assert!(pages.from(place).eq(list.get(place..).unwrap_or_default()));
+        for index in (0..list.len() + 300).step_by(7) {
+            assert_eq!(pages.get(index), list.get(index));
+            assert!(pages.from(index).eq(list.get(index..).unwrap_or_default()));
         }
     }
 
@@ -271,15 +276,15 @@ mod tests {
                         if let (Some(one), Some(other)) = pair { *one += 1; *other += 1; }
                     }
                 }
-                is(&pages, &list);
+                assert_same_items(&pages, &list);
             }
-            clones.iter().for_each(|(pages, list)| is(pages, list));
+            clones.iter().for_each(|(pages, list)| assert_same_items(pages, list));
         }
     }
 
     #[test]
     fn equal_parts_of_two_lists_share_memory() {
-        let volume = VOLUME * PAGE;
+        let volume = PAGES_PER_VOLUME * ITEMS_PER_PAGE;
         let longer: ChunkedVec<usize> = (0..2 * volume + 70).collect();
         let mut shorter: ChunkedVec<usize> = (0..2 * volume + 40).collect();
         shorter.share_memory_with(&longer);

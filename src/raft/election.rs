@@ -19,7 +19,7 @@ impl Server {
         if self.is_leader() {
             return;
         }
-        if let Some(why) = self.withheld() {
+        if let Some(why) = self.reason_to_skip_election() {
             context.note(Note::ElectionWithheld { why });
             self.reset_election_timer(context.now, context.chance);
         } else if self.options.prevote && self.rules.keep(Rule::PreVote) {
@@ -33,7 +33,7 @@ impl Server {
     pub(super) fn on_timeout_now(&mut self, from: ServerId, order: TimeoutNow, context: &mut StepContext) {
         if order.term < self.current_term {
             context.note(Note::StaleIgnored { from, term: order.term });
-        } else if let Some(why) = self.withheld() {
+        } else if let Some(why) = self.reason_to_skip_election() {
             context.note(Note::ElectionWithheld { why });
         } else if !self.is_leader() {
             self.start_election(true, context);
@@ -42,7 +42,7 @@ impl Server {
 
     /// Returns why this server may not start an election: it is a learner, or it knows that its removal is committed.
     /// A server whose removal is uncommitted may still be needed as leader (D 4.2.2).
-    pub(super) fn withheld(&self) -> Option<Withheld> {
+    pub(super) fn reason_to_skip_election(&self) -> Option<Withheld> {
         let configuration = self.configuration();
         if configuration.is_voter(self.id) {
             None
@@ -69,7 +69,7 @@ impl Server {
         self.role = Role::PreCandidate { votes: Vec::new() };
         self.reset_election_timer(context.now, context.chance);
         context.note(Note::PreVoteStarted { term });
-        self.pre_vote = self.number_question();
+        self.pre_vote = self.next_request_number();
         let request = self.vote_request(term, false, self.pre_vote);
         self.ask_voters(&Message::PreVote(request), context);
         self.count_vote(self.id, context);
@@ -223,7 +223,9 @@ impl Server {
         }
         let configuration = self.configuration();
         let enough = |without| Quorum::new(configuration, self.id, without).is_won_by(&votes);
-        if let Some(why) = quorum::at_work(configuration, self.id).find(|r| enough(self.rules.without(*r))) {
+        if let Some(why) =
+            quorum::counting_rules(configuration, self.id).find(|r| enough(self.rules.without(*r)))
+        {
             context.note(Note::ElectionHeldBack { why });
         }
     }
@@ -249,7 +251,7 @@ impl Server {
             context.note(Note::TermBegun { index });
         }
         self.send_first_appends(context);
-        self.watch_quorum(context);
+        self.check_quorum(context);
     }
 
     fn count_votes_as_answers(&mut self, before: &Role) {

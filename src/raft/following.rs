@@ -153,8 +153,8 @@ impl Server {
             self.cut_log(prev.next().max(self.log.first_index()), context);
         }
         let mut stored = 0;
-        for (place, entry) in entries.into_iter().enumerate() {
-            let index = Index(prev.0 + 1 + place as u64);
+        for (offset, entry) in entries.into_iter().enumerate() {
+            let index = Index(prev.0 + 1 + offset as u64);
             stored += usize::from(index >= self.log.first_index() && self.store_one(index, entry, context));
         }
         stored

@@ -350,7 +350,7 @@ impl Message {
     /// Returns the value of one field, if this kind has it.
     pub fn field(&self, name: &str) -> Option<Field> {
         let (_, names) = KINDS.iter().find(|(kind, _)| *kind == self.kind())?;
-        let place = names.iter().position(|(n, _)| *n == name)?;
-        self.fields().into_iter().nth(place)
+        let offset = names.iter().position(|(n, _)| *n == name)?;
+        self.fields().into_iter().nth(offset)
     }
 }

@@ -136,8 +136,8 @@ impl Leader {
             return Some(request);
         }
         // Requests are out of order only if a rule is broken.
-        let place = self.requests.binary_search_by_key(&index, |(at, _)| *at).ok()?;
-        self.requests.remove(place).map(|(_, request)| request)
+        let offset = self.requests.binary_search_by_key(&index, |(at, _)| *at).ok()?;
+        self.requests.remove(offset).map(|(_, request)| request)
     }
 }
 
@@ -170,12 +170,12 @@ impl Progress {
         self.sent += 1;
         let number = self.sent;
         let overtaken = self.unanswered.iter().rev().take_while(|sent| sent.last > on_the_way).count();
-        let place = self.unanswered.len() - overtaken;
-        match self.unanswered.range_mut(..place).next_back() {
+        let offset = self.unanswered.len() - overtaken;
+        match self.unanswered.range_mut(..offset).next_back() {
             Some(again) if prev == last && (again.prev, again.last) == (prev, last) => {
                 again.numbers = *again.numbers.start()..=number;
             }
-            _ => self.unanswered.insert(place, Sent { prev, last, numbers: number..=number }),
+            _ => self.unanswered.insert(offset, Sent { prev, last, numbers: number..=number }),
         }
         if self.unanswered.len() > MAX_UNANSWERED {
             self.unanswered.pop_front();
@@ -186,15 +186,15 @@ impl Progress {
     /// Drops the acknowledged message and all sent before it. A hand-made reply is matched by its log range.
     pub(super) fn record_answer(&mut self, number: u64, prev: Index, last: Index) {
         let by_hand = number == 0;
-        let place = match by_hand {
+        let offset = match by_hand {
             true => self.unanswered.iter().position(|sent| (sent.prev, sent.last) == (prev, last)),
             // Search from the end: an overtaken message's number may lie within an earlier record's range.
             false => self.unanswered.iter().rposition(|sent| sent.numbers.contains(&number)),
         };
-        match place {
-            Some(place) => {
-                let it_too = by_hand || *self.unanswered[place].numbers.end() == number;
-                self.unanswered.drain(..place + usize::from(it_too));
+        match offset {
+            Some(offset) => {
+                let it_too = by_hand || *self.unanswered[offset].numbers.end() == number;
+                self.unanswered.drain(..offset + usize::from(it_too));
             }
             None => self.unanswered.retain(|sent| sent.last > last || sent.last == sent.prev),
         }

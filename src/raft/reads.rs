@@ -87,7 +87,7 @@ impl Server {
         }
         let under_way = leader.reads.iter().any(|r| r.round.is_some());
         if !under_way && !self.reads_need_no_round(context.now) {
-            context.note(Note::ReadWaits { why: self.why_a_round(), index: commit });
+            context.note(Note::ReadWaits { why: self.rule_requiring_round(), index: commit });
             let round = self.begin_round(context.now);
             self.send_round(round, context);
         }
@@ -99,7 +99,7 @@ impl Server {
     }
 
     /// Returns the rule that makes a read wait for a round of heartbeats.
-    fn why_a_round(&self) -> Rule {
+    fn rule_requiring_round(&self) -> Rule {
         match &self.role {
             Role::Leader(leader) if self.options.lease && self.has_no_lease(leader) => {
                 Rule::TransferEndsLease
@@ -247,13 +247,13 @@ impl Server {
             Some(leader) => leader,
             None => return context.reject(request, Rejection::NotLeader { leader: None }),
         };
-        let read = self.number_question();
+        let read = self.next_request_number();
         self.follower_reads.insert(read, FollowerRead::Asked(request));
         context.send(leader, Message::ReadIndex(ReadIndex { term: self.current_term, read }));
     }
 
     /// Allocates the number for a new ReadIndex or PreVote request.
-    pub(super) fn number_question(&mut self) -> u64 {
+    pub(super) fn next_request_number(&mut self) -> u64 {
         let number = self.next_question;
         self.next_question = number.wrapping_add(1);
         number

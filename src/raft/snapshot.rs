@@ -81,7 +81,7 @@ impl Server {
     /// snapshot to a follower that lags a little or has just installed an older one.
     fn keep_for_followers(&mut self, index: Index, now: Time) {
         let Role::Leader(leader) = &self.role else { return };
-        let patience = self.timeouts(MAX_SILENT_TIMEOUTS);
+        let patience = self.max_election_timeouts(MAX_SILENT_TIMEOUTS);
         let followers = leader.progress.values().filter(|p| now < p.heard_at + patience);
         let held = followers.map(|p| p.snapshot.map_or(p.match_index, |sent| sent.last_included_index));
         // Keep nothing for a follower with an empty log, because it would need every entry.

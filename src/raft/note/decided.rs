@@ -105,9 +105,9 @@ impl Note {
 
 /// Returns the rules involved in accepting entries. The flags say whether entries were written, whether some were
 /// already in the log, and whether the log continues after them.
-fn acceptance_rules(written: bool, matching: bool, behind: bool) -> &'static [Rule] {
+fn acceptance_rules(written: bool, matching: bool, has_later_entries: bool) -> &'static [Rule] {
     use Rule::{AcknowledgeWhatWasChecked, KeepMatching, PersistEntries};
-    match (written, matching, behind) {
+    match (written, matching, has_later_entries) {
         (false, false, _) => &[],
         (false, true, false) => &[KeepMatching],
         (false, true, true) => &[KeepMatching, AcknowledgeWhatWasChecked],
