@@ -66,7 +66,7 @@ impl CheckedCluster {
         match witness.violations().first().filter(|_| !cluster.is_replay()) {
             Some(violation) => {
                 let (id, text) = (violation.invariant.id(), &violation.text);
-                Err(Refused(format!("what is given breaks {id}: {text}")))
+                Err(Refused(format!("the given state breaks {id}: {text}")))
             }
             None => Ok(CheckedCluster { cluster, witness }),
         }

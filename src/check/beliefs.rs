@@ -38,7 +38,9 @@ pub(super) fn check_match_index(
             servers: vec![leader, follower],
             index: Some(index),
             terms: vec![server.current_term],
-            text: format!("{leader} takes {follower} to hold entry {index}, which is not on its disk"),
+            text: format!(
+                "{leader} believes that {follower} has entry {index}, but it is not on {follower}'s disk"
+            ),
         });
     }
 }

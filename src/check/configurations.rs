@@ -32,7 +32,7 @@ pub(super) fn check_overlap(observed: &Observation, index: Index, new: &Configur
         index: Some(index),
         terms: Vec::new(),
         text: format!(
-            "the configuration at index {index} and the one before it in {id}'s log may decide without each other"
+            "the configuration at index {index} and the one before it in {id}'s log have majorities that do not overlap"
         ),
     });
 }

@@ -55,7 +55,7 @@ fn check_single_leader(id: ServerId, term: Term, records: &Records, report: &mut
             servers: vec![other, id],
             index: None,
             terms: vec![term],
-            text: format!("{other} led term {term}, and so does {id}"),
+            text: format!("{other} and {id} both became leader of term {term}"),
         });
     }
 }

@@ -94,17 +94,17 @@ impl Invariant {
     fn id_name_and_text(self) -> (&'static str, &'static str, &'static str) {
         match self {
             Invariant::ElectionSafety => {
-                ("election-safety", "Election Safety", "at most one leader ever in a term")
+                ("election-safety", "Election Safety", "each term has at most one leader")
             }
             Invariant::LeaderAppendOnly => (
                 "leader-append-only",
                 "Leader Append-Only",
-                "no leader's log lost or changed an entry during its term",
+                "a leader never deletes or changes an entry in its log during its term",
             ),
             Invariant::LogMatching => (
                 "log-matching",
                 "Log Matching",
-                "two logs with an entry of one index and term are the same up to there",
+                "if two logs have an entry with the same index and term, they are identical up to that entry",
             ),
             Invariant::LeaderCompleteness => (
                 "leader-completeness",
@@ -114,37 +114,37 @@ impl Invariant {
             Invariant::StateMachineSafety => (
                 "state-machine-safety",
                 "State Machine Safety",
-                "no two servers ever applied different entries at one index, restarts and snapshots counted, and equal applied indexes mean equal states",
+                "no two servers apply different entries at the same index, even across restarts and snapshots; servers with the same applied index have the same state",
             ),
             Invariant::CommittedStays => (
                 "committed-stays",
                 "Committed Stays",
-                "when an entry is committed it is on the disks of a majority of the configuration that its leader uses (of both when joint); from then on only `wipe` removes it from a disk; a snapshot that covers it counts",
+                "an entry is committed only when a majority of the leader's configuration has it on disk (both majorities, if joint); it then stays on those disks, in the log or in a snapshot, unless you `wipe` them",
             ),
             Invariant::Monotonic => (
                 "monotonic",
                 "Monotonic",
-                "current term, commit index, applied index never go back while a server runs; a term or vote that it has sent survives a restart; a vote is set once a term",
+                "a running server's term, commit index and applied index never decrease; a term or vote that it has sent survives a restart; its vote never changes within a term",
             ),
             Invariant::WellFormed => (
                 "well-formed",
                 "Well-Formed",
-                "log terms never fall; snapshot ≤ applied ≤ commit ≤ last; the configuration in use is the last in the log; a message's term is never above its sender's (a PreVote's, its granted answer's and a hand-made message's aside)",
+                "terms in a log never decrease; snapshot ≤ applied ≤ commit ≤ last index; a server uses the last configuration in its log; no message has a higher term than its sender, except PreVotes, granted PreVote replies and hand-made messages",
             ),
             Invariant::Linearizability => (
                 "linearizability",
                 "Linearizability",
-                "a single store would give the same answers for some order of the clients' operations, each within its call; no answered write is lost",
+                "clients get the same answers as from a single store that executes each operation between its call and its answer; no acknowledged write is lost",
             ),
             Invariant::TrueRefusals => (
                 "true-refusals",
                 "True Refusals",
-                "a write that was refused with NOTLEADER or BUSY, or of which the run said that it can no longer happen, is never applied",
+                "a write is never applied if it was refused with NOTLEADER or BUSY, or if the simulator reported that it can no longer happen",
             ),
             Invariant::TrueMatches => (
                 "true-matches",
                 "True Matches",
-                "when a leader learns that a follower holds an entry, it is on the follower's disk (unless that was wiped, or is in a later term)",
+                "when a leader learns that a follower holds an entry, the entry is on that follower's disk (unless the disk was wiped or the follower has reached a later term)",
             ),
             Invariant::LoneLease => (
                 "lone-lease",
@@ -154,7 +154,7 @@ impl Invariant {
             Invariant::SharedMajorities => (
                 "shared-majorities",
                 "Shared Majorities",
-                "of two configurations that follow each other in a log, every two majorities share a server",
+                "every majority of a configuration shares a server with every majority of the next configuration in the log",
             ),
         }
     }

@@ -38,11 +38,14 @@ impl SentTermAndVote {
 pub(super) fn check_restart(server: &Server, revealed: &SentTermAndVote, report: &mut Report) {
     let (id, term, vote) = (server.id, server.current_term, server.voted_for);
     if term < revealed.term {
-        let text = || format!("{id} is back in term {term}, but told others of term {}", revealed.term);
+        let text = || {
+            format!("{id} restarted in term {term}, but had already sent a message in term {}", revealed.term)
+        };
         report_fault(id, 0, vec![revealed.term, term], report, text);
     }
     if let Some((_, to)) = revealed.vote.filter(|(in_term, to)| *in_term == term && vote != Some(*to)) {
-        let text = || format!("{id} is back in term {term} without its vote for {to}, which it told");
+        let text =
+            || format!("{id} restarted in term {term} without its vote for {to}, which it had already sent");
         report_fault(id, 1, vec![term], report, text);
     }
 }

@@ -69,7 +69,7 @@ fn report_applied_refusal(
         index: Some(index),
         terms: Vec::new(),
         text: format!(
-            "request {sequence} of {} was said not to have been done, and {server} applied it at index {index}",
+            "request {sequence} of {} was reported as not executed, but {server} applied it at index {index}",
             ClientId(client)
         ),
     });

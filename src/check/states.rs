@@ -65,11 +65,11 @@ pub(super) fn check_applied(
             index: Some(index),
             terms: vec![other_term, term],
             text: if other_term != term {
-                format!("{other} applied term {other_term} at index {index}, {id} applied term {term}")
+                format!("{other} applied an entry of term {other_term} at index {index}, but {id} applied one of term {term}")
             } else if differs {
                 format!("{other} and {id} applied different entries of term {term} at index {index}")
             } else {
-                format!("{other} and {id} applied entry {index}, and it did not do the same on both")
+                format!("{other} and {id} applied entry {index} with different results")
             },
         });
     }

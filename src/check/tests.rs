@@ -68,14 +68,14 @@ fn a_setup_that_breaks_an_invariant_is_refused() {
     assert_eq!(setup_verdict([(&[1, 1, 2], 2), (&[1, 1], 0), (&[1, 3], 0)]), "fine");
     assert_eq!(
         setup_verdict([(&[1, 1, 2], 2), (&[1], 0), (&[1, 3], 0)]),
-        "what is given breaks committed-stays: S1 committed entry 2 of term 1, which no majority has on disk"
+        "the given state breaks committed-stays: S1 committed entry 2 of term 1, which no majority has on disk"
     );
     assert_eq!(
         setup_verdict([(&[1, 2], 0), (&[2, 2], 0), (&[], 0)]),
-        "what is given breaks log-matching: S1 and S2 have an entry 2 of term 2, and their logs differ before it, at index 1"
+        "the given state breaks log-matching: S1 and S2 have an entry 2 of term 2, and their logs differ before it, at index 1"
     );
     assert_eq!(
         setup_verdict([(&[1, 2], 2), (&[1, 2], 2), (&[1, 3], 2)]),
-        "what is given breaks state-machine-safety: S1 applied term 2 at index 2, S3 applied term 3"
+        "the given state breaks state-machine-safety: S1 applied an entry of term 2 at index 2, but S3 applied one of term 3"
     );
 }

@@ -1,7 +1,7 @@
 //! Replication, the follower's side: what it accepts and what it refuses (§5.3).
 //!
-//! Entries are accepted only after an entry that agrees with the leader's; what conflicts is deleted. By induction
-//! two logs with an entry of one index and term are the same up to there.
+//! Entries are accepted only after an entry that agrees with the leader's; what conflicts is deleted. By induction,
+//! if two logs have an entry with the same index and term, they are identical up to that entry.
 
 use super::log::Entry;
 use super::message::{AppendEntries, AppendEntriesReply, Message};

@@ -48,9 +48,8 @@ macro_rules! rules {
 rules! {
     // Terms and voting.
     AdoptHigherTerm "adopt-higher-term"
-    "a higher term in a message, replies too, becomes the current term, but for two: a PreVote asks about a \
-     term without bringing it (a granted answer echoes it), and a vote request refused by leader-stickiness \
-     is answered in the server's own term"
+    "a server adopts any higher term that it sees in a request or reply, except in a PreVote, a granted \
+     PreVote reply, or a vote request refused by leader-stickiness (which it answers in its own term)"
     "F2, D 4.2.3, 9.6", None, "";
     StepDown "step-down"
     "a leader or candidate that sees a higher term becomes a follower"
@@ -59,28 +58,28 @@ rules! {
     "a request from an older term is refused"
     "F2", Some("leader-completeness"), "";
     PersistTerm "persist-term"
-    "the current term is on disk before anything of it is sent"
+    "a server saves its current term to disk before it sends any message in that term"
     "F2", Some("election-safety"), "";
     PersistVote "persist-vote"
-    "so is the vote"
+    "a server saves its vote to disk before it tells anyone about it"
     "F2", Some("election-safety"), "PySyncObj 84";
     OneVoteATerm "one-vote-a-term"
-    "at most one vote in a term, first come first served"
+    "a server grants at most one vote in a term, first come first served"
     "F2 §5.2", Some("election-safety"), "kerala 18";
     KeepVote "keep-vote"
     "neither stepping down nor a message of the same term clears the vote"
     "F2", Some("election-safety"), "akka-raft 56, xraft 29, camunda 5356";
     VoteForFreshLog "vote-for-fresh-log"
-    "no vote for a candidate whose log is less up to date"
+    "a server refuses to vote for a candidate whose log is less up to date than its own"
     "§5.4.1", Some("leader-completeness"), "akka-raft 51";
     FreshByTerm "fresh-by-term"
-    "up to date is decided by the last term before the length"
+    "the log whose last entry has the higher term is more up to date, even if it is shorter"
     "§5.4.1", Some("leader-completeness"), "";
     FreshByLength "fresh-by-length"
-    "and by the length when the last terms are equal"
+    "if two logs end in the same term, the longer one is more up to date"
     "§5.4.1", Some("leader-completeness"), "";
     MajorityElects "majority-elects"
-    "a candidate leads once a majority of voters voted for it, more than half"
+    "a candidate becomes leader once a majority (more than half) of the voters has voted for it"
     "§5.2", Some("election-safety"), "";
     CountAVoteOnce "count-a-vote-once"
     "a voter counts once, however often its reply arrives"
@@ -89,26 +88,27 @@ rules! {
     "a vote given in an older term does not count"
     "§5.1", Some("election-safety"), "little-raft 44";
     RandomTimeout "random-timeout"
-    "each election timeout is drawn anew from its range"
+    "each election timeout is chosen at random from its range"
     "§5.2", Some("stuck"), "openraft 1838";
     ResetTimerWhenDue "reset-timer-when-due"
-    "the election timer starts again on a granted vote or a word of the current leader, on nothing else"
+    "a message restarts a follower's election timer only if it is from the current leader, or is a vote request that \
+     the server grants"
     "F2", Some("stuck"), "";
     CandidateYields "candidate-yields"
     "a candidate that hears from a leader of its term follows it"
     "F2", Some("stuck"), "";
     PreVote "pre-vote"
-    "ask without raising the term whether an election could be won"
+    "before it raises its term, a server asks whether it could win the election"
     "D 9.6", Some("disrupted"), "etcd at Cloudflare, 2020-11-02";
     RefusalCarriesTerm "refusal-carries-term"
-    "a refused pre-vote tells the higher term, and it is adopted"
+    "a server that refuses a pre-vote sends its own term, and the candidate adopts it if it is higher"
     "etcd raft.go", Some("stuck"), "etcd 8243, 8501";
     LeaderStickiness "leader-stickiness"
-    "no vote, and no new term from the asking, while the server leads or heard a leader within the shortest \
-     election timeout, but for a transfer; a restart (not the first start) counts as having heard one"
+    "a server refuses a vote request and ignores its term if it is the leader, or has heard from one or \
+     restarted within the minimum election timeout; the first start and leadership transfers are exempt"
     "§6, D 4.2.3", Some("disrupted"), "logcabin 56";
     CheckQuorum "check-quorum"
-    "a leader that hears no majority for an election timeout steps down"
+    "a leader steps down if it has not heard from a majority for an election timeout"
     "D 6.2", Some("stuck"), "openraft 2080";
     NewDiskNewServer "new-disk-new-server"
     "a server that lost its disk does not come back under its old id"
@@ -119,25 +119,25 @@ rules! {
     "a leader never overwrites or deletes its own entries"
     "Figure 3", Some("leader-append-only"), "";
     LogMatchingCheck "log-matching-check"
-    "entries are accepted only behind an entry of the same index and term"
+    "a follower accepts entries only if its log has the preceding entry, with the same index and term"
     "F2", Some("state-machine-safety"), "";
     DeleteConflicts "delete-conflicts"
-    "an entry that conflicts with a new one goes"
+    "a follower deletes an entry that conflicts with a new one"
     "F2", Some("state-machine-safety"), "cockroach 36353";
     DeleteTheWholeTail "delete-the-whole-tail"
-    "and all that follow it go with it"
+    "when a follower deletes a conflicting entry, it also deletes all later entries"
     "F2", Some("log-matching"), "cockroach 63302";
     KeepMatching "keep-matching"
-    "entries that do not conflict stay, also behind the new ones"
+    "a follower keeps entries that do not conflict, even if they come after the new ones"
     "F2", Some("leader-completeness"), "akka-raft 66";
     PersistEntries "persist-entries"
-    "entries are on disk before success is answered"
+    "a follower saves entries to disk before it acknowledges them"
     "F2", Some("leader-completeness"), "PySyncObj 84, yugabyte-db 32875";
     AcknowledgeWhatWasChecked "acknowledge-what-was-checked"
-    "success vouches for the entries up to the last one in the message, not to the end of the log"
+    "a follower acknowledges only up to the last entry in the message, even if its log is longer"
     "F2", Some("leader-completeness"), "ravendb 9330";
     BackUpNextIndex "back-up-next-index"
-    "on refusal nextIndex goes back, past a conflicting term at once"
+    "after a refusal the leader lowers nextIndex, skipping a whole conflicting term at once"
     "§5.3", Some("stuck"), "openraft 6d53aa12";
     MatchWhatWasAcknowledged "match-what-was-acknowledged"
     "matchIndex comes from an acknowledgement, not from what was sent"
@@ -146,16 +146,17 @@ rules! {
     "a late reply does not lower matchIndex"
     "F2", Some("stuck"), "raftos 25";
     MajorityCommits "majority-commits"
-    "committed is what a majority of voters hold, the leader's own copy only once on its disk"
+    "an entry is committed only when a majority of voters has it; the leader's own copy counts once it is on \
+     disk"
     "F2", Some("leader-completeness"), "etcd 14370";
     CommitOwnTerm "commit-own-term"
-    "counting replicas commits only entries of the current term"
+    "a leader commits an entry by counting replicas only if the entry is from its current term"
     "§5.4.2 Figure 8", Some("leader-completeness"), "PySyncObj 169, canonical/raft 220";
     CommitUpToNew "commit-up-to-new"
-    "a follower commits no further than the last entry that this message checked"
+    "a follower commits only up to the last entry that the leader's message has shown to match"
     "F2", Some("state-machine-safety"), "copycat 265, rabbitmq/ra 508, scylladb 9965";
     ApplyInOrder "apply-in-order"
-    "entries are applied once each, in order, once committed"
+    "each entry is applied exactly once, in log order, after it is committed"
     "F2", Some("state-machine-safety"), "";
     NoOpFirst "no-op-first"
     "a new leader begins its term with a no-op"
@@ -166,7 +167,7 @@ rules! {
     "a server uses the latest configuration in its log, committed or not"
     "§6, D 4.1", Some("leader-completeness"), "etcd 7280, 11284";
     ConfigurationGoesBack "configuration-goes-back"
-    "when a configuration entry is cut off, the one before it is in force again"
+    "when a configuration entry is deleted, the previous configuration applies again"
     "D 4.1", Some("election-safety"), "rafter 34";
     OneServerAtATime "one-server-at-a-time"
     "without joint consensus a change adds or removes one voter"
@@ -175,79 +176,79 @@ rules! {
     "no change begins before the previous one is committed"
     "D 4.1", Some("leader-completeness"), "valkey 3926";
     ChangeAfterOwnCommit "change-after-own-commit"
-    "no change before the leader committed an entry of its term"
+    "a leader starts no membership change until it has committed an entry of its own term"
     "raft-dev 2015-07-10", Some("leader-completeness"), "the dissertation itself (2014)";
     JointMajorities "joint-majorities"
-    "in the joint configuration both majorities decide, elections and commits"
+    "in a joint configuration, elections and commits need a majority of both the old and the new voters"
     "§6, D 4.3", Some("leader-completeness"), "openraft 6c0ccaf3";
     CatchUpFirst "catch-up-first"
     "a new server becomes a voter once its log has nearly caught up"
     "D 4.2.1", Some("stuck"), "redpanda 5542";
     LearnersDoNotCount "learners-do-not-count"
-    "a learner's answers count towards no majority, and it begins no election; asked for a vote it answers \
-     like anyone, for it may be a voter already and not know it"
+    "a learner does not count towards a majority and starts no election; it still answers vote requests, \
+     because it may have been promoted without knowing it"
     "D 4.2.1", Some("leader-completeness"), "openraft beb0302b, etcd 10998";
     RemovedLeaderDoesNotCount "removed-leader-does-not-count"
     "a leader outside the new configuration does not count itself"
     "D 4.2.2", Some("leader-completeness"), "camunda 15232, RedisLabs/raft 13";
     RemovedLeaderLeaves "removed-leader-leaves"
-    "and steps down when that configuration is committed"
+    "a leader steps down once a configuration in which it is not a voter is committed"
     "D 4.2.2", Some("stuck"), "logcabin 205";
 
     // Snapshots, reads, clients, transfer.
     CompactAppliedOnly "compact-applied-only"
-    "a snapshot covers only what is applied, and is labelled with just that"
+    "a snapshot covers only applied entries, and is labelled with the index of the last one"
     "§7", Some("state-machine-safety"), "d-engine 418";
     StateWithItsIndex "state-with-its-index"
-    "the state and the index it stands for are stored together"
+    "a snapshot's state and its last index are saved together"
     "§7", Some("state-machine-safety"), "etcd 13766";
     KeepLogBehindSnapshot "keep-log-behind-snapshot"
-    "installing a snapshot keeps the entries behind it if its last entry matches"
+    "if a received snapshot's last entry matches the follower's log, the follower keeps the entries after it"
     "Figure 13", Some("leader-completeness"), "";
     DropLogAgainstSnapshot "drop-log-against-snapshot"
-    "and drops the log if it does not"
+    "if a received snapshot's last entry does not match the follower's log, the follower discards its log"
     "Figure 13", Some("stuck (snapshots without end)"), "hashicorp 697, openraft 559";
     IgnoreOldSnapshot "ignore-old-snapshot"
     "a snapshot older than the commit index is not installed"
     "§7", Some("state-machine-safety"), "";
     SnapshotCoversItsPrefix "snapshot-covers-its-prefix"
-    "a previous entry inside the snapshot counts as matching"
+    "if prevLogIndex is covered by the follower's snapshot, that entry counts as matching"
     "§7", Some("leader-completeness"), "openraft 511";
     SnapshotCarriesSessions "snapshot-carries-sessions"
-    "sessions and configuration travel with the snapshot"
+    "a snapshot includes the client sessions and the configuration"
     "D 5.1, 6.3", Some("linearizability"), "";
     ReadConfirmsLeadership "read-confirms-leadership"
-    "a ReadIndex read waits for a round of heartbeats to a majority, begun after it came"
+    "a ReadIndex read waits until a majority has answered heartbeats that were sent after the read arrived"
     "D 6.4", Some("linearizability"), "etcd and Consul, 2014 (Jepsen)";
     ReadAcksTheirOwnRound "read-acks-their-own-round"
-    "only answers to that round count for it"
+    "answers to earlier rounds of heartbeats do not confirm a read"
     "D 6.4", Some("linearizability"), "etcd-io/raft 397";
     ReadAfterOwnCommit "read-after-own-commit"
-    "reads wait until the leader committed an entry of its term"
+    "reads wait until the leader has committed an entry of its own term"
     "D 6.4", Some("linearizability"), "etcd 7331, redisraft 22";
     ReadAfterApply "read-after-apply"
     "a read waits until its index is applied"
     "D 6.4", Some("linearizability"), "";
     LeaseWithinTimeout "lease-within-timeout"
-    "a lease ends before any other server can be elected, clock drift counted"
+    "a lease ends before any other server can be elected, allowing for clock drift"
     "D 6.4.1", Some("linearizability"), "etcd 6005, sofa-jraft 34";
     TransferEndsLease "transfer-ends-lease"
-    "a leader that hands over gives up its lease"
+    "a leader gives up its lease when it starts a leadership transfer"
     "D 3.10, 6.4.1", Some("linearizability"), "raft-rs 234";
     SessionOnce "session-once"
-    "a request is applied once, a repeated one gets the remembered answer"
+    "a request is applied only once; a retry gets the saved answer"
     "§8, D 6.3", Some("linearizability"), "khepri 250, etcd 18424";
     UnknownIsNotFailed "unknown-is-not-failed"
-    "a client whose request got no answer may not call it failed"
+    "a client that got no answer must not assume that its request failed"
     "D 6.3", Some("linearizability"), "";
     LogTime "log-time"
-    "what expires is decided by stamps in the log, not by a server's clock"
+    "keys and sessions expire by the timestamps in the log, not by a server's own clock"
     "a state machine is deterministic", Some("state-machine-safety"), "";
     TransferWhenCaughtUp "transfer-when-caught-up"
-    "the leader says TimeoutNow only to a server that has all its entries"
+    "the leader sends TimeoutNow only to a server that has all its entries"
     "D 3.10", Some("stuck"), "";
     TransferStopsProposals "transfer-stops-proposals"
-    "while handing over, the leader takes no new requests, for one election timeout at most"
+    "during a leadership transfer the leader accepts no new requests, for at most one election timeout"
     "D 3.10", Some("stuck"), "";
 }
 

@@ -14,7 +14,7 @@ pub struct ConditionInfo {
 pub const CONDITIONS: &[ConditionInfo] = &[
     ConditionInfo {
         usage: "leader [S2]",
-        summary: "A running server leads in the highest term of any running server; with S2, that server is S2.",
+        summary: "There is a running leader, and no running server has a higher term. If you name a server, it must be that leader.",
         examples: &["leader", "leader S2"],
     },
     ConditionInfo {
@@ -39,13 +39,12 @@ pub const CONDITIONS: &[ConditionInfo] = &[
     },
     ConditionInfo {
         usage: "all FIELD=VALUE …",
-        summary: "The same for every running server. There are also `all holds` and `all lacks`.",
+        summary: "Every running server has these field values. There are also `all holds` and `all lacks`.",
         examples: &["all term=3", "all holds x=1", "all lacks x"],
     },
     ConditionInfo {
         usage: "[c2] reply ANSWER",
-        summary: "The answer to the latest operation, of one client if named. Write strings in quotes and lists \
-                  item by item, or pending, or unknown.",
+        summary: "The latest operation (of the named client, if any) got this answer. Quote strings, and write lists item by item. The answer can also be `pending` or `unknown`.",
         examples: &[
             "reply OK",
             "reply \"1\"",
@@ -62,7 +61,7 @@ pub const CONDITIONS: &[ConditionInfo] = &[
     },
     ConditionInfo {
         usage: "c1 fate FATE",
-        summary: "The real fate of the client's latest write that ended as unknown: `open`, `happened`, or \
+        summary: "What really became of the client's latest write with an unknown outcome: `open`, `happened`, or \
                   `ruled-out` if it can no longer happen.",
         examples: &["c1 fate open", "c1 fate happened", "c1 fate ruled-out"],
     },
@@ -73,15 +72,15 @@ pub const CONDITIONS: &[ConditionInfo] = &[
     },
     ConditionInfo {
         usage: "sent [MSG] [count<=3]",
-        summary: "The latest statement other than `expect` sent a matching message, or this many. Lost messages count.",
+        summary: "The latest statement other than `expect` sent a matching message. Add `count` to check how many. Lost messages count.",
         examples: &["sent", "sent S1 -> S2 AppendEntries entries=none", "sent RequestVote count<=3"],
     },
     ConditionInfo {
         usage: "fired RULE at S1",
-        summary: "During that statement, the rule made the server do or refuse something.",
+        summary: "During the latest statement, the rule made the server do or refuse something.",
         examples: &["fired commit-own-term at S1"],
     },
-    ConditionInfo { usage: "refused", summary: "That statement was refused.", examples: &["refused"] },
+    ConditionInfo { usage: "refused", summary: "The latest statement was refused.", examples: &["refused"] },
     ConditionInfo { usage: "safe", summary: "No invariant is broken so far.", examples: &["safe"] },
     ConditionInfo {
         usage: "violated INVARIANT",
@@ -90,7 +89,7 @@ pub const CONDITIONS: &[ConditionInfo] = &[
     },
     ConditionInfo {
         usage: "linearizable",
-        summary: "The clients' history so far is linearizable: some order of the operations, each within its call, explains all answers.",
+        summary: "The clients' history so far is linearizable: each operation appears to take effect at one instant between its call and its answer.",
         examples: &["linearizable"],
     },
 ];

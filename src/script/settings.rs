@@ -125,7 +125,7 @@ pub const SETTINGS: &[SettingInfo] = {
             "early-send",
             "off",
             Switch(Setting::EarlySend),
-            "A leader sends new entries while its own write of them is under way.",
+            "A leader sends new entries while it is still writing them to its own disk.",
         ),
         row("noop", "on", Switch(Setting::Noop), "A new leader begins its term with an empty entry."),
         row(

@@ -125,7 +125,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "set",
         usage: "set NAME=VALUE …",
-        summary: "Changes settings, at the beginning or from now on. Without an `=` it is the store's SET.",
+        summary: "Changes settings, before or during a run. Without an `=`, the line is the store's SET command.",
         examples: &["set loss=20%", "set timers=off fsync=0ms", "set election-timeout=300..600ms"],
         chapter: Chapter::SetUp,
         takes: &[Setting],
@@ -134,7 +134,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "given",
         usage: "given S1 [term=6] [log=1,1,4] [vote=S2] [commit=2] [snapshot=5:2]",
-        summary: "What a server holds at time 0. In a log, 2*99 is ninety-nine entries of term 2 and \"1:SET x 1\" one with a command; the others are no-ops.",
+        summary: "Sets a server's initial state. In a log, 2*99 is ninety-nine entries of term 2 and \"1:SET x 1\" is an entry of term 1 with a command. Entries without a command are no-ops.",
         examples: &[
             "given S1 term=6 log=1,1,4 vote=S2 commit=2",
             "given S2 log=1*3,\"2:SET x 1\"",
@@ -183,7 +183,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "wipe",
         usage: "wipe S1",
-        summary: "Loses a crashed server's disk.",
+        summary: "Erases a crashed server's disk.",
         examples: &["wipe S1"],
         chapter: Chapter::Faults,
         takes: &[Server],
@@ -219,10 +219,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "disk",
         usage: "disk S1 200ms | usual | fails | full | forgets | blocks [500ms]",
-        summary: "Makes a server's disk slow or faulty. A time or a range sets how long a write takes; usual goes \
-                  back to the fsync setting. Either one also ends a fault. With fails, the server crashes at its \
-                  next write. With full, writes wait. With forgets, a crash loses all writes since then, which \
-                  voids Raft's guarantees. With blocks, the whole server waits for each write (500 ms by default) \
+        summary: "Makes a server's disk slow or faulty. A time or a range sets how long a write takes; `usual` goes back to the fsync setting. Both also clear any fault. With `fails`, the server crashes at its next write. With `full`, writes wait. With `forgets`, a crash loses all writes made since this statement, which voids Raft's guarantees. With `blocks`, the whole server waits for each write (500 ms by default) \
                   and handles no message or timer.",
         examples: &[
             "disk S1 100..200ms",
@@ -249,7 +246,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         name: "partition",
         usage: "partition S1 S2 | S3 …",
         summary: "Splits the servers into groups that cannot reach each other. This replaces earlier cuts between \
-                  servers. A server that is not named is alone.",
+                  servers. A server that is not named is isolated.",
         examples: &["partition S1 S2 | S3 S4 S5", "partition S2 S3"],
         chapter: Chapter::Faults,
         takes: &[Server, Word("|")],
@@ -341,7 +338,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "add",
         usage: "add S6 [learner] [@S1]",
-        summary: "Starts a new server with an empty disk as a learner, and promotes it once it has caught up; with `learner` it stays one.",
+        summary: "Starts a new server with an empty disk as a learner, and promotes it once it has caught up. With `learner`, it is not promoted.",
         examples: &["add S6", "add S6 learner", "add S6 @S1"],
         chapter: Chapter::Membership,
         takes: &[NewServer, Server, Word("learner"), At],
@@ -359,7 +356,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "demote",
         usage: "demote S2 [@S1]",
-        summary: "Makes a voter a learner: it still gets the log and counts towards no majority.",
+        summary: "Makes a voter a learner: it still gets the log but does not count towards a majority.",
         examples: &["demote S2"],
         chapter: Chapter::Membership,
         takes: CHANGE,
@@ -386,7 +383,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "hold",
         usage: "hold [MSG]",
-        summary: "Holds matching messages from now on, until you deliver or release them. A message named by its number is held where it is.",
+        summary: "Holds matching messages from now on, until you deliver or release them. Give a message's number to hold one that is already in flight.",
         examples: &["hold AppendEntries", "hold S1 -> S2", "hold m17", "hold"],
         chapter: Chapter::Messages,
         takes: MESSAGE,
@@ -481,8 +478,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "at",
         usage: "at 1500ms [STATEMENT]",
-        summary: "Runs a statement at this time, after all events due then. With 1500ms/2 it runs after two of \
-                  them. Without a statement it only advances time.",
+        summary: "Runs a statement at this time, after all events due then. With 1500ms/2 it runs after the first two of those events. Without a statement it only advances time.",
         examples: &["at 1500ms kill S1", "at 1500ms/2 SET x 1", "at 1862ms"],
         chapter: Chapter::Time,
         takes: &[ArgumentKind::Moment, ArgumentKind::Statement],
@@ -491,7 +487,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "note",
         usage: "note \"text\"",
-        summary: "A remark at this moment; it changes nothing.",
+        summary: "Adds a remark at the current time, without changing anything.",
         examples: &["note \"here the vote is split\""],
         chapter: Chapter::Time,
         takes: &[],

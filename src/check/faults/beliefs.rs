@@ -19,7 +19,7 @@ fn applied(fixture: &mut Fixture) -> EventDetail {
 #[test]
 fn a_refused_write_that_is_applied() {
     const EXPECTED: &[(Invariant, &str)] =
-        &[(TrueRefusals, "request 3 of c1 was said not to have been done, and S1 applied it at index 4")];
+        &[(TrueRefusals, "request 3 of c1 was reported as not executed, but S1 applied it at index 4")];
     check(|fixture| vec![call_closed(3, Outcome::Busy), applied(fixture)], EXPECTED);
     check(|fixture| vec![applied(fixture), call_closed(3, Outcome::NotLeader)], EXPECTED);
     check(|fixture| vec![call_closed(3, Outcome::Unknown), applied(fixture)], &[]);
@@ -40,7 +40,7 @@ fn an_entry_with_different_results_is_reported() {
                 EventDetail::Applied { server: s(2), index, term, payload, response, repeated: false },
             ]
         },
-        &[(StateMachineSafety, "S1 and S2 applied entry 4, and it did not do the same on both")],
+        &[(StateMachineSafety, "S1 and S2 applied entry 4 with different results")],
     );
 }
 
@@ -48,13 +48,16 @@ fn an_entry_with_different_results_is_reported() {
 fn a_match_index_beyond_the_followers_disk_is_reported() {
     let matched = |index| EventDetail::Server(s(1), Note::Matched { follower: s(2), index: Index(index) });
     check(|_| vec![matched(3)], &[]);
-    check(|_| vec![matched(4)], &[(TrueMatches, "S1 takes S2 to hold entry 4, which is not on its disk")]);
+    check(
+        |_| vec![matched(4)],
+        &[(TrueMatches, "S1 believes that S2 has entry 4, but it is not on S2's disk")],
+    );
     check(
         |fixture| {
             fixture.disk(2).append(noop(0));
             vec![matched(4)]
         },
-        &[(TrueMatches, "S1 takes S2 to hold entry 4, which is not on its disk")],
+        &[(TrueMatches, "S1 believes that S2 has entry 4, but it is not on S2's disk")],
     );
     // A follower in a later term may have deleted the entry after acknowledging it.
     check(
@@ -126,7 +129,7 @@ fn configurations_with_disjoint_majorities_are_reported() {
         &[
             (
                 SharedMajorities,
-                "the configuration at index 5 and the one before it in S1's log may decide without each other",
+                "the configuration at index 5 and the one before it in S1's log have majorities that do not overlap",
             ),
             (WellFormed, &not_used(5)),
         ],

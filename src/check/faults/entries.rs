@@ -48,7 +48,7 @@ fn log_matching_also_covers_deleted_entries() {
 fn different_entries_applied_at_one_index() {
     check(
         |_| vec![applied(2, 1, 2)],
-        &[(StateMachineSafety, "S1 applied term 1 at index 1, S2 applied term 2")],
+        &[(StateMachineSafety, "S1 applied an entry of term 1 at index 1, but S2 applied one of term 2")],
     );
     check(
         |_| vec![applied(3, 2, 1), applied(3, 3, 1)],
@@ -66,7 +66,7 @@ fn a_snapshot_that_ends_with_another_term() {
         },
         &[
             (WellFormed, "the terms in S2's log fall to 1 at index 3"),
-            (StateMachineSafety, "S1 applied term 1 at index 2, S2 applied term 7"),
+            (StateMachineSafety, "S1 applied an entry of term 1 at index 2, but S2 applied one of term 7"),
         ],
     );
 }

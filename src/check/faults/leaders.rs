@@ -10,7 +10,7 @@ fn two_leaders_in_a_term() {
             fixture.server(2).role = role;
             vec![]
         },
-        &[(ElectionSafety, "S1 led term 1, and so does S2")],
+        &[(ElectionSafety, "S1 and S2 both became leader of term 1")],
     );
 }
 
@@ -23,7 +23,7 @@ fn a_leader_that_changes_term_counts_as_leader_of_the_new_term() {
             make_leader(fixture, 1, 2);
             vec![]
         },
-        &[(ElectionSafety, "S3 led term 2, and so does S1")],
+        &[(ElectionSafety, "S3 and S1 both became leader of term 2")],
     );
 }
 

@@ -51,7 +51,7 @@ fn state_that_goes_back_in_a_restart() {
             restart(fixture);
             vec![]
         },
-        &[(Monotonic, "S2 is back in term 1 without its vote for S1, which it told")],
+        &[(Monotonic, "S2 restarted in term 1 without its vote for S1, which it had already sent")],
     );
     check(
         |fixture| {
@@ -59,7 +59,7 @@ fn state_that_goes_back_in_a_restart() {
             restart(fixture);
             vec![]
         },
-        &[(Monotonic, "S2 is back in term 0, but told others of term 1")],
+        &[(Monotonic, "S2 restarted in term 0, but had already sent a message in term 1")],
     );
     // It may forget a term and a vote that it never sent.
     check(
@@ -149,6 +149,6 @@ fn an_impossible_answer_is_reported() {
             let (client, sequence, outcome) = (ClientId(1), 4, Outcome::Answered(Response::Nil));
             vec![EventDetail::Closed { client, sequence, asked: ServerId(1), outcome }]
         },
-        &[(Linearizability, "no single store answers so: c1: SET x 1 -> OK, c1: GET x -> nil")],
+        &[(Linearizability, "no single store could give these answers: c1: SET x 1 -> OK, c1: GET x -> nil")],
     );
 }

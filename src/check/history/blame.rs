@@ -35,7 +35,7 @@ pub(super) fn describe(history: &History, line: usize) -> String {
         blamed.iter().rev().take(MAX_RECENT_CALLS).rev().map(|index| recent.describe_call(*index)).collect();
     let more = blamed.len().saturating_sub(MAX_RECENT_CALLS);
     let more = if more > 0 { format!("{more} calls and ") } else { String::new() };
-    format!("no single store answers so: {more}{}", some.join(", "))
+    format!("no single store could give these answers: {more}{}", some.join(", "))
 }
 
 impl RecentCalls {

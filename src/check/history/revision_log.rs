@@ -91,8 +91,9 @@ impl RevisionLog {
             return None;
         };
         let skipped = self.next_undelivered(known).filter(|(revision, ..)| *revision <= after);
-        let why = skipped
-            .map(|one| format!("{} was not told {}", describe_watcher(watch, known), describe_change(one)));
+        let why = skipped.map(|one| {
+            format!("{} did not receive {}", describe_watcher(watch, known), describe_change(one))
+        });
         self.set_last_reported(watch, (after, None));
         self.report_violation(why)
     }
@@ -104,7 +105,7 @@ impl RevisionLog {
             WatchEvent::Missed { upto } => {
                 let oldest = self.oldest;
                 let why = format!(
-                    "{} was told that revision {upto} is compacted, the oldest kept is {oldest}",
+                    "{} was told that revision {upto} is compacted, but the oldest revision kept is {oldest}",
                     describe_watcher(watch, known)
                 );
                 ((*upto > oldest).then_some(why), (*upto, None))
@@ -116,7 +117,7 @@ impl RevisionLog {
                 let why = (expected != Some(one)).then(|| {
                     let instead = expected.map_or("nothing".into(), describe_change);
                     format!(
-                        "{} was told {}, and next came {instead}",
+                        "{} received {}, but should have received {instead}",
                         describe_watcher(watch, known),
                         describe_change(one)
                     )

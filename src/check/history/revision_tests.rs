@@ -69,19 +69,19 @@ fn a_watch_must_receive_every_change_once_and_in_order() {
     check_watch("x", 0, &["1 x=1"], 2, None);
     check_watch("x", 5, &[], 5, None);
     check_watch("x", 0, &["missed 1", "3 x=2"], 3, None);
-    let lost = "c2 watches x and was told -x of revision 4, and next came x=2 of revision 3";
+    let lost = "c2 watches x and received -x of revision 4, but should have received x=2 of revision 3";
     check_watch("x", 0, &["1 x=1", "4 -x"], 4, Some(lost));
-    let swapped = "c2 watches x and was told x=4 of revision 5, and next came -x of revision 4";
+    let swapped = "c2 watches x and received x=4 of revision 5, but should have received -x of revision 4";
     check_watch("x", 3, &["5 x=4", "4 -x"], 5, Some(swapped));
-    let twice = "c2 watches x and was told x=1 of revision 1, and next came x=2 of revision 3";
+    let twice = "c2 watches x and received x=1 of revision 1, but should have received x=2 of revision 3";
     check_watch("x", 0, &["1 x=1", "1 x=1"], 1, Some(twice));
-    let other = "c2 watches x and was told x=9 of revision 5, and next came x=4 of revision 5";
+    let other = "c2 watches x and received x=9 of revision 5, but should have received x=4 of revision 5";
     check_watch("x", 4, &["5 x=9"], 5, Some(other));
-    let never = "c2 watches x and was told x=9 of revision 6, and next came nothing";
+    let never = "c2 watches x and received x=9 of revision 6, but should have received nothing";
     check_watch("x", 5, &["6 x=9"], 6, Some(never));
-    let silent = "c2 watches PREFIX x and was not told xx=3 of revision 3";
+    let silent = "c2 watches PREFIX x and did not receive xx=3 of revision 3";
     check_watch("x*", 0, &["1 x=1", "3 x=2"], 3, Some(silent));
-    let kept = "c2 watches x and was told that revision 2 is compacted, the oldest kept is 1";
+    let kept = "c2 watches x and was told that revision 2 is compacted, but the oldest revision kept is 1";
     check_watch("x", 0, &["missed 2"], 2, Some(kept));
 }
 

@@ -74,9 +74,9 @@ fn sequential_calls_must_take_effect_in_order() {
     check("c1: GET x\n c1 -> nil\n c1: SET x 1\n c1 -> OK\n c2: GET x\n c2 -> \"1\"", "safe");
     check(
         "c1: SET x 1\n c1 -> OK\n c2: GET x\n c2 -> nil",
-        "no single store answers so: c1: SET x 1 -> OK, c2: GET x -> nil",
+        "no single store could give these answers: c1: SET x 1 -> OK, c2: GET x -> nil",
     );
-    check("c1: GET x\n c1 -> \"1\"", "no single store answers so: c1: GET x -> \"1\"");
+    check("c1: GET x\n c1 -> \"1\"", "no single store could give these answers: c1: GET x -> \"1\"");
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn overlapping_calls_may_happen_in_any_order() {
     check("c1: SET x 1\n c2: GET x\n c2 -> nil\n c3: GET x\n c3 -> \"1\"\n c1 -> OK", "safe");
     check(
         "c1: SET x 1\n c2: GET x\n c2 -> \"1\"\n c3: GET x\n c3 -> nil\n c1 -> OK",
-        "no single store answers so: c2: GET x -> \"1\", c3: GET x -> nil",
+        "no single store could give these answers: c2: GET x -> \"1\", c3: GET x -> nil",
     );
     check("c1: SET x 1\n c2: SET x 2\n c1 -> OK\n c2 -> OK\n c3: GET x\n c3 -> \"1\"", "safe");
 }
@@ -95,7 +95,7 @@ fn an_unknown_call_may_happen_late_or_never_but_not_twice() {
     check("c1: SET x 1\n c1 unknown\n c2: GET x\n c2 -> nil", "safe");
     check(
         "c1: SET x 1\n c1 unknown\n c2: GET x\n c2 -> \"1\"\n c2: DEL x\n c2 -> 1\n c2: GET x\n c2 -> \"1\"",
-        "no single store answers so: c2: DEL x -> 1, c2: GET x -> \"1\"",
+        "no single store could give these answers: c2: DEL x -> 1, c2: GET x -> \"1\"",
     );
 }
 
@@ -104,11 +104,11 @@ fn a_refused_call_did_not_happen() {
     check("c1: SET x 1\n c1 refused\n c2: GET x\n c2 -> nil", "safe");
     check(
         "c1: SET x 1\n c1 refused\n c2: GET x\n c2 -> \"1\"",
-        "no single store answers so: c2: GET x -> \"1\"",
+        "no single store could give these answers: c2: GET x -> \"1\"",
     );
     check(
         "c1: SET x 1\n c2: GET x\n c2 -> \"1\"\n c1 refused",
-        "no single store answers so: c2: GET x -> \"1\"",
+        "no single store could give these answers: c2: GET x -> \"1\"",
     );
 }
 
@@ -120,22 +120,22 @@ fn a_key_with_a_ttl_may_expire_at_any_moment_or_never() {
     check("c2: GET x\n c2 -> \"1\"\n c2: TTL x\n c2 -> 3ms\n c2: TTL x\n c2 -> nil", "safe");
     check(
         "c2: GET x\n c2 -> nil\n c2: GET x\n c2 -> \"1\"",
-        "no single store answers so: c1: SET x 1 TTL 5ms -> OK, c2: GET x -> nil, c2: GET x -> \"1\"",
+        "no single store could give these answers: c1: SET x 1 TTL 5ms -> OK, c2: GET x -> nil, c2: GET x -> \"1\"",
     );
     check(
         "c2: PERSIST x\n c2 -> 1\n c2: GET x\n c2 -> nil",
-        "no single store answers so: c2: PERSIST x -> 1, c2: GET x -> nil",
+        "no single store could give these answers: c2: PERSIST x -> 1, c2: GET x -> nil",
     );
     check(
         "c1: SET x 2\n c1 -> OK\n c2: GET x\n c2 -> nil",
-        "no single store answers so: c1: SET x 1 TTL 5ms -> OK, c1: SET x 2 -> OK, c2: GET x -> nil",
+        "no single store could give these answers: c1: SET x 1 TTL 5ms -> OK, c1: SET x 2 -> OK, c2: GET x -> nil",
     );
-    check("c2: TTL x\n c2 -> none", "no single store answers so: c2: TTL x -> none");
+    check("c2: TTL x\n c2 -> none", "no single store could give these answers: c2: TTL x -> none");
 }
 
 #[test]
 fn a_retried_command_that_counts_twice_is_seen() {
-    check("c1: SSET s a\n c1 -> 0", "no single store answers so: c1: SSET s a -> 0");
+    check("c1: SSET s a\n c1 -> 0", "no single store could give these answers: c1: SSET s a -> 0");
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn keys_named_together_are_judged_together() {
     );
     check(
         "c1: SET x 1\n c1 -> OK\n c1: SET z 1\n c1 -> OK\n c2: DEL x y\n c2 -> 2",
-        "no single store answers so: c2: DEL x y -> 2",
+        "no single store could give these answers: c2: DEL x y -> 2",
     );
     check("c3: SET y 5\n c1: SET x 1\n c1 -> OK\n c2: DEL x y\n c3 unknown\n c2 -> 2", "safe");
 }
@@ -182,11 +182,11 @@ fn conflicting_calls_are_found_in_a_long_history() {
     let noise: String = (0..40).map(noise).collect();
     check(
         &format!("{noise} c1: DEL x\n c1 -> 1\n c2: GET x\n c2 -> \"7\"\n"),
-        "no single store answers so: c2: GET x -> \"7\"",
+        "no single store could give these answers: c2: GET x -> \"7\"",
     );
     check(
         &format!("{noise} c1: DEL x\n c1 -> 1\n c2: GET x\n c2 -> \"39\"\n"),
-        "no single store answers so: c2: GET x -> \"39\", c1: DEL x -> 1, c2: GET x -> \"39\"",
+        "no single store could give these answers: c2: GET x -> \"39\", c1: DEL x -> 1, c2: GET x -> \"39\"",
     );
 }
 
