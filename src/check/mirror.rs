@@ -1,8 +1,8 @@
 //! The checker's copy of a log, used to find what an event changed.
 //!
 //! Comparing whole logs after every event would be too slow, so the comparison starts at the end and stops at the
-//! first equal entry. [`Extent::Anything`] compares everything. The copy shares the commands' bytes with the log, so
-//! comparing two entries usually only compares pointers.
+//! first equal entry. [`CompareScope::WholeLog`] compares everything. The copy shares the commands' bytes with the
+//! log, so comparing two entries usually only compares pointers.
 
 use std::ops::Range;
 use std::sync::Arc;
