@@ -25,7 +25,7 @@ use web_sys::{
 };
 use yew::Callback;
 
-use crate::ui::base::ids::{COMMAND, NOTE, OPEN};
+use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
 use crate::ui::state::find::highlight::ATTRIBUTES;
 use crate::ui::state::keys::{self, Focus, Press};
 use crate::ui::state::lesson::effects::LessonEffect;
@@ -37,12 +37,12 @@ use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::screen::{Look, Screen, Theme};
 use crate::ui::state::types::panes::Panes;
 
-const THEME: &str = "theme";
-const LETTERS: &str = "letters";
-const HISTORY: &str = "history";
-const PANES: &str = "panes";
-const DARK: &str = "(prefers-color-scheme: dark)";
-const LESS_MOTION: &str = "(prefers-reduced-motion: reduce)";
+const THEME_KEY: &str = "theme";
+const LETTER_SHORTCUTS_KEY: &str = "letters";
+const INPUT_HISTORY_KEY: &str = "history";
+const PANES_KEY: &str = "panes";
+const DARK_THEME_QUERY: &str = "(prefers-color-scheme: dark)";
+const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
 
 fn window() -> Window {
     web_sys::window().expect("the page has a window")
@@ -59,18 +59,21 @@ pub fn startup_input() -> StartupInput {
     let here = if embedded { None } else { run_storage::last_open_in_tab() };
     StartupInput {
         look: Look {
-            theme: load_setting(THEME).map_or(Theme::System, |theme| Theme::named(&theme)),
-            letters: load_setting(LETTERS).is_none_or(|letters| letters != OFF),
+            theme: load_setting(THEME_KEY).map_or(Theme::System, |theme| Theme::named(&theme)),
+            letters: load_setting(LETTER_SHORTCUTS_KEY).is_none_or(|letters| letters != OFF),
         },
-        dark_system: matches_media(DARK),
-        history: load_setting(HISTORY)
+        dark_system: matches_media(DARK_THEME_QUERY),
+        history: load_setting(INPUT_HISTORY_KEY)
             .map_or_else(Vec::new, |lines| lines.lines().map(String::from).collect()),
-        still: matches_media(LESS_MOTION),
+        still: matches_media(REDUCED_MOTION_QUERY),
         runs: run_storage::all(),
-        progress: lessons::progress(),
+        progress: lessons::load_progress(),
         returns: here.is_some(),
         left_open: if embedded { None } else { here.or_else(run_storage::last_open) },
-        panes: load_setting(PANES).filter(|_| !embedded).map(|panes| Panes::read(&panes)).unwrap_or_default(),
+        panes: load_setting(PANES_KEY)
+            .filter(|_| !embedded)
+            .map(|panes| Panes::read(&panes))
+            .unwrap_or_default(),
         embedded,
         fragment: current_fragment(),
     }
@@ -98,23 +101,23 @@ fn matches_media(query: &str) -> bool {
 pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
     match effect {
         SideEffect::FillLine => {
-            with_element(COMMAND, |line| {
+            with_element(COMMAND_LINE_ID, |line| {
                 line.unchecked_ref::<HtmlTextAreaElement>().set_value(&model.talk.input);
                 Ok(())
             });
         }
-        SideEffect::FocusCommand => with_element(COMMAND, HtmlElement::focus),
-        SideEffect::FocusNote => with_element(NOTE, HtmlElement::focus),
-        SideEffect::FocusRail => with_element(OPEN, HtmlElement::focus),
+        SideEffect::FocusCommand => with_element(COMMAND_LINE_ID, HtmlElement::focus),
+        SideEffect::FocusNote => with_element(NOTE_FIELD_ID, HtmlElement::focus),
+        SideEffect::FocusRail => with_element(OPEN_TAB_ID, HtmlElement::focus),
         SideEffect::Paint => apply_preferences(&model.screen),
         // If copying is forbidden, the user can still select the text.
         SideEffect::Copy(text) => clipboard::copy(&text, |_| {}),
         SideEffect::KeepLook => {
-            save_setting(THEME, model.screen.look.theme.name());
-            save_setting(LETTERS, letters(&model.screen));
+            save_setting(THEME_KEY, model.screen.look.theme.name());
+            save_setting(LETTER_SHORTCUTS_KEY, letter_shortcuts_value(&model.screen));
         }
-        SideEffect::CopyAddress { fragment, frame } => copy(&fragment, frame, send),
-        SideEffect::KeepHistory => save_setting(HISTORY, &model.talk.history.join("\n")),
+        SideEffect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
+        SideEffect::KeepHistory => save_setting(INPUT_HISTORY_KEY, &model.talk.history.join("\n")),
         SideEffect::HandOver { name, text } => files::download_text(&name, &text),
         SideEffect::SavePicture(view, format) => files::save_picture(model, view, format, send),
         SideEffect::KeepRun
@@ -122,7 +125,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         | SideEffect::KeepText { .. }
         | SideEffect::OpenNoRun
             if model.screen.embedded => {}
-        SideEffect::KeepPanes => save_setting(PANES, &model.screen.lasting_panes().write()),
+        SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.lasting_panes().write()),
         SideEffect::OpenNoRun => run_storage::clear_last_open(),
         SideEffect::PushAddress(fragment) => push_address(&fragment),
         SideEffect::DropAddress(fragment) => {
@@ -150,7 +153,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
             files::download_text(&format!("{}.raft", model.runs.name), &saved_run::write(model))
         }
         SideEffect::ExportHistory => run_storage::export_history(model),
-        SideEffect::Order(statement) => live::order(statement, send.clone()),
+        SideEffect::Order(statement) => live::send_statement(statement, send.clone()),
         // The component `App` holds what these need.
         SideEffect::Search(_)
         | SideEffect::EndSearch
@@ -164,7 +167,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
 /// The value of a disabled option, in storage and in attributes.
 const OFF: &str = "off";
 
-fn letters(screen: &Screen) -> &'static str {
+fn letter_shortcuts_value(screen: &Screen) -> &'static str {
     if screen.look.letters { "on" } else { OFF }
 }
 
@@ -172,9 +175,11 @@ fn letters(screen: &Screen) -> &'static str {
 pub fn apply_preferences(screen: &Screen) {
     let mode = if screen.present { "present" } else { "desk" };
     if let Some(root) = document().document_element() {
-        for (name, value) in
-            [("data-theme", screen.look.theme.name()), ("data-mode", mode), ("data-letters", letters(screen))]
-        {
+        for (name, value) in [
+            ("data-theme", screen.look.theme.name()),
+            ("data-mode", mode),
+            ("data-letters", letter_shortcuts_value(screen)),
+        ] {
             // This fails only for invalid attribute names.
             let _ = root.set_attribute(name, value);
         }
@@ -204,10 +209,10 @@ fn save_setting(name: &str, value: &str) {
     storage::set(name, &serde_json::Value::from(value).to_string());
 }
 
-/// Installs the global event listeners. `left` is called when the page is closed.
-pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
-    let still = send.reform(|()| Msg::Still(matches_media(LESS_MOTION)));
-    let dark = send.reform(|()| Msg::DarkSystem(matches_media(DARK)));
+/// Installs the global event listeners. `on_close` is called when the page is closed.
+pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener> {
+    let still = send.reform(|()| Msg::Still(matches_media(REDUCED_MOTION_QUERY)));
+    let dark = send.reform(|()| Msg::DarkSystem(matches_media(DARK_THEME_QUERY)));
     let keeper = send.clone();
     let send = send.clone();
     let pressed = move |event: &Event| {
@@ -215,7 +220,7 @@ pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
         if event.alt_key() || event.default_prevented() || event.is_composing() {
             return;
         }
-        let (command, letters) = (event.ctrl_key() || event.meta_key(), are_letters_on());
+        let (command, letters) = (event.ctrl_key() || event.meta_key(), are_letter_shortcuts_on());
         let press =
             Press { key: event.key(), shift: event.shift_key(), command, on: focus_of(event), letters };
         let msg = match keys::may_be_text(&press) {
@@ -231,10 +236,10 @@ pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
         on_window("keydown", pressed),
         on_window("mousedown", blur_after_click),
         on_window("whole", |_| announcer::start().unwrap_or_default()),
-        on_window("pagehide", move |_| left.emit(())),
+        on_window("pagehide", move |_| on_close.emit(())),
     ];
     listeners.extend(["pointerover", "focusin"].map(|name| on_hover(name, keeper.clone())));
-    for (query, report) in [(LESS_MOTION, still), (DARK, dark)] {
+    for (query, report) in [(REDUCED_MOTION_QUERY, still), (DARK_THEME_QUERY, dark)] {
         let list = window().match_media(query).ok().flatten();
         listeners.extend(list.map(|list| EventListener::new(&list, "change", move |_| report.emit(()))));
     }
@@ -248,11 +253,11 @@ pub fn listen(send: &Callback<Msg>, left: Callback<()>) -> Vec<EventListener> {
         report.into_iter().for_each(|report| folder.emit(Msg::Draft(PreviewMsg::Read(report))));
     }));
     listeners.push(on_window("hashchange", linked));
-    listeners.extend(drop_files(&keeper));
+    listeners.extend(listen_for_dropped_files(&keeper));
     listeners
 }
 
-fn are_letters_on() -> bool {
+fn are_letter_shortcuts_on() -> bool {
     let root = document().document_element();
     root.and_then(|root| root.get_attribute("data-letters")).is_none_or(|letters| letters != OFF)
 }
@@ -273,7 +278,7 @@ fn on_hover(name: &'static str, send: Callback<Msg>) -> EventListener {
 }
 
 /// Copies the page's URL with `fragment`, or an `<iframe>` of that URL if `frame` gives a size.
-fn copy(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>) {
+fn copy_page_url(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>) {
     let whole = window().location().href().unwrap_or_default();
     let page = embed::page_of(&whole);
     let text = match frame {
@@ -285,7 +290,7 @@ fn copy(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>) {
 }
 
 /// Opens a file that is dropped anywhere on the page.
-fn drop_files(send: &Callback<Msg>) -> [EventListener; 2] {
+fn listen_for_dropped_files(send: &Callback<Msg>) -> [EventListener; 2] {
     let send = send.clone();
     let dropped = move |event: &Event| {
         event.prevent_default();
@@ -299,7 +304,7 @@ fn drop_files(send: &Callback<Msg>) -> [EventListener; 2] {
 }
 
 /// Returns the size of the WebAssembly memory in bytes. It never shrinks.
-pub fn memory() -> usize {
+pub fn wasm_memory_bytes() -> usize {
     let memory: js_sys::WebAssembly::Memory = wasm_bindgen::memory().unchecked_into();
     js_sys::ArrayBuffer::from(memory.buffer()).byte_length() as usize
 }
@@ -401,7 +406,7 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
         return Focus::Dialog;
     }
     match element {
-        Some(element) if element.has_type::<HtmlInputElement>() => input(element.unchecked_ref()),
+        Some(element) if element.has_type::<HtmlInputElement>() => focus_of_input(element.unchecked_ref()),
         Some(element) => match element.tag_name().as_str() {
             "BUTTON" if element.get_attribute("role").is_some_and(|role| role == "tab") => Focus::Choice,
             "BUTTON" | "A" | "SUMMARY" => Focus::Button,
@@ -414,7 +419,7 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     }
 }
 
-fn input(input: &HtmlInputElement) -> Focus {
+fn focus_of_input(input: &HtmlInputElement) -> Focus {
     match input.type_().as_str() {
         "range" => Focus::Slider,
         "radio" | "checkbox" => Focus::Choice,

@@ -38,7 +38,7 @@ pub mod app {
         };
     }
     pub mod clock {
-        pub use crate::ui::base::clock::{digits, milliseconds, seconds, tenths};
+        pub use crate::ui::base::clock::{digits, milliseconds, seconds, seconds_with_one_decimal as tenths};
     }
     pub mod comparing {
         pub use crate::ui::state::run::compare_runs::{
@@ -200,7 +200,7 @@ pub mod clients {
     }
 }
 pub mod console {
-    pub use crate::ui::base::ids::COMMAND;
+    pub use crate::ui::base::ids::COMMAND_LINE_ID as COMMAND;
     pub use crate::ui::view::console::{Console, Props, sentence};
     pub mod answer {
         pub use crate::ui::state::console::answer::{
@@ -232,7 +232,7 @@ pub mod embed {
     pub use crate::ui::view::embed::full_page_link as way_out;
 }
 pub mod events {
-    pub use crate::ui::base::ids::NOTE;
+    pub use crate::ui::base::ids::NOTE_FIELD_ID as NOTE;
     pub use crate::ui::view::events::{Events, Props};
 }
 pub mod faults {
@@ -370,7 +370,9 @@ pub mod new_run {
 pub mod notes {
     pub use crate::ui::view::notes::{Notes, NotesMsg as News};
     pub mod line {
-        pub use crate::ui::browser::notes::{Channel as Line, GONE, MARK, NotesSender as Prompter};
+        pub use crate::ui::browser::notes::{
+            CLOSED_MESSAGE as GONE, Channel as Line, MARK, NotesSender as Prompter,
+        };
     }
 }
 pub mod notice {
@@ -411,14 +413,14 @@ pub mod picture {
         pub use crate::ui::view::save_picture::view;
     }
     pub mod page {
-        pub use crate::ui::browser::picture::drawing;
+        pub use crate::ui::browser::picture::capture_drawing as drawing;
     }
     pub mod palette {
         pub use crate::ui::state::picture::palette::{DARK, LIGHT, Palette, of, term};
     }
 }
 pub mod rail {
-    pub use crate::ui::base::ids::OPEN;
+    pub use crate::ui::base::ids::OPEN_TAB_ID as OPEN;
     pub use crate::ui::view::rail::{Props, Rail};
 }
 pub mod reads {

@@ -134,8 +134,8 @@ impl Component for App {
         let link = ctx.link().clone();
         let left = Callback::from(move |()| link.get_component().iter().for_each(|app| app.leave()));
         let mut model = Model::new(browser::startup_input());
-        model.stopwatch = browser::live::stopwatch;
-        model.keep_within(Bound { taken: browser::memory, most: 62_000_000 });
+        model.stopwatch = browser::live::page_time_ms;
+        model.keep_within(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
         browser::apply_preferences(&model.screen);
         let mut listeners = browser::listen(&send, left);
         if model.screen.embedded {
@@ -261,7 +261,7 @@ impl Component for App {
                 SideEffect::EndSearch => self.worker_handle = None,
                 SideEffect::Judge(texts) => {
                     let report = self.send.reform(|report| Msg::Draft(preview::PreviewMsg::Judged(report)));
-                    self.judge = WorkerHandle::judge(&texts, &report);
+                    self.judge = WorkerHandle::check_drafts(&texts, &report);
                     if self.judge.is_none() {
                         report.emit(None);
                     }
@@ -270,7 +270,7 @@ impl Component for App {
                     Ok(prompter) => self.prompter = Some(prompter),
                     Err(why) => self.send.emit(Msg::NoNotes(why)),
                 },
-                SideEffect::LeaveLine => self.focus.leave_line(),
+                SideEffect::LeaveLine => self.focus.leave_text_input(),
                 effect => browser::run(effect, &self.model, &self.send),
             }
         }

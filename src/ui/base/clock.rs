@@ -13,7 +13,7 @@ pub fn digits(time: Time) -> String {
 }
 
 /// Formats a time with one decimal: `12.4 s`.
-pub fn tenths(time: Time) -> String {
+pub fn seconds_with_one_decimal(time: Time) -> String {
     format!("{}.{} s", time.0 / 1_000_000, time.0 / 100_000 % 10)
 }
 

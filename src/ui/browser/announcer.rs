@@ -11,11 +11,11 @@ use crate::ui::browser::document;
 use crate::ui::state::announcements::Announcements;
 
 /// CSS selector for the lines to announce. A `.row` holds only buttons.
-const LINES: &str = "[data-announce] :is(h2, h3, p, li, tr, pre):not(.row, li *, [role=option], [data-quiet], [data-quiet] *)";
+const LINE_SELECTOR: &str = "[data-announce] :is(h2, h3, p, li, tr, pre):not(.row, li *, [role=option], [data-quiet], [data-quiet] *)";
 /// Milliseconds between two checks. Text that is replaced sooner is never announced.
-const INTERVAL: u32 = 450;
+const POLL_INTERVAL_MS: u32 = 450;
 /// The number of checks after which the region is emptied, so that the page doesn't contain its text twice.
-const MAX_AGE: u32 = 4;
+const MAX_POLLS_BEFORE_CLEARING: u32 = 4;
 
 /// Adds the live region and keeps it up to date while the page is open. `None` if the page has no body.
 pub(super) fn start() -> Option<()> {
@@ -28,11 +28,11 @@ pub(super) fn start() -> Option<()> {
     let check = move || {
         let text = visible_lines().map(|lines| announcements.update(lines)).unwrap_or_default();
         age = if text.is_empty() { age + 1 } else { 0 };
-        if age == 0 || age == MAX_AGE {
+        if age == 0 || age == MAX_POLLS_BEFORE_CLEARING {
             region.set_text_content(Some(&text));
         }
     };
-    Interval::new(INTERVAL, check).forget();
+    Interval::new(POLL_INTERVAL_MS, check).forget();
     Some(())
 }
 
@@ -41,7 +41,7 @@ fn visible_lines() -> Option<Vec<String>> {
     if document().query_selector("dialog[open]").ok()?.is_some() {
         return None;
     }
-    let all = document().query_selector_all(LINES).ok()?;
+    let all = document().query_selector_all(LINE_SELECTOR).ok()?;
     let lines = (0..all.length()).filter_map(|index| all.item(index)?.dyn_into::<HtmlElement>().ok());
     Some(lines.filter(|line| line.offset_width() > 0).map(|line| line.inner_text()).collect())
 }

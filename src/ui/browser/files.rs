@@ -50,7 +50,7 @@ fn download(name: &str, url: &str) {
 /// Downloads a view as a picture, or sends [`Msg::Unsaved`] with the reason.
 pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Msg>) {
     let palette = palette::of(model.screen.is_dark());
-    let drawing = picture::drawing(model, view, palette).or_else(|| page::drawing(&document(), view));
+    let drawing = picture::drawing(model, view, palette).or_else(|| page::capture_drawing(&document(), view));
     let Some(drawing) = drawing else {
         send.emit(Msg::Unsaved("it is not on the screen".into()));
         return;

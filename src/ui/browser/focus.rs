@@ -10,7 +10,7 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 
-use crate::ui::base::ids::{COMMAND, NOTE};
+use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID};
 use crate::ui::browser::document;
 
 /// CSS selector for focusable elements.
@@ -67,7 +67,7 @@ impl FocusTracker {
     }
 
     /// Returns the focus from the command line or the note field to where it was before.
-    pub fn leave_line(&self) {
+    pub fn leave_text_input(&self) {
         let line = document().active_element().filter(is_command_or_note_input);
         let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) else { return };
         let before = self.state.borrow_mut().return_to.take();
@@ -146,7 +146,7 @@ impl Focused {
         let connected = self.ancestors.iter().filter(|ancestor| ancestor.is_connected());
         connected
             .filter_map(|ancestor| {
-                let all = focusable(ancestor);
+                let all = focusable_elements(ancestor);
                 let same = all.iter().find(|other| label_of(other) == self.name);
                 same.or(all.first()).cloned()
             })
@@ -155,10 +155,10 @@ impl Focused {
 }
 
 fn is_command_or_note_input(element: &Element) -> bool {
-    [COMMAND, NOTE].contains(&element.id().as_str())
+    [COMMAND_LINE_ID, NOTE_FIELD_ID].contains(&element.id().as_str())
 }
 
-fn focusable(within: &Element) -> Vec<HtmlElement> {
+fn focusable_elements(within: &Element) -> Vec<HtmlElement> {
     let Ok(all) = within.query_selector_all(FOCUSABLE) else { return Vec::new() };
     let all = (0..all.length()).filter_map(|place| all.item(place)?.dyn_into::<HtmlElement>().ok());
     all.filter(is_visible).collect()

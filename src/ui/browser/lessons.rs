@@ -13,11 +13,11 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 
 /// The storage key of the progress.
-const PROGRESS: &str = "progress";
+const PROGRESS_KEY: &str = "progress";
 
 /// Returns the saved progress, or an empty string.
-pub fn progress() -> String {
-    storage::get(PROGRESS).unwrap_or_default()
+pub fn load_progress() -> String {
+    storage::get(PROGRESS_KEY).unwrap_or_default()
 }
 
 /// Runs a side effect, and sends its result as a message.
@@ -50,9 +50,9 @@ fn save_progress(text: &str) {
         return;
     }
     // Merges what other tabs saved. Anything unreadable is overwritten.
-    let _ = all.take(&progress());
+    let _ = all.take(&load_progress());
     // If storage is full, this mark is lost. No saved run is removed for it.
-    storage::set(PROGRESS, &all.write());
+    storage::set(PROGRESS_KEY, &all.write());
 }
 
 /// Reads a file of progress, and sends its text as a message.

@@ -15,11 +15,11 @@ use crate::ui::browser::window;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::live::{LiveMsg, Reply};
 
-const RUN: &str = "../run?follow";
-const DO: &str = "../do";
-const OK: u16 = 200;
-const ONLY_SIMULATED: u16 = 422;
-const UNAVAILABLE: u16 = 503;
+const RECORDING_URL: &str = "../run?follow";
+const STATEMENT_URL: &str = "../do";
+const STATUS_OK: u16 = 200;
+const STATUS_ONLY_SIMULATED: u16 = 422;
+const STATUS_UNAVAILABLE: u16 = 503;
 
 /// A subscription to the cluster's recording. Dropping it closes the connection.
 pub struct Subscription {
@@ -32,7 +32,7 @@ impl Subscription {
     pub fn start(after_millis: u32, send: &Callback<Msg>) -> Subscription {
         let (stream, send) = (Rc::new(OnceCell::new()), send.reform(Msg::Live));
         let slot = stream.clone();
-        let open = move || match EventSource::new(RUN) {
+        let open = move || match EventSource::new(RECORDING_URL) {
             Ok(source) => drop(slot.set(Stream::listen(source, &send))),
             Err(_) => spawn_local(report_failure(send)),
         };
@@ -76,23 +76,23 @@ impl Drop for Stream {
 }
 
 /// Returns the milliseconds since the page loaded.
-pub fn stopwatch() -> f64 {
+pub fn page_time_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
 /// Asks for the status, which an `EventSource` doesn't reveal.
 async fn report_failure(send: Callback<LiveMsg>) {
-    let is_busy = matches!(request("HEAD", RUN, None).await, Ok((UNAVAILABLE, _)));
+    let is_busy = matches!(request("HEAD", RECORDING_URL, None).await, Ok((STATUS_UNAVAILABLE, _)));
     send.emit(LiveMsg::Disconnected { is_busy });
 }
 
 /// Sends a statement to the cluster, once, and reports its answer.
 #[inline(never)]
-pub fn order(statement: Statement, send: Callback<Msg>) {
+pub fn send_statement(statement: Statement, send: Callback<Msg>) {
     spawn_local(async move {
-        let reply = match request("POST", DO, Some(&statement.to_string())).await {
-            Ok((OK, answer)) => Reply::Done(answer),
-            Ok((ONLY_SIMULATED, why)) => Reply::OnlySimulated(why),
+        let reply = match request("POST", STATEMENT_URL, Some(&statement.to_string())).await {
+            Ok((STATUS_OK, answer)) => Reply::Done(answer),
+            Ok((STATUS_ONLY_SIMULATED, why)) => Reply::OnlySimulated(why),
             Ok((_, why)) => Reply::Failed(why),
             Err(_) => Reply::Failed("no answer; it may or may not have been done".into()),
         };

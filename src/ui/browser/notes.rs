@@ -17,7 +17,7 @@ use crate::ui::state::msg::Msg;
 /// The start of the notes window's URL fragment. The channel's name comes after it.
 pub const MARK: &str = "#notes=";
 /// The message sent when the presentation's page closes.
-pub const GONE: &str = "gone";
+pub const CLOSED_MESSAGE: &str = "gone";
 /// Session storage key of the channel's name, used to reconnect after a reload.
 const STORAGE_KEY: &str = "notes";
 /// Makes the browser open a separate window instead of a tab.
@@ -55,7 +55,7 @@ impl Drop for Channel {
 
 /// The presentation's end of the channel, which keeps the notes window up to date.
 pub struct NotesSender {
-    line: Channel,
+    channel: Channel,
     last_sent: Option<(Rc<LessonState>, bool)>,
 }
 
@@ -94,7 +94,7 @@ impl NotesSender {
         let on_message = Callback::from(move |text: String| {
             PresenterMsg::read(&text).into_iter().for_each(|msg| send.emit(Msg::Notes(msg)));
         });
-        Some(NotesSender { line: Channel::open(name, on_message)?, last_sent: None })
+        Some(NotesSender { channel: Channel::open(name, on_message)?, last_sent: None })
     }
 
     /// Sends the presentation's state if it has changed or `force` is set.
@@ -103,14 +103,14 @@ impl NotesSender {
             Rc::ptr_eq(learning, &model.learning) && *playing == model.playback.playing
         };
         if force || !self.last_sent.as_ref().is_some_and(same) {
-            self.line.send(&SpeakerNotes::of(model).write());
+            self.channel.send(&SpeakerNotes::of(model).write());
             self.last_sent = Some((model.learning.clone(), model.playback.playing));
         }
     }
 
     /// Notifies the notes window that the page is closing.
     pub fn leave(&self) {
-        self.line.send(GONE);
+        self.channel.send(CLOSED_MESSAGE);
     }
 }
 

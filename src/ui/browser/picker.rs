@@ -6,15 +6,15 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-const SAVE: &str = "showSaveFilePicker";
-const OPEN: &str = "showOpenFilePicker";
+const SAVE_PICKER_METHOD: &str = "showSaveFilePicker";
+const OPEN_PICKER_METHOD: &str = "showOpenFilePicker";
 
 /// Returns whether the dialogs are available. They are not used in an iframe, where the browser may block
 /// them.
 pub fn is_supported() -> bool {
     let Some(window) = web_sys::window() else { return false };
     let is_framed = window.top().ok().flatten().is_none_or(|top| top != window);
-    !is_framed && [SAVE, OPEN].iter().all(|name| method(&window, name).is_some())
+    !is_framed && [SAVE_PICKER_METHOD, OPEN_PICKER_METHOD].iter().all(|name| method(&window, name).is_some())
 }
 
 fn method(object: &JsValue, name: &str) -> Option<Function> {
@@ -31,7 +31,7 @@ pub async fn save(name: &str, text: String) -> Result<bool, String> {
         let window: JsValue = web_sys::window().into();
         let options = Object::new();
         Reflect::set(&options, &"suggestedName".into(), &name.into())?;
-        let file = call(&window, SAVE, &options).await?;
+        let file = call(&window, SAVE_PICKER_METHOD, &options).await?;
         let stream = call(&file, "createWritable", &JsValue::UNDEFINED).await?;
         call(&stream, "write", &text.into()).await?;
         call(&stream, "close", &JsValue::UNDEFINED).await
@@ -47,7 +47,7 @@ pub async fn save(name: &str, text: String) -> Result<bool, String> {
 pub async fn open() -> Result<Option<File>, String> {
     let result = async {
         let window: JsValue = web_sys::window().into();
-        let handles: Array = call(&window, OPEN, &JsValue::UNDEFINED).await?.dyn_into()?;
+        let handles: Array = call(&window, OPEN_PICKER_METHOD, &JsValue::UNDEFINED).await?.dyn_into()?;
         call(&handles.get(0), "getFile", &JsValue::UNDEFINED).await
     };
     Ok(ignore_cancel(result.await)?.and_then(|file| file.dyn_into().ok()))

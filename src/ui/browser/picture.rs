@@ -8,7 +8,7 @@ use web_sys::{CssStyleDeclaration, Document, DomRect, Element, HtmlCanvasElement
 use crate::ui::state::picture::{Drawing, View, escaped};
 
 /// Paint properties and their default values.
-const PAINT: [(&str, &str); 12] = [
+const PAINT_DEFAULTS: [(&str, &str); 12] = [
     ("fill", "rgb(0, 0, 0)"),
     ("fill-opacity", "1"),
     ("stroke", "none"),
@@ -35,14 +35,14 @@ const TEXT_STYLE: [(&str, &str); 6] = [
 const CONTAINERS: [&str; 4] = ["g", "svg", "defs", "pattern"];
 
 /// Returns the ring or the history as shown, or `None` if it is not on the page.
-pub fn drawing(document: &Document, view: View) -> Option<Drawing> {
+pub fn capture_drawing(document: &Document, view: View) -> Option<Drawing> {
     let root =
         document.query_selector(if view == View::Ring { ".ring .field" } else { ".history" }).ok()??;
     let size = root.get_bounding_client_rect();
     let mut marks = String::new();
     // The hatch pattern is defined outside the picture.
     if let Some(definitions) = document.query_selector(".definitions").ok().flatten() {
-        children(&definitions, &mut marks);
+        write_children(&definitions, &mut marks);
     }
     write_layers(&root, &size, None, &mut marks);
     Some(Drawing { marks, width: size.width(), height: size.height() })
@@ -59,7 +59,7 @@ fn write_layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, t
         let image = canvas.to_data_url().unwrap_or_default();
         let _ = write!(to, r#"<image x="{x}" y="{y}" width="{width}" height="{height}" href="{image}"/>"#);
     } else if element.tag_name() != "svg" {
-        let clipped = window_of(&value("clip-path"), width).map(|(left, right)| (x + left, x + right));
+        let clipped = parse_clip_edges(&value("clip-path"), width).map(|(left, right)| (x + left, x + right));
         let shown = clipped.or_else(|| (value("overflow-x") == "hidden").then_some((x, x + width)));
         let both = |(left, right): (f64, f64), (from, to): (f64, f64)| (left.max(from), right.min(to));
         let window = shown.map(|shown| window.map_or(shown, |window| both(window, shown))).or(window);
@@ -69,12 +69,19 @@ fn write_layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, t
             .for_each(|child| write_layers(&child, root, window, to));
     } else if !element.class_list().contains("hits") {
         let window = window.unwrap_or((0.0, root.width()));
-        write_layer(element, &value("transform"), Place { x, y, width, height }, window, root.height(), to);
+        write_layer(
+            element,
+            &value("transform"),
+            LayerBounds { x, y, width, height },
+            window,
+            root.height(),
+            to,
+        );
     }
 }
 
 /// The bounding box of a layer.
-struct Place {
+struct LayerBounds {
     x: f64,
     y: f64,
     width: f64,
@@ -85,12 +92,12 @@ struct Place {
 fn write_layer(
     element: &Element,
     transform: &str,
-    place: Place,
+    place: LayerBounds,
     (left, right): (f64, f64),
     whole: f64,
     to: &mut String,
 ) {
-    let (breadth, Place { x, y, width, height }) = ((right - left).max(0.0), place);
+    let (breadth, LayerBounds { x, y, width, height }) = ((right - left).max(0.0), place);
     let _ = write!(to, r#"<svg x="{left}" width="{breadth}" height="{whole}">"#);
     if let Some(form) = without_translation(transform) {
         // CSS transforms around the centre of the untransformed box.
@@ -103,7 +110,7 @@ fn write_layer(
             -0.5 * f64::from(across),
             -0.5 * f64::from(down)
         );
-        children(element, to);
+        write_children(element, to);
         to.push_str("</g></svg>");
     } else {
         let _ = write!(
@@ -111,13 +118,13 @@ fn write_layer(
             r#"<svg x="{}" y="{y}" width="{width}" height="{height}" overflow="visible">"#,
             x - left
         );
-        children(element, to);
+        write_children(element, to);
         to.push_str("</svg></svg>");
     }
 }
 
 /// Returns the left and right edges of a clip path such as `inset(0px calc(100% - 900px) 0px 64px)`.
-fn window_of(clip: &str, width: f64) -> Option<(f64, f64)> {
+fn parse_clip_edges(clip: &str, width: f64) -> Option<(f64, f64)> {
     let inset = clip.strip_prefix("inset(")?;
     let numbers: Vec<f64> = inset
         .split(|letter: char| !letter.is_ascii_digit() && letter != '.')
@@ -141,7 +148,7 @@ fn is_hidden(style: &CssStyleDeclaration) -> bool {
     value("display") == "none" || value("visibility") == "hidden" || value("opacity") == "0"
 }
 
-fn children(node: &Node, to: &mut String) {
+fn write_children(node: &Node, to: &mut String) {
     let mut child = node.first_child();
     while let Some(node) = child {
         match node.dyn_ref::<Element>() {
@@ -164,9 +171,10 @@ fn write_element(element: &Element, to: &mut String) {
         return;
     }
     let _ = write!(to, "<{tag}");
-    attributes(element, is_container, to);
+    write_attributes(element, is_container, to);
     let letters = matches!(tag.as_str(), "text" | "tspan");
-    let painted = PAINT.iter().filter(|_| !is_container).chain(TEXT_STYLE.iter().filter(|_| letters));
+    let painted =
+        PAINT_DEFAULTS.iter().filter(|_| !is_container).chain(TEXT_STYLE.iter().filter(|_| letters));
     for (name, usual) in painted {
         let found = value(name);
         if !found.is_empty() && found != *usual {
@@ -178,7 +186,7 @@ fn write_element(element: &Element, to: &mut String) {
         let _ = write!(to, r#" opacity="{}""#, value("opacity"));
     }
     to.push('>');
-    children(element, to);
+    write_children(element, to);
     let _ = write!(to, "</{tag}>");
 }
 
@@ -191,10 +199,10 @@ fn is_transparent(paint: &str) -> bool {
 }
 
 /// Copies an element's geometry attributes.
-fn attributes(element: &Element, is_container: bool, to: &mut String) {
+fn write_attributes(element: &Element, is_container: bool, to: &mut String) {
     for name in element.get_attribute_names() {
         let name = name.as_string().unwrap_or_default();
-        let paints = PAINT.iter().chain(&TEXT_STYLE).any(|(paint, _)| *paint == name);
+        let paints = PAINT_DEFAULTS.iter().chain(&TEXT_STYLE).any(|(paint, _)| *paint == name);
         let own = ["class", "role", "tabindex", "style", "xmlns"].contains(&name.as_str());
         if own || paints || name.starts_with("data-") || name.starts_with("aria-") {
             continue;
@@ -222,9 +230,9 @@ mod tests {
 
     #[test]
     fn the_window_of_a_strip_is_read_off_its_style() {
-        assert_eq!(window_of("inset(0px calc(100% - 900.5px) 0px 64px)", 1440.0), Some((64.0, 900.5)));
-        assert_eq!(window_of("inset(0px 40px 0px 64px)", 1440.0), Some((64.0, 1400.0)));
-        assert_eq!(window_of("none", 1440.0), None);
+        assert_eq!(parse_clip_edges("inset(0px calc(100% - 900.5px) 0px 64px)", 1440.0), Some((64.0, 900.5)));
+        assert_eq!(parse_clip_edges("inset(0px 40px 0px 64px)", 1440.0), Some((64.0, 1400.0)));
+        assert_eq!(parse_clip_edges("none", 1440.0), None);
     }
 
     #[test]

@@ -11,7 +11,7 @@ use crate::ui::state::msg::Msg;
 /// Sends the URL that opens `fragment` in the release `name`, if that release is deployed.
 pub fn find(name: &'static str, fragment: String, send: Callback<Msg>) {
     spawn_local(async move {
-        for folder in folders(name) {
+        for folder in candidate_urls(name) {
             if is_release(&folder).await {
                 return send.emit(Msg::Released(format!("{folder}{fragment}")));
             }
@@ -20,7 +20,7 @@ pub fn find(name: &'static str, fragment: String, send: Callback<Msg>) {
 }
 
 /// Returns the release's possible URLs: below this page, and next to it if this page is itself under `v/`.
-fn folders(name: &str) -> Vec<String> {
+fn candidate_urls(name: &str) -> Vec<String> {
     let page = document().base_uri().ok().flatten().unwrap_or_default();
     let below = Url::new_with_base(&format!("v/{name}/"), &page);
     let is_kept = Url::new(&page).is_ok_and(|page| page.pathname().rsplit('/').nth(2) == Some("v"));

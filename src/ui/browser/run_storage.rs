@@ -20,7 +20,7 @@ const TAB_RUN_KEY: &str = "here";
 
 /// Lists the saved runs.
 pub fn all() -> Vec<SavedRunInfo> {
-    let runs = storage::all(RUN_KEY_PREFIX).into_iter();
+    let runs = storage::items_with_prefix(RUN_KEY_PREFIX).into_iter();
     runs.map(|(name, text)| SavedRunInfo { name, size: text.len(), modified: saved_run::is_modified(&text) })
         .collect()
 }

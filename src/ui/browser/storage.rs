@@ -57,7 +57,7 @@ pub fn remove(name: &str) {
 }
 
 /// Returns the non-empty items whose names start with `name_prefix`, keyed by the rest of the name.
-pub fn all(name_prefix: &str) -> BTreeMap<String, String> {
+pub fn items_with_prefix(name_prefix: &str) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     if !can_use_storage() {
         return found;

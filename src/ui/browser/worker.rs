@@ -15,18 +15,18 @@ pub struct WorkerHandle {
 
 impl WorkerHandle {
     /// Starts a search. `on_report` receives each report, or `None` if the worker fails.
-    pub fn start(order: SearchRequest, on_report: &Callback<Option<WorkerReport>>) -> Option<WorkerHandle> {
+    pub fn start(request: SearchRequest, on_report: &Callback<Option<WorkerReport>>) -> Option<WorkerHandle> {
         let read = on_report.reform(|text: Option<String>| text.as_deref().and_then(WorkerReport::read));
-        WorkerHandle::spawn(order.to_string(), &read)
+        WorkerHandle::spawn(request.to_string(), &read)
     }
 
     /// Starts checking draft lessons. `texts` is the JSON `[{path: text}, {path: text}]`: the draft's files,
     /// then the course files it falls back on.
-    pub fn judge(texts: &str, on_report: &Callback<Option<String>>) -> Option<WorkerHandle> {
+    pub fn check_drafts(texts: &str, on_report: &Callback<Option<String>>) -> Option<WorkerHandle> {
         WorkerHandle::spawn(format!("{DRAFTS}{texts}"), on_report)
     }
 
-    fn spawn(order: String, on_report: &Callback<Option<String>>) -> Option<WorkerHandle> {
+    fn spawn(request: String, on_report: &Callback<Option<String>>) -> Option<WorkerHandle> {
         let worker = create_worker().ok()?;
         let on_message = {
             let (worker, on_report) = (worker.clone(), on_report.clone());
@@ -35,7 +35,7 @@ impl WorkerHandle {
                 let text = event.data().as_string();
                 match text.as_deref().and_then(WorkerReport::read) {
                     // A request posted before the worker is ready would be lost.
-                    Some(WorkerReport::Ready) if worker.post_message(&order.as_str().into()).is_ok() => {}
+                    Some(WorkerReport::Ready) if worker.post_message(&request.as_str().into()).is_ok() => {}
                     Some(WorkerReport::Ready) => on_report.emit(None),
                     _ => on_report.emit(text.filter(|text| text != FAILED)),
                 }
@@ -71,4 +71,12 @@ fn create_worker() -> Result<Worker, JsValue> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     Worker::new_with_options(&script.href(), &options)
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl WorkerHandle {
+    pub fn judge(texts: &str, on_report: &Callback<Option<String>>) -> Option<WorkerHandle> {
+        WorkerHandle::check_drafts(texts, on_report)
+    }
 }

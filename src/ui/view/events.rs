@@ -10,7 +10,7 @@ use crate::raft::rules::{RULES, Rule};
 use crate::raft::{ServerId, Term, Time};
 use crate::sim::event::EventId;
 use crate::ui::base::clock;
-use crate::ui::base::ids::NOTE;
+use crate::ui::base::ids::NOTE_FIELD_ID;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::find::event_list::filter::Filter;
@@ -95,9 +95,13 @@ fn describe_count(found: usize, within: (Option<Time>, Option<Time>), farther: S
     };
     let within = match within {
         (None, None) => String::new(),
-        (Some(from), None) => format!(" since {}", clock::tenths(from)),
-        (None, Some(to)) => format!(" up to {}", clock::tenths(to)),
-        (Some(from), Some(to)) => format!(" from {} to {}", clock::tenths(from), clock::tenths(to)),
+        (Some(from), None) => format!(" since {}", clock::seconds_with_one_decimal(from)),
+        (None, Some(to)) => format!(" up to {}", clock::seconds_with_one_decimal(to)),
+        (Some(from), Some(to)) => format!(
+            " from {} to {}",
+            clock::seconds_with_one_decimal(from),
+            clock::seconds_with_one_decimal(to)
+        ),
     };
     let farther = match farther {
         ScanStatus::Enough => "",
@@ -214,7 +218,8 @@ fn select(
 fn note_form(send: &Callback<Msg>) -> Html {
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
-        let field = web_sys::window().and_then(|w| w.document()).and_then(|d| d.get_element_by_id(NOTE));
+        let field =
+            web_sys::window().and_then(|w| w.document()).and_then(|d| d.get_element_by_id(NOTE_FIELD_ID));
         let field: Option<HtmlInputElement> = field.and_then(|field| field.dyn_into().ok());
         let text = field.as_ref().map(HtmlInputElement::value).unwrap_or_default();
         field.iter().for_each(|field| field.set_value(""));
@@ -222,7 +227,7 @@ fn note_form(send: &Callback<Msg>) -> Html {
     });
     html! {
         <form class="note-line" {onsubmit}>
-            <input id={NOTE} type="text" aria-label="A note on this moment" placeholder="A note on this moment" maxlength="300" autocomplete="off" />
+            <input id={NOTE_FIELD_ID} type="text" aria-label="A note on this moment" placeholder="A note on this moment" maxlength="300" autocomplete="off" />
             <button class="btn">{ "Add note" }</button>
         </form>
     }

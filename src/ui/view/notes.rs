@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-use crate::ui::browser::notes::{Channel, GONE, MARK};
+use crate::ui::browser::notes::{CLOSED_MESSAGE, Channel, MARK};
 use crate::ui::state::lesson::presenter::{PresenterMsg, SpeakerNotes};
 
 /// The window's root component.
@@ -63,7 +63,7 @@ impl Component for Notes {
 
     fn update(&mut self, _: &Context<Notes>, news: NotesMsg) -> bool {
         match news {
-            NotesMsg::Heard(text) if text == GONE => self.gone = true,
+            NotesMsg::Heard(text) if text == CLOSED_MESSAGE => self.gone = true,
             NotesMsg::Heard(text) => self.receive(&text),
             NotesMsg::Wish(msg) => self.line.iter().for_each(|line| line.send(msg.word())),
             NotesMsg::Reset => self.since = (Date::now(), Date::now()),

@@ -7,7 +7,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::recording::link::locks::{Lock, Locks};
-use crate::ui::base::ids::OPEN;
+use crate::ui::base::ids::OPEN_TAB_ID;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::console::state::ConsoleState;
@@ -154,7 +154,7 @@ fn group_button(props: &Props, name: &'static str, tabs: &[Tab]) -> Html {
     let open = sends(Msg::Rail(tabs[0]), &props.send);
     let selected = tabs.contains(&props.tab);
     html! {
-        <button key={name} id={selected.then_some(OPEN)} role="tab" aria-selected={selected.to_string()} aria-controls="rail-panel"
+        <button key={name} id={selected.then_some(OPEN_TAB_ID)} role="tab" aria-selected={selected.to_string()} aria-controls="rail-panel"
             tabindex={if selected { "0" } else { "-1" }} data-label={name} onclick={open}>{ name }</button>
     }
 }

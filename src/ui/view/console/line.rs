@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::script;
 use crate::ui::base::direction::Direction;
-use crate::ui::base::ids::COMMAND;
+use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::console::command::page_commands;
 use crate::ui::state::console::editing::Edit;
@@ -102,7 +102,7 @@ pub fn CommandLine(props: &Props) -> Html {
     html! {
         <div class="ask">
             <span aria-hidden="true">{ "c1›" }</span>
-            <textarea id={COMMAND} rows={rows.to_string()} aria-label="Command" aria-describedby="usage" aria-autocomplete="list"
+            <textarea id={COMMAND_LINE_ID} rows={rows.to_string()} aria-label="Command" aria-describedby="usage" aria-autocomplete="list"
                 aria-controls="offers" aria-activedescendant={chosen} value={props.input.clone()} placeholder="SET x 1, or help"
                 autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" {oninput} {onkeydown} {onpaste} />
             <kbd aria-hidden="true">{ "/" }</kbd>
