@@ -251,21 +251,26 @@ pub mod geometry {
     pub use crate::ui::draw::geometry::curve::LinkCurves as Bows;
     pub use crate::ui::draw::geometry::lane::{Lane, progress};
     pub use crate::ui::draw::geometry::{
-        Anchor, Label, MIN_TOUCH_SIZE as FINGER, Place, Plan, Point, Scale, Size, TAG_SIZE as TAG,
-        TIMER_RADIUS as RING,
+        Anchor, Label, MIN_TOUCH_SIZE as FINGER, Plan, Point, Scale, ServerPosition as Place, Size,
+        TAG_SIZE as TAG, TIMER_RADIUS as RING,
     };
     pub mod bow {
         pub use crate::ui::draw::geometry::curve::{LinkCurves as Bows, link_curves as bows};
     }
     pub mod ellipse {
-        pub use crate::ui::draw::geometry::ellipse::{is_named, is_roomy, places};
+        pub use crate::ui::draw::geometry::ellipse::{
+            discs_fit as is_roomy, labels_fit as is_named, server_positions as places,
+        };
     }
     pub mod lane {
         pub use crate::ui::draw::geometry::lane::{Lane, progress};
     }
 }
 pub mod glyph {
-    pub use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, definitions, hue, moved, placed, px, shifted};
+    pub use crate::ui::draw::glyph::{
+        CHECK, CROSS, CROWN, css_translate as shifted, definitions, hue, px, svg_translate as moved,
+        svg_translate_and_scale as placed,
+    };
     pub mod client {
         pub use crate::ui::draw::glyph::client::{ClientMark, client};
     }
@@ -273,10 +278,14 @@ pub mod glyph {
         pub use crate::ui::draw::glyph::link::{LinkMark, link};
     }
     pub mod message {
-        pub use crate::ui::draw::glyph::message::{burst, copied, held, hue_of, shape};
+        pub use crate::ui::draw::glyph::message::{
+            duplicate_outline as copied, held_badge as held, hue_of, lost_cross as burst, shape,
+        };
     }
     pub mod server {
-        pub use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc, group, server};
+        pub use crate::ui::draw::glyph::server::{
+            RoleMark, ServerMark, StateMark, disc, group_letter as group, server,
+        };
     }
     pub mod timer {
         pub use crate::ui::draw::glyph::timer::{dash_offset as pushed, moving_arc as hand, timer, track};
@@ -312,7 +321,7 @@ pub mod history {
         }
     }
     pub mod strip {
-        pub use crate::ui::draw::strip::{Marks, Strip, use_strip};
+        pub use crate::ui::draw::strip::{Strip, StripStyles as Marks, use_strip};
     }
     pub mod upright {
         pub use crate::ui::state::time::vertical::{Mark, Row, Rows, VerticalHistory as Upright};

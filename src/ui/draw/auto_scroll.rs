@@ -28,7 +28,7 @@ pub struct AutoScroll {
 #[derive(Default)]
 struct ScrollState {
     /// Whether the reader has scrolled away from the end.
-    away: bool,
+    is_scrolled_away: bool,
     /// The position after the last automatic scroll, in pixels; `None` while the box is hidden.
     position: Option<i32>,
 }
@@ -36,7 +36,7 @@ struct ScrollState {
 impl ScrollState {
     /// Scrolls to the end unless the reader has scrolled away.
     fn auto_scroll(&mut self, axis: Axis, element: &Element) {
-        if !self.away {
+        if !self.is_scrolled_away {
             go_to_end(axis, element);
         }
         self.position = Some(scroll_position(axis, element));
@@ -44,29 +44,32 @@ impl ScrollState {
 
     /// Handles a scroll event. Ignores those caused by auto-scrolling or by hiding the box.
     fn on_scroll(&mut self, axis: Axis, element: &Element) {
-        if self.position.is_some_and(|position| self.away || position != scroll_position(axis, element)) {
-            self.away = !is_at_end(axis, element);
+        if self
+            .position
+            .is_some_and(|position| self.is_scrolled_away || position != scroll_position(axis, element))
+        {
+            self.is_scrolled_away = !is_at_end(axis, element);
         }
     }
 }
 
-/// Scrolls a box to its end when `content` changes. After each scroll or resize, `looked` receives the box and
+/// Scrolls a box to its end when `content` changes. After each scroll or resize, `on_scrolled` receives the box and
 /// whether it is at its end.
 #[hook]
 pub fn use_auto_scroll<T: PartialEq + 'static>(
     axis: Axis,
     content: T,
-    looked: Callback<(Element, bool)>,
+    on_scrolled: Callback<(Element, bool)>,
 ) -> AutoScroll {
     let reader = use_mut_ref(ScrollState::default);
-    let node = use_resized(axis, reader.clone(), looked.clone());
+    let node = use_scroll_on_resize(axis, reader.clone(), on_scrolled.clone());
     let onscroll = {
         let (node, reader) = (node.clone(), reader.clone());
         Callback::from(move |_: Event| {
             if let Some(element) = node.cast::<Element>().filter(is_shown) {
                 reader.borrow_mut().on_scroll(axis, &element);
-                let at_end = !reader.borrow().away;
-                looked.emit((element, at_end));
+                let at_end = !reader.borrow().is_scrolled_away;
+                on_scrolled.emit((element, at_end));
             }
         })
     };
@@ -81,7 +84,11 @@ pub fn use_auto_scroll<T: PartialEq + 'static>(
 
 /// Keeps a box at its end when it is resized.
 #[hook]
-fn use_resized(axis: Axis, reader: Rc<RefCell<ScrollState>>, looked: Callback<(Element, bool)>) -> NodeRef {
+fn use_scroll_on_resize(
+    axis: Axis,
+    reader: Rc<RefCell<ScrollState>>,
+    on_scrolled: Callback<(Element, bool)>,
+) -> NodeRef {
     let own = use_mut_ref(NodeRef::default);
     let there = own.clone();
     let node = use_size(Callback::from(move |_| {
@@ -90,8 +97,8 @@ fn use_resized(axis: Axis, reader: Rc<RefCell<ScrollState>>, looked: Callback<(E
             return;
         };
         reader.borrow_mut().auto_scroll(axis, &element);
-        let at_end = !reader.borrow().away;
-        looked.emit((element, at_end));
+        let at_end = !reader.borrow().is_scrolled_away;
+        on_scrolled.emit((element, at_end));
     }));
     own.replace(node.clone());
     node
@@ -113,19 +120,19 @@ fn is_at_end(axis: Axis, element: &Element) -> bool {
         Axis::Right => element.client_width(),
         Axis::Down => element.client_height(),
     };
-    scroll_position(axis, element) + seen + 8 >= end_of(axis, element)
+    scroll_position(axis, element) + seen + 8 >= content_end(axis, element)
 }
 
 fn go_to_end(axis: Axis, element: &Element) {
     match axis {
-        Axis::Right => element.set_scroll_left(end_of(axis, element) - element.client_width()),
-        Axis::Down => element.set_scroll_top(end_of(axis, element) - element.client_height()),
+        Axis::Right => element.set_scroll_left(content_end(axis, element) - element.client_width()),
+        Axis::Down => element.set_scroll_top(content_end(axis, element) - element.client_height()),
     }
 }
 
 /// Returns the end of the content: the column marked `data-end`, or the bottom. Long help text is shown from its
 /// start.
-fn end_of(axis: Axis, element: &Element) -> i32 {
+fn content_end(axis: Axis, element: &Element) -> i32 {
     let marked = || element.query_selector("[data-end]").ok()??.dyn_into::<HtmlElement>().ok();
     match axis {
         Axis::Right => {

@@ -63,7 +63,7 @@ pub struct Plan {
     /// How large things are.
     pub scale: Scale,
     /// The servers' places.
-    pub servers: BTreeMap<ServerId, Place>,
+    pub servers: BTreeMap<ServerId, ServerPosition>,
     /// The clients' places.
     pub clients: BTreeMap<ClientId, Point>,
     /// Whether there is room for the clients' commands and answers.
@@ -74,7 +74,7 @@ pub struct Plan {
 
 /// A server's place.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct ServerPosition {
     /// The middle of its disc.
     pub at: Point,
     /// The position of its label.
@@ -115,7 +115,7 @@ impl Anchor {
 }
 
 /// The radius of a disc at which [`Scale::k`] is 1.
-const RADIUS: f64 = 31.0;
+const BASE_RADIUS: f64 = 31.0;
 /// Narrow boxes below this height show clients without text.
 const MIN_HEIGHT_FOR_TEXT: f64 = 230.0;
 /// The radius of the timer ring, relative to the disc's.
@@ -123,11 +123,11 @@ pub const TIMER_RADIUS: f64 = 1.2;
 /// The minimum size of a touch target.
 pub const MIN_TOUCH_SIZE: f64 = 44.0;
 /// The minimum box width for labels beside the discs, in em.
-const MIN_WIDTH_BESIDE: f64 = 42.0;
+const MIN_WIDTH_FOR_SIDE_LABELS: f64 = 42.0;
 /// The minimum ratio of width to height for labels beside the discs.
-const MIN_ASPECT_BESIDE: f64 = 1.4;
+const MIN_ASPECT_FOR_SIDE_LABELS: f64 = 1.4;
 /// The maximum number of servers with written roles, and how far discs may shrink to make room for them.
-const MAX_WITH_ROLES: usize = 7;
+const MAX_SERVERS_WITH_ROLES: usize = 7;
 const MIN_SCALE_WITH_ROLES: f64 = 0.65;
 /// The size of a client's tag.
 pub const TAG_SIZE: Size = Size { width: 34.0, height: 22.0 };
@@ -137,9 +137,9 @@ impl Scale {
     pub fn of(size: Size, servers: usize, present: bool) -> Scale {
         let sizes = || (0..=19).map(|step| 1.0 - f64::from(step) * 0.04);
         let scale = |by: f64| Scale::shrunk(size, servers, present, by);
-        let is_roomy = |scale: &Scale| ellipse::is_roomy(size, *scale, servers);
+        let is_roomy = |scale: &Scale| ellipse::discs_fit(size, *scale, servers);
         let is_named =
-            |scale: &Scale| scale.roles && (servers <= 5 || ellipse::is_named(size, *scale, servers));
+            |scale: &Scale| scale.roles && (servers <= 5 || ellipse::labels_fit(size, *scale, servers));
         let with_roles = sizes().take_while(|by| servers <= 5 || *by > MIN_SCALE_WITH_ROLES).map(scale);
         let without = || sizes().map(scale).map(|scale| Scale { roles: false, ..scale });
         let named = with_roles.filter(is_roomy).find(is_named);
@@ -155,14 +155,15 @@ impl Scale {
             (false, false) => 14.0,
         };
         let font = (radius * 0.36).max(min_font).round();
-        let beside = size.width > (MIN_WIDTH_BESIDE * font).max(MIN_ASPECT_BESIDE * size.height);
-        let roles = servers <= if beside { MAX_WITH_ROLES } else { 5 };
+        let beside =
+            size.width > (MIN_WIDTH_FOR_SIDE_LABELS * font).max(MIN_ASPECT_FOR_SIDE_LABELS * size.height);
+        let roles = servers <= if beside { MAX_SERVERS_WITH_ROLES } else { 5 };
         Scale { radius, font, k: 1.0, beside, roles }.with_radius(radius)
     }
 
     /// Returns this scale for discs of another size. Lines grow more slowly than large discs do.
     fn with_radius(self, radius: f64) -> Scale {
-        let ratio = radius / RADIUS;
+        let ratio = radius / BASE_RADIUS;
         Scale { radius, k: ratio.min(0.6 + 0.4 * ratio), ..self }
     }
 
@@ -180,7 +181,7 @@ impl Scale {
     }
 
     /// Returns the radius of a server's clickable area.
-    pub fn reach(self) -> f64 {
+    pub fn hit_radius(self) -> f64 {
         (self.radius * TIMER_RADIUS + 2.0).max(MIN_TOUCH_SIZE / 2.0)
     }
 }
@@ -199,14 +200,14 @@ impl Plan {
     /// Places servers and clients in the given order.
     pub fn new(size: Size, present: bool, servers: &[ServerId], clients: &[ClientId]) -> Plan {
         let scale = Scale::of(size, servers.len(), present);
-        let places = ellipse::places(size, scale, servers.len());
+        let places = ellipse::server_positions(size, scale, servers.len());
         Plan::with_places(size, scale, servers.iter().copied().zip(places).collect(), clients)
     }
 
     fn with_places(
         size: Size,
         scale: Scale,
-        servers: BTreeMap<ServerId, Place>,
+        servers: BTreeMap<ServerId, ServerPosition>,
         clients: &[ClientId],
     ) -> Plan {
         let worded = scale.beside || clients.len() <= 2 && size.height >= MIN_HEIGHT_FOR_TEXT;
@@ -274,5 +275,13 @@ impl Point {
     /// Interpolates between this point and another.
     pub fn toward(self, other: Point, share: f64) -> Point {
         Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
+    }
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Scale {
+    pub fn reach(self) -> f64 {
+        self.hit_radius()
     }
 }

@@ -32,17 +32,17 @@ pub fn px(length: f64) -> String {
 }
 
 /// Returns an SVG transform that moves a mark.
-pub fn moved(to: Point) -> String {
+pub fn svg_translate(to: Point) -> String {
     format!("translate({} {})", px(to.x), px(to.y))
 }
 
 /// Returns a CSS transform that moves a box.
-pub fn shifted(to: Point) -> String {
+pub fn css_translate(to: Point) -> String {
     format!("translate({}px,{}px)", px(to.x), px(to.y))
 }
 
 /// Returns an SVG transform that moves a mark and scales it by `k`.
-pub fn placed(to: Point, k: f64) -> String {
+pub fn svg_translate_and_scale(to: Point, k: f64) -> String {
     format!("translate({} {}) scale({})", px(to.x), px(to.y), px(k))
 }
 

@@ -27,12 +27,12 @@ pub fn previous() -> Html {
 }
 
 /// The icon for the next turning point.
-pub fn next_turn() -> Html {
+pub fn next_turning_point() -> Html {
     icon("", "M1 1L6 6L1 11ZM6 1L11 6L6 11Z")
 }
 
 /// The icon for the previous turning point.
-pub fn previous_turn() -> Html {
+pub fn previous_turning_point() -> Html {
     icon("", "M11 1L6 6L11 11ZM6 1L1 6L6 11Z")
 }
 
@@ -52,27 +52,28 @@ pub fn cut() -> Html {
 
 /// A larger icon of thin lines, as an SVG path in a square of 24.
 #[derive(Clone, Copy)]
-pub(crate) struct Outline(&'static str);
+pub(crate) struct OutlineIcon(&'static str);
 
-impl Outline {
-    pub const PENCIL: Outline = Outline("M4 20l1-4.5L16.5 4l3.5 3.5L8.5 19zM14 6.5l3.5 3.5");
-    pub const BOLT: Outline = Outline("M13 2.5L5 13.5h6l-1 8 8-11h-6z");
-    pub const POWER: Outline = Outline("M12 3v9M7.5 6a8 8 0 1 0 9 0");
-    pub const WALL: Outline =
-        Outline("M3 5h18v14H3zM3 9.7h18M3 14.3h18M12 5v4.7M7.5 9.7v4.6M16.5 9.7v4.6M12 14.3V19");
-    pub const JOINED: Outline = Outline("M3 12h18M8 8v8M16 8v8");
-    pub const HEALTHY: Outline = Outline("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 12.5l2.7 2.7L16 9.5");
-    pub const WARNING: Outline = Outline("M12 3.5L22 20H2zM12 10v4M12 17v.1");
-    pub const QUESTION: Outline =
-        Outline("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M9.5 10a2.5 2.5 0 1 1 2.5 2.5v1M12 17v.1");
-    pub const CONSOLE: Outline = Outline("M3 4h18v16H3zM7 9l3 3-3 3M12.5 15H17");
-    pub const HISTORY: Outline = Outline("M3 4h18v16H3zM3 13h18M6 16.5h7");
-    pub const INSPECTOR: Outline = Outline("M3 4h18v16H3zM14.5 4v16M17 8h1.5M17 11h1.5");
-    pub const LEGEND: Outline = Outline("M3 5h4v4H3zM3 15h4v4H3zM11 7h10M11 17h10");
-    pub const LOGS: Outline = Outline("M3 5h18v14H3zM3 12h18M9 5v14M15 5v14");
-    pub const BOOK: Outline = Outline("M12 6v14M12 6L3 4v14l9 2 9-2V4z");
-    pub const MENU: Outline = Outline("M4 7h16M4 12h16M4 17h16");
-    pub const SEARCH: Outline = Outline("M4 10.5a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0-13 0M15.5 15.5L21 21");
+impl OutlineIcon {
+    pub const PENCIL: OutlineIcon = OutlineIcon("M4 20l1-4.5L16.5 4l3.5 3.5L8.5 19zM14 6.5l3.5 3.5");
+    pub const BOLT: OutlineIcon = OutlineIcon("M13 2.5L5 13.5h6l-1 8 8-11h-6z");
+    pub const POWER: OutlineIcon = OutlineIcon("M12 3v9M7.5 6a8 8 0 1 0 9 0");
+    pub const WALL: OutlineIcon =
+        OutlineIcon("M3 5h18v14H3zM3 9.7h18M3 14.3h18M12 5v4.7M7.5 9.7v4.6M16.5 9.7v4.6M12 14.3V19");
+    pub const JOINED: OutlineIcon = OutlineIcon("M3 12h18M8 8v8M16 8v8");
+    pub const HEALTHY: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 12.5l2.7 2.7L16 9.5");
+    pub const WARNING: OutlineIcon = OutlineIcon("M12 3.5L22 20H2zM12 10v4M12 17v.1");
+    pub const QUESTION: OutlineIcon =
+        OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M9.5 10a2.5 2.5 0 1 1 2.5 2.5v1M12 17v.1");
+    pub const CONSOLE: OutlineIcon = OutlineIcon("M3 4h18v16H3zM7 9l3 3-3 3M12.5 15H17");
+    pub const HISTORY: OutlineIcon = OutlineIcon("M3 4h18v16H3zM3 13h18M6 16.5h7");
+    pub const INSPECTOR: OutlineIcon = OutlineIcon("M3 4h18v16H3zM14.5 4v16M17 8h1.5M17 11h1.5");
+    pub const LEGEND: OutlineIcon = OutlineIcon("M3 5h4v4H3zM3 15h4v4H3zM11 7h10M11 17h10");
+    pub const LOGS: OutlineIcon = OutlineIcon("M3 5h18v14H3zM3 12h18M9 5v14M15 5v14");
+    pub const BOOK: OutlineIcon = OutlineIcon("M12 6v14M12 6L3 4v14l9 2 9-2V4z");
+    pub const MENU: OutlineIcon = OutlineIcon("M4 7h16M4 12h16M4 17h16");
+    pub const SEARCH: OutlineIcon =
+        OutlineIcon("M4 10.5a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0-13 0M15.5 15.5L21 21");
 
     /// Draws the icon.
     pub fn view(self) -> Html {

@@ -107,7 +107,7 @@ pub struct Animation {
 /// thread shortly before an animation ends.
 const HOLD_TIME: f64 = 60_000.0;
 /// The keyframe offset after which [`Animation::beyond`] would show.
-const NEARLY_ALL: f64 = 0.9999;
+const LAST_VISIBLE_OFFSET: f64 = 0.9999;
 
 /// A callback that positions marks for a moment.
 type PositionCallback = Rc<dyn Fn(&DisplayTime)>;
@@ -120,7 +120,7 @@ pub struct Motion(Rc<Inner>);
 struct Inner {
     at: Cell<DisplayTime>,
     next_id: Cell<u64>,
-    movers: RefCell<BTreeMap<u64, PositionCallback>>,
+    callbacks: RefCell<BTreeMap<u64, PositionCallback>>,
 }
 
 impl PartialEq for Motion {
@@ -133,15 +133,15 @@ impl Motion {
     /// Positions all marks for this moment.
     pub fn move_to(&self, at: DisplayTime) {
         self.0.at.set(at);
-        self.0.movers.borrow().values().for_each(|place| place(&at));
+        self.0.callbacks.borrow().values().for_each(|place| place(&at));
     }
 
-    fn join(&self, mover: PositionCallback) -> impl FnOnce() + use<> {
-        mover(&self.0.at.get());
+    fn register(&self, callback: PositionCallback) -> impl FnOnce() + use<> {
+        callback(&self.0.at.get());
         let id = self.0.next_id.replace(self.0.next_id.get() + 1);
-        self.0.movers.borrow_mut().insert(id, mover);
+        self.0.callbacks.borrow_mut().insert(id, callback);
         let inner = self.0.clone();
-        move || drop(inner.movers.borrow_mut().remove(&id))
+        move || drop(inner.callbacks.borrow_mut().remove(&id))
     }
 }
 
@@ -160,7 +160,7 @@ where
             alone.move_to(otherwise);
             alone
         });
-        motion.join(Rc::new(find()))
+        motion.register(Rc::new(find()))
     });
 }
 
@@ -169,14 +169,14 @@ pub struct AnimatedStyle {
     element: Element,
     style: CssStyleDeclaration,
     property: &'static str,
-    written: RefCell<String>,
+    last_value: RefCell<String>,
     running: RefCell<Option<RunningAnimation>>,
 }
 
 /// A running browser animation and its inputs. Dropping it cancels the animation.
 struct RunningAnimation {
     course: PlaybackClock,
-    journey: Animation,
+    keyframes: Animation,
     animation: WebAnimation,
 }
 
@@ -191,7 +191,13 @@ impl AnimatedStyle {
     pub fn new(element: Element, property: &'static str) -> AnimatedStyle {
         // SVG elements have the same `style` property as HTML ones.
         let style = element.unchecked_ref::<HtmlElement>().style();
-        AnimatedStyle { element, style, property, written: RefCell::default(), running: RefCell::default() }
+        AnimatedStyle {
+            element,
+            style,
+            property,
+            last_value: RefCell::default(),
+            running: RefCell::default(),
+        }
     }
 
     /// Like [`AnimatedStyle::new`]; `None` if the node isn't rendered.
@@ -207,10 +213,10 @@ impl AnimatedStyle {
     /// Stops any animation and writes the value if it has changed.
     pub fn set(&self, value: String) {
         self.running.take();
-        if *self.written.borrow() != value {
+        if *self.last_value.borrow() != value {
             // This fails only for read-only styles.
             let _ = self.style.set_property(self.property, &value);
-            self.written.replace(value);
+            self.last_value.replace(value);
         }
     }
 
@@ -231,29 +237,29 @@ impl AnimatedStyle {
     }
 
     /// Starts a browser animation of the transform, unless the same one is running.
-    pub fn animate(&self, course: PlaybackClock, journey: Animation) {
+    pub fn animate(&self, course: PlaybackClock, keyframes: Animation) {
         if self
             .running
             .borrow()
             .as_ref()
-            .is_some_and(|running| (running.course, &running.journey) == (course, &journey))
+            .is_some_and(|running| (running.course, &running.keyframes) == (course, &keyframes))
         {
             return;
         }
-        self.set(journey.values.last().cloned().unwrap_or_default());
-        let (begin, end) = (course.page_time_of(journey.times.0), course.page_time_of(journey.times.1));
+        self.set(keyframes.values.last().cloned().unwrap_or_default());
+        let (begin, end) = (course.page_time_of(keyframes.times.0), course.page_time_of(keyframes.times.1));
         // The duration must not be zero, even for an instant delivery.
         let way = (end - begin).max(1.0);
-        let all = if journey.again { way } else { way + HOLD_TIME };
-        let frames = journey.frames(way / all);
+        let all = if keyframes.again { way } else { way + HOLD_TIME };
+        let frames = keyframes.frames(way / all);
         let times: Timing = Object::new().unchecked_into();
         times.set_duration(all);
         // Show the first value until the animation starts, which may be just after this frame.
         times.set_fill("backwards");
-        times.set_iterations(if journey.again { f64::INFINITY } else { 1.0 });
+        times.set_iterations(if keyframes.again { f64::INFINITY } else { 1.0 });
         let animation = self.element.unchecked_ref::<Animatable>().animate(&frames, &times);
         animation.set_start_time(begin);
-        self.running.replace(Some(RunningAnimation { course, journey, animation }));
+        self.running.replace(Some(RunningAnimation { course, keyframes, animation }));
     }
 }
 
@@ -264,7 +270,7 @@ impl Animation {
         let after = end.into_iter().chain(self.beyond.as_ref().or(end));
         let values: Array = self.values.iter().chain(after).map(JsValue::from).collect();
         let implicit = std::iter::repeat_n(JsValue::NULL, self.values.len() - 1);
-        let shares = [share, share.max(NEARLY_ALL), 1.0].map(JsValue::from);
+        let shares = [share, share.max(LAST_VISIBLE_OFFSET), 1.0].map(JsValue::from);
         let frames = Object::new();
         // This fails only for frozen objects.
         let set = |name: &str, list: &Array| drop(Reflect::set(&frames, &name.into(), list));
@@ -314,8 +320,8 @@ impl AnimatedStyles {
     }
 
     /// Starts a browser animation for each.
-    pub fn animate(&self, clock: PlaybackClock, journeys: impl Iterator<Item = Animation>) {
-        self.0.iter().zip(journeys).for_each(|(mark, journey)| mark.animate(clock, journey));
+    pub fn animate(&self, clock: PlaybackClock, animations: impl Iterator<Item = Animation>) {
+        self.0.iter().zip(animations).for_each(|(mark, keyframes)| mark.animate(clock, keyframes));
     }
 }
 
@@ -351,8 +357,8 @@ impl AnimatedStyles {
         self.sync(elements, property)
     }
 
-    pub fn lead(&self, clock: PlaybackClock, journeys: impl Iterator<Item = Animation>) {
-        self.animate(clock, journeys)
+    pub fn lead(&self, clock: PlaybackClock, animations: impl Iterator<Item = Animation>) {
+        self.animate(clock, animations)
     }
 }
 

@@ -13,27 +13,27 @@ use crate::ui::draw::glyph::px;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::draw::motion::scroll::ScrollAnimation;
 
-/// Three nested elements: the fixed window, the sliding box (`sash`) and the drawing (`reel`).
+/// Three nested elements: the fixed window, the sliding box (`sliding_box`) and the drawing (`drawing`).
 #[derive(Clone)]
 pub struct Strip {
     window: NodeRef,
-    sash: NodeRef,
-    reel: NodeRef,
-    marks: Rc<RefCell<Option<Rc<Marks>>>>,
+    sliding_box: NodeRef,
+    drawing: NodeRef,
+    marks: Rc<RefCell<Option<Rc<StripStyles>>>>,
 }
 
 /// The style properties that change in each frame.
-pub struct Marks {
+pub struct StripStyles {
     window: AnimatedStyle,
-    sash: AnimatedStyle,
-    reel: AnimatedStyle,
+    sliding_box: AnimatedStyle,
+    drawing: AnimatedStyle,
 }
 
 /// Returns a strip that lives as long as the component.
 #[hook]
 pub fn use_strip() -> Strip {
-    let (window, sash, reel) = (use_node_ref(), use_node_ref(), use_node_ref());
-    Strip { window, sash, reel, marks: use_mut_ref(|| None) }
+    let (window, sliding_box, drawing) = (use_node_ref(), use_node_ref(), use_node_ref());
+    Strip { window, sliding_box, drawing, marks: use_mut_ref(|| None) }
 }
 
 impl Strip {
@@ -41,20 +41,22 @@ impl Strip {
     pub fn view(&self, content: Html) -> Html {
         html! {
             <div class="strip" ref={self.window.clone()}>
-                <div class="sash" ref={self.sash.clone()}>
-                    <svg class="reel" aria-hidden="true" ref={self.reel.clone()}>{ content }</svg>
+                <div class="sash" ref={self.sliding_box.clone()}>
+                    <svg class="reel" aria-hidden="true" ref={self.drawing.clone()}>{ content }</svg>
                 </div>
             </div>
         }
     }
 
     /// Returns the style properties of the current elements, or `None` before the first render.
-    pub fn marks(&self) -> Option<Rc<Marks>> {
+    pub fn marks(&self) -> Option<Rc<StripStyles>> {
         let find = || {
             let window = AnimatedStyle::of(&self.window, "clip-path")?;
-            let (sash, reel) =
-                (AnimatedStyle::of(&self.sash, "transform")?, AnimatedStyle::of(&self.reel, "transform")?);
-            Some(Rc::new(Marks { window, sash, reel }))
+            let (sliding_box, drawing) = (
+                AnimatedStyle::of(&self.sliding_box, "transform")?,
+                AnimatedStyle::of(&self.drawing, "transform")?,
+            );
+            Some(Rc::new(StripStyles { window, sliding_box, drawing }))
         };
         let mut marks = self.marks.borrow_mut();
         *marks = marks.take().filter(|marks| marks.window.is_of(&self.window)).or_else(find);
@@ -62,18 +64,18 @@ impl Strip {
     }
 }
 
-impl Marks {
-    /// Clips the strip to `left..right` and scrolls it. `sash` gives the left edge of the sliding box, which is as
+impl StripStyles {
+    /// Clips the strip to `left..right` and scrolls it. `sliding_box` gives the left edge of the sliding box, which is as
     /// wide as the history.
     pub fn place(
         &self,
         (left, right): (f64, f64),
         seen: HistoryOffset,
         scroll_animation: Option<ScrollAnimation>,
-        sash: impl Fn(HistoryOffset) -> f64,
+        sliding_box: impl Fn(HistoryOffset) -> f64,
     ) {
         self.window.set(format!("inset(0 calc(100% - {}px) 0 {}px)", px(right), px(left)));
-        self.sash.slide(seen, scroll_animation, &sash);
-        self.reel.slide(seen, scroll_animation, |seen| seen.shift - sash(seen));
+        self.sliding_box.slide(seen, scroll_animation, &sliding_box);
+        self.drawing.slide(seen, scroll_animation, |seen| seen.shift - sliding_box(seen));
     }
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::raft::ServerId;
 use crate::story::{Action, Offer, Step};
-use crate::ui::draw::icons::Outline;
+use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::{button, sends};
 
@@ -33,13 +33,13 @@ pub(crate) fn Acts(props: &Props) -> Html {
     html! { <div class="acts" role="group" aria-label="Try it">{ for props.offers.iter().map(act) }</div> }
 }
 
-fn icon(action: Action) -> Outline {
+fn icon(action: Action) -> OutlineIcon {
     match action {
-        Action::Write => Outline::PENCIL,
-        Action::Crash => Outline::BOLT,
-        Action::Split => Outline::WALL,
-        Action::Start => Outline::POWER,
-        Action::Heal => Outline::JOINED,
+        Action::Write => OutlineIcon::PENCIL,
+        Action::Crash => OutlineIcon::BOLT,
+        Action::Split => OutlineIcon::WALL,
+        Action::Start => OutlineIcon::POWER,
+        Action::Heal => OutlineIcon::JOINED,
     }
 }
 

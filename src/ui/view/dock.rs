@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::ui::base::direction::Direction;
-use crate::ui::draw::icons::{self, Outline};
+use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Panel;
@@ -40,24 +40,24 @@ pub(crate) fn Dock(props: &Props) -> Html {
         <>
             <div class="dock wide-only" role="group" aria-label="Panels">{ for Pane::ALL.into_iter().map(toggle) }</div>
             <div class="phone-tabs" role="group" aria-label="Panel">
-                if props.in_lesson { { choose((Outline::BOOK, "Lesson"), Panel::Learn) } }
-                { choose((Outline::LOGS, "Logs"), Panel::Logs) }
+                if props.in_lesson { { choose((OutlineIcon::BOOK, "Lesson"), Panel::Learn) } }
+                { choose((OutlineIcon::LOGS, "Logs"), Panel::Logs) }
                 { for Pane::ALL.into_iter().map(|pane| choose(label(pane), Panel::of(pane))) }
             </div>
         </>
     }
 }
 
-fn label(pane: Pane) -> (Outline, &'static str) {
+fn label(pane: Pane) -> (OutlineIcon, &'static str) {
     match pane {
-        Pane::Console => (Outline::CONSOLE, "Console"),
-        Pane::History => (Outline::HISTORY, "History"),
-        Pane::Inspector => (Outline::INSPECTOR, "Inspector"),
-        Pane::Legend => (Outline::LEGEND, "Legend"),
+        Pane::Console => (OutlineIcon::CONSOLE, "Console"),
+        Pane::History => (OutlineIcon::HISTORY, "History"),
+        Pane::Inspector => (OutlineIcon::INSPECTOR, "Inspector"),
+        Pane::Legend => (OutlineIcon::LEGEND, "Legend"),
     }
 }
 
-fn tab((icon, name): (Outline, &'static str), is_open: bool, msg: Msg, send: &Callback<Msg>) -> Html {
+fn tab((icon, name): (OutlineIcon, &'static str), is_open: bool, msg: Msg, send: &Callback<Msg>) -> Html {
     html! { <button class="btn plain" aria-pressed={is_open.to_string()} onclick={sends(msg, send)}>{ icon.view() }{ name }</button> }
 }
 

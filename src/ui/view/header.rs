@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::sim::cluster::Cluster;
 use crate::ui::base::moment::Moment;
-use crate::ui::draw::icons::Outline;
+use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::sharing::ShareMsg;
@@ -55,8 +55,8 @@ pub fn Header(props: &Props) -> Html {
             { button("btn plain", "Learn", Msg::Learn(LessonMsg::Show), send) }
             { button("btn plain wide-only", "Present", Msg::Present, send) }
             { button("btn plain wide-only", "Share", Msg::Share(ShareMsg::Show), send) }
-            { icon_button("btn plain wide-only", Outline::SEARCH.view(), "Search", Msg::Show(Dialog::Palette), send) }
-            { icon_button("btn plain", Outline::MENU.view(), "Menu", Msg::Show(Dialog::Menu), send) }
+            { icon_button("btn plain wide-only", OutlineIcon::SEARCH.view(), "Search", Msg::Show(Dialog::Palette), send) }
+            { icon_button("btn plain", OutlineIcon::MENU.view(), "Menu", Msg::Show(Dialog::Menu), send) }
         </header>
     }
 }

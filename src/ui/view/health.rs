@@ -9,7 +9,7 @@ use crate::recording::Frame;
 use crate::script::settings::changed;
 use crate::sim::cluster::Cluster;
 use crate::story::Narration;
-use crate::ui::draw::icons::Outline;
+use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::sends;
@@ -20,11 +20,11 @@ use crate::words;
 /// Draws the health line. `narration` is `None` while a lesson asks a question that the line might answer.
 pub(crate) fn line(narration: Option<&Narration>, frame: &Frame, send: &Callback<Msg>) -> Html {
     let (icon, verdict, meaning) = match narration {
-        None => (Outline::QUESTION, "Your turn.", "The run goes on when you answer."),
+        None => (OutlineIcon::QUESTION, "Your turn.", "The run goes on when you answer."),
         Some(Narration { verdict, meaning, is_healthy: true, .. }) => {
-            (Outline::HEALTHY, &**verdict, &**meaning)
+            (OutlineIcon::HEALTHY, &**verdict, &**meaning)
         }
-        Some(Narration { verdict, meaning, .. }) => (Outline::WARNING, &**verdict, &**meaning),
+        Some(Narration { verdict, meaning, .. }) => (OutlineIcon::WARNING, &**verdict, &**meaning),
     };
     let broken = frame.violations.first().map(|violation| violation.invariant);
     let alarm = broken.filter(|_| narration.is_some());

@@ -10,7 +10,7 @@ use crate::sim::cluster::Cluster;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::geometry::{Point, Scale};
 use crate::ui::draw::glyph::hue;
-use crate::ui::draw::glyph::message::{heartbeat, parcel, receipt, reply, request};
+use crate::ui::draw::glyph::message::{append_reply_shape, heartbeat, reply_pill, request_pill, value_box};
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
@@ -108,13 +108,13 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         Topic::Leader => vec![
             (running(RoleMark::Leader), "leader"),
             (drawing(heartbeat()), "heartbeat"),
-            (drawing(parcel("x=1")), "sends data"),
-            (drawing(receipt(true)), "has it"),
+            (drawing(value_box("x=1")), "sends data"),
+            (drawing(append_reply_shape(true)), "has it"),
         ],
         Topic::Election => vec![
             (running(RoleMark::Candidate(votes)), "candidate"),
-            (drawing(request("vote?", None)), "asks for a vote"),
-            (drawing(reply("yes", None)), "gives its vote"),
+            (drawing(request_pill("vote?", None)), "asks for a vote"),
+            (drawing(reply_pill("yes", None)), "gives its vote"),
         ],
         Topic::Learner => vec![(running(RoleMark::Learner), "learner, no vote")],
         Topic::Paused => vec![(server(RoleMark::Follower, StateMark::Paused, None), "paused")],

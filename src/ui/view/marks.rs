@@ -13,10 +13,10 @@ use crate::sim::statement::ClientId;
 use crate::ui::draw::geometry::{Plan, Point, Size};
 use crate::ui::draw::glyph::client::client;
 use crate::ui::draw::glyph::link::{LinkMark, link};
-use crate::ui::draw::glyph::message::{burst, copied, held, hue_of, shape};
+use crate::ui::draw::glyph::message::{duplicate_outline, held_badge, hue_of, lost_cross, shape};
 use crate::ui::draw::glyph::server::{ServerMark, server};
 use crate::ui::draw::glyph::timer::timer;
-use crate::ui::draw::glyph::{definitions, moved};
+use crate::ui::draw::glyph::{definitions, svg_translate};
 use crate::ui::view::logs::static_view;
 use crate::ui::view::marks::cases::{Case, LINKS, LOGS, MESSAGES, SERVERS};
 use crate::ui::view::ring::scene::Scene;
@@ -89,14 +89,14 @@ fn of_server(case: &Case) -> Option<Html> {
 fn of_message(case: &Case) -> Option<Html> {
     let packet = case.message()?;
     let more = match case.name {
-        "copy" => copied(),
-        "held" => held(),
-        "lost" => burst(),
+        "copy" => duplicate_outline(),
+        "held" => held_badge(),
+        "lost" => lost_cross(),
         _ => Html::default(),
     };
     let drawn = html! {
         <g class={classes!("message-mark", hue_of(&packet))} data-message={packet.id.to_string()} data-kind={packet.kind()}>
-            <g transform={moved(Point { x: 48.0, y: 30.0 })}>
+            <g transform={svg_translate(Point { x: 48.0, y: 30.0 })}>
                 { if case.name == "tail" { html! { <path class="tail" d="M-44 0H0" stroke-width="3" /> } } else { Html::default() } }
                 { shape(&packet) }{ more }
             </g>

@@ -48,8 +48,8 @@ pub fn Travel(props: &Props) -> Html {
 /// Renders the button that seeks to the next or previous turning point.
 pub fn turning_point_button(direction: Direction, send: &Callback<Msg>) -> Html {
     let (icon, word) = match direction {
-        Direction::Back => (icons::previous_turn(), "Previous turning point"),
-        Direction::Onward => (icons::next_turn(), "Next turning point"),
+        Direction::Back => (icons::previous_turning_point(), "Previous turning point"),
+        Direction::Onward => (icons::next_turning_point(), "Next turning point"),
     };
     icon_button("btn plain turn", icon, word, Msg::Turn(direction), send)
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::raft::ServerId;
 use crate::sim::statement::{ClientId, Party};
 use crate::ui::draw::geometry::lane::Lane;
-use crate::ui::draw::geometry::{Place, Point, Scale, Size, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Point, Scale, ServerPosition, Size, TIMER_RADIUS};
 
 /// The offset of each curved link's midpoint, keyed by its sorted ends. Straight links are left out.
 pub type LinkCurves = BTreeMap<(Party, Party), Point>;
@@ -17,7 +17,7 @@ const MAX_TRIES: usize = 12;
 
 /// Returns the curves for all links that need one.
 pub fn link_curves(
-    servers: &BTreeMap<ServerId, Place>,
+    servers: &BTreeMap<ServerId, ServerPosition>,
     clients: &BTreeMap<ClientId, Point>,
     scale: Scale,
     size: Size,

@@ -2,13 +2,13 @@
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
-use crate::ui::draw::geometry::{Anchor, Label, Place, Point, Scale, Size, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Anchor, Label, Point, Scale, ServerPosition, Size, TIMER_RADIUS};
 
 /// The number of segments that approximate the rim.
-const PIECES: usize = 180;
+const RIM_SEGMENTS: usize = 180;
 
 /// How long the longest name with its role is, as a factor of the font's size: a crown and `new leader`.
-pub(super) const LONGEST: f64 = 6.8;
+pub(super) const MAX_LABEL_WIDTH_EM: f64 = 6.8;
 
 /// An ellipse and the angles of the servers on it.
 struct Ring {
@@ -19,31 +19,31 @@ struct Ring {
 }
 
 /// Returns evenly spaced places for this many servers.
-pub fn places(size: Size, scale: Scale, servers: usize) -> Vec<Place> {
+pub fn server_positions(size: Size, scale: Scale, servers: usize) -> Vec<ServerPosition> {
     let shares: Vec<f64> = (0..servers).map(|i| i as f64 / servers as f64).collect();
-    places_at(size, scale, &shares)
+    positions_on_rim(size, scale, &shares)
 }
 
 /// Returns the places at these shares of the rim's length, clockwise from the top.
-pub(super) fn places_at(size: Size, scale: Scale, shares: &[f64]) -> Vec<Place> {
-    let ring = fitted(size, scale, shares);
+pub(super) fn positions_on_rim(size: Size, scale: Scale, shares: &[f64]) -> Vec<ServerPosition> {
+    let ring = fit_and_space(size, scale, shares);
     let place = |&angle: &f64| {
         let (at, out) = (ring.point(angle), ring.outward_normal(angle));
         let mut label = label(scale, angle, out);
         label.at.x += label_shift(size, scale, at, label, out);
-        Place { at, label }
+        ServerPosition { at, label }
     };
     ring.angles.iter().map(place).collect()
 }
 
 /// Returns whether discs of this size leave enough room between them.
-pub fn is_roomy(size: Size, scale: Scale, servers: usize) -> bool {
+pub fn discs_fit(size: Size, scale: Scale, servers: usize) -> bool {
     // Large discs leave room for a message between them.
-    are_apart(&places(size, scale, servers), scale, (scale.radius - 16.0).clamp(4.0, 34.0) * 1.8)
+    are_apart(&server_positions(size, scale, servers), scale, (scale.radius - 16.0).clamp(4.0, 34.0) * 1.8)
 }
 
 /// Returns whether there is at least `gap` between any two timer rings.
-pub(super) fn are_apart(places: &[Place], scale: Scale, gap: f64) -> bool {
+pub(super) fn are_apart(places: &[ServerPosition], scale: Scale, gap: f64) -> bool {
     let apart = scale.radius * TIMER_RADIUS * 2.0 + gap;
     places
         .iter()
@@ -52,10 +52,10 @@ pub(super) fn are_apart(places: &[Place], scale: Scale, gap: f64) -> bool {
 }
 
 /// Returns whether all labels, including a candidate's votes, are clear of the other discs.
-pub fn is_named(size: Size, scale: Scale, servers: usize) -> bool {
-    let places = places(size, scale, servers);
-    let (outer, length) = (scale.radius * TIMER_RADIUS + 3.0, scale.font * LONGEST);
-    let is_clear = |named: &Place, disc: Point| {
+pub fn labels_fit(size: Size, scale: Scale, servers: usize) -> bool {
+    let places = server_positions(size, scale, servers);
+    let (outer, length) = (scale.radius * TIMER_RADIUS + 3.0, scale.font * MAX_LABEL_WIDTH_EM);
+    let is_clear = |named: &ServerPosition, disc: Point| {
         let Label { at, anchor, line } = named.label;
         let left = named.at.x + at.x - length * anchor.share();
         let (top, bottom) = (named.at.y + at.y - scale.font * 0.8, named.at.y + at.y + 2.0 * line.max(0.0));
@@ -67,29 +67,29 @@ pub fn is_named(size: Size, scale: Scale, servers: usize) -> bool {
 }
 
 /// Fits the ellipse and spaces the servers. Each depends on the other; two rounds are close enough.
-fn fitted(size: Size, scale: Scale, shares: &[f64]) -> Ring {
+fn fit_and_space(size: Size, scale: Scale, shares: &[f64]) -> Ring {
     let even = shares.iter().map(|share| share * TAU - FRAC_PI_2).collect();
-    let mut ring = fit(size, scale, even);
+    let mut ring = largest_ellipse(size, scale, even);
     for _ in 0..2 {
         let angles = rim_angles(&ring, shares);
-        ring = fit(size, scale, angles);
+        ring = largest_ellipse(size, scale, angles);
     }
     ring
 }
 
 /// Returns the largest ellipse that has room for servers at these angles and their labels.
-fn fit(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
+fn largest_ellipse(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     let outer = scale.radius * TIMER_RADIUS + 3.0;
     let name = scale.font + 13.0;
     let lowest = angles.iter().map(|angle| angle.sin()).fold(-1.0, f64::max);
-    let named_below = angles.iter().any(|&angle| !scale.is_beside(angle) && angle.sin() > 0.1);
+    let named_below = angles.iter().any(|&angle| !scale.has_side_label(angle) && angle.sin() > 0.1);
     let above = outer + name;
     let below = outer + if named_below { name } else { 8.0 * scale.k };
     let ry = ((size.height - above - below) / (lowest + 1.0).max(1.0)).max(0.0);
     // A flatter ring gives six or seven labels more room in a low box.
     let broadest = if (6..=7).contains(&angles.len()) { 1.3 } else { 0.8 };
     let rx = if scale.beside {
-        (size.width / 2.0 - outer - 14.0 - scale.beside_width()).min(size.height * broadest)
+        (size.width / 2.0 - outer - 14.0 - scale.side_label_width()).min(size.height * broadest)
     } else {
         // Of four servers, two are at the very sides. Their labels need room to avoid the steep links.
         size.width / 2.0 - outer - scale.font * if scale.roles && angles.len() != 4 { 1.4 } else { 2.6 }
@@ -104,8 +104,9 @@ fn rim_angles(ring: &Ring, shares: &[f64]) -> Vec<f64> {
     if shares.len() == 2 {
         return vec![PI, 0.0];
     }
-    let step = TAU / PIECES as f64;
-    let lengths: Vec<f64> = (0..PIECES).map(|i| ring.speed((i as f64 + 0.5) * step - FRAC_PI_2)).collect();
+    let step = TAU / RIM_SEGMENTS as f64;
+    let lengths: Vec<f64> =
+        (0..RIM_SEGMENTS).map(|i| ring.arc_length_per_radian((i as f64 + 0.5) * step - FRAC_PI_2)).collect();
     let rim: f64 = lengths.iter().sum();
     let angle = |share: &f64| {
         let mut left = (share - share.floor()) * rim;
@@ -126,7 +127,7 @@ impl Ring {
     }
 
     /// Returns the arc length per radian at an angle.
-    fn speed(&self, angle: f64) -> f64 {
+    fn arc_length_per_radian(&self, angle: f64) -> f64 {
         (self.rx * angle.sin()).hypot(self.ry * angle.cos())
     }
 
@@ -140,13 +141,13 @@ impl Ring {
 
 impl Scale {
     /// Returns whether the label at this angle is beside its disc.
-    fn is_beside(self, angle: f64) -> bool {
+    fn has_side_label(self, angle: f64) -> bool {
         self.beside && self.roles && angle.cos().abs() > 0.3
     }
 
     /// Returns the width of the longest label beside a disc.
-    fn beside_width(self) -> f64 {
-        self.font * if self.roles { LONGEST + 0.2 } else { 3.0 }
+    fn side_label_width(self) -> f64 {
+        self.font * if self.roles { MAX_LABEL_WIDTH_EM + 0.2 } else { 3.0 }
     }
 }
 
@@ -155,7 +156,7 @@ fn label(scale: Scale, angle: f64, out: Point) -> Label {
     let ring = scale.radius * TIMER_RADIUS;
     let line = scale.font * 1.2;
     let middle = scale.font * 0.36;
-    if scale.is_beside(angle) {
+    if scale.has_side_label(angle) {
         let (side, anchor) = if angle.cos() > 0.0 { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
         // Lower labels move down, clear of messages that leave upwards.
         let y = middle + 7.0 * out.y.max(0.0);
@@ -174,7 +175,7 @@ fn label_shift(size: Size, scale: Scale, at: Point, label: Label, out: Point) ->
     if label.anchor != Anchor::Middle || !scale.roles {
         return 0.0;
     }
-    let half = scale.font * (LONGEST / 2.0 + 0.4);
+    let half = scale.font * (MAX_LABEL_WIDTH_EM / 2.0 + 0.4);
     let shift = if label.at.y > 0.0 { 0.0 } else { out.x * scale.font * 1.5 };
     shift.max(half - at.x).min(size.width - half - at.x)
 }

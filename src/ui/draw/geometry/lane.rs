@@ -14,7 +14,7 @@ pub struct Lane {
     /// The unit vector from start to end.
     pub along: Point,
     /// The control point of the curve; the midpoint if it is straight.
-    via: Point,
+    control_point: Point,
 }
 
 impl Lane {
@@ -29,36 +29,53 @@ impl Lane {
         // Keep at least one pixel of path between close discs.
         let gap_to = gap_to.min((length - gap_from - 1.0).max(0.0));
         let (start, end) = (shift(from, gap_from), shift(to, -gap_to));
-        Lane { start, end, along, via: start.toward(end, 0.5) }
+        Lane { start, end, along, control_point: start.toward(end, 0.5) }
     }
 
     /// Returns the lane curved so that its midpoint moves by `by`.
     pub fn curved(self, by: Point) -> Lane {
-        Lane { via: Point { x: self.via.x + 2.0 * by.x, y: self.via.y + 2.0 * by.y }, ..self }
+        Lane {
+            control_point: Point {
+                x: self.control_point.x + 2.0 * by.x,
+                y: self.control_point.y + 2.0 * by.y,
+            },
+            ..self
+        }
     }
 
     /// Returns whether it has no curve.
     pub fn is_straight(&self) -> bool {
-        self.via == self.start.toward(self.end, 0.5)
+        self.control_point == self.start.toward(self.end, 0.5)
     }
 
     /// Returns the point at this fraction of the path.
     pub fn at(&self, share: f64) -> Point {
-        let (onward, homeward) = (self.start.toward(self.via, share), self.via.toward(self.end, share));
+        let (onward, homeward) =
+            (self.start.toward(self.control_point, share), self.control_point.toward(self.end, share));
         onward.toward(homeward, share)
     }
 
     /// Returns SVG path data for the part between two fractions.
     pub fn path(&self, from: f64, to: f64) -> String {
         let (a, b, middle) = (self.at(from), self.at(to), self.at((from + to) / 2.0));
-        let via = |a: f64, b: f64, middle: f64| 2.0 * middle - (a + b) / 2.0;
-        let via = Point { x: via(a.x, b.x, middle.x), y: via(a.y, b.y, middle.y) };
-        format!("M{} {}Q{} {} {} {}", px(a.x), px(a.y), px(via.x), px(via.y), px(b.x), px(b.y))
+        let control_point = |a: f64, b: f64, middle: f64| 2.0 * middle - (a + b) / 2.0;
+        let control_point =
+            Point { x: control_point(a.x, b.x, middle.x), y: control_point(a.y, b.y, middle.y) };
+        format!(
+            "M{} {}Q{} {} {} {}",
+            px(a.x),
+            px(a.y),
+            px(control_point.x),
+            px(control_point.y),
+            px(b.x),
+            px(b.y)
+        )
     }
 
     /// Returns the direction at this fraction of the path, in degrees. It doesn't wrap around at 180.
     pub fn degrees_at(&self, share: f64) -> f64 {
-        let (onward, homeward) = (self.start.toward(self.via, share), self.via.toward(self.end, share));
+        let (onward, homeward) =
+            (self.start.toward(self.control_point, share), self.control_point.toward(self.end, share));
         let (x, y) = (homeward.x - onward.x, homeward.y - onward.y);
         let aside = (self.along.x * y - self.along.y * x).atan2(self.along.x * x + self.along.y * y);
         self.degrees() + aside.to_degrees()

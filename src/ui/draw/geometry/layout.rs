@@ -90,7 +90,7 @@ impl Layout {
         let grid = (0..=24).flat_map(|x| (0..=16).map(move |y| (f64::from(x) / 24.0, f64::from(y) / 16.0)));
         let cards = grid.map(|(x, y)| {
             Rect { at: Point { x: x * field.width, y: y * field.height }, size: card_size(*scale) }
-                .inside(*field)
+                .clamped_to(*field)
         });
         let cost = |card: Rect| {
             let start = card.nearest(centre);
@@ -108,7 +108,7 @@ impl Layout {
             });
             f64::from(u8::from(is_blocked)) * 9_000.0
                 + 10.0 * in_line.sum::<f64>()
-                + 30.0 * self.covered_by(card)
+                + 30.0 * self.overlap_depth(card)
                 + 5.0
                     * (too_near
                         + floor_overlap(card, floor, *scale)
@@ -150,12 +150,12 @@ impl Layout {
         let preferred = Point { x: server.x + scale.radius, y: server.y - scale.radius / 2.0 };
         let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
         let cost = |rect: Rect| {
-            4.0 * self.covered_by(rect)
+            4.0 * self.overlap_depth(rect)
                 + 4.0 * rect.circle_overlap(middle, field.height / 4.0)
                 + rect.nearest(preferred).distance(preferred) / 4.0
                 + (rect.at.y - preferred.y).abs() / 8.0
         };
-        cheapest(self.around(server, size, scale.floor_radius() + 8.0), cost)
+        cheapest(self.boxes_around(server, size, scale.floor_radius() + 8.0), cost)
     }
 
     fn place_sign(&self, floor: &[Point]) -> Rect {
@@ -173,30 +173,30 @@ impl Layout {
             let walls_between = extended.filter_map(|wall| wall.crossing(centre, rect.at)).count();
             let on_links = floor_overlap(rect, floor, scale);
             2_000.0 * walls_between as f64
-                + 30.0 * self.covered_by(rect)
+                + 30.0 * self.overlap_depth(rect)
                 + 5.0 * (on_links + rect.circle_overlap(middle, self.plan.size.height / 4.0))
                 + rect.at.distance(centre)
         };
         let near = |at: &Point| {
-            [4.0, 24.0, 48.0, 80.0].map(|far| self.around(*at, size, scale.floor_radius() + far))
+            [4.0, 24.0, 48.0, 80.0].map(|far| self.boxes_around(*at, size, scale.floor_radius() + far))
         };
         cheapest(floor.iter().flat_map(near).flatten(), cost)
     }
 
     /// Returns boxes all around a point, at this distance from it where the stage allows.
-    fn around(&self, centre: Point, size: Size, distance: f64) -> impl Iterator<Item = Rect> + use<> {
+    fn boxes_around(&self, centre: Point, size: Size, distance: f64) -> impl Iterator<Item = Rect> + use<> {
         let field = self.plan.size;
         (0..32).map(move |step| {
             let (sin, cos) = (f64::from(step) / 32.0 * TAU).sin_cos();
             let offset =
                 |part: f64, length: f64| part * distance + (part * 1.5).clamp(-1.0, 1.0) * length / 2.0;
             let at = Point { x: centre.x + offset(cos, size.width), y: centre.y + offset(sin, size.height) };
-            Rect { at, size }.inside(field)
+            Rect { at, size }.clamped_to(field)
         })
     }
 
     /// Returns how deep a box reaches into servers, labels, clients, walls and verdicts, in pixels.
-    fn covered_by(&self, rect: Rect) -> f64 {
+    fn overlap_depth(&self, rect: Rect) -> f64 {
         let scale = self.plan.scale;
         let servers = self.plan.servers.values().map(|place| {
             2.0 * rect.circle_overlap(place.at, scale.radius * TIMER_RADIUS + 4.0)
@@ -239,8 +239,11 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let is_free = |card: &Rect| {
         plan.servers.values().all(|place| card.circle_overlap(place.at, scale.radius * TIMER_RADIUS) == 0.0)
     };
-    let cards: Vec<Rect> =
-        corners.map(|at| Rect { at, size }.inside(field)).filter(is_free).take(plan.clients.len()).collect();
+    let cards: Vec<Rect> = corners
+        .map(|at| Rect { at, size }.clamped_to(field))
+        .filter(is_free)
+        .take(plan.clients.len())
+        .collect();
     if cards.len() < plan.clients.len() {
         return Vec::new();
     }
@@ -254,10 +257,10 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::draw::geometry::{Anchor, Place};
+    use crate::ui::draw::geometry::{Anchor, ServerPosition};
 
     /// Lays out servers that are grouped by one letter each.
-    fn split((width, height): (f64, f64), letters: &str) -> Layout {
+    fn split_layout((width, height): (f64, f64), letters: &str) -> Layout {
         let servers: Vec<ServerId> = (1..=letters.len() as u16).map(ServerId).collect();
         let group = |letter| {
             servers.iter().zip(letters.chars()).filter(|(_, own)| *own == letter).map(|(id, _)| *id).collect()
@@ -279,7 +282,7 @@ mod tests {
         let few = ["ab", "abb", "aba", "abc", "abab", "aabbb", "abbba", "ababa", "abbbb", "abccc", "abcde"];
         for size in [(896.0, 457.0), (768.0, 300.0), (362.0, 270.0)] {
             for letters in few.into_iter().chain(many.iter().map(String::as_str)) {
-                let Layout { plan, walls, .. } = split(size, letters);
+                let Layout { plan, walls, .. } = split_layout(size, letters);
                 let servers = || plan.servers.values().map(|place| place.at).zip(letters.chars());
                 for (at, group) in servers() {
                     assert!(
@@ -299,7 +302,7 @@ mod tests {
     fn a_client_reaches_its_side_without_crossing_the_wall() {
         for size in [(896.0, 457.0), (390.0, 280.0)] {
             for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba", "abb"] {
-                let Layout { plan, walls, floors, .. } = split(size, letters);
+                let Layout { plan, walls, floors, .. } = split_layout(size, letters);
                 assert_eq!(plan.clients.len(), 2);
                 for (client, floor) in plan.clients.values().zip(&floors) {
                     assert!(
@@ -315,11 +318,12 @@ mod tests {
     fn a_verdict_is_on_its_own_side_and_covers_no_server() {
         for size in [(896.0, 457.0), (362.0, 280.0)] {
             for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba"] {
-                let Layout { plan, walls, floors, signs, .. } = split(size, letters);
+                let Layout { plan, walls, floors, signs, .. } = split_layout(size, letters);
                 assert_eq!(signs.len(), 2);
                 for (sign, floor) in signs.iter().zip(&floors) {
                     assert_eq!(walls[0].crossing(sign.at, floor[0]), None, "{letters} in {size:?}");
-                    let covers = |place: &Place| sign.circle_overlap(place.at, plan.scale.radius) > 0.0;
+                    let covers =
+                        |place: &ServerPosition| sign.circle_overlap(place.at, plan.scale.radius) > 0.0;
                     assert!(!plan.servers.values().any(covers), "{letters} in {size:?}");
                 }
             }
@@ -327,7 +331,11 @@ mod tests {
     }
 
     /// Returns points on the outline of a candidate's label: `wants to lead`, its pips and its count.
-    fn candidate_outline(Place { at, label }: &Place, scale: Scale, servers: usize) -> Vec<Point> {
+    fn candidate_outline(
+        ServerPosition { at, label }: &ServerPosition,
+        scale: Scale,
+        servers: usize,
+    ) -> Vec<Point> {
         let (word, pips) = (6.4, 0.86 * (servers + 1) as f64);
         let (width, lines) = match label.anchor {
             Anchor::Middle => (if scale.beside { word + pips } else { word }, 0.0),
@@ -355,7 +363,7 @@ mod tests {
             (390.0, 228.0),
         ] {
             for letters in ["abb", "aba", "aab", "aabbb", "abbaa", "aabba", "aaabb", "abbba", "abbbb"] {
-                let Layout { plan, walls, signs, .. } = split(size, letters);
+                let Layout { plan, walls, signs, .. } = split_layout(size, letters);
                 for (id, place) in &plan.servers {
                     let outline = candidate_outline(place, plan.scale, letters.len());
                     if outline.iter().any(|at| walls[0].distance(*at) < THICKNESS * plan.scale.k / 2.0) {

@@ -42,7 +42,7 @@ impl Rect {
     }
 
     /// Moves it as little as possible to lie inside a box.
-    pub fn inside(self, field: Size) -> Rect {
+    pub fn clamped_to(self, field: Size) -> Rect {
         let size = Size {
             width: field.width - self.size.width - 4.0,
             height: field.height - self.size.height - 4.0,

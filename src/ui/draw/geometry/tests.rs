@@ -139,11 +139,11 @@ fn a_lane_leads_from_edge_to_edge() {
 
 #[test]
 fn everything_is_large_enough_for_a_finger() {
-    assert!(PLANS.iter().all(|plan| plan.scale.reach() * 2.0 >= MIN_TOUCH_SIZE));
+    assert!(PLANS.iter().all(|plan| plan.scale.hit_radius() * 2.0 >= MIN_TOUCH_SIZE));
 }
 
 /// Returns the left, top, right and bottom of a label.
-fn name_box(plan: &Plan, place: &Place) -> [f64; 4] {
+fn name_box(plan: &Plan, place: &ServerPosition) -> [f64; 4] {
     let (font, at) =
         (plan.scale.font, Point { x: place.at.x + place.label.at.x, y: place.at.y + place.label.at.y });
     let breadth = font * if plan.scale.roles { 5.9 } else { 1.3 };

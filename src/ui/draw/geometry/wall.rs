@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 use crate::raft::ServerId;
 use crate::ui::draw::geometry::label::label_box;
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Place, Point, Scale, Size, ellipse};
+use crate::ui::draw::geometry::{Point, Scale, ServerPosition, Size, ellipse};
 
 /// Extra room between two groups, as a multiple of the distance between neighbours, in the order tried.
-const GAPS: [f64; 9] = [0.12, 0.25, 0.45, 0.7, 1.0, 1.5, 2.2, 3.2, 4.5];
+const GROUP_GAPS: [f64; 9] = [0.12, 0.25, 0.45, 0.7, 1.0, 1.5, 2.2, 3.2, 4.5];
 /// Discs shrink no further than this just to keep the walls off their labels.
 const MIN_SCALE_FOR_LABELS: f64 = 0.72;
 /// Thickness of a wall at scale 1.
@@ -52,7 +52,7 @@ impl Wall {
 /// Servers and walls of a split network.
 pub(super) struct Split {
     pub scale: Scale,
-    pub places: BTreeMap<ServerId, Place>,
+    pub places: BTreeMap<ServerId, ServerPosition>,
     /// The centres of each group's servers, clockwise. Groups are in the order given.
     pub floors: Vec<Vec<Point>>,
     pub walls: Vec<Wall>,
@@ -66,7 +66,7 @@ pub(super) fn arrange(size: Size, scale: Scale, servers: &[ServerId], groups: &[
     groups[0].rotate_right(wrapped);
     let attempt = |shrink: f64, gap: f64| {
         let scale = scale.with_radius(scale.radius * shrink);
-        let places = ellipse::places_at(size, scale, &rim_shares(&groups, wrapped, gap));
+        let places = ellipse::positions_on_rim(size, scale, &rim_fractions(&groups, wrapped, gap));
         let are_apart = ellipse::are_apart(&places, scale, scale.radius * 0.3);
         let places: BTreeMap<_, _> = groups.iter().flatten().copied().zip(places).collect();
         let floors: Vec<Vec<Point>> =
@@ -78,7 +78,7 @@ pub(super) fn arrange(size: Size, scale: Scale, servers: &[ServerId], groups: &[
         (are_apart && is_legible, Split { walls, scale, places, floors })
     };
     let mut attempts = (0..12)
-        .flat_map(|step| GAPS.map(|gap| (1.0 - f64::from(step) * 0.05, gap)))
+        .flat_map(|step| GROUP_GAPS.map(|gap| (1.0 - f64::from(step) * 0.05, gap)))
         .map(|(shrink, gap)| attempt(shrink, gap));
     attempts.find(|(fits, split)| *fits && split.has_room()).unwrap_or_else(|| attempt(0.5, 1.0)).1
 }
@@ -98,7 +98,7 @@ impl Split {
 }
 
 /// Returns each server's position on the rim, turned so that on average the servers stay where they were.
-fn rim_shares(groups: &[Vec<ServerId>], wrapped: usize, gap: f64) -> Vec<f64> {
+fn rim_fractions(groups: &[Vec<ServerId>], wrapped: usize, gap: f64) -> Vec<f64> {
     let gaps_before =
         groups.iter().enumerate().flat_map(|(nth, group)| group.iter().map(move |_| nth as f64 * gap));
     let steps: Vec<f64> = gaps_before.enumerate().map(|(i, gaps)| i as f64 + gaps).collect();

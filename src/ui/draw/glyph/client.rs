@@ -6,7 +6,7 @@ use crate::sim::statement::ClientId;
 use crate::store::text;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, TAG_SIZE};
-use crate::ui::draw::glyph::{moved, placed, px};
+use crate::ui::draw::glyph::{px, svg_translate, svg_translate_and_scale};
 
 /// The maximum number of letters per line on a phone.
 const MAX_NARROW_LETTERS: usize = 12;
@@ -34,12 +34,12 @@ pub fn client(mark: &ClientMark, at: Point, plan: &Plan, selected: bool) -> Html
     let tag = if right { "M17-11H-8L-17 0L-8 11H17Z" } else { "M-17-11H8L17 0L8 11H-17Z" };
     html! {
         <g key={mark.id.to_string()} {class}>
-            <g transform={placed(at, k)}>
+            <g transform={svg_translate_and_scale(at, k)}>
                 <path class="client-tag" d={tag} />
                 <text class="client-name" x={if right { "3" } else { "-3" }} y="4.5" font-size="13"
                     text-anchor="middle">{ mark.id.to_string() }</text>
             </g>
-            <g>{ if plan.worded { words(mark, at, plan) } else { Html::default() } }</g>
+            <g>{ if plan.worded { command_and_answer(mark, at, plan) } else { Html::default() } }</g>
         </g>
     }
 }
@@ -51,7 +51,7 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, select
     let size = (room / mark.told.chars().count() as f64).min(font * 0.95).max(12.0);
     let class = classes!("client", mark.open.then_some("open"), selected.then_some("selected"));
     html! {
-        <g key={mark.id.to_string()} {class} transform={moved(rect.corner())}>
+        <g key={mark.id.to_string()} {class} transform={svg_translate(rect.corner())}>
             <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
             <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px(font * 0.95)}>{ text::cut(title, (room / font) as usize) }</text>
             <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ text::cut(&mark.told, (room / size).round() as usize) }</text>
@@ -60,7 +60,7 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, select
 }
 
 /// Draws the command and the answer.
-fn words(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
+fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
     let k = plan.scale.k.max(1.0);
     let (right, below) = (at.x > plan.size.width / 2.0, at.y > plan.size.height / 2.0);
     let (side, anchor) = if right { (1.0, "end") } else { (-1.0, "start") };

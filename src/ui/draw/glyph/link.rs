@@ -64,15 +64,15 @@ pub fn link(mark: &LinkMark, plan: &Plan, selected: bool) -> Option<Html> {
     Some(html! {
         <g key={key.clone()} {class}>
             <path class="line" d={d.clone()} stroke-dasharray={mark.dashes()} />
-            <g>{ if mark.cut.0 { bars(plan, mark, true) } else { Html::default() } }</g>
-            <g>{ if mark.cut.1 { bars(plan, mark, false) } else { Html::default() } }</g>
+            <g>{ if mark.cut.0 { cut_bars(plan, mark, true) } else { Html::default() } }</g>
+            <g>{ if mark.cut.1 { cut_bars(plan, mark, false) } else { Html::default() } }</g>
             <path class="reach" {d} data-link={key} />
         </g>
     })
 }
 
 /// Draws two bars near the sender of a cut direction.
-fn bars(plan: &Plan, mark: &LinkMark, onward: bool) -> Html {
+fn cut_bars(plan: &Plan, mark: &LinkMark, onward: bool) -> Html {
     let (from, to) = if onward { mark.ends } else { (mark.ends.1, mark.ends.0) };
     let Some(lane) = plan.lane(from, to) else { return Html::default() };
     let k = plan.scale.k;

@@ -9,14 +9,15 @@ use crate::sim::packet::{Answer, Body, Packet};
 use crate::store::text::cut;
 use crate::ui::base::label::{command_label, compact, entry_label};
 use crate::ui::draw::geometry::Point;
-use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, moved, px};
+use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, px, svg_translate};
 
 /// An AppendEntries with more entries shows the first one and the number of the others.
 const MAX_CELLS: usize = 2;
 const MAX_LETTERS: usize = 12;
 const LETTER_WIDTH: f64 = 7.8;
 
-const BOX: &str = "M-7-10H7A3 3 0 0 1 10-7V7A3 3 0 0 1 7 10H-7A3 3 0 0 1-10 7V-7A3 3 0 0 1-7-10Z";
+const ROUNDED_BOX_PATH: &str =
+    "M-7-10H7A3 3 0 0 1 10-7V7A3 3 0 0 1 7 10H-7A3 3 0 0 1-10 7V-7A3 3 0 0 1-7-10Z";
 
 /// Returns the colour class of a message's term, or `None` for a client's message.
 pub fn hue_of(packet: &Packet) -> Option<&'static str> {
@@ -25,35 +26,35 @@ pub fn hue_of(packet: &Packet) -> Option<&'static str> {
 
 /// Draws a message around the origin, about 24 pixels high.
 pub fn shape(packet: &Packet) -> Html {
-    worded_shape(packet, false)
+    shape_for_wording(packet, false)
 }
 
 /// Like [`shape`]. If `plain`, a no-op is a crown, as in the plain logs.
-pub(crate) fn worded_shape(packet: &Packet, plain: bool) -> Html {
+pub(crate) fn shape_for_wording(packet: &Packet, plain: bool) -> Html {
     match &packet.body {
-        Body::Server(message) => between_servers(message, plain),
-        Body::Request(asked) => parcel(&compact(&command_label(&asked.operation.command))),
-        Body::Reply(answered) => reply(&answer_label(&answered.answer), None),
-        Body::Watch(_) => request("watch", None),
-        Body::News(_) => reply("news", None),
+        Body::Server(message) => raft_message_shape(message, plain),
+        Body::Request(asked) => value_box(&compact(&command_label(&asked.operation.command))),
+        Body::Reply(answered) => reply_pill(&answer_label(&answered.answer), None),
+        Body::Watch(_) => request_pill("watch", None),
+        Body::News(_) => reply_pill("news", None),
     }
 }
 
-fn between_servers(message: &Message, plain: bool) -> Html {
+fn raft_message_shape(message: &Message, plain: bool) -> Html {
     let vote = |granted| if granted { "yes" } else { "no" };
     match message {
-        Message::RequestVote(_) => request("vote?", None),
-        Message::PreVote(_) => request("pre-vote?", Some("3 3")),
-        Message::RequestVoteReply(m) => reply(vote(m.vote_granted), None),
-        Message::PreVoteReply(m) => reply(vote(m.vote_granted), Some("5 3")),
+        Message::RequestVote(_) => request_pill("vote?", None),
+        Message::PreVote(_) => request_pill("pre-vote?", Some("3 3")),
+        Message::RequestVoteReply(m) => reply_pill(vote(m.vote_granted), None),
+        Message::PreVoteReply(m) => reply_pill(vote(m.vote_granted), Some("5 3")),
         Message::AppendEntries(m) if m.entries.is_empty() => heartbeat(),
         Message::AppendEntries(m) => entries(&m.entries, m.term, plain),
-        Message::AppendEntriesReply(m) => receipt(m.success),
-        Message::InstallSnapshot(_) => request("snapshot", None),
-        Message::InstallSnapshotReply(_) => reply("snapshot", None),
-        Message::TimeoutNow(_) => request("take over", None),
-        Message::ReadIndex(_) => request("read?", None),
-        Message::ReadIndexReply(_) => reply("read", None),
+        Message::AppendEntriesReply(m) => append_reply_shape(m.success),
+        Message::InstallSnapshot(_) => request_pill("snapshot", None),
+        Message::InstallSnapshotReply(_) => reply_pill("snapshot", None),
+        Message::TimeoutNow(_) => request_pill("take over", None),
+        Message::ReadIndex(_) => request_pill("read?", None),
+        Message::ReadIndexReply(_) => reply_pill("read", None),
     }
 }
 
@@ -72,26 +73,26 @@ pub(crate) fn heartbeat() -> Html {
 }
 
 /// Draws a filled pill with a word.
-pub(crate) fn request(word: &str, dashes: Option<&'static str>) -> Html {
+pub(crate) fn request_pill(word: &str, dashes: Option<&'static str>) -> Html {
     html! { <><path class="filled" d={pill(word, 12.0)} stroke-width="1.5" stroke-dasharray={dashes} />{ text(word, "on") }</> }
 }
 
 /// Draws a hollow pill with a word.
-pub(crate) fn reply(word: &str, dashes: Option<&'static str>) -> Html {
-    html! { <>{ hollow(pill(word, 10.5).into(), dashes) }{ text(word, "ink") }</> }
+pub(crate) fn reply_pill(word: &str, dashes: Option<&'static str>) -> Html {
+    html! { <>{ hollow_outline(pill(word, 10.5).into(), dashes) }{ text(word, "ink") }</> }
 }
 
 /// Draws the reply to an AppendEntries: a tick or a cross.
-pub(crate) fn receipt(success: bool) -> Html {
-    html! { <>{ hollow(BOX.into(), None) }<path class="ink-line" d={if success { CHECK } else { CROSS }} stroke-width="2.2" /></> }
+pub(crate) fn append_reply_shape(success: bool) -> Html {
+    html! { <>{ hollow_outline(ROUNDED_BOX_PATH.into(), None) }<path class="ink-line" d={if success { CHECK } else { CROSS }} stroke-width="2.2" /></> }
 }
 
 /// Draws a filled box with a value.
-pub(crate) fn parcel(label: &str) -> Html {
-    html! { <>{ filled_box(parcel_width(label), 24.0) }{ text(&cut(label, MAX_LETTERS), "on mono") }</> }
+pub(crate) fn value_box(label: &str) -> Html {
+    html! { <>{ filled_box(value_box_width(label), 24.0) }{ text(&cut(label, MAX_LETTERS), "on mono") }</> }
 }
 
-fn parcel_width(label: &str) -> f64 {
+fn value_box_width(label: &str) -> f64 {
     label.chars().count().clamp(2, MAX_LETTERS) as f64 * LETTER_WIDTH + 16.0
 }
 
@@ -105,7 +106,7 @@ fn pill(word: &str, radius: f64) -> String {
 }
 
 /// Draws an outline as a band in the term's colour.
-fn hollow(d: AttrValue, dashes: Option<&'static str>) -> Html {
+fn hollow_outline(d: AttrValue, dashes: Option<&'static str>) -> Html {
     html! {
         <>
             <path class="rim" d={d.clone()} stroke-width="5" />
@@ -136,25 +137,25 @@ fn entries(entries: &[Entry], term: Term, plain: bool) -> Html {
     });
     let count = others.last().map(|last| (format!("+{}", others.len()), last.term, false));
     let cells: Vec<_> = cells.chain(count).collect();
-    let width: f64 = cells.iter().map(|(label, ..)| parcel_width(label)).sum();
+    let width: f64 = cells.iter().map(|(label, ..)| value_box_width(label)).sum();
     let frame = shown.iter().any(|entry| entry.term != term).then(|| filled_box(width + 8.0, 32.0));
     let mut right = -width / 2.0;
     let cells = cells.iter().map(|(label, term, crowned)| {
-        let width = parcel_width(label);
+        let width = value_box_width(label);
         right += width;
         let crown = || html! { <>{ filled_box(width, 24.0) }<path class="on" d={CROWN} transform="translate(0 5) scale(.85)" /></> };
-        html! { <g class={hue(*term)} transform={moved(Point { x: right - width / 2.0, y: 0.0 })}>{ if *crowned { crown() } else { parcel(label) } }</g> }
+        html! { <g class={hue(*term)} transform={svg_translate(Point { x: right - width / 2.0, y: 0.0 })}>{ if *crowned { crown() } else { value_box(label) } }</g> }
     });
     frame.into_iter().chain(cells).collect()
 }
 
 /// Draws the extra outline of a duplicated message.
-pub fn copied() -> Html {
+pub fn duplicate_outline() -> Html {
     html! { <circle class="copied" r="20" stroke-width="1.2" /> }
 }
 
 /// Draws the pause sign of a held message.
-pub fn held() -> Html {
+pub fn held_badge() -> Html {
     html! {
         <g transform="translate(0 -22)">
             <path d="M-3-4V4M3-4V4" class="paper-line" stroke-width="6" />
@@ -164,7 +165,7 @@ pub fn held() -> Html {
 }
 
 /// Draws the cross over a lost message.
-pub fn burst() -> Html {
+pub fn lost_cross() -> Html {
     html! {
         <g transform="scale(2.1)">
             <path d={CROSS} class="paper-line" stroke-width="5" />

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::raft::{ServerId, Term};
-use crate::ui::draw::geometry::{Anchor, Label, Place, Point, Scale, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Anchor, Label, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::votes::{Votes, pips};
-use crate::ui::draw::glyph::{CROWN, hue, moved, placed, px};
+use crate::ui::draw::glyph::{CROWN, hue, px, svg_translate, svg_translate_and_scale};
 
 /// The visible state of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,14 +85,14 @@ const MIN_RADIUS_FOR_TERM: f64 = 17.0;
 pub(crate) const MIN_RADIUS_FOR_WORD: f64 = 24.0;
 
 /// Draws a server with its name, term and role.
-pub fn server(mark: &ServerMark, place: Place, scale: Scale, selected: bool) -> Html {
+pub fn server(mark: &ServerMark, place: ServerPosition, scale: Scale, selected: bool) -> Html {
     labelled_server(mark, place, scale, selected, true)
 }
 
 /// Draws a server, with or without its term.
 pub(crate) fn labelled_server(
     mark: &ServerMark,
-    place: Place,
+    place: ServerPosition,
     scale: Scale,
     selected: bool,
     with_term: bool,
@@ -103,7 +103,7 @@ pub(crate) fn labelled_server(
     let term = Some(mark.term).filter(|_| with_term && !crashed);
     let fits = scale.radius >= MIN_RADIUS_FOR_TERM;
     html! {
-        <g key={mark.id.to_string()} {class} transform={moved(place.at)}>
+        <g key={mark.id.to_string()} {class} transform={svg_translate(place.at)}>
             { body(mark, scale, selected) }
             { name(mark.id, term.filter(|_| fits), scale.radius) }
             { badges(mark, scale) }
@@ -122,15 +122,15 @@ fn body(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
     html! {
         <>
             <g class="halo">{ if selected { halo(scale) } else { Html::default() } }</g>
-            <g>{ second_ring(mark, scale) }</g>
+            <g>{ leader_ring(mark, scale) }</g>
             <circle class={if crashed { "disc down" } else { "disc" }} r={px(scale.radius)}
-                stroke-width={px(1.8 * scale.k)} stroke-dasharray={outline(mark)} />
+                stroke-width={px(1.8 * scale.k)} stroke-dasharray={outline_dashes(mark)} />
         </>
     }
 }
 
 /// Returns the dash pattern of the outline; `None` for a voting follower or a leader.
-fn outline(mark: &ServerMark) -> Option<&'static str> {
+fn outline_dashes(mark: &ServerMark) -> Option<&'static str> {
     match (&mark.role, mark.state) {
         (_, StateMark::Crashed) => Some("4 4"),
         (RoleMark::Candidate(_), _) => Some("7 4"),
@@ -158,7 +158,7 @@ fn name(id: ServerId, term: Option<Term>, radius: f64) -> Html {
 }
 
 /// Draws a leader's solid ring. Other servers have their timer there.
-fn second_ring(mark: &ServerMark, scale: Scale) -> Html {
+fn leader_ring(mark: &ServerMark, scale: Scale) -> Html {
     match mark.role {
         RoleMark::Leader => html! {
             <circle class="second-ring" r={px(scale.radius * TIMER_RADIUS)} stroke-width={px(3.0 * scale.k)} />
@@ -173,8 +173,8 @@ fn badges(mark: &ServerMark, scale: Scale) -> Html {
     html! {
         <g>
             <g>{ if mark.state == StateMark::Paused { pause_badge(edge, scale.k) } else { Html::default() } }</g>
-            <g>{ mark.writing.map(|held| disk(held, edge, scale.k)).unwrap_or_default() }</g>
-            <g>{ mark.clock.map(|percent| clock(percent, edge, scale.k)).unwrap_or_default() }</g>
+            <g>{ mark.writing.map(|held| disk_badge(held, edge, scale.k)).unwrap_or_default() }</g>
+            <g>{ mark.clock.map(|percent| clock_badge(percent, edge, scale.k)).unwrap_or_default() }</g>
         </g>
     }
 }
@@ -183,7 +183,7 @@ fn badges(mark: &ServerMark, scale: Scale) -> Html {
 fn pause_badge(edge: f64, k: f64) -> Html {
     let at = Point { x: -0.72 * edge, y: -0.72 * edge };
     html! {
-        <g transform={placed(at, k)}>
+        <g transform={svg_translate_and_scale(at, k)}>
             <circle r="9.5" class="badge" />
             <path d="M-3-4.5V4.5M3-4.5V4.5" class="paper-line" stroke-width="3" />
         </g>
@@ -191,14 +191,14 @@ fn pause_badge(edge: f64, k: f64) -> Html {
 }
 
 /// Draws a disk at the lower right, with a sheet for each waiting message.
-fn disk(held_back: usize, edge: f64, k: f64) -> Html {
+fn disk_badge(held_back: usize, edge: f64, k: f64) -> Html {
     let at = Point { x: 0.87 * edge, y: 0.55 * edge };
     let sheets = (0..held_back.min(3)).rev().map(|i| {
         let (x, y) = (-5.5 + 1.5 * i as f64, 4.0 + 3.5 * i as f64);
         html! { <rect key={i} class="held-back" x={px(x)} y={px(y)} width="11" height="8" rx="1.5" /> }
     });
     html! {
-        <g class="disk" transform={placed(at, k)}>
+        <g class="disk" transform={svg_translate_and_scale(at, k)}>
             <g>{ for sheets }</g>
             <path class="disk-body" d="M-6.5-6V6A6.5 2.6 0 0 0 6.5 6V-6Z" />
             <path class="disk-full" d="M-6.5 .5V6A6.5 2.6 0 0 0 6.5 6V.5Z" />
@@ -208,13 +208,13 @@ fn disk(held_back: usize, edge: f64, k: f64) -> Html {
 }
 
 /// Draws a clock and its speed at the bottom.
-fn clock(percent: u32, edge: f64, k: f64) -> Html {
+fn clock_badge(percent: u32, edge: f64, k: f64) -> Html {
     let text = format!("{percent}%");
     let half = 14.0 + 3.6 * text.len() as f64;
     html! {
-        <g transform={placed(Point { x: 0.0, y: 0.86 * edge }, k.max(0.9))}>
+        <g transform={svg_translate_and_scale(Point { x: 0.0, y: 0.86 * edge }, k.max(0.9))}>
             <rect class="badge" x={px(-half)} y="-9.5" width={px(2.0 * half)} height="19" rx="9.5" />
-            <g transform={moved(Point { x: 9.5 - half, y: 0.0 })}>
+            <g transform={svg_translate(Point { x: 9.5 - half, y: 0.0 })}>
                 <circle class="paper-line" r="5.5" stroke-width="1.6" />
                 <path class="paper-line" d="M0-3V0L2.2 1.3" stroke-width="1.6" />
             </g>
@@ -267,15 +267,15 @@ fn crowned_label(label: Label, word: &str, scale: Scale) -> Html {
         Anchor::Middle => label.at.x - label_width(word, scale.font) / 2.0 - scale.font * 0.25,
     };
     let at = Point { x, y: label.at.y - 0.5 };
-    html! { <path class="crown" d={CROWN} transform={placed(at, scale.font * 0.066)} /> }
+    html! { <path class="crown" d={CROWN} transform={svg_translate_and_scale(at, scale.font * 0.066)} /> }
 }
 
 /// Draws the letter of a server's group while a partition is edited.
-pub fn group(place: Place, scale: Scale, letter: char) -> Html {
+pub fn group_letter(place: ServerPosition, scale: Scale, letter: char) -> Html {
     let edge = scale.radius * TIMER_RADIUS;
     let at = Point { x: place.at.x + 0.72 * edge, y: place.at.y - 0.72 * edge };
     html! {
-        <g transform={placed(at, scale.k.max(0.8))}>
+        <g transform={svg_translate_and_scale(at, scale.k.max(0.8))}>
             <rect class="badge" x="-11" y="-11" width="22" height="22" rx="4" />
             <text class="on-badge" y="5" font-size="14" text-anchor="middle">{ letter.to_string() }</text>
         </g>

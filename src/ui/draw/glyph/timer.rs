@@ -6,7 +6,7 @@
 use yew::prelude::*;
 
 use crate::ui::draw::geometry::{Point, Scale, TIMER_RADIUS};
-use crate::ui::draw::glyph::{moved, px};
+use crate::ui::draw::glyph::{px, svg_translate};
 
 /// The width of the ring at scale 1.
 pub(crate) const WIDTH: f64 = 4.2;
@@ -29,7 +29,7 @@ pub fn track(at: Point, scale: Scale, stale: bool) -> Html {
         html! { <circle class="left stale" r={r.clone()} stroke-width={width.clone()} /> }
     });
     html! {
-        <g transform={moved(at)}>
+        <g transform={svg_translate(at)}>
             <circle class="track" r={r.clone()} stroke-width={width.clone()} />
             { for stale }
         </g>
@@ -42,7 +42,7 @@ pub fn moving_arc(at: Point, scale: Scale, stale: bool) -> Html {
     let half = |down: f64| format!("a{0} {0} 0 0 1 0 {1}", px(r), px(down));
     let d = format!("M0 {}{}{}", px(-r), half(2.0 * r), half(-2.0 * r));
     html! {
-        <path class={if stale { "track" } else { "left" }} {d} transform={moved(at)}
+        <path class={if stale { "track" } else { "left" }} {d} transform={svg_translate(at)}
             stroke-width={px(WIDTH * scale.k)} pathLength="1" stroke-dasharray="1 1" />
     }
 }

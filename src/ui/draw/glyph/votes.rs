@@ -51,12 +51,12 @@ pub fn pips(votes: Votes, label: Label, scale: Scale, word: &str) -> Html {
         <g>
             <g>{ for (0..votes.voters).map(pip) }</g>
             <path class="ink-line" d={format!("M{} {}v{}", px(bar), px(y - half), px(half * 2.0))} stroke-width="2" />
-            <g>{ if label.anchor == Anchor::Middle { Html::default() } else { counted(votes, label, scale) } }</g>
+            <g>{ if label.anchor == Anchor::Middle { Html::default() } else { vote_count_text(votes, label, scale) } }</g>
         </g>
     }
 }
 
-fn counted(votes: Votes, label: Label, scale: Scale) -> Html {
+fn vote_count_text(votes: Votes, label: Label, scale: Scale) -> Html {
     html! {
         <text class="word" x={px(label.at.x)} y={px(label.at.y + label.line * 2.0)}
             font-size={px((scale.font * 0.85).max(12.0))} text-anchor={label.anchor.attribute()}>

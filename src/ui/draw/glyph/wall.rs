@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{THICKNESS, Wall};
 use crate::ui::draw::geometry::{Lane, Point, Scale};
-use crate::ui::draw::glyph::{CHECK, CROSS, moved, placed, px};
+use crate::ui::draw::glyph::{CHECK, CROSS, px, svg_translate, svg_translate_and_scale};
 
 const HALF_BRICK: f64 = 12.0;
 
@@ -22,7 +22,7 @@ pub fn wall(Wall { from, to }: Wall, k: f64) -> Html {
     let joints: String = (1..(length / HALF_BRICK).round() as u32).map(joint).collect();
     let degrees = Lane::new(from, to, 0.0, 0.0, 0.0).degrees();
     html! {
-        <g transform={format!("{} rotate({})", placed(from, k), px(degrees))}>
+        <g transform={format!("{} rotate({})", svg_translate_and_scale(from, k), px(degrees))}>
             <g class="wall">
                 <rect y={px(-half)} width={px(length)} height={px(THICKNESS)} rx="2" />
                 <path d={format!("M0 0H{}{joints}", px(length))} />
@@ -48,8 +48,8 @@ pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reas
     let large = scale.font * if scale.beside { 1.28 } else { 1.08 };
     let (small, x) = (scale.font * 0.94, large * 1.4);
     html! {
-        <g class="sign" transform={moved(rect.corner())}>
-            <g transform={placed(Point { x: large * 0.58, y: large * 0.64 }, large / 21.0)}>
+        <g class="sign" transform={svg_translate(rect.corner())}>
+            <g transform={svg_translate_and_scale(Point { x: large * 0.58, y: large * 0.64 }, large / 21.0)}>
                 <circle class="ink" r="11.5" />
                 <path class="paper-line" d={if is_good { CHECK } else { CROSS }} stroke-width="2.3" />
             </g>

@@ -73,7 +73,7 @@ pub fn Buttons(props: &Props) -> Html {
 fn server(props: &Props, mark: &ServerMark) -> Option<Html> {
     let id = mark.id;
     let at = props.plan.servers.get(&id)?.at;
-    let across = 2.0 * props.plan.scale.reach();
+    let across = 2.0 * props.plan.scale.hit_radius();
     let label = match &props.groups {
         Some(groups) => format!("{}, group {}", mark.name, groups.letter(id)),
         None => mark.name.clone(),

@@ -193,7 +193,7 @@ impl Drag {
     /// Returns the partition for a dragged server. On another server it joins that group; far from all it is
     /// isolated.
     fn partition_for(&self, id: ServerId, scene: &Scene, plan: &Plan) -> Option<Statement> {
-        let reach = plan.scale.reach();
+        let reach = plan.scale.hit_radius();
         let is_under = |at: Point| at.distance(self.at()) < reach;
         let onto = plan.servers.iter().find(|(other, place)| **other != id && is_under(place.at));
         let home = plan.servers.get(&id)?.at;

@@ -10,12 +10,12 @@ use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Ends};
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Place, Plan, Point, Scale, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::client::{ClientMark, card, client};
 use crate::ui::draw::glyph::link::{LinkMark, link};
-use crate::ui::draw::glyph::server::{MIN_RADIUS_FOR_WORD, ServerMark, group, labelled_server};
+use crate::ui::draw::glyph::server::{MIN_RADIUS_FOR_WORD, ServerMark, group_letter, labelled_server};
 use crate::ui::draw::glyph::timer::{dash_offset, moving_arc, track};
-use crate::ui::draw::glyph::{moved, px};
+use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::{AnimatedStyles, DisplayTime, children, use_motion};
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::TimerMark;
@@ -80,7 +80,7 @@ pub fn Servers(props: &ServersProps) -> Html {
     };
     let letter = |mark: &ServerMark| {
         let (place, letter) = (plan.servers.get(&mark.id)?, props.groups.as_ref()?.letter(mark.id));
-        Some(html! { <g key={mark.id.to_string()}>{ group(*place, plan.scale, letter) }</g> })
+        Some(html! { <g key={mark.id.to_string()}>{ group_letter(*place, plan.scale, letter) }</g> })
     };
     html! {
         <g>
@@ -93,7 +93,7 @@ pub fn Servers(props: &ServersProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct DiscProps {
     mark: ServerMark,
-    place: Place,
+    place: ServerPosition,
     scale: Scale,
     selected: bool,
     with_term: bool,
@@ -205,7 +205,7 @@ pub fn PulseRing(props: &PulseProps) -> Html {
     let place = props.pulse.and_then(|(id, event)| Some((props.plan.servers.get(&id)?.at, event)));
     let r = props.plan.scale.radius * TIMER_RADIUS;
     let ring = place.map(|(at, event)| {
-        html! { <g key={event.0} transform={moved(at)}><circle class="pulse" r={px(r)} /></g> }
+        html! { <g key={event.0} transform={svg_translate(at)}><circle class="pulse" r={px(r)} /></g> }
     });
     html! { <g>{ for ring }</g> }
 }

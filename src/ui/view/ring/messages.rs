@@ -12,8 +12,10 @@ use crate::raft::{Micros, Time};
 use crate::sim::packet::MessageId;
 use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::ui::draw::geometry::{MIN_TOUCH_SIZE, Plan, Point};
-use crate::ui::draw::glyph::message::{burst, copied, held, hue_of, visible_text, worded_shape};
-use crate::ui::draw::glyph::{placed, px, shifted};
+use crate::ui::draw::glyph::message::{
+    duplicate_outline, held_badge, hue_of, lost_cross, shape_for_wording, visible_text,
+};
+use crate::ui::draw::glyph::{css_translate, px, svg_translate_and_scale};
 use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, use_motion};
 use crate::ui::state::time::lost::{LostMark, MAX_DETAILED_MESSAGES};
 use crate::ui::view::ring::gesture::DraggedMessage;
@@ -73,7 +75,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
                 body.animate(clock, routes.iter().map(Route::flight_animation));
                 tail.animate(clock, tailed.map(Route::growth));
             } else {
-                body.set(routes.iter().map(|route| shifted(route.at(at))));
+                body.set(routes.iter().map(|route| css_translate(route.at(at))));
                 tail.set(tailed.map(|route| tail_transform(&route.lane, route.share(at))));
             }
         }
@@ -133,7 +135,7 @@ impl Route {
 
     /// Returns the animation of the flight.
     fn flight_animation(&self) -> Animation {
-        let at = |share| shifted(self.lane.at(share));
+        let at = |share| css_translate(self.lane.at(share));
         let beyond = Some(format!("{} scale(2)", at(1.0)));
         Animation { beyond, ..self.animation(1.0, at) }
     }
@@ -175,7 +177,7 @@ fn body(props: &FlightsProps, route: &Route) -> Html {
     let Route { mark, lane, carried, .. } = route;
     let packet = &mark.packet;
     let name = AttrValue::from(words::named(packet));
-    let shape = worded_shape(packet, props.plain);
+    let shape = shape_for_wording(packet, props.plain);
     // Voice control finds a button by the words that it shows.
     let label = match visible_text(&shape).trim_end() {
         "" => name.to_string(),
@@ -194,11 +196,11 @@ fn body(props: &FlightsProps, route: &Route) -> Html {
             { if route.has_tail() { tail(lane, middle, &props.plan) } else { Html::default() } }
             <svg>
                 <title>{ name }</title>
-                <g transform={placed(middle, k)}>
+                <g transform={svg_translate_and_scale(middle, k)}>
                     <circle class="reach" r={px(MIN_TOUCH_SIZE / 2.0 / k)} />
                     { shape }
-                    { if packet.copy_of.is_some() { copied() } else { Html::default() } }
-                    { if mark.held { held() } else { Html::default() } }
+                    { if packet.copy_of.is_some() { duplicate_outline() } else { Html::default() } }
+                    { if mark.held { held_badge() } else { Html::default() } }
                 </g>
             </svg>
         </div>
@@ -270,7 +272,7 @@ pub fn Losses(props: &LossesProps) -> Html {
 /// Draws a message that bursts where it was lost, or that flies on to the wall ahead and stops there.
 fn lost_message(props: &LossesProps, LostMark { packet, at }: &LostMark) -> Option<Html> {
     let lane = props.plan.lane(packet.from, packet.to)?;
-    let (shape, k) = (worded_shape(packet, props.plain), size(&props.plan));
+    let (shape, k) = (shape_for_wording(packet, props.plain), size(&props.plan));
     let share = progress(packet.sent_at, packet.arrives_at, *at);
     let start = lane.at(share);
     let split = props.scenery.iter().filter(|scenery| scenery.separates(packet.from, packet.to));
@@ -279,14 +281,14 @@ fn lost_message(props: &LossesProps, LostMark { packet, at }: &LostMark) -> Opti
     let Some(crossing) = crossings.reduce(f64::min) else {
         // A message that is lost as it leaves is drawn clear of its sender.
         return Some(
-            html! { <g class="lost" transform={placed(lane.at(share.max(0.06)), k)}>{ shape }{ burst() }</g> },
+            html! { <g class="lost" transform={svg_translate_and_scale(lane.at(share.max(0.06)), k)}>{ shape }{ lost_cross() }</g> },
         );
     };
     let flight = Lane::new(start, start.toward(lane.end, crossing), 0.0, 24.0 * k, 0.0);
     // The stylesheet moves it 100 units along x. The outer transform maps those to the flight; the inner one undoes that.
     let (stretch, degrees) = ((start.distance(flight.end) / 100.0).max(0.1), flight.degrees());
     Some(html! {
-        <g transform={format!("{} rotate({})", placed(flight.end, stretch), px(degrees))}>
+        <g transform={format!("{} rotate({})", svg_translate_and_scale(flight.end, stretch), px(degrees))}>
             <g class="lost stopped"><g transform={format!("rotate({}) scale({})", px(-degrees), px(k / stretch))}>{ shape }</g></g>
         </g>
     })

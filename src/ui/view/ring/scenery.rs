@@ -10,7 +10,7 @@ use crate::ui::draw::geometry::layout::{Layout, LayoutInput};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Lane, Size, TIMER_RADIUS};
 use crate::ui::draw::glyph::wall::{floor, sign, wall};
-use crate::ui::draw::glyph::{moved, px};
+use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::picture::sides::Side;
 
@@ -133,7 +133,8 @@ pub(crate) fn Bubble(BubbleProps { scenery, server, children }: &BubbleProps) ->
     let inner = Size { width: rect.size.width - 26.0, height: rect.size.height - 26.0 };
     let root = Rect { size: inner, ..rect }.nearest(at);
     let length = root.distance(at) - scale.radius * TIMER_RADIUS - 5.0;
-    let turned = format!("{} rotate({})", moved(root), px(Lane::new(root, at, 0.0, 0.0, 0.0).degrees()));
+    let turned =
+        format!("{} rotate({})", svg_translate(root), px(Lane::new(root, at, 0.0, 0.0, 0.0).degrees()));
     html! {
         <div class="speech" onpointerdown={|event: PointerEvent| event.stop_propagation()}>
             <svg class="hits" aria-hidden="true"><path class="ink" d={format!("M0-13L{} 0L0 13Z", px(length))} transform={turned} /></svg>

@@ -23,7 +23,9 @@ pub(super) fn pick_with_stroke(touch: &mut Touch, plan: &Plan, pick: &Callback<S
 /// Returns the servers under a stroke, including those between two of its points.
 fn touched_servers(stroke: &[Point], plan: &Plan) -> Vec<ServerId> {
     let is_touched = |at: Point| {
-        stroke.windows(2).any(|ends| Wall { from: ends[0], to: ends[1] }.distance(at) < plan.scale.reach())
+        stroke
+            .windows(2)
+            .any(|ends| Wall { from: ends[0], to: ends[1] }.distance(at) < plan.scale.hit_radius())
     };
     plan.servers.iter().filter(|(_, place)| is_touched(place.at)).map(|(id, _)| *id).collect()
 }

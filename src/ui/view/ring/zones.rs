@@ -95,7 +95,7 @@ impl Zones {
         };
         let servers = plan.servers.values().map(|place| {
             let name = Point { x: place.at.x + place.label.at.x, y: place.at.y + place.label.at.y };
-            hidden(place.at, plan.scale.reach(), 1_000.0) + hidden(name, 20.0, 1.0)
+            hidden(place.at, plan.scale.hit_radius(), 1_000.0) + hidden(name, 20.0, 1.0)
         });
         let clients = plan.clients.values().map(|at| hidden(*at, MIN_TOUCH_SIZE, 50.0));
         let crossed = way.iter().map(|at| hidden(*at, PATH_CLEARANCE, 1.0));
