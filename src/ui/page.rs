@@ -27,7 +27,7 @@ use crate::ui::browser::worker::WorkerHandle;
 use crate::ui::browser::{self, focus};
 use crate::ui::draw::glyph::definitions;
 use crate::ui::draw::motion::{DisplayTime, Motion};
-use crate::ui::page::frames::Frames;
+use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
 use crate::ui::state::console::script_runner;
 use crate::ui::state::find::{highlight, search};
@@ -46,48 +46,48 @@ use crate::ui::view;
 pub struct App {
     model: Model,
     /// The cached views around the ring.
-    around: OuterRegions,
+    outer_regions: OuterRegions,
     send: Callback<Msg>,
-    say: Callback<Statement>,
+    on_statement: Callback<Statement>,
     select: Callback<Option<Selection>>,
-    part: Callback<bool>,
-    grasp: Callback<bool>,
-    deed: Callback<UserAction>,
+    on_partition_edit: Callback<bool>,
+    on_message_drag: Callback<bool>,
+    on_action: Callback<UserAction>,
     motion: Motion,
     /// Schedules animation frames.
-    frames: Frames,
+    frames: FrameScheduler,
     /// Whether the effects of the latest render have yet to run.
     is_rendering: bool,
     /// Listener for the second WebAssembly part; `None` once it has loaded. Until then no event runs, and
     /// only the ring is shown.
-    begins: Option<EventListener>,
+    second_part_listener: Option<EventListener>,
     /// The worker of the running search.
     worker_handle: Option<WorkerHandle>,
     /// The worker that checks draft lessons.
-    judge: Option<WorkerHandle>,
+    draft_worker: Option<WorkerHandle>,
     /// The connection to the speaker notes window.
-    prompter: Option<NotesSender>,
+    notes_sender: Option<NotesSender>,
     /// The connection to a real cluster.
     subscription: Option<Subscription>,
     /// The CSS selectors that are currently highlighted.
-    lit: Vec<String>,
+    highlighted_selectors: Vec<String>,
     focus: focus::FocusTracker,
     /// Asks for confirmation before the page is closed with an unsaved run.
-    leaving: Option<EventListener>,
+    unload_listener: Option<EventListener>,
     _listeners: Vec<EventListener>,
 }
 
 /// Minimum time between renders of long logs during a drag, in milliseconds.
 const LOGS_RENDER_INTERVAL: f64 = 1_000.0;
 /// Minimum time between renders of long logs or the side panels at real-time speed, in milliseconds.
-const STAYS_IN_REAL_TIME: f64 = 400.0;
+const REAL_TIME_RENDER_INTERVAL_MS: f64 = 400.0;
 
 /// The views around the ring, as last rendered.
 #[derive(Default)]
 struct OuterRegions {
-    /// The model revision that each [`Part`] shows.
-    editions: [Option<u32>; 3],
-    /// The frame timestamp at which each [`Part`] was rendered.
+    /// The model revision that each [`RegionGroup`] shows.
+    revisions: [Option<u32>; 3],
+    /// The frame timestamp at which each [`RegionGroup`] was rendered.
     drawn_at: [f64; 3],
     /// The rendered history picture, which the scroll animation is relative to.
     picture: Rc<Picture>,
@@ -102,13 +102,13 @@ struct OuterRegions {
 
 /// A group of views that is rendered together.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Part {
+enum RegionGroup {
     /// The logs.
-    Below,
+    Logs,
     /// The transport and the history.
-    Time,
+    Timeline,
     /// Header, health line, buttons, rail, inspector and dialogs.
-    Sides,
+    Panels,
 }
 
 /// The messages of the root component.
@@ -143,29 +143,29 @@ impl Component for App {
         }
         let mut app = App {
             model,
-            around: OuterRegions::default(),
-            say: send.reform(Msg::Say),
+            outer_regions: OuterRegions::default(),
+            on_statement: send.reform(Msg::Say),
             select: send.reform(Msg::Select),
-            part: send.reform(Msg::Part),
-            grasp: send.reform(Msg::Grasp),
-            deed: send.reform(Msg::Do),
+            on_partition_edit: send.reform(Msg::Part),
+            on_message_drag: send.reform(Msg::Grasp),
+            on_action: send.reform(Msg::Do),
             motion: Motion::default(),
-            frames: Frames::default(),
+            frames: FrameScheduler::default(),
             is_rendering: false,
-            begins: browser::on_second_part_loaded(ctx.link().callback(|()| AppMsg::More)),
+            second_part_listener: browser::on_second_part_loaded(ctx.link().callback(|()| AppMsg::More)),
             worker_handle: None,
-            judge: None,
+            draft_worker: None,
             subscription: None,
-            prompter: NotesSender::reconnect(&send),
-            lit: Vec::new(),
+            notes_sender: NotesSender::reconnect(&send),
+            highlighted_selectors: Vec::new(),
             focus: focus::FocusTracker::new(),
-            leaving: None,
+            unload_listener: None,
             _listeners: listeners,
             send,
         };
         app.draw_outer_regions(false);
         // Time begins with the frame that shows the page, not with the one after it.
-        app.ask_for_a_frame(ctx);
+        app.request_frame(ctx);
         app
     }
 
@@ -186,7 +186,7 @@ impl Component for App {
                 return false;
             }
             AppMsg::More => {
-                self.begins = None;
+                self.second_part_listener = None;
                 return self.draw_outer_regions(false);
             }
             AppMsg::Loaded => {
@@ -203,22 +203,22 @@ impl Component for App {
         let passes = matches!(msg, Msg::Tick(_) | Msg::Drag(_) | Msg::Live(LiveMsg::More(_)));
         let is_asked = msg == Msg::Notes(presenter::PresenterMsg::Tell);
         changed |= update(&mut self.model, msg);
-        if let Some(prompter) = &mut self.prompter {
-            prompter.send_state(&self.model, is_asked);
+        if let Some(notes_sender) = &mut self.notes_sender {
+            notes_sender.send_state(&self.model, is_asked);
         }
         panic_backup::refresh(&self.model);
-        match (self.model.runs.trouble.is_some(), &self.leaving) {
-            (true, None) => self.leaving = Some(browser::ask_before_leaving()),
-            (false, Some(_)) => self.leaving = None,
+        match (self.model.runs.trouble.is_some(), &self.unload_listener) {
+            (true, None) => self.unload_listener = Some(browser::ask_before_leaving()),
+            (false, Some(_)) => self.unload_listener = None,
             _ => {}
         }
         self.update_highlights();
         changed |=
             self.draw_outer_regions(passes && self.model.needs_frames() && self.frames.course.is_none());
-        self.ask_for_a_frame(ctx);
+        self.request_frame(ctx);
         // While a script runs, the next frame may arrive before this render has finished.
         if !changed || script_runner::is_running(&self.model) {
-            self.motion.move_to(self.at());
+            self.motion.move_to(self.display_time());
         }
         self.is_rendering |= changed;
         changed
@@ -226,7 +226,7 @@ impl Component for App {
 
     fn view(&self, _ctx: &Context<App>) -> Html {
         let mut class = self.layout_classes();
-        class.push(self.around.live_bar.as_ref().map(|_| "has-live-bar"));
+        class.push(self.outer_regions.live_bar.as_ref().map(|_| "has-live-bar"));
         class.push(
             self.model.live.as_ref().filter(|live| live.tracking == Tracking::Soon).map(|_| "awaits-live"),
         );
@@ -234,11 +234,11 @@ impl Component for App {
             <ContextProvider<Motion> context={self.motion.clone()}>
             <div {class} data-panel={self.model.screen.panel.name()}>
                 { definitions() }
-                { self.around.before.clone() }
-                { self.around.live_bar.clone().unwrap_or_default() }
+                { self.outer_regions.before.clone() }
+                { self.outer_regions.live_bar.clone().unwrap_or_default() }
                 { self.stage() }
-                { self.around.after.clone() }
-                { self.around.time.clone() }
+                { self.outer_regions.after.clone() }
+                { self.outer_regions.time.clone() }
             </div>
             </ContextProvider<Motion>>
         }
@@ -261,20 +261,20 @@ impl Component for App {
                 SideEffect::EndSearch => self.worker_handle = None,
                 SideEffect::Judge(texts) => {
                     let report = self.send.reform(|report| Msg::Draft(preview::PreviewMsg::Judged(report)));
-                    self.judge = WorkerHandle::check_drafts(&texts, &report);
-                    if self.judge.is_none() {
+                    self.draft_worker = WorkerHandle::check_drafts(&texts, &report);
+                    if self.draft_worker.is_none() {
                         report.emit(None);
                     }
                 }
                 SideEffect::OpenNotes => match NotesSender::start(&self.send) {
-                    Ok(prompter) => self.prompter = Some(prompter),
+                    Ok(notes_sender) => self.notes_sender = Some(notes_sender),
                     Err(why) => self.send.emit(Msg::NoNotes(why)),
                 },
                 SideEffect::LeaveLine => self.focus.leave_text_input(),
                 effect => browser::run(effect, &self.model, &self.send),
             }
         }
-        self.motion.move_to(self.at());
+        self.motion.move_to(self.display_time());
         self.focus.restore();
     }
 }
@@ -286,12 +286,12 @@ impl App {
         if runs::needs_saving(&self.model) {
             browser::run(SideEffect::KeepRun, &self.model, &self.send);
         }
-        self.prompter.iter().for_each(NotesSender::leave);
+        self.notes_sender.iter().for_each(NotesSender::leave);
     }
 
     /// Returns the tick message for `passed` real microseconds.
     fn tick(&self, passed: f64) -> Msg {
-        match self.begins {
+        match self.second_part_listener {
             // Approach the next event without reaching it, until the rest of the code has loaded.
             Some(_) => {
                 Msg::Tick(passed.min((self.model.playback.until_next(&self.model.player) / 2.0).floor()))
@@ -300,15 +300,15 @@ impl App {
         }
     }
 
-    fn ask_for_a_frame(&mut self, ctx: &Context<App>) {
+    fn request_frame(&mut self, ctx: &Context<App>) {
         let edition = Some(self.model.reading.edition);
-        let is_drawn = self.around.editions.iter().all(|drawn| *drawn == edition);
-        let glides = self.model.steady_rate().filter(|_| self.begins.is_none());
+        let is_drawn = self.outer_regions.revisions.iter().all(|drawn| *drawn == edition);
+        let glides = self.model.steady_rate().filter(|_| self.second_part_listener.is_none());
         self.frames.schedule(ctx, &self.model, glides, is_drawn);
     }
 
     /// Returns the current time and offsets for animations.
-    fn at(&self) -> DisplayTime {
+    fn display_time(&self) -> DisplayTime {
         let Model { now, latest, window, stretch, player, .. } = &self.model;
         let next = self.frames.course.and_then(|_| self.model.player.next_at());
         DisplayTime {
@@ -323,30 +323,34 @@ impl App {
     /// Updates the highlights of the selected and hovered items.
     fn update_highlights(&mut self) {
         let highlighted = highlight::highlighted(&self.model);
-        if highlighted != self.lit {
+        if highlighted != self.highlighted_selectors {
             browser::highlight(&highlighted);
-            self.lit = highlighted;
+            self.highlighted_selectors = highlighted;
         }
     }
 
     /// Re-renders the outdated views around the ring and returns whether there were any. With `in_parts`, the
     /// work is spread over several frames.
     fn draw_outer_regions(&mut self, in_parts: bool) -> bool {
-        if self.begins.is_some() {
+        if self.second_part_listener.is_some() {
             return false;
         }
         let edition = Some(self.model.reading.edition);
         let picture = self.model.window.picture.clone();
-        let is_moved = !Rc::ptr_eq(&picture, &self.around.picture);
-        let mut due = vec![Part::Below, Part::Time, Part::Sides];
-        due.retain(|part| self.around.editions[*part as usize] != edition);
+        let is_moved = !Rc::ptr_eq(&picture, &self.outer_regions.picture);
+        let mut due = vec![RegionGroup::Logs, RegionGroup::Timeline, RegionGroup::Panels];
+        due.retain(|part| self.outer_regions.revisions[*part as usize] != edition);
         let now = self.frames.reached();
         if in_parts {
-            due.retain(|part| (now - self.around.drawn_at[*part as usize]).abs() >= self.min_interval(*part));
+            due.retain(|part| {
+                (now - self.outer_regions.drawn_at[*part as usize]).abs() >= self.min_interval(*part)
+            });
         }
         // Render the oldest part first, unless the history has a new picture, which its animation needs at
         // once.
-        due.sort_by_key(|part| (!(is_moved && *part == Part::Time), self.around.editions[*part as usize]));
+        due.sort_by_key(|part| {
+            (!(is_moved && *part == RegionGroup::Timeline), self.outer_regions.revisions[*part as usize])
+        });
         // During a long seek every frame has a new picture, so render two parts or the others would starve.
         let is_on_its_way = self.model.goal.is_some() && !self.model.window.is_dragged();
         due.truncate(match (in_parts, is_on_its_way) {
@@ -356,30 +360,34 @@ impl App {
         });
         for part in &due {
             match part {
-                Part::Below => self.around.below = self.below_the_ring(),
-                Part::Time => (self.around.picture, self.around.time) = (picture.clone(), self.time()),
-                Part::Sides => {
-                    self.around.story = self.story();
-                    self.around.live_bar =
+                RegionGroup::Logs => self.outer_regions.below = self.below_the_ring(),
+                RegionGroup::Timeline => {
+                    (self.outer_regions.picture, self.outer_regions.time) = (picture.clone(), self.time())
+                }
+                RegionGroup::Panels => {
+                    self.outer_regions.story = self.story();
+                    self.outer_regions.live_bar =
                         Banner::of(&self.model).map(|banner| view::live::view(&banner, &self.send));
-                    (self.around.before, self.around.after) =
-                        (self.before_the_stage(), self.after_the_stage())
+                    (self.outer_regions.before, self.outer_regions.after) =
+                        (self.header_and_rail(), self.inspector_and_overlays())
                 }
             }
-            self.around.editions[*part as usize] = edition;
-            self.around.drawn_at[*part as usize] = now;
+            self.outer_regions.revisions[*part as usize] = edition;
+            self.outer_regions.drawn_at[*part as usize] = now;
         }
         !due.is_empty()
     }
 
     /// Returns the minimum time between two drawings of a part while time moves, in milliseconds. Long logs and the
     /// panels take longer than a frame to draw, and change faster than anybody can read.
-    fn min_interval(&self, part: Part) -> f64 {
+    fn min_interval(&self, part: RegionGroup) -> f64 {
         match part {
-            Part::Below if !cells::are_long(&self.model.frame.cluster) => 0.0,
-            Part::Below if self.model.window.is_dragged() => LOGS_RENDER_INTERVAL,
-            Part::Below | Part::Sides if self.model.min_visible_flight().0 > 0 => STAYS_IN_REAL_TIME,
-            Part::Below | Part::Sides | Part::Time => 0.0,
+            RegionGroup::Logs if !cells::are_long(&self.model.frame.cluster) => 0.0,
+            RegionGroup::Logs if self.model.window.is_dragged() => LOGS_RENDER_INTERVAL,
+            RegionGroup::Logs | RegionGroup::Panels if self.model.min_visible_flight().0 > 0 => {
+                REAL_TIME_RENDER_INTERVAL_MS
+            }
+            RegionGroup::Logs | RegionGroup::Panels | RegionGroup::Timeline => 0.0,
         }
     }
 }

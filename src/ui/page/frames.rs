@@ -14,16 +14,16 @@ use crate::ui::page::{App, AppMsg};
 use crate::ui::state::model::Model;
 
 /// How long a frame is, in milliseconds.
-const FRAME: f64 = 1_000.0 / 60.0;
+const FRAME_MS: f64 = 1_000.0 / 60.0;
 /// Microseconds of the run between updates of clock and timers: one digit, or about one pixel.
 const CLOCK_STEP: u64 = 1_000;
 /// The shortest interval between such updates, in milliseconds.
-const MIN_INTERVAL: f64 = 2.0 * FRAME;
+const MIN_INTERVAL: f64 = 2.0 * FRAME_MS;
 
 /// The frame scheduler.
 #[derive(Default)]
-pub struct Frames {
-    next: Option<Next>,
+pub struct FrameScheduler {
+    next: Option<PendingWakeUp>,
     /// The page time, in milliseconds, up to which the run has advanced; `None` while paused.
     reached: Option<f64>,
     /// The playback clock while the browser runs the animations.
@@ -31,27 +31,27 @@ pub struct Frames {
 }
 
 /// What the run waits for.
-enum Next {
+enum PendingWakeUp {
     /// An animation frame.
-    Frame { _asked: AnimationFrame },
+    Frame { _request: AnimationFrame },
     /// The time shortly before something changes.
-    Change { _due: Timeout },
+    Change { _timeout: Timeout },
 }
 
-impl Frames {
+impl FrameScheduler {
     /// Handles an animation frame and returns the real time elapsed, in microseconds.
     pub fn on_frame(&mut self, at: f64) -> f64 {
         self.next = None;
-        self.pass(at)
+        self.advance_to(at)
     }
 
     /// Returns how many microseconds the browser's animations are ahead of the run, so that input applies to what is
     /// on screen.
     pub fn catch_up(&mut self) -> Option<f64> {
-        self.course.is_some().then(|| self.pass(browser::now()))
+        self.course.is_some().then(|| self.advance_to(browser::now()))
     }
 
-    fn pass(&mut self, at: f64) -> f64 {
+    fn advance_to(&mut self, at: f64) -> f64 {
         let since = at - self.reached.unwrap_or(at);
         // A frame's timestamp can be earlier than input that was already handled.
         if since >= 0.0 {
@@ -65,29 +65,33 @@ impl Frames {
         self.reached.unwrap_or_default()
     }
 
-    /// Schedules the next frame. `glides` is the playback rate if it is slow and steady; `is_drawn` is false if a
+    /// Schedules the next frame. `steady_rate` is the playback rate if it is slow and steady; `is_drawn` is false if a
     /// redraw is pending.
-    pub fn schedule(&mut self, ctx: &Context<App>, model: &Model, glides: Option<f64>, is_drawn: bool) {
-        self.update_clock(model.now, glides);
+    pub fn schedule(&mut self, ctx: &Context<App>, model: &Model, steady_rate: Option<f64>, is_drawn: bool) {
+        self.update_clock(model.now, steady_rate);
         if !model.needs_frames() {
             (self.next, self.reached) = (None, None);
         } else if self.next.is_none() {
             // Wake up one frame before the change.
-            let frames = if is_drawn { (self.until_change(model) / FRAME).ceil() - 1.0 } else { 0.0 };
-            let wait = frames * FRAME;
-            self.next = Some(if wait > 0.0 { Next::change(ctx, wait) } else { Next::frame(ctx) });
+            let frames = if is_drawn { (self.until_change(model) / FRAME_MS).ceil() - 1.0 } else { 0.0 };
+            let wait = frames * FRAME_MS;
+            self.next = Some(if wait > 0.0 {
+                PendingWakeUp::wait_for_change(ctx, wait)
+            } else {
+                PendingWakeUp::request_frame(ctx)
+            });
         }
     }
 
     /// Requests a frame because something is about to change.
     pub fn wake(&mut self, ctx: &Context<App>) {
-        self.next = Some(Next::frame(ctx));
+        self.next = Some(PendingWakeUp::request_frame(ctx));
     }
 
     /// Replaces the playback clock only if it has drifted, because that restarts all animations.
-    fn update_clock(&mut self, run: Time, glides: Option<f64>) {
+    fn update_clock(&mut self, run: Time, steady_rate: Option<f64>) {
         let known = self.course.take();
-        self.course = glides.zip(self.reached).map(|(rate, page)| {
+        self.course = steady_rate.zip(self.reached).map(|(rate, page)| {
             let clock = PlaybackClock { page, run, rate: 1_000.0 * rate };
             known.filter(|known| known.is_in_step_with(&clock)).unwrap_or(clock)
         });
@@ -102,14 +106,16 @@ impl Frames {
     }
 }
 
-impl Next {
-    fn frame(ctx: &Context<App>) -> Next {
+impl PendingWakeUp {
+    fn request_frame(ctx: &Context<App>) -> PendingWakeUp {
         let link = ctx.link().clone();
-        Next::Frame { _asked: request_animation_frame(move |at| link.send_message(AppMsg::Frame(at))) }
+        PendingWakeUp::Frame {
+            _request: request_animation_frame(move |at| link.send_message(AppMsg::Frame(at))),
+        }
     }
 
-    fn change(ctx: &Context<App>, wait: f64) -> Next {
+    fn wait_for_change(ctx: &Context<App>, wait: f64) -> PendingWakeUp {
         let link = ctx.link().clone();
-        Next::Change { _due: Timeout::new(wait as u32, move || link.send_message(AppMsg::Wake)) }
+        PendingWakeUp::Change { _timeout: Timeout::new(wait as u32, move || link.send_message(AppMsg::Wake)) }
     }
 }

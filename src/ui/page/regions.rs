@@ -33,7 +33,7 @@ pub(super) struct Story {
     headline: AttrValue,
     is_troubled: bool,
     health: Html,
-    acts: Html,
+    action_buttons: Html,
     guide: Html,
 }
 
@@ -68,7 +68,7 @@ impl App {
     }
 
     /// Draws the header and the left rail.
-    pub(super) fn before_the_stage(&self) -> Html {
+    pub(super) fn header_and_rail(&self) -> Html {
         let (model, send) = (&self.model, &self.send);
         let has_other_runs = model.runs.kept.iter().any(|run| run.name != model.runs.name);
         let plain = model.learning.link.is_some() || !(has_other_runs || model.is_workbench());
@@ -87,7 +87,7 @@ impl App {
     }
 
     /// Draws the inspector, the legend, dialogs and notices.
-    pub(super) fn after_the_stage(&self) -> Html {
+    pub(super) fn inspector_and_overlays(&self) -> Html {
         let (model, send, panes) = (&self.model, &self.send, self.model.panes());
         let open = model.screen.dialog;
         let server = model.selected_server().filter(|id| model.selection == Some(Selection::Server(*id)));
@@ -127,7 +127,7 @@ impl App {
         });
         Story {
             health: health::line((!model.learning.is_asking()).then_some(&telling), frame, send),
-            acts: html! { <Acts offers={story::offers(&frame.cluster).map(|offer| requests::fit_to_task(&model.learning, offer))} next={next.as_ref().map(|next| next.step)} send={send.clone()} /> },
+            action_buttons: html! { <Acts offers={story::offers(&frame.cluster).map(|offer| requests::fit_to_task(&model.learning, offer))} next={next.as_ref().map(|next| next.step)} send={send.clone()} /> },
             guide: view::guide::view(model, next.as_ref(), send),
             is_troubled: !telling.is_healthy,
             headline: if model.learning.is_asking() {
@@ -143,14 +143,14 @@ impl App {
 
     /// Draws the sentence on top and the ring, between what was drawn before.
     pub(super) fn stage(&self) -> Html {
-        let (model, send, story) = (&self.model, &self.send, &self.around.story);
+        let (model, send, story) = (&self.model, &self.send, &self.outer_regions.story);
         let quiet = model.learning.is_asking() || model.guide.watched().is_some() && model.playback.playing;
         let suggestion =
             guide::suggestion(model).map(|leader| (leader, action_buttons::suggestion(leader, send)));
         html! {
             <main class="stage">
                 <section class="now" aria-label="What is happening">
-                    if self.begins.is_none() {
+                    if self.second_part_listener.is_none() {
                         <Caption told={model.reading.told.clone()} headline={guide::shows_headline(model).then(|| story.headline.clone())}
                             troubled={story.is_troubled} {quiet} playing={model.playback.playing} send={send.clone()} />
                     }
@@ -158,15 +158,15 @@ impl App {
                 </section>
                 <div class="cluster">
                     <Ring frame={model.frame.clone()} now={model.now} selection={model.selection} select={self.select.clone()}
-                        say={self.say.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
-                        lost={model.lost.clone()} parting={model.screen.parting} part={self.part.clone()} grasp={self.grasp.clone()}
+                        say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
+                        lost={model.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
                         plain={!model.is_workbench() || model.learning.is_for_beginners()} quiz={model.learning.is_asking()} {suggestion}
                         playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
                         picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
-                        next_set={NextSetCommand::of(model)} deed={self.deed.clone()} />
+                        next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} />
                 </div>
-                { story.acts.clone() }
-                { self.around.below.clone() }
+                { story.action_buttons.clone() }
+                { self.outer_regions.below.clone() }
                 { story.guide.clone() }
             </main>
         }
