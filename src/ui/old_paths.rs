@@ -58,10 +58,10 @@ pub mod app {
     }
     pub mod hearing {
         pub use crate::ui::state::console::command::{
-            LastStatement as Heard, names, run_command_line as hear,
+            LastStatement as Heard, known_names as names, run_command_line as hear,
         };
         pub mod own {
-            pub use crate::ui::state::console::command::page_commands::{offers, usage};
+            pub use crate::ui::state::console::command::page_commands::{completions as offers, usage};
         }
     }
     pub mod kept {
@@ -111,16 +111,17 @@ pub mod app {
     }
     pub mod linking {
         pub use crate::ui::state::find::highlight::{
-            ATTRIBUTES, events_of_entry as about, highlighted as lit, lane_of as lane, name, named,
+            ATTRIBUTES, events_of_entry as about, format_attribute as name, highlighted as lit,
+            lane_of as lane, parse_attribute as named,
         };
     }
     pub mod listing {
         pub use crate::ui::state::find::event_list::filter::{Filter, servers};
-        pub use crate::ui::state::find::event_list::found::Found;
+        pub use crate::ui::state::find::event_list::found::EventMatches as Found;
         pub use crate::ui::state::find::event_list::kind::{Kind, note_of};
         pub use crate::ui::state::find::event_list::{
-            EventList as Listing, EventListMsg as Browse, ListedRow, Place, ScanStatus as Farther,
-            is_scanning as looks, sync as follow, update as browse,
+            EventList as Listing, EventListMsg as Browse, ListedRow, RowPosition as Place,
+            ScanStatus as Farther, is_scanning as looks, sync as follow, update as browse,
         };
     }
     pub mod model {
@@ -159,8 +160,8 @@ pub mod app {
     }
     pub mod searching {
         pub use crate::ui::state::find::search::{
-            EVENTS, RUNS, SERVERS, SearchMsg as Step, SearchState as Searching, SearchStatus as Standing,
-            update as search, with_separators as grouped,
+            CLUSTER_SIZES as SERVERS, EVENT_LIMITS as EVENTS, RUN_LIMITS as RUNS, SearchMsg as Step,
+            SearchState as Searching, SearchStatus as Standing, update as search, with_separators as grouped,
         };
     }
     pub mod sharing {
@@ -170,8 +171,8 @@ pub mod app {
     }
     pub mod stepping {
         pub use crate::ui::state::console::script_runner::{
-            Cases, ScriptMsg as Lines, ScriptRunner as Stepping, begin, is_running as goes,
-            run_batch as go_on, step, stop,
+            Cases, ScriptMsg as Lines, ScriptRunner as Stepping, is_running as goes, open_and_run as begin,
+            run_batch as go_on, stop, update as step,
         };
     }
     pub mod update {
@@ -195,7 +196,7 @@ pub mod clients {
     }
     pub mod trail {
         pub use crate::ui::state::find::operation_log::{
-            OperationEvent as What, OperationLog as Trails, Shared, Step,
+            OperationEvent as What, OperationLog as Trails, SharedOperationLog as Shared, Step,
         };
     }
 }
@@ -204,7 +205,7 @@ pub mod console {
     pub use crate::ui::view::console::{Console, Props, sentence};
     pub mod answer {
         pub use crate::ui::state::console::answer::{
-            Place, RequestStatus as Said, describe_call as told, latest_sequence,
+            ReplicationState as Place, RequestStatus as Said, describe_call as told, latest_sequence,
         };
     }
     pub mod line {
@@ -215,7 +216,9 @@ pub mod console {
     }
     pub mod talk {
         pub use crate::ui::state::console::state::ConsoleState as Talk;
-        pub use crate::ui::state::console::state::line::{Fault, Line, LineContent as Words, sync as follow};
+        pub use crate::ui::state::console::state::line::{
+            ErrorSpan as Fault, Line, LineContent as Words, sync as follow,
+        };
     }
 }
 pub mod dialogs {
@@ -407,7 +410,9 @@ pub mod palette {
         pub use crate::ui::state::find::palette::items::{Item, all};
     }
     pub mod places {
-        pub use crate::ui::state::find::palette::places::{Place, go, go_message as said, items, turns};
+        pub use crate::ui::state::find::palette::places::{
+            SeekTarget as Place, go_message as said, items, seek_to as go, turning_point_items as turns,
+        };
     }
 }
 pub mod picture {
@@ -517,8 +522,8 @@ pub mod worker {
     pub use crate::ui::browser::worker_side::serve;
     pub mod words {
         pub use crate::ui::state::find::worker::{
-            Best, DRAFTS, FAILED, SearchRequest as Order, WorkerReport as News,
-            protected_invariant as guarded,
+            BestRun as Best, DRAFTS_REQUEST_PREFIX as DRAFTS, LOAD_FAILED_MESSAGE as FAILED,
+            SearchRequest as Order, WorkerReport as News, protected_invariant as guarded,
         };
     }
 }

@@ -5,7 +5,9 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
-use crate::ui::state::find::worker::{DRAFTS, FAILED, SearchRequest, WorkerReport};
+use crate::ui::state::find::worker::{
+    DRAFTS_REQUEST_PREFIX, LOAD_FAILED_MESSAGE, SearchRequest, WorkerReport,
+};
 
 /// A handle to a running worker. Dropping it terminates the worker.
 pub struct WorkerHandle {
@@ -23,7 +25,7 @@ impl WorkerHandle {
     /// Starts checking draft lessons. `texts` is the JSON `[{path: text}, {path: text}]`: the draft's files,
     /// then the course files it falls back on.
     pub fn check_drafts(texts: &str, on_report: &Callback<Option<String>>) -> Option<WorkerHandle> {
-        WorkerHandle::spawn(format!("{DRAFTS}{texts}"), on_report)
+        WorkerHandle::spawn(format!("{DRAFTS_REQUEST_PREFIX}{texts}"), on_report)
     }
 
     fn spawn(request: String, on_report: &Callback<Option<String>>) -> Option<WorkerHandle> {
@@ -37,7 +39,7 @@ impl WorkerHandle {
                     // A request posted before the worker is ready would be lost.
                     Some(WorkerReport::Ready) if worker.post_message(&request.as_str().into()).is_ok() => {}
                     Some(WorkerReport::Ready) => on_report.emit(None),
-                    _ => on_report.emit(text.filter(|text| text != FAILED)),
+                    _ => on_report.emit(text.filter(|text| text != LOAD_FAILED_MESSAGE)),
                 }
             })
         };

@@ -6,7 +6,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use crate::lesson::json;
-use crate::ui::state::find::worker::{DRAFTS, SearchRequest, WorkerReport};
+use crate::ui::state::find::worker::{DRAFTS_REQUEST_PREFIX, SearchRequest, WorkerReport};
 
 /// Minimum time between progress reports, in milliseconds.
 const REPORT_INTERVAL: f64 = 100.0;
@@ -23,9 +23,9 @@ pub fn serve() {
     let ready = report.clone();
     let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
         let request = event.data().as_string().unwrap_or_default();
-        match (request.strip_prefix(DRAFTS), SearchRequest::read(&request)) {
+        match (request.strip_prefix(DRAFTS_REQUEST_PREFIX), SearchRequest::read(&request)) {
             (Some(texts), _) => drop(answers.post_message(&json::preview(texts).into())),
-            (None, Some(order)) => order.carry_out(report_throttle(), &report),
+            (None, Some(order)) => order.run_search(report_throttle(), &report),
             (None, None) => {}
         }
     });

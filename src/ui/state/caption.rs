@@ -25,7 +25,7 @@ pub struct CaptionState {
     weight: Option<Weight>,
     event: Option<EventId>,
     /// The latest event at the previous update.
-    seen: Option<EventId>,
+    last_seen_event: Option<EventId>,
     age: f64,
 }
 
@@ -73,7 +73,7 @@ impl CaptionState {
             return;
         }
         let back = self.event.is_some_and(|shown| latest.id < shown);
-        let before = self.seen.replace(latest.id);
+        let before = self.last_seen_event.replace(latest.id);
         let event = match before {
             _ if playing && !back => self.most_important_unshown(events).unwrap_or(latest),
             Some(before) if before.0.abs_diff(latest.id.0) <= 1 => latest,
@@ -137,7 +137,7 @@ impl CaptionState {
             told: Rc::new(shown),
             weight: Some(Weight::Turning),
             event: self.event,
-            seen: self.seen,
+            last_seen_event: self.last_seen_event,
             age: 0.0,
         };
     }
@@ -152,7 +152,13 @@ impl CaptionState {
         let text = format!("✕ {} broken: {}.", violation.invariant.name(), violation.text);
         let (weight, event) = (Some(Weight::Turning), Some(violation.event));
         let shown = CaptionText { at: Some(violation.at), text, section: None, broken: true, event };
-        *self = CaptionState { told: Rc::new(shown), weight, event, seen: self.seen, age: 0.0 };
+        *self = CaptionState {
+            told: Rc::new(shown),
+            weight,
+            event,
+            last_seen_event: self.last_seen_event,
+            age: 0.0,
+        };
     }
 
     /// Shows an event's caption. If the cluster cannot commit, the reason replaces a routine caption and is
@@ -176,7 +182,13 @@ impl CaptionState {
         let Sentence { text, section } = sentence;
         let shown = CaptionText { at: Some(event.at), text, section, broken: false, event: Some(event.id) };
         let event = shown.event;
-        *self = CaptionState { told: Rc::new(shown), weight: Some(weight), event, seen: self.seen, age: 0.0 };
+        *self = CaptionState {
+            told: Rc::new(shown),
+            weight: Some(weight),
+            event,
+            last_seen_event: self.last_seen_event,
+            age: 0.0,
+        };
     }
 }
 

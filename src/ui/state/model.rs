@@ -8,7 +8,7 @@ use crate::recording::{Bound, Frame, Moment, Player};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::caption::CaptionState;
 use crate::ui::state::console::state::ConsoleState;
-use crate::ui::state::find::event_list::found::Found;
+use crate::ui::state::find::event_list::found::EventMatches;
 use crate::ui::state::find::operation_log;
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::items::Palette;
@@ -63,13 +63,13 @@ pub struct Model {
     /// The visible page of the event list.
     pub listing: Rc<EventList>,
     /// The events that match the list's filter.
-    pub found: Found,
+    pub found: EventMatches,
     /// The hovered or focused item.
     pub pointed: Option<Selection>,
     /// The open answer to "Why?", if there is one.
     pub asked: Option<Rc<OpenExplanation>>,
     /// The steps of each client operation.
-    pub trails: operation_log::Shared,
+    pub trails: operation_log::SharedOperationLog,
     /// The latest comparison of the four read modes.
     pub comparison: Rc<Comparison>,
     /// The search for a run that breaks a rule.

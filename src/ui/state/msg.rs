@@ -17,7 +17,7 @@ use crate::ui::state::types::lesson_preview::PreviewMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::picture::{Format, View};
-use crate::ui::state::types::place::Place;
+use crate::ui::state::types::place::SeekTarget;
 use crate::ui::state::types::press::Press;
 use crate::ui::state::types::runs::Change;
 use crate::ui::state::types::screen::{Dialog, Look, Panel, Rail};
@@ -87,7 +87,7 @@ pub enum Msg {
     Latest,
     Seek(Time),
     /// Seeks to a named position, such as a term.
-    GoTo(Place),
+    GoTo(SeekTarget),
     /// Seeks to just before the first invariant violation.
     BeforeViolation,
     Slower,

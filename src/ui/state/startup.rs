@@ -7,7 +7,7 @@ use crate::recording::link::locks::Locks;
 use crate::sim::statement::{Refused, Setup};
 use crate::ui::state::caption::CaptionState;
 use crate::ui::state::console::state::ConsoleState;
-use crate::ui::state::find::event_list::found::Found;
+use crate::ui::state::find::event_list::found::EventMatches;
 use crate::ui::state::find::operation_log;
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::guide;
@@ -40,11 +40,11 @@ impl Model {
             heard: LastStatement::default(),
             selection: None,
             listing: Rc::default(),
-            found: Found::default(),
+            found: EventMatches::default(),
             pointed: None,
             asked: None,
             lost: Rc::default(),
-            trails: operation_log::Shared::default(),
+            trails: operation_log::SharedOperationLog::default(),
             comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),
             searching: Rc::default(),
             palette: Rc::default(),
@@ -129,12 +129,12 @@ impl Model {
         Rc::make_mut(&mut self.talk).begin();
         self.selection = None;
         self.told_of_origin = false;
-        self.found = Found::default();
+        self.found = EventMatches::default();
         self.pointed = None;
         self.asked = None;
         self.listing = Rc::default();
         self.lost = Rc::default();
-        self.trails = operation_log::Shared::default();
+        self.trails = operation_log::SharedOperationLog::default();
         Rc::make_mut(&mut self.comparison).tried.clear();
         self.window.begin();
         self.upright = VerticalHistory::default();

@@ -45,7 +45,7 @@ fn begins_word(model: &Model, letters: &str) -> bool {
     let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
     is_client
         || script::synonyms().any(begins)
-        || page_commands::offers("", cluster).iter().any(|word| begins(word))
+        || page_commands::completions("", cluster).iter().any(|word| begins(word))
         || script::complete("", &KnownNames::of(cluster)).words.iter().any(|word| begins(word))
 }
 

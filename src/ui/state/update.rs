@@ -10,7 +10,9 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::console::{command, editing, script_runner};
 use crate::ui::state::find::event_list::{self, EventList};
 use crate::ui::state::find::palette::ChosenAction;
-use crate::ui::state::find::selection::{hover, point_at, select, select_next, select_nth};
+use crate::ui::state::find::selection::{
+    hover_by_attribute, hover_in_history, select, select_next, select_nth,
+};
 use crate::ui::state::find::{explain, palette, reads, search};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{self, LessonState, preview};
@@ -54,10 +56,10 @@ pub fn update(model: &mut Model, msg: Msg) -> bool {
 /// Applies a message and returns whether more than the ring and the caption must be re-rendered.
 fn change(model: &mut Model, msg: Msg) -> bool {
     if let Msg::PointAt(at) = msg {
-        return point_at(model, at);
+        return hover_by_attribute(model, at);
     }
     if let Msg::Hover { x, y } = msg {
-        return hover(model, x, y);
+        return hover_in_history(model, x, y);
     }
     if let (Msg::Live(LiveMsg::More(text)), Some(live)) = (&msg, &mut model.live) {
         return live.receive(text);
@@ -190,7 +192,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Linked(fragment) => sharing::open(model, &fragment),
         Msg::Learn(learn) => lesson::update(model, learn),
         Msg::Page(direction) => page(model, direction),
-        Msg::Lines(lines) => script_runner::step(model, lines),
+        Msg::Lines(lines) => script_runner::update(model, lines),
         Msg::Draft(draft) => preview::update(model, draft),
         Msg::OpenNotes => model.errands.push(SideEffect::OpenNotes),
         Msg::NoNotes(text) => model.notice = Some(Notice { text, offer: None }),
@@ -252,7 +254,7 @@ fn apply_unless_locked(model: &mut Model, msg: Msg) {
 
 /// Applies input to the palette and then runs the chosen action, if any.
 fn take_from_palette(model: &mut Model, change: palette::PaletteMsg) {
-    let Some(ChosenAction { msg, focus }) = palette::take(model, change) else { return };
+    let Some(ChosenAction { msg, focus }) = palette::apply_input(model, change) else { return };
     apply_unless_locked(model, msg);
     model.errands.extend(focus);
 }

@@ -14,7 +14,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::console::answer;
 use crate::ui::state::find::fate::{Fate, Fates};
-use crate::ui::state::find::operation_log::{self, OperationEvent, OperationLog, Shared};
+use crate::ui::state::find::operation_log::{self, OperationEvent, OperationLog, SharedOperationLog};
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::Change;
@@ -30,7 +30,7 @@ const MAX_LISTED_WATCH_EVENTS: usize = 12;
 pub struct Props {
     pub moment: Moment,
     /// The steps of each operation.
-    pub trails: Shared,
+    pub trails: SharedOperationLog,
     /// The comparison of the four read modes.
     pub comparison: Rc<Comparison>,
     pub send: Callback<Msg>,
@@ -152,7 +152,12 @@ fn describe_outcome(
 
 /// Renders a client in the inspector: its state, the steps of its latest operation, and its recent
 /// operations.
-pub fn inspector_view(client: &Client, moment: &Moment, trails: &Shared, send: &Callback<Msg>) -> Html {
+pub fn inspector_view(
+    client: &Client,
+    moment: &Moment,
+    trails: &SharedOperationLog,
+    send: &Callback<Msg>,
+) -> Html {
     let (fates, trails) = (Fates::of(&moment.cluster), trails.0.borrow());
     let timeout = client.deadline.map_or("–".into(), |deadline| clock::seconds(deadline.at));
     let open_call = client.open.as_ref().map_or("none".into(), |call| call.operation.to_string());

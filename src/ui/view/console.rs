@@ -12,7 +12,7 @@ use crate::ui::base::clock;
 use crate::ui::draw::auto_scroll::{Axis, use_auto_scroll};
 use crate::ui::state::console::editing::Edit;
 use crate::ui::state::console::state::ConsoleState;
-use crate::ui::state::console::state::line::{Fault, Line, LineContent};
+use crate::ui::state::console::state::line::{ErrorSpan, Line, LineContent};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
 use crate::ui::view::console::line::CommandLine;
@@ -106,8 +106,8 @@ fn transcript_line(number: usize, line: &Line) -> Html {
 }
 
 /// Renders a typed line, with carets under its error.
-fn typed_line(text: &str, fault: Option<Fault>) -> Html {
-    let Some(Fault { column, length }) = fault else { return html! { <>{ text }</> } };
+fn typed_line(text: &str, fault: Option<ErrorSpan>) -> Html {
+    let Some(ErrorSpan { column, length }) = fault else { return html! { <>{ text }</> } };
     let part = |from: usize, most: usize| text.chars().skip(from).take(most).collect::<String>();
     let wrong = part(column - 1, length);
     // If something is missing at the end of the line, mark a space.

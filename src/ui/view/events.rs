@@ -15,7 +15,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::find::event_list::filter::Filter;
 use crate::ui::state::find::event_list::kind::Kind;
-use crate::ui::state::find::event_list::{EventList, EventListMsg, ListedRow, Place, ScanStatus};
+use crate::ui::state::find::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
 use crate::ui::state::msg::Msg;
 use crate::words::Weight;
 
@@ -38,7 +38,7 @@ impl PartialEq for Props {
 pub fn Events(props: &Props) -> Html {
     let EventList { rows, count: (found, before), within, farther, .. } = &*props.listing;
     let after = found.saturating_sub(before + rows.len());
-    let here = rows.iter().find(|row| row.place == Place::Here).map(|row| row.event);
+    let here = rows.iter().find(|row| row.place == RowPosition::Here).map(|row| row.event);
     let ends = [rows.first(), rows.last()].map(|row| row.map(|row| row.event));
     let scroll = use_scroll_to_current(here, ends);
     let browse = |browse: EventListMsg| props.send.reform(move |_: MouseEvent| Msg::List(browse.clone()));
@@ -117,10 +117,10 @@ fn event_row(row: &ListedRow, send: &Callback<Msg>) -> Html {
     let class = classes!(
         (row.weight == Weight::Turning).then_some("turning"),
         (row.weight == Weight::Dull).then_some("dull"),
-        (row.place == Place::Ahead).then_some("ahead"),
+        (row.place == RowPosition::Ahead).then_some("ahead"),
         row.is_note.then_some("noted"),
     );
-    let here = (row.place == Place::Here).then_some("true");
+    let here = (row.place == RowPosition::Here).then_some("true");
     html! {
         <li key={event.0} {class} data-event={event.0.to_string()}>
             <button onclick={choose} aria-current={here}><time>{ clock::seconds(row.at) }</time><span>{ &row.text }</span></button>

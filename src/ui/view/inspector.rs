@@ -28,7 +28,7 @@ use crate::ui::view::why;
 pub struct Props {
     pub moment: Moment,
     /// The steps of each client operation.
-    pub trails: operation_log::Shared,
+    pub trails: operation_log::SharedOperationLog,
     pub selection: Option<Selection>,
     /// The current "Why?" question and its answer.
     #[prop_or_default]

@@ -44,7 +44,7 @@ pub struct Props {
     pub tab: Tab,
     pub moment: Moment,
     /// The steps of each client operation.
-    pub trails: operation_log::Shared,
+    pub trails: operation_log::SharedOperationLog,
     /// The comparison of the four read modes.
     pub comparison: Rc<Comparison>,
     /// The search for a run that breaks a rule.

@@ -22,16 +22,16 @@ pub struct RequestStatus {
     /// Details, such as the replication progress or the latency.
     pub more: String,
     /// The entry's last known replication state.
-    place: Option<Place>,
+    replication: Option<ReplicationState>,
     /// The time of the answer and the replication state then. Kept even after seeking back before it.
-    closed: Option<(Time, Option<Place>)>,
+    closed: Option<(Time, Option<ReplicationState>)>,
     /// Whether the displayed answer is final.
     is_final: bool,
 }
 
 /// A command's log index and the voters that have stored it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Place {
+pub struct ReplicationState {
     index: Index,
     holders: Vec<ServerId>,
     voters: usize,
@@ -59,18 +59,20 @@ impl RequestStatus {
         if self.is_final && known.is_some() {
             return None;
         }
-        let place = match known {
-            Some(((_, place), _)) => place.clone(),
-            None => call.and_then(|call| Place::of(cluster, call, client)).or_else(|| self.place.clone()),
+        let replication = match known {
+            Some(((_, replication), _)) => replication.clone(),
+            None => call
+                .and_then(|call| ReplicationState::of(cluster, call, client))
+                .or_else(|| self.replication.clone()),
         };
         let (answer, more) = match call {
-            Some(call) => describe_call(call, place.as_ref()),
+            Some(call) => describe_call(call, replication.as_ref()),
             None => ("…".into(), "after the previous command".into()),
         };
-        let closed = end.map(|(at, _)| (at, place.clone())).or_else(|| self.closed.clone());
+        let closed = end.map(|(at, _)| (at, replication.clone())).or_else(|| self.closed.clone());
         // An unknown outcome is not final, because the simulator may determine it later.
         let is_final = end.is_some_and(|(_, call)| !call.is_unknown());
-        let new = RequestStatus { answer, more, place, closed, is_final };
+        let new = RequestStatus { answer, more, replication, closed, is_final };
         (new != *self).then_some(new)
     }
 
@@ -81,9 +83,9 @@ impl RequestStatus {
 }
 
 /// Returns the answer and the details to show for a call.
-pub fn describe_call(call: &Call, place: Option<&Place>) -> (String, String) {
+pub fn describe_call(call: &Call, replication: Option<&ReplicationState>) -> (String, String) {
     let Some(end) = &call.end else {
-        return ("…".into(), describe_pending(call, place));
+        return ("…".into(), describe_pending(call, replication));
     };
     let took = words::span(end.at - call.invoked_at);
     match &end.outcome {
@@ -92,7 +94,7 @@ pub fn describe_call(call: &Call, place: Option<&Place>) -> (String, String) {
         }
         Outcome::Answered(Response::Error(error)) => (error.code.to_string(), error.sentence.clone()),
         Outcome::Answered(response) => {
-            (format_response(&call.operation.command, response), details(place, &took))
+            (format_response(&call.operation.command, response), describe_details(replication, &took))
         }
         Outcome::NotLeader => {
             ("NOTLEADER".into(), format!("{} does not lead. Nothing was done.", call.asked))
@@ -122,32 +124,37 @@ fn format_response(command: &Command, response: &Response) -> String {
     }
 }
 
-fn details(place: Option<&Place>, took: &str) -> String {
-    match place {
-        Some(place) => {
-            format!("index {} · {} of {} · {took}", place.index, place.holders.len(), place.voters)
+fn describe_details(replication: Option<&ReplicationState>, took: &str) -> String {
+    match replication {
+        Some(replication) => {
+            format!(
+                "index {} · {} of {} · {took}",
+                replication.index,
+                replication.holders.len(),
+                replication.voters
+            )
         }
         None => took.to_string(),
     }
 }
 
-fn describe_pending(call: &Call, place: Option<&Place>) -> String {
-    let Some(place) = place.filter(|place| !place.holders.is_empty()) else {
+fn describe_pending(call: &Call, replication: Option<&ReplicationState>) -> String {
+    let Some(replication) = replication.filter(|replication| !replication.holders.is_empty()) else {
         let again = if call.attempts > 1 { format!(", attempt {}", call.attempts) } else { String::new() };
         return format!("asks {}{again}", call.asked);
     };
-    let on: Vec<String> = place.holders.iter().map(ServerId::to_string).collect();
-    match place.needed.saturating_sub(place.holders.len()) {
+    let on: Vec<String> = replication.holders.iter().map(ServerId::to_string).collect();
+    match replication.needed.saturating_sub(replication.holders.len()) {
         0 => format!("on {}", on.join(" ")),
         1 => format!("on {}, one more needed", on.join(" ")),
         more => format!("on {}, {more} more needed", on.join(" ")),
     }
 }
 
-impl Place {
+impl ReplicationState {
     /// Finds an operation's entry and the voters that have it on disk. Searches the leader's log; without a
     /// leader, that of the server that was asked; if that is down, any log.
-    fn of<'a>(cluster: &'a Cluster, call: &Call, client: ClientId) -> Option<Place> {
+    fn of<'a>(cluster: &'a Cluster, call: &Call, client: ClientId) -> Option<ReplicationState> {
         let server = |id: ServerId| Some(&cluster.machines.get(&id)?.host.as_ref()?.server);
         let carries = |entry: &Entry| match &entry.payload {
             Payload::Command(bytes) => store::decode_command(bytes)
@@ -168,7 +175,7 @@ impl Place {
             log.is_some_and(|log| log.get(index) == Some(entry))
         };
         let needed = quorum::majority(voters.len());
-        Some(Place {
+        Some(ReplicationState {
             index,
             needed,
             voters: voters.len(),

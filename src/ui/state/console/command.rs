@@ -11,7 +11,7 @@ use crate::script::{self, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup};
 use crate::ui::base::clock;
-use crate::ui::state::console::state::line::{Fault, LineContent};
+use crate::ui::state::console::state::line::{ErrorSpan, LineContent};
 use crate::ui::state::find::palette;
 use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
@@ -32,7 +32,7 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
     }
     let lines_before = model.talk.total_lines();
     let parsed = script::parse_lines(text).and_then(|lines| {
-        let known = names(&model.player.checked().cluster);
+        let known = known_names(&model.player.checked().cluster);
         lines.iter().try_for_each(|line| known.check(line, text))?;
         Ok(lines)
     });
@@ -44,7 +44,7 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
             script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
         }
         Err(error) => {
-            let fault = Fault { column: error.column, length: error.length };
+            let fault = ErrorSpan { column: error.column, length: error.length };
             print_line(model, LineContent::Typed { text: text.into(), fault: Some(fault) });
             if model.screen.rail != Rail::Console {
                 model.telling.refuse(model.now, &error.message);
@@ -61,7 +61,7 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
             }
         }
     }
-    model.talk.is_fine_since(lines_before)
+    model.talk.has_no_error_since(lines_before)
 }
 
 fn execute(model: &mut Model, line: Line) {
@@ -98,9 +98,9 @@ fn execute(model: &mut Model, line: Line) {
                 line => line.into_iter().for_each(|line| execute(model, *line)),
             }
         }
-        Line::Cluster(servers) => begin(model, Setup { servers, ..setup(model) }),
-        Line::Seed(seed) => begin(model, Setup { seed, ..setup(model) }),
-        Line::Case(_) => begin(model, setup(model)),
+        Line::Cluster(servers) => start_new_run(model, Setup { servers, ..setup_for_new_run(model) }),
+        Line::Seed(seed) => start_new_run(model, Setup { seed, ..setup_for_new_run(model) }),
+        Line::Case(_) => start_new_run(model, setup_for_new_run(model)),
         Line::Given(given) => set_initial_state(model, given),
         Line::Saved(_) => {
             print_line(model, LineContent::Refused("To see a real run, open its whole file.".into()))
@@ -155,20 +155,20 @@ fn expect(model: &mut Model, condition: &Condition) {
 
 /// Restarts the run with the given initial state for one server.
 fn set_initial_state(model: &mut Model, given: Given) {
-    let mut setup = setup(model);
+    let mut setup = setup_for_new_run(model);
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);
-    begin(model, setup);
+    start_new_run(model, setup);
 }
 
 /// Returns the set-up from which a new run starts. That of real servers only fits their own run.
-fn setup(model: &Model) -> Setup {
+fn setup_for_new_run(model: &Model) -> Setup {
     let run = model.player.recording();
     if run.is_real() { Setup { servers: run.setup.servers, ..Setup::default() } } else { run.setup.clone() }
 }
 
 /// Replaces the run with a new one, keeping the console and the layout.
-fn begin(model: &mut Model, setup: Setup) {
+fn start_new_run(model: &mut Model, setup: Setup) {
     let was_real = model.player.recording().is_real();
     if let Err(refused) = branches::replace_run(model, |model| model.begin(setup)) {
         print_line(model, LineContent::Refused(refused.to_string()));
@@ -178,11 +178,11 @@ fn begin(model: &mut Model, setup: Setup) {
 }
 
 fn help(model: &mut Model, topic: Option<&str>) {
-    let words = match script::help(topic.filter(|topic| !page_commands::is_of_the_page(topic))) {
-        Ok(_) if topic.is_some_and(page_commands::is_of_the_page) => {
-            LineContent::Help(page_commands::PAGE.into())
+    let words = match script::help(topic.filter(|topic| !page_commands::is_page_topic(topic))) {
+        Ok(_) if topic.is_some_and(page_commands::is_page_topic) => {
+            LineContent::Help(page_commands::PAGE_HELP.into())
         }
-        Ok(text) if topic.is_none() => LineContent::Help(format!("{text}\n\n{}", page_commands::PAGE)),
+        Ok(text) if topic.is_none() => LineContent::Help(format!("{text}\n\n{}", page_commands::PAGE_HELP)),
         Ok(text) => LineContent::Help(text),
         Err(text) => LineContent::Refused(text),
     };
@@ -190,7 +190,7 @@ fn help(model: &mut Model, topic: Option<&str>) {
 }
 
 /// Returns the servers and clients that a statement may name.
-pub fn names(cluster: &Cluster) -> Names {
+pub fn known_names(cluster: &Cluster) -> Names {
     let mut names = Names::of_cluster(0);
     names.servers.extend(cluster.machines.keys());
     names.clients.extend(cluster.clients.keys().chain(cluster.loads.keys()));

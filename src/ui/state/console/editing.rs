@@ -67,7 +67,8 @@ fn update_suggestions(model: &mut Model) {
     } else {
         let mut completion = script::complete(line, &KnownNames::of(cluster));
         let (before, typed) = line.split_at(completion.start);
-        let own = page_commands::offers(before, cluster).into_iter().filter(|word| word.starts_with(typed));
+        let own =
+            page_commands::completions(before, cluster).into_iter().filter(|word| word.starts_with(typed));
         completion.words.extend(own);
         Suggestions::of_words(line, completion.start, completion.words)
     };

@@ -27,7 +27,7 @@ const MAX_EVENTS_PER_FRAME: u64 = 4_000;
 const UNBATCHED_LINES: usize = 100;
 
 /// Applies a user action to the open script.
-pub fn step(model: &mut Model, lines: ScriptMsg) {
+pub fn update(model: &mut Model, lines: ScriptMsg) {
     let Some(stepping) = model.stepping.clone() else { return };
     match lines {
         ScriptMsg::Close => {
@@ -59,7 +59,7 @@ pub fn step(model: &mut Model, lines: ScriptMsg) {
 }
 
 /// Opens a script and runs it. Asks first if it is very long.
-pub fn begin(model: &mut Model, stepping: ScriptRunner) {
+pub fn open_and_run(model: &mut Model, stepping: ScriptRunner) {
     let count = stepping.lines.len();
     model.stepping = Some(Rc::new(stepping));
     if count <= MAX_AUTORUN_LINES {
@@ -93,10 +93,10 @@ pub fn stop(model: &mut Model) {
 
 /// Runs one frame's batch of lines. Stops early after a line that starts a long seek.
 pub fn run_batch(model: &mut Model) {
-    let first = last(model);
+    let first = last_event_id(model);
     let mut lines = 0;
     while lines < MAX_LINES_PER_FRAME
-        && last(model) - first < MAX_EVENTS_PER_FRAME
+        && last_event_id(model) - first < MAX_EVENTS_PER_FRAME
         && is_running(model)
         && model.goal.is_none()
     {
@@ -112,7 +112,7 @@ pub fn run_batch(model: &mut Model) {
 }
 
 /// Returns the id of the latest event.
-fn last(model: &Model) -> u64 {
+fn last_event_id(model: &Model) -> u64 {
     model.player.events().last().map_or(0, |event| event.id.0)
 }
 

@@ -2,7 +2,7 @@
 
 pub(crate) mod line;
 
-pub use crate::ui::state::console::state::line::{Fault, Line, LineContent, sync};
+pub use crate::ui::state::console::state::line::{ErrorSpan, Line, LineContent, sync};
 
 use crate::raft::Time;
 use crate::sim::cluster::Cluster;
@@ -34,7 +34,7 @@ pub struct ConsoleState {
     /// The latest event at the playhead.
     event: EventId,
     /// Index of the history line shown in the input, or `None` for new text.
-    recalled: Option<usize>,
+    history_index: Option<usize>,
     /// The input as it was before the user started browsing the history.
     draft: String,
 }
@@ -74,7 +74,7 @@ impl ConsoleState {
     pub fn undo_after(&mut self, now: Time) {
         let event = self.event;
         for line in &mut self.lines {
-            line.undone |= line.is_behind(now, event);
+            line.undone |= line.is_after(now, event);
             line.later &= !line.undone;
             if let LineContent::Answer { said, .. } = &mut line.words {
                 said.reopen(now);
@@ -106,7 +106,7 @@ impl ConsoleState {
     /// Replaces the input.
     pub fn type_in(&mut self, text: String) {
         self.input = text;
-        self.recalled = None;
+        self.history_index = None;
     }
 
     /// Returns the number of lines ever added, including dropped ones.
@@ -115,7 +115,7 @@ impl ConsoleState {
     }
 
     /// Returns whether there has been no error or refusal after the first `said` lines.
-    pub fn is_fine_since(&self, said: usize) -> bool {
+    pub fn has_no_error_since(&self, said: usize) -> bool {
         let mut new = self.lines.iter().skip(said.saturating_sub(self.gone));
         !new.any(|line| matches!(line.words, LineContent::Refused(_) | LineContent::Error(_)))
     }
@@ -136,7 +136,7 @@ impl ConsoleState {
 
     /// Returns whether an arrow key moves through the suggestions rather than the history.
     pub fn arrow_selects_suggestion(&self, direction: Direction) -> bool {
-        let listed = !self.offers.words.is_empty() && self.recalled.is_none();
+        let listed = !self.offers.words.is_empty() && self.history_index.is_none();
         listed && (direction == Direction::Onward || self.offers.chosen.is_some())
     }
 
@@ -148,7 +148,7 @@ impl ConsoleState {
     /// Returns the trimmed input and clears it.
     pub fn take_input(&mut self) -> String {
         self.offers = Suggestions::default();
-        self.recalled = None;
+        self.history_index = None;
         std::mem::take(&mut self.input).trim().to_string()
     }
 
@@ -164,17 +164,17 @@ impl ConsoleState {
 
     /// Moves through the input history. Moving past the newest line restores the draft.
     pub fn recall(&mut self, direction: Direction) {
-        let index = self.recalled.unwrap_or(self.history.len());
+        let index = self.history_index.unwrap_or(self.history.len());
         let index = match direction {
             Direction::Back if index == 0 => return,
             Direction::Back => index - 1,
             Direction::Onward => (index + 1).min(self.history.len()),
         };
         self.offers = Suggestions::default();
-        if self.recalled.is_none() {
+        if self.history_index.is_none() {
             self.draft = self.input.clone();
         }
-        self.recalled = (index < self.history.len()).then_some(index);
+        self.history_index = (index < self.history.len()).then_some(index);
         self.input = self.history.get(index).unwrap_or(&self.draft).clone();
     }
 
@@ -192,6 +192,10 @@ impl ConsoleState {
 // The names of release 0.1.0.
 #[doc(hidden)]
 impl ConsoleState {
+    pub fn is_fine_since(&self, said: usize) -> bool {
+        self.has_no_error_since(said)
+    }
+
     pub fn say(&mut self, at: Time, words: LineContent) {
         self.append(at, words)
     }
@@ -270,12 +274,12 @@ mod tests {
     #[test]
     fn copied_text_has_carets_under_the_error() {
         let mut console = ConsoleState::default();
-        let fault = Some(Fault { column: 6, length: 2 });
+        let fault = Some(ErrorSpan { column: 6, length: 2 });
         console.append(Time(0), LineContent::Typed { text: "kill S9".into(), fault });
         console.append(Time(0), LineContent::Error("unknown server S9".into()));
         console.append(Time(450_000), LineContent::Clicked("kill S4".into()));
         assert_eq!(console.text(), "kill S9\n     ^^\nunknown server S9\nat 450ms kill S4\n");
-        assert!(!console.is_fine_since(0) && console.is_fine_since(2));
+        assert!(!console.has_no_error_since(0) && console.has_no_error_since(2));
         console.clear();
         assert_eq!((console.text().as_str(), console.total_lines()), ("", 3));
     }

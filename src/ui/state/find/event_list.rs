@@ -9,7 +9,7 @@ pub(crate) mod kind;
 use std::rc::Rc;
 
 pub use crate::ui::state::find::event_list::filter::{Filter, servers};
-pub use crate::ui::state::find::event_list::found::Found;
+pub use crate::ui::state::find::event_list::found::EventMatches;
 pub use crate::ui::state::find::event_list::kind::{Kind, note_of};
 
 use crate::ui::state::find::explain::{self, ExplainMsg};
@@ -19,14 +19,14 @@ use crate::ui::state::run::notes;
 use crate::ui::state::screen::Rail;
 use crate::why::Subject;
 
-pub use crate::ui::state::types::event_list::{EventList, EventListMsg, ListedRow, Place, ScanStatus};
+pub use crate::ui::state::types::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
 
 /// Applies a user action to the event list.
 pub fn update(model: &mut Model, browse: EventListMsg) {
     match browse {
         EventListMsg::Filter(filter) => {
             model.listing = Rc::new(EventList { filter, ..EventList::default() });
-            model.found = Found::default();
+            model.found = EventMatches::default();
         }
         EventListMsg::Earlier => model.found.page(-1),
         EventListMsg::Later => model.found.page(1),

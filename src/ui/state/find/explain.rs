@@ -21,21 +21,23 @@ pub use crate::ui::state::types::explain::{ExplainMsg, OpenExplanation};
 pub fn update(model: &mut Model, msg: ExplainMsg) {
     match msg {
         ExplainMsg::Selected => match model.selection.and_then(subject).or(caption_subject(model)) {
-            Some(subject) if !is_asked(model, subject) => answer(model, subject),
+            Some(subject) if !is_being_explained(model, subject) => show_explanation(model, subject),
             // The inspector shows nothing else for an event, so keep the answer open.
             Some(Subject::Event(_)) => {}
             Some(_) => close(model),
             None => {}
         },
-        ExplainMsg::Told => caption_subject(model).into_iter().for_each(|subject| answer(model, subject)),
-        ExplainMsg::Of(subject) => answer(model, subject),
+        ExplainMsg::Told => {
+            caption_subject(model).into_iter().for_each(|subject| show_explanation(model, subject))
+        }
+        ExplainMsg::Of(subject) => show_explanation(model, subject),
         ExplainMsg::Go(event) => seek_to_cause(model, event),
-        ExplainMsg::WhatIfNot(rule) => what_if_not(model, rule),
+        ExplainMsg::WhatIfNot(rule) => replay_without_rule(model, rule),
         ExplainMsg::Close => close(model),
     }
 }
 
-fn is_asked(model: &Model, subject: Subject) -> bool {
+fn is_being_explained(model: &Model, subject: Subject) -> bool {
     model.asked.as_ref().is_some_and(|asked| asked.why.subject == subject)
 }
 
@@ -56,7 +58,7 @@ pub(crate) fn subject(selection: Selection) -> Option<Subject> {
 }
 
 /// Explains `subject`, pauses the run and brings the answer into view.
-fn answer(model: &mut Model, subject: Subject) {
+fn show_explanation(model: &mut Model, subject: Subject) {
     let events = match subject {
         Subject::Event(_) => model.player.kept_events(),
         _ => model.player.events(),
@@ -95,7 +97,7 @@ fn seek_to_cause(model: &mut Model, event: EventId) {
 
 /// Saves the run and opens a copy in which `rule` is switched off just before the explained event. A real run gets a
 /// simulated branch instead.
-fn what_if_not(model: &mut Model, rule: Rule) {
+fn replay_without_rule(model: &mut Model, rule: Rule) {
     let Some(event) = model.asked.as_ref().and_then(|asked| asked.why.event) else { return };
     if rule.info().breaks.is_none() {
         return model.telling.refuse(model.now, &format!("{} cannot be switched off.", rule.id()));

@@ -39,12 +39,12 @@ pub struct Fates {
     positions: BTreeMap<Operation, Vec<(Index, Term, ServerId)>>,
     committed: BTreeMap<Operation, Index>,
     /// The terms of the entries that are committed.
-    decided: BTreeMap<Index, Term>,
+    committed_terms: BTreeMap<Index, Term>,
     applied: BTreeMap<ClientId, u64>,
-    travels: BTreeSet<Operation>,
+    in_flight: BTreeSet<Operation>,
     needed: usize,
     /// Whether any log has entries that were compacted or not searched.
-    cut_off: bool,
+    is_incomplete: bool,
 }
 
 impl Fates {
@@ -67,10 +67,10 @@ impl Fates {
         for flight in cluster.network.in_flight.values() {
             match &flight.packet.body {
                 Body::Request(request) => {
-                    fates.travels.insert((request.client_id, request.sequence_num));
+                    fates.in_flight.insert((request.client_id, request.sequence_num));
                 }
                 Body::Server(Message::AppendEntries(append)) => {
-                    fates.travels.extend(append.entries.iter().filter_map(operation));
+                    fates.in_flight.extend(append.entries.iter().filter_map(operation));
                 }
                 _ => {}
             }
@@ -79,10 +79,10 @@ impl Fates {
     }
 
     fn index_log(&mut self, id: ServerId, log: &Log, commit: Index) {
-        self.cut_off |= log.prefix.index.0 > 0 || log.last_index().0 > MAX_SEARCHED_ENTRIES as u64;
+        self.is_incomplete |= log.prefix.index.0 > 0 || log.last_index().0 > MAX_SEARCHED_ENTRIES as u64;
         for (index, entry) in log.iter().rev().take(MAX_SEARCHED_ENTRIES) {
             if index <= commit {
-                self.decided.insert(index, entry.term);
+                self.committed_terms.insert(index, entry.term);
             }
             let Some(operation) = operation(entry) else { continue };
             self.positions.entry(operation).or_default().push((index, entry.term, id));
@@ -101,13 +101,13 @@ impl Fates {
             return Some(Fate::Happened(*index));
         }
         let applied = self.applied.get(&client).copied();
-        let travels = self.travels.contains(&operation);
-        Some(match self.place(operation) {
+        let in_flight = self.in_flight.contains(&operation);
+        Some(match self.locate_entry(operation) {
             Some((index, on, true)) => Fate::Waits { index, on, needed: self.needed },
             // A client's operations are sequential, so its session shows whether this one was applied last.
             _ if applied == Some(sequence) => Fate::Applied,
-            _ if self.cut_off && applied > Some(sequence) => return None,
-            _ if travels => Fate::Travels,
+            _ if self.is_incomplete && applied > Some(sequence) => return None,
+            _ if in_flight => Fate::Travels,
             Some((index, on, false)) => Fate::Overruled { index, on },
             None => Fate::Lost,
         })
@@ -115,10 +115,10 @@ impl Fates {
 
     /// Returns an operation's highest index, the servers that hold it there, and whether it can still be committed
     /// there.
-    fn place(&self, operation: Operation) -> Option<(Index, Vec<ServerId>, bool)> {
+    fn locate_entry(&self, operation: Operation) -> Option<(Index, Vec<ServerId>, bool)> {
         let places = self.positions.get(&operation)?;
         let may = |(index, term, _): &(Index, Term, ServerId)| {
-            self.decided.get(index).is_none_or(|decided| decided == term)
+            self.committed_terms.get(index).is_none_or(|committed_terms| committed_terms == term)
         };
         let (index, may_yet) =
             places.iter().map(|place| (place.0, may(place))).max_by_key(|(at, may)| (*may, *at))?;

@@ -161,7 +161,7 @@ pub fn lane_of(event: &Event) -> Option<Party> {
 }
 
 /// Parses a `data-` attribute into the item it identifies.
-pub fn named(model: &Model, attribute: &str, value: &str) -> Option<Selection> {
+pub fn parse_attribute(model: &Model, attribute: &str, value: &str) -> Option<Selection> {
     match attribute {
         "data-event" => Some(Selection::Event(EventId(value.parse().ok()?))),
         "data-message" => {
@@ -185,7 +185,7 @@ pub fn named(model: &Model, attribute: &str, value: &str) -> Option<Selection> {
 }
 
 /// Formats an item as `attribute=value`, or returns `None` for a link.
-pub fn name(selection: Selection) -> Option<String> {
+pub fn format_attribute(selection: Selection) -> Option<String> {
     Some(match selection {
         Selection::Server(id) => format!("data-server={id}"),
         Selection::Client(id) => format!("data-client={id}"),

@@ -33,10 +33,10 @@ const MAX_TRACKED_OPERATIONS: usize = 5_000;
 /// The log as a component property, compared by pointer. It changes only with the frame, so a component that
 /// also takes the frame re-renders when needed.
 #[derive(Clone, Debug, Default)]
-pub struct Shared(pub Rc<RefCell<OperationLog>>);
+pub struct SharedOperationLog(pub Rc<RefCell<OperationLog>>);
 
-impl PartialEq for Shared {
-    fn eq(&self, other: &Shared) -> bool {
+impl PartialEq for SharedOperationLog {
+    fn eq(&self, other: &SharedOperationLog) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }

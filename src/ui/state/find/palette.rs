@@ -72,7 +72,7 @@ pub(crate) struct ChosenAction {
 }
 
 /// Applies input to the palette. Returns the chosen action, if there is one.
-pub(crate) fn take(model: &mut Model, change: PaletteMsg) -> Option<ChosenAction> {
+pub(crate) fn apply_input(model: &mut Model, change: PaletteMsg) -> Option<ChosenAction> {
     match change {
         PaletteMsg::Query(query) => Rc::make_mut(&mut model.palette).set_query(query),
         PaletteMsg::Choose(direction) => Rc::make_mut(&mut model.palette).choose(direction),

@@ -13,7 +13,7 @@ use crate::ui::state::screen::Rail;
 use crate::ui::state::time::seek;
 
 pub use crate::ui::state::types::search::{
-    EVENTS, RUNS, SERVERS, SearchMsg, SearchState, SearchStatus, with_separators,
+    CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
 };
 
 /// Applies a user action or a worker's report to the search.

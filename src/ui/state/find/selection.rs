@@ -10,13 +10,13 @@ use crate::ui::state::screen::Panel;
 use crate::why::Subject;
 
 /// Sets the hovered item from a DOM attribute such as `data-server`. Returns whether to re-render.
-pub(crate) fn point_at(model: &mut Model, at: Option<(&'static str, String)>) -> bool {
-    let item = at.and_then(|(attribute, value)| highlight::named(model, attribute, &value));
+pub(crate) fn hover_by_attribute(model: &mut Model, at: Option<(&'static str, String)>) -> bool {
+    let item = at.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, &value));
     set_hovered(model, item)
 }
 
 /// Sets the hovered item to the event at a point in the history. Returns whether to re-render.
-pub(crate) fn hover(model: &mut Model, x: f64, y: f64) -> bool {
+pub(crate) fn hover_in_history(model: &mut Model, x: f64, y: f64) -> bool {
     let event = model.window.hit(x, y, model.now);
     set_hovered(model, event.map(Selection::Event))
 }

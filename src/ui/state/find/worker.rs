@@ -9,9 +9,9 @@ use crate::raft::rules::Rule;
 use crate::search::{Search, Task};
 
 /// Prefix of a request to check draft lessons.
-pub const DRAFTS: &str = "lessons\n";
+pub const DRAFTS_REQUEST_PREFIX: &str = "lessons\n";
 /// The message that a worker sends if it fails to load.
-pub const FAILED: &str = "failed";
+pub const LOAD_FAILED_MESSAGE: &str = "failed";
 
 /// A request to search for a run that fails without a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,14 +36,14 @@ pub enum WorkerReport {
     /// The number of runs tried so far.
     Tried(u64),
     /// The best run so far.
-    Found(Best),
+    Found(BestRun),
     /// The search has ended after this many runs.
     Over(u64),
 }
 
 /// The best run that a search has found so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Best {
+pub struct BestRun {
     /// Number of events in the run.
     pub events: usize,
     /// The run in the recording format.
@@ -65,7 +65,7 @@ impl SearchRequest {
     }
 
     /// Runs the search to its end. After each job, reports progress if `is_report_due` returns true.
-    pub fn carry_out(&self, mut is_report_due: impl FnMut() -> bool, mut report: impl FnMut(WorkerReport)) {
+    pub fn run_search(&self, mut is_report_due: impl FnMut() -> bool, mut report: impl FnMut(WorkerReport)) {
         let mut search = Search::new(self.task());
         let mut best = None;
         loop {
@@ -87,7 +87,8 @@ impl SearchRequest {
             if search.events() != best {
                 best = search.events();
                 let found = search.found();
-                let best = found.map(|found| Best { events: found.length.events, text: found.recording() });
+                let best =
+                    found.map(|found| BestRun { events: found.length.events, text: found.recording() });
                 best.into_iter().for_each(|best| report(WorkerReport::Found(best)));
             }
         }
@@ -141,19 +142,27 @@ mod by_id {
     }
 }
 
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl SearchRequest {
+    pub fn carry_out(&self, is_report_due: impl FnMut() -> bool, report: impl FnMut(WorkerReport)) {
+        self.run_search(is_report_due, report)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const ORDER: SearchRequest =
+    const REQUEST: SearchRequest =
         SearchRequest { rule: Rule::MajorityElects, servers: None, actions: 40, budget: 200, seed: 1 };
 
     #[test]
     fn messages_round_trip_and_malformed_ones_are_rejected() {
-        for order in [ORDER, SearchRequest { servers: Some(3), seed: 7, ..ORDER }] {
+        for order in [REQUEST, SearchRequest { servers: Some(3), seed: 7, ..REQUEST }] {
             assert_eq!(SearchRequest::read(&order.to_string()), Some(order));
         }
-        let best = Best { events: 2, text: "cluster 2\ntimeout S1\n".into() };
+        let best = BestRun { events: 2, text: "cluster 2\ntimeout S1\n".into() };
         for news in [
             WorkerReport::Ready,
             WorkerReport::Tried(3_100),
@@ -172,7 +181,7 @@ mod tests {
     #[test]
     fn search_reports_progress_and_its_result() {
         let mut reports = Vec::new();
-        ORDER.carry_out(|| true, |news| reports.push(news));
+        REQUEST.run_search(|| true, |news| reports.push(news));
         let runs: Vec<u64> = reports
             .iter()
             .filter_map(|news| if let WorkerReport::Tried(runs) = news { Some(*runs) } else { None })

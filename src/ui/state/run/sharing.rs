@@ -113,7 +113,7 @@ fn capture_view(model: &Model) -> View {
         seen: Some((from as u64, (to - from) as u64)),
         slowed: Some(model.playback.slowed()),
         told: model.telling.told.event.map(|event| event.0),
-        selected: model.selection.and_then(highlight::name),
+        selected: model.selection.and_then(highlight::format_attribute),
     }
 }
 
@@ -128,7 +128,8 @@ fn restore_view(model: &mut Model, view: &View) {
         model.telling.show_event(EventId(event), model.player.events(), &model.frame);
     }
     let selected = view.selected.as_deref().and_then(|name| name.split_once('='));
-    let selected = selected.and_then(|(attribute, value)| highlight::named(model, attribute, value));
+    let selected =
+        selected.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, value));
     if let Some(thing) = selected.filter(|thing| thing.exists(model)) {
         select(model, Some(thing));
     }

@@ -6,7 +6,7 @@ use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
 use crate::ui::state::find::event_list::filter::Filter;
 use crate::ui::state::find::event_list::kind::Kind;
-use crate::ui::state::find::event_list::{EventListMsg, ListedRow, Place, ScanStatus};
+use crate::ui::state::find::event_list::{EventListMsg, ListedRow, RowPosition, ScanStatus};
 use crate::ui::state::run::branches::BranchMsg;
 
 /// Builds a run with a write and a crash, and opens the event list.
@@ -28,7 +28,7 @@ fn texts(model: &Model) -> Vec<&str> {
 }
 
 fn here(model: &Model) -> &ListedRow {
-    model.listing.rows.iter().find(|row| row.place == Place::Here).expect("the moment is among them")
+    model.listing.rows.iter().find(|row| row.place == RowPosition::Here).expect("the moment is among them")
 }
 
 #[test]
@@ -65,7 +65,10 @@ fn choosing_an_event_seeks_to_it_and_selects_it() {
     assert!(model.asked.is_some());
     assert_eq!(here(&model).event, row.event);
     filter(&mut model, Filter::default());
-    assert!(model.listing.rows.iter().any(|row| row.place == Place::Ahead), "what lies ahead is known still");
+    assert!(
+        model.listing.rows.iter().any(|row| row.place == RowPosition::Ahead),
+        "what lies ahead is known still"
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::raft::Index;
-use crate::ui::state::find::highlight::{highlighted, named};
+use crate::ui::state::find::highlight::{highlighted, parse_attribute};
 use crate::ui::view::history::highlights::collect;
 
 fn a_run() -> Model {
@@ -49,7 +49,7 @@ fn crash_highlights_its_server_and_console_line() {
     let event = model.player.events().last().unwrap().id;
     command::run_command_line(&mut model, "kill S4");
     let said = model.talk.lines.iter().find(|line| line.to_string() == "kill S3").unwrap().event;
-    assert_eq!(named(&model, "data-said", &said.0.to_string()), Some(Selection::Event(event)));
+    assert_eq!(parse_attribute(&model, "data-said", &said.0.to_string()), Some(Selection::Event(event)));
     update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
     for selector in ["[data-server=\"S3\"]".into(), format!("[data-said=\"{}\"]", said.0)] {
         assert!(is_highlighted(&model, &selector), "{selector} of {:?}", highlighted(&model));
@@ -74,7 +74,9 @@ fn entry_highlights_its_events_only_while_paused() {
 #[test]
 fn data_attributes_parse_to_selections() {
     let model = a_run();
-    let check = |attribute, value: &str, found| assert_eq!(named(&model, attribute, value), found, "{value}");
+    let check = |attribute, value: &str, found| {
+        assert_eq!(parse_attribute(&model, attribute, value), found, "{value}")
+    };
     check("data-server", "S3", Some(Selection::Server(ServerId(3))));
     check("data-of", "c1", Some(Selection::Client(crate::sim::statement::ClientId(1))));
     check("data-entry", "S3:2", Some(Selection::Entry(ServerId(3), Index(2))));
@@ -83,7 +85,7 @@ fn data_attributes_parse_to_selections() {
     check("data-of", "Süd", None);
     check("data-entry", "S3", None);
     let said = model.talk.lines.first().unwrap().event;
-    let found = named(&model, "data-said", &said.0.to_string());
+    let found = parse_attribute(&model, "data-said", &said.0.to_string());
     assert!(matches!(found, Some(Selection::Event(_))), "{found:?}");
 }
 

@@ -41,7 +41,7 @@ fn choosing_an_item_runs_it_and_closes_the_palette() {
     take(&mut model, "speed real time");
     assert_eq!(model.playback.slowed(), 1);
     take(&mut model, "find run one-vote-a-term");
-    assert!(model.searching.is_on());
+    assert!(model.searching.is_running());
 }
 
 #[test]

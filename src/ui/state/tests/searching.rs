@@ -3,7 +3,7 @@
 use super::*;
 use crate::raft::rules::Rule;
 use crate::ui::state::find::search::{SearchMsg, SearchStatus};
-use crate::ui::state::find::worker::{Best, SearchRequest, WorkerReport};
+use crate::ui::state::find::worker::{BestRun, SearchRequest, WorkerReport};
 
 fn step(model: &mut Model, step: SearchMsg) {
     update(model, Msg::Search(step));
@@ -25,9 +25,9 @@ fn order(model: &mut Model) -> SearchRequest {
 }
 
 /// Runs a search and returns its best result.
-fn best(order: SearchRequest) -> Best {
+fn best(order: SearchRequest) -> BestRun {
     let mut found = None;
-    order.carry_out(
+    order.run_search(
         || false,
         |news| {
             if let WorkerReport::Found(best) = news {

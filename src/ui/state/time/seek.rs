@@ -9,7 +9,7 @@ use crate::sim::event::{Event, EventId};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::console::state;
-use crate::ui::state::find::palette::places::{self, Place};
+use crate::ui::state::find::palette::places::{self, SeekTarget};
 use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::origins;
@@ -149,23 +149,23 @@ pub(crate) fn go_before_violation(model: &mut Model) {
 }
 
 /// Seeks to a named position, or reports that it does not exist.
-pub(crate) fn go_to(model: &mut Model, place: Place) {
+pub(crate) fn go_to(model: &mut Model, place: SeekTarget) {
     model.playback.playing = false;
     arrive_at_goal(model);
     let result = match place {
-        Place::Moment(time) => {
+        SeekTarget::Moment(time) => {
             seek_towards(model, Moment::end_of(time.min(model.latest)));
             match time <= model.latest {
                 true => Ok(()),
                 false => Err(format!("The run goes up to {} so far.", clock::seconds(model.latest))),
             }
         }
-        Place::Turn(direction, wanted) => return seek_turn_and_report(model, direction, Some(wanted)),
-        _ => places::go(&mut model.player, place, model.latest),
+        SeekTarget::Turn(direction, wanted) => return seek_turn_and_report(model, direction, Some(wanted)),
+        _ => places::seek_to(&mut model.player, place, model.latest),
     };
     sync_with_player(model);
     match result {
-        Ok(()) if !matches!(place, Place::Moment(_)) => show_current_caption(model),
+        Ok(()) if !matches!(place, SeekTarget::Moment(_)) => show_current_caption(model),
         result => result.unwrap_or_else(|why| report_failure(model, why)),
     }
 }

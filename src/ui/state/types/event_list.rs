@@ -40,12 +40,12 @@ pub struct ListedRow {
     pub weight: Weight,
     /// Whether the event is a user's note.
     pub is_note: bool,
-    pub place: Place,
+    pub place: RowPosition,
 }
 
 /// A row's position relative to the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum RowPosition {
     Past,
     /// The last match at or before the playhead.
     Here,

@@ -23,7 +23,7 @@ pub struct LastStatement {
 impl LastStatement {
     /// Starts tracking a statement that is about to run.
     pub fn since(player: &Player) -> LastStatement {
-        LastStatement { after: last(player), ..LastStatement::default() }
+        LastStatement { after: last_event_id(player), ..LastStatement::default() }
     }
 
     /// Checks a condition. The error describes what was found instead.
@@ -45,6 +45,6 @@ impl LastStatement {
     }
 }
 
-pub(crate) fn last(player: &Player) -> EventId {
+pub(crate) fn last_event_id(player: &Player) -> EventId {
     player.events().last().map_or(EventId(0), |event| event.id)
 }

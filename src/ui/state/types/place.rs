@@ -7,7 +7,7 @@ use crate::ui::base::direction::Direction;
 
 /// A position to seek to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum SeekTarget {
     Moment(Time),
     /// Right after an event.
     Event(EventId),

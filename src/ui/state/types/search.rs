@@ -1,14 +1,14 @@
 //! The state and messages of the search for a run that fails without a rule.
 
 use crate::raft::rules::Rule;
-use crate::ui::state::find::worker::{Best, WorkerReport};
+use crate::ui::state::find::worker::{BestRun, WorkerReport};
 
 /// The cluster sizes that are offered. Zero tries several sizes.
-pub const SERVERS: [u64; 6] = [0, 2, 3, 4, 5, 7];
+pub const CLUSTER_SIZES: [u64; 6] = [0, 2, 3, 4, 5, 7];
 /// The limits that are offered for the events per run.
-pub const EVENTS: [u64; 4] = [10, 20, 40, 80];
+pub const EVENT_LIMITS: [u64; 4] = [10, 20, 40, 80];
 /// The limits that are offered for the number of runs.
-pub const RUNS: [u64; 4] = [2_000, 20_000, 100_000, 400_000];
+pub const RUN_LIMITS: [u64; 4] = [2_000, 20_000, 100_000, 400_000];
 
 /// The state of the Rules panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub enum SearchStatus {
     /// Still running, with the best result so far.
     Tries {
         runs: u64,
-        best: Option<Best>,
+        best: Option<BestRun>,
     },
     /// A run was found and opened.
     Opened {
@@ -43,7 +43,7 @@ pub enum SearchStatus {
     /// A run was found but not opened, because the current run is unsaved.
     Waits {
         runs: u64,
-        best: Best,
+        best: BestRun,
     },
     /// Finished without a result.
     Nothing(u64),
@@ -80,7 +80,7 @@ impl Default for SearchState {
 
 impl SearchState {
     /// Returns whether a search is running.
-    pub fn is_on(&self) -> bool {
+    pub fn is_running(&self) -> bool {
         matches!(self.latest, Some((_, SearchStatus::Tries { .. })))
     }
 
@@ -95,18 +95,18 @@ impl SearchState {
                 format!(
                     "Tried {} runs. Found a run of {}; looking for a shorter one",
                     with_separators(*runs),
-                    events(best.events)
+                    format_event_count(best.events)
                 )
             }
             SearchStatus::Opened { runs, events: count } => format!(
                 "Found in {} runs: {} without {}. It is open, before the event that breaks it.",
                 with_separators(*runs),
-                events(*count),
+                format_event_count(*count),
                 rule.id()
             ),
             SearchStatus::Waits { best, .. } => format!(
                 "Found a run of {}. The open run is not kept and would be lost: export it, then open this one.",
-                events(best.events)
+                format_event_count(best.events)
             ),
             SearchStatus::Nothing(runs) => {
                 format!("No violation in {} runs. That is not a proof.", with_separators(*runs))
@@ -118,7 +118,7 @@ impl SearchState {
 }
 
 /// Formats a count such as `7 events`.
-pub(crate) fn events(count: usize) -> String {
+pub(crate) fn format_event_count(count: usize) -> String {
     if count == 1 { "1 event".into() } else { format!("{count} events") }
 }
 
@@ -133,6 +133,10 @@ pub fn with_separators(number: u64) -> String {
 // The names of release 0.1.0.
 #[doc(hidden)]
 impl SearchState {
+    pub fn is_on(&self) -> bool {
+        self.is_running()
+    }
+
     pub fn told(&self) -> String {
         self.describe()
     }

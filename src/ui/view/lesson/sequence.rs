@@ -10,7 +10,7 @@ use crate::sim::statement::Statement;
 use crate::ui::draw::glyph::message::hue_of;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::types::place::Place;
+use crate::ui::state::types::place::SeekTarget;
 
 const MAX_STEPS: usize = 60;
 
@@ -24,7 +24,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Option<Html> {
     let first = steps.len().saturating_sub(MAX_STEPS);
     let steps = steps.into_iter().zip(1_usize..).skip(first).map(|((event, (title, detail)), number)| {
         let id = event.id;
-        let go = send.reform(move |_: MouseEvent| Msg::GoTo(Place::Event(id)));
+        let go = send.reform(move |_: MouseEvent| Msg::GoTo(SeekTarget::Event(id)));
         html! {
             <li key={id.0} class={delivered_packet(event).and_then(hue_of)}>
                 <button onclick={go}><small>{ number }</small><b>{ title }</b><span>{ detail }</span></button>

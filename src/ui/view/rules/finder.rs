@@ -4,21 +4,21 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::ui::state::find::search::{
-    EVENTS, RUNS, SERVERS, SearchMsg, SearchState, SearchStatus, with_separators,
+    CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
 };
 use crate::ui::state::msg::Msg;
 
 /// Renders the search's limits and status.
 pub fn view(searching: &SearchState, send: &Callback<Msg>) -> Html {
-    let is_running = searching.is_on();
+    let is_running = searching.is_running();
     let rule = searching.latest.as_ref().map(|(rule, _)| rule.id());
     html! {
         <section class={classes!("finder", searching.latest.is_some().then_some("begun"))} aria-label="Search">
             <div class="choices">
                 <h3>{ "Limits for “Find a run that breaks it”" }</h3>
-                { limit_select("Servers", &SERVERS, searching.servers, is_running, send.reform(|n| Msg::Search(SearchMsg::Servers(n)))) }
-                { limit_select("Events", &EVENTS, searching.events, is_running, send.reform(|n| Msg::Search(SearchMsg::Events(n)))) }
-                { limit_select("Runs", &RUNS, searching.runs, is_running, send.reform(|n| Msg::Search(SearchMsg::Runs(n)))) }
+                { limit_select("Servers", &CLUSTER_SIZES, searching.servers, is_running, send.reform(|n| Msg::Search(SearchMsg::Servers(n)))) }
+                { limit_select("Events", &EVENT_LIMITS, searching.events, is_running, send.reform(|n| Msg::Search(SearchMsg::Events(n)))) }
+                { limit_select("Runs", &RUN_LIMITS, searching.runs, is_running, send.reform(|n| Msg::Search(SearchMsg::Runs(n)))) }
             </div>
             <div class="standing">
                 <p role="status">

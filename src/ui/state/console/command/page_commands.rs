@@ -51,7 +51,7 @@ pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
 
 /// Runs `isolate S1` and prints the equivalent `partition` statement.
 fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
-    let Some(Selection::Server(id)) = named(model, name) else { return None };
+    let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
     let statement = actions::to_server(&model.frame.cluster, id, UserAction::Isolate)?;
     print_line(model, LineContent::Asked(text.into()));
     apply::apply_from_ui(model, statement);
@@ -65,7 +65,8 @@ fn run_why(model: &mut Model, text: &str, name: &str) -> bool {
         explain::update(model, ExplainMsg::Told);
         return true;
     }
-    let subject = name.split_whitespace().find_map(|word| named(model, word)).and_then(explain::subject);
+    let subject =
+        name.split_whitespace().find_map(|word| parse_selection(model, word)).and_then(explain::subject);
     subject.into_iter().for_each(|subject| explain::update(model, ExplainMsg::Of(subject)));
     let is_answered = subject.is_some() && model.asked.as_ref().map(|asked| asked.why.subject) == subject;
     if !is_answered {
@@ -75,10 +76,10 @@ fn run_why(model: &mut Model, text: &str, name: &str) -> bool {
 }
 
 /// Parses a name such as `S1`, `c1` or `m17`.
-fn named(model: &Model, word: &str) -> Option<Selection> {
+fn parse_selection(model: &Model, word: &str) -> Option<Selection> {
     let name = word.trim_end_matches('?').to_ascii_lowercase().replace('s', "S");
     let attribute = if name.starts_with('m') { "data-message" } else { "data-server" };
-    highlight::named(model, attribute, &name)
+    highlight::parse_attribute(model, attribute, &name)
 }
 
 /// The error shown when `why` has an unknown subject.
@@ -90,7 +91,7 @@ fn run_go(model: &mut Model, text: &str, place: &str) -> bool {
     match target {
         Some(Destination::To(place)) => seek::go_to(model, place),
         Some(Destination::Step(direction)) => seek::step(model, direction),
-        Some(Destination::Turn(direction)) => seek::go_to_turn(model, direction),
+        Some(Destination::TurningPoint(direction)) => seek::go_to_turn(model, direction),
         Some(Destination::Start) => seek::go_to_start(model),
         Some(Destination::Latest) => seek::go_to_latest(model),
         None => {}
@@ -122,7 +123,7 @@ pub fn usage(line: &str) -> Option<&'static str> {
 }
 
 /// Returns the words of page commands that can come after `before`.
-pub fn offers(before: &str, cluster: &Cluster) -> Vec<String> {
+pub fn completions(before: &str, cluster: &Cluster) -> Vec<String> {
     let words = match before.split_whitespace().collect::<Vec<_>>()[..] {
         [] => vec!["clear", "go", "isolate", "play", "redo", "undo", "why"],
         ["go"] => vec!["start", "end", "next", "previous", "event", "term", "index"],
@@ -140,14 +141,14 @@ pub fn offers(before: &str, cluster: &Cluster) -> Vec<String> {
 }
 
 /// Returns whether a help topic is about the page rather than the script language.
-pub(crate) fn is_of_the_page(topic: &str) -> bool {
+pub(crate) fn is_page_topic(topic: &str) -> bool {
     ["page", "keys", "clear", "go", "isolate", "play", "redo", "undo", "why"]
         .iter()
         .any(|own| topic.eq_ignore_ascii_case(own))
 }
 
 /// The text of `help page`.
-pub(crate) const PAGE: &str = "On this page
+pub(crate) const PAGE_HELP: &str = "On this page
   clear  Empties the console; the run stays as it is.
   go PLACE  Goes there: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go next`, `go previous election`.
   why  Says why it came to what the caption tells; `why S1` why a server is as it is.

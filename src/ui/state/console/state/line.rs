@@ -33,7 +33,7 @@ pub enum LineContent {
     /// A typed statement, with the position of its error if it has one.
     Typed {
         text: String,
-        fault: Option<Fault>,
+        fault: Option<ErrorSpan>,
     },
     /// A typed page command, which does not affect the run.
     Asked(String),
@@ -55,7 +55,7 @@ pub enum LineContent {
 
 /// The position of an error in a typed line, in characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fault {
+pub struct ErrorSpan {
     /// The first column is 1.
     pub column: usize,
     pub length: usize,
@@ -64,7 +64,7 @@ pub struct Fault {
 impl Line {
     /// Returns whether the line comes after the given time or event. Lines with no effect on the run never
     /// do.
-    pub fn is_behind(&self, now: Time, event: EventId) -> bool {
+    pub fn is_after(&self, now: Time, event: EventId) -> bool {
         let did_nothing = matches!(
             self.words,
             LineContent::Asked(_) | LineContent::Error(_) | LineContent::Typed { fault: Some(_), .. }
@@ -79,7 +79,7 @@ impl fmt::Display for Line {
         write!(f, "{undone}")?;
         match &self.words {
             LineContent::Typed { text, fault: None } | LineContent::Asked(text) => f.write_str(text),
-            LineContent::Typed { text, fault: Some(Fault { column, length }) } => {
+            LineContent::Typed { text, fault: Some(ErrorSpan { column, length }) } => {
                 write!(f, "{text}\n{}{}", " ".repeat(column - 1), "^".repeat((*length).max(1)))
             }
             LineContent::Clicked(text) => write!(f, "at {} {text}", clock::milliseconds(self.at)),
@@ -100,7 +100,7 @@ pub fn sync(console: &mut Rc<ConsoleState>, frame: &Frame, now: Time) {
         .iter()
         .enumerate()
         .filter_map(|(place, line)| {
-            let later = !line.undone && line.is_behind(now, event);
+            let later = !line.undone && line.is_after(now, event);
             let said = match &line.words {
                 LineContent::Answer { whose: Some((client, sequence)), said } if !line.undone && !later => {
                     said.changed_status(&frame.cluster, *client, *sequence)
@@ -120,5 +120,13 @@ pub fn sync(console: &mut Rc<ConsoleState>, frame: &Frame, now: Time) {
         if let (LineContent::Answer { said, .. }, Some(new)) = (&mut console.lines[place].words, new) {
             *said = new;
         }
+    }
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Line {
+    pub fn is_behind(&self, now: Time, event: EventId) -> bool {
+        self.is_after(now, event)
     }
 }

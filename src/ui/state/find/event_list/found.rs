@@ -8,7 +8,7 @@ use crate::recording::Player;
 use crate::sim::event::{Event, EventId};
 use crate::ui::state::find::event_list::filter::Filter;
 use crate::ui::state::find::event_list::kind::note_of;
-use crate::ui::state::find::event_list::{EventList, ListedRow, Place, ScanStatus};
+use crate::ui::state::find::event_list::{EventList, ListedRow, RowPosition, ScanStatus};
 use crate::words;
 
 /// Number of rows rendered.
@@ -22,7 +22,7 @@ const FIRST_EVENT: EventId = EventId(1);
 
 /// The matches found so far, and the paging position.
 #[derive(Clone, Debug, Default)]
-pub struct Found {
+pub struct EventMatches {
     /// The matching events, oldest first.
     rows: Vec<ListedRow>,
     scanned: Option<ScannedRange>,
@@ -42,7 +42,7 @@ struct ScannedRange {
     last: (EventId, Time),
 }
 
-impl Found {
+impl EventMatches {
     /// Moves by `by` half pages; negative is earlier.
     pub fn page(&mut self, by: i64) {
         self.offset += by * PAGE_SIZE as i64 / 2;
@@ -174,9 +174,9 @@ impl Found {
         self.first = self.rows.get(begin).map_or(EventId(0), |row| row.event);
         let placed = |(nth, row): (usize, &ListedRow)| {
             let place = match begin + nth + 1 {
-                place if place == here => Place::Here,
-                place if place > here => Place::Ahead,
-                _ => Place::Past,
+                place if place == here => RowPosition::Here,
+                place if place > here => RowPosition::Ahead,
+                _ => RowPosition::Past,
             };
             ListedRow { place, ..row.clone() }
         };
@@ -188,12 +188,12 @@ fn row(event: &Event) -> ListedRow {
     let (text, weight) = (words::caption(event).text, words::weight(event));
     let text = if text.is_empty() { "Marked.".into() } else { text };
     let is_note = note_of(event).is_some();
-    ListedRow { event: event.id, at: event.at, text, weight, is_note, place: Place::Past }
+    ListedRow { event: event.id, at: event.at, text, weight, is_note, place: RowPosition::Past }
 }
 
 // The names of release 0.1.0.
 #[doc(hidden)]
-impl Found {
+impl EventMatches {
     pub fn follow(&mut self, player: &Player, filter: &Filter, may_replay: bool) -> Option<EventList> {
         self.sync(player, filter, may_replay)
     }

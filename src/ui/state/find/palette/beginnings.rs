@@ -38,7 +38,7 @@ fn lessons(model: &Model) -> Vec<Item> {
     lessons.chain(challenges).collect()
 }
 
-fn begin(name: Option<&str>, script: String, play: bool) -> Msg {
+fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
     Msg::Runs(Change::Begin { name: name.map(String::from), script, play })
 }
 
@@ -51,7 +51,7 @@ fn scenarios() -> impl Iterator<Item = Item> {
 
 fn situations() -> impl Iterator<Item = Item> {
     EXAMPLES.iter().map(|example| {
-        let msg = begin(Some(example.title), example.script.into(), false);
+        let msg = start_run_message(Some(example.title), example.script.into(), false);
         Item::new("Runs", format!("Situation: {}", example.title), example.text, msg)
     })
 }
@@ -64,7 +64,7 @@ fn sizes() -> impl Iterator<Item = Item> {
         } else {
             format!("New run with {servers} servers")
         };
-        Item::new("Runs", name, "", begin(None, plan.script(), true))
+        Item::new("Runs", name, "", start_run_message(None, plan.script(), true))
     })
 }
 

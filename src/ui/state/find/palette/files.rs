@@ -22,11 +22,11 @@ pub fn all() -> Vec<Item> {
             Item::new("Files", format!("Save as {word}: {name}"), "", Msg::SavePicture(*view, format))
         })
     });
-    exports.into_iter().chain(pictures).chain(shares()).collect()
+    exports.into_iter().chain(pictures).chain(share_link_items()).collect()
 }
 
 /// Returns the variants of the share link. The default link is in the table of actions.
-fn shares() -> [Item; 4] {
+fn share_link_items() -> [Item; 4] {
     let ways = [
         (Choice::Here, "at its end"),
         (Choice::Play, "playing"),

@@ -47,8 +47,8 @@ pub fn matching<'a, T>(typed: &str, all: &'a [T], name_and_hint: impl Fn(&T) -> 
         fitting.sort_by_key(|(score, _)| Reverse(*score));
         fitting.into_iter().map(|(_, one)| one).collect::<Vec<_>>()
     };
-    let by_words = ranked(by_words);
-    if by_words.is_empty() { ranked(initials) } else { by_words }
+    let by_words = ranked(word_score);
+    if by_words.is_empty() { ranked(initials_score) } else { by_words }
 }
 
 /// Scores one query word against a name and a hint.
@@ -71,7 +71,7 @@ const WORD_START_SCORE: u32 = 40;
 const SUBSTRING_SCORE: u32 = 20;
 const HINT_SCORE: u32 = 10;
 
-fn by_words(word: &str, name: &str, hint: &str) -> Option<u32> {
+fn word_score(word: &str, name: &str, hint: &str) -> Option<u32> {
     let synonym = SYNONYMS.iter().find(|(other, _)| *other == word).map(|(_, ours)| *ours);
     let joined = word.replace('-', "");
     let one = word.strip_suffix('s').filter(|one| one.len() > 2);
@@ -95,7 +95,7 @@ fn starts_a_word(name: &str, at: usize) -> bool {
 }
 
 /// Matches initials, such as `bpv` for `Break persist-vote`.
-fn initials(word: &str, name: &str, _: &str) -> Option<u32> {
+fn initials_score(word: &str, name: &str, _: &str) -> Option<u32> {
     let mut initials =
         name.char_indices().filter(|(at, _)| starts_a_word(name, *at)).map(|(_, letter)| letter);
     word.chars().all(|letter| initials.any(|other| other == letter)).then_some(0)

@@ -30,7 +30,7 @@ pub fn all(model: &Model) -> Vec<Item> {
     let actions = ACTIONS.iter().filter(|action| is_selected || action.group != Group::Servers);
     let mut items: Vec<Item> = actions.map(action_item).collect();
     items.extend(go_to_prompts());
-    items.extend(places::turns());
+    items.extend(places::turning_point_items());
     items.extend(speeds());
     items.extend(cluster.machines.keys().flat_map(|id| server_items(cluster, *id)));
     items.extend(links::all(cluster));

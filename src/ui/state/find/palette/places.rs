@@ -8,20 +8,26 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::find::palette::items::Item;
 use crate::ui::state::msg::Msg;
 
-pub use crate::ui::state::types::place::Place;
+pub use crate::ui::state::types::place::SeekTarget;
 
 /// Returns a "Go to" item for each reading of `typed`. A bare number has several.
 pub fn items(typed: &str) -> Vec<Item> {
-    let item =
-        |(place, name): (Place, String)| Item::new("Time", format!("Go to {name}"), "", Msg::GoTo(place));
+    let item = |(place, name): (SeekTarget, String)| {
+        Item::new("Time", format!("Go to {name}"), "", Msg::GoTo(place))
+    };
     parse_places(typed).into_iter().map(item).collect()
 }
 
 /// Returns items for the next and previous turning point of each kind.
-pub fn turns() -> Vec<Item> {
+pub fn turning_point_items() -> Vec<Item> {
     let both = |sort: Category| {
         [("Next", Direction::Onward), ("Previous", Direction::Back)].map(|(word, direction)| {
-            Item::new("Time", format!("{word} {}", sort.name()), "", Msg::GoTo(Place::Turn(direction, sort)))
+            Item::new(
+                "Time",
+                format!("{word} {}", sort.name()),
+                "",
+                Msg::GoTo(SeekTarget::Turn(direction, sort)),
+            )
         })
     };
     Category::ALL.into_iter().flat_map(both).collect()
@@ -30,9 +36,9 @@ pub fn turns() -> Vec<Item> {
 /// The target of a `go` command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Destination {
-    To(Place),
+    To(SeekTarget),
     Step(Direction),
-    Turn(Direction),
+    TurningPoint(Direction),
     Start,
     Latest,
 }
@@ -42,7 +48,7 @@ pub fn go_message(typed: &str) -> Option<Msg> {
     Some(match parse_destination(typed)? {
         Destination::To(place) => Msg::GoTo(place),
         Destination::Step(direction) => Msg::Step(direction),
-        Destination::Turn(direction) => Msg::Turn(direction),
+        Destination::TurningPoint(direction) => Msg::Turn(direction),
         Destination::Start => Msg::Start,
         Destination::Latest => Msg::Latest,
     })
@@ -61,35 +67,35 @@ pub(crate) fn parse_destination(typed: &str) -> Option<Destination> {
         (_, ["start"]) => Some(Destination::Start),
         (_, ["end"]) => Some(Destination::Latest),
         (Some(direction), [_]) | (Some(direction), [_, "event"]) => Some(Destination::Step(direction)),
-        (Some(direction), [_, "turn"]) => Some(Destination::Turn(direction)),
-        (Some(direction), [_, name]) => Some(Destination::To(Place::Turn(direction, sort(name)?))),
+        (Some(direction), [_, "turn"]) => Some(Destination::TurningPoint(direction)),
+        (Some(direction), [_, name]) => Some(Destination::To(SeekTarget::Turn(direction, sort(name)?))),
         _ => parse_places(typed).first().map(|(place, _)| Destination::To(*place)),
     }
 }
 
-fn parse_places(typed: &str) -> Vec<(Place, String)> {
+fn parse_places(typed: &str) -> Vec<(SeekTarget, String)> {
     let typed = typed.trim().to_ascii_lowercase();
     let typed = typed.strip_prefix("go to ").unwrap_or(&typed);
     let cut = typed.find(|c: char| c.is_ascii_digit()).unwrap_or(typed.len());
     let (word, number) = (typed[..cut].trim(), &typed[cut..]);
     let whole = number.parse::<u64>().ok();
-    let event = whole.map(|number| (Place::Event(EventId(number)), format!("event {number}")));
+    let event = whole.map(|number| (SeekTarget::Event(EventId(number)), format!("event {number}")));
     let term = whole.map(|number| {
         (
-            Place::Term(Term(number)),
+            SeekTarget::Term(Term(number)),
             format!("term {number}, when its leader was elected, or else when it began"),
         )
     });
-    let index =
-        whole.map(|number| (Place::Index(Index(number)), format!("index {number}, when it was committed")));
-    let moment = moment(number).map(|time| (Place::Moment(time), crate::words::moment(time)));
+    let index = whole
+        .map(|number| (SeekTarget::Index(Index(number)), format!("index {number}, when it was committed")));
+    let moment = parse_time(number).map(|time| (SeekTarget::Moment(time), crate::words::moment(time)));
     let fits = |name: &str| word.is_empty() || name.starts_with(word);
     let all = [("time", moment), ("event", event), ("term", term), ("index", index)];
     all.into_iter().filter(|(name, _)| fits(name)).filter_map(|(_, place)| place).collect()
 }
 
 /// Parses a time such as `1.862 s` or `450 ms`. A bare number means seconds.
-fn moment(text: &str) -> Option<Time> {
+fn parse_time(text: &str) -> Option<Time> {
     let end = text.find(|c: char| !(c.is_ascii_digit() || c == '.')).unwrap_or(text.len());
     let (number, unit) = (text[..end].parse::<f64>().ok()?, text[end..].trim());
     let micros = match unit {
@@ -102,17 +108,17 @@ fn moment(text: &str) -> Option<Time> {
 }
 
 /// Seeks to `place`, but not past `latest`. Returns an error message if the run has no such place.
-pub fn go(player: &mut Player, place: Place, latest: Time) -> Result<(), String> {
+pub fn seek_to(player: &mut Player, place: SeekTarget, latest: Time) -> Result<(), String> {
     let event = match place {
-        Place::Moment(time) => {
+        SeekTarget::Moment(time) => {
             player.seek(time.min(latest));
             return Ok(());
         }
-        Place::Turn(..) => return Ok(()),
-        Place::Event(id) => Some(id).filter(|id| *id <= last_event(player, latest)),
-        Place::Term(wanted) => find_turning_point(player, |kind| kind == Kind::Election(wanted))
+        SeekTarget::Turn(..) => return Ok(()),
+        SeekTarget::Event(id) => Some(id).filter(|id| *id <= last_event(player, latest)),
+        SeekTarget::Term(wanted) => find_turning_point(player, |kind| kind == Kind::Election(wanted))
             .or(player.timeline().began(wanted)),
-        Place::Index(wanted) => {
+        SeekTarget::Index(wanted) => {
             find_turning_point(player, |kind| matches!(kind, Kind::Commit(_, index) if index >= wanted))
         }
     };
@@ -133,13 +139,13 @@ fn last_event(player: &mut Player, latest: Time) -> EventId {
     last
 }
 
-fn not_found_message(place: Place) -> String {
+fn not_found_message(place: SeekTarget) -> String {
     match place {
-        Place::Moment(time) => format!("There is no moment {}.", crate::words::moment(time)),
-        Place::Event(EventId(number)) => format!("There is no event {number} in this run so far."),
-        Place::Term(term) => format!("No server was in term {term} so far."),
-        Place::Turn(_, sort) => format!("There is no {} in that direction.", sort.name()),
-        Place::Index(index) => format!("Index {index} is not committed so far."),
+        SeekTarget::Moment(time) => format!("There is no moment {}.", crate::words::moment(time)),
+        SeekTarget::Event(EventId(number)) => format!("There is no event {number} in this run so far."),
+        SeekTarget::Term(term) => format!("No server was in term {term} so far."),
+        SeekTarget::Turn(_, sort) => format!("There is no {} in that direction.", sort.name()),
+        SeekTarget::Index(index) => format!("Index {index} is not committed so far."),
     }
 }
 
@@ -150,11 +156,11 @@ mod tests {
     #[test]
     fn go_arguments_map_to_messages() {
         let check = |typed: &str, msg: Option<Msg>| assert_eq!(go_message(typed), msg, "{typed}");
-        check("1.5 s", Some(Msg::GoTo(Place::Moment(Time(1_500_000)))));
-        check("index 4", Some(Msg::GoTo(Place::Index(Index(4)))));
+        check("1.5 s", Some(Msg::GoTo(SeekTarget::Moment(Time(1_500_000)))));
+        check("index 4", Some(Msg::GoTo(SeekTarget::Index(Index(4)))));
         check("next", Some(Msg::Step(Direction::Onward)));
         check("previous turn", Some(Msg::Turn(Direction::Back)));
-        check("next Election", Some(Msg::GoTo(Place::Turn(Direction::Onward, Category::Election))));
+        check("next Election", Some(Msg::GoTo(SeekTarget::Turn(Direction::Onward, Category::Election))));
         check("end", Some(Msg::Latest));
         check("next nonsense", None);
         check("", None);
@@ -162,21 +168,21 @@ mod tests {
 
     #[test]
     fn parses_times_events_terms_and_indexes() {
-        let check = |typed: &str, expected: &[Place]| {
-            let places: Vec<Place> = parse_places(typed).into_iter().map(|(place, _)| place).collect();
+        let check = |typed: &str, expected: &[SeekTarget]| {
+            let places: Vec<SeekTarget> = parse_places(typed).into_iter().map(|(place, _)| place).collect();
             assert_eq!(places, expected, "{typed}");
         };
-        check("1.862 s", &[Place::Moment(Time(1_862_000))]);
-        check("450ms", &[Place::Moment(Time(450_000))]);
-        check("go to 1.5", &[Place::Moment(Time(1_500_000))]);
-        check("Event 12", &[Place::Event(EventId(12))]);
-        check("term 3", &[Place::Term(Term(3))]);
-        check("i4", &[Place::Index(Index(4))]);
+        check("1.862 s", &[SeekTarget::Moment(Time(1_862_000))]);
+        check("450ms", &[SeekTarget::Moment(Time(450_000))]);
+        check("go to 1.5", &[SeekTarget::Moment(Time(1_500_000))]);
+        check("Event 12", &[SeekTarget::Event(EventId(12))]);
+        check("term 3", &[SeekTarget::Term(Term(3))]);
+        check("i4", &[SeekTarget::Index(Index(4))]);
         let any = [
-            Place::Moment(Time(7_000_000)),
-            Place::Event(EventId(7)),
-            Place::Term(Term(7)),
-            Place::Index(Index(7)),
+            SeekTarget::Moment(Time(7_000_000)),
+            SeekTarget::Event(EventId(7)),
+            SeekTarget::Term(Term(7)),
+            SeekTarget::Index(Index(7)),
         ];
         check("7", &any);
         check("kill s1", &[]);

@@ -190,6 +190,6 @@ pub(crate) fn open_script_case(model: &mut Model, text: &str, place: usize) -> R
         sources.skip(first).map(|source| (source.number, source.text.clone())).collect();
     let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();
     let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), place));
-    script_runner::begin(model, ScriptRunner { cases, ..ScriptRunner::of(setup, said) });
+    script_runner::open_and_run(model, ScriptRunner { cases, ..ScriptRunner::of(setup, said) });
     Ok(())
 }
