@@ -72,12 +72,16 @@ pub mod app {
     pub mod learning {
         pub use crate::ui::browser::lessons::read_file;
         pub use crate::ui::state::lesson::LessonState as Learning;
-        pub use crate::ui::state::lesson::loading::Load;
+        pub use crate::ui::state::lesson::loading::LoadState as Load;
         pub use crate::ui::state::lesson::opening::{on_run_replaced as left, open};
-        pub use crate::ui::state::lesson::place::{Answer, Place, Solution};
+        pub use crate::ui::state::lesson::place::{
+            AnswerState as Answer, SolutionState as Solution, StepState as Place,
+        };
         pub use crate::ui::state::lesson::update::{LessonMsg as Learn, update as learn};
         pub mod data {
-            pub use crate::ui::state::lesson::data::read::{index, lesson, passage, sheet, words};
+            pub use crate::ui::state::lesson::data::read::{
+                definitions as words, index, lesson, passage, sheet,
+            };
             pub use crate::ui::state::lesson::data::{
                 Ask, Choice, Definitions as Words, Index, IndexEntry as Listed, Lesson, Part, Sheet, Step,
                 Task,
@@ -92,16 +96,24 @@ pub mod app {
             pub use crate::ui::state::lesson::link::Link;
         }
         pub mod place {
-            pub use crate::ui::state::lesson::place::{Answer, Place, Solution};
+            pub use crate::ui::state::lesson::place::{
+                AnswerState as Answer, SolutionState as Solution, StepState as Place,
+            };
         }
         pub mod progress {
-            pub use crate::ui::state::lesson::progress::{MARK, Mark, Progress};
+            pub use crate::ui::state::lesson::progress::{
+                FILE_HEADER as MARK, Progress, StepOutcome as Mark,
+            };
         }
         pub mod show {
-            pub use crate::ui::state::lesson::show::{Stretch, advance, finish, is_under_way, reach};
+            pub use crate::ui::state::lesson::show::{
+                Stretch, advance, finish, is_under_way, play_to as reach,
+            };
         }
         pub mod stage {
-            pub use crate::ui::state::lesson::stage::{Moment, Staged, before, stage};
+            pub use crate::ui::state::lesson::stage::{
+                Moment, StagedRun as Staged, earlier_scripts as before, stage,
+            };
         }
         pub mod steps {
             pub use crate::ui::state::lesson::steps::{

@@ -30,11 +30,11 @@ pub(crate) mod update;
 
 use std::rc::Rc;
 
-pub use crate::ui::state::lesson::loading::Load;
+pub use crate::ui::state::lesson::loading::LoadState;
 pub(crate) use crate::ui::state::lesson::loading::reload;
-pub(crate) use crate::ui::state::lesson::opening::{ask_for_list, reload_course};
 pub use crate::ui::state::lesson::opening::{on_run_replaced, open};
-pub use crate::ui::state::lesson::place::{Answer, Place, Solution};
+pub(crate) use crate::ui::state::lesson::opening::{reload_course, request_index};
+pub use crate::ui::state::lesson::place::{AnswerState, SolutionState, StepState};
 pub(crate) use crate::ui::state::lesson::progress_file::import_opened_file;
 pub use crate::ui::state::lesson::update::{LessonMsg, update};
 
@@ -43,6 +43,6 @@ use crate::ui::state::model::Model;
 pub use crate::ui::state::types::lesson::LessonState;
 
 /// Returns the lessons' state for modification.
-fn edit(model: &mut Model) -> &mut LessonState {
+fn state_mut(model: &mut Model) -> &mut LessonState {
     Rc::make_mut(&mut model.learning)
 }

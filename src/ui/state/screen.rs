@@ -106,7 +106,7 @@ pub(crate) fn show(model: &mut Model, dialog: Dialog) {
     model.runs.is_too_large = !runs::is_storable(model);
     model.screen.dialog = Some(dialog);
     if dialog == Dialog::Palette {
-        lesson::ask_for_list(model);
+        lesson::request_index(model);
         model.palette = Rc::new(Palette::of(model));
     }
 }

@@ -25,10 +25,10 @@ use crate::script::{Line, parse_line};
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::lesson::data::Part;
-use crate::ui::state::lesson::place::Answer;
+use crate::ui::state::lesson::place::AnswerState;
 use crate::ui::state::lesson::preview::LessonPreview;
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::lesson::{LessonState, Load, steps};
+use crate::ui::state::lesson::{LessonState, LoadState, steps};
 use crate::ui::state::msg::Msg;
 
 /// The DOM id of the feedback on an answer or task.
@@ -62,7 +62,7 @@ pub fn Panel(props: &Props) -> Html {
     let learning = &*props.learning;
     let send = props.send.clone();
     // Scrolls the feedback into view. In a presentation the question too, because a clicker can't scroll.
-    let is_told = matches!(learning.at.answer, Answer::Told(..)) || learning.at.reached.is_some();
+    let is_told = matches!(learning.at.answer, AnswerState::Told(..)) || learning.at.reached.is_some();
     let is_asked = learning.at.shown && learning.step().is_some();
     use_effect_with((learning.at.step, is_told, is_asked), |(_, is_told, is_asked)| {
         if *is_told || *is_asked && is_presented() {
@@ -74,7 +74,7 @@ pub fn Panel(props: &Props) -> Html {
             scroll_into_view(VERDICT);
         }
     });
-    let is_listing = learning.link.is_none() && matches!(learning.index, Load::Here(_));
+    let is_listing = learning.link.is_none() && matches!(learning.index, LoadState::Here(_));
     use_effect_with((learning.link.clone(), learning.is_staged(), is_listing), |_| {
         focus_heading();
     });

@@ -3,15 +3,15 @@
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::ui::state::lesson::data::{AnswerMethod, Ask, Part};
-use crate::ui::state::lesson::place::Answer;
+use crate::ui::state::lesson::place::AnswerState;
 use crate::ui::state::lesson::steps::predict;
-use crate::ui::state::lesson::{edit, show};
+use crate::ui::state::lesson::{show, state_mut};
 use crate::ui::state::model::Model;
 
 /// Returns the question that is open, if it is answered in this way.
 fn open_question(model: &Model, by: AnswerMethod) -> Option<&Ask> {
     let learning = &*model.learning;
-    let is_open = learning.is_staged() && learning.at.answer == Answer::Open;
+    let is_open = learning.is_staged() && learning.at.answer == AnswerState::Open;
     match learning.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) if is_open && ask.by == by => Some(ask),
         _ => None,
@@ -25,12 +25,12 @@ pub(crate) fn press_server(model: &mut Model, id: ServerId) -> bool {
         return true;
     }
     if open_question(model, AnswerMethod::Servers).is_some() {
-        pick(model, id);
+        toggle_pick(model, id);
         return true;
     }
     let Some(ask) = open_question(model, AnswerMethod::Server) else { return false };
     let choice = ask.choice_of_server(id);
-    edit(model).at.pressed = Some(id);
+    state_mut(model).at.pressed = Some(id);
     predict(model, choice);
     true
 }
@@ -38,14 +38,14 @@ pub(crate) fn press_server(model: &mut Model, id: ServerId) -> bool {
 /// Returns whether this server was pressed as the answer, and the run is still showing what happens.
 fn is_same_press(model: &Model, id: ServerId) -> bool {
     let at = &model.learning.at;
-    at.pressed == Some(id) && matches!(at.answer, Answer::Given(_)) && show::is_under_way(model)
+    at.pressed == Some(id) && matches!(at.answer, AnswerState::Given(_)) && show::is_under_way(model)
 }
 
 /// Keeps a double click on the answer from crashing that server.
 ///
 /// # Errors
 /// If the statement is what a double click does, and the server is the answer that is being shown.
-pub(crate) fn guard(model: &Model, statement: &Statement) -> Result<(), String> {
+pub(crate) fn reject_double_click_on_answer(model: &Model, statement: &Statement) -> Result<(), String> {
     match statement {
         Statement::Kill(id) | Statement::Start(id) if is_same_press(model, *id) => {
             Err(format!("{id} was your answer. Watch what happens first"))
@@ -64,16 +64,16 @@ pub(crate) fn type_number(model: &mut Model, text: &str) {
     let Some(ask) = open_question(model, AnswerMethod::Number) else { return };
     let number = text.trim().parse::<u64>().ok();
     let choice = number.and_then(|number| ask.choice_of_number(number));
-    edit(model).at.typed = Some(text.trim().to_string()).filter(|text| !text.is_empty());
+    state_mut(model).at.typed = Some(text.trim().to_string()).filter(|text| !text.is_empty());
     if number.is_some() {
         predict(model, choice);
     }
 }
 
 /// Adds a server to the answer, or removes it if it is there.
-pub(crate) fn pick(model: &mut Model, id: ServerId) {
+pub(crate) fn toggle_pick(model: &mut Model, id: ServerId) {
     if open_question(model, AnswerMethod::Servers).is_some() {
-        let picked = edit(model).at.picked.get_or_insert_default();
+        let picked = state_mut(model).at.picked.get_or_insert_default();
         if !picked.remove(&id) {
             picked.insert(id);
         }
@@ -83,7 +83,7 @@ pub(crate) fn pick(model: &mut Model, id: ServerId) {
 /// Adds a server to the answer, unless it is there already.
 pub(crate) fn add_pick(model: &mut Model, id: ServerId) {
     if picked_servers(model).is_some_and(|picked| !picked.contains(&id)) {
-        pick(model, id);
+        toggle_pick(model, id);
     }
 }
 
@@ -98,6 +98,6 @@ pub(crate) fn answer_picked(model: &mut Model) {
     let Some(ask) = open_question(model, AnswerMethod::Servers) else { return };
     let picked = model.learning.at.picked.clone().unwrap_or_default();
     let choice = ask.choice_of_servers(&picked);
-    edit(model).at.picked = Some(picked);
+    state_mut(model).at.picked = Some(picked);
     predict(model, choice);
 }

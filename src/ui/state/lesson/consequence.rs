@@ -16,7 +16,7 @@ use crate::ui::state::lesson::stage::Moment;
 use crate::ui::state::lesson::sync::count_actions;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::seek::sync_with_player;
-use crate::ui::state::types::stretch::Shows;
+use crate::ui::state::types::stretch::StretchKind;
 
 /// Time runs at least this long, so that something visibly happens.
 const MIN_TIME: Micros = Micros(100_000);
@@ -29,7 +29,7 @@ const MAX_EVENTS: usize = 4_000;
 
 /// What to wait for after a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Answer {
+enum AwaitedEffect {
     /// The client was told what became of its operation.
     Client(ClientId),
     /// Every running server has a leader that it can talk to.
@@ -40,18 +40,18 @@ enum Answer {
     Nothing,
 }
 
-impl Answer {
-    fn expected_for(statement: &Statement) -> Answer {
+impl AwaitedEffect {
+    fn expected_for(statement: &Statement) -> AwaitedEffect {
         match statement {
-            Statement::Ask { client, .. } => Answer::Client(*client),
-            Statement::Deliver(_) | Statement::Settle(_) => Answer::Delivery,
+            Statement::Ask { client, .. } => AwaitedEffect::Client(*client),
+            Statement::Deliver(_) | Statement::Settle(_) => AwaitedEffect::Delivery,
             Statement::Note(_)
             | Statement::Drop(_)
             | Statement::Delay(..)
             | Statement::Duplicate(_)
             | Statement::Hold(_)
             | Statement::Real(_)
-            | Statement::Sync(_) => Answer::Nothing,
+            | Statement::Sync(_) => AwaitedEffect::Nothing,
             Statement::Set(_)
             | Statement::Break(_)
             | Statement::Mend(_)
@@ -79,18 +79,18 @@ impl Answer {
             | Statement::Snapshot(_)
             | Statement::Release(_)
             | Statement::Send(_)
-            | Statement::Load { .. } => Answer::Cluster,
+            | Statement::Load { .. } => AwaitedEffect::Cluster,
         }
     }
 
     fn has_arrived(self, cluster: &Cluster, since: Time) -> bool {
         match self {
-            Answer::Client(id) => cluster
+            AwaitedEffect::Client(id) => cluster
                 .clients
                 .get(&id)
                 .is_none_or(|client| client.open.is_none() && client.waiting.is_empty()),
-            Answer::Cluster => cluster.now >= since + MIN_TIME && has_settled(cluster),
-            Answer::Delivery | Answer::Nothing => true,
+            AwaitedEffect::Cluster => cluster.now >= since + MIN_TIME && has_settled(cluster),
+            AwaitedEffect::Delivery | AwaitedEffect::Nothing => true,
         }
     }
 }
@@ -105,40 +105,40 @@ fn has_settled(cluster: &Cluster) -> bool {
 }
 
 /// Shows the effect of a statement that just ran. `before` is the last event before it.
-pub(crate) fn show(model: &mut Model, statement: &Statement, before: EventId) {
+pub(crate) fn show_effect(model: &mut Model, statement: &Statement, before: EventId) {
     let is_busy = model.playback.playing || model.hurries || script_runner::is_running(model);
     let learning = &model.learning;
     if is_busy || learning.lesson.is_none() && learning.sheet.is_none() {
         return;
     }
     let goal = learning.task().filter(|_| learning.is_staged() && learning.at.reached.is_none());
-    let answer = Answer::expected_for(statement);
+    let answer = AwaitedEffect::expected_for(statement);
     let here = model.player.place();
     let (shows, events, end) = match answer {
-        Answer::Nothing => return,
-        Answer::Delivery => {
+        AwaitedEffect::Nothing => return,
+        AwaitedEffect::Delivery => {
             let done = model.player.events().iter().filter(|event| event.id > before);
-            (Shows::Delivery, done.cloned().collect(), here)
+            (StretchKind::Delivery, done.cloned().collect(), here)
         }
-        Answer::Client(_) | Answer::Cluster if stays_paused(model, answer) => return,
-        Answer::Client(_) | Answer::Cluster => {
+        AwaitedEffect::Client(_) | AwaitedEffect::Cluster if stays_paused(model, answer) => return,
+        AwaitedEffect::Client(_) | AwaitedEffect::Cluster => {
             let (events, end) = play_ahead(&model.player, answer, goal);
-            (Shows::Answer, events, end)
+            (StretchKind::ActionEffect, events, end)
         }
     };
-    let rewind_to = (shows == Shows::Delivery).then_some(before);
+    let rewind_to = (shows == StretchKind::Delivery).then_some(before);
     play(model, shows, &events, end, rewind_to);
 }
 
 /// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
-pub(crate) fn wait(model: &mut Model) {
+pub(crate) fn let_time_pass(model: &mut Model) {
     prepare_for_action(model);
-    let (events, end) = play_ahead(&model.player, Answer::Cluster, model.learning.task());
-    play(model, Shows::Answer, &events, end, None);
+    let (events, end) = play_ahead(&model.player, AwaitedEffect::Cluster, model.learning.task());
+    play(model, StretchKind::ActionEffect, &events, end, None);
 }
 
 /// Starts to show events. If they have already happened, `rewind_to` is the event before them.
-fn play(model: &mut Model, shows: Shows, events: &[Event], end: Moment, rewind_to: Option<EventId>) {
+fn play(model: &mut Model, shows: StretchKind, events: &[Event], end: Moment, rewind_to: Option<EventId>) {
     let here = model.player.place();
     let stretch = model.stretch.take().unwrap_or_else(|| Stretch::empty(here));
     if events.is_empty() {
@@ -156,7 +156,7 @@ fn play(model: &mut Model, shows: Shows, events: &[Event], end: Moment, rewind_t
 
 /// Returns what happens until the answer is there, and when that is. If the goal comes by itself soon after, the answer is
 /// that.
-fn play_ahead(player: &Player, answer: Answer, goal: Option<&Task>) -> (Vec<Event>, Moment) {
+fn play_ahead(player: &Player, answer: AwaitedEffect, goal: Option<&Task>) -> (Vec<Event>, Moment) {
     let mut ahead = player.clone();
     let since = ahead.now();
     let is_reached =
@@ -182,12 +182,12 @@ fn play_ahead(player: &Player, answer: Answer, goal: Option<&Task>) -> (Vec<Even
 
 /// Returns whether a challenge stays paused: its timers are off, or its solution takes further actions at this moment.
 /// With timers on, a client's request always gets its answer.
-fn stays_paused(model: &Model, answer: Answer) -> bool {
+fn stays_paused(model: &Model, answer: AwaitedEffect) -> bool {
     let Some(sheet) = model.learning.sheet.as_ref().filter(|_| model.learning.is_staged()) else {
         return false;
     };
     let is_by_hand = !model.player.checked().cluster.settings.timers;
-    is_by_hand || answer == Answer::Cluster && count_actions(model) < count_first_actions(sheet)
+    is_by_hand || answer == AwaitedEffect::Cluster && count_actions(model) < count_first_actions(sheet)
 }
 
 /// Returns how many actions the solution takes before it lets time pass.
@@ -202,7 +202,7 @@ pub(crate) fn prepare_for_action(model: &mut Model) {
         return;
     }
     match model.stretch.take() {
-        Some(stretch) if stretch.shows == Shows::Answer => {
+        Some(stretch) if stretch.shows == StretchKind::ActionEffect => {
             model.stretch = Some(stretch.cut_at(model.player.place()));
             model.playback.playing = false;
         }
@@ -215,7 +215,7 @@ pub(crate) fn prepare_for_action(model: &mut Model) {
 
 /// Skips to the end of a delivery, so that the next typed line sees its result.
 pub(crate) fn finish_delivery(model: &mut Model) {
-    let is_delivery = model.stretch.as_ref().is_some_and(|stretch| stretch.shows == Shows::Delivery);
+    let is_delivery = model.stretch.as_ref().is_some_and(|stretch| stretch.shows == StretchKind::Delivery);
     if is_delivery && show::is_under_way(model) {
         show::finish(model);
     }

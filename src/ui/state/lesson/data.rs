@@ -4,7 +4,7 @@ pub(crate) mod read;
 
 use std::collections::BTreeMap;
 
-pub use crate::ui::state::lesson::data::read::{index, lesson, passage, sheet, words};
+pub use crate::ui::state::lesson::data::read::{definitions, index, lesson, passage, sheet};
 
 pub use crate::lesson::data::{AnswerMethod, Ask, Choice, Dial, Lesson, Part, Sheet, Step, Task};
 

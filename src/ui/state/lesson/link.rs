@@ -10,7 +10,7 @@ pub struct Link {
 }
 
 /// The prefix of a challenge's file name.
-const CHALLENGE: &str = "challenge-";
+const CHALLENGE_PREFIX: &str = "challenge-";
 
 impl Link {
     /// Returns the link to a lesson or one of its steps.
@@ -20,7 +20,7 @@ impl Link {
 
     /// Returns the link to a challenge.
     pub fn challenge(id: &str) -> Link {
-        Link { file: format!("{CHALLENGE}{id}"), step: None }
+        Link { file: format!("{CHALLENGE_PREFIX}{id}"), step: None }
     }
 
     /// Parses an address's fragment. `None` if it names no lesson or challenge.
@@ -30,7 +30,7 @@ impl Link {
         let fragment = fragment.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '>']);
         let of = |key: &str| {
             let mut pairs = fragment.split('&').filter_map(|pair| pair.split_once('='));
-            pairs.find(|(name, value)| *name == key && is_name(value)).map(|(_, value)| value)
+            pairs.find(|(name, value)| *name == key && is_safe_name(value)).map(|(_, value)| value)
         };
         match (of("lesson"), of("challenge")) {
             (Some(id), _) => Some(Link::lesson(id, of("step"))),
@@ -41,7 +41,7 @@ impl Link {
 
     /// Returns the challenge's name, or `None` for a lesson.
     pub fn to_challenge(&self) -> Option<&str> {
-        self.file.strip_prefix(CHALLENGE)
+        self.file.strip_prefix(CHALLENGE_PREFIX)
     }
 
     /// Returns the link as a fragment, with its `#`.
@@ -55,7 +55,7 @@ impl Link {
 }
 
 /// Returns whether a name is safe to use in a file's address.
-pub(crate) fn is_name(value: &str) -> bool {
+pub(crate) fn is_safe_name(value: &str) -> bool {
     let may_stand = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
     !value.is_empty() && value.chars().all(may_stand)
 }

@@ -5,16 +5,16 @@ use std::rc::Rc;
 use crate::lesson::data::ALL_CHALLENGES;
 use crate::ui::state::find::palette;
 use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::lesson::{data, edit, results, review, steps};
+use crate::ui::state::lesson::{data, results, review, state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 
-pub use crate::ui::state::types::lesson::Load;
+pub use crate::ui::state::types::lesson::LoadState;
 
 /// Requests a file, preferring the drafts if they have it.
 pub(crate) fn fetch(model: &mut Model, file: &str) {
     if let Some(text) = model.drafts.as_ref().and_then(|drafts| drafts.file(file)).cloned() {
-        return loaded(model, file, Ok(text));
+        return on_file_loaded(model, file, Ok(text));
     }
     model.errands.push(SideEffect::Learn(LessonEffect::Fetch(file.into())));
 }
@@ -22,29 +22,30 @@ pub(crate) fn fetch(model: &mut Model, file: &str) {
 /// Reloads the lists and the open lesson, because the drafts have changed.
 pub(crate) fn reload(model: &mut Model) {
     let link = model.learning.link.clone();
-    let learning = edit(model);
-    (learning.glossary, learning.misconceptions, learning.trouble) = (Load::Not, Load::Not, None);
-    learning.index = Load::Coming;
+    let learning = state_mut(model);
+    (learning.glossary, learning.misconceptions, learning.trouble) = (LoadState::Not, LoadState::Not, None);
+    learning.index = LoadState::Coming;
     (learning.lesson, learning.sheet) = (None, None);
-    (learning.editions, learning.results, learning.is_review) = (Load::Not, None, false);
+    (learning.editions, learning.results, learning.is_review) = (LoadState::Not, None, false);
     fetch(model, "index");
     link.into_iter().for_each(|link| fetch(model, &link.file));
 }
 
 /// Handles a file that has arrived or failed to load.
-pub(crate) fn loaded(model: &mut Model, file: &str, text: Result<String, String>) {
-    fn load<T>(text: Result<String, String>, read: fn(&str) -> Result<T, String>) -> Load<T> {
-        text.and_then(|text| read(&text)).map_or_else(Load::Failed, |here| Load::Here(Rc::new(here)))
+pub(crate) fn on_file_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
+    fn load<T>(text: Result<String, String>, read: fn(&str) -> Result<T, String>) -> LoadState<T> {
+        text.and_then(|text| read(&text))
+            .map_or_else(LoadState::Failed, |here| LoadState::Here(Rc::new(here)))
     }
     match file {
         "index" => {
-            edit(model).index = load(text, data::index);
+            state_mut(model).index = load(text, data::index);
             palette::rebuild(model);
             review::open_daily_if_wanted(model);
         }
-        "glossary" => edit(model).glossary = load(text, data::words),
-        "misconceptions" => edit(model).misconceptions = load(text, data::words),
-        ALL_CHALLENGES => edit(model).editions = load(text, data::read::parse),
+        "glossary" => state_mut(model).glossary = load(text, data::definitions),
+        "misconceptions" => state_mut(model).misconceptions = load(text, data::definitions),
+        ALL_CHALLENGES => state_mut(model).editions = load(text, data::read::parse),
         _ => {
             review::prepare_review(model, file, text.as_deref().ok());
             steps::on_loaded(model, file, text);
@@ -54,27 +55,27 @@ pub(crate) fn loaded(model: &mut Model, file: &str, text: Result<String, String>
 
 /// Requests everything again that failed to load.
 pub(crate) fn retry(model: &mut Model) {
-    let learning = edit(model);
+    let learning = state_mut(model);
     learning.trouble = None;
     let mut files = Vec::new();
-    if matches!(learning.index, Load::Failed(_)) {
-        learning.index = Load::Coming;
+    if matches!(learning.index, LoadState::Failed(_)) {
+        learning.index = LoadState::Coming;
         files.push("index".to_string());
     }
     files.extend(steps::pending_file(learning));
     files.iter().for_each(|file| fetch(model, file));
     results::load_editions(model);
     let aside = model.learning.aside.clone();
-    aside.into_iter().for_each(|(list, name)| explain(model, list, name));
+    aside.into_iter().for_each(|(list, name)| open_definition(model, list, name));
 }
 
 /// Opens an entry of the glossary or the misconceptions, loading that list if needed.
-pub(crate) fn explain(model: &mut Model, list: &'static str, name: String) {
-    let learning = edit(model);
+pub(crate) fn open_definition(model: &mut Model, list: &'static str, name: String) {
+    let learning = state_mut(model);
     learning.aside = Some((list, name));
     let words = if list == "glossary" { &mut learning.glossary } else { &mut learning.misconceptions };
-    if matches!(words, Load::Not | Load::Failed(_)) {
-        *words = Load::Coming;
+    if matches!(words, LoadState::Not | LoadState::Failed(_)) {
+        *words = LoadState::Coming;
         fetch(model, list);
     }
 }

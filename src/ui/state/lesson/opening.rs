@@ -2,9 +2,9 @@
 
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::loading::{Load, fetch, reload};
-use crate::ui::state::lesson::place::Place;
-use crate::ui::state::lesson::{LessonState, edit, steps};
+use crate::ui::state::lesson::loading::{LoadState, fetch, reload};
+use crate::ui::state::lesson::place::StepState;
+use crate::ui::state::lesson::{LessonState, state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
@@ -15,13 +15,13 @@ use crate::ui::state::screen::Rail;
 /// Shows the panel, and loads the list if it is not there.
 pub(crate) fn show_panel(model: &mut Model) {
     model.screen.show_rail(Rail::Learn);
-    ask_for_list(model);
+    request_index(model);
 }
 
 /// Loads the list if needed. The panel and the palette both use it.
-pub(crate) fn ask_for_list(model: &mut Model) {
-    if matches!(model.learning.index, Load::Not) {
-        edit(model).index = Load::Coming;
+pub(crate) fn request_index(model: &mut Model) {
+    if matches!(model.learning.index, LoadState::Not) {
+        state_mut(model).index = LoadState::Coming;
         fetch(model, "index");
     }
 }
@@ -42,7 +42,7 @@ pub fn open(model: &mut Model, link: Link) {
         return steps::open_step(model, step);
     }
     if set_own_run_aside(model) {
-        edit(model).link = Some(link.clone());
+        state_mut(model).link = Some(link.clone());
         fetch(model, &link.file);
     }
 }
@@ -55,9 +55,9 @@ pub(crate) fn set_own_run_aside(model: &mut Model) -> bool {
     }
     save_own_run(model);
     model.stretch = None;
-    let learning = edit(model);
+    let learning = state_mut(model);
     (learning.lesson, learning.sheet, learning.trouble, learning.aside) = (None, None, None, None);
-    (learning.listed, learning.at) = (false, Place::default());
+    (learning.listed, learning.at) = (false, StepState::default());
     (learning.results, learning.is_review) = (None, false);
     true
 }
@@ -68,7 +68,7 @@ fn save_own_run(model: &mut Model) {
         return;
     }
     let before = runs::set_aside(model);
-    edit(model).before = Some(before);
+    state_mut(model).before = Some(before);
 }
 
 /// Returns to the list, and restores the learner's own run.
@@ -77,9 +77,9 @@ pub(crate) fn leave(model: &mut Model) {
         return;
     }
     let before = {
-        let learning = edit(model);
+        let learning = state_mut(model);
         (learning.link, learning.lesson, learning.sheet) = (None, None, None);
-        (learning.trouble, learning.aside, learning.at) = (None, None, Place::default());
+        (learning.trouble, learning.aside, learning.at) = (None, None, StepState::default());
         (learning.results, learning.is_review) = (None, false);
         learning.before.take()
     };
@@ -95,13 +95,13 @@ pub(crate) fn leave(model: &mut Model) {
 /// Records that another run has replaced the step's run.
 pub fn on_run_replaced(model: &mut Model) {
     if model.learning.is_staged() {
-        edit(model).at.away = true;
+        state_mut(model).at.away = true;
     }
     model.stretch = None;
 }
 
 /// Returns the name under which a step's run is saved when the learner takes it over.
-fn own_name(learning: &LessonState) -> String {
+fn adopted_run_name(learning: &LessonState) -> String {
     match (&learning.lesson, &learning.sheet) {
         (Some(lesson), _) => format!("{}, step {}", lesson.title, learning.at.step + 1),
         (None, Some(sheet)) => sheet.challenge.title.clone(),
@@ -114,10 +114,10 @@ pub(crate) fn adopt_run(model: &mut Model) {
     if !model.learning.is_staged() {
         return;
     }
-    edit(model).at.away = true;
+    state_mut(model).at.away = true;
     (model.playback.playing, model.stretch) = (false, None);
     model.player.wait_for(Vec::new());
-    model.runs.name = model.runs.unique_name(&own_name(&model.learning));
+    model.runs.name = model.runs.unique_name(&adopted_run_name(&model.learning));
     model.runs.seen.set(None);
     runs::schedule_save(model);
 }

@@ -7,14 +7,14 @@ use crate::raft::ServerId;
 
 /// The open step, and what the learner has done in it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Place {
+pub struct StepState {
     /// The step, from 0.
     pub step: usize,
     /// Whether the step's stretch has played to its end.
     pub shown: bool,
     /// The text of the latest cue.
     pub remark: Option<String>,
-    pub answer: Answer,
+    pub answer: AnswerState,
     /// The text typed as a numeric answer.
     pub typed: Option<String>,
     /// The server that was pressed as the answer.
@@ -27,7 +27,7 @@ pub struct Place {
     pub(crate) unmet_goals: Vec<usize>,
     /// How many hints are shown.
     pub hints: usize,
-    pub solution: Solution,
+    pub solution: SolutionState,
     /// How many actions were taken.
     pub actions: usize,
     /// Once the goal is reached: the grade and a challenge's code, or why the attempt doesn't count.
@@ -37,10 +37,10 @@ pub struct Place {
     /// The number of recorded statements before the learner's first action.
     pub(crate) first: usize,
     /// The revision of the run in which the goal was last reached.
-    pub(crate) vain: u32,
+    pub(crate) goal_reached_revision: u32,
 }
 
-impl Place {
+impl StepState {
     /// Returns whether a server or a number was given as the answer. If no choice was chosen, it is none of them.
     pub fn is_answered_freely(&self) -> bool {
         self.typed.is_some() || self.pressed.is_some() || self.picked.is_some()
@@ -49,7 +49,7 @@ impl Place {
 
 /// The state of a question.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Answer {
+pub enum AnswerState {
     /// Not answered yet.
     #[default]
     Open,
@@ -61,7 +61,7 @@ pub enum Answer {
 
 /// How much of the solution the learner has seen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Solution {
+pub enum SolutionState {
     #[default]
     Closed,
     /// Its script is shown.

@@ -16,7 +16,7 @@ pub use crate::ui::state::types::lesson_preview::{LessonPreview, PreviewMsg};
 /// Handles a message about the drafts.
 pub fn update(model: &mut Model, draft: PreviewMsg) {
     match draft {
-        PreviewMsg::Read(report) => read(model, &report),
+        PreviewMsg::Read(report) => on_folder_read(model, &report),
         PreviewMsg::Judged(report) => show_preview(model, report.as_deref()),
         PreviewMsg::Leave => {
             model.drafts = None;
@@ -26,7 +26,7 @@ pub fn update(model: &mut Model, draft: PreviewMsg) {
     }
 }
 
-fn read(model: &mut Model, report: &str) {
+fn on_folder_read(model: &mut Model, report: &str) {
     let value: Value = serde_json::from_str(report).unwrap_or_default();
     let name = value["name"].as_str().unwrap_or("lessons").to_string();
     let drafts = model.drafts.get_or_insert_default();

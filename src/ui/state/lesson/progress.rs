@@ -9,16 +9,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::ui::state::lesson::link::is_name;
+use crate::ui::state::lesson::link::is_safe_name;
 
 /// The first line of a progress file.
-pub const MARK: &str = "# Progress in the lessons of Raftarium";
+pub const FILE_HEADER: &str = "# Progress in the lessons of Raftarium";
 
 /// The steps that a learner has opened and the challenges they have solved.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// The steps that were seen, by lesson and step.
-    steps: BTreeMap<(String, String), Mark>,
+    steps: BTreeMap<(String, String), StepOutcome>,
     /// The best solution of each challenge: its number of actions, and its code.
     solved: BTreeMap<String, (usize, String)>,
     /// Missed questions that were answered correctly when they were asked again.
@@ -27,7 +27,7 @@ pub struct Progress {
 
 /// The outcome of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Mark {
+pub enum StepOutcome {
     /// The step was opened.
     Seen,
     /// The first answer was wrong.
@@ -36,13 +36,14 @@ pub enum Mark {
     Right,
 }
 
-const MARKS: [(Mark, &str); 3] = [(Mark::Seen, "seen"), (Mark::Wrong, "wrong"), (Mark::Right, "right")];
+const OUTCOME_NAMES: [(StepOutcome, &str); 3] =
+    [(StepOutcome::Seen, "seen"), (StepOutcome::Wrong, "wrong"), (StepOutcome::Right, "right")];
 
 impl Progress {
     /// Records a step's outcome. Only the first answer counts.
-    pub fn note(&mut self, lesson: &str, step: &str, mark: Mark) {
+    pub fn note(&mut self, lesson: &str, step: &str, mark: StepOutcome) {
         let known = self.steps.entry((lesson.into(), step.into())).or_insert(mark);
-        if *known == Mark::Seen {
+        if *known == StepOutcome::Seen {
             *known = mark;
         }
     }
@@ -56,15 +57,15 @@ impl Progress {
     }
 
     /// Returns a step's outcome, or `None` if it was never opened.
-    pub fn of(&self, lesson: &str, step: &str) -> Option<Mark> {
+    pub fn of(&self, lesson: &str, step: &str) -> Option<StepOutcome> {
         self.steps.get(&(lesson.to_string(), step.to_string())).copied()
     }
 
     /// Returns the lesson and step of each question that was answered wrongly and not yet put right.
     pub fn missed(&self) -> impl Iterator<Item = &(String, String)> {
-        let wrong = self.steps.iter().filter(|(_, mark)| **mark == Mark::Wrong).map(|(step, _)| step);
+        let wrong = self.steps.iter().filter(|(_, mark)| **mark == StepOutcome::Wrong).map(|(step, _)| step);
         // The lesson's name may come from an imported file, and becomes part of an address.
-        wrong.filter(|step| !self.reviewed.contains(step) && is_name(&step.0))
+        wrong.filter(|step| !self.reviewed.contains(step) && is_safe_name(&step.0))
     }
 
     /// Records that a missed question was answered correctly when it was asked again.
@@ -78,8 +79,8 @@ impl Progress {
     }
 
     /// Returns whether a text is a progress file.
-    pub fn is_in(text: &str) -> bool {
-        text.lines().next().is_some_and(|line| line.trim_end() == MARK)
+    pub fn is_progress_file(text: &str) -> bool {
+        text.lines().next().is_some_and(|line| line.trim_end() == FILE_HEADER)
     }
 
     pub fn is_empty(&self) -> bool {
@@ -88,14 +89,15 @@ impl Progress {
 
     /// Returns the text of a progress file.
     pub fn write(&self) -> String {
-        let name =
-            |mark: Mark| MARKS.iter().find(|(other, _)| *other == mark).map_or("seen", |(_, name)| name);
+        let name = |mark: StepOutcome| {
+            OUTCOME_NAMES.iter().find(|(other, _)| *other == mark).map_or("seen", |(_, name)| name)
+        };
         let steps =
             self.steps.iter().map(|((lesson, step), mark)| format!("step {lesson} {step} {}\n", name(*mark)));
         let solved =
             self.solved.iter().map(|(id, (actions, code))| format!("solved {id} {actions} {code}\n"));
         let reviewed = self.reviewed.iter().map(|(lesson, step)| format!("reviewed {lesson} {step}\n"));
-        format!("{MARK}\n{}", steps.chain(reviewed).chain(solved).collect::<String>())
+        format!("{FILE_HEADER}\n{}", steps.chain(reviewed).chain(solved).collect::<String>())
     }
 
     /// Merges a progress file, skipping lines that it cannot read.
@@ -103,13 +105,13 @@ impl Progress {
     /// # Errors
     /// If the text is not a progress file.
     pub fn take(&mut self, text: &str) -> Result<(), String> {
-        if !Progress::is_in(text) {
-            return Err(format!("expected a file that begins with `{MARK}`"));
+        if !Progress::is_progress_file(text) {
+            return Err(format!("expected a file that begins with `{FILE_HEADER}`"));
         }
         for line in text.lines().skip(1) {
             match line.split(' ').collect::<Vec<_>>()[..] {
                 ["step", lesson, step, mark] => {
-                    let mark = MARKS.iter().find(|(_, name)| *name == mark);
+                    let mark = OUTCOME_NAMES.iter().find(|(_, name)| *name == mark);
                     mark.into_iter().for_each(|(mark, _)| self.note(lesson, step, *mark));
                 }
                 ["reviewed", lesson, step] => self.mark_reviewed(lesson, step),
@@ -123,6 +125,14 @@ impl Progress {
     }
 }
 
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Progress {
+    pub fn is_in(text: &str) -> bool {
+        Progress::is_progress_file(text)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -130,20 +140,20 @@ mod tests {
     #[test]
     fn progress_round_trips_and_merges() {
         let mut here = Progress::default();
-        here.note("a", "one", Mark::Seen);
-        here.note("a", "two", Mark::Wrong);
+        here.note("a", "one", StepOutcome::Seen);
+        here.note("a", "two", StepOutcome::Wrong);
         here.solve("elect-s3", 3, "elect-s3.AA".into());
         let mut back = Progress::default();
         back.take(&here.write()).unwrap();
         assert_eq!(back, here);
 
         let mut other = Progress::default();
-        other.note("a", "one", Mark::Right);
-        other.note("a", "two", Mark::Right);
+        other.note("a", "one", StepOutcome::Right);
+        other.note("a", "two", StepOutcome::Right);
         other.solve("elect-s3", 1, "elect-s3.BB".into());
         here.take(&other.write()).unwrap();
-        assert_eq!(here.of("a", "one"), Some(Mark::Right));
-        assert_eq!(here.of("a", "two"), Some(Mark::Wrong), "the first prediction counts");
+        assert_eq!(here.of("a", "one"), Some(StepOutcome::Right));
+        assert_eq!(here.of("a", "two"), Some(StepOutcome::Wrong), "the first prediction counts");
         assert_eq!(here.solution("elect-s3"), Some(&(1, "elect-s3.BB".to_string())));
     }
 
@@ -151,7 +161,7 @@ mod tests {
     fn other_files_are_refused_and_bad_lines_are_skipped() {
         let mut progress = Progress::default();
         assert!(progress.take("cluster 5\n").is_err());
-        progress.take(&format!("{MARK}\nstep a b great\nsolved x many code\nstep a\n")).unwrap();
+        progress.take(&format!("{FILE_HEADER}\nstep a b great\nsolved x many code\nstep a\n")).unwrap();
         assert!(progress.is_empty());
     }
 }

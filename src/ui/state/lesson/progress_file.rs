@@ -1,7 +1,7 @@
 //! Saving, exporting and importing progress.
 
-use crate::ui::state::lesson::edit;
 use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::lesson::state_mut;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
@@ -14,7 +14,7 @@ pub(crate) fn export(model: &mut Model) {
 
 /// Merges a progress file into the current progress.
 pub(crate) fn import(model: &mut Model, text: Result<String, String>) {
-    let learning = edit(model);
+    let learning = state_mut(model);
     let taken = text.and_then(|text| learning.progress.take(&text));
     learning.said = match taken {
         Ok(()) => "Imported. The list now shows your progress from both places.".into(),

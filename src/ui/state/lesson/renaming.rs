@@ -24,7 +24,7 @@ struct Rotation {
 /// Returns the lesson up to the question at `step`, with the servers of that question's run renamed. `variant` picks
 /// among the possible names. `None` if no renaming is confirmed.
 pub(crate) fn rename_servers(lesson: &Lesson, step: usize, variant: u32) -> Option<Lesson> {
-    let (original, servers) = play(lesson, step, None)?;
+    let (original, servers) = play_question(lesson, step, None)?;
     if servers < 2 || names_a_range(&lesson.steps[step]) {
         return None;
     }
@@ -35,7 +35,7 @@ pub(crate) fn rename_servers(lesson: &Lesson, step: usize, variant: u32) -> Opti
     renamed.steps[first..].iter_mut().try_for_each(|step| rotation.rename_step(step))?;
     for seed in 1..=MAX_SEEDS {
         renamed.steps[first].show = with_seed(&renamed.steps[first].show, seed);
-        if play(&renamed, step, Some(rotation)).is_some_and(|(outcome, _)| outcome == original) {
+        if play_question(&renamed, step, Some(rotation)).is_some_and(|(outcome, _)| outcome == original) {
             return Some(renamed);
         }
     }
@@ -46,13 +46,13 @@ pub(crate) fn rename_servers(lesson: &Lesson, step: usize, variant: u32) -> Opti
 #[derive(PartialEq)]
 struct Outcome {
     /// The servers before and after the answer, in the order of their original names. `None` for one that is down.
-    pictures: [Vec<Option<ServerPicture>>; 2],
+    summaries: [Vec<Option<ServerSummary>>; 2],
     /// For each choice, whether it came true.
     came_true: Vec<bool>,
 }
 
 #[derive(PartialEq)]
-struct ServerPicture {
+struct ServerSummary {
     is_leader: bool,
     term: u64,
     last_index: u64,
@@ -60,26 +60,26 @@ struct ServerPicture {
 }
 
 /// Plays a question. Returns its outcome and the size of its cluster, or `None` if a script fails.
-fn play(lesson: &Lesson, step: usize, rotation: Option<Rotation>) -> Option<(Outcome, u16)> {
+fn play_question(lesson: &Lesson, step: usize, rotation: Option<Rotation>) -> Option<(Outcome, u16)> {
     let Part::Ask(ask) = &lesson.steps[step].part else { return None };
-    let mut before = stage::before(lesson, step);
+    let mut before = stage::earlier_scripts(lesson, step);
     before.push(&lesson.steps[step].show);
     let staged = stage::stage(&before, &ask.reveal).ok()?;
     let servers = staged.recording.setup.servers;
     let mut player = Player::open(staged.recording).ok()?;
-    let pictures = [staged.begin, staged.end].map(|moment| {
-        show::reach(&mut player, moment);
+    let summaries = [staged.begin, staged.end].map(|moment| {
+        show::play_to(&mut player, moment);
         let ids = (1..=servers).map(|number| rotation.map_or(number, |rotation| rotation.apply(number)));
-        ids.map(|number| picture(&player, ServerId(number))).collect()
+        ids.map(|number| summarize_server(&player, ServerId(number))).collect()
     });
     let holds = |goal: &Goal| player.holds(&goal.condition);
     let came_true = ask.choices.iter().map(|choice| choice.when.iter().all(holds)).collect();
-    Some((Outcome { pictures, came_true }, servers))
+    Some((Outcome { summaries, came_true }, servers))
 }
 
-fn picture(player: &Player, id: ServerId) -> Option<ServerPicture> {
+fn summarize_server(player: &Player, id: ServerId) -> Option<ServerSummary> {
     let server = &player.checked().cluster.machines.get(&id)?.host.as_ref()?.server;
-    Some(ServerPicture {
+    Some(ServerSummary {
         is_leader: server.is_leader(),
         term: server.current_term.0,
         last_index: server.log.last_index().0,

@@ -6,13 +6,13 @@ use crate::lesson::data::ALL_CHALLENGES;
 use crate::lesson::pasted::{Submission, submissions};
 use crate::lesson::verdict::judge;
 use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::lesson::loading::{Load, fetch};
-use crate::ui::state::lesson::{edit, opening};
+use crate::ui::state::lesson::loading::{LoadState, fetch};
+use crate::ui::state::lesson::{opening, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::types::lesson::Results;
 
-pub(crate) const ADDRESS: &str = "#verify";
+pub(crate) const VERIFY_FRAGMENT: &str = "#verify";
 /// The table is redrawn after each batch.
 const CODES_PER_BATCH: usize = 10;
 
@@ -20,7 +20,7 @@ const CODES_PER_BATCH: usize = 10;
 pub(crate) fn show(model: &mut Model, text: Option<String>) {
     if model.learning.results.is_none() {
         opening::leave(model);
-        model.errands.push(SideEffect::Learn(LessonEffect::Address(ADDRESS.into())));
+        model.errands.push(SideEffect::Learn(LessonEffect::Address(VERIFY_FRAGMENT.into())));
     }
     opening::show_panel(model);
     let text = text.unwrap_or_default();
@@ -29,22 +29,26 @@ pub(crate) fn show(model: &mut Model, text: Option<String>) {
     if submissions.is_empty() && !text.trim().is_empty() {
         submissions.push(Submission { label: String::new(), code: text.clone() });
     }
-    edit(model).results = Some(Rc::new(Results { text, submissions, verdicts: Vec::new() }));
+    state_mut(model).results = Some(Rc::new(Results { text, submissions, verdicts: Vec::new() }));
     load_editions(model);
 }
 
 /// Requests the challenges if the table is open and lacks them.
 pub(crate) fn load_editions(model: &mut Model) {
-    if model.learning.results.is_some() && matches!(model.learning.editions, Load::Not | Load::Failed(_)) {
-        edit(model).editions = Load::Coming;
+    if model.learning.results.is_some()
+        && matches!(model.learning.editions, LoadState::Not | LoadState::Failed(_))
+    {
+        state_mut(model).editions = LoadState::Coming;
         fetch(model, ALL_CHALLENGES);
     }
 }
 
 /// Judges the next batch of codes.
 pub(crate) fn judge_next(model: &mut Model) {
-    let learning = edit(model);
-    let (Some(results), Load::Here(sheets)) = (&mut learning.results, &learning.editions) else { return };
+    let learning = state_mut(model);
+    let (Some(results), LoadState::Here(sheets)) = (&mut learning.results, &learning.editions) else {
+        return;
+    };
     let Results { submissions, verdicts, .. } = Rc::make_mut(results);
     for next in submissions.iter().skip(verdicts.len()).take(CODES_PER_BATCH) {
         verdicts.push(Rc::new(judge(sheets.iter().map(|sheet| &sheet.challenge), &next.code)));

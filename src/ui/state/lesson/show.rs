@@ -8,7 +8,7 @@ use crate::ui::state::lesson::stage::Moment;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::seek::sync_with_player;
 pub use crate::ui::state::types::stretch::Stretch;
-use crate::ui::state::types::stretch::{TRAVEL, wait};
+use crate::ui::state::types::stretch::{MANUAL_DELIVERY_DURATION, pause_between};
 
 /// The most real time that one frame counts, in microseconds, so that a hidden tab resumes where it was.
 const MAX_FRAME_TIME: f64 = 100_000.0;
@@ -32,7 +32,8 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
         let from = player.events().last().map_or(stretch.begin.0, |event| event.at).max(stretch.begin.0);
         let to = player.next_at().map_or(stretch.end.0, |at| at.min(stretch.end.0));
         let delivered = stretch.delivered_next(player);
-        let due = stretch.haste * if delivered.is_some() { TRAVEL } else { wait(from, to, slowed) };
+        let due = stretch.pause_factor
+            * if delivered.is_some() { MANUAL_DELIVERY_DURATION } else { pause_between(from, to, slowed) };
         if stretch.seen < due {
             stretch.travelling = delivered.map(|id| (id, stretch.seen / due));
             let part = (to.0.saturating_sub(from.0)) as f64 * stretch.seen / due;
@@ -55,14 +56,14 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
 /// Skips to the end of the stretch.
 pub fn finish(model: &mut Model) {
     if let Some(end) = model.stretch.as_ref().map(|stretch| stretch.end) {
-        reach(&mut model.player, end);
+        play_to(&mut model.player, end);
         model.playback.playing = false;
         sync_with_player(model);
     }
 }
 
 /// Returns what happens up to a moment, found out on a copy of the run.
-pub(crate) fn foresee(player: &Player, end: Moment) -> Vec<Event> {
+pub(crate) fn preview_events(player: &Player, end: Moment) -> Vec<Event> {
     let mut ahead = player.clone();
     let mut events = Vec::new();
     while ahead.place() < end {
@@ -79,7 +80,7 @@ fn last_event(player: &Player) -> EventId {
 }
 
 /// Plays forward to a moment.
-pub fn reach(player: &mut Player, moment: Moment) {
+pub fn play_to(player: &mut Player, moment: Moment) {
     while player.place() < moment {
         step_towards(player, moment);
     }

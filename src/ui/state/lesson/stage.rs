@@ -14,7 +14,7 @@ pub type Moment = (Time, u32);
 
 /// A run that is to be played from one moment to another.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Staged {
+pub struct StagedRun {
     pub recording: Recording,
     /// Where the stretch begins.
     pub begin: Moment,
@@ -27,8 +27,8 @@ pub struct Staged {
 }
 
 /// Returns the scripts of all earlier steps, including their reveals and solutions.
-pub fn before(lesson: &Lesson, step: usize) -> Vec<&str> {
-    lesson.steps[..step].iter().flat_map(|step| [step.show.as_str(), ending(step)]).collect()
+pub fn earlier_scripts(lesson: &Lesson, step: usize) -> Vec<&str> {
+    lesson.steps[..step].iter().flat_map(|step| [step.show.as_str(), reveal_or_solution(step)]).collect()
 }
 
 /// Splits the first script of a run into its set-up, which is skipped, and the story that the step's text is about.
@@ -51,7 +51,7 @@ pub(crate) fn split_setup(script: &str) -> (&str, &str) {
 }
 
 /// Returns a step's reveal or solution.
-fn ending(step: &Step) -> &str {
+fn reveal_or_solution(step: &Step) -> &str {
     match &step.part {
         Part::Ask(ask) => &ask.reveal,
         Part::Do(task) => &task.solution,
@@ -63,7 +63,7 @@ fn ending(step: &Step) -> &str {
 ///
 /// # Errors
 /// If a script cannot be played.
-pub fn stage(before: &[&str], last: &str) -> Result<Staged, String> {
+pub fn stage(before: &[&str], last: &str) -> Result<StagedRun, String> {
     let mut stage = Stage::default();
     // `lesson check` has already reported any unexpected violation.
     stage.allow_violations();
@@ -76,7 +76,7 @@ pub fn stage(before: &[&str], last: &str) -> Result<Staged, String> {
         if place + 1 == pieces.len() {
             (begin, happened, noted) = match place == first {
                 true => Default::default(),
-                false => (stage.now(), stage.events().len(), noted_now(&stage)),
+                false => (stage.now(), stage.events().len(), count_notes_now(&stage)),
             };
         }
         if let Some(fault) = stage.play(&passage((*piece).into())).first() {
@@ -84,7 +84,7 @@ pub fn stage(before: &[&str], last: &str) -> Result<Staged, String> {
         }
         stage.allow_violations();
     }
-    Ok(Staged {
+    Ok(StagedRun {
         recording: stage.recording(),
         begin,
         end: stage.now(),
@@ -94,7 +94,7 @@ pub fn stage(before: &[&str], last: &str) -> Result<Staged, String> {
 }
 
 /// Returns the number of notes at the run's current time.
-fn noted_now(stage: &Stage) -> usize {
+fn count_notes_now(stage: &Stage) -> usize {
     let now = stage.acts().iter().rev().take_while(|act| act.at == stage.now().0);
     now.filter(|act| matches!(act.statement, Statement::Note(_))).count()
 }

@@ -8,15 +8,15 @@ use crate::ui::state::lesson::answers;
 use crate::ui::state::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::loading::{Load, fetch};
+use crate::ui::state::lesson::loading::{LoadState, fetch};
 use crate::ui::state::lesson::opening::{adopt_run, leave, open, show_panel};
-use crate::ui::state::lesson::place::{Answer, Place, Solution};
-use crate::ui::state::lesson::progress::Mark;
+use crate::ui::state::lesson::place::{AnswerState, SolutionState, StepState};
+use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::show::{self, Stretch};
-use crate::ui::state::lesson::stage::{self, Staged};
+use crate::ui::state::lesson::stage::{self, StagedRun};
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::lesson::{LessonState, edit};
+use crate::ui::state::lesson::{LessonState, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::{assignment, runs};
@@ -28,7 +28,7 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => show_panel(model),
         LessonMsg::Next if model.screen.present && advance_within_step(model) => {}
         LessonMsg::Next if model.learning.is_review => leave(model),
-        LessonMsg::Next => next(model),
+        LessonMsg::Next => go_to_next_step(model),
         LessonMsg::Back => match model.learning.at.step.checked_sub(1) {
             Some(before) => open_step(model, before),
             None => restart(model),
@@ -36,14 +36,14 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Step(step) => open_step(model, step),
         LessonMsg::Skip => show::finish(model),
         LessonMsg::Answer(choice) => {
-            let at = &mut edit(model).at;
-            if at.answer == Answer::Open {
+            let at = &mut state_mut(model).at;
+            if at.answer == AnswerState::Open {
                 (at.typed, at.pressed, at.picked) = (None, None, None);
             }
             predict(model, choice);
         }
         LessonMsg::Number(text) => answers::type_number(model, &text),
-        LessonMsg::Solution => solution(model),
+        LessonMsg::Solution => show_or_play_solution(model),
         LessonMsg::Again => restart(model),
         LessonMsg::TakeOver => adopt_run(model),
         LessonMsg::ComeBack => return_to_step(model),
@@ -80,13 +80,13 @@ fn advance_within_step(model: &mut Model) -> bool {
     match show::is_under_way(model) {
         true if model.playback.playing => show::finish(model),
         true => model.playback.playing = true,
-        false if asks && model.learning.at.answer == Answer::Open => predict(model, None),
+        false if asks && model.learning.at.answer == AnswerState::Open => predict(model, None),
         false => return false,
     }
     true
 }
 
-fn next(model: &mut Model) {
+fn go_to_next_step(model: &mut Model) {
     let learning = &model.learning;
     let Some(lesson) = &learning.lesson else { return };
     match (learning.at.step + 1 < lesson.steps.len(), next_lesson(learning)) {
@@ -98,7 +98,7 @@ fn next(model: &mut Model) {
 
 /// Returns the id of the lesson after the open one.
 pub fn next_lesson(learning: &LessonState) -> Option<String> {
-    let (Load::Here(index), Some(lesson)) = (&learning.index, &learning.lesson) else { return None };
+    let (LoadState::Here(index), Some(lesson)) = (&learning.index, &learning.lesson) else { return None };
     let place = index.lessons.iter().position(|listed| listed.id == lesson.id)?;
     index.lessons.get(place + 1).map(|listed| listed.id.clone())
 }
@@ -116,7 +116,7 @@ pub fn on_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
         false => data::sheet(&text).map(|sheet| begin_challenge(model, sheet)),
     });
     if let Err(why) = read {
-        edit(model).trouble = Some(why);
+        state_mut(model).trouble = Some(why);
     }
 }
 
@@ -135,13 +135,13 @@ fn begin_lesson(model: &mut Model, lesson: Lesson, link: &Link) {
     let place = lesson.steps.iter().position(|step| Some(&step.id) == wanted);
     // An author who renames the open step of a draft stays at that step.
     let step = place.unwrap_or(model.learning.at.step.min(lesson.steps.len() - 1));
-    edit(model).lesson = Some(Rc::new(lesson));
+    state_mut(model).lesson = Some(Rc::new(lesson));
     open_step(model, step);
 }
 
 fn begin_challenge(model: &mut Model, sheet: Sheet) {
-    edit(model).sheet = Some(Rc::new(sheet));
-    stage(model, true);
+    state_mut(model).sheet = Some(Rc::new(sheet));
+    load_step_run(model, true);
     update_address(model);
 }
 
@@ -155,15 +155,15 @@ pub fn open_step(model: &mut Model, step: usize) {
         return open(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
     }
     show_panel(model);
-    let learning = edit(model);
-    (learning.at, learning.sheet) = (Place { step, ..Place::default() }, None);
+    let learning = state_mut(model);
+    (learning.at, learning.sheet) = (StepState { step, ..StepState::default() }, None);
     (learning.trouble, learning.aside, learning.listed) = (None, None, false);
     let here = &lesson.steps[step];
     learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
-    learning.progress.note(&lesson.id, &here.id, Mark::Seen);
+    learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
     save(model);
     update_address(model);
-    stage(model, true);
+    load_step_run(model, true);
     if let Part::Challenge(id) = &here.part {
         fetch(model, &Link::challenge(id).file);
     }
@@ -176,25 +176,27 @@ fn update_address(model: &mut Model) {
 }
 
 /// Loads the step's run, and either plays its stretch or skips to the end.
-fn stage(model: &mut Model, play: bool) {
-    match staged(&model.learning).and_then(|staged| enter(model, &staged)) {
+fn load_step_run(model: &mut Model, play: bool) {
+    match build_step_run(&model.learning).and_then(|staged| open_staged_run(model, &staged)) {
         Ok(()) if play => model.playback.playing = show::is_under_way(model),
         Ok(()) => show::finish(model),
-        Err(why) => edit(model).trouble = Some(why),
+        Err(why) => state_mut(model).trouble = Some(why),
     }
 }
 
 /// Builds the step's run, including the reveal or solution if the learner has got that far.
-fn staged(learning: &LessonState) -> Result<Staged, String> {
+fn build_step_run(learning: &LessonState) -> Result<StagedRun, String> {
     let (at, none) = (&learning.at, Vec::new());
     let (mut before, show) = match (&learning.sheet, &learning.lesson) {
         (Some(sheet), _) => (none, sheet.challenge.start.text.as_str()),
-        (None, Some(lesson)) => (stage::before(lesson, at.step), lesson.steps[at.step].show.as_str()),
+        (None, Some(lesson)) => {
+            (stage::earlier_scripts(lesson, at.step), lesson.steps[at.step].show.as_str())
+        }
         (None, None) => (none, ""),
     };
     let further = match (learning.step().map(|step| &step.part), learning.task()) {
-        (Some(Part::Ask(ask)), _) if at.answer != Answer::Open => Some(ask.reveal.as_str()),
-        (_, Some(task)) if at.solution == Solution::Played => Some(task.solution.as_str()),
+        (Some(Part::Ask(ask)), _) if at.answer != AnswerState::Open => Some(ask.reveal.as_str()),
+        (_, Some(task)) if at.solution == SolutionState::Played => Some(task.solution.as_str()),
         _ => None,
     };
     let last = match further {
@@ -212,23 +214,23 @@ fn staged(learning: &LessonState) -> Result<Staged, String> {
     stage::stage(&before, last)
 }
 
-fn enter(model: &mut Model, staged: &Staged) -> Result<(), String> {
+fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> {
     let player = Player::open(staged.recording.clone()).map_err(|refused| refused.to_string())?;
     model.begin_with(player);
     // The console's output belongs to the previous run.
     Rc::make_mut(&mut model.talk).clear();
     model.playback.end_fast_forward();
     model.runs.seen.set(None);
-    show::reach(&mut model.player, staged.begin);
-    let (slowed, events) = (model.playback.slowed(), show::foresee(&model.player, staged.end));
+    show::play_to(&mut model.player, staged.begin);
+    let (slowed, events) = (model.playback.slowed(), show::preview_events(&model.player, staged.end));
     let stretch = Stretch::of(staged, slowed).paced(staged.begin.0, &events, slowed);
     seek::sync_with_player(model);
     model.playback.playing = false;
     model.stretch = Some(stretch);
     let first = staged.recording.acts.len();
     let mut at_end = model.player.clone();
-    show::reach(&mut at_end, staged.end);
-    let learning = edit(model);
+    show::play_to(&mut at_end, staged.end);
+    let learning = state_mut(model);
     learning.at.servers = at_end.checked().cluster.machines.keys().copied().collect();
     (learning.at.away, learning.at.shown, learning.at.first, learning.at.reached) =
         (false, false, first, None);
@@ -241,27 +243,28 @@ fn enter(model: &mut Model, staged: &Staged) -> Result<(), String> {
 /// Takes a prediction, and lets the run answer. `None` if the answer is wanted without one, or none of the choices was given.
 pub(crate) fn predict(model: &mut Model, choice: Option<usize>) {
     let Some(Part::Ask(ask)) = model.learning.step().map(|step| &step.part) else { return };
-    if model.learning.at.answer == Answer::Open && choice.is_none_or(|choice| choice < ask.choices.len()) {
-        edit(model).at.answer = Answer::Given(choice);
-        stage(model, true);
+    if model.learning.at.answer == AnswerState::Open && choice.is_none_or(|choice| choice < ask.choices.len())
+    {
+        state_mut(model).at.answer = AnswerState::Given(choice);
+        load_step_run(model, true);
     }
 }
 
 /// Shows the solution, or plays it if it is already shown.
-fn solution(model: &mut Model) {
-    let at = &mut edit(model).at;
-    if at.solution == Solution::Closed {
-        at.solution = Solution::Open;
+fn show_or_play_solution(model: &mut Model) {
+    let at = &mut state_mut(model).at;
+    if at.solution == SolutionState::Closed {
+        at.solution = SolutionState::Open;
     } else {
-        at.solution = Solution::Played;
-        stage(model, true);
+        at.solution = SolutionState::Played;
+        load_step_run(model, true);
     }
 }
 
 fn restart(model: &mut Model) {
-    let at = &mut edit(model).at;
-    *at = Place { step: at.step, hints: at.hints, ..Place::default() };
-    stage(model, true);
+    let at = &mut state_mut(model).at;
+    *at = StepState { step: at.step, hints: at.hints, ..StepState::default() };
+    load_step_run(model, true);
 }
 
 /// Returns to the step where the learner left it, without replaying its stretch.
@@ -270,9 +273,9 @@ fn return_to_step(model: &mut Model) {
         return;
     }
     runs::set_aside(model);
-    let at = &mut edit(model).at;
-    if let Answer::Told(chosen, _) = at.answer {
-        at.answer = Answer::Given(chosen);
+    let at = &mut state_mut(model).at;
+    if let AnswerState::Told(chosen, _) = at.answer {
+        at.answer = AnswerState::Given(chosen);
     }
-    stage(model, false);
+    load_step_run(model, false);
 }

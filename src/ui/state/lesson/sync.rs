@@ -9,10 +9,10 @@ use crate::sim::statement::Statement;
 use crate::ui::state::find::event_list::kind::note_of;
 use crate::ui::state::lesson::data::Part;
 use crate::ui::state::lesson::opening::adopt_run;
-use crate::ui::state::lesson::place::{Answer, Solution};
-use crate::ui::state::lesson::progress::Mark;
+use crate::ui::state::lesson::place::{AnswerState, SolutionState};
+use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
-use crate::ui::state::lesson::{LessonState, answers, consequence, edit};
+use crate::ui::state::lesson::{LessonState, answers, consequence, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::screen::{Panel, Rail};
 
@@ -27,7 +27,7 @@ pub fn sync_step(model: &mut Model) {
     let at = &model.learning.at;
     let (remark, actions) = (latest_note(model), actions(&model.player, at.first).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
-        let at = &mut edit(model).at;
+        let at = &mut state_mut(model).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
     }
     if is_over {
@@ -36,7 +36,7 @@ pub fn sync_step(model: &mut Model) {
     }
     let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };
     if model.learning.at.unmet_goals != unmet {
-        edit(model).at.unmet_goals = unmet;
+        state_mut(model).at.unmet_goals = unmet;
     }
 }
 
@@ -70,28 +70,29 @@ pub(crate) fn count_actions(model: &Model) -> usize {
 /// Records which choices came true, once the reveal has ended.
 fn judge_answer(model: &mut Model) {
     let learning = &model.learning;
-    let Answer::Given(chosen) = learning.at.answer else { return };
+    let AnswerState::Given(chosen) = learning.at.answer else { return };
     let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return };
     let all_hold = |goals: &[Goal]| goals.iter().all(|goal| model.player.holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
-        Some(chosen) if happened[chosen] => Some(Mark::Right),
-        Some(_) => Some(Mark::Wrong),
-        None => learning.at.is_answered_freely().then_some(Mark::Wrong),
+        Some(chosen) if happened[chosen] => Some(StepOutcome::Right),
+        Some(_) => Some(StepOutcome::Wrong),
+        None => learning.at.is_answered_freely().then_some(StepOutcome::Wrong),
     };
-    edit(model).at.answer = Answer::Told(chosen, happened);
-    mark.into_iter().for_each(|mark| note(model, mark));
+    state_mut(model).at.answer = AnswerState::Told(chosen, happened);
+    mark.into_iter().for_each(|mark| record_outcome(model, mark));
 }
 
 fn check_goal(model: &mut Model) {
     let learning = &model.learning;
     let Some(task) = learning.task() else { return };
     // After an attempt that didn't count, changing the past allows another one.
-    let vain = matches!(learning.at.reached, Some(Err(_))) && model.player.edition() != learning.at.vain;
-    if vain || !model.player.is_waiting() {
+    let goal_reached_revision = matches!(learning.at.reached, Some(Err(_)))
+        && model.player.edition() != learning.at.goal_reached_revision;
+    if goal_reached_revision || !model.player.is_waiting() {
         let goals = task.goals.iter().map(|goal| goal.condition.clone()).collect();
         model.player.wait_for(goals);
-        edit(model).at.reached = None;
+        state_mut(model).at.reached = None;
     }
     if model.player.conditions_met_at().is_some() && model.learning.at.reached.is_none() {
         record_success(model);
@@ -103,14 +104,14 @@ fn record_success(model: &mut Model) {
     let graded = grade(model);
     model.playback.playing = false;
     let edition = model.player.edition();
-    let at = &mut edit(model).at;
-    (at.reached, at.vain) = (Some(graded.clone()), edition);
-    if let (Ok((grade, code)), Solution::Closed | Solution::Open) = (graded, at.solution) {
+    let at = &mut state_mut(model).at;
+    (at.reached, at.goal_reached_revision) = (Some(graded.clone()), edition);
+    if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution) {
         let sheet = model.learning.sheet.clone();
         if let (Some(sheet), Some(code)) = (sheet, code) {
-            edit(model).progress.solve(&sheet.challenge.id, grade.actions, code);
+            state_mut(model).progress.solve(&sheet.challenge.id, grade.actions, code);
         }
-        note(model, Mark::Right);
+        record_outcome(model, StepOutcome::Right);
     }
 }
 
@@ -121,7 +122,7 @@ fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
     let acts: Vec<Timed> =
         actions(&model.player, at.first).filter(|act| (act.at, act.nth) < end).cloned().collect();
     match sheet {
-        _ if at.solution == Solution::Played => Ok((Grade { actions: 0, took: Micros(0) }, None)),
+        _ if at.solution == SolutionState::Played => Ok((Grade { actions: 0, took: Micros(0) }, None)),
         None => Ok((Grade { actions: acts.len(), took: Micros(0) }, None)),
         Some(sheet) => {
             let grade = sheet.challenge.grade(&acts, end)?;
@@ -131,13 +132,13 @@ fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
 }
 
 /// Records and saves the step's mark.
-fn note(model: &mut Model, mark: Mark) {
-    let learning = edit(model);
+fn record_outcome(model: &mut Model, mark: StepOutcome) {
+    let learning = state_mut(model);
     if let Some(lesson) = learning.lesson.clone() {
         let step = &lesson.steps[learning.at.step].id;
         learning.progress.note(&lesson.id, step, mark);
         // Only the first answer of a review counts.
-        if learning.is_review && learning.comeback.review.take().is_some() && mark == Mark::Right {
+        if learning.is_review && learning.review_state.review.take().is_some() && mark == StepOutcome::Right {
             learning.progress.mark_reviewed(&lesson.id, step);
         }
     }
@@ -153,7 +154,7 @@ pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), Str
         consequence::prepare_for_action(model);
         return Ok(());
     }
-    answers::guard(model, statement)?;
+    answers::reject_double_click_on_answer(model, statement)?;
     if let Some(sheet) = &model.learning.sheet {
         sheet.challenge.allows(statement)?;
     }
@@ -170,7 +171,7 @@ pub fn after_action(model: &mut Model, statement: &Statement, before: EventId) {
     } else if model.learning.is_staged() && model.screen.panel == Panel::Server {
         uncover_task(model);
     }
-    consequence::show(model, statement, before);
+    consequence::show_effect(model, statement, before);
 }
 
 /// Brings the task back on a phone, where the inspector or the logs take its place.

@@ -1,7 +1,7 @@
 //! Dispatches the messages about lessons.
 
 use crate::ui::state::lesson::{
-    answers, consequence, edit, loading, opening, progress_file, results, review, steps,
+    answers, consequence, loading, opening, progress_file, results, review, state_mut, steps,
 };
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
@@ -13,24 +13,24 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
     match learn {
         LessonMsg::Show => opening::show_panel(model),
         LessonMsg::Open(link) => opening::open(model, link),
-        LessonMsg::Loaded { file, text } => loading::loaded(model, &file, text),
+        LessonMsg::Loaded { file, text } => loading::on_file_loaded(model, &file, text),
         LessonMsg::Retry => loading::retry(model),
         LessonMsg::Leave => opening::leave(model),
-        LessonMsg::List => edit(model).listed ^= true,
-        LessonMsg::Explain(list, name) => loading::explain(model, list, name),
-        LessonMsg::CloseAside => edit(model).aside = None,
-        LessonMsg::Hint => edit(model).at.hints += 1,
+        LessonMsg::List => state_mut(model).listed ^= true,
+        LessonMsg::Explain(list, name) => loading::open_definition(model, list, name),
+        LessonMsg::CloseAside => state_mut(model).aside = None,
+        LessonMsg::Hint => state_mut(model).at.hints += 1,
         LessonMsg::Export => progress_file::export(model),
         LessonMsg::Import(text) => progress_file::import(model, text),
         LessonMsg::CopyCode => copy_code(model, SideEffect::Copy),
         LessonMsg::CopyResultLink => copy_code(model, |code| SideEffect::CopyAddress {
-            fragment: format!("{}={code}", results::ADDRESS),
+            fragment: format!("{}={code}", results::VERIFY_FRAGMENT),
             frame: None,
         }),
-        LessonMsg::Pick(id) => answers::pick(model, id),
+        LessonMsg::Pick(id) => answers::toggle_pick(model, id),
         LessonMsg::Sweep(id) => answers::add_pick(model, id),
         LessonMsg::AnswerPicked => answers::answer_picked(model),
-        LessonMsg::Wait => consequence::wait(model),
+        LessonMsg::Wait => consequence::let_time_pass(model),
         LessonMsg::Today(day) => review::begin_day(model, day),
         LessonMsg::OpenReview => review::open_review(model),
         LessonMsg::OpenDaily => review::open_daily(model),
@@ -61,7 +61,7 @@ impl LessonMsg {
         let first = fragment.split('&').next()?;
         match first.split_once('=').map_or((first, None), |(name, value)| (name, Some(value))) {
             ("#daily", None) => Some(LessonMsg::OpenDaily),
-            (results::ADDRESS, code) => Some(LessonMsg::ShowResults(code.map(String::from))),
+            (results::VERIFY_FRAGMENT, code) => Some(LessonMsg::ShowResults(code.map(String::from))),
             _ => None,
         }
     }

@@ -67,7 +67,7 @@ pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
 /// Returns the lock that would forbid a message.
 fn forbidding_lock(msg: &Msg) -> Option<Lock> {
     match msg {
-        Msg::Runs(Change::Opened { text: Ok(text), .. }) if Progress::is_in(text) => None,
+        Msg::Runs(Change::Opened { text: Ok(text), .. }) if Progress::is_progress_file(text) => None,
         Msg::Runs(
             Change::New
             | Change::Begin { .. }

@@ -19,9 +19,9 @@ use crate::ui::state::lesson;
 use crate::ui::state::lesson::data::{AnswerMethod, Part};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::loading::Load;
-use crate::ui::state::lesson::place::{Answer, Solution};
-use crate::ui::state::lesson::progress::{Mark, Progress};
+use crate::ui::state::lesson::loading::LoadState;
+use crate::ui::state::lesson::place::{AnswerState, SolutionState};
+use crate::ui::state::lesson::progress::{Progress, StepOutcome};
 use crate::ui::state::run::runs::Change;
 
 /// The course as the page loads it.
@@ -73,13 +73,13 @@ fn enter_line(model: &mut Model, line: &str) {
     update(model, Msg::Dismiss);
 }
 
-fn mark(model: &Model, step: &str) -> Option<Mark> {
+fn mark(model: &Model, step: &str) -> Option<StepOutcome> {
     model.learning.progress.of("02-leader-election", step)
 }
 
 #[test]
 fn every_step_of_every_lesson_can_be_staged_and_the_run_says_which_answer_is_right() {
-    let Load::Here(index) = ({
+    let LoadState::Here(index) = ({
         let mut model = fresh();
         learn(&mut model, LessonMsg::Show);
         model.learning.index.clone()
@@ -100,7 +100,9 @@ fn every_step_of_every_lesson_can_be_staged_and_the_run_says_which_answer_is_rig
                 Some(Part::Ask(ask)) => {
                     learn(&mut model, LessonMsg::Answer(None));
                     learn(&mut model, LessonMsg::Skip);
-                    let Answer::Told(None, happened) = &model.learning.at.answer else { panic!("{place}") };
+                    let AnswerState::Told(None, happened) = &model.learning.at.answer else {
+                        panic!("{place}")
+                    };
                     assert_eq!(happened.iter().filter(|happened| **happened).count(), 1, "{place}");
                     assert_eq!(happened.len(), ask.choices.len());
                     asked += 1;
@@ -119,7 +121,7 @@ fn solved_by_its_solution(model: &mut Model, place: &str) {
     learn(model, LessonMsg::Solution);
     learn(model, LessonMsg::Skip);
     assert!(matches!(model.learning.at.reached, Some(Ok((_, None)))), "{place}: {:?}", model.learning.at);
-    assert_eq!(model.learning.at.solution, Solution::Played);
+    assert_eq!(model.learning.at.solution, SolutionState::Played);
 }
 
 #[test]
@@ -130,13 +132,13 @@ fn a_step_stops_before_the_moment_and_the_run_answers() {
     assert_eq!(model.now, Time(100_000));
     assert!(!model.playback.playing && model.learning.at.shown);
     learn(&mut model, LessonMsg::Answer(Some(1)));
-    assert_eq!(model.learning.at.answer, Answer::Given(Some(1)));
+    assert_eq!(model.learning.at.answer, AnswerState::Given(Some(1)));
     watch(&mut model);
-    assert_eq!(model.learning.at.answer, Answer::Told(Some(1), vec![true, false, false]));
+    assert_eq!(model.learning.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
     assert_eq!(model.learning.at.remark.as_deref(), Some("S1's timer ran out first"));
-    assert_eq!(mark(&model, "nobody-leads-yet"), Some(Mark::Wrong));
+    assert_eq!(mark(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong));
     learn(&mut model, LessonMsg::Answer(Some(0)));
-    assert_eq!(mark(&model, "nobody-leads-yet"), Some(Mark::Wrong), "the first prediction counts");
+    assert_eq!(mark(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong), "the first prediction counts");
 }
 
 #[test]

@@ -8,15 +8,15 @@ use crate::lesson::verdict::Confirmed;
 use crate::raft::ServerId;
 use crate::ui::state::lesson::data::{self, Definitions, Index, Lesson, Part, Sheet, Task};
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::place::{Answer, Place};
+use crate::ui::state::lesson::place::{AnswerState, StepState};
 use crate::ui::state::lesson::progress::Progress;
 
 /// The loaded parts of the course, the open lesson and the learner's progress.
 #[derive(Clone, Debug, Default)]
 pub struct LessonState {
-    pub index: Load<Index>,
-    pub glossary: Load<Definitions>,
-    pub misconceptions: Load<Definitions>,
+    pub index: LoadState<Index>,
+    pub glossary: LoadState<Definitions>,
+    pub misconceptions: LoadState<Definitions>,
     /// What is open or loading, or `None` for the list.
     pub link: Option<Link>,
     /// The lesson, if one is open.
@@ -25,7 +25,7 @@ pub struct LessonState {
     pub sheet: Option<Rc<Sheet>>,
     /// Why the lesson or step can't be shown.
     pub trouble: Option<String>,
-    pub at: Place,
+    pub at: StepState,
     /// The open explanation: `glossary` or `misconceptions`, and the entry's name.
     pub aside: Option<(&'static str, String)>,
     /// Whether all steps are listed by their titles.
@@ -35,11 +35,11 @@ pub struct LessonState {
     pub said: String,
     /// The name and text of the learner's own run, which is restored after the lesson.
     pub(crate) before: Option<(String, String)>,
-    pub(crate) comeback: ReviewState,
+    pub(crate) review_state: ReviewState,
     /// Whether the open lesson is only there to ask a missed question again.
     pub(crate) is_review: bool,
     /// Every edition of every challenge, to judge result codes by.
-    pub(crate) editions: Load<Vec<Sheet>>,
+    pub(crate) editions: LoadState<Vec<Sheet>>,
     /// The table of result codes, or `None` if it is closed.
     pub(crate) results: Option<Rc<Results>>,
 }
@@ -81,8 +81,8 @@ impl LessonState {
         let mut learning = LessonState::default();
         // Unreadable progress counts as none.
         let _ = learning.progress.take(progress);
-        learning.comeback.is_returning = !learning.progress.is_empty();
-        learning.comeback.candidates = learning.progress.missed().cloned().collect();
+        learning.review_state.is_returning = !learning.progress.is_empty();
+        learning.review_state.candidates = learning.progress.missed().cloned().collect();
         learning
     }
 
@@ -102,8 +102,8 @@ impl LessonState {
 
     /// Returns today's rule to break, once the date and the index are known.
     pub(crate) fn daily_challenge(&self) -> Option<&data::IndexEntry> {
-        let Load::Here(index) = &self.index else { return None };
-        index.daily_challenge(self.comeback.today?)
+        let LoadState::Here(index) = &self.index else { return None };
+        index.daily_challenge(self.review_state.today?)
     }
 
     /// Returns whether the open lesson is shown in everyday words.
@@ -114,7 +114,7 @@ impl LessonState {
     /// Returns whether a question is open and unanswered. The page must not give its answer away meanwhile.
     pub fn is_asking(&self) -> bool {
         let has_question = matches!(self.step().map(|step| &step.part), Some(Part::Ask(_)));
-        has_question && self.is_staged() && self.at.answer == Answer::Open
+        has_question && self.is_staged() && self.at.answer == AnswerState::Open
     }
 
     /// Returns whether the run on screen belongs to a step or challenge.
@@ -194,7 +194,7 @@ pub enum LessonMsg {
 
 /// Something that is loaded when it is needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Load<T> {
+pub enum LoadState<T> {
     /// Not requested yet.
     #[default]
     Not,

@@ -7,14 +7,14 @@ use crate::recording::Player;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::packet::MessageId;
 use crate::sim::statement::Statement;
-use crate::ui::state::lesson::stage::{Moment, Staged};
+use crate::ui::state::lesson::stage::{Moment, StagedRun};
 
 /// The shortest pause between two events, in microseconds of real time, before any speed-up.
 const MIN_PAUSE: f64 = 160_000.0;
 /// The longest pause between two events.
 const MAX_PAUSE: f64 = 500_000.0;
 /// How long a message that is delivered by hand travels on screen. It takes no simulated time.
-pub(crate) const TRAVEL: f64 = 600_000.0;
+pub(crate) const MANUAL_DELIVERY_DURATION: f64 = 600_000.0;
 /// A stretch that would take longer than this is sped up.
 const MAX_DURATION: f64 = 7_000_000.0;
 
@@ -28,36 +28,36 @@ pub struct Stretch {
     /// The number of earlier notes at the time at which the stretch begins.
     pub noted: usize,
     /// The factor, at most 1, by which all pauses are shortened.
-    pub(crate) haste: f64,
+    pub(crate) pause_factor: f64,
     /// Real time since the last event, in microseconds.
     pub(crate) seen: f64,
-    pub(crate) shows: Shows,
+    pub(crate) shows: StretchKind,
     /// The messages that are delivered by hand, by the events in which they arrive.
-    pub(crate) by_hand: BTreeMap<EventId, MessageId>,
+    pub(crate) manual_deliveries: BTreeMap<EventId, MessageId>,
     /// The message that is being delivered by hand, and its progress from 0 to 1.
     pub(crate) travelling: Option<(MessageId, f64)>,
 }
 
 /// What a stretch shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Shows {
+pub(crate) enum StretchKind {
     /// The script of a step.
     #[default]
     Script,
     /// Messages that the learner delivered by hand.
     Delivery,
     /// The effect of the learner's action.
-    Answer,
+    ActionEffect,
 }
 
 impl Stretch {
     /// Returns a step's stretch, slowed down by the factor `slowed`.
-    pub fn of(staged: &Staged, slowed: u32) -> Stretch {
+    pub fn of(staged: &StagedRun, slowed: u32) -> Stretch {
         let from = std::iter::once(staged.begin.0).chain(staged.events.iter().copied());
         let to = staged.events.iter().copied().chain([staged.end.0]);
-        let whole: f64 = from.zip(to).map(|(from, to)| wait(from, to, slowed)).sum();
-        let haste = (MAX_DURATION / whole).min(1.0);
-        Stretch { end: staged.end, noted: staged.noted, haste, ..Stretch::empty(staged.begin) }
+        let whole: f64 = from.zip(to).map(|(from, to)| pause_between(from, to, slowed)).sum();
+        let pause_factor = (MAX_DURATION / whole).min(1.0);
+        Stretch { end: staged.end, noted: staged.noted, pause_factor, ..Stretch::empty(staged.begin) }
     }
 
     /// Returns one that begins and ends here.
@@ -66,10 +66,10 @@ impl Stretch {
             begin: here,
             end: here,
             noted: 0,
-            haste: 1.0,
+            pause_factor: 1.0,
             seen: 0.0,
-            shows: Shows::Script,
-            by_hand: BTreeMap::new(),
+            shows: StretchKind::Script,
+            manual_deliveries: BTreeMap::new(),
             travelling: None,
         }
     }
@@ -77,15 +77,25 @@ impl Stretch {
     /// Returns it with the pace at which these events, the first of them after `from`, can be seen. Messages that are delivered
     /// by hand are seen travelling.
     pub(crate) fn paced(self, from: Time, events: &[Event], slowed: u32) -> Stretch {
-        let by_hand: BTreeMap<EventId, MessageId> =
+        let manual_deliveries: BTreeMap<EventId, MessageId> =
             events.iter().filter_map(|event| Some((event.id, delivered_by_hand(event)?))).collect();
         let (mut last, mut whole) = (from, 0.0);
         for event in events {
-            whole += if by_hand.contains_key(&event.id) { TRAVEL } else { wait(last, event.at, slowed) };
+            whole += if manual_deliveries.contains_key(&event.id) {
+                MANUAL_DELIVERY_DURATION
+            } else {
+                pause_between(last, event.at, slowed)
+            };
             last = event.at;
         }
-        whole += wait(last, self.end.0, slowed);
-        Stretch { haste: (MAX_DURATION / whole).min(1.0), seen: 0.0, by_hand, travelling: None, ..self }
+        whole += pause_between(last, self.end.0, slowed);
+        Stretch {
+            pause_factor: (MAX_DURATION / whole).min(1.0),
+            seen: 0.0,
+            manual_deliveries,
+            travelling: None,
+            ..self
+        }
     }
 
     /// Returns it with its end here.
@@ -96,7 +106,7 @@ impl Stretch {
     /// Returns the message that the next event delivers by hand, if it does that.
     pub(crate) fn delivered_next(&self, player: &Player) -> Option<MessageId> {
         let last = player.events().last().map_or(0, |event| event.id.0);
-        self.by_hand.get(&EventId(last + 1)).copied()
+        self.manual_deliveries.get(&EventId(last + 1)).copied()
     }
 
     /// Returns the message that is being delivered by hand, and which share of its way it has gone.
@@ -126,6 +136,6 @@ fn delivered_by_hand(event: &Event) -> Option<MessageId> {
 }
 
 /// Returns the pause between two events, in microseconds of real time.
-pub(crate) fn wait(from: Time, to: Time, slowed: u32) -> f64 {
+pub(crate) fn pause_between(from: Time, to: Time, slowed: u32) -> f64 {
     ((to.0.saturating_sub(from.0)) as f64 * f64::from(slowed)).clamp(MIN_PAUSE, MAX_PAUSE)
 }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::ui::state::lesson::LessonState;
-use crate::ui::state::lesson::loading::Load;
+use crate::ui::state::lesson::loading::LoadState;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::{button, prose};
@@ -13,17 +13,17 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let Some((list, name)) = &learning.aside else { return html! {} };
     let words = if *list == "glossary" { &learning.glossary } else { &learning.misconceptions };
     let (title, text) = match words {
-        Load::Here(words) => match words.get(name) {
+        LoadState::Here(words) => match words.get(name) {
             Some((title, text)) => (title.as_str(), prose(text)),
             None => ("", html! { <p>{ "Nothing is written about this." }</p> }),
         },
-        Load::Failed(why) => (
+        LoadState::Failed(why) => (
             "",
             html! {
                 <><p>{ format!("It could not be loaded: {why}.") }</p>{ button(send, "", "Try again", LessonMsg::Retry) }</>
             },
         ),
-        Load::Not | Load::Coming => ("", html! { <p class="loading">{ "Loading" }</p> }),
+        LoadState::Not | LoadState::Coming => ("", html! { <p class="loading">{ "Loading" }</p> }),
     };
     let close = send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::CloseAside));
     let over = if *list == "glossary" { "Glossary" } else { "A common mix-up. This is not true:" };

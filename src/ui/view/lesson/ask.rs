@@ -4,24 +4,25 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::state::lesson::data::{AnswerMethod, Ask, Choice};
-use crate::ui::state::lesson::place::{Answer, Place};
+use crate::ui::state::lesson::place::{AnswerState, StepState};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::{VERDICT, button, prose};
 
 /// Draws the question's card.
-pub fn view(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html {
+pub fn view(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Html {
     let choices = ask.choices.iter().enumerate().map(|(place, choice)| option(choice, place, at, send));
     let answers = match ask.by {
         AnswerMethod::Number => {
-            html! { <NumberField is_open={at.answer == Answer::Open} send={send.clone()} /> }
+            html! { <NumberField is_open={at.answer == AnswerState::Open} send={send.clone()} /> }
         }
         AnswerMethod::Servers => picker(at, send),
         AnswerMethod::Choice | AnswerMethod::Server => html! {
             <div class={classes!("answers", (ask.by == AnswerMethod::Server).then_some("short"))} role="group" aria-label="Your prediction">{ for choices }</div>
         },
     };
-    let in_ring = at.answer == Answer::Open && matches!(ask.by, AnswerMethod::Server | AnswerMethod::Servers);
+    let in_ring =
+        at.answer == AnswerState::Open && matches!(ask.by, AnswerMethod::Server | AnswerMethod::Servers);
     html! {
         <div class={classes!("card", "ask-card", in_ring.then_some("in-ring"))}>
             <p class="your-turn">{ "Your turn" }</p>
@@ -34,8 +35,8 @@ pub fn view(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html 
 }
 
 /// Draws a toggle for each server. Pressing a server in the ring does the same.
-fn picker(at: &Place, send: &Callback<Msg>) -> Html {
-    let is_closed = at.answer != Answer::Open;
+fn picker(at: &StepState, send: &Callback<Msg>) -> Html {
+    let is_closed = at.answer != AnswerState::Open;
     let picked = at.picked.clone().unwrap_or_default();
     let toggles = at.servers.iter().map(|&id| {
         let pick = send.reform(move |_: MouseEvent| Msg::Learn(LessonMsg::Pick(id)));
@@ -93,11 +94,11 @@ fn NumberField(props: &NumberFieldProps) -> Html {
     }
 }
 
-fn option(choice: &Choice, place: usize, at: &Place, send: &Callback<Msg>) -> Html {
+fn option(choice: &Choice, place: usize, at: &StepState, send: &Callback<Msg>) -> Html {
     let (chosen, happened) = match &at.answer {
-        Answer::Open => (None, None),
-        Answer::Given(chosen) => (*chosen, None),
-        Answer::Told(chosen, happened) => (*chosen, happened.get(place).copied()),
+        AnswerState::Open => (None, None),
+        AnswerState::Given(chosen) => (*chosen, None),
+        AnswerState::Told(chosen, happened) => (*chosen, happened.get(place).copied()),
     };
     let (mark, meaning) = match (happened, chosen == Some(place)) {
         (Some(true), _) => ("✓ ", Some("This happened")),
@@ -108,7 +109,7 @@ fn option(choice: &Choice, place: usize, at: &Place, send: &Callback<Msg>) -> Ht
     let predict = send.reform(move |_: MouseEvent| Msg::Learn(LessonMsg::Answer(Some(place))));
     let class = classes!("choice", (happened == Some(true)).then_some("came-so"));
     // A disabled button would lose the focus. Presses after the first are ignored anyway.
-    let is_open = at.answer == Answer::Open;
+    let is_open = at.answer == AnswerState::Open;
     html! {
         <button key={place} {class} title={meaning} aria-disabled={(!is_open).to_string()} aria-pressed={(chosen == Some(place)).to_string()} onclick={predict}>
             <b aria-hidden="true">{ mark }</b>{ prose(&format!("<span>{}</span>", choice.html)) }
@@ -117,17 +118,17 @@ fn option(choice: &Choice, place: usize, at: &Place, send: &Callback<Msg>) -> Ht
 }
 
 /// Draws the feedback below the answers.
-fn verdict(ask: &Ask, at: &Place, showing: bool, send: &Callback<Msg>) -> Html {
+fn verdict(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Html {
     match &at.answer {
-        Answer::Open => html! {
+        AnswerState::Open => html! {
             <>
                 <p class="row">{ button(send, "quiet", "Just show me", LessonMsg::Answer(None)) }</p>
                 if at.typed.is_some() { <p>{ "Type a whole number, such as 3." }</p> }
             </>
         },
-        Answer::Given(_) if showing => html! { <p>{ "Let's see …" }</p> },
-        Answer::Given(_) => html! {},
-        Answer::Told(chosen, happened) => html! {
+        AnswerState::Given(_) if showing => html! { <p>{ "Let's see …" }</p> },
+        AnswerState::Given(_) => html! {},
+        AnswerState::Told(chosen, happened) => html! {
             <>
                 { guess_feedback(ask, at, *chosen, happened, send) }
                 { for true_choices(ask, happened).map(|choice| right(ask.by, choice)) }
@@ -143,7 +144,7 @@ const WRONG: &str = "Not this time. Here's what happened.";
 /// Draws whether the guess was right, and if not, why.
 fn guess_feedback(
     ask: &Ask,
-    at: &Place,
+    at: &StepState,
     chosen: Option<usize>,
     happened: &[bool],
     send: &Callback<Msg>,

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::ui::state::lesson::data::{Lesson, Part};
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::progress::Mark;
-use crate::ui::state::lesson::{Answer, LessonMsg, LessonState, Load, steps};
+use crate::ui::state::lesson::progress::StepOutcome;
+use crate::ui::state::lesson::{AnswerState, LessonMsg, LessonState, LoadState, steps};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::button;
 
@@ -41,7 +41,7 @@ fn name(learning: &LessonState) -> String {
     match (&learning.lesson, &learning.sheet) {
         (Some(lesson), _) if learning.is_review => format!("One more try: {}", lesson.title),
         (Some(lesson), _) => {
-            let listed = if let Load::Here(index) = &learning.index { &index.lessons[..] } else { &[] };
+            let listed = if let LoadState::Here(index) = &learning.index { &index.lessons[..] } else { &[] };
             let place = listed.iter().position(|listed| listed.id == lesson.id);
             place.map_or_else(
                 || lesson.title.clone(),
@@ -63,7 +63,7 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let at = &learning.at;
     let is_done = match step.part {
         Part::Read => true,
-        Part::Ask(_) => matches!(at.answer, Answer::Told(..)),
+        Part::Ask(_) => matches!(at.answer, AnswerState::Told(..)),
         Part::Do(_) | Part::Challenge(_) => matches!(at.reached, Some(Ok(_))),
     };
     let (word, onward) = if learning.is_review {
@@ -106,9 +106,9 @@ fn link(lesson: &Lesson, place: usize) -> String {
 fn state(learning: &LessonState, lesson: &Lesson, place: usize) -> (&'static str, &'static str) {
     match learning.progress.of(&lesson.id, &lesson.steps[place].id) {
         None => ("", ""),
-        Some(Mark::Seen) => ("seen", ", seen"),
-        Some(Mark::Wrong) => ("seen wrong", ", your guess was wrong"),
-        Some(Mark::Right) => ("seen correct", ", right"),
+        Some(StepOutcome::Seen) => ("seen", ", seen"),
+        Some(StepOutcome::Wrong) => ("seen wrong", ", your guess was wrong"),
+        Some(StepOutcome::Right) => ("seen correct", ", right"),
     }
 }
 

@@ -7,7 +7,7 @@ use crate::ui::browser::lessons::read_file;
 use crate::ui::state::lesson::LessonState;
 use crate::ui::state::lesson::data::{Index, IndexEntry};
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::loading::Load;
+use crate::ui::state::lesson::loading::LoadState;
 use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
@@ -16,15 +16,17 @@ use crate::ui::view::lesson::{button, drafts, review};
 /// Draws the list.
 pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
     match &learning.index {
-        Load::Here(index) => all(index, learning, send),
-        Load::Failed(why) => html! {
+        LoadState::Here(index) => all(index, learning, send),
+        LoadState::Failed(why) => html! {
             <div class="lesson-text" role="alert">
                 <h2>{ "The lessons didn't load" }</h2>
                 <p>{ format!("This is why: {why}.") }</p>
                 <p class="row">{ button(send, "primary", "Try again", LessonMsg::Retry) }</p>
             </div>
         },
-        Load::Not | Load::Coming => html! { <p class="lesson-text loading">{ "Loading the lessons" }</p> },
+        LoadState::Not | LoadState::Coming => {
+            html! { <p class="lesson-text loading">{ "Loading the lessons" }</p> }
+        }
     }
 }
 

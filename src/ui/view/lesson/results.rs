@@ -11,7 +11,7 @@ use crate::lesson::pasted::Submission;
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::{LessonMsg, LessonState, Load};
+use crate::ui::state::lesson::{LessonMsg, LessonState, LoadState};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::lesson::Results;
 use crate::ui::view::lesson::{bar, button};
@@ -22,9 +22,9 @@ pub(super) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callbac
         Msg::Learn(LessonMsg::ShowResults(Some(field.value())))
     });
     let table = match &learning.editions {
-        Load::Here(_) => html! { <Table results={results.clone()} send={send.clone()} /> },
-        Load::Not | Load::Coming => html! { <p class="loading">{ "Loading the challenges" }</p> },
-        Load::Failed(why) => html! {
+        LoadState::Here(_) => html! { <Table results={results.clone()} send={send.clone()} /> },
+        LoadState::Not | LoadState::Coming => html! { <p class="loading">{ "Loading the challenges" }</p> },
+        LoadState::Failed(why) => html! {
             <p class="row" role="alert">
                 { format!("The challenges didn't load: {why}.") }{ button(send, "", "Try again", LessonMsg::Retry) }
             </p>

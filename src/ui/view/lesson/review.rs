@@ -7,13 +7,13 @@ use yew::prelude::*;
 use crate::ui::browser::lessons::today;
 use crate::ui::state::lesson::data::Part;
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::{LessonMsg, LessonState, Load};
+use crate::ui::state::lesson::{LessonMsg, LessonState, LoadState};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::prose;
 
 /// Draws the card for the first screen. Returns `None`, and loads nothing, for anyone without earlier progress.
 pub fn view(learning: &Rc<LessonState>, send: &Callback<Msg>) -> Option<Html> {
-    let has_offers = learning.comeback.is_returning && !matches!(learning.index, Load::Failed(_));
+    let has_offers = learning.review_state.is_returning && !matches!(learning.index, LoadState::Failed(_));
     has_offers.then(|| html! { <><Calendar send={send.clone()} />{ offers(learning, send) }</> })
 }
 
@@ -32,7 +32,8 @@ pub(super) fn Calendar(props: &CalendarProps) -> Html {
 
 /// Draws two offers. Both appear together, so that neither moves when the other has loaded.
 pub(super) fn offers(learning: &LessonState, send: &Callback<Msg>) -> Html {
-    let is_loaded = learning.comeback.candidates.is_empty() && matches!(learning.index, Load::Here(_));
+    let is_loaded =
+        learning.review_state.candidates.is_empty() && matches!(learning.index, LoadState::Here(_));
     let offers = [review(learning).or_else(|| next_step(learning)), daily(learning)];
     let draw = |Offer { label, text, learn }| {
         let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
@@ -52,7 +53,7 @@ struct Offer {
 }
 
 fn review(learning: &LessonState) -> Option<Offer> {
-    let review = learning.comeback.review.as_ref()?;
+    let review = learning.review_state.review.as_ref()?;
     let Part::Ask(ask) = &review.lesson.steps[review.step].part else { return None };
     // A button may hold neither paragraphs nor links.
     let words: String = ask.html.split(['<', '>']).step_by(2).collect();
@@ -61,7 +62,7 @@ fn review(learning: &LessonState) -> Option<Offer> {
 
 /// Offers the first step of the course that was never opened.
 fn next_step(learning: &LessonState) -> Option<Offer> {
-    let Load::Here(index) = &learning.index else { return None };
+    let LoadState::Here(index) = &learning.index else { return None };
     index.lessons.iter().find_map(|lesson| {
         let step = lesson.steps.iter().find(|step| learning.progress.of(&lesson.id, step).is_none())?;
         let label = if learning.progress.is_empty() { "Start here" } else { "Continue the course" };

@@ -9,7 +9,7 @@ use crate::recording::link::locks::Lock;
 use crate::script::{Line, parse_line, print_span};
 use crate::sim::statement::Statement;
 use crate::ui::state::lesson::data::Task;
-use crate::ui::state::lesson::place::{Place, Solution};
+use crate::ui::state::lesson::place::{SolutionState, StepState};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::console::line::{self, CommandLine};
@@ -30,7 +30,7 @@ pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
             if !props.locks.has(Lock::Console) { { line(props) } }
             <p class="row">{ help(task, at, props) }</p>
             if at.hints > 0 { <ol class="hints">{ for hints }</ol> }
-            if at.solution != Solution::Closed { <pre>{ task.solution.trim_end() }</pre> }
+            if at.solution != SolutionState::Closed { <pre>{ task.solution.trim_end() }</pre> }
             <div class="verdict-of" id={VERDICT}>{ verdict(task, at, challenge, send) }</div>
         </div>
     }
@@ -53,7 +53,7 @@ fn time_buttons(task: &Task, challenge: Option<&Challenge>, send: &Callback<Msg>
 }
 
 /// Draws what is still missing after the learner has acted.
-fn unmet_goals(task: &Task, at: &Place) -> Html {
+fn unmet_goals(task: &Task, at: &StepState) -> Html {
     let goals = at.unmet_goals.iter().filter_map(|goal| task.goals.get(*goal));
     html! {
         if !at.unmet_goals.is_empty() {
@@ -88,10 +88,10 @@ fn describe_limits(challenge: &Challenge, actions: usize) -> String {
 }
 
 /// Draws the buttons that help. One that can't be used now keeps its place and the focus.
-fn help(task: &Task, at: &Place, props: &Props) -> Html {
+fn help(task: &Task, at: &StepState, props: &Props) -> Html {
     let (send, locks) = (&props.send, props.locks);
-    let is_played = at.solution == Solution::Played;
-    let solution = if at.solution == Solution::Closed { "Solution" } else { "Play the solution" };
+    let is_played = at.solution == SolutionState::Played;
+    let solution = if at.solution == SolutionState::Closed { "Solution" } else { "Play the solution" };
     let one = |word: &'static str, is_usable: bool, learn: LessonMsg| {
         let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
         html! { <button class="btn quiet" aria-disabled={(!is_usable).to_string()} onclick={is_usable.then_some(press)}>{ word }</button> }
@@ -108,11 +108,11 @@ fn help(task: &Task, at: &Place, props: &Props) -> Html {
 }
 
 /// Draws what became of the goal, and what to notice once it is reached.
-fn verdict(task: &Task, at: &Place, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
+fn verdict(task: &Task, at: &StepState, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
     let then = || task.then.as_ref().map(|then| prose(&format!("<p class=\"then\">{then}</p>")));
     match (&at.reached, challenge) {
         (None, _) => unmet_goals(task, at),
-        (Some(_), _) if at.solution == Solution::Played => {
+        (Some(_), _) if at.solution == SolutionState::Played => {
             html! { <><p><b>{ "That's one way to do it." }</b></p>{ for then() }</> }
         }
         (Some(Err(why)), _) => {

@@ -6,7 +6,7 @@ use crate::sim::statement::Statement;
 use crate::ui::state::find::palette::items::Item;
 use crate::ui::state::lesson::data::IndexEntry;
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::loading::Load;
+use crate::ui::state::lesson::loading::LoadState;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
@@ -28,7 +28,7 @@ pub fn all(model: &Model) -> Vec<Item> {
 }
 
 fn lessons(model: &Model) -> Vec<Item> {
-    let Load::Here(index) = &model.learning.index else { return Vec::new() };
+    let LoadState::Here(index) = &model.learning.index else { return Vec::new() };
     let item = |kind: &str, listed: &IndexEntry, link: Link| {
         Item::new("Lessons", format!("{kind}: {}", listed.title), "", Msg::Learn(LessonMsg::Open(link)))
     };

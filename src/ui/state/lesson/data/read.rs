@@ -41,7 +41,7 @@ pub fn sheet(text: &str) -> Result<Sheet, String> {
 }
 
 /// Reads the glossary or the misconceptions.
-pub fn words(text: &str) -> Result<Definitions, String> {
+pub fn definitions(text: &str) -> Result<Definitions, String> {
     let entries: BTreeMap<String, Definition> = parse(text)?;
     Ok(entries.into_iter().map(|(id, Definition { title, html })| (id, (title, html))).collect())
 }

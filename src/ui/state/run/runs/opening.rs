@@ -66,7 +66,7 @@ pub(crate) fn begin_with(model: &mut Model, name: Option<String>, script: &str, 
 
 /// Opens a text that was read from storage or a file: a run, a link or lesson progress.
 pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>) {
-    if text.as_ref().is_ok_and(|text| Progress::is_in(text)) {
+    if text.as_ref().is_ok_and(|text| Progress::is_progress_file(text)) {
         return lesson::import_opened_file(model, text);
     }
     if let Some(link) = text.as_ref().ok().filter(|text| is_link(text)) {

@@ -12,7 +12,7 @@ fn doing_the_task_reaches_the_goal() {
     assert!(!model.learning.at.away, "this is what the step asks for");
     enter_line(&mut model, "run until leader S4");
     assert!(matches!(model.learning.at.reached, Some(Ok((grade, None))) if grade.actions == 1));
-    assert_eq!(mark(&model, "make-one-lead"), Some(Mark::Right));
+    assert_eq!(mark(&model, "make-one-lead"), Some(StepOutcome::Right));
     assert!(!model.playback.playing, "play stops where the goal is reached");
 }
 

@@ -104,17 +104,21 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     press(&mut model, 3);
     press(&mut model, 3);
     update(&mut model, Msg::Say(Statement::Kill(ServerId(3))));
-    assert_eq!(model.learning.at.answer, Answer::Given(Some(1)));
+    assert_eq!(model.learning.at.answer, AnswerState::Given(Some(1)));
     assert!(!model.learning.at.away);
     watch(&mut model);
-    assert_eq!(model.learning.at.answer, Answer::Told(Some(1), vec![true, false, false]));
+    assert_eq!(model.learning.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
 
     let mut model = lesson("nobody-leads-yet");
     learn(&mut model, LessonMsg::Skip);
     press(&mut model, 5);
     watch(&mut model);
-    assert_eq!(model.learning.at.answer, Answer::Told(None, vec![true, false, false]));
-    assert_eq!(mark(&model, "nobody-leads-yet"), Some(Mark::Wrong), "S5 is none of the choices, and wrong");
+    assert_eq!(model.learning.at.answer, AnswerState::Told(None, vec![true, false, false]));
+    assert_eq!(
+        mark(&model, "nobody-leads-yet"),
+        Some(StepOutcome::Wrong),
+        "S5 is none of the choices, and wrong"
+    );
 }
 
 #[test]
@@ -134,20 +138,20 @@ fn a_number_is_typed_and_one_that_is_no_choice_is_wrong() {
     let mark = |model: &Model| model.learning.progress.of("14-snapshots", &id);
 
     learn(&mut model, LessonMsg::Number("two".into()));
-    assert_eq!((&model.learning.at.answer, mark(&model)), (&Answer::Open, Some(Mark::Seen)));
+    assert_eq!((&model.learning.at.answer, mark(&model)), (&AnswerState::Open, Some(StepOutcome::Seen)));
     learn(&mut model, LessonMsg::Number("977".into()));
     watch(&mut model);
-    let Answer::Told(None, happened) = model.learning.at.answer.clone() else {
+    let AnswerState::Told(None, happened) = model.learning.at.answer.clone() else {
         panic!("{:?}", model.learning.at)
     };
-    assert_eq!(mark(&model), Some(Mark::Wrong));
+    assert_eq!(mark(&model), Some(StepOutcome::Wrong));
 
     let right = happened.iter().position(|happened| *happened).unwrap();
     let number = ask.choices[right].number().unwrap();
     learn(&mut model, LessonMsg::Step(step.unwrap()));
     learn(&mut model, LessonMsg::Number(format!(" {number} ")));
     watch(&mut model);
-    assert_eq!(model.learning.at.answer, Answer::Told(Some(right), happened));
+    assert_eq!(model.learning.at.answer, AnswerState::Told(Some(right), happened));
 }
 
 #[test]
@@ -168,7 +172,7 @@ fn a_run_that_was_taken_over_answers_too() {
 fn no_task_needs_play() {
     let mut model = fresh();
     learn(&mut model, LessonMsg::Show);
-    let Load::Here(index) = model.learning.index.clone() else { panic!("the list did not come") };
+    let LoadState::Here(index) = model.learning.index.clone() else { panic!("the list did not come") };
     let mut tasks = 0;
     for listed in &index.lessons {
         let mut model = open(Link::lesson(&listed.id, None));
@@ -199,9 +203,12 @@ fn no_task_needs_play() {
 
 #[test]
 fn picked_servers_are_right_only_if_they_are_exactly_the_answer() {
-    for (presses, expected) in
-        [(&[5, 2, 4, 2][..], Mark::Right), (&[4], Mark::Wrong), (&[3, 4, 5], Mark::Wrong), (&[], Mark::Wrong)]
-    {
+    for (presses, expected) in [
+        (&[5, 2, 4, 2][..], StepOutcome::Right),
+        (&[4], StepOutcome::Wrong),
+        (&[3, 4, 5], StepOutcome::Wrong),
+        (&[], StepOutcome::Wrong),
+    ] {
         let mut model = lesson("question-1");
         for id in presses {
             update(&mut model, Msg::Select(Some(Selection::Server(ServerId(*id)))));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::*;
 use crate::ui::state::lesson::data;
-use crate::ui::state::lesson::progress::MARK;
+use crate::ui::state::lesson::progress::FILE_HEADER;
 use crate::ui::state::lesson::renaming::rename_servers;
 
 fn visit(progress: String, day: u32) -> Model {
@@ -23,7 +23,7 @@ fn a_missed_question_returns_with_other_names_until_it_is_answered_correctly() {
     let mut first = open(Link::lesson("03-split-votes", Some("question-2")));
     press(&mut first, 1);
     learn(&mut first, LessonMsg::Today(1));
-    assert!(first.learning.comeback.review.is_none(), "not in the same visit");
+    assert!(first.learning.review_state.review.is_none(), "not in the same visit");
 
     let mut second = visit(first.learning.progress.write(), 1);
     learn(&mut second, LessonMsg::OpenReview);
@@ -36,7 +36,7 @@ fn a_missed_question_returns_with_other_names_until_it_is_answered_correctly() {
     learn(&mut third, LessonMsg::OpenReview);
     assert!(third.learning.is_asking());
     press(&mut third, 3);
-    assert!(visit(third.learning.progress.write(), 3).learning.comeback.review.is_none());
+    assert!(visit(third.learning.progress.write(), 3).learning.review_state.review.is_none());
 
     let step = third.learning.at.step;
     learn(&mut third, LessonMsg::Step(step));
@@ -48,11 +48,11 @@ fn questions_that_no_longer_exist_are_passed_over() {
     let steps =
         ["02-leader-election why-a-majority", "02-leader-election make-one-lead", "gone a", "../up a"];
     let progress =
-        steps.iter().fold(format!("{MARK}\n"), |text, step| text + &format!("step {step} wrong\n"));
+        steps.iter().fold(format!("{FILE_HEADER}\n"), |text, step| text + &format!("step {step} wrong\n"));
     for day in 0..3 {
         let model = visit(progress.clone(), day);
         assert_eq!(model.learning.progress.missed().count(), 3);
-        assert_eq!(model.learning.comeback.review.as_ref().map(|review| review.step), Some(2));
+        assert_eq!(model.learning.review_state.review.as_ref().map(|review| review.step), Some(2));
     }
 }
 
@@ -71,7 +71,7 @@ fn renaming_keeps_the_right_answer_of_every_question() {
                 .into_iter()
                 .for_each(|next| learn(&mut model, next));
             let right = ask.choices.iter().map(|choice| choice.is_right).collect();
-            assert_eq!(model.learning.at.answer, Answer::Told(None, right), "{}", original.title);
+            assert_eq!(model.learning.at.answer, AnswerState::Told(None, right), "{}", original.title);
         }
     }
     println!("{renamed} of {all} questions are renamed");

@@ -115,12 +115,12 @@ fn a_hidden_history_keeps_its_size() {
 #[test]
 fn a_progress_file_is_imported_wherever_it_is_opened() {
     let mut other = Progress::default();
-    other.note("02-leader-election", "why-a-majority", Mark::Right);
+    other.note("02-leader-election", "why-a-majority", StepOutcome::Right);
     let mut model = fresh();
     let run = model.runs.name.clone();
     let (name, text) = ("raftarium progress.txt".into(), Ok(other.write()));
     update(&mut model, Msg::Runs(Change::Opened { name, text }));
-    assert_eq!(mark(&model, "why-a-majority"), Some(Mark::Right));
+    assert_eq!(mark(&model, "why-a-majority"), Some(StepOutcome::Right));
     assert_eq!(model.runs.name, run, "the run that is open stays");
     assert!(model.notice.is_some_and(|notice| notice.text.starts_with("Imported")));
 }
