@@ -27,14 +27,14 @@ use yew::Callback;
 
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
 use crate::ui::state::find::highlight::ATTRIBUTES;
-use crate::ui::state::keys::{self, Focus, Press};
+use crate::ui::state::keys::{self, Focus, KeyPress};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::preview::PreviewMsg;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::run::{embed, saved_run};
-use crate::ui::state::screen::{Look, Screen, Theme};
+use crate::ui::state::screen::{Preferences, Screen, Theme};
 use crate::ui::state::types::panes::Panes;
 
 const THEME_KEY: &str = "theme";
@@ -58,7 +58,7 @@ pub fn startup_input() -> StartupInput {
     // An embed neither restores nor saves the user's runs.
     let here = if embedded { None } else { run_storage::last_open_in_tab() };
     StartupInput {
-        look: Look {
+        look: Preferences {
             theme: load_setting(THEME_KEY).map_or(Theme::System, |theme| Theme::named(&theme)),
             letters: load_setting(LETTER_SHORTCUTS_KEY).is_none_or(|letters| letters != OFF),
         },
@@ -125,7 +125,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         | SideEffect::KeepText { .. }
         | SideEffect::OpenNoRun
             if model.screen.embedded => {}
-        SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.lasting_panes().write()),
+        SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
         SideEffect::OpenNoRun => run_storage::clear_last_open(),
         SideEffect::PushAddress(fragment) => push_address(&fragment),
         SideEffect::DropAddress(fragment) => {
@@ -222,7 +222,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         }
         let (command, letters) = (event.ctrl_key() || event.meta_key(), are_letter_shortcuts_on());
         let press =
-            Press { key: event.key(), shift: event.shift_key(), command, on: focus_of(event), letters };
+            KeyPress { key: event.key(), shift: event.shift_key(), command, on: focus_of(event), letters };
         let msg = match keys::may_be_text(&press) {
             true => Some(Msg::Key { press, at: event.time_stamp() }),
             false => keys::message_for(&press),
@@ -280,7 +280,7 @@ fn on_hover(name: &'static str, send: Callback<Msg>) -> EventListener {
 /// Copies the page's URL with `fragment`, or an `<iframe>` of that URL if `frame` gives a size.
 fn copy_page_url(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>) {
     let whole = window().location().href().unwrap_or_default();
-    let page = embed::page_of(&whole);
+    let page = embed::base_url(&whole);
     let text = match frame {
         Some(size) => embed::snippet(page, fragment, size),
         None => format!("{page}{fragment}"),

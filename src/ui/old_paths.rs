@@ -11,9 +11,9 @@ pub mod app {
     pub use crate::ui::state::find::explain::ExplainMsg as Wish;
     pub use crate::ui::state::lesson::update::LessonMsg as Learn;
     pub use crate::ui::state::model::{Model, StartupInput as Remembered};
-    pub use crate::ui::state::msg::{Kind, Msg, SideEffect as Errand, UserAction as Deed};
+    pub use crate::ui::state::msg::{Msg, SelectableKind as Kind, SideEffect as Errand, UserAction as Deed};
     pub use crate::ui::state::run::set_button::NextSetCommand as NextSet;
-    pub use crate::ui::state::screen::{Dialog, Look, Panel, Rail, Theme};
+    pub use crate::ui::state::screen::{Dialog, Panel, Preferences as Look, Rail, Theme};
     pub use crate::ui::state::update::update;
     pub mod asking {
         pub use crate::ui::state::find::explain::{
@@ -22,7 +22,7 @@ pub mod app {
     }
     pub mod assigning {
         pub use crate::ui::state::run::assignment::{
-            allows, forbids, lock, locked, of_fragment, show_locks as tell,
+            allows, append_locks as locked, forbids, lock, parse_locks as of_fragment, show_locks as tell,
         };
     }
     pub mod black_box {
@@ -46,7 +46,9 @@ pub mod app {
         };
     }
     pub mod deeds {
-        pub use crate::ui::state::run::actions::{is_slow, next, statement, to_server};
+        pub use crate::ui::state::run::actions::{
+            has_slow_clock as is_slow, next_selection as next, statement, statement_for_server as to_server,
+        };
     }
     pub mod drafting {
         pub use crate::ui::state::lesson::preview::{
@@ -66,7 +68,7 @@ pub mod app {
     }
     pub mod kept {
         pub use crate::ui::state::run::saved_run::{
-            LoadError as Unkept, SavedRun as Kept, is_modified, read, text, write,
+            LoadError as Unkept, SavedRun as Kept, is_modified, read, serialize as text, write,
         };
     }
     pub mod learning {
@@ -141,7 +143,9 @@ pub mod app {
     }
     pub mod msg {
         pub use crate::ui::base::direction::Direction;
-        pub use crate::ui::state::msg::{Kind, Msg, SideEffect as Errand, UserAction as Deed};
+        pub use crate::ui::state::msg::{
+            Msg, SelectableKind as Kind, SideEffect as Errand, UserAction as Deed,
+        };
     }
     pub mod next_set {
         pub use crate::ui::state::run::set_button::NextSetCommand as NextSet;
@@ -165,10 +169,12 @@ pub mod app {
             branch_off, needs_saving as is_to_be_kept, schedule_save as touched,
         };
         pub use crate::ui::state::run::runs::opening::resume;
-        pub use crate::ui::state::run::runs::{Change, Mark, Runs, SavedRunInfo as Shelved, change, mark};
+        pub use crate::ui::state::run::runs::{
+            Runs, RunsMsg as Change, SavedRunInfo as Shelved, TextHash as Mark, change, hash_text as mark,
+        };
     }
     pub mod screen {
-        pub use crate::ui::state::screen::{Dialog, Look, Panel, Rail, Screen, Theme};
+        pub use crate::ui::state::screen::{Dialog, Panel, Preferences as Look, Rail, Screen, Theme};
     }
     pub mod searching {
         pub use crate::ui::state::find::search::{
@@ -178,7 +184,8 @@ pub mod app {
     }
     pub mod sharing {
         pub use crate::ui::state::run::sharing::{
-            Choice, ShareMsg as Share, Sharing, open, reopen_after_reload as come_back, update as share,
+            LinkOption as Choice, ShareMsg as Share, Sharing, open, reopen_after_reload as come_back,
+            update as share,
         };
     }
     pub mod stepping {
@@ -243,7 +250,9 @@ pub mod dials {
     }
 }
 pub mod embed {
-    pub use crate::ui::state::run::embed::{SIZES, is_requested as is_asked_for, page_of, snippet};
+    pub use crate::ui::state::run::embed::{
+        SIZES, base_url as page_of, is_requested as is_asked_for, snippet,
+    };
     pub use crate::ui::view::embed::full_page_link as way_out;
 }
 pub mod events {
@@ -259,7 +268,9 @@ pub mod faults {
 pub mod figures {
     pub use crate::ui::view::figures::{Figures, Props};
     pub mod chart {
-        pub use crate::ui::state::picture::chart::{Chart, HEIGHT, Mark, WIDTH, all, share_available};
+        pub use crate::ui::state::picture::chart::{
+            Chart, HEIGHT, StyledPath as Mark, WIDTH, all, format_availability as share_available,
+        };
     }
 }
 pub mod geometry {
@@ -326,7 +337,7 @@ pub mod history {
     }
     pub mod picture {
         pub use crate::ui::state::time::picture::parts::{
-            CallBar, CallEnd, ClientRow, Flights, Hit, Picture, Row, Stretches,
+            CallBar, CallEnd, ClientRow, Flights, HitTarget as Hit, Picture, Row, TermSpans as Stretches,
         };
         pub use crate::ui::state::time::picture::{
             Canvas, MAX_MESSAGE_LINES as MOST_LINES, is_zoomed_far_out as is_distant,
@@ -339,11 +350,13 @@ pub mod history {
         pub use crate::ui::draw::strip::{Strip, StripStyles as Marks, use_strip};
     }
     pub mod upright {
-        pub use crate::ui::state::time::vertical::{Mark, Row, Rows, VerticalHistory as Upright};
+        pub use crate::ui::state::time::vertical::{
+            EventSymbol as Mark, Row, Rows, VerticalHistory as Upright,
+        };
         pub use crate::ui::view::history::vertical::{Props, Sheet, view};
     }
     pub mod window {
-        pub use crate::ui::state::time::window::{Margins, NAME, Window};
+        pub use crate::ui::state::time::window::{LABEL_HEIGHT as NAME, Margins, Window};
     }
 }
 pub mod inspector {
@@ -351,7 +364,8 @@ pub mod inspector {
 }
 pub mod keys {
     pub use crate::ui::state::keys::{
-        ACTIONS, Action, Focus, Group, Press, SELECT, label, message_for as meaning, tooltip as titled,
+        ACTIONS, Action, Focus, Group, KeyPress as Press, SELECT_SERVER_HELP as SELECT, label,
+        message_for as meaning, tooltip as titled,
     };
 }
 pub mod legend {
@@ -362,11 +376,12 @@ pub mod lesson {
 }
 pub mod logs {
     pub use crate::ui::base::term::hue;
-    pub use crate::ui::state::picture::cells::ids;
+    pub use crate::ui::state::picture::cells::abbreviate_configuration as ids;
     pub use crate::ui::view::logs::{Logs, Props, legend_items, static_view as bare};
     pub mod cells {
         pub use crate::ui::state::picture::cells::{
-            Cell, Columns, Row, Status, Stored, Table, VisibleColumns as Sight, are_long, end, log,
+            Cell, Columns, Row, Status, Stored, Table, VisibleColumns as Sight, are_logs_long as are_long,
+            highest_index as end, log,
         };
     }
 }
@@ -388,7 +403,7 @@ pub mod motion {
     };
 }
 pub mod new_run {
-    pub use crate::ui::state::run::plan::{Plan, SERVERS};
+    pub use crate::ui::state::run::plan::{CLUSTER_SIZES as SERVERS, Plan};
     pub use crate::ui::view::new_run::{NewRun, Props};
 }
 pub mod notes {
@@ -428,7 +443,9 @@ pub mod palette {
     }
 }
 pub mod picture {
-    pub use crate::ui::state::picture::{Drawing, Format, Title, VIEWS, View, drawing, escaped, file};
+    pub use crate::ui::state::picture::{
+        Drawing, Format, Title, VIEWS, View, drawing, escape_xml as escaped, svg_document as file,
+    };
     pub mod charts {
         pub use crate::ui::state::picture::charts::drawing;
     }
@@ -442,7 +459,9 @@ pub mod picture {
         pub use crate::ui::browser::picture::capture_drawing as drawing;
     }
     pub mod palette {
-        pub use crate::ui::state::picture::palette::{DARK, LIGHT, Palette, of, term};
+        pub use crate::ui::state::picture::palette::{
+            DARK, LIGHT, Palette, for_theme as of, term_colours as term,
+        };
     }
 }
 pub mod rail {

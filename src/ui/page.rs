@@ -382,7 +382,7 @@ impl App {
     /// panels take longer than a frame to draw, and change faster than anybody can read.
     fn min_interval(&self, part: RegionGroup) -> f64 {
         match part {
-            RegionGroup::Logs if !cells::are_long(&self.model.frame.cluster) => 0.0,
+            RegionGroup::Logs if !cells::are_logs_long(&self.model.frame.cluster) => 0.0,
             RegionGroup::Logs if self.model.window.is_dragged() => LOGS_RENDER_INTERVAL,
             RegionGroup::Logs | RegionGroup::Panels if self.model.min_visible_flight().0 > 0 => {
                 REAL_TIME_RENDER_INTERVAL_MS

@@ -49,7 +49,7 @@ fn download(name: &str, url: &str) {
 
 /// Downloads a view as a picture, or sends [`Msg::Unsaved`] with the reason.
 pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Msg>) {
-    let palette = palette::of(model.screen.is_dark());
+    let palette = palette::for_theme(model.screen.is_dark());
     let drawing = picture::drawing(model, view, palette).or_else(|| page::capture_drawing(&document(), view));
     let Some(drawing) = drawing else {
         send.emit(Msg::Unsaved("it is not on the screen".into()));
@@ -59,7 +59,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
     let name = format!("{} {}", model.runs.name, view.word());
     let send = send.clone();
     spawn_local(async move {
-        let file = picture::file(&title, &drawing, palette, &font_face_rules().await);
+        let file = picture::svg_document(&title, &drawing, palette, &font_face_rules().await);
         match format {
             Format::Svg => download_text(&format!("{name}.svg"), &file),
             Format::Png => match render_png(&file).await {

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Document, DomRect, Element, HtmlCanvasElement, Node};
 
-use crate::ui::state::picture::{Drawing, View, escaped};
+use crate::ui::state::picture::{Drawing, View, escape_xml};
 
 /// Paint properties and their default values.
 const PAINT_DEFAULTS: [(&str, &str); 12] = [
@@ -153,7 +153,7 @@ fn write_children(node: &Node, to: &mut String) {
     while let Some(node) = child {
         match node.dyn_ref::<Element>() {
             Some(element) => write_element(element, to),
-            None => to.push_str(&escaped(&node.text_content().unwrap_or_default())),
+            None => to.push_str(&escape_xml(&node.text_content().unwrap_or_default())),
         }
         child = node.next_sibling();
     }
@@ -179,7 +179,7 @@ fn write_element(element: &Element, to: &mut String) {
         let found = value(name);
         if !found.is_empty() && found != *usual {
             let name = name.trim_end_matches("-line");
-            let _ = write!(to, r#" {name}="{}""#, escaped(&portable_value(&found)));
+            let _ = write!(to, r#" {name}="{}""#, escape_xml(&portable_value(&found)));
         }
     }
     if is_container && value("opacity") != "1" {
@@ -208,7 +208,7 @@ fn write_attributes(element: &Element, is_container: bool, to: &mut String) {
             continue;
         }
         let value = element.get_attribute(&name).unwrap_or_default();
-        let _ = write!(to, r#" {name}="{}""#, escaped(&value));
+        let _ = write!(to, r#" {name}="{}""#, escape_xml(&value));
     }
     // Without a height, a nested SVG would take its parent's.
     if is_container && element.tag_name() == "svg" && !element.has_attribute("height") {

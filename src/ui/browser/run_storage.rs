@@ -9,7 +9,7 @@ use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::ui::browser::{can_use_storage, fetching, files, picker, storage};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::{Change, Runs, SavedRunInfo, mark};
+use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
 use crate::ui::state::run::saved_run;
 
 /// Prefix of a run's storage key.
@@ -56,13 +56,13 @@ fn load_run(name: &str) -> Option<String> {
 
 /// Saves a run that the user has just closed.
 pub(crate) fn save_closed(name: &str, text: &str, model: &Model, send: &Callback<Msg>) {
-    send.emit(Msg::Runs(Change::Kept(store_run(name, text, model))));
+    send.emit(Msg::Runs(RunsMsg::Kept(store_run(name, text, model))));
 }
 
 /// Loads and opens a saved run.
 pub(crate) fn open_saved(name: String, send: &Callback<Msg>) {
     let text = load_run(&name).ok_or_else(|| "it no longer exists".to_string());
-    send.emit(Msg::Runs(Change::Opened { name, text }));
+    send.emit(Msg::Runs(RunsMsg::Opened { name, text }));
 }
 
 /// Asks the user for a file and opens it.
@@ -70,7 +70,7 @@ pub(crate) fn choose_and_open(send: Callback<Msg>) {
     spawn_local(async move {
         match picker::open().await {
             Ok(file) => file.into_iter().for_each(|file| import(file, send.clone())),
-            Err(why) => send.emit(Msg::Runs(Change::Opened { name: "The file".into(), text: Err(why) })),
+            Err(why) => send.emit(Msg::Runs(RunsMsg::Opened { name: "The file".into(), text: Err(why) })),
         }
     });
 }
@@ -84,7 +84,7 @@ pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
             Ok(false) => String::new(),
             Err(why) => format!("It was not saved: {why}"),
         };
-        send.emit(Msg::Runs(Change::Saved(message)));
+        send.emit(Msg::Runs(RunsMsg::Saved(message)));
     });
 }
 
@@ -108,7 +108,7 @@ pub(crate) fn delete(name: &str, send: &Callback<Msg>) {
         return;
     }
     storage::remove(&format!("{RUN_KEY_PREFIX}{name}"));
-    send.emit(Msg::Runs(Change::Kept(Ok(all()))));
+    send.emit(Msg::Runs(RunsMsg::Kept(Ok(all()))));
 }
 
 /// Saves the open run and sends the result to the model. Returns whether it succeeded.
@@ -117,10 +117,10 @@ pub(crate) fn save_and_report(model: &Model, send: &Callback<Msg>) -> bool {
     if let Ok((_, name)) = &kept
         && *name != model.runs.name
     {
-        send.emit(Msg::Runs(Change::Moved(name.clone())));
+        send.emit(Msg::Runs(RunsMsg::Moved(name.clone())));
     }
     let succeeded = kept.is_ok();
-    send.emit(Msg::Runs(Change::Kept(kept.map(|(all, _)| all))));
+    send.emit(Msg::Runs(RunsMsg::Kept(kept.map(|(all, _)| all))));
     succeeded
 }
 
@@ -129,7 +129,7 @@ fn save_open_run(model: &Model) -> Result<(Vec<SavedRunInfo>, String), String> {
     let runs = Runs { kept: all(), ..model.runs.clone() };
     let (name, text) = (runs.place(load_run(&runs.name).as_deref()), saved_run::write(model));
     let kept = store_run(&name, &text, model)?;
-    model.runs.seen.set(Some(mark(&text)));
+    model.runs.seen.set(Some(hash_text(&text)));
     // A failure is harmless: the page then starts with a new run next time.
     storage::set(OPEN_RUN_KEY, &name);
     storage::set_in_tab(TAB_RUN_KEY, &format!("{}\n{name}", fragment()));
@@ -165,8 +165,8 @@ pub fn import(file: File, send: Callback<Msg>) {
             fetching::read_with_notice(&file).await
         };
         let notice = decoded.as_ref().ok().and_then(|decoded| decoded.notice.as_ref());
-        let warning = notice.map(|notice| Change::Warn(format!("{name} {notice}.")));
-        send.emit(Msg::Runs(Change::Opened { name, text: decoded.map(|decoded| decoded.text) }));
+        let warning = notice.map(|notice| RunsMsg::Warn(format!("{name} {notice}.")));
+        send.emit(Msg::Runs(RunsMsg::Opened { name, text: decoded.map(|decoded| decoded.text) }));
         warning.into_iter().for_each(|warning| send.emit(Msg::Runs(warning)));
     });
 }

@@ -67,7 +67,7 @@ fn is_same(one: &Recording, other: &Recording) -> bool {
 /// Returns the name and text of the backed-up run.
 pub fn last_run() -> (String, String) {
     BACKUP.with_borrow(|last| {
-        let text = saved_run::text(&last.recording, &last.branches, last.end, last.now, last.speed);
+        let text = saved_run::serialize(&last.recording, &last.branches, last.end, last.now, last.speed);
         (last.name.clone(), text)
     })
 }

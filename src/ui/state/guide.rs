@@ -11,20 +11,20 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::apply::apply_from_ui;
-use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::screen::{self, Dialog, Panel, Rail};
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::panes::Pane;
 
 /// Idle microseconds after which a client writes.
-const WRITE_AFTER: f64 = 10_000_000.0;
+const IDLE_TIME_BEFORE_WRITE: f64 = 10_000_000.0;
 /// Idle microseconds after which a suggestion appears beside the leader.
-const SUGGEST_AFTER: f64 = 25_000_000.0;
+const IDLE_TIME_BEFORE_SUGGESTION: f64 = 25_000_000.0;
 /// A longer frame means that the tab was hidden, which doesn't count as watching.
-const MAX_FRAME: f64 = 120_000.0;
+const MAX_FRAME_DURATION: f64 = 120_000.0;
 
 /// Carries out one of the three buttons, and lets time run.
-pub(crate) fn act(model: &mut Model, action: Action) {
+pub(crate) fn run_button_action(model: &mut Model, action: Action) {
     for statement in fit_to_task(&model.learning, story::offer(&model.frame.cluster, action)).statements {
         apply_from_ui(model, statement);
     }
@@ -40,7 +40,7 @@ pub(crate) fn act(model: &mut Model, action: Action) {
 }
 
 /// Takes note of a statement that the visitor caused.
-pub(crate) fn note(model: &mut Model, statement: &Statement) {
+pub(crate) fn record_statement(model: &mut Model, statement: &Statement) {
     model.guide.tried.note(statement);
     // On a phone the inspector covers the lesson, which now has something to say.
     if model.learning.link.is_some()
@@ -68,14 +68,14 @@ pub(crate) fn start_over(model: &mut Model) {
     model.screen.dialog = None;
     if !runs::may_leave(model) {
         // The storage is full or forbidden, so the visitor has to choose.
-        let discard = Msg::Runs(Change::Forget(model.runs.name.clone()));
+        let discard = Msg::Runs(RunsMsg::Forget(model.runs.name.clone()));
         model.notice = Some(Notice::new(model.runs.said.clone(), "Discard it", discard));
         return;
     }
     if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
         screen::close(model, Pane::Console);
     }
-    runs::change(model, Change::New);
+    runs::change(model, RunsMsg::New);
     model.guide.tried.actions.clear();
     model.guide.idle = Some(0.0);
     model.errands.extend([SideEffect::Learn(LessonEffect::Address(String::new())), SideEffect::OpenNoRun]);
@@ -97,13 +97,17 @@ pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
 
 /// Returns the leader beside which a suggestion is shown; `None` unless the visitor has only watched for a while.
 pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
-    model.guide.idle.filter(|idle| *idle >= SUGGEST_AFTER).and_then(|_| model.frame.cluster.leader())
+    model
+        .guide
+        .idle
+        .filter(|idle| *idle >= IDLE_TIME_BEFORE_SUGGESTION)
+        .and_then(|_| model.frame.cluster.leader())
 }
 
 /// Does what is due after `wall` more microseconds of playing.
 pub(crate) fn tick(model: &mut Model, wall: f64) {
-    model.guide.idle = model.guide.idle.map(|idle| idle + wall.min(MAX_FRAME));
-    if model.guide.idle.is_some_and(|idle| idle >= WRITE_AFTER)
+    model.guide.idle = model.guide.idle.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
+    if model.guide.idle.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
         && !model.guide.wrote
         && let Some(leader) = model.player.checked().cluster.leader()
     {
@@ -135,8 +139,8 @@ pub(crate) fn sync(model: &mut Model) {
     }
     guide.shows_events &= !playback.playing;
     playback.fast_forwards &= guide.shortens_waits;
-    playback.narrates = guide.watched().is_some();
-    if !playback.narrates || !playback.playing {
+    playback.is_scenario = guide.watched().is_some();
+    if !playback.is_scenario || !playback.playing {
         playback.reading = 0.0;
     }
 }

@@ -11,14 +11,14 @@ use crate::ui::state::console::editing::Edit;
 use crate::ui::state::find::event_list::EventListMsg;
 use crate::ui::state::find::explain::ExplainMsg;
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::msg::{Kind, Msg, UserAction};
+use crate::ui::state::msg::{Msg, SelectableKind, UserAction};
 use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::screen::{Dialog, Rail};
 use crate::ui::state::types::panes::Pane;
 
-pub use crate::ui::state::types::press::{Focus, Press};
+pub use crate::ui::state::types::press::{Focus, KeyPress};
 
 /// An action that a shortcut or the palette can run.
 #[derive(Clone, Debug, PartialEq)]
@@ -129,8 +129,8 @@ pub const ACTIONS: &[Action] = &[
     action(Clusters, "Partition: group the servers, then press again to split", &["g"], Msg::Part(true)),
     action(Clusters, "Add a server", &[], Msg::Do(UserAction::AddServer)),
     action(Clusters, "Set x to the next number", &[], Msg::Do(UserAction::SetX)),
-    action(Between, "Select the next link", &["l"], Msg::SelectNext(Kind::Link)),
-    action(Between, "Select the next message in flight", &["m"], Msg::SelectNext(Kind::Message)),
+    action(Between, "Select the next link", &["l"], Msg::SelectNext(SelectableKind::Link)),
+    action(Between, "Select the next message in flight", &["m"], Msg::SelectNext(SelectableKind::Message)),
     action(
         Between,
         "Cut the link (repeat to change direction or heal), or copy the message",
@@ -172,20 +172,20 @@ pub const ACTIONS: &[Action] = &[
     action(Screen, "Show the rules", &[], Msg::Rail(Rail::Rules)),
     action(Screen, "Show the clients", &[], Msg::Rail(Rail::Clients)),
     action(Screen, "Open a run or a file; name, export, import", &[], Msg::Show(Dialog::Runs)),
-    action(Screen, "New run", &[], Msg::Runs(Change::New)),
+    action(Screen, "New run", &[], Msg::Runs(RunsMsg::New)),
     action(Screen, "New run of another size, or from a situation", &[], Msg::Show(Dialog::NewRun)),
-    action(Screen, "Export the run as a .raft file", &[], Msg::Runs(Change::Export)),
+    action(Screen, "Export the run as a .raft file", &[], Msg::Runs(RunsMsg::Export)),
     action(Screen, "Save the figures as CSV", &[], Msg::SaveFigures),
     action(Screen, "About Raftarium: version and licence", &[], Msg::Show(Dialog::About)),
     action(Screen, "Save a view as a picture, SVG or PNG", &[], Msg::Show(Dialog::Picture)),
-    action(Screen, "Export the clients' history as JSON", &[], Msg::Runs(Change::ExportHistory)),
+    action(Screen, "Export the clients' history as JSON", &[], Msg::Runs(RunsMsg::ExportHistory)),
 ];
 
 /// The key label and description of the shortcuts that select a server.
-pub const SELECT: (&str, &str) = ("1 … 9", "Select a server");
+pub const SELECT_SERVER_HELP: (&str, &str) = ("1 … 9", "Select a server");
 
 /// Returns the message for a key press, or `None` if the browser should handle it.
-pub fn message_for(press: &Press) -> Option<Msg> {
+pub fn message_for(press: &KeyPress) -> Option<Msg> {
     let key = if press.key == " " { "Space" } else { &press.key };
     let ours = match press.on {
         // In a text field, undo and redo apply to the text.
@@ -212,7 +212,7 @@ pub fn message_for(press: &Press) -> Option<Msg> {
 }
 
 /// Returns whether a key may be part of a word that is typed outside the command line.
-pub(crate) fn may_be_text(press: &Press) -> bool {
+pub(crate) fn may_be_text(press: &KeyPress) -> bool {
     let is_free = press.letters && !press.command && !matches!(press.on, Focus::Text | Focus::Dialog);
     is_free
         && is_character(&press.key)
@@ -221,7 +221,7 @@ pub(crate) fn may_be_text(press: &Press) -> bool {
 
 /// Returns whether a key press matches `chord`. Shift is ignored for characters, which may need it to be
 /// typed.
-fn matches_chord(chord: &str, key: &str, press: &Press) -> bool {
+fn matches_chord(chord: &str, key: &str, press: &KeyPress) -> bool {
     let (command, chord) = chord.strip_prefix("Mod+").map_or((false, chord), |rest| (true, rest));
     let (shift, chord) = chord.strip_prefix("Shift+").map_or((false, chord), |rest| (true, rest));
     let shifts = is_character(key) && !command || shift == press.shift || key == "Escape";
@@ -266,8 +266,8 @@ pub fn tooltip(name: &str, msg: &Msg) -> String {
 mod tests {
     use super::*;
 
-    fn press(key: &str, on: Focus) -> Press {
-        Press { key: key.into(), shift: false, command: false, on, letters: true }
+    fn press(key: &str, on: Focus) -> KeyPress {
+        KeyPress { key: key.into(), shift: false, command: false, on, letters: true }
     }
 
     fn check(key: &str, on: Focus, expected: Option<Msg>) {
@@ -282,14 +282,14 @@ mod tests {
         check("3", Focus::Page, Some(Msg::SelectNth(2)));
         check("0", Focus::Page, Some(Msg::Whole));
         check("F1", Focus::Page, None);
-        let shifted = |key: &str| message_for(&Press { shift: true, ..press(key, Focus::Page) });
+        let shifted = |key: &str| message_for(&KeyPress { shift: true, ..press(key, Focus::Page) });
         assert_eq!(shifted("?"), Some(Msg::Show(Dialog::Keys)));
         assert_eq!(shifted("ArrowRight"), Some(Msg::Turn(Direction::Onward)));
     }
 
     #[test]
     fn ctrl_matches_only_its_own_shortcuts() {
-        let with_ctrl = |key: &str, on| message_for(&Press { command: true, ..press(key, on) });
+        let with_ctrl = |key: &str, on| message_for(&KeyPress { command: true, ..press(key, on) });
         assert_eq!(with_ctrl("k", Focus::Text), Some(Msg::Show(Dialog::Palette)));
         assert_eq!(with_ctrl("K", Focus::Page), Some(Msg::Show(Dialog::Palette)));
         assert_eq!(with_ctrl("k", Focus::Dialog), None);
@@ -300,7 +300,7 @@ mod tests {
 
     #[test]
     fn single_letters_can_be_turned_off() {
-        let off = |key: &str| message_for(&Press { letters: false, ..press(key, Focus::Page) });
+        let off = |key: &str| message_for(&KeyPress { letters: false, ..press(key, Focus::Page) });
         for key in ["x", "3", "/", "?", ".", "["] {
             assert!(message_for(&press(key, Focus::Page)).is_some(), "{key} does something else");
             assert_eq!(off(key), None, "{key}");

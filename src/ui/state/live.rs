@@ -68,7 +68,8 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) {
 #[inline(never)]
 pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     let has_ordered = model.live.as_ref().is_some_and(|live| !live.answer.is_empty());
-    let is_only_paused = !model.playback.playing && model.now == model.latest && model.playback.slowed() == 1;
+    let is_only_paused =
+        !model.playback.playing && model.now == model.latest && model.playback.slowdown() == 1;
     let wants_present = matches!(msg, Msg::Latest) || matches!(msg, Msg::PlayOrPause) && is_only_paused;
     if wants_present && tracking::shows_real_run(model) {
         tracking::start(model);

@@ -30,7 +30,7 @@ use crate::ui::state::types::lesson_preview::LessonPreview;
 use crate::ui::state::types::live::Live;
 use crate::ui::state::types::panes::Panes;
 use crate::ui::state::types::runs::{Runs, SavedRunInfo};
-use crate::ui::state::types::screen::{Look, Screen};
+use crate::ui::state::types::screen::{Preferences, Screen};
 use crate::ui::state::types::script_runner::ScriptRunner;
 use crate::ui::state::types::search::SearchState;
 use crate::ui::state::types::sharing::Sharing;
@@ -135,7 +135,7 @@ pub(crate) enum LastKey {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StartupInput {
     /// The user's preferences.
-    pub look: Look,
+    pub look: Preferences,
     /// Whether the system uses a dark theme.
     pub dark_system: bool,
     /// The console's input history.

@@ -18,16 +18,16 @@ use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::picture::{Format, View};
 use crate::ui::state::types::place::SeekTarget;
-use crate::ui::state::types::press::Press;
-use crate::ui::state::types::runs::Change;
-use crate::ui::state::types::screen::{Dialog, Look, Panel, Rail};
+use crate::ui::state::types::press::KeyPress;
+use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail};
 use crate::ui::state::types::script_runner::ScriptMsg;
 use crate::ui::state::types::sharing::ShareMsg;
 use crate::ui::state::types::{palette, presenter, search};
 
 /// The kinds of items that a shortcut can cycle through.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum SelectableKind {
     /// The links of the selected server.
     Link,
     /// The messages in flight.
@@ -105,7 +105,7 @@ pub enum Msg {
     /// Selects a server by its zero-based position.
     SelectNth(usize),
     /// Selects the next link or message.
-    SelectNext(Kind),
+    SelectNext(SelectableKind),
     /// Starts or ends dragging a moving item. Time waits during the drag.
     Grasp(bool),
     /// Edits the command line.
@@ -121,7 +121,7 @@ pub enum Msg {
     /// Toggles between light and dark.
     ChangeTheme,
     /// Sets the user's preferences.
-    Look(Look),
+    Look(Preferences),
     /// The system's theme has changed.
     DarkSystem(bool),
     /// Toggles the presenter view.
@@ -214,7 +214,7 @@ pub enum Msg {
     /// A "Why?" question.
     Ask(ExplainMsg),
     /// Creates, opens, saves or exports a run.
-    Runs(Change),
+    Runs(RunsMsg),
     /// The release that recorded the run can open it at this URL.
     Released(String),
     /// Opens a URL.
@@ -247,7 +247,7 @@ pub enum Msg {
     Live(LiveMsg),
     /// A character was typed outside the command line, at this time of the page in milliseconds.
     Key {
-        press: Press,
+        press: KeyPress,
         at: f64,
     },
 }

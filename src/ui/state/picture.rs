@@ -51,8 +51,8 @@ pub const VIEWS: [(View, &str); 9] = [
 ];
 
 /// The height of the title and of the line below the drawing.
-const HEAD: f64 = 56.0;
-const FOOT: f64 = 28.0;
+const HEADER_HEIGHT: f64 = 56.0;
+const FOOTER_HEIGHT: f64 = 28.0;
 /// The minimum width, which leaves room for the title.
 const MIN_WIDTH: f64 = 480.0;
 
@@ -78,21 +78,22 @@ pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> 
 }
 
 /// Returns the SVG file. `faces` holds its `@font-face` rules.
-pub fn file(title: &Title, drawing: &Drawing, palette: &Palette, faces: &str) -> String {
-    let (width, height) = (drawing.width.max(MIN_WIDTH).ceil(), (drawing.height + HEAD + FOOT).ceil());
+pub fn svg_document(title: &Title, drawing: &Drawing, palette: &Palette, faces: &str) -> String {
+    let (width, height) =
+        (drawing.width.max(MIN_WIDTH).ceil(), (drawing.height + HEADER_HEIGHT + FOOTER_HEIGHT).ceil());
     let Palette { surface, ink, ink_2, ink_3, .. } = palette;
     let mark = title.modified.as_ref().map_or(String::new(), |text| {
         format!(
             r#"<text x="16" y="44" font-size="13" font-weight="600" fill="{ink}">{}</text><rect x="1.5" y="1.5" width="{}" height="{}" fill="none" stroke="{ink}" stroke-width="3" stroke-dasharray="8 6"/>"#,
-            escaped(text),
+            escape_xml(text),
             width - 3.0,
             height - 3.0
         )
     });
-    let link = title.link.as_ref().map_or(String::new(), |link| format!(" · {}", escaped(link)));
+    let link = title.link.as_ref().map_or(String::new(), |link| format!(" · {}", escape_xml(link)));
     format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="Inter, system-ui, sans-serif"><title>{text}</title><style>{faces}</style><rect width="{width}" height="{height}" fill="{surface}"/><text x="16" y="24" font-size="15" font-weight="640" fill="{ink}">{text}</text>{mark}<svg x="{left}" y="{HEAD}" width="{w}" height="{h}">{marks}</svg><text x="16" y="{foot}" font-size="12" fill="{ink_3}"><tspan fill="{ink_2}">Raftarium</tspan>{link}</text></svg>"#,
-        text = escaped(&title.text),
+        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="Inter, system-ui, sans-serif"><title>{text}</title><style>{faces}</style><rect width="{width}" height="{height}" fill="{surface}"/><text x="16" y="24" font-size="15" font-weight="640" fill="{ink}">{text}</text>{mark}<svg x="{left}" y="{HEADER_HEIGHT}" width="{w}" height="{h}">{marks}</svg><text x="16" y="{foot}" font-size="12" fill="{ink_3}"><tspan fill="{ink_2}">Raftarium</tspan>{link}</text></svg>"#,
+        text = escape_xml(&title.text),
         left = (width - drawing.width) / 2.0,
         w = drawing.width,
         h = drawing.height,
@@ -102,7 +103,7 @@ pub fn file(title: &Title, drawing: &Drawing, palette: &Palette, faces: &str) ->
 }
 
 /// Escapes text for XML.
-pub fn escaped(text: &str) -> String {
+pub fn escape_xml(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {
@@ -135,7 +136,7 @@ mod tests {
 
     /// Asserts that all tags are balanced and nothing needs a stylesheet.
     #[track_caller]
-    fn check(picture: &str) {
+    fn assert_standalone_svg(picture: &str) {
         let mut open: Vec<&str> = Vec::new();
         for tag in picture.split('<').skip(1) {
             let name = tag.split(['>', ' ', '/']).next().unwrap_or_default();
@@ -167,7 +168,9 @@ mod tests {
             for palette in [&palette::LIGHT, &palette::DARK] {
                 let drawn = drawing(&model, view, palette);
                 assert_eq!(drawn.is_none(), matches!(view, View::Ring | View::History));
-                drawn.iter().for_each(|drawn| check(&file(&title, drawn, palette, "")));
+                drawn
+                    .iter()
+                    .for_each(|drawn| assert_standalone_svg(&svg_document(&title, drawn, palette, "")));
             }
         }
     }
@@ -176,8 +179,12 @@ mod tests {
     fn the_title_tells_the_run_the_moment_and_the_link() {
         let model = model(&["run 250ms"]);
         let drawn = Drawing { marks: String::new(), width: 700.0, height: 100.0 };
-        let picture =
-            file(&Title::of(&model, Some("https://example.org/#a&b".into())), &drawn, &palette::LIGHT, "");
+        let picture = svg_document(
+            &Title::of(&model, Some("https://example.org/#a&b".into())),
+            &drawn,
+            &palette::LIGHT,
+            "",
+        );
         assert!(picture.contains(">Run 1 · 0.250 s · 5 servers</text>"), "{picture}");
         assert!(picture.contains("https://example.org/#a&amp;b"));
         assert!(!picture.contains("stroke-dasharray"));
@@ -187,12 +194,12 @@ mod tests {
     fn a_picture_of_modified_raft_says_so() {
         let model = model(&["break persist-vote"]);
         let drawn = drawing(&model, View::Logs, &palette::LIGHT).unwrap();
-        let picture = file(&Title::of(&model, None), &drawn, &palette::LIGHT, "");
+        let picture = svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, "");
         assert!(picture.contains(">Modified Raft without persist-vote</text>"), "{picture}");
     }
 
     #[test]
     fn text_cannot_break_out_of_a_picture() {
-        assert_eq!(escaped("<a href=\"x\">&\u{1}"), "&lt;a href=&quot;x&quot;&gt;&amp;\u{fffd}");
+        assert_eq!(escape_xml("<a href=\"x\">&\u{1}"), "&lt;a href=&quot;x&quot;&gt;&amp;\u{fffd}");
     }
 }

@@ -10,7 +10,7 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs;
 use crate::ui::state::types::panes::{Pane, Panes};
 
-pub use crate::ui::state::types::screen::{Dialog, Look, Panel, Rail, Screen, Theme};
+pub use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
 
 impl Model {
     /// Returns the panes on the screen: those that were opened, and those that a selection or a lesson needs.
@@ -100,7 +100,7 @@ pub(crate) fn open_panel(model: &mut Model, panel: Panel) {
 }
 
 /// Opens a dialog.
-pub(crate) fn show(model: &mut Model, dialog: Dialog) {
+pub(crate) fn open_dialog(model: &mut Model, dialog: Dialog) {
     // Clear the old status message, which would be misleading in a new dialog.
     model.runs.said.clear();
     model.runs.is_too_large = !runs::is_storable(model);
@@ -112,12 +112,12 @@ pub(crate) fn show(model: &mut Model, dialog: Dialog) {
 }
 
 /// Notes that the browser closed a dialog; another one may be open already.
-pub(crate) fn closed(model: &mut Model, dialog: Dialog) {
+pub(crate) fn on_dialog_closed(model: &mut Model, dialog: Dialog) {
     model.screen.dialog = model.screen.dialog.filter(|open| *open != dialog);
 }
 
 /// Begins or ends the presentation.
-pub(crate) fn present(model: &mut Model) {
+pub(crate) fn toggle_presenting(model: &mut Model) {
     model.screen.set_presenting(!model.screen.present);
     model.errands.push(SideEffect::Paint);
 }
@@ -125,7 +125,7 @@ pub(crate) fn present(model: &mut Model) {
 /// Makes a light page dark, and a dark one light.
 pub(crate) fn change_theme(model: &mut Model) {
     let theme = if model.screen.is_dark() { Theme::Light } else { Theme::Dark };
-    apply_preferences(model, Look { theme, ..model.screen.look });
+    apply_preferences(model, Preferences { theme, ..model.screen.look });
 }
 
 /// Closes the dialog, or ends grouping, or else clears the selection.
@@ -143,7 +143,7 @@ pub(crate) fn escape(model: &mut Model) {
 }
 
 /// Applies and saves the user's preferences.
-pub(crate) fn apply_preferences(model: &mut Model, look: Look) {
+pub(crate) fn apply_preferences(model: &mut Model, look: Preferences) {
     model.screen.look = look;
     model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
 }

@@ -87,7 +87,7 @@ impl Model {
             true => sharing::reopen_after_reload(&mut model, &remembered.fragment),
             false => sharing::open(&mut model, &remembered.fragment),
         }
-        model.branches.is_first();
+        model.branches.clear_undo_stack();
         model
     }
 
@@ -121,7 +121,7 @@ impl Model {
         if !leaves_real_run {
             self.playback.stop = stop;
         } else {
-            self.window.fit_speed(self.playback.slowed());
+            self.window.fit_speed(self.playback.slowdown());
         }
         self.telling = CaptionState::default();
         self.telling.update(&self.frame, &[], true);

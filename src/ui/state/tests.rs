@@ -31,7 +31,7 @@ use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::find::explain::ExplainMsg;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::{Kind, Msg, SideEffect, UserAction};
+use crate::ui::state::msg::{Msg, SelectableKind, SideEffect, UserAction};
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::screen::{Dialog, Panel, Rail, Theme};
@@ -267,7 +267,7 @@ fn crash_without_a_selection_asks_for_one() {
 #[test]
 fn a_link_is_cut_by_key_one_way_both_ways_the_other_way() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::SelectNext(Kind::Link));
+    update(&mut model, Msg::SelectNext(SelectableKind::Link));
     let Some(Selection::Link(ends)) = model.selection else { panic!("no link is selected") };
     assert_eq!(ends.from, leader.into());
     for _ in 0..4 {
@@ -277,7 +277,7 @@ fn a_link_is_cut_by_key_one_way_both_ways_the_other_way() {
     let each = ["cut A -> B", "cut B -> A", "heal A -> B", "heal B -> A"];
     assert_eq!(said(&model), each.map(|line| line.replace('A', &a.to_string()).replace('B', &b.to_string())));
     for _ in 0..4 {
-        update(&mut model, Msg::SelectNext(Kind::Link));
+        update(&mut model, Msg::SelectNext(SelectableKind::Link));
     }
     assert_eq!(model.selection, Some(Selection::Link(ends)), "after its last link comes its first");
 }
@@ -286,7 +286,7 @@ fn a_link_is_cut_by_key_one_way_both_ways_the_other_way() {
 fn selecting_a_message_pauses() {
     let mut model = fresh();
     play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
-    update(&mut model, Msg::SelectNext(Kind::Message));
+    update(&mut model, Msg::SelectNext(SelectableKind::Message));
     assert!(!model.playback.playing);
     let Some(Selection::Message(id)) = model.selection else { panic!("no message is selected") };
     for action in [UserAction::Hold, UserAction::Hold, UserAction::CutOrCopy, UserAction::Drop] {
@@ -300,7 +300,7 @@ fn selecting_a_message_pauses() {
 fn a_message_can_be_delayed_and_delivered_by_key() {
     let mut model = fresh();
     play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
-    update(&mut model, Msg::SelectNext(Kind::Message));
+    update(&mut model, Msg::SelectNext(SelectableKind::Message));
     let Some(Selection::Message(id)) = model.selection else { panic!("no message is selected") };
     let arrives = |model: &Model| model.frame.cluster.network.in_flight[&id].packet.arrives_at;
     let before = arrives(&model);
@@ -319,7 +319,7 @@ fn a_message_can_be_delayed_and_delivered_by_key() {
 fn selection_is_kept_if_no_message_is_in_flight() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Start);
-    update(&mut model, Msg::SelectNext(Kind::Message));
+    update(&mut model, Msg::SelectNext(SelectableKind::Message));
     assert_eq!(model.selection, Some(Selection::Server(leader)));
     assert!(model.telling.told.text.contains("no message"), "{:?}", model.telling.told);
 }

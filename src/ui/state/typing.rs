@@ -5,7 +5,7 @@
 use crate::script::{self, KnownNames};
 use crate::ui::state::console::command::page_commands;
 use crate::ui::state::console::editing::{self, Edit};
-use crate::ui::state::keys::{self, Press};
+use crate::ui::state::keys::{self, KeyPress};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::live::orders;
 use crate::ui::state::model::{LastKey, Model};
@@ -15,8 +15,8 @@ use crate::ui::state::run::{assignment, runs};
 /// Longest pause between two letters of a word, in milliseconds.
 const MAX_PAUSE: f64 = 500.0;
 
-/// Handles a character that was typed at this time of the page. `obey` carries out a shortcut.
-pub(crate) fn press(model: &mut Model, press: &Press, now: f64, obey: fn(&mut Model, Msg)) {
+/// Handles a character that was typed at this time of the page. `run_shortcut` carries out a shortcut.
+pub(crate) fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Msg)) {
     let key = &press.key;
     model.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
     match (model.last_key.take(), keys::message_for(press)) {
@@ -24,14 +24,14 @@ pub(crate) fn press(model: &mut Model, press: &Press, now: f64, obey: fn(&mut Mo
         (Some(LastKey::Shortcut { letter, at, before }), _)
             if now - at <= MAX_PAUSE && begins_word(model, &format!("{letter}{key}")) =>
         {
-            restore(model, *before);
+            undo_shortcut(model, *before);
             type_text(model, &format!("{letter}{key}"), now);
         }
         (_, Some(Msg::GoToCommand)) => type_text(model, "", now),
         (_, Some(shortcut)) => {
             let may_be_word = key.chars().all(char::is_alphabetic) && begins_word(model, key);
             let before = may_be_word.then(|| Box::new(model.clone()));
-            obey(model, shortcut);
+            run_shortcut(model, shortcut);
             model.last_key = before.map(|before| LastKey::Shortcut { letter: key.clone(), at: now, before });
         }
         (_, None) => type_text(model, key, now),
@@ -57,7 +57,7 @@ fn type_text(model: &mut Model, text: &str, now: f64) {
 }
 
 /// Takes a shortcut back, together with what it changed in the browser.
-fn restore(model: &mut Model, before: Model) {
+fn undo_shortcut(model: &mut Model, before: Model) {
     let mut after = std::mem::replace(model, before);
     let was_saved = runs::needs_saving(&after);
     after.live.take().into_iter().for_each(|live| orders::take_back_shortcut(model, live));
@@ -68,7 +68,7 @@ fn restore(model: &mut Model, before: Model) {
     model.trails.0.borrow_mut().sync(model.player.events());
     model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
     if let Some(link) = &model.learning.link {
-        model.errands.push(SideEffect::Learn(LessonEffect::Address(assignment::locked(
+        model.errands.push(SideEffect::Learn(LessonEffect::Address(assignment::append_locks(
             &link.fragment(),
             model.locks,
         ))));

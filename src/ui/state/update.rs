@@ -29,7 +29,7 @@ use crate::ui::state::time::notes;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::time::scrubbing;
-use crate::ui::state::time::seek::{self, approach, sync_with_player};
+use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::{guide, typing};
@@ -38,7 +38,7 @@ use crate::ui::state::{guide, typing};
 /// render.
 pub fn update(model: &mut Model, msg: Msg) -> bool {
     let (frame, told) = (model.frame.clone(), model.reading.told.clone());
-    let panes = model.screen.lasting_panes();
+    let panes = model.screen.panes_to_save();
     let effects = model.errands.len();
     let mut needs_full_render = change(model, msg);
     if model.live.is_some() {
@@ -46,7 +46,7 @@ pub fn update(model: &mut Model, msg: Msg) -> bool {
         // Side effects run after a render.
         needs_full_render |= model.errands.len() > effects;
     }
-    if model.screen.lasting_panes() != panes && !model.screen.embedded {
+    if model.screen.panes_to_save() != panes && !model.screen.embedded {
         model.errands.push(SideEffect::KeepPanes);
     }
     model.reading.edition += u32::from(needs_full_render);
@@ -123,7 +123,7 @@ impl PartialEq for RenderKey {
 }
 
 fn apply_message(model: &mut Model, msg: Msg) {
-    if is_about_time(&msg) && script_runner::is_running(model) {
+    if changes_time_or_run(&msg) && script_runner::is_running(model) {
         script_runner::stop(model);
         if msg == Msg::PlayOrPause {
             return;
@@ -152,7 +152,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
     match msg {
         Msg::Tick(wall) => tick(model, wall),
         Msg::Step(direction) => seek::step(model, direction),
-        Msg::Turn(direction) => seek::go_to_turn(model, direction),
+        Msg::Turn(direction) => seek::go_to_turning_point(model, direction),
         Msg::Start => seek::go_to_start(model),
         Msg::Latest => seek::go_to_latest(model),
         Msg::Seek(time) => seek::seek(model, time),
@@ -175,7 +175,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::List(browse) => event_list::update(model, browse),
         Msg::Ask(request) => explain::update(model, request),
         Msg::Runs(change) => runs::change(model, change),
-        Msg::Released(address) => origins::offer(model, address),
+        Msg::Released(address) => origins::add_release_button(model, address),
         // The notice shows it as a link, which the browser follows.
         Msg::Visit(_) => {}
         Msg::Search(step) => search::update(model, step),
@@ -191,7 +191,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         }
         Msg::Linked(fragment) => sharing::open(model, &fragment),
         Msg::Learn(learn) => lesson::update(model, learn),
-        Msg::Page(direction) => page(model, direction),
+        Msg::Page(direction) => on_page_key(model, direction),
         Msg::Lines(lines) => script_runner::update(model, lines),
         Msg::Draft(draft) => preview::update(model, draft),
         Msg::OpenNotes => model.errands.push(SideEffect::OpenNotes),
@@ -210,30 +210,30 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Grasp(held) => model.playback.held = held,
         Msg::Edit(edit) => editing::edit(model, edit),
         Msg::GoToCommand => screen::go_to_command(model),
-        Msg::Palette(change) => take_from_palette(model, change),
+        Msg::Palette(change) => apply_palette_input(model, change),
         Msg::Measured { width, height } => model.window.measured(width, height),
         Msg::Grab { x, y } => scrubbing::press(model, x, y),
         Msg::Drag(x) => scrubbing::drag(model, x),
         Msg::LetGo => scrubbing::release(model),
-        Msg::Leave => scrubbing::leave(model),
+        Msg::Leave => scrubbing::cancel_press(model),
         Msg::Zoom { factor, x } => scrubbing::zoom(model, factor, x),
         Msg::Pan(pixels) => scrubbing::pan(model, pixels),
         Msg::Pinch { apart, x } => scrubbing::pinch(model, apart, x),
-        Msg::LookAt(part) => scrubbing::look_at(model, part),
-        Msg::Whole => scrubbing::show_whole(model),
+        Msg::LookAt(part) => scrubbing::center_on(model, part),
+        Msg::Whole => scrubbing::toggle_whole_run(model),
         Msg::Rail(rail) => screen::open_rail(model, rail),
         Msg::Panel(panel) => screen::open_panel(model, panel),
         Msg::Fold => model.screen.folded = !model.screen.folded,
-        Msg::Show(dialog) => screen::show(model, dialog),
+        Msg::Show(dialog) => screen::open_dialog(model, dialog),
         Msg::CloseDialog => model.screen.dialog = None,
-        Msg::Closed(dialog) => screen::closed(model, dialog),
+        Msg::Closed(dialog) => screen::on_dialog_closed(model, dialog),
         Msg::Part(parting) => model.screen.parting = parting,
-        Msg::Present => screen::present(model),
+        Msg::Present => screen::toggle_presenting(model),
         Msg::ChangeTheme => screen::change_theme(model),
         Msg::Look(look) => screen::apply_preferences(model, look),
         Msg::DarkSystem(dark) => model.screen.dark_system = dark,
         Msg::Escape => screen::escape(model),
-        Msg::Act(action) => guide::act(model, action),
+        Msg::Act(action) => guide::run_button_action(model, action),
         Msg::StartOver => guide::start_over(model),
         Msg::LeaveScenario => scenario::leave(model),
         Msg::SkipToNote => notes::skip(model),
@@ -253,7 +253,7 @@ fn apply_unless_locked(model: &mut Model, msg: Msg) {
 }
 
 /// Applies input to the palette and then runs the chosen action, if any.
-fn take_from_palette(model: &mut Model, change: palette::PaletteMsg) {
+fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
     let Some(ChosenAction { msg, focus }) = palette::apply_input(model, change) else { return };
     apply_unless_locked(model, msg);
     model.errands.extend(focus);
@@ -286,7 +286,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
 fn is_from_visitor(msg: &Msg) -> bool {
     let is_reply = matches!(
         msg,
-        Msg::Runs(runs::Change::Kept(_))
+        Msg::Runs(runs::RunsMsg::Kept(_))
             | Msg::Learn(LessonMsg::Loaded { .. })
             | Msg::Closed(_)
             | Msg::Live(
@@ -324,7 +324,7 @@ fn needs_history(msg: &Msg) -> bool {
 }
 
 /// Returns whether the message goes to another moment or another run.
-fn is_about_time(msg: &Msg) -> bool {
+fn changes_time_or_run(msg: &Msg) -> bool {
     let plays = matches!(msg, Msg::PlayOrPause | Msg::Page(_));
     is_seek(msg) || plays || matches!(msg, Msg::Fork(_) | Msg::List(_) | Msg::Learn(_) | Msg::Ask(_))
 }
@@ -332,7 +332,7 @@ fn is_about_time(msg: &Msg) -> bool {
 fn tick(model: &mut Model, wall: f64) {
     if let Some(goal) = model.goal {
         model.playback.playing = false;
-        return approach(model, goal);
+        return continue_seek(model, goal);
     }
     if script_runner::is_running(model) {
         return script_runner::run_batch(model);
@@ -354,7 +354,7 @@ fn tick(model: &mut Model, wall: f64) {
 }
 
 /// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's notes.
-fn page(model: &mut Model, direction: Direction) {
+fn on_page_key(model: &mut Model, direction: Direction) {
     match (model.learning.link.is_some(), direction) {
         (true, Direction::Onward) => lesson::update(model, LessonMsg::Next),
         (true, Direction::Back) => lesson::update(model, LessonMsg::Back),

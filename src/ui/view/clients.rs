@@ -17,7 +17,7 @@ use crate::ui::state::find::fate::{Fate, Fates};
 use crate::ui::state::find::operation_log::{self, OperationEvent, OperationLog, SharedOperationLog};
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::view::reads::SideBySide;
 
 /// Maximum number of finished operations listed per client.
@@ -43,7 +43,7 @@ pub fn Clients(props: &Props) -> Html {
     let (fates, trails) = (Fates::of(cluster), props.trails.0.borrow());
     let another = cluster.clients.keys().last().map_or(1, |id| id.0 + 1);
     let ask = props.send.reform(move |_: MouseEvent| Msg::Try(format!("c{another}: SET x {another}")));
-    let export = props.send.reform(|_: MouseEvent| Msg::Runs(Change::ExportHistory));
+    let export = props.send.reform(|_: MouseEvent| Msg::Runs(RunsMsg::ExportHistory));
     let client = |client: &Client| {
         let select = Selection::Client(client.id);
         let select = props.send.reform(move |_: MouseEvent| Msg::Select(Some(select)));

@@ -8,13 +8,13 @@ use yew::prelude::*;
 use crate::story::Reason;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::find::palette::Palette;
-use crate::ui::state::keys::{ACTIONS, Group, SELECT, label};
+use crate::ui::state::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::branches::Branches;
 use crate::ui::state::run::compare_runs::RunComparison;
 use crate::ui::state::run::runs::Runs;
 use crate::ui::state::run::sharing::Sharing;
-use crate::ui::state::screen::{Dialog, Look};
+use crate::ui::state::screen::{Dialog, Preferences};
 use crate::ui::view::console::sentence;
 use crate::ui::view::new_run::NewRun;
 use crate::ui::view::palette::List;
@@ -29,7 +29,7 @@ pub struct Props {
     pub runs: Runs,
     pub palette: Rc<Palette>,
     /// The user's preferences.
-    pub look: Look,
+    pub look: Preferences,
     pub branches: Branches,
     /// Two runs that are compared.
     pub beside: Option<Rc<RunComparison>>,
@@ -145,7 +145,8 @@ fn keys_of(group: Group) -> Html {
         let keys = keys.into_iter().map(|key| html! { <><kbd>{ key }</kbd>{ " " }</> });
         html! { <><dt key={name}>{ for keys }</dt><dd>{ name }</dd></> }
     };
-    let select = (group == Group::Servers).then(|| row(vec![SELECT.0.into()], SELECT.1));
+    let select =
+        (group == Group::Servers).then(|| row(vec![SELECT_SERVER_HELP.0.into()], SELECT_SERVER_HELP.1));
     let rows =
         with_keys.map(|action| row(action.keys.iter().map(|chord| label(chord)).collect(), action.name));
     html! { <section key={group.title()}><h3>{ group.title() }</h3><dl class="keys">{ select }{ for rows }</dl></section> }

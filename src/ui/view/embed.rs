@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::run::embed::{page_of, unframed};
+use crate::ui::state::run::embed::{base_url, without_embed_option};
 
 /// Renders a link that opens the full page in a new tab.
 pub fn full_page_link() -> Html {
     let address = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     let fragment = address.find('#').map_or("", |at| &address[at..]);
-    let whole = format!("{}{}", page_of(&address), unframed(fragment));
+    let whole = format!("{}{}", base_url(&address), without_embed_option(fragment));
     html! {
         <a class="btn plain whole" href={whole} target="_blank" rel="noopener" title="Open it in Raftarium, in a new window">
             { "Raftarium" }<span aria-hidden="true">{ "↗" }</span>

@@ -53,7 +53,7 @@ fn charts(figures: &Measured) -> Html {
 }
 
 fn chart_figure(chart: &Chart) -> Html {
-    let mark = |(place, mark): (usize, &chart::Mark)| html! { <path key={place} class={mark.class.clone()} d={mark.d.clone()} /> };
+    let mark = |(place, mark): (usize, &chart::StyledPath)| html! { <path key={place} class={mark.class.clone()} d={mark.d.clone()} /> };
     html! {
         <figure class="chart" key={chart.name} data-figure={chart.name}>
             <figcaption><b>{ chart.title }</b><span>{ &chart.value }</span></figcaption>
@@ -92,7 +92,7 @@ fn row(from: Time, bucket: &Bucket) -> Html {
         <tr key={from.0.to_string()}>
             <th scope="row">{ lines(&[clock::seconds(from), format!("term {}", bucket.term)]) }</th>
             <td>{ lines(&[bucket.commands.to_string()]) }{ lines(&latencies.into_iter().flatten().collect::<Vec<_>>()) }</td>
-            <td>{ lines(&[elections, format!("{} messages", bucket.messages), format!("{} bytes", bucket.bytes), format!("{} available", chart::share_available(bucket))]) }</td>
+            <td>{ lines(&[elections, format!("{} messages", bucket.messages), format!("{} bytes", bucket.bytes), format!("{} available", chart::format_availability(bucket))]) }</td>
         </tr>
     }
 }

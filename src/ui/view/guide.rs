@@ -7,7 +7,7 @@ use crate::story::{self, Action, Insight, Next, Step};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::time::notes::{self, Slide};
 use crate::ui::view::button::button;
 use crate::ui::view::lesson::review;
@@ -73,7 +73,7 @@ fn narration(
             </div>
             <div class="guide-buttons">
                 { onward }
-                { button("btn", "Replay", Msg::Runs(Change::Scenario(scenario.id)), send) }
+                { button("btn", "Replay", Msg::Runs(RunsMsg::Scenario(scenario.id)), send) }
                 { button("btn", "Leave", Msg::LeaveScenario, send) }
             </div>
         </div>
@@ -81,5 +81,5 @@ fn narration(
 }
 
 fn watch(text: &str, scenario: &'static Scenario, send: &Callback<Msg>) -> Html {
-    button("btn primary", text, Msg::Runs(Change::Scenario(scenario.id)), send)
+    button("btn primary", text, Msg::Runs(RunsMsg::Scenario(scenario.id)), send)
 }

@@ -18,7 +18,7 @@ use crate::ui::draw::auto_scroll::{Axis, use_auto_scroll};
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::cells::{Columns, Row, Table, VisibleColumns};
-use crate::ui::state::picture::saved::Saved;
+use crate::ui::state::picture::saved::SavedEntries;
 use crate::ui::state::picture::sides::{Side, sides};
 use crate::ui::view::logs::row::LogRow;
 use crate::words;
@@ -66,7 +66,7 @@ pub fn Logs(props: &Props) -> Html {
     let set_viewport = viewport.setter();
     let looked = Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));
     let follow = use_auto_scroll(Axis::Right, (table.columns, table.end, viewport.sight.width), looked);
-    let saved = (props.plain && !props.quiz).then(|| Saved::of(cluster));
+    let saved = (props.plain && !props.quiz).then(|| SavedEntries::of(cluster));
     let sides = sides(cluster);
     let class = classes!(
         "logs",
@@ -117,7 +117,7 @@ fn rows(
     props: &Props,
     Table { columns, mut rows, .. }: Table,
     sides: &[Side],
-    saved: Option<&Saved>,
+    saved: Option<&SavedEntries>,
 ) -> Html {
     if let Some(saved) = saved {
         rows.iter_mut().for_each(|row| saved.simplify(row));
@@ -147,7 +147,7 @@ fn rows(
 }
 
 /// Draws `saved` or `2 of 3` under each column.
-fn footer(columns: Columns, saved: &Saved) -> Html {
+fn footer(columns: Columns, saved: &SavedEntries) -> Html {
     let needed = saved.needed();
     let skipped = (columns.hidden.0 > 0).then_some(None);
     let cells = skipped.into_iter().chain(columns.indexes().map(|index| saved.describe_column(index)));

@@ -6,9 +6,9 @@ use yew::prelude::*;
 use crate::examples::{EXAMPLES, Example};
 use crate::sim::setup::MAX_SERVERS;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::plan::{Plan, SERVERS};
+use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
 use crate::ui::state::run::presets::PRESETS;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 
 const CLIENTS: [u16; 5] = [0, 1, 2, 3, 5];
 
@@ -32,7 +32,7 @@ pub fn NewRun(props: &Props) -> Html {
     let begin = {
         let script = plan.script();
         props.send.reform(move |_: MouseEvent| {
-            Msg::Runs(Change::Begin { name: None, script: script.clone(), play: true })
+            Msg::Runs(RunsMsg::Begin { name: None, script: script.clone(), play: true })
         })
     };
     let numbers = |all: &[u16]| all.iter().map(|n| (u64::from(*n), n.to_string())).collect::<Vec<_>>();
@@ -40,7 +40,7 @@ pub fn NewRun(props: &Props) -> Html {
         PRESETS.iter().enumerate().map(|(n, preset)| (n as u64, preset.name.to_string())).collect();
     html! {
         <div class="new-run">
-            { choice("Servers", &numbers(&SERVERS), plan.servers.into(), put(|plan, n| plan.servers = n as u16)) }
+            { choice("Servers", &numbers(&CLUSTER_SIZES), plan.servers.into(), put(|plan, n| plan.servers = n as u16)) }
             { number("Any number of servers", plan.servers.into(), MAX_SERVERS.into(), put(|plan, n| plan.servers = n as u16)) }
             { choice("Automatic clients (10 requests a second each)", &numbers(&CLIENTS), plan.clients.into(), put(|plan, n| plan.clients = n as u16)) }
             { choice("Network, disks and timers", &presets, plan.preset as u64, put(|plan, n| plan.preset = n as usize)) }
@@ -78,7 +78,7 @@ fn number(label: &'static str, now: u64, limit: u64, put: Callback<u64>) -> Html
 
 fn situation(example: &'static Example, send: &Callback<Msg>) -> Html {
     let begin = send.reform(move |_: MouseEvent| {
-        Msg::Runs(Change::Begin {
+        Msg::Runs(RunsMsg::Begin {
             name: Some(example.title.into()),
             script: example.script.into(),
             play: false,

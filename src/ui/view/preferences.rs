@@ -3,15 +3,15 @@
 use yew::prelude::*;
 
 use crate::ui::state::msg::Msg;
-use crate::ui::state::screen::{Dialog, Look, Theme};
+use crate::ui::state::screen::{Dialog, Preferences, Theme};
 
 /// The themes and their names.
 const THEMES: [(Theme, &str); 3] =
     [(Theme::System, "System default"), (Theme::Light, "Light"), (Theme::Dark, "Dark")];
 
 /// Renders the preferences.
-pub fn view(look: Look, send: &Callback<Msg>) -> Html {
-    let letters = send.reform(move |_: Event| Msg::Look(Look { letters: !look.letters, ..look }));
+pub fn view(look: Preferences, send: &Callback<Msg>) -> Html {
+    let letters = send.reform(move |_: Event| Msg::Look(Preferences { letters: !look.letters, ..look }));
     let to = |msg: Msg| send.reform(move |_: MouseEvent| msg.clone());
     html! {
         <div class="look-choices">
@@ -31,8 +31,8 @@ pub fn view(look: Look, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn theme_option(look: Look, theme: Theme, name: &'static str, send: &Callback<Msg>) -> Html {
-    let choose = send.reform(move |_: Event| Msg::Look(Look { theme, ..look }));
+fn theme_option(look: Preferences, theme: Theme, name: &'static str, send: &Callback<Msg>) -> Html {
+    let choose = send.reform(move |_: Event| Msg::Look(Preferences { theme, ..look }));
     html! {
         <label key={name}>
             <input type="radio" name="theme" checked={look.theme == theme} onchange={choose} />{ name }

@@ -7,16 +7,16 @@ use crate::export::Form;
 use crate::ui::browser::picker;
 use crate::ui::browser::run_storage::import;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::{Change, Runs, SavedRunInfo};
+use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo};
 use crate::ui::state::screen::Dialog;
 
 /// Renders the dialog's content.
 pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
-    let change = |change: Change| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));
+    let change = |change: RunsMsg| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));
     let show = |dialog: Dialog| send.reform(move |_: MouseEvent| Msg::Show(dialog));
     let rename = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        Msg::Runs(Change::Name(field.value()))
+        Msg::Runs(RunsMsg::Name(field.value()))
     });
     let is_saved = runs.kept.iter().any(|kept| kept.name == runs.name);
     html! {
@@ -27,20 +27,20 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
             <p role="status">{ save_status(runs, is_saved) }</p>
             <ul>{ for runs.kept.iter().map(|run| saved_run_row(run, runs, send)) }</ul>
             <div class="row">
-                <button class="btn" onclick={change(Change::New)}>{ "New run" }</button>
+                <button class="btn" onclick={change(RunsMsg::New)}>{ "New run" }</button>
                 <button class="btn" onclick={show(Dialog::NewRun)}>{ "New run with…" }</button>
-                <button class="btn" onclick={change(Change::Export)}>{ "Export .raft" }</button>
+                <button class="btn" onclick={change(RunsMsg::Export)}>{ "Export .raft" }</button>
                 <button class="btn" onclick={show(Dialog::Picture)}>{ "Save picture…" }</button>
                 if picker::is_supported() {
-                    <button class="btn" onclick={change(Change::SaveAs)}>{ "Save as…" }</button>
+                    <button class="btn" onclick={change(RunsMsg::SaveAs)}>{ "Save as…" }</button>
                 }
                 { import_button(send) }
             </div>
             <div class="row" role="group" aria-label="For other programs">
                 <span>{ "For other programs" }</span>
-                <button class="btn" onclick={change(Change::Tell(Form::JsonLines))}>{ "Events, JSON lines" }</button>
-                <button class="btn" onclick={change(Change::Tell(Form::ShiViz))}>{ "ShiViz log" }</button>
-                <button class="btn" onclick={change(Change::Tell(Form::Tla))}>{ "TLA+ trace" }</button>
+                <button class="btn" onclick={change(RunsMsg::Tell(Form::JsonLines))}>{ "Events, JSON lines" }</button>
+                <button class="btn" onclick={change(RunsMsg::Tell(Form::ShiViz))}>{ "ShiViz log" }</button>
+                <button class="btn" onclick={change(RunsMsg::Tell(Form::Tla))}>{ "TLA+ trace" }</button>
             </div>
             <p role="status">{ &runs.said }</p>
         </div>
@@ -53,7 +53,7 @@ fn import_button(send: &Callback<Msg>) -> Html {
     let asked = Callback::from(move |event: MouseEvent| {
         if picker::is_supported() {
             event.prevent_default();
-            ask.emit(Msg::Runs(Change::Import));
+            ask.emit(Msg::Runs(RunsMsg::Import));
         }
     });
     let send = send.clone();
@@ -90,11 +90,11 @@ fn saved_run_row(
 ) -> Html {
     let open = send.reform({
         let name = name.clone();
-        move |_: MouseEvent| Msg::Runs(Change::Open(name.clone()))
+        move |_: MouseEvent| Msg::Runs(RunsMsg::Open(name.clone()))
     });
     let delete = send.reform({
         let name = name.clone();
-        move |_: MouseEvent| Msg::Runs(Change::Forget(name.clone()))
+        move |_: MouseEvent| Msg::Runs(RunsMsg::Forget(name.clone()))
     });
     let is_open = *name == runs.name;
     let label = if is_open { "Open now" } else { "Open" };

@@ -6,18 +6,18 @@ use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::embed;
-use crate::ui::state::run::runs::Change;
-use crate::ui::state::run::sharing::{Choice, ShareMsg, Sharing};
+use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::run::sharing::{LinkOption, ShareMsg, Sharing};
 use crate::ui::view::header::modified_tag;
 use crate::words;
 
 /// Renders the dialog's content.
 pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
     let whole = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-    let page = embed::page_of(&whole);
+    let page = embed::base_url(&whole);
     let address = format!("{page}{}", sharing.fragment);
     let copy = send.reform(|_: MouseEvent| Msg::Share(ShareMsg::Copy));
-    let file = send.reform(|_: MouseEvent| Msg::Runs(Change::Export));
+    let file = send.reform(|_: MouseEvent| Msg::Runs(RunsMsg::Export));
     let long = sharing.is_long();
     html! {
         <div class="share">
@@ -117,7 +117,7 @@ fn snippet(sharing: &Sharing, page: &str, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn switch((choice, word, on): (Choice, &'static str, bool), send: &Callback<Msg>) -> Html {
+fn switch((choice, word, on): (LinkOption, &'static str, bool), send: &Callback<Msg>) -> Html {
     let switch = send.reform(move |_: Event| Msg::Share(ShareMsg::Switch(choice)));
     html! {
         <label key={word} class="choice"><input type="checkbox" checked={on} onchange={switch} />{ " " }{ word }</label>

@@ -34,7 +34,7 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
             explain::update(model, ExplainMsg::Go(event));
             explain::update(model, ExplainMsg::Of(Subject::Event(event)));
         }
-        EventListMsg::Note(text) => notes::mark(model, text.trim()),
+        EventListMsg::Note(text) => notes::pause_and_add(model, text.trim()),
         EventListMsg::Forget(event) => notes::delete(model, event),
         EventListMsg::Write => {
             model.screen.show_rail(Rail::Events);

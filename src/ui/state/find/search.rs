@@ -8,7 +8,7 @@ use crate::raft::rules::Rule;
 use crate::ui::state::find::worker::{SearchRequest, WorkerReport};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::screen::Rail;
 use crate::ui::state::time::seek;
 
@@ -82,7 +82,7 @@ fn open_result(model: &mut Model) {
         _ => return,
     };
     let name = format!("Without {}", rule.id());
-    runs::change(model, Change::Opened { name, text: Ok(best.text.clone()) });
+    runs::change(model, RunsMsg::Opened { name, text: Ok(best.text.clone()) });
     let opened = model.runs.trouble.is_none();
     if opened {
         seek::go_before_violation(model);

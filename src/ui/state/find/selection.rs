@@ -4,7 +4,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::find::explain::{self, ExplainMsg};
 use crate::ui::state::find::highlight;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Kind;
+use crate::ui::state::msg::SelectableKind;
 use crate::ui::state::run::actions;
 use crate::ui::state::screen::Panel;
 use crate::why::Subject;
@@ -50,9 +50,9 @@ pub(crate) fn select(model: &mut Model, selection: Option<Selection>) {
 }
 
 /// Selects the next link or message, if there is one.
-pub(crate) fn select_next(model: &mut Model, kind: Kind) {
-    match actions::next(model, kind) {
-        None if kind == Kind::Message => model.telling.refuse(model.now, "no message is in flight"),
+pub(crate) fn select_next(model: &mut Model, kind: SelectableKind) {
+    match actions::next_selection(model, kind) {
+        None if kind == SelectableKind::Message => model.telling.refuse(model.now, "no message is in flight"),
         None => {}
         next => select(model, next),
     }

@@ -149,7 +149,7 @@ fn play(model: &mut Model, shows: StretchKind, events: &[Event], end: Moment, re
         model.player.seek_event(event);
         sync_with_player(model);
     }
-    let slowed = model.playback.slowed();
+    let slowed = model.playback.slowdown();
     model.stretch = Some(Stretch { end, shows, ..stretch }.paced(model.player.now(), events, slowed));
     model.playback.playing = true;
 }

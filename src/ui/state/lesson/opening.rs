@@ -8,7 +8,7 @@ use crate::ui::state::lesson::{LessonState, state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::sharing::LESSONS;
+use crate::ui::state::run::sharing::LESSONS_FRAGMENT;
 use crate::ui::state::run::{assignment, runs};
 use crate::ui::state::screen::Rail;
 
@@ -85,7 +85,11 @@ pub(crate) fn leave(model: &mut Model) {
     };
     model.stretch = None;
     // An assignment's locks stay in the address, so that they survive a reload.
-    let list = if model.locks.is_empty() { String::new() } else { assignment::locked(LESSONS, model.locks) };
+    let list = if model.locks.is_empty() {
+        String::new()
+    } else {
+        assignment::append_locks(LESSONS_FRAGMENT, model.locks)
+    };
     model.errands.push(SideEffect::Learn(LessonEffect::Address(list)));
     if let Some((name, text)) = before {
         runs::restore(model, name, &text);

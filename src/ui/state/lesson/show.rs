@@ -26,7 +26,7 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
     let Some(mut stretch) = model.stretch.take() else { return false };
     stretch.travelling = None;
     stretch.seen += if model.playback.still { f64::INFINITY } else { wall.clamp(0.0, MAX_FRAME_TIME) };
-    let slowed = model.playback.slowed();
+    let slowed = model.playback.slowdown();
     let player = &mut model.player;
     loop {
         let from = player.events().last().map_or(stretch.begin.0, |event| event.at).max(stretch.begin.0);

@@ -172,7 +172,9 @@ pub fn open_step(model: &mut Model, step: usize) {
 /// Puts the step's link into the address bar.
 fn update_address(model: &mut Model) {
     let fragment = model.learning.link.as_ref().map_or_else(String::new, Link::fragment);
-    model.errands.push(SideEffect::Learn(LessonEffect::Address(assignment::locked(&fragment, model.locks))));
+    model
+        .errands
+        .push(SideEffect::Learn(LessonEffect::Address(assignment::append_locks(&fragment, model.locks))));
 }
 
 /// Loads the step's run, and either plays its stretch or skips to the end.
@@ -222,7 +224,7 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     model.playback.end_fast_forward();
     model.runs.seen.set(None);
     show::play_to(&mut model.player, staged.begin);
-    let (slowed, events) = (model.playback.slowed(), show::preview_events(&model.player, staged.end));
+    let (slowed, events) = (model.playback.slowdown(), show::preview_events(&model.player, staged.end));
     let stretch = Stretch::of(staged, slowed).paced(staged.begin.0, &events, slowed);
     seek::sync_with_player(model);
     model.playback.playing = false;

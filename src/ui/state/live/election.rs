@@ -45,9 +45,9 @@ pub(super) fn replay(model: &mut Model) {
     let fits = |slowed: &u32| (won - began).0 * u64::from(*slowed) <= MAX_REPLAY;
     model.playback.stop = SPEEDS.iter().position(fits).unwrap_or(REAL_TIME);
     (model.selection, model.asked) = (None, None);
-    seek::seek(model, Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(model.playback.slowed()))));
+    seek::seek(model, Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(model.playback.slowdown()))));
     model.playback.playing = true;
-    model.window.fit_speed(model.playback.slowed());
+    model.window.fit_speed(model.playback.slowdown());
     model.live.iter_mut().for_each(|live| live.replays_election = true);
 }
 

@@ -16,7 +16,7 @@ use crate::ui::state::run::runs;
 use crate::ui::state::screen::{self, Rail};
 use crate::ui::state::time::playback::REAL_TIME;
 use crate::ui::state::time::seek::sync_with_player;
-use crate::ui::state::types::branches::State;
+use crate::ui::state::types::branches::UndoStep;
 use crate::ui::state::types::live::{Connection, Live, Loading, Tracking};
 use crate::ui::state::types::panes::Pane;
 
@@ -165,7 +165,7 @@ pub(crate) fn advance(model: &mut Model, wall: f64) {
 
 /// Replaces the model's player, disturbing the viewer as little as possible.
 fn show_loaded(model: &mut Model, player: Player) {
-    let (before, was_real) = (State::of(model), shows_real_run(model));
+    let (before, was_real) = (UndoStep::of(model), shows_real_run(model));
     let is_same_run = was_real && before.run.setup == player.recording().setup;
     let is_worth_keeping = !before.all.is_empty() || runs::needs_saving(model);
     let kept = (model.notice.take(), model.selection, model.guide.tried.clone(), model.window.clone());

@@ -125,13 +125,13 @@ impl Status {
 }
 
 /// Returns the last index at which any server holds an entry.
-pub fn end(cluster: &Cluster) -> Index {
+pub fn highest_index(cluster: &Cluster) -> Index {
     cluster.machines.values().map(|machine| log(machine).last_index()).max().unwrap_or_default()
 }
 
 /// Returns whether the logs are too long to draw in full.
-pub fn are_long(cluster: &Cluster) -> bool {
-    end(cluster).0 > MAX_SHORT_LOG
+pub fn are_logs_long(cluster: &Cluster) -> bool {
+    highest_index(cluster).0 > MAX_SHORT_LOG
 }
 
 impl Table {
@@ -147,7 +147,7 @@ impl Table {
 
     /// Like [`Table::seen`], with at least `min_columns` columns and `spare` empty ones after the last entry.
     pub(crate) fn padded(cluster: &Cluster, sight: VisibleColumns, min_columns: u64, spare: u64) -> Table {
-        let end = end(cluster).0;
+        let end = highest_index(cluster).0;
         let compacted =
             cluster.machines.values().map(|machine| log(machine).prefix.index.0).min().unwrap_or(0);
         let all = (end + spare - compacted).max(min_columns);
@@ -157,7 +157,7 @@ impl Table {
         let hidden = (before, all - drawn - before);
         let (last, needed) = (Index(first + drawn - 1), Index(end + 1).max(Index(2)));
         let columns = Columns { first: Index(first), last, hidden, needed };
-        let view = View::new(cluster, columns);
+        let view = CellContext::new(cluster, columns);
         let rows = cluster.machines.iter().map(|(id, machine)| view.row(*id, machine)).collect();
         Table { columns, end: Index(end), rows }
     }
@@ -174,7 +174,7 @@ impl Cell {
     /// Returns the cell of a server at an index.
     pub fn of(cluster: &Cluster, server: ServerId, index: Index) -> Option<Cell> {
         let alone = Columns { first: index, last: index, hidden: (0, 0), needed: index };
-        View::new(cluster, alone).row(server, cluster.machines.get(&server)?).cells.pop()
+        CellContext::new(cluster, alone).row(server, cluster.machines.get(&server)?).cells.pop()
     }
 }
 
@@ -205,7 +205,7 @@ pub fn log(machine: &Machine) -> &Log {
 }
 
 /// The cluster-wide facts that a cell's state depends on.
-struct View<'a> {
+struct CellContext<'a> {
     leader: Option<&'a Machine>,
     leader_id: Option<ServerId>,
     /// The highest commitIndex of any running server, and its log.
@@ -213,14 +213,14 @@ struct View<'a> {
     columns: Columns,
 }
 
-impl<'a> View<'a> {
-    fn new(cluster: &'a Cluster, columns: Columns) -> View<'a> {
+impl<'a> CellContext<'a> {
+    fn new(cluster: &'a Cluster, columns: Columns) -> CellContext<'a> {
         let leader_id = cluster.leader();
         let running = cluster.machines.values().filter_map(|machine| machine.host.as_ref());
         let known =
             running.map(|host| (host.server.commit_index, &host.server.log)).max_by_key(|(index, _)| *index);
         let leader = leader_id.and_then(|id| cluster.machines.get(&id));
-        View { leader, leader_id, known, columns }
+        CellContext { leader, leader_id, known, columns }
     }
 
     fn row(&self, server: ServerId, machine: &Machine) -> Row {
@@ -228,7 +228,7 @@ impl<'a> View<'a> {
         let compacted = Some(log.prefix.index).filter(|index| *index >= self.columns.first);
         let start = compacted.map_or(self.columns.first, Index::next);
         let conflict = self.first_conflict(log);
-        let marks = self.marks(server);
+        let marks = self.next_and_match_index(server);
         let cells = self.columns.indexes().filter(|index| *index >= start).map(|index| {
             let entry = log.get(index).map(|entry| Stored {
                 term: entry.term,
@@ -246,7 +246,7 @@ impl<'a> View<'a> {
     }
 
     /// Returns the leader's nextIndex and matchIndex for a server.
-    fn marks(&self, server: ServerId) -> Option<(Index, Index)> {
+    fn next_and_match_index(&self, server: ServerId) -> Option<(Index, Index)> {
         if self.leader_id == Some(server) {
             return None;
         }
@@ -303,14 +303,14 @@ impl Row {
 }
 
 /// Abbreviates a configuration to its voters, `1–5`, or its learners, `+6`.
-pub fn ids(configuration: &Configuration) -> String {
+pub fn abbreviate_configuration(configuration: &Configuration) -> String {
     match configuration.learners.is_empty() {
-        true => ranges(configuration.voters.iter().copied()),
-        false => format!("+{}", ranges(configuration.learners.iter().copied())),
+        true => format_id_ranges(configuration.voters.iter().copied()),
+        false => format!("+{}", format_id_ranges(configuration.learners.iter().copied())),
     }
 }
 
-fn ranges(ids: impl Iterator<Item = ServerId>) -> String {
+fn format_id_ranges(ids: impl Iterator<Item = ServerId>) -> String {
     let mut runs: Vec<(u16, u16)> = Vec::new();
     for ServerId(id) in ids {
         match runs.last_mut() {
@@ -355,11 +355,11 @@ pub(crate) mod tests {
     /// `^` where the leader sends next, `=` up to where it knows to agree.
     fn check(lines: &str, server: u16, expected: &str) {
         let row = &table(lines).rows[usize::from(server) - 1];
-        let cells: Vec<String> = row.cells.iter().take(5).map(printed).collect();
+        let cells: Vec<String> = row.cells.iter().take(5).map(format_cell).collect();
         assert_eq!(cells.join(" "), expected, "S{server} after {lines}");
     }
 
-    fn printed(cell: &Cell) -> String {
+    fn format_cell(cell: &Cell) -> String {
         let state = match &cell.entry {
             None => ".".into(),
             Some(entry) => format!("{}{}", if entry.conflict { "!" } else { "" }, &entry.status.name()[..1]),
@@ -457,7 +457,7 @@ pub(crate) mod tests {
     #[test]
     fn consecutive_servers_print_as_a_range() {
         let check = |ids: &[u16], printed: &str| {
-            assert_eq!(ranges(ids.iter().copied().map(ServerId)), printed);
+            assert_eq!(format_id_ranges(ids.iter().copied().map(ServerId)), printed);
         };
         check(&[1, 2, 3, 4, 5], "1–5");
         check(&[1, 3, 4], "1 3–4");

@@ -30,12 +30,12 @@ pub struct Chart {
     /// The description for screen readers.
     pub said: String,
     /// The paths, bottom layer first.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<StyledPath>,
 }
 
 /// A path and its style.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mark {
+pub struct StyledPath {
     /// `line`, `line dashed`, `fine`, `full`, `hatched`, `tick`, `tick won`, or `area` with the hue of a term.
     pub class: String,
     /// The path.
@@ -72,7 +72,7 @@ fn terms(figures: &Figures, total: &Bucket) -> Chart {
             Some((term, _, end)) if *term == bucket.term => *end = x + breadth,
             _ => areas.push((bucket.term, x, x + breadth)),
         }
-        let middle = tenth(x + breadth / 2.0);
+        let middle = round_to_tenth(x + breadth / 2.0);
         if bucket.elections > bucket.won {
             let _ = write!(begun, "M{middle} 0V6");
         }
@@ -80,12 +80,17 @@ fn terms(figures: &Figures, total: &Bucket) -> Chart {
             let _ = write!(won, "M{middle} 0V10");
         }
     }
-    let area = |(term, from, to): &(Term, f64, f64)| Mark {
+    let area = |(term, from, to): &(Term, f64, f64)| StyledPath {
         class: format!("area {}", hue(*term)),
-        d: format!("M{} {HEIGHT}V{}H{}V{HEIGHT}Z", tenth(*from), tenth(y(*term)), tenth(to.min(WIDTH))),
+        d: format!(
+            "M{} {HEIGHT}V{}H{}V{HEIGHT}Z",
+            round_to_tenth(*from),
+            round_to_tenth(y(*term)),
+            round_to_tenth(to.min(WIDTH))
+        ),
     };
-    let mut marks: Vec<Mark> = areas.iter().filter(|(term, ..)| term.0 > 0).map(area).collect();
-    marks.extend([mark("tick", begun), mark("tick won", won)]);
+    let mut marks: Vec<StyledPath> = areas.iter().filter(|(term, ..)| term.0 > 0).map(area).collect();
+    marks.extend([styled_path("tick", begun), styled_path("tick won", won)]);
     let (elections, won) = (total.elections, total.won);
     Chart {
         name: "terms",
@@ -116,7 +121,7 @@ fn latency(figures: &Figures, total: &Bucket) -> Chart {
     let text = |percent| of(total, percent).map_or("–".into(), |micros| span(Micros(micros)));
     let tens = [10_000, 100_000, 1_000_000, 10_000_000].into_iter().filter(|ten| ground < *ten && *ten < top);
     let tens: String =
-        tens.map(|ten| steps([(0.0, WIDTH, Some(height(ten)))].into_iter(), height(top))).collect();
+        tens.map(|ten| step_line_path([(0.0, WIDTH, Some(height(ten)))].into_iter(), height(top))).collect();
     Chart {
         name: "commit-latency",
         title: "Commit latency",
@@ -133,16 +138,16 @@ fn latency(figures: &Figures, total: &Bucket) -> Chart {
             ),
         },
         marks: vec![
-            mark("fine", tens),
-            mark("line dashed", steps(part(99), height(top))),
-            mark("line", steps(part(50), height(top))),
+            styled_path("fine", tens),
+            styled_path("line dashed", step_line_path(part(99), height(top))),
+            styled_path("line", step_line_path(part(50), height(top))),
         ],
     }
 }
 
 fn messages(figures: &Figures, total: &Bucket) -> Chart {
     let name = ["messages-per-command", "Messages per committed command"];
-    per_command(figures, name, Bucket::messages_per_command, hundredths, total)
+    per_command(figures, name, Bucket::messages_per_command, format_hundredths, total)
 }
 
 fn bytes(figures: &Figures, total: &Bucket) -> Chart {
@@ -159,7 +164,7 @@ fn per_command(
     print: fn(u64) -> String,
     total: &Bucket,
 ) -> Chart {
-    let stretches = stretches(figures);
+    let stretches = merge_buckets_without_commits(figures);
     let whole = cost(total);
     let value = whole.map_or("–".into(), print);
     let max = stretches.iter().filter_map(|(.., bucket)| cost(bucket)).chain(whole).max();
@@ -176,14 +181,14 @@ fn per_command(
         top: max.map_or(String::new(), |_| print(top)),
         key: "between servers, including heartbeats · solid: since the previous commit · dashed: the whole run",
         marks: vec![
-            mark("line dashed", steps([(0.0, WIDTH, whole)].into_iter(), top)),
-            mark("line", steps(levels, top)),
+            styled_path("line dashed", step_line_path([(0.0, WIDTH, whole)].into_iter(), top)),
+            styled_path("line", step_line_path(levels, top)),
         ],
     }
 }
 
 /// Merges each bucket without a commit into the next one that has one.
-fn stretches(figures: &Figures) -> Vec<(f64, f64, Bucket)> {
+fn merge_buckets_without_commits(figures: &Figures) -> Vec<(f64, f64, Bucket)> {
     let mut open: Option<(f64, Bucket)> = None;
     let mut all = Vec::new();
     for (x, breadth, bucket) in bucket_positions(figures) {
@@ -202,11 +207,16 @@ fn availability(figures: &Figures, total: &Bucket) -> Chart {
     let mut parts = [String::new(), String::new()];
     let mut open: Option<(f64, f64, [f64; 2])> = None;
     let draw = |parts: &mut [String; 2], (from, to, shares): (f64, f64, [f64; 2])| {
-        let (from, to) = (tenth(from), tenth(to.min(WIDTH)));
+        let (from, to) = (round_to_tenth(from), round_to_tenth(to.min(WIDTH)));
         let levels = [HEIGHT, HEIGHT * (1.0 - shares[0]), HEIGHT * (1.0 - shares[0] - shares[1])];
         for (part, level) in parts.iter_mut().zip(levels.windows(2)) {
             if level[0] - level[1] > 0.01 {
-                let _ = write!(part, "M{from} {}H{to}V{}H{from}Z", tenth(level[0]), tenth(level[1]));
+                let _ = write!(
+                    part,
+                    "M{from} {}H{to}V{}H{from}Z",
+                    round_to_tenth(level[0]),
+                    round_to_tenth(level[1])
+                );
             }
         }
     };
@@ -222,31 +232,31 @@ fn availability(figures: &Figures, total: &Bucket) -> Chart {
     }
     open.into_iter().for_each(|run| draw(&mut parts, run));
     let [available, no_quorum] = parts;
-    let part = |of: Availability| format!("{} {}", of.name(), share(total, of));
+    let part = |of: Availability| format!("{} {}", of.name(), format_time_share(total, of));
     Chart {
         name: "availability",
         title: "Availability",
-        value: share_available(total),
+        value: format_availability(total),
         top: String::new(),
         key: "full: leader and quorum · hatched: leader, no quorum · empty: no leader",
         said: format!("Availability: {}.", Availability::ALL.map(part).join(", ")),
-        marks: vec![mark("full", available), mark("hatched", no_quorum)],
+        marks: vec![styled_path("full", available), styled_path("hatched", no_quorum)],
     }
 }
 
 /// Returns the share of the time with a leader and a quorum.
-pub fn share_available(bucket: &Bucket) -> String {
-    share(bucket, Availability::Available)
+pub fn format_availability(bucket: &Bucket) -> String {
+    format_time_share(bucket, Availability::Available)
 }
 
-fn share(bucket: &Bucket, of: Availability) -> String {
+fn format_time_share(bucket: &Bucket, of: Availability) -> String {
     let all = bucket.time.iter().map(|time| time.0).sum::<u64>().max(1);
     let tenths = (bucket.time[of as usize].0 as f64 / all as f64 * 1_000.0).round();
     format!("{} %", tenths / 10.0)
 }
 
 /// Returns a step line with gaps where there is no value.
-fn steps(levels: impl Iterator<Item = (f64, f64, Option<u64>)>, top: u64) -> String {
+fn step_line_path(levels: impl Iterator<Item = (f64, f64, Option<u64>)>, top: u64) -> String {
     let mut path = String::new();
     let mut drawn = false;
     for (x, breadth, level) in levels {
@@ -254,18 +264,23 @@ fn steps(levels: impl Iterator<Item = (f64, f64, Option<u64>)>, top: u64) -> Str
             drawn = false;
             continue;
         };
-        let y = tenth(HEIGHT - (HEIGHT - TOP_MARGIN) * value as f64 / top.max(1) as f64);
+        let y = round_to_tenth(HEIGHT - (HEIGHT - TOP_MARGIN) * value as f64 / top.max(1) as f64);
         let _ = match drawn {
-            true => write!(path, "V{y}H{}", tenth((x + breadth).min(WIDTH))),
-            false => write!(path, "M{} {y}H{}", tenth(x), tenth((x + breadth.max(1.5)).min(WIDTH))),
+            true => write!(path, "V{y}H{}", round_to_tenth((x + breadth).min(WIDTH))),
+            false => write!(
+                path,
+                "M{} {y}H{}",
+                round_to_tenth(x),
+                round_to_tenth((x + breadth.max(1.5)).min(WIDTH))
+            ),
         };
         drawn = true;
     }
     path
 }
 
-fn mark(class: &str, d: String) -> Mark {
-    Mark { class: class.into(), d }
+fn styled_path(class: &str, d: String) -> StyledPath {
+    StyledPath { class: class.into(), d }
 }
 
 /// Rounds up to 1, 2 or 5 times a power of ten.
@@ -274,12 +289,12 @@ fn round_up(value: u64) -> u64 {
     [1, 2, 5, 10].into_iter().map(|digit| digit * power).find(|round| *round >= value).unwrap_or(value)
 }
 
-fn hundredths(value: u64) -> String {
+fn format_hundredths(value: u64) -> String {
     // Large values need no decimals.
     if value < 10_000 { (value as f64 / 100.0).to_string() } else { (value / 100).to_string() }
 }
 
-fn tenth(x: f64) -> f64 {
+fn round_to_tenth(x: f64) -> f64 {
     (x * 10.0).round() / 10.0
 }
 
@@ -291,7 +306,7 @@ mod tests {
     use crate::script::Line;
     use crate::sim::statement::Setup;
 
-    fn played(lines: &[&str]) -> Player {
+    fn player_after(lines: &[&str]) -> Player {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in lines {
             match script::parse_line(line) {
@@ -303,11 +318,11 @@ mod tests {
         player
     }
 
-    fn after(lines: &[&str]) -> Vec<Chart> {
-        all(played(lines).figures())
+    fn charts_after(lines: &[&str]) -> Vec<Chart> {
+        all(player_after(lines).figures())
     }
 
-    fn drawn(chart: &Chart, class: &str) -> String {
+    fn path_of_class(chart: &Chart, class: &str) -> String {
         chart.marks.iter().filter(|mark| mark.class == class).map(|mark| mark.d.clone()).collect()
     }
 
@@ -327,22 +342,28 @@ mod tests {
 
     #[test]
     fn a_run_is_drawn_from_its_beginning_to_now() {
-        let charts = after(&["load c1 rate=20/s", "run 2s"]);
+        let charts = charts_after(&["load c1 rate=20/s", "run 2s"]);
         let [terms, latency, messages, bytes, availability] = &charts[..] else { panic!("{charts:?}") };
         assert!(terms.said.ends_with("term 1 was reached, 1 elections begun and 1 won."), "{}", terms.said);
-        assert_eq!(drawn(terms, "tick won").matches('M').count(), 1);
-        assert!(drawn(terms, "area hue-1").ends_with(&format!("H{WIDTH}V{HEIGHT}Z")));
-        assert!(!drawn(latency, "line").is_empty() && !drawn(latency, "line dashed").is_empty());
+        assert_eq!(path_of_class(terms, "tick won").matches('M').count(), 1);
+        assert!(path_of_class(terms, "area hue-1").ends_with(&format!("H{WIDTH}V{HEIGHT}Z")));
+        assert!(
+            !path_of_class(latency, "line").is_empty() && !path_of_class(latency, "line dashed").is_empty()
+        );
         assert!(messages.said.contains("Messages per committed command: "));
         assert_ne!(bytes.value, "–");
-        assert!(!drawn(availability, "full").is_empty() && drawn(availability, "hatched").is_empty());
+        assert!(
+            !path_of_class(availability, "full").is_empty()
+                && path_of_class(availability, "hatched").is_empty()
+        );
     }
 
     #[test]
     fn a_leader_without_a_quorum_is_hatched() {
-        let charts = after(&["run 1s", "set timers=off", "partition S1 | S2 | S3", "run 1s", "note \"now\""]);
+        let charts =
+            charts_after(&["run 1s", "set timers=off", "partition S1 | S2 | S3", "run 1s", "note \"now\""]);
         let availability = &charts[4];
-        assert!(!drawn(availability, "hatched").is_empty());
+        assert!(!path_of_class(availability, "hatched").is_empty());
         assert!(availability.said.contains("leader, no quorum 50 %"), "{}", availability.said);
     }
 
@@ -350,7 +371,7 @@ mod tests {
     fn a_commands_cost_counts_from_the_previous_commit() {
         let lines =
             ["set timers=off", "timeout S1", "run 200ms", "c1: SET x 1", "run 1s", "c1: SET x 2", "run 1s"];
-        let stretches = stretches(played(&lines).figures());
+        let stretches = merge_buckets_without_commits(player_after(&lines).figures());
         assert_eq!(stretches.iter().map(|(.., sum)| sum.commands).sum::<u32>(), 2);
         let idle =
             |(_, _, sum): &&(f64, f64, Bucket)| sum.time.iter().map(|time| time.0).sum::<u64>() > 500_000;
@@ -376,12 +397,12 @@ mod tests {
             "set timers=on",
             "run 5s",
         ];
-        let charts = after(&lines);
+        let charts = charts_after(&lines);
         let chart = charts.iter().find(|chart| chart.name == "messages-per-command").unwrap();
         let number = |text: &str| text.parse::<f64>().unwrap();
         assert!(number(&chart.value) > 100.0, "heartbeats go on without commands: {}", chart.value);
         assert!(number(&chart.value) <= number(&chart.top), "{} of {}", chart.value, chart.top);
-        assert!(!drawn(chart, "line dashed").is_empty());
+        assert!(!path_of_class(chart, "line dashed").is_empty());
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::raft::Term;
 use crate::ui::base::clock;
 use crate::ui::state::picture::chart::{self, Chart, HEIGHT, WIDTH};
 use crate::ui::state::picture::palette::{self, Palette};
-use crate::ui::state::picture::{Drawing, escaped};
+use crate::ui::state::picture::{Drawing, escape_xml};
 
 /// The horizontal and vertical scale of an exported chart.
 const SCALE: (f64, f64) = (2.6, 1.8);
@@ -43,7 +43,7 @@ fn hatching(palette: &Palette) -> String {
 fn draw(to: &mut String, chart: &Chart, y: f64, palette: &Palette) {
     let Palette { raised, ink, ink_2, ink_3, edge, .. } = palette;
     let (width, height) = (WIDTH * SCALE.0, HEIGHT * SCALE.1);
-    let (title, value) = (escaped(chart.title), escaped(&chart.value));
+    let (title, value) = (escape_xml(chart.title), escape_xml(&chart.value));
     let (top, foot, right) = (y + 20.0, y + 20.0 + height, LEFT + width);
     let _ = write!(
         to,
@@ -68,9 +68,9 @@ fn draw(to: &mut String, chart: &Chart, y: f64, palette: &Palette) {
         r#"</svg><path d="M{LEFT} {foot}H{right}" stroke="{edge}"/><text x="{}" y="{}" font-size="12" fill="{ink_3}">{}</text><text x="{LEFT}" y="{}" font-size="12" fill="{ink_3}">{}</text>"#,
         LEFT + 4.0,
         top + 13.0,
-        escaped(&chart.top),
+        escape_xml(&chart.top),
         foot + 16.0,
-        escaped(chart.key)
+        escape_xml(chart.key)
     );
 }
 
@@ -88,7 +88,7 @@ fn paint(class: &str, palette: &Palette) -> String {
         "hatched" => format!(r#"fill="url(#hatch)" stroke="{edge}""#),
         area => {
             let term = area.rsplit('-').next().and_then(|term| term.parse().ok()).unwrap_or(0);
-            format!(r#"fill="{}" stroke="{ink}" stroke-width="1""#, palette::term(Term(term)).0)
+            format!(r#"fill="{}" stroke="{ink}" stroke-width="1""#, palette::term_colours(Term(term)).0)
         }
     }
 }

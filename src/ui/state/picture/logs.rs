@@ -9,16 +9,16 @@ use crate::sim::cluster::Cluster;
 use crate::ui::base::label::{compact, entry_label};
 use crate::ui::state::picture::cells::{Cell, Row, Status, Stored, Table};
 use crate::ui::state::picture::palette::{self, Palette};
-use crate::ui::state::picture::{Drawing, escaped};
+use crate::ui::state::picture::{Drawing, escape_xml};
 use crate::words;
 
 const MIN_WIDTH: f64 = 58.0;
 const HEIGHT: f64 = 30.0;
 const GAP: f64 = 3.0;
-const LETTER: f64 = 7.3;
-const LINE: f64 = 36.0;
-const LEFT: f64 = 132.0;
-const TOP: f64 = 26.0;
+const CHAR_WIDTH: f64 = 7.3;
+const ROW_HEIGHT: f64 = 36.0;
+const LEFT_MARGIN: f64 = 132.0;
+const TOP_MARGIN: f64 = 26.0;
 
 /// Draws the logs of all servers with a legend.
 pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
@@ -39,26 +39,26 @@ pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
             &table,
             row,
             words::role_in(cluster, row.server),
-            TOP + LINE * place as f64,
+            TOP_MARGIN + ROW_HEIGHT * place as f64,
             width,
             palette,
         );
     }
     let columns = table.columns.drawn() as f64;
-    let legend = TOP + LINE * table.rows.len() as f64 + 12.0;
+    let legend = TOP_MARGIN + ROW_HEIGHT * table.rows.len() as f64 + 12.0;
     legend::draw(&mut marks, 16.0, legend, palette);
-    let width = (LEFT + (width + GAP) * columns).max(legend::SIZE.0) + 16.0;
+    let width = (LEFT_MARGIN + (width + GAP) * columns).max(legend::SIZE.0) + 16.0;
     Drawing { marks, width, height: legend + legend::SIZE.1 }
 }
 
 fn left_edge(table: &Table, index: u64, width: f64) -> f64 {
-    LEFT + (width + GAP) * (index - table.columns.first.0) as f64
+    LEFT_MARGIN + (width + GAP) * (index - table.columns.first.0) as f64
 }
 
 /// Defines a stripe pattern for each colour.
 fn stripes(palette: &Palette) -> String {
     let one = |n: u64| {
-        let hue = palette::term(crate::raft::Term(n)).0;
+        let hue = palette::term_colours(crate::raft::Term(n)).0;
         format!(
             r#"<pattern id="stored-{n}" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="9" height="9" fill="{}"/><rect width="3" height="9" fill="{hue}"/></pattern>"#,
             palette.raised
@@ -102,7 +102,7 @@ fn draw_cell(to: &mut String, cell: &Cell, x: f64, y: f64, width: f64, palette: 
     match &cell.entry {
         None => to.push_str(&outline(palette.edge, "1.5 2.5", "none")),
         Some(entry) => {
-            let (hue, _) = palette::term(entry.term);
+            let (hue, _) = palette::term_colours(entry.term);
             let fill = match entry.status {
                 Status::Stored => format!("url(#stored-{})", entry.term.0 % 6),
                 _ => hue.to_string(),
@@ -139,12 +139,12 @@ fn draw_marks(to: &mut String, cell: &Cell, x: f64, y: f64, width: f64, palette:
 }
 
 fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, width: f64, palette: &Palette) {
-    let on = palette::term(entry.term).1;
+    let on = palette::term_colours(entry.term).1;
     let (text, middle) = (label(entry), y + HEIGHT / 2.0 + 4.5);
     let ink = match entry.status {
         Status::Stored => {
             // Text on stripes needs a plain background.
-            let breadth = text.chars().count() as f64 * LETTER + 5.0;
+            let breadth = text.chars().count() as f64 * CHAR_WIDTH + 5.0;
             let raised = palette.raised;
             let _ = write!(
                 to,
@@ -165,7 +165,7 @@ fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, width: f64, palet
         x + 5.0,
         entry.term,
         x + width - 5.0,
-        escaped(&text)
+        escape_xml(&text)
     );
     if entry.status == Status::Applied {
         let _ = write!(
@@ -190,7 +190,7 @@ fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, width: f64, palet
 fn cell_width(table: &Table) -> f64 {
     let entries = table.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.entry.as_ref());
     let letters = entries.map(|entry| entry.term.to_string().len() + label(entry).chars().count());
-    (letters.max().unwrap_or(0) as f64 * LETTER + 18.0).ceil().max(MIN_WIDTH)
+    (letters.max().unwrap_or(0) as f64 * CHAR_WIDTH + 18.0).ceil().max(MIN_WIDTH)
 }
 
 fn label(entry: &Stored) -> String {

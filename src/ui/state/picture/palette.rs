@@ -48,7 +48,7 @@ pub const DARK: Palette = Palette {
 };
 
 /// The fill and text colour for each term modulo six.
-const TERMS: [(&str, &str); 6] = [
+const TERM_COLOURS: [(&str, &str); 6] = [
     ("#e69f00", "#15181d"),
     ("#0072b2", "#ffffff"),
     ("#d55e00", "#15181d"),
@@ -58,13 +58,13 @@ const TERMS: [(&str, &str); 6] = [
 ];
 
 /// Returns the light or the dark theme.
-pub fn of(dark: bool) -> &'static Palette {
+pub fn for_theme(dark: bool) -> &'static Palette {
     if dark { &DARK } else { &LIGHT }
 }
 
 /// Returns the fill and text colour of a term.
-pub fn term(term: Term) -> (&'static str, &'static str) {
-    TERMS[(term.0 % 6) as usize]
+pub fn term_colours(term: Term) -> (&'static str, &'static str) {
+    TERM_COLOURS[(term.0 % 6) as usize]
 }
 
 #[cfg(test)]
@@ -76,7 +76,7 @@ mod tests {
     #[test]
     fn the_colours_are_those_of_the_stylesheet() {
         let check = |line: String| assert!(TOKENS.contains(&line), "{line}");
-        for (n, (hue, on)) in TERMS.iter().enumerate() {
+        for (n, (hue, on)) in TERM_COLOURS.iter().enumerate() {
             check(format!("--term-{n}: {hue}; --term-{n}-on: {on};"));
         }
         let pairs = [

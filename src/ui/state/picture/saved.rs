@@ -10,7 +10,7 @@ use crate::ui::state::picture::sides::{Side, newest_log};
 use crate::words;
 
 /// The saved entries of a cluster at one moment.
-pub struct Saved<'a> {
+pub struct SavedEntries<'a> {
     cluster: &'a Cluster,
     voters: Vec<ServerId>,
     /// The most up-to-date log. It contains every committed entry (§5.4).
@@ -19,14 +19,14 @@ pub struct Saved<'a> {
     applied: Index,
 }
 
-impl<'a> Saved<'a> {
-    pub fn of(cluster: &'a Cluster) -> Saved<'a> {
+impl<'a> SavedEntries<'a> {
+    pub fn of(cluster: &'a Cluster) -> SavedEntries<'a> {
         let all: Vec<ServerId> = cluster.machines.keys().copied().collect();
         let newest = newest_log(cluster, &all);
         let voters = words::configuration(cluster).map_or(all, |now| now.voters.iter().copied().collect());
         let applied = cluster.clients.values().filter_map(|client| client.latest()?.applied).max();
         let applied = applied.filter(|_| !cluster.rules.are_modified()).unwrap_or_default();
-        Saved { cluster, voters, newest, applied }
+        SavedEntries { cluster, voters, newest, applied }
     }
 
     /// Returns the number of servers that must have an entry.
@@ -107,7 +107,7 @@ mod tests {
     fn a_write_is_counted_until_it_is_saved_and_stays_saved() {
         let check = |lines: &str, expected: Option<&str>| {
             let cluster = cluster(&format!("{ELECTED}\nSET x 1\n{lines}"));
-            assert_eq!(Saved::of(&cluster).describe_column(Index(2)).as_deref(), expected, "{lines}");
+            assert_eq!(SavedEntries::of(&cluster).describe_column(Index(2)).as_deref(), expected, "{lines}");
         };
         check("", None);
         check("deliver c1 -> S1", Some("1 of 2"));
@@ -121,7 +121,7 @@ mod tests {
         let cluster =
             cluster(&format!("{ELECTED}\npartition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\nsettle"));
         let verdicts: Vec<_> =
-            sides(&cluster).iter().map(|side| Saved::of(&cluster).describe_side(side).0).collect();
+            sides(&cluster).iter().map(|side| SavedEntries::of(&cluster).describe_side(side).0).collect();
         assert_eq!(verdicts, ["x = 1 is not saved:", "All saved:"]);
     }
 }

@@ -7,7 +7,7 @@ use crate::sim::settings::Share;
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::{Kind, UserAction};
+use crate::ui::state::msg::{SelectableKind, UserAction};
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::run::zone::Zone;
 use crate::words;
@@ -41,7 +41,7 @@ fn next_server(cluster: &Cluster) -> ServerId {
 }
 
 /// Returns the statement that applies an action to a server, or `None` if the server does not exist.
-pub fn to_server(cluster: &Cluster, id: ServerId, action: UserAction) -> Option<Statement> {
+pub fn statement_for_server(cluster: &Cluster, id: ServerId, action: UserAction) -> Option<Statement> {
     cluster.machines.get(&id).map(|machine| server_statement(cluster, id, machine, action))
 }
 
@@ -54,7 +54,7 @@ fn server_statement(cluster: &Cluster, id: ServerId, machine: &Machine, action: 
         UserAction::TimeOut => Statement::Timeout(id.into()),
         UserAction::PauseOrResume if machine.paused => Statement::Resume(id),
         UserAction::PauseOrResume => Statement::Pause(id),
-        UserAction::SlowClock if is_slow(machine) => Statement::Clock(id, NORMAL_RATE),
+        UserAction::SlowClock if has_slow_clock(machine) => Statement::Clock(id, NORMAL_RATE),
         UserAction::SlowClock => Statement::Clock(id, HALF_RATE),
         UserAction::Snapshot => Statement::Snapshot(id),
         UserAction::MakeLeader => Statement::Transfer { to: id, at: None },
@@ -71,7 +71,7 @@ const NORMAL_RATE: Share = Share(1_000_000);
 const HALF_RATE: Share = Share(500_000);
 
 /// Returns whether a server's clock runs slow.
-pub fn is_slow(machine: &Machine) -> bool {
+pub fn has_slow_clock(machine: &Machine) -> bool {
     machine.clock.rate < NORMAL_RATE
 }
 
@@ -109,11 +109,13 @@ fn next_cut(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Statement {
 }
 
 /// Returns the link or message after the selected one, wrapping around.
-pub fn next(model: &Model, kind: Kind) -> Option<Selection> {
+pub fn next_selection(model: &Model, kind: SelectableKind) -> Option<Selection> {
     let cluster = &model.frame.cluster;
     let all: Vec<Selection> = match kind {
-        Kind::Message => cluster.network.in_flight.keys().copied().map(Selection::Message).collect(),
-        Kind::Link => links(model),
+        SelectableKind::Message => {
+            cluster.network.in_flight.keys().copied().map(Selection::Message).collect()
+        }
+        SelectableKind::Link => links(model),
     };
     let index = all.iter().position(|one| model.selection == Some(*one));
     let next = index.map_or(0, |index| index + 1);

@@ -14,7 +14,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::{actions, assignment, branches, notes, runs};
-use crate::ui::state::time::seek::{arrive_at_goal, sync_with_player};
+use crate::ui::state::time::seek::{finish_seek, sync_with_player};
 
 /// Applies a statement from a button or gesture, and echoes it in the console.
 pub(crate) fn apply_from_ui(model: &mut Model, statement: Statement) {
@@ -37,7 +37,7 @@ pub(crate) fn apply_statement(model: &mut Model, statement: Statement) {
 
 /// Applies a statement at the playhead. In the past or in a real run this creates a branch, unless it is a note.
 pub(crate) fn simulate(model: &mut Model, statement: Statement) {
-    arrive_at_goal(model);
+    finish_seek(model);
     let was_real = model.player.checked().cluster.is_replay();
     if was_real
         && model.stepping.is_none()
@@ -58,7 +58,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     };
     let before = model.player.events().last().map_or(EventId(0), |event| event.id);
     let done = match &statement {
-        Statement::Note(text) => notes::set(model, text),
+        Statement::Note(text) => notes::insert(model, text),
         _ => model.player.act(statement),
     };
     let old = (forked && done.is_ok()).then(|| branches::fork(model, &name));
@@ -67,7 +67,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
         false => branches::describe_fork(model.now, &old),
     });
     if done.is_ok() {
-        guide::note(model, &name);
+        guide::record_statement(model, &name);
     }
     runs::schedule_save(model);
     model.notice = None;

@@ -9,22 +9,22 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 
 /// The fragment parameter that lists the locks in a link to a lesson or challenge.
-const KEY: &str = "locks=";
+const LOCKS_PARAMETER: &str = "locks=";
 
 /// Parses the locks in a link to a lesson or challenge.
-pub fn of_fragment(fragment: &str) -> Locks {
-    let names = fragment.split(['#', '&']).find_map(|pair| pair.strip_prefix(KEY));
+pub fn parse_locks(fragment: &str) -> Locks {
+    let names = fragment.split(['#', '&']).find_map(|pair| pair.strip_prefix(LOCKS_PARAMETER));
     names.map_or_else(Locks::default, Locks::read)
 }
 
 /// Appends the locks to a fragment.
-pub fn locked(fragment: &str, locks: Locks) -> String {
+pub fn append_locks(fragment: &str, locks: Locks) -> String {
     match locks.is_empty() {
         true => fragment.into(),
-        false => format!("{fragment}&{KEY}{}", locks.print()),
+        false => format!("{fragment}&{LOCKS_PARAMETER}{}", locks.print()),
     }
 }
 
@@ -67,13 +67,13 @@ pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
 /// Returns the lock that would forbid a message.
 fn forbidding_lock(msg: &Msg) -> Option<Lock> {
     match msg {
-        Msg::Runs(Change::Opened { text: Ok(text), .. }) if Progress::is_progress_file(text) => None,
+        Msg::Runs(RunsMsg::Opened { text: Ok(text), .. }) if Progress::is_progress_file(text) => None,
         Msg::Runs(
-            Change::New
-            | Change::Begin { .. }
-            | Change::Scenario(_)
-            | Change::Open(_)
-            | Change::Opened { .. },
+            RunsMsg::New
+            | RunsMsg::Begin { .. }
+            | RunsMsg::Scenario(_)
+            | RunsMsg::Open(_)
+            | RunsMsg::Opened { .. },
         ) => Some(Lock::Settings),
         Msg::StartOver => Some(Lock::Settings),
         Msg::Learn(LessonMsg::Hint) => Some(Lock::Hints),
@@ -94,10 +94,10 @@ mod tests {
     #[test]
     fn locks_round_trip_through_a_lesson_link() {
         let locks = Locks::read("hints,solutions");
-        let fragment = locked("#challenge=elect-s3", locks);
+        let fragment = append_locks("#challenge=elect-s3", locks);
         assert_eq!(fragment, "#challenge=elect-s3&locks=hints,solutions");
-        assert_eq!(of_fragment(&fragment), locks);
-        assert_eq!(locked("#lesson=a&step=b", Locks::default()), "#lesson=a&step=b");
-        assert!(of_fragment("#lesson=a&step=locks").is_empty());
+        assert_eq!(parse_locks(&fragment), locks);
+        assert_eq!(append_locks("#lesson=a&step=b", Locks::default()), "#lesson=a&step=b");
+        assert!(parse_locks("#lesson=a&step=locks").is_empty());
     }
 }

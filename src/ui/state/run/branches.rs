@@ -19,7 +19,7 @@ use crate::ui::state::run::branches::undo::{load_state, redo, undo};
 use crate::ui::state::run::runs;
 
 pub use crate::ui::state::types::branches::{Branch, BranchMsg, Branches};
-use crate::ui::state::types::branches::{State, branch, unique_name};
+use crate::ui::state::types::branches::{UndoStep, branch, unique_name};
 
 /// Applies a user action to the branches.
 pub fn change(model: &mut Model, fork: BranchMsg) {
@@ -46,7 +46,7 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
     if let Some(left) = model.branches.get_mut(open) {
         Rc::make_mut(&mut left.talk).remove_last_statement(model.now);
     }
-    let from = model.branches.root_of(open, model.player.recording(), model.now);
+    let from = model.branches.parent_for(open, model.player.recording(), model.now);
     let old = model.branches.name().to_string();
     let id = model.branches.all.iter().map(|branch| branch.id).max().unwrap_or(0) + 1;
     let name = unique_name(model.branches.all.iter(), &statement.to_string());
@@ -57,8 +57,8 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
 }
 
 /// Stores `state` in the branch that is being closed.
-fn save_branch(model: &mut Model, state: &State, open: u32) {
-    let State { run, now, latest, origin, talk, .. } = state.clone();
+fn save_branch(model: &mut Model, state: &UndoStep, open: u32) {
+    let UndoStep { run, now, latest, origin, talk, .. } = state.clone();
     if let Some(branch) = model.branches.get_mut(open) {
         (branch.run, branch.now, branch.latest, branch.talk) = (run, now, latest, talk);
         branch.origin = origin;
@@ -68,13 +68,13 @@ fn save_branch(model: &mut Model, state: &State, open: u32) {
 fn open(model: &mut Model, id: u32) {
     let Some(wanted) = model.branches.get(id).cloned().filter(|_| id != model.branches.open) else { return };
     push_step(model);
-    let before = State::of(model);
+    let before = UndoStep::of(model);
     let old = model.branches.open;
     save_branch(model, &before, old);
     model.branches.open = id;
     let Branch { run, now, latest, origin, talk, name, .. } = wanted;
     let all = model.branches.all.clone();
-    load_state(model, &State { all, open: id, run, now, latest, origin, talk, ..before });
+    load_state(model, &UndoStep { all, open: id, run, now, latest, origin, talk, ..before });
     remark(model, format!("{name} is open."));
 }
 

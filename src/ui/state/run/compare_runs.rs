@@ -15,7 +15,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::picture::Canvas;
 use crate::ui::state::time::picture::parts::Picture;
-use crate::ui::state::time::window::{Margins, NAME};
+use crate::ui::state::time::window::{LABEL_HEIGHT, Margins};
 use crate::words;
 
 pub use crate::ui::state::types::compare_runs::{CompareMsg, RunComparison};
@@ -31,16 +31,16 @@ pub fn update(model: &mut Model, msg: CompareMsg) {
         CompareMsg::Branch(id) => {
             let Some(branch) = model.branches.get(id) else { return };
             let (name, run, latest) = (branch.name.clone(), branch.run.clone(), branch.latest);
-            begin(model, name, &run, latest);
+            start_comparison(model, name, &run, latest);
         }
         CompareMsg::With(line) => {
             let changed = with_change(model.player.recording(), line.trim());
             match changed {
-                Ok(run) => begin(model, format!("with {}", line.trim()), &run, model.latest),
+                Ok(run) => start_comparison(model, format!("with {}", line.trim()), &run, model.latest),
                 Err(why) => model.said_beside = why,
             }
         }
-        CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => go(model, &msg),
+        CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => move_playhead(model, &msg),
     }
 }
 
@@ -80,10 +80,10 @@ fn with_change(recording: &Recording, line: &str) -> Result<Recording, String> {
     Ok(changed)
 }
 
-/// Lets `is_left` edit each statement, and drops those for which it returns false.
-fn retain(recording: &mut Recording, is_left: impl Fn(&mut Statement) -> bool) {
+/// Lets `keep` edit each statement, and drops those for which it returns false.
+fn retain(recording: &mut Recording, keep: impl Fn(&mut Statement) -> bool) {
     let mut acts = std::mem::take(&mut recording.acts).iter().cloned().collect::<Vec<_>>();
-    acts.retain_mut(|act| is_left(&mut act.statement));
+    acts.retain_mut(|act| keep(&mut act.statement));
     recording.acts = acts.into_iter().collect();
 }
 
@@ -101,7 +101,7 @@ fn remove_rules(statement: &mut Statement, mended: &[Rule]) -> bool {
     !rules.is_empty()
 }
 
-fn begin(model: &mut Model, name: String, other: &Recording, latest: Time) {
+fn start_comparison(model: &mut Model, name: String, other: &Recording, latest: Time) {
     let own = model.player.recording();
     let until = model.latest.min(latest);
     let found = compare::recordings((own, until), (other, until), MAX_COMPARED_EVENTS);
@@ -136,7 +136,7 @@ fn broken_rules_label(recording: &Recording) -> Option<String> {
     words::modified(recording.ever_broken())
 }
 
-fn go(model: &mut Model, msg: &CompareMsg) {
+fn move_playhead(model: &mut Model, msg: &CompareMsg) {
     let Some(beside) = model.beside.as_mut().map(Rc::make_mut) else { return };
     let at = match msg {
         CompareMsg::Seek(at) => *at,
@@ -185,7 +185,7 @@ fn picture(player: &Player, at: Time, lanes: usize) -> Picture {
     let canvas = Canvas {
         margins,
         height: HISTORY_SIZE.1,
-        name: NAME,
+        name: LABEL_HEIGHT,
         origin: start,
         left: 0.0,
         end: end as f64,

@@ -15,7 +15,7 @@ pub fn is_requested(query: &str) -> bool {
 }
 
 /// Returns a URL without its query and fragment.
-pub fn page_of(address: &str) -> &str {
+pub fn base_url(address: &str) -> &str {
     address.split(['?', '#']).next().unwrap_or_default()
 }
 
@@ -29,7 +29,7 @@ pub fn snippet(page: &str, fragment: &str, (width, height): (u32, u32)) -> Strin
 }
 
 /// Clears the embedded option in a run's link. Other fragments are returned unchanged.
-pub fn unframed(fragment: &str) -> String {
+pub fn without_embed_option(fragment: &str) -> String {
     match Link::decode_with_origin(fragment) {
         Ok((mut link, origin)) if fragment.starts_with(MARK) && link.options.embedded => {
             link.options.embedded = false;
@@ -47,9 +47,9 @@ mod tests {
     #[test]
     fn unframed_clears_only_the_embedded_option() {
         let embedded = Link { options: Options { embedded: true, ..Options::default() }, ..Link::default() };
-        assert_eq!(unframed(&embedded.encode()), Link::default().encode());
+        assert_eq!(without_embed_option(&embedded.encode()), Link::default().encode());
         for other in ["", "#lessons", "#run=AQ", &Link::default().encode()] {
-            assert_eq!(unframed(other), other);
+            assert_eq!(without_embed_option(other), other);
         }
     }
 
@@ -65,7 +65,7 @@ mod tests {
 
     #[test]
     fn snippet_has_the_escaped_link_and_the_size() {
-        let page = page_of("https://example.org/raftarium/?embed#run=old");
+        let page = base_url("https://example.org/raftarium/?embed#run=old");
         assert_eq!(page, "https://example.org/raftarium/");
         let html = snippet(page, "#lesson=a&step=b", SIZES[0]);
         assert!(html.contains("src=\"https://example.org/raftarium/?embed#lesson=a&amp;step=b\""), "{html}");

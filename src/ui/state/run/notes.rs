@@ -10,7 +10,7 @@ use crate::ui::state::run::{branches, runs};
 use crate::ui::state::time::seek::{rebuild_timeline, sync_with_player};
 
 /// Pauses and adds a note at the playhead. An empty note is a bookmark.
-pub(crate) fn mark(model: &mut Model, text: &str) {
+pub(crate) fn pause_and_add(model: &mut Model, text: &str) {
     model.playback.playing = false;
     apply_from_ui(model, Statement::Note(text.into()));
 }
@@ -20,7 +20,7 @@ pub(crate) fn mark(model: &mut Model, text: &str) {
 /// # Errors
 ///
 /// If the player refuses the note.
-pub(crate) fn set(model: &mut Model, text: &str) -> Result<(), Refused> {
+pub(crate) fn insert(model: &mut Model, text: &str) -> Result<(), Refused> {
     model.player.note(text)?;
     let here = model.player.moment();
     refresh_after_renumbering(model, here);

@@ -37,7 +37,7 @@ fn find_release(model: &mut Model) {
 }
 
 /// Adds a button to the warning that opens the run at `address`.
-pub(crate) fn offer(model: &mut Model, address: String) {
+pub(crate) fn add_release_button(model: &mut Model, address: String) {
     if let Some(notice) =
         model.notice.as_mut().filter(|notice| model.told_of_origin && notice.offer.is_none())
     {

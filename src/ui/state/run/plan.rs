@@ -14,7 +14,7 @@ pub struct Plan {
 }
 
 /// The cluster sizes that are offered.
-pub const SERVERS: [u16; 6] = [1, 3, 5, 7, 9, 25];
+pub const CLUSTER_SIZES: [u16; 6] = [1, 3, 5, 7, 9, 25];
 
 impl Default for Plan {
     fn default() -> Plan {

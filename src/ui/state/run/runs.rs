@@ -16,16 +16,16 @@ use crate::sim::statement::Setup;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::runs::opening::{begin_with, opened};
+use crate::ui::state::run::runs::opening::{on_text_loaded, start_from_script};
 use crate::ui::state::run::{branches, scenario};
 
-pub use crate::ui::state::types::runs::{Change, Mark, Runs, SavedRunInfo, mark};
+pub use crate::ui::state::types::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, hash_text};
 
 /// Applies a user action or a storage result to the runs.
-pub fn change(model: &mut Model, change: Change) {
+pub fn change(model: &mut Model, change: RunsMsg) {
     match change {
-        Change::Kept(kept) => on_saved(model, kept),
-        Change::Moved(name) => {
+        RunsMsg::Kept(kept) => on_saved(model, kept),
+        RunsMsg::Moved(name) => {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
             model.branches.renamed(&old, name);
@@ -35,27 +35,27 @@ pub fn change(model: &mut Model, change: Change) {
             print_line(model, LineContent::Remark(said.clone()));
             model.runs.said = said;
         }
-        Change::New => begin(model),
-        Change::Begin { name, script, play } => {
-            begin_with(model, name, &script, play);
+        RunsMsg::New => start_new_run(model),
+        RunsMsg::Begin { name, script, play } => {
+            start_from_script(model, name, &script, play);
         }
-        Change::Scenario(id) => scenario::visit(model, id),
-        Change::Name(name) => rename(model, name.trim()),
-        Change::Open(name) => {
+        RunsMsg::Scenario(id) => scenario::visit(model, id),
+        RunsMsg::Name(name) => rename(model, name.trim()),
+        RunsMsg::Open(name) => {
             if may_leave(model) {
                 schedule_save(model);
                 model.errands.push(SideEffect::FetchRun(name));
             }
         }
-        Change::Opened { name, text } => opened(model, &name, text),
-        Change::Warn(text) => opening::warn(model, text),
-        Change::Forget(name) => delete(model, name),
-        Change::Import => model.errands.push(SideEffect::Import),
-        Change::SaveAs => model.errands.push(SideEffect::SaveAs),
-        Change::Saved(said) => model.runs.said = said,
-        Change::Export => model.errands.push(SideEffect::Export),
-        Change::Tell(form) => export_trace(model, form),
-        Change::ExportHistory => model.errands.push(SideEffect::ExportHistory),
+        RunsMsg::Opened { name, text } => on_text_loaded(model, &name, text),
+        RunsMsg::Warn(text) => opening::warn(model, text),
+        RunsMsg::Forget(name) => delete(model, name),
+        RunsMsg::Import => model.errands.push(SideEffect::Import),
+        RunsMsg::SaveAs => model.errands.push(SideEffect::SaveAs),
+        RunsMsg::Saved(said) => model.runs.said = said,
+        RunsMsg::Export => model.errands.push(SideEffect::Export),
+        RunsMsg::Tell(form) => export_trace(model, form),
+        RunsMsg::ExportHistory => model.errands.push(SideEffect::ExportHistory),
     }
 }
 
@@ -86,7 +86,7 @@ fn on_saved(model: &mut Model, kept: Result<Vec<SavedRunInfo>, String>) {
     }
 }
 
-fn begin(model: &mut Model) {
+fn start_new_run(model: &mut Model) {
     if !may_leave(model) {
         return;
     }
@@ -116,7 +116,7 @@ fn delete(model: &mut Model, name: String) {
     model.runs.said = format!("{name} is deleted.");
     if name == model.runs.name {
         model.runs.trouble = None;
-        begin(model);
+        start_new_run(model);
     }
     let had_no_room = model.runs.trouble.is_some();
     model.errands.push(SideEffect::ForgetRun(name));

@@ -10,7 +10,7 @@ use crate::ui::state::time::playback::SPEEDS;
 use crate::words;
 
 /// What the first line begins with.
-const MARK: &str = "# A run of Raftarium, left at ";
+const HEADER_PREFIX: &str = "# A run of Raftarium, left at ";
 
 /// A parsed run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,16 +41,23 @@ pub enum LoadError {
 /// Serializes the model's run.
 pub fn write(model: &Model) -> String {
     let (recording, branches) = (model.player.recording(), &model.branches);
-    text_from(&model.player.origin(), recording, branches, model.latest, model.moment(), model.playback.stop)
+    serialize_with_origin(
+        &model.player.origin(),
+        recording,
+        branches,
+        model.latest,
+        model.moment(),
+        model.playback.stop,
+    )
 }
 
 /// Serializes a recording up to `end`, with its branches, playhead and speed.
-pub fn text(recording: &Recording, branches: &Branches, end: Time, now: Moment, speed: usize) -> String {
-    text_from(&Origin::today(), recording, branches, end, now, speed)
+pub fn serialize(recording: &Recording, branches: &Branches, end: Time, now: Moment, speed: usize) -> String {
+    serialize_with_origin(&Origin::today(), recording, branches, end, now, speed)
 }
 
-/// Like [`text`], for a recording made by the version in `origin`.
-fn text_from(
+/// Like [`serialize`], for a recording made by the version in `origin`.
+fn serialize_with_origin(
     origin: &Origin,
     recording: &Recording,
     branches: &Branches,
@@ -64,7 +71,7 @@ fn text_from(
     let modified =
         words::modified(recording.ever_broken()).map_or_else(String::new, |mark| format!("# {mark}\n"));
     let origin = origin.comment();
-    format!("{MARK}{now}, speed {speed}, {count} statements\n{origin}{modified}{branches}{script}")
+    format!("{HEADER_PREFIX}{now}, speed {speed}, {count} statements\n{origin}{modified}{branches}{script}")
 }
 
 /// Returns whether a saved run's header says that a rule was switched off.
@@ -78,7 +85,7 @@ pub fn is_modified(text: &str) -> bool {
 ///
 /// If the text is not a script, is a script but not a recording, or is truncated.
 pub fn read(text: &str) -> Result<SavedRun, LoadError> {
-    let mark = text.lines().next().and_then(|line| line.strip_prefix(MARK));
+    let mark = text.lines().next().and_then(|line| line.strip_prefix(HEADER_PREFIX));
     let is_cut = if mark.is_some() { !text.ends_with('\n') } else { Recording::is_cut_short(text) };
     if is_cut {
         return Err(LoadError::CutShort);

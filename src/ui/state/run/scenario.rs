@@ -10,7 +10,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
-use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::screen::{self, Dialog, Rail};
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
@@ -21,7 +21,7 @@ use crate::ui::state::types::panes::Pane;
 const MAX_SHOWN_ID_LENGTH: usize = 32;
 
 /// Returns the id in a fragment such as `#scenario=crash`, without what a mail or a tracker appended.
-pub(crate) fn id_in(fragment: &str) -> Option<&str> {
+pub(crate) fn id_from_fragment(fragment: &str) -> Option<&str> {
     let rest = fragment.strip_prefix("#scenario=")?;
     rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-').next()
 }
@@ -42,7 +42,7 @@ pub(crate) fn open(model: &mut Model, id: &str) {
         model.notice = Some(Notice::new(text, "All scenarios", Msg::Show(Dialog::Scenarios)));
         return;
     };
-    if assignment::forbids(model, &Msg::Runs(Change::Scenario(scenario.id))) {
+    if assignment::forbids(model, &Msg::Runs(RunsMsg::Scenario(scenario.id))) {
         return;
     }
     if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
@@ -73,7 +73,7 @@ pub(crate) fn leave(model: &mut Model) {
             runs::restore(model, name, &text);
             model.playback.playing = !model.is_workbench();
         }
-        Some(None) => runs::change(model, Change::New),
+        Some(None) => runs::change(model, RunsMsg::New),
         None => {}
     }
 }

@@ -33,9 +33,9 @@ impl NextSetCommand {
             Some(Selection::Client(id)) => id,
             _ => NextSetCommand::FIRST.client,
         };
-        let latest = clients.values().filter_map(latest).max().unwrap_or(0);
+        let latest = clients.values().filter_map(largest_recent_value).max().unwrap_or(0);
         let waits = clients.get(&client).is_some_and(|client| client.open.is_some());
-        let wanted = task_write(&model.learning).and_then(|(_, command)| number(&command));
+        let wanted = task_write(&model.learning).and_then(|(_, command)| written_value(&command));
         NextSetCommand { client, value: wanted.unwrap_or(latest.saturating_add(1)), waits }
     }
 
@@ -56,14 +56,14 @@ impl NextSetCommand {
 }
 
 /// Returns the largest value that the client recently tried to write to `x`.
-fn latest(client: &Client) -> Option<u64> {
+fn largest_recent_value(client: &Client) -> Option<u64> {
     let closed = client.closed.iter().rev().take(MAX_SCANNED_OPERATIONS).map(|call| &call.operation);
     let waiting = client.waiting.iter().rev().take(MAX_SCANNED_OPERATIONS);
     let all = closed.chain(waiting).chain(client.open.as_ref().map(|call| &call.operation));
-    all.filter_map(|operation| number(&operation.command)).max()
+    all.filter_map(|operation| written_value(&operation.command)).max()
 }
 
-fn number(command: &Command) -> Option<u64> {
+fn written_value(command: &Command) -> Option<u64> {
     match command {
         Command::Set { key, value, .. } if key == b"x" => std::str::from_utf8(value).ok()?.parse().ok(),
         _ => None,

@@ -20,7 +20,7 @@ use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::types::panes::Pane;
 
-pub use crate::ui::state::types::sharing::{Choice, ShareMsg, Sharing};
+pub use crate::ui::state::types::sharing::{LinkOption, ShareMsg, Sharing};
 
 /// Applies a user action to the Share dialog.
 pub fn update(model: &mut Model, share: ShareMsg) {
@@ -80,7 +80,7 @@ fn update_link(model: &mut Model) {
     let lesson = model.learning.link.as_ref().map(Goal::fragment);
     let named = lesson.or_else(|| model.guide.watched().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
-        Some(fragment) => assignment::locked(&fragment, model.sharing.options.locks),
+        Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
         None => run_fragment(model),
     };
     model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
@@ -111,7 +111,7 @@ fn capture_view(model: &Model) -> View {
     let (from, to) = model.window.visible_range();
     View {
         seen: Some((from as u64, (to - from) as u64)),
-        slowed: Some(model.playback.slowed()),
+        slowed: Some(model.playback.slowdown()),
         told: model.telling.told.event.map(|event| event.0),
         selected: model.selection.and_then(highlight::format_attribute),
     }
@@ -136,27 +136,27 @@ fn restore_view(model: &mut Model, view: &View) {
 }
 
 /// The fragment of the list of lessons.
-pub(crate) const LESSONS: &str = "#lessons";
+pub(crate) const LESSONS_FRAGMENT: &str = "#lessons";
 
 /// Opens the run, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
 pub fn open(model: &mut Model, fragment: &str) {
     if fragment == live::FRAGMENT {
         return live::open(model);
     }
-    if fragment.split('&').next() == Some(LESSONS) {
+    if fragment.split('&').next() == Some(LESSONS_FRAGMENT) {
         lesson::update(model, LessonMsg::Show);
-        return assignment::lock(model, assignment::of_fragment(fragment));
+        return assignment::lock(model, assignment::parse_locks(fragment));
     }
-    if let Some(id) = scenario::id_in(fragment) {
+    if let Some(id) = scenario::id_from_fragment(fragment) {
         scenario::open(model, id);
-        return assignment::lock(model, assignment::of_fragment(fragment));
+        return assignment::lock(model, assignment::parse_locks(fragment));
     }
     if let Some(learn) = LessonMsg::from_fragment(fragment) {
         return lesson::update(model, learn);
     }
     if let Some(link) = Goal::read(fragment) {
         lesson::open(model, link);
-        return assignment::lock(model, assignment::of_fragment(fragment));
+        return assignment::lock(model, assignment::parse_locks(fragment));
     }
     // Other fragments are ordinary anchors in the page.
     if !has_link(fragment) {

@@ -31,7 +31,7 @@ fn locked_actions_are_announced_and_refused() {
         assert!(said(&model).iter().any(|text| text.contains("Locked by this assignment")), "{line}");
     }
     assert_eq!(model.player.recording(), &before);
-    update(&mut model, Msg::Runs(crate::ui::state::run::runs::Change::New));
+    update(&mut model, Msg::Runs(crate::ui::state::run::runs::RunsMsg::New));
     assert_eq!(model.player.recording(), &before);
     assert!(notice(&model).contains("Locked"), "{}", notice(&model));
     command::run_command_line(&mut model, "SET x 1");

@@ -6,9 +6,9 @@ use crate::recording::link::Link;
 use crate::sim::statement::Setup;
 use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::run::sharing::{Choice, ShareMsg};
+use crate::ui::state::run::sharing::{LinkOption, ShareMsg};
 use crate::ui::state::time::playback::Pace;
 
 fn fork(model: &mut Model, fork: BranchMsg) {
@@ -178,7 +178,7 @@ fn replacing_the_run_can_be_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
     let (name, now) = (model.runs.name.clone(), model.now);
-    update(&mut model, Msg::Runs(Change::New));
+    update(&mut model, Msg::Runs(RunsMsg::New));
     let other = model.runs.name.clone();
     assert!(other != name && model.player.recording().acts.is_empty());
     command::run_command_line(&mut model, "cluster 3");
@@ -192,7 +192,7 @@ fn replacing_the_run_can_be_undone() {
     assert!(!is_down(&model, leader));
     (0..3).for_each(|_| fork(&mut model, BranchMsg::Redo));
     assert_eq!((model.frame.cluster.machines.len(), &model.runs.name), (3, &other));
-    update(&mut model, Msg::Runs(Change::Name("Mine".into())));
+    update(&mut model, Msg::Runs(RunsMsg::Name("Mine".into())));
     fork(&mut model, BranchMsg::Undo);
     assert_eq!(model.runs.name, "Mine", "a name stays when what was done before is undone");
 }
@@ -301,7 +301,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     assert!(model.moment().after.is_some());
     update(&mut model, Msg::Select(Some(Selection::Server(leader))));
     update(&mut model, Msg::Share(ShareMsg::Show));
-    update(&mut model, Msg::Share(ShareMsg::Switch(Choice::Bare)));
+    update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Bare)));
     let fragment = model.sharing.fragment.clone();
     assert!(!model.sharing.is_long(), "{fragment}");
     let remembered = StartupInput { fragment, ..StartupInput::default() };
@@ -320,7 +320,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     assert_eq!(other.window.picture, model.window.picture);
     assert_eq!(other.window.overview, model.window.overview);
     assert!(other.screen.folded && !other.playback.playing);
-    update(&mut model, Msg::Share(ShareMsg::Switch(Choice::Here)));
+    update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Here)));
     let link = Link::decode(&model.sharing.fragment).unwrap();
     assert_eq!((link.now.at, link.options.without_console), (model.latest, true));
 }
@@ -339,7 +339,7 @@ fn link_before_the_first_leader_keeps_its_speed() {
 fn reloading_a_link_keeps_later_changes() {
     let (mut model, _) = forked();
     update(&mut model, Msg::Share(ShareMsg::Show));
-    update(&mut model, Msg::Share(ShareMsg::Switch(Choice::Bare)));
+    update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Bare)));
     let fragment = model.sharing.fragment.clone();
     command::run_command_line(&mut model, "SET x 1");
     let left_open = Some(("Shared run".into(), saved_run::write(&model)));

@@ -191,6 +191,6 @@ fn adding_and_deleting_a_note_can_be_undone() {
     assert!(noted(&model));
 }
 
-fn runs_change(text: String) -> crate::ui::state::run::runs::Change {
-    crate::ui::state::run::runs::Change::Opened { name: "noted".into(), text: Ok(text) }
+fn runs_change(text: String) -> crate::ui::state::run::runs::RunsMsg {
+    crate::ui::state::run::runs::RunsMsg::Opened { name: "noted".into(), text: Ok(text) }
 }

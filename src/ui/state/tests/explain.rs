@@ -72,7 +72,7 @@ fn everything_that_can_be_selected_can_be_asked_about() {
         ask(&mut model, ExplainMsg::Selected);
         assert!(sentence(&model).len() > 10, "{selection:?}");
     }
-    update(&mut model, Msg::SelectNext(Kind::Message));
+    update(&mut model, Msg::SelectNext(SelectableKind::Message));
     if model.selection.is_some() {
         ask(&mut model, ExplainMsg::Selected);
     }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::story::{self, Action, Step};
 use crate::ui::state::guide;
-use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::types::panes::{Pane, Panes};
 
@@ -27,7 +27,7 @@ fn panes_open_when_needed_and_stay_open_for_the_next_visit() {
     update(&mut model, Msg::Step(Direction::Back));
     assert!(!model.is_workbench() && model.errands.contains(&SideEffect::KeepPanes));
     update(&mut model, Msg::Toggle(Pane::Legend));
-    let panes = Panes::read(&model.screen.lasting_panes().write());
+    let panes = Panes::read(&model.screen.panes_to_save().write());
     let next_visit = Model::new(StartupInput { panes, ..StartupInput::default() });
     assert_eq!((next_visit.panes().write().as_str(), next_visit.is_workbench()), ("history legend", true));
 }
@@ -158,7 +158,7 @@ fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
 fn a_situation_does_not_begin_with_the_lines_of_the_one_before() {
     let mut model = fresh();
     for script in ["cluster 3\nkill S1", "cluster 3\nkill S2"] {
-        update(&mut model, Msg::Runs(Change::Begin { name: None, script: script.into(), play: false }));
+        update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script: script.into(), play: false }));
     }
     assert_eq!(said(&model), ["kill S2"]);
 }

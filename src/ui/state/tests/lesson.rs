@@ -22,7 +22,7 @@ use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::loading::LoadState;
 use crate::ui::state::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::lesson::progress::{Progress, StepOutcome};
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 
 /// The course as the page loads it.
 fn files() -> &'static BTreeMap<String, String> {

@@ -11,12 +11,12 @@ use crate::recording::timeline::lanes::Part;
 use crate::sim::statement::Statement;
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
-use crate::ui::state::keys::{Focus, Press};
+use crate::ui::state::keys::{Focus, KeyPress};
 use crate::ui::state::live::banner::{Banner, Showing};
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::types::live::{LiveMsg, Reply};
@@ -41,7 +41,7 @@ fn showing(model: &Model) -> Option<Showing> {
 }
 
 fn file(text: &str) -> Msg {
-    Msg::Runs(Change::Opened { name: "run.raft".into(), text: Ok(text.into()) })
+    Msg::Runs(RunsMsg::Opened { name: "run.raft".into(), text: Ok(text.into()) })
 }
 
 impl Watched {
@@ -228,7 +228,7 @@ fn files_links_and_scenarios_send_nothing() {
     let mut other = Watched::new();
     let script = other.model.player.recording().to_script(other.model.now) + "kill S1\nSET x 1\n";
     other.send(Msg::Share(ShareMsg::Show));
-    let begin = Msg::Runs(Change::Begin { name: None, script: script.clone(), play: true });
+    let begin = Msg::Runs(RunsMsg::Begin { name: None, script: script.clone(), play: true });
     let links = [other.model.sharing.fragment, "#scenario=crash".into()].map(Msg::Linked);
     for msg in [file("kill S1\nSET x 1\n"), file(&script), begin].into_iter().chain(links) {
         let mut page = Watched::new();
@@ -249,7 +249,7 @@ fn a_word_that_begins_with_a_shortcut_sends_nothing() {
         page.send(Msg::SelectNth(0));
         for key in keys.chars() {
             let press =
-                Press { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
+                KeyPress { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
             page.send(Msg::Key { press, at: 0.0 });
             page.stream(1);
             page.send(Msg::Tick(50_000.0));

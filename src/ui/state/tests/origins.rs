@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::recording::{CORE, DigestTrail, Origin};
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::saved_run;
 
 /// Rewrites a saved run as if another version had recorded it with the digests in `trail`.
@@ -14,7 +14,7 @@ fn foreign(text: &str, trail: DigestTrail) -> String {
 
 fn open(text: String) -> Model {
     let mut model = fresh();
-    update(&mut model, Msg::Runs(Change::Opened { name: "theirs".into(), text: Ok(text) }));
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "theirs".into(), text: Ok(text) }));
     assert_eq!(model.runs.said, "theirs is open.");
     model
 }

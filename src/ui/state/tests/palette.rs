@@ -39,7 +39,7 @@ fn choosing_an_item_runs_it_and_closes_the_palette() {
     take(&mut model, "set prevote=on");
     assert!(model.frame.cluster.settings.server.prevote);
     take(&mut model, "speed real time");
-    assert_eq!(model.playback.slowed(), 1);
+    assert_eq!(model.playback.slowdown(), 1);
     take(&mut model, "find run one-vote-a-term");
     assert!(model.searching.is_running());
 }

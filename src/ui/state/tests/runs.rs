@@ -3,10 +3,10 @@
 use super::*;
 use crate::ui::state::console::script_runner::ScriptMsg;
 use crate::ui::state::run::runs::autosave::needs_saving;
-use crate::ui::state::run::runs::{Change, Runs, SavedRunInfo, mark};
+use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
 use crate::ui::state::run::saved_run;
 
-fn change(model: &mut Model, change: Change) {
+fn change(model: &mut Model, change: RunsMsg) {
     update(model, Msg::Runs(change));
 }
 
@@ -72,11 +72,11 @@ fn unreadable_file_is_reported_and_changes_nothing() {
     let before = saved_run::write(&model);
     let cut: Vec<&str> = (60..text.len()).map(|length| &text[..length]).collect();
     for bad in ["PK\u{3}\u{4}\0\0", "hello", "{\"a\": 1}", "cluster 99\n"].into_iter().chain(cut) {
-        change(&mut model, Change::Opened { name: "theirs".into(), text: Ok(bad.into()) });
+        change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok(bad.into()) });
         assert!(model.runs.said.starts_with("theirs cannot be opened: "), "{bad:?}: {}", model.runs.said);
         assert_eq!(saved_run::write(&model), before, "{bad:?}");
     }
-    change(&mut model, Change::Opened { name: "big".into(), text: Err("it is larger than 16 MB".into()) });
+    change(&mut model, RunsMsg::Opened { name: "big".into(), text: Err("it is larger than 16 MB".into()) });
     assert_eq!(model.runs.said, "big cannot be opened: it is larger than 16 MB. Your run is unchanged.");
 }
 
@@ -88,7 +88,7 @@ fn altered_recording_opens_with_a_warning() {
     let text = saved_run::write(&model);
     for (altered, refused) in [(text.clone(), false), (text.replace("kill S", "pause S"), true)] {
         let mut model = fresh();
-        change(&mut model, Change::Opened { name: "theirs".into(), text: Ok(altered) });
+        change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok(altered) });
         let told = model.notice.as_ref().is_some_and(|notice| notice.text.contains("runs already"));
         assert_eq!(told, refused, "{:?}", model.notice);
     }
@@ -98,7 +98,7 @@ fn altered_recording_opens_with_a_warning() {
 fn opening_a_script_runs_its_lines() {
     let mut model = fresh();
     let text = "cluster 3\nset reads=log\ngiven S1 term=1 log=1\ntimeout S1\nrun 100ms\nexpect leader S1\n";
-    change(&mut model, Change::Opened { name: "story".into(), text: Ok(text.into()) });
+    change(&mut model, RunsMsg::Opened { name: "story".into(), text: Ok(text.into()) });
     assert_eq!(model.frame.cluster.machines.len(), 3);
     assert_eq!(model.player.recording().setup.given.len(), 1);
     assert_eq!(said(&model).last().map(String::as_str), Some("holds"), "{:?}", said(&model));
@@ -121,11 +121,11 @@ fn opening_a_script_runs_its_lines() {
 #[test]
 fn unsaved_run_cannot_be_closed() {
     let (mut model, text) = a_kept_run();
-    change(&mut model, Change::Kept(Err("It does not fit.".into())));
+    change(&mut model, RunsMsg::Kept(Err("It does not fit.".into())));
     assert_eq!(model.telling.told.text, "Refused: It does not fit.");
     let before = saved_run::write(&model);
     for leaving in
-        [Change::New, Change::Opened { name: "a".into(), text: Ok(text) }, Change::Open("b".into())]
+        [RunsMsg::New, RunsMsg::Opened { name: "a".into(), text: Ok(text) }, RunsMsg::Open("b".into())]
     {
         change(&mut model, leaving);
         assert!(model.runs.said.contains("is not saved. Export"), "{}", model.runs.said);
@@ -133,10 +133,10 @@ fn unsaved_run_cannot_be_closed() {
     }
     // Deleting another run retries the save at once.
     model.errands.clear();
-    change(&mut model, Change::Forget("another".into()));
+    change(&mut model, RunsMsg::Forget("another".into()));
     assert_eq!(model.errands, [SideEffect::ForgetRun("another".into()), SideEffect::KeepRun]);
     let name = model.runs.name.clone();
-    change(&mut model, Change::Forget(name));
+    change(&mut model, RunsMsg::Forget(name));
     assert!(model.player.recording().acts.is_empty());
 }
 
@@ -144,13 +144,13 @@ fn unsaved_run_cannot_be_closed() {
 fn run_names_are_unique() {
     let (mut model, _) = a_kept_run();
     let kept = vec![shelved("Mine"), shelved("Run 1")];
-    change(&mut model, Change::Kept(Ok(kept)));
+    change(&mut model, RunsMsg::Kept(Ok(kept)));
     model.errands.clear();
-    change(&mut model, Change::Name("Mine".into()));
+    change(&mut model, RunsMsg::Name("Mine".into()));
     assert_eq!(model.runs.name, "Mine 2");
     // The old copy is deleted only after the new one is saved, because that save may fail.
     assert_eq!(model.errands, [SideEffect::RenameRun("Run 1".into())]);
-    change(&mut model, Change::Name("  ".into()));
+    change(&mut model, RunsMsg::Name("  ".into()));
     assert_eq!(model.runs.name, "Mine 2");
 }
 
@@ -163,12 +163,12 @@ fn run_saved_by_another_tab_is_not_overwritten() {
     };
     assert_eq!(runs.place(None), "Mine");
     assert_eq!(runs.place(Some("theirs")), "Mine 2");
-    runs.seen.set(Some(mark("ours")));
+    runs.seen.set(Some(hash_text("ours")));
     assert_eq!(runs.place(Some("ours")), "Mine");
     assert_eq!(runs.place(Some("theirs")), "Mine 2");
     let mut model = fresh();
     let name = model.runs.name.clone();
-    change(&mut model, Change::Moved("Mine 2".into()));
+    change(&mut model, RunsMsg::Moved("Mine 2".into()));
     assert_eq!(model.runs.name, "Mine 2");
     assert!(model.runs.said.starts_with(&format!("Another run is saved as {name}")), "{}", model.runs.said);
 }
@@ -176,8 +176,8 @@ fn run_saved_by_another_tab_is_not_overwritten() {
 #[test]
 fn a_warning_does_not_hide_that_a_file_from_the_prompt_is_cut() {
     let (mut model, _) = a_kept_run();
-    change(&mut model, Change::Opened { name: "theirs".into(), text: Ok("# Core 3\ncluster 3\n".into()) });
-    change(&mut model, Change::Warn("It was read as Windows-1252.".into()));
+    change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok("# Core 3\ncluster 3\n".into()) });
+    change(&mut model, RunsMsg::Warn("It was read as Windows-1252.".into()));
     let notice = model.notice.unwrap().text;
     assert!(notice.contains("cut short") && notice.contains("Windows-1252"), "{notice}");
 }

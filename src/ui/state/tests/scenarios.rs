@@ -3,7 +3,7 @@
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::story::Action;
-use crate::ui::state::run::runs::{self, Change};
+use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::time::notes::slide;
 
@@ -32,13 +32,13 @@ fn every_scenario_plays_from_its_link_and_leaves_time_to_read_each_note() {
 fn the_back_button_returns_to_the_run_before() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Act(Action::Crash));
-    update(&mut model, Msg::Runs(Change::Scenario("slow-disk")));
+    update(&mut model, Msg::Runs(RunsMsg::Scenario("slow-disk")));
     assert!(model.errands.contains(&SideEffect::PushAddress("#scenario=slow-disk".into())));
     update(&mut model, Msg::Linked("#scenario=crash).".into()));
     assert_eq!(model.guide.watched().map(|scenario| scenario.id), Some("crash"));
     update(&mut model, Msg::Linked(String::new()));
     assert_eq!((statements(&model), model.runs.name.as_str()), (vec!["kill S1".into()], "Run 1"));
-    assert_eq!((model.guide.watched(), model.playback.slowed()), (None, 100));
+    assert_eq!((model.guide.watched(), model.playback.slowdown()), (None, 100));
 }
 
 #[test]

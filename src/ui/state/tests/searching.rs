@@ -110,11 +110,11 @@ fn result_does_not_replace_an_unsaved_run() {
     step(&mut model, SearchMsg::Runs(100));
     step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
     let best = best(order(&mut model));
-    update(&mut model, Msg::Runs(crate::ui::state::run::runs::Change::Kept(Err("It does not fit.".into()))));
+    update(&mut model, Msg::Runs(crate::ui::state::run::runs::RunsMsg::Kept(Err("It does not fit.".into()))));
     status_after(&mut model, WorkerReport::Found(best));
     step(&mut model, SearchMsg::Take);
     assert!(matches!(model.searching.latest, Some((_, SearchStatus::Waits { .. }))));
-    update(&mut model, Msg::Runs(crate::ui::state::run::runs::Change::Kept(Ok(Vec::new()))));
+    update(&mut model, Msg::Runs(crate::ui::state::run::runs::RunsMsg::Kept(Ok(Vec::new()))));
     step(&mut model, SearchMsg::Take);
     assert_eq!(model.runs.name, "Without majority-elects");
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::*;
 use crate::recording::link::Link;
 use crate::ui::state::lesson::progress::Progress;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 
 fn specimen(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens").join(name);
@@ -23,7 +23,7 @@ fn stored_item(name: &str) -> String {
 
 fn open(name: &str, text: String) -> Model {
     let mut model = fresh();
-    update(&mut model, Msg::Runs(Change::Opened { name: name.into(), text: Ok(text) }));
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text) }));
     assert_eq!(model.runs.said, format!("{} is open.", name.trim_end_matches(".raft")));
     model
 }

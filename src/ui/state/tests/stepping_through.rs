@@ -4,7 +4,7 @@ use super::*;
 use crate::recording::Recording;
 use crate::script::Script;
 use crate::ui::state::console::script_runner::{ScriptMsg, is_running};
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 
 /// Builds a script that sends a request every millisecond, much faster than they are answered.
 fn long_script(asks: usize) -> String {
@@ -14,7 +14,7 @@ fn long_script(asks: usize) -> String {
 
 fn opened(text: &str) -> Model {
     let mut model = fresh();
-    update(&mut model, Msg::Runs(Change::Opened { name: "long".into(), text: Ok(text.into()) }));
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "long".into(), text: Ok(text.into()) }));
     model
 }
 

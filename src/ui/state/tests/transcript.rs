@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::ui::state::console::editing::Edit;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| assert!(command::run_command_line(model, line), "{line}"));
@@ -84,7 +84,7 @@ fn page_commands_are_never_undone() {
 fn opened_run_marks_only_lines_after_the_playhead() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["SET x 1", "run 300ms", "pause S4", "pause S5", "run 100ms"]);
-    let opened = Change::Opened { name: "theirs".into(), text: Ok(saved_run::write(&model)) };
+    let opened = RunsMsg::Opened { name: "theirs".into(), text: Ok(saved_run::write(&model)) };
     let mut model = fresh();
     update(&mut model, Msg::Runs(opened));
     let said_later =

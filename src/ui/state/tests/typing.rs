@@ -2,12 +2,13 @@
 
 use super::*;
 use crate::script::{self, KnownNames};
-use crate::ui::state::keys::{Focus, Press};
+use crate::ui::state::keys::{Focus, KeyPress};
 
 /// Presses keys, this many milliseconds apart.
 fn type_keys(model: &mut Model, text: &str, pause: f64) {
     for (number, key) in text.chars().enumerate() {
-        let press = Press { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
+        let press =
+            KeyPress { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
         update(model, Msg::Key { press, at: number as f64 * pause });
     }
 }

@@ -51,7 +51,7 @@ pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
     model.guide.shows_events = note.is_none() || model.guide.watched().is_none();
     match note {
         Some(note) => seek::go_to_event(model, note),
-        None => seek::go_to_turn(model, direction),
+        None => seek::go_to_turning_point(model, direction),
     }
 }
 

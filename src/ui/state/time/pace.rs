@@ -44,7 +44,7 @@ impl Model {
     /// Returns the flight time below which a message is drawn as a dot; zero unless playing in real time.
     pub fn min_visible_flight(&self) -> Micros {
         let plays = self.playback.is_advancing() && !self.playback.still && !lesson::show::is_under_way(self);
-        if plays && self.playback.slowed() == 1 { MIN_VISIBLE_FLIGHT } else { Micros(0) }
+        if plays && self.playback.slowdown() == 1 { MIN_VISIBLE_FLIGHT } else { Micros(0) }
     }
 
     /// Returns the current pace.

@@ -13,7 +13,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 pub use crate::ui::state::time::picture::parts::{
-    CallBar, CallEnd, ClientRow, Flights, Hit, Picture, Row, Stretches,
+    CallBar, CallEnd, ClientRow, Flights, HitTarget, Picture, Row, TermSpans,
 };
 
 use crate::raft::{ServerId, Time};
@@ -223,7 +223,7 @@ impl Drawing<'_> {
         let mut mark = |at: Time, y: f64, event: EventId| {
             let place = (self.x(at), y);
             if place.0 > -20.0 {
-                picture.hits.push(Hit { from: place, to: place, event });
+                picture.hits.push(HitTarget { from: place, to: place, event });
             }
         };
         for (id, lane) in &self.lanes.lanes {
@@ -242,13 +242,13 @@ impl Drawing<'_> {
                 round_to_tenth(x - COMMIT_HALF_SIZE),
                 round_to_tenth(y - COMMIT_HALF_SIZE)
             );
-            picture.hits.push(Hit { from: (x, y), to: (x, y), event });
+            picture.hits.push(HitTarget { from: (x, y), to: (x, y), event });
         }
         for cut in &self.lanes.cuts {
             let begun = self.lanes.turns.binary_search_by_key(&cut.from, |turn| turn.at);
             let (from, to) = (self.x(cut.from), self.x(cut.to.unwrap_or(Time(self.canvas.end as u64))));
             let event = begun.map(|place| self.lanes.turns[place].event);
-            picture.hits.extend(event.map(|event| Hit {
+            picture.hits.extend(event.map(|event| HitTarget {
                 from: (from, TOP_MARKS_Y),
                 to: (to, TOP_MARKS_Y),
                 event,
@@ -297,8 +297,8 @@ impl Drawing<'_> {
 /// Merges spans that are too narrow to see. A merged span takes the term and role of its last part.
 fn merge_narrow_spans<'a>(
     stretches: impl Iterator<Item = (&'a Span, f64, f64)>,
-) -> (Stretches, Vec<(Part, bool)>) {
-    let mut seen: Stretches = Vec::new();
+) -> (TermSpans, Vec<(Part, bool)>) {
+    let mut seen: TermSpans = Vec::new();
     let mut parts = Vec::new();
     for (span, from, to) in stretches {
         if let Some(last) = seen.last_mut().filter(|last| to - last.0 < MIN_SPAN_WIDTH) {

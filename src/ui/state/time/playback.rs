@@ -21,7 +21,7 @@ pub(crate) const REAL_TIME: usize = SPEEDS.len() - 1;
 /// Maximum real time for a period with nothing in flight, in microseconds.
 const QUIET_DURATION: f64 = 600_000.0;
 /// Real time until the first election starts, in microseconds.
-const FIRST_ELECTION: f64 = 850_000.0;
+const FIRST_ELECTION_DELAY: f64 = 850_000.0;
 /// With repeated split votes, the initial speed-up ends after this multiple of the first election timeout.
 const MAX_FIRST_ELECTIONS: u64 = 4;
 /// Maximum real microseconds counted for one frame, so that a hidden tab resumes where it was.
@@ -33,7 +33,7 @@ const REDUCED_MOTION_INTERVAL: f64 = 800_000.0;
 /// How long a scenario waits at a note, in microseconds for each character.
 const READING_TIME: f64 = 55_000.0;
 /// How many times faster slow time passes while the visitor only waits for an election timer.
-const FAST_FORWARD: f64 = 4.0;
+const FAST_FORWARD_FACTOR: f64 = 4.0;
 
 /// Whether time moves, and how fast.
 #[derive(Clone, Debug)]
@@ -52,7 +52,7 @@ pub struct Playback {
     /// With reduced motion, the real microseconds since the last step.
     event_age: f64,
     /// Whether a scenario plays: time waits at each note, and doesn't stop at a broken invariant.
-    pub(crate) narrates: bool,
+    pub(crate) is_scenario: bool,
     /// Microseconds that are left to read the current note.
     pub(crate) reading: f64,
     /// Whether the visitor only waits for an election timer.
@@ -78,7 +78,7 @@ impl Playback {
     /// Starts playing a new run, sped up until it has a leader.
     pub fn new(player: &Player, still: bool) -> Playback {
         let until_leader = first_election(&player.checked().cluster)
-            .map(|at| (at.0 as f64 / FIRST_ELECTION, Time(at.0.saturating_mul(MAX_FIRST_ELECTIONS))));
+            .map(|at| (at.0 as f64 / FIRST_ELECTION_DELAY, Time(at.0.saturating_mul(MAX_FIRST_ELECTIONS))));
         Playback {
             playing: true,
             held: false,
@@ -87,7 +87,7 @@ impl Playback {
             until_leader,
             remainder: 0.0,
             event_age: 0.0,
-            narrates: false,
+            is_scenario: false,
             reading: 0.0,
             fast_forwards: false,
         }
@@ -101,7 +101,8 @@ impl Playback {
     /// Returns the rate until the next event if it is slow and steady enough for browser animations.
     pub fn steady_rate(&self, player: &Player) -> Option<f64> {
         let is_even = matches!(self.pace(player), Pace::Chosen | Pace::Quiet) && self.reading <= 0.0;
-        (self.is_advancing() && self.slowed() >= MIN_ANIMATED_SLOWDOWN && is_even).then(|| self.rate(player))
+        (self.is_advancing() && self.slowdown() >= MIN_ANIMATED_SLOWDOWN && is_even)
+            .then(|| self.rate(player))
     }
 
     /// Selects the next slower speed, if there is one.
@@ -115,7 +116,7 @@ impl Playback {
     }
 
     /// Returns the chosen slowdown factor.
-    pub fn slowed(&self) -> u32 {
+    pub fn slowdown(&self) -> u32 {
         SPEEDS[self.stop]
     }
 
@@ -144,14 +145,14 @@ impl Playback {
         } else {
             self.advance_smoothly(player, wall, violations);
         }
-        if violation_count(player) > violations && !self.narrates {
+        if violation_count(player) > violations && !self.is_scenario {
             self.playing = false;
         }
     }
 
     /// Leaves time to read if the latest event is a scenario's note.
     pub(crate) fn wait_at_note(&mut self, player: &Player) {
-        if self.narrates
+        if self.is_scenario
             && let Some(Trigger::Act(statement)) = player.events().last().map(|event| &event.trigger)
             && let Statement::Note(text) = &**statement
         {
@@ -186,7 +187,7 @@ impl Playback {
                     events += 1;
                     player.step();
                     self.wait_at_note(player);
-                    self.look_for_a_leader(player);
+                    self.end_speed_up_if_elected(player);
                 }
                 _ => {
                     self.remainder = reach.fract();
@@ -198,7 +199,7 @@ impl Playback {
     }
 
     /// Ends the initial speed-up once there is a leader.
-    fn look_for_a_leader(&mut self, player: &Player) {
+    fn end_speed_up_if_elected(&mut self, player: &Player) {
         if self.until_leader.is_some() && player.checked().cluster.leader().is_some() {
             self.until_leader = None;
         }
@@ -216,7 +217,7 @@ impl Playback {
             _ if self.awaits_first_leader(player) => Pace::UntilLeader,
             _ if self.still => Pace::Still,
             Some(stretch) if stretch / QUIET_DURATION > self.chosen_rate() => Pace::Quiet,
-            _ if self.fast_forwards && self.slowed() >= MIN_ANIMATED_SLOWDOWN => Pace::Quiet,
+            _ if self.fast_forwards && self.slowdown() >= MIN_ANIMATED_SLOWDOWN => Pace::Quiet,
             _ => Pace::Chosen,
         }
     }
@@ -226,7 +227,7 @@ impl Playback {
         match self.pace(player) {
             Pace::UntilLeader => self.until_leader.map_or(1.0, |(rate, _)| rate),
             Pace::Quiet => {
-                let min = if self.fast_forwards { FAST_FORWARD * self.chosen_rate() } else { 0.0 };
+                let min = if self.fast_forwards { FAST_FORWARD_FACTOR * self.chosen_rate() } else { 0.0 };
                 min.max(quiet_stretch(player).unwrap_or_default() / QUIET_DURATION)
             }
             Pace::Chosen | Pace::Still | Pace::Toward(_) => self.chosen_rate(),
@@ -234,7 +235,7 @@ impl Playback {
     }
 
     fn chosen_rate(&self) -> f64 {
-        1.0 / f64::from(self.slowed())
+        1.0 / f64::from(self.slowdown())
     }
 }
 
@@ -264,6 +265,10 @@ fn first_election(cluster: &Cluster) -> Option<Time> {
 // The names of release 0.1.0.
 #[doc(hidden)]
 impl Playback {
+    pub fn slowed(&self) -> u32 {
+        self.slowdown()
+    }
+
     pub fn moves(&self) -> bool {
         self.is_advancing()
     }

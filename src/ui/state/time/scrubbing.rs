@@ -5,7 +5,7 @@ use crate::sim::event::EventId;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::find::selection::select;
 use crate::ui::state::model::Model;
-use crate::ui::state::time::seek::{approach, sync_with_player};
+use crate::ui::state::time::seek::{continue_seek, sync_with_player};
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
 const DRAG_THRESHOLD: f64 = 4.0;
@@ -23,13 +23,13 @@ pub(crate) fn pan(model: &mut Model, pixels: f64) {
 }
 
 /// Centres the history on a fraction of the run, from 0 to 1.
-pub(crate) fn look_at(model: &mut Model, fraction: f64) {
+pub(crate) fn center_on(model: &mut Model, fraction: f64) {
     model.pointed = None;
     model.window.center(fraction, model.now, model.latest);
 }
 
 /// Toggles between the whole run and the default zoom.
-pub(crate) fn show_whole(model: &mut Model) {
+pub(crate) fn toggle_whole_run(model: &mut Model) {
     model.pointed = None;
     model.window.toggle_whole_run(model.now, model.latest);
 }
@@ -37,15 +37,15 @@ pub(crate) fn show_whole(model: &mut Model) {
 /// Zooms with two fingers, undoing the seek that the first finger caused.
 pub(crate) fn pinch(model: &mut Model, distance: f64, x: f64) {
     if let Some(before) = model.window.take_drag_start() {
-        approach(model, before);
+        continue_seek(model, before);
     }
     model.window.pinch(distance, x, model.now, model.latest);
 }
 
 /// Cancels a press that turned out to be a swipe, and undoes its seek.
-pub(crate) fn leave(model: &mut Model) {
+pub(crate) fn cancel_press(model: &mut Model) {
     if let Some(before) = model.window.take_drag_start().filter(|before| *before != model.now) {
-        approach(model, before);
+        continue_seek(model, before);
     }
     model.window.hold(None);
     model.window.pressed = None;
@@ -85,7 +85,7 @@ pub(crate) fn press(model: &mut Model, x: f64, y: f64) {
             model.window.hold(Some(f64::INFINITY));
             model.playback.playing = false;
             let goal = time_at(model, x);
-            approach(model, goal);
+            continue_seek(model, goal);
         }
     }
 }

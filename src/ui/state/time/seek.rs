@@ -32,7 +32,7 @@ const MAX_SYNCHRONOUS_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000 };
 const MAX_SHOWN_LOSSES: usize = 12;
 
 /// Moves the player towards `goal` by one frame's budget of events.
-pub(crate) fn approach(model: &mut Model, goal: Time) {
+pub(crate) fn continue_seek(model: &mut Model, goal: Time) {
     let budget = match (std::mem::take(&mut model.hand_moved), model.window.held()) {
         (true, _) => BUDGET_WHILE_DRAGGING,
         (false, Some(_)) => BUDGET_WHILE_HELD,
@@ -69,7 +69,7 @@ pub(crate) fn rebuild_timeline(model: &mut Model, here: Moment) {
 
 /// Ends an unfinished seek before a user action. A nearby target in the known run is reached first; otherwise
 /// the player stops short.
-pub(crate) fn arrive_at_goal(model: &mut Model) {
+pub(crate) fn finish_seek(model: &mut Model) {
     if let Some(goal) = model.dragged_to() {
         model.player.approach(goal, MAX_SYNCHRONOUS_EVENTS);
         model.now = model.player.now();
@@ -92,7 +92,7 @@ fn prepare_seek(model: &mut Model) {
     model.playback.playing = false;
     // After the seek, something else will be under the pointer.
     model.pointed = None;
-    arrive_at_goal(model);
+    finish_seek(model);
 }
 
 /// Steps forward or back by one event.
@@ -107,7 +107,7 @@ pub(crate) fn step(model: &mut Model, direction: Direction) {
 }
 
 /// Goes to the next or previous turning point.
-pub(crate) fn go_to_turn(model: &mut Model, direction: Direction) {
+pub(crate) fn go_to_turning_point(model: &mut Model, direction: Direction) {
     prepare_seek(model);
     seek_turn_and_report(model, direction, None);
 }
@@ -151,7 +151,7 @@ pub(crate) fn go_before_violation(model: &mut Model) {
 /// Seeks to a named position, or reports that it does not exist.
 pub(crate) fn go_to(model: &mut Model, place: SeekTarget) {
     model.playback.playing = false;
-    arrive_at_goal(model);
+    finish_seek(model);
     let result = match place {
         SeekTarget::Moment(time) => {
             seek_towards(model, Moment::end_of(time.min(model.latest)));
@@ -172,7 +172,7 @@ pub(crate) fn go_to(model: &mut Model, place: SeekTarget) {
 
 /// Seeks to a turning point, or reports that there is none.
 fn seek_turn_and_report(model: &mut Model, direction: Direction, wanted: Option<Category>) {
-    let result = turn(model, direction, wanted);
+    let result = seek_turning_point(model, direction, wanted);
     sync_with_player(model);
     match result {
         Ok(()) => show_current_caption(model),
@@ -207,7 +207,11 @@ fn before_violation(player: &mut Player) {
 /// # Errors
 ///
 /// A message for the user if there is none. The playhead then stays where it was.
-fn turn(model: &mut Model, direction: Direction, wanted: Option<Category>) -> Result<(), String> {
+fn seek_turning_point(
+    model: &mut Model,
+    direction: Direction,
+    wanted: Option<Category>,
+) -> Result<(), String> {
     let player = &mut model.player;
     let (here, last) = (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
     let fits = move |turn: &&TurningPoint| wanted.is_none_or(|wanted| turn.kind.sort() == wanted);
@@ -225,13 +229,13 @@ fn turn(model: &mut Model, direction: Direction, wanted: Option<Category>) -> Re
         (None, Direction::Back) if wanted.is_none() => player.seek(Time(0)),
         (None, _) => {
             player.go_to(here);
-            return Err(no_turn(direction, wanted));
+            return Err(no_turning_point_message(direction, wanted));
         }
     }
     Ok(())
 }
 
-fn no_turn(direction: Direction, wanted: Option<Category>) -> String {
+fn no_turning_point_message(direction: Direction, wanted: Option<Category>) -> String {
     let what = wanted.map_or("turning point", Category::name);
     match direction {
         Direction::Onward => format!("No {what} comes in the next {} s.", MAX_LOOKAHEAD.0 / 1_000_000),

@@ -46,12 +46,12 @@ pub struct Row {
     pub place: Option<usize>,
     /// Index of the sender's lane, if a message from a server arrived.
     pub sender: Option<usize>,
-    pub mark: Mark,
+    pub mark: EventSymbol,
 }
 
 /// The symbol of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum EventSymbol {
     /// An ordinary event.
     Dot,
     /// An election was won.
@@ -99,9 +99,9 @@ fn row(timeline: &Timeline, event: &Event) -> Row {
     let crown = elected.and_then(|(id, _)| lane(id));
     let lost = event.news.iter().any(|news| matches!(news, EventDetail::Lost(..)));
     let mark = match (crown, crash.is_some() || lost) {
-        (Some(_), _) => Mark::Crown,
-        (None, true) => Mark::Cross,
-        (None, false) => Mark::Dot,
+        (Some(_), _) => EventSymbol::Crown,
+        (None, true) => EventSymbol::Cross,
+        (None, false) => EventSymbol::Dot,
     };
     Row {
         id: event.id,
@@ -145,8 +145,8 @@ mod tests {
 
         let rows = rows(&player);
         let of = |mark| rows.iter().find(|row| row.mark == mark).expect("there is such a row");
-        assert_eq!(of(Mark::Crown).place, Some(1));
-        let crash = of(Mark::Cross);
+        assert_eq!(of(EventSymbol::Crown).place, Some(1));
+        let crash = of(EventSymbol::Cross);
         assert_eq!((crash.place, crash.terms[1], crash.terms[0]), (Some(1), None, Some(Term(1))));
         assert!(
             rows.iter().any(|row| row.sender.is_some() && row.place.is_some()),

@@ -20,13 +20,13 @@ use crate::ui::state::time::window::drawing::{CachedFlights, PictureKey};
 /// Where the playhead stays while the history scrolls, as a fraction of the width.
 const PLAYHEAD_FRACTION: f64 = 0.72;
 /// The minimum visible duration (less than one network hop) and the default one, in microseconds.
-const SPANS: (f64, f64) = (2_000.0, 800_000.0);
+const MIN_AND_DEFAULT_SPAN: (f64, f64) = (2_000.0, 800_000.0);
 /// The visible duration while real servers are watched, in microseconds.
 const REAL_TIME_SPAN: f64 = 12_000_000.0;
 /// How far right of the playhead the pointer can still hit something, in pixels.
 const HIT_MARGIN: f64 = 5.0;
 /// Height of a lane's label including padding, in pixels.
-pub const NAME: f64 = 10.0;
+pub const LABEL_HEIGHT: f64 = 10.0;
 
 /// The history's viewport: its size, visible time range, gesture state and cached pictures.
 #[derive(Clone, Debug)]
@@ -42,7 +42,7 @@ pub struct Window {
     /// The visible duration in microseconds.
     span: f64,
     /// A visible duration that is allowed even if the run is shorter.
-    min_limit: f64,
+    always_allowed_span: f64,
     /// The x coordinate of the current press, or infinity once it drags the playhead.
     held: Option<f64>,
     /// The time to return to if the press is cancelled.
@@ -80,8 +80,8 @@ impl Default for Window {
             height: 150.0,
             large: false,
             start: 0.0,
-            span: SPANS.1,
-            min_limit: SPANS.1,
+            span: MIN_AND_DEFAULT_SPAN.1,
+            always_allowed_span: MIN_AND_DEFAULT_SPAN.1,
             held: None,
             time_before_press: None,
             pressed: None,
@@ -105,8 +105,8 @@ impl Window {
 
     /// Zooms so that the history scrolls slowly enough to be read, at a speed that is slowed by this factor.
     pub(crate) fn fit_speed(&mut self, slowed: u32) {
-        self.span = (SPANS.1 * 100.0 / f64::from(slowed)).min(REAL_TIME_SPAN);
-        (self.min_limit, self.panned_at) = (self.span, None);
+        self.span = (MIN_AND_DEFAULT_SPAN.1 * 100.0 / f64::from(slowed)).min(REAL_TIME_SPAN);
+        (self.always_allowed_span, self.panned_at) = (self.span, None);
     }
 
     /// Invalidates the cached pictures.
@@ -131,7 +131,8 @@ impl Window {
 
     /// Multiplies the visible duration by `factor`, around `x` or, if that is `None`, around the playhead.
     pub fn zoom(&mut self, factor: f64, x: Option<f64>, now: Time, latest: Time) {
-        let span = (self.span * factor).clamp(SPANS.0, max_span(latest).max(self.min_limit));
+        let span = (self.span * factor)
+            .clamp(MIN_AND_DEFAULT_SPAN.0, max_span(latest).max(self.always_allowed_span));
         let fixed = x.map_or(now.0 as f64, |x| self.start + (x - self.margins().left) / self.scale());
         self.start = fixed - (fixed - self.start) * span / self.span;
         self.span = span;
@@ -167,9 +168,9 @@ impl Window {
 
     /// Toggles between the whole run and the default zoom.
     pub fn toggle_whole_run(&mut self, now: Time, latest: Time) {
-        let whole = (latest.0 as f64 * 1.02).max(SPANS.0);
+        let whole = (latest.0 as f64 * 1.02).max(MIN_AND_DEFAULT_SPAN.0);
         if self.span == whole {
-            (self.span, self.panned_at) = (SPANS.1, None);
+            (self.span, self.panned_at) = (MIN_AND_DEFAULT_SPAN.1, None);
         } else {
             (self.start, self.span, self.panned_at) = (0.0, whole, Some(now));
         }
@@ -278,7 +279,7 @@ impl Window {
 
 /// Returns the longest visible duration: the whole run plus the space right of the playhead.
 fn max_span(latest: Time) -> f64 {
-    (latest.0 as f64 / PLAYHEAD_FRACTION).max(SPANS.1)
+    (latest.0 as f64 / PLAYHEAD_FRACTION).max(MIN_AND_DEFAULT_SPAN.1)
 }
 
 // The names of release 0.1.0.

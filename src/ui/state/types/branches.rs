@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, Recording};
 use crate::ui::state::console::state::ConsoleState;
-use crate::ui::state::types::runs::Mark;
+use crate::ui::state::types::runs::TextHash;
 
 /// A run's branches, with the undo and redo stacks.
 #[derive(Clone, Debug, Default)]
@@ -14,8 +14,8 @@ pub struct Branches {
     pub all: Rc<Vec<Branch>>,
     /// Id of the open branch.
     pub open: u32,
-    pub(crate) done: Vec<State>,
-    pub(crate) undone: Vec<State>,
+    pub(crate) done: Vec<UndoStep>,
+    pub(crate) undone: Vec<UndoStep>,
 }
 
 impl Branches {
@@ -73,7 +73,7 @@ impl Branches {
     }
 
     /// Clears the undo stack, because there is nothing to return to before the page's first run.
-    pub fn is_first(&mut self) {
+    pub fn clear_undo_stack(&mut self) {
         self.done.clear();
     }
 
@@ -123,8 +123,8 @@ impl Branch {
     }
 }
 
-pub(crate) fn branch(state: &State, id: u32, name: String, left: Option<(u32, Time)>) -> Branch {
-    let State { run, now, latest, origin, talk, .. } = state.clone();
+pub(crate) fn branch(state: &UndoStep, id: u32, name: String, left: Option<(u32, Time)>) -> Branch {
+    let UndoStep { run, now, latest, origin, talk, .. } = state.clone();
     Branch { id, name, left, run, now, latest, origin, talk }
 }
 
@@ -133,7 +133,7 @@ pub(crate) const MAX_UNDO_STEPS: usize = 100;
 
 /// An undo step: a snapshot of the run.
 #[derive(Clone, Debug)]
-pub(crate) struct State {
+pub(crate) struct UndoStep {
     pub all: Rc<Vec<Branch>>,
     pub open: u32,
     pub run: Rc<Recording>,
@@ -145,12 +145,16 @@ pub(crate) struct State {
     pub beyond: Option<Moment>,
     pub talk: Rc<ConsoleState>,
     pub run_name: String,
-    pub seen: Option<Mark>,
+    pub seen: Option<TextHash>,
 }
 
 // The names of release 0.1.0.
 #[doc(hidden)]
 impl Branches {
+    pub fn is_first(&mut self) {
+        self.clear_undo_stack()
+    }
+
     pub fn as_kept(&self) -> Branches {
         self.without_undo()
     }

@@ -2,7 +2,7 @@
 
 /// The parts of a keyboard event that shortcuts depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Press {
+pub struct KeyPress {
     /// The DOM key name, such as `a` or `ArrowLeft`.
     pub key: String,
     /// Whether Shift was down.

@@ -20,14 +20,14 @@ pub struct Runs {
     /// The status message of the latest action.
     pub said: String,
     /// Hash of the open run as this tab last read or wrote it, used to detect changes by another tab.
-    pub seen: Rc<Cell<Option<Mark>>>,
+    pub seen: Rc<Cell<Option<TextHash>>>,
 }
 
 /// The hash of a saved text.
-pub type Mark = u64;
+pub type TextHash = u64;
 
 /// Hashes a text with FNV-1a.
-pub fn mark(text: &str) -> Mark {
+pub fn hash_text(text: &str) -> TextHash {
     fnv::hash(text.as_bytes())
 }
 
@@ -43,7 +43,7 @@ pub struct SavedRunInfo {
 
 /// A user action on runs, or a result from storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum RunsMsg {
     /// The saved runs after a write, or the reason why it failed.
     Kept(Result<Vec<SavedRunInfo>, String>),
     /// The open run was saved under this new name, because another tab has changed the original.
@@ -98,7 +98,7 @@ impl Runs {
     /// that text, this is a new name.
     pub fn place(&self, stored: Option<&str>) -> String {
         match stored {
-            Some(text) if self.seen.get() != Some(mark(text)) => self.unique_name(&self.name),
+            Some(text) if self.seen.get() != Some(hash_text(text)) => self.unique_name(&self.name),
             _ => self.name.clone(),
         }
     }

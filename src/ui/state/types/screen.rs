@@ -6,7 +6,7 @@ use crate::ui::state::types::panes::{Pane, Panes};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Screen {
     /// The user's preferences.
-    pub look: Look,
+    pub look: Preferences,
     /// Whether the system uses a dark theme.
     pub dark_system: bool,
     /// The left rail's tab.
@@ -25,23 +25,23 @@ pub struct Screen {
     /// The panes that the visitor opened.
     pub open: Panes,
     /// While presenting, the panes that come back afterwards.
-    pub(crate) open_at_desk: Panes,
+    pub(crate) open_before_presenting: Panes,
     /// Whether lessons show the history. They do until it is closed, whatever is open outside them.
     pub(crate) lesson_history: bool,
 }
 
 /// The user's preferences, which are saved between visits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Look {
+pub struct Preferences {
     /// Light or dark.
     pub theme: Theme,
     /// Whether single-letter shortcuts are enabled. They get in the way of speech input.
     pub letters: bool,
 }
 
-impl Default for Look {
-    fn default() -> Look {
-        Look { theme: Theme::System, letters: true }
+impl Default for Preferences {
+    fn default() -> Preferences {
+        Preferences { theme: Theme::System, letters: true }
     }
 }
 
@@ -118,7 +118,7 @@ pub enum Dialog {
 }
 
 impl Screen {
-    pub(crate) fn new(look: Look, dark_system: bool) -> Screen {
+    pub(crate) fn new(look: Preferences, dark_system: bool) -> Screen {
         Screen {
             look,
             dark_system,
@@ -130,7 +130,7 @@ impl Screen {
             dialog: None,
             parting: false,
             open: Panes::default(),
-            open_at_desk: Panes::default(),
+            open_before_presenting: Panes::default(),
             lesson_history: true,
         }
     }
@@ -146,8 +146,8 @@ impl Screen {
     pub(crate) fn set_presenting(&mut self, present: bool) {
         let is_learning = self.rail == Rail::Learn && self.open.has(Pane::Console);
         match (self.present, present) {
-            (false, true) => self.open_at_desk = std::mem::take(&mut self.open),
-            (true, false) => self.open = self.open_at_desk,
+            (false, true) => self.open_before_presenting = std::mem::take(&mut self.open),
+            (true, false) => self.open = self.open_before_presenting,
             (false, false) | (true, true) => return,
         }
         (self.present, self.panel) = (present, Panel::Logs);
@@ -157,8 +157,8 @@ impl Screen {
     }
 
     /// Returns the panes that are open at the next visit. A lesson isn't: its address opens it.
-    pub(crate) fn lasting_panes(&self) -> Panes {
-        let mut panes = if self.present { self.open_at_desk } else { self.open };
+    pub(crate) fn panes_to_save(&self) -> Panes {
+        let mut panes = if self.present { self.open_before_presenting } else { self.open };
         panes.set(Pane::Console, panes.has(Pane::Console) && self.rail != Rail::Learn);
         panes
     }

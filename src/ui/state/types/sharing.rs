@@ -31,9 +31,9 @@ pub enum ShareMsg {
     /// Opens the dialog.
     Show,
     /// Opens the dialog with this option toggled.
-    ShowWith(Choice),
+    ShowWith(LinkOption),
     /// Toggles an option.
-    Switch(Choice),
+    Switch(LinkOption),
     /// Copies the link.
     Copy,
     /// Selects an iframe size by its index.
@@ -52,7 +52,7 @@ pub enum ShareMsg {
 
 /// An option of a shared link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Choice {
+pub enum LinkOption {
     /// At this moment, not at the end.
     Here,
     /// Playing.
@@ -72,24 +72,24 @@ impl Sharing {
     }
 
     /// Returns each option with its label and whether it is on.
-    pub fn choices(&self) -> [(Choice, &'static str, bool); 5] {
+    pub fn choices(&self) -> [(LinkOption, &'static str, bool); 5] {
         let Options { playing, embedded, presenting, without_console, .. } = self.options;
         [
-            (Choice::Here, "at this moment", self.here),
-            (Choice::Play, "playing", playing),
-            (Choice::Embed, "embedded", embedded),
-            (Choice::Present, "presenting", presenting),
-            (Choice::Bare, "without the console", without_console),
+            (LinkOption::Here, "at this moment", self.here),
+            (LinkOption::Play, "playing", playing),
+            (LinkOption::Embed, "embedded", embedded),
+            (LinkOption::Present, "presenting", presenting),
+            (LinkOption::Bare, "without the console", without_console),
         ]
     }
 
-    pub(crate) fn switch(&mut self, choice: Choice) {
+    pub(crate) fn switch(&mut self, choice: LinkOption) {
         let on = match choice {
-            Choice::Here => &mut self.here,
-            Choice::Play => &mut self.options.playing,
-            Choice::Embed => &mut self.options.embedded,
-            Choice::Present => &mut self.options.presenting,
-            Choice::Bare => &mut self.options.without_console,
+            LinkOption::Here => &mut self.here,
+            LinkOption::Play => &mut self.options.playing,
+            LinkOption::Embed => &mut self.options.embedded,
+            LinkOption::Present => &mut self.options.presenting,
+            LinkOption::Bare => &mut self.options.without_console,
         };
         *on = !*on;
     }

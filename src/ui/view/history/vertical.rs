@@ -13,7 +13,7 @@ use crate::ui::draw::glyph::{CROSS, CROWN, hue, px};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Panel;
-use crate::ui::state::time::vertical::{Mark, Row, Rows};
+use crate::ui::state::time::vertical::{EventSymbol, Row, Rows};
 use crate::words;
 
 /// Width of a lane in pixels, including the gap around its bar.
@@ -110,13 +110,15 @@ fn event_row(row: &Row, lane: f64, send: &Callback<Msg>) -> Html {
 }
 
 /// Renders a mark in the middle of its row. The row's height is unknown, so a nested SVG is placed at 50%.
-fn mark(mark: Mark, x: String) -> Html {
+fn mark(mark: EventSymbol, x: String) -> Html {
     let drawn = match mark {
-        Mark::Dot => html! { <circle class="solid" r="4" /> },
-        Mark::Crown => {
+        EventSymbol::Dot => html! { <circle class="solid" r="4" /> },
+        EventSymbol::Crown => {
             html! { <><rect class="under" x="-9" y="-10" width="18" height="18" rx="9" /><path class="solid" d={CROWN} transform="translate(0 5) scale(0.72)" /></> }
         }
-        Mark::Cross => html! { <><path class="under-line" d={CROSS} /><path class="crash" d={CROSS} /></> },
+        EventSymbol::Cross => {
+            html! { <><path class="under-line" d={CROSS} /><path class="crash" d={CROSS} /></> }
+        }
     };
     html! { <svg {x} y="50%" overflow="visible" width="1" height="1">{ drawn }</svg> }
 }

@@ -13,7 +13,7 @@ use crate::sim::statement::{Ends, Statement};
 use crate::store::{self, Record, Store, Value};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::msg::{Msg, UserAction};
-use crate::ui::state::run::actions::is_slow;
+use crate::ui::state::run::actions::has_slow_clock;
 use crate::ui::view::faults::machine::clock_and_disk;
 use crate::ui::view::inspector::server::one_way::OneWay;
 use crate::ui::view::why;
@@ -315,7 +315,7 @@ fn actions(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<M
             { button(UserAction::Isolate, "Isolate", "Cut it off from the other servers (I)", true) }
             { one_way::button(cluster, id, OneWay::CannotHear, send) }
             { one_way::button(cluster, id, OneWay::CannotSend, send) }
-            { button(UserAction::SlowClock, if is_slow(machine) { "Reset clock" } else { "Slow clock" }, "Switch its clock between half and normal speed", true) }
+            { button(UserAction::SlowClock, if has_slow_clock(machine) { "Reset clock" } else { "Slow clock" }, "Switch its clock between half and normal speed", true) }
             { if running { button(UserAction::Snapshot, "Snapshot", "Compact its log into a snapshot", true) } else { wipe_button(id, send) } }
             { button(UserAction::MakeLeader, "Make leader", "Transfer leadership to this server", running && has_leader && !leads) }
             { if is_learner { button(UserAction::Promote, "Promote", "Make this learner a voter", true) } else { button(UserAction::Promote, "Demote", "Make this voter a learner", has_leader) } }

@@ -37,7 +37,7 @@ pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
         ("play", "") if is_playing => {}
         ("pause" | "stop", "") if !is_playing => {}
         ("play" | "pause" | "stop", "") => seek::play_or_pause(model),
-        ("?", "") => screen::show(model, Dialog::Keys),
+        ("?", "") => screen::open_dialog(model, Dialog::Keys),
         ("exit" | "quit", "") => {
             print_line(model, LineContent::Asked(text.into()));
             print_line(model, LineContent::Remark("To quit, just close the page.".into()));
@@ -52,7 +52,7 @@ pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
 /// Runs `isolate S1` and prints the equivalent `partition` statement.
 fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
     let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
-    let statement = actions::to_server(&model.frame.cluster, id, UserAction::Isolate)?;
+    let statement = actions::statement_for_server(&model.frame.cluster, id, UserAction::Isolate)?;
     print_line(model, LineContent::Asked(text.into()));
     apply::apply_from_ui(model, statement);
     Some(true)
@@ -91,7 +91,7 @@ fn run_go(model: &mut Model, text: &str, place: &str) -> bool {
     match target {
         Some(Destination::To(place)) => seek::go_to(model, place),
         Some(Destination::Step(direction)) => seek::step(model, direction),
-        Some(Destination::TurningPoint(direction)) => seek::go_to_turn(model, direction),
+        Some(Destination::TurningPoint(direction)) => seek::go_to_turning_point(model, direction),
         Some(Destination::Start) => seek::go_to_start(model),
         Some(Destination::Latest) => seek::go_to_latest(model),
         None => {}

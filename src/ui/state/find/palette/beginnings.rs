@@ -12,9 +12,9 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::ui::state::run::plan::{Plan, SERVERS};
+use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
 use crate::ui::state::run::presets::PRESETS;
-use crate::ui::state::run::runs::Change;
+use crate::ui::state::run::runs::RunsMsg;
 
 /// Returns the items. Lessons are included once their index has loaded.
 pub fn all(model: &Model) -> Vec<Item> {
@@ -39,12 +39,12 @@ fn lessons(model: &Model) -> Vec<Item> {
 }
 
 fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
-    Msg::Runs(Change::Begin { name: name.map(String::from), script, play })
+    Msg::Runs(RunsMsg::Begin { name: name.map(String::from), script, play })
 }
 
 fn scenarios() -> impl Iterator<Item = Item> {
     SCENARIOS.iter().map(|scenario| {
-        let msg = Msg::Runs(Change::Scenario(scenario.id));
+        let msg = Msg::Runs(RunsMsg::Scenario(scenario.id));
         Item::new("Runs", format!("Scenario: {}", scenario.title), scenario.text, msg)
     })
 }
@@ -57,7 +57,7 @@ fn situations() -> impl Iterator<Item = Item> {
 }
 
 fn sizes() -> impl Iterator<Item = Item> {
-    SERVERS.iter().map(|servers| {
+    CLUSTER_SIZES.iter().map(|servers| {
         let plan = Plan { servers: *servers, ..Plan::default() };
         let name = if *servers == 1 {
             "New run with 1 server".into()

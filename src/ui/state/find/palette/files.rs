@@ -4,8 +4,8 @@ use crate::export::Form;
 use crate::ui::state::find::palette::items::Item;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::{Format, VIEWS};
-use crate::ui::state::run::runs::Change;
-use crate::ui::state::run::sharing::{Choice, ShareMsg};
+use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::run::sharing::{LinkOption, ShareMsg};
 
 /// Returns the items that are not already in the table of actions.
 pub fn all() -> Vec<Item> {
@@ -15,7 +15,7 @@ pub fn all() -> Vec<Item> {
         (Form::Tla, "Export a trace for TLA+"),
     ];
     let exports =
-        exports.map(|(form, name)| Item::new("Files", name, form.file(), Msg::Runs(Change::Tell(form))));
+        exports.map(|(form, name)| Item::new("Files", name, form.file(), Msg::Runs(RunsMsg::Tell(form))));
     let formats = [(Format::Svg, "SVG"), (Format::Png, "PNG")];
     let pictures = VIEWS.iter().flat_map(|(view, name)| {
         formats.map(|(format, word)| {
@@ -28,12 +28,12 @@ pub fn all() -> Vec<Item> {
 /// Returns the variants of the share link. The default link is in the table of actions.
 fn share_link_items() -> [Item; 4] {
     let ways = [
-        (Choice::Here, "at its end"),
-        (Choice::Play, "playing"),
-        (Choice::Present, "presenting"),
-        (Choice::Bare, "without the console"),
+        (LinkOption::Here, "at its end"),
+        (LinkOption::Play, "playing"),
+        (LinkOption::Present, "presenting"),
+        (LinkOption::Bare, "without the console"),
     ];
-    let share = |(choice, how): (Choice, &str)| {
+    let share = |(choice, how): (LinkOption, &str)| {
         Item::new("Files", format!("Share this run, {how}"), "", Msg::Share(ShareMsg::ShowWith(choice)))
     };
     ways.map(share)

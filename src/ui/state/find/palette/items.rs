@@ -17,8 +17,8 @@ use crate::ui::state::keys::{ACTIONS, Action, Group, label};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::run::actions;
-use crate::ui::state::run::runs::Change;
-use crate::ui::state::screen::{Look, Theme};
+use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::screen::{Preferences, Theme};
 use crate::ui::state::time::playback::SPEEDS;
 
 pub use crate::ui::state::items::Item;
@@ -69,7 +69,7 @@ fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
     let who = if cluster.leader() == Some(id) { format!("{id}, the leader") } else { id.to_string() };
     let select = Item::new("Server", format!("Select {who}"), "", Msg::Select(Some(Selection::Server(id))));
     let item = |action: UserAction| {
-        let statement = actions::to_server(cluster, id, action)?;
+        let statement = actions::statement_for_server(cluster, id, action)?;
         let name = action_name(&statement, id, &who);
         Some(Item::new("Server", name, statement.to_string(), Msg::Say(statement)))
     };
@@ -121,7 +121,12 @@ fn speeds() -> Vec<Item> {
 
 fn themes(model: &Model) -> Vec<Item> {
     let theme = |(theme, name): (Theme, &str)| {
-        Item::new("Screen", format!("Theme: {name}"), "", Msg::Look(Look { theme, ..model.screen.look }))
+        Item::new(
+            "Screen",
+            format!("Theme: {name}"),
+            "",
+            Msg::Look(Preferences { theme, ..model.screen.look }),
+        )
     };
     [(Theme::Light, "light"), (Theme::Dark, "dark"), (Theme::System, "same as the system")]
         .into_iter()
@@ -132,7 +137,7 @@ fn themes(model: &Model) -> Vec<Item> {
 fn runs(model: &Model) -> Vec<Item> {
     let others = model.runs.kept.iter().map(|run| &run.name).filter(|name| **name != model.runs.name);
     others
-        .map(|name| Item::new("Runs", format!("Open {name}"), "", Msg::Runs(Change::Open(name.clone()))))
+        .map(|name| Item::new("Runs", format!("Open {name}"), "", Msg::Runs(RunsMsg::Open(name.clone()))))
         .collect()
 }
 

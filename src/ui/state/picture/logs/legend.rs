@@ -19,14 +19,14 @@ const MARKS: [(&str, f64, f64); 8] = [
 /// The width and height of the legend.
 pub const SIZE: (f64, f64) = (540.0, 52.0);
 /// The size of a sample entry.
-const ENTRY: (f64, f64) = (20.0, 14.0);
+const SAMPLE_SIZE: (f64, f64) = (20.0, 14.0);
 
 /// Draws the legend with its upper left corner at `x`, `y`.
 pub fn draw(to: &mut String, x: f64, y: f64, palette: &Palette) {
     for (name, right, line) in MARKS {
         let (x, y) = (x + right, y + 24.0 * line);
-        mark(to, name, x, y, palette);
-        let text = if name.contains("number") { x } else { x + ENTRY.0 + 8.0 };
+        draw_sample(to, name, x, y, palette);
+        let text = if name.contains("number") { x } else { x + SAMPLE_SIZE.0 + 8.0 };
         let _ = write!(
             to,
             r#"<text x="{text}" y="{}" font-size="12" fill="{}">{name}</text>"#,
@@ -36,10 +36,10 @@ pub fn draw(to: &mut String, x: f64, y: f64, palette: &Palette) {
     }
 }
 
-fn mark(to: &mut String, name: &str, x: f64, y: f64, palette: &Palette) {
+fn draw_sample(to: &mut String, name: &str, x: f64, y: f64, palette: &Palette) {
     let Palette { ink, ink_2, edge, surface, .. } = palette;
-    let hue = palette::term(Term(4)).0;
-    let (width, height) = ENTRY;
+    let hue = palette::term_colours(Term(4)).0;
+    let (width, height) = SAMPLE_SIZE;
     let entry = |fill: &str, stroke: &str, dashes: &str| {
         format!(
             r#"<rect x="{x}" y="{y}" width="{width}" height="{height}" rx="3" fill="{fill}" stroke="{stroke}" stroke-width="1.5" stroke-dasharray="{dashes}"/>"#

@@ -22,7 +22,7 @@ impl Branches {
 
     /// Returns the parent for a branch created at `at` while branch `id` is open. That is `id` itself, or an
     /// ancestor if `at` is before `id` diverged.
-    pub(crate) fn root_of(&self, mut id: u32, new: &Recording, at: Time) -> u32 {
+    pub(crate) fn parent_for(&self, mut id: u32, new: &Recording, at: Time) -> u32 {
         let shared = actions(new).count().saturating_sub(1);
         while let Some(branch) = self.get(id)
             && let Some((from, left)) = branch.left

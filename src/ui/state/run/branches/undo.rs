@@ -8,12 +8,12 @@ use crate::ui::state::run::branches::remark;
 use crate::ui::state::run::runs::{self};
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
 
-use crate::ui::state::types::branches::{MAX_UNDO_STEPS, State};
+use crate::ui::state::types::branches::{MAX_UNDO_STEPS, UndoStep};
 use crate::ui::state::types::live::Tracking;
 
-impl State {
-    pub fn of(model: &Model) -> State {
-        State {
+impl UndoStep {
+    pub fn of(model: &Model) -> UndoStep {
+        UndoStep {
             all: model.branches.all.clone(),
             open: model.branches.open,
             run: Rc::new(model.player.recording().clone()),
@@ -48,7 +48,7 @@ pub fn push_step(model: &mut Model) {
     if model.hurries {
         return;
     }
-    let state = State::of(model);
+    let state = UndoStep::of(model);
     let branches = &mut model.branches;
     branches.undone.clear();
     branches.done.push(state);
@@ -70,7 +70,7 @@ pub fn replace_run<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Re
     if model.learning.is_staged() || model.hurries {
         return begin(model);
     }
-    let (before, mut done) = (State::of(model), model.branches.done.clone());
+    let (before, mut done) = (UndoStep::of(model), model.branches.done.clone());
     let begun = begin(model)?;
     done.push(before);
     done.append(&mut model.branches.done);
@@ -83,7 +83,7 @@ pub(crate) fn undo(model: &mut Model) {
     let Some(state) = model.branches.done.pop() else {
         return remark(model, "There is nothing to undo.".into());
     };
-    let now = inverse_step(&state, State::of(model));
+    let now = inverse_step(&state, UndoStep::of(model));
     model.branches.undone.push(now);
     restore(model, state);
 }
@@ -92,21 +92,21 @@ pub(crate) fn redo(model: &mut Model) {
     let Some(state) = model.branches.undone.pop() else {
         return remark(model, "There is nothing to redo.".into());
     };
-    let now = inverse_step(&state, State::of(model));
+    let now = inverse_step(&state, UndoStep::of(model));
     model.branches.done.push(now);
     restore(model, state);
 }
 
 /// Returns the step that reverses restoring `state`. Its playhead is where the action happened, even if the
 /// user has moved it since.
-fn inverse_step(state: &State, now: State) -> State {
+fn inverse_step(state: &UndoStep, now: UndoStep) -> UndoStep {
     match state.beyond {
-        Some(there) => State { now: there, beyond: Some(state.now), ..now },
+        Some(there) => UndoStep { now: there, beyond: Some(state.now), ..now },
         None => now,
     }
 }
 
-fn restore(model: &mut Model, state: State) {
+fn restore(model: &mut Model, state: UndoStep) {
     if state.run_name != model.runs.name {
         model.runs.name.clone_from(&state.run_name);
         model.runs.seen.set(state.seen);
@@ -117,7 +117,7 @@ fn restore(model: &mut Model, state: State) {
 }
 
 /// Loads the recording, console and playhead from `state`, and resets the views.
-pub(crate) fn load_state(model: &mut Model, state: &State) {
+pub(crate) fn load_state(model: &mut Model, state: &UndoStep) {
     model.playback.playing = false;
     model.notice = None;
     if let Some(live) = &mut model.live {

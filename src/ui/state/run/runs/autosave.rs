@@ -5,7 +5,7 @@ use crate::ui::state::console::script_runner;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::opening::open;
-use crate::ui::state::run::runs::{SavedRunInfo, mark};
+use crate::ui::state::run::runs::{SavedRunInfo, hash_text};
 use crate::ui::state::run::saved_run;
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
@@ -87,6 +87,6 @@ pub(crate) fn restore(model: &mut Model, name: String, text: &str) {
     // We serialized this text ourselves, so it should always open.
     if open(model, text).is_ok() {
         model.runs.name = name;
-        model.runs.seen.set(Some(mark(text)));
+        model.runs.seen.set(Some(hash_text(text)));
     }
 }

@@ -16,7 +16,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
-use crate::ui::state::run::runs::{Change, SavedRunInfo, mark, print_line};
+use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo, hash_text, print_line};
 use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
 use crate::ui::state::run::{branches, sharing};
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
@@ -32,7 +32,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
     match open(model, &text) {
         Ok(()) => {
             model.runs.name = name;
-            model.runs.seen.set(Some(mark(&text)));
+            model.runs.seen.set(Some(hash_text(&text)));
         }
         Err(why) => {
             let why =
@@ -45,7 +45,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
 }
 
 /// Starts a new run from a script, such as an example's.
-pub(crate) fn begin_with(model: &mut Model, name: Option<String>, script: &str, play: bool) {
+pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
     if !may_leave(model) {
         return;
     }
@@ -65,7 +65,7 @@ pub(crate) fn begin_with(model: &mut Model, name: Option<String>, script: &str, 
 }
 
 /// Opens a text that was read from storage or a file: a run, a link or lesson progress.
-pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>) {
+pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
     if text.as_ref().is_ok_and(|text| Progress::is_progress_file(text)) {
         return lesson::import_opened_file(model, text);
     }
@@ -75,10 +75,11 @@ pub(crate) fn opened(model: &mut Model, name: &str, text: Result<String, String>
     let kept = model.runs.kept.iter().any(|kept| kept.name == name);
     if !may_leave(model) {
         // Use a notice, because no dialog is open when a file is dropped.
-        model.notice = Some(Notice::new(model.runs.said.clone(), "Export", Msg::Runs(Change::Export)));
+        model.notice = Some(Notice::new(model.runs.said.clone(), "Export", Msg::Runs(RunsMsg::Export)));
         return;
     }
-    let begun = |text: String| branches::replace_run(model, |model| open(model, &text)).map(|()| mark(&text));
+    let begun =
+        |text: String| branches::replace_run(model, |model| open(model, &text)).map(|()| hash_text(&text));
     match text.and_then(begun) {
         Ok(seen) => {
             model.runs.seen.set(Some(seen));

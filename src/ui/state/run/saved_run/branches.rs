@@ -86,20 +86,20 @@ impl Header<'_> {
             None => (place, None),
             Some((id, from)) => {
                 let (from, at) = from.split_once(" at ")?;
-                (id, Some((from.parse().ok()?, micros(at)?)))
+                (id, Some((from.parse().ok()?, parse_micros(at)?)))
             }
         };
         let moments = match state {
             "open" => None,
             _ => {
                 let (now, latest) = state.strip_prefix("left at ")?.split_once(" of ")?;
-                Some((Moment::read(now)?, micros(latest)?))
+                Some((Moment::read(now)?, parse_micros(latest)?))
             }
         };
         Some(Header { id: id.parse().ok()?, left, moments, name })
     }
 }
 
-fn micros(text: &str) -> Option<Time> {
+fn parse_micros(text: &str) -> Option<Time> {
     text.strip_suffix(" us")?.parse().ok().map(Time)
 }

@@ -119,7 +119,7 @@ fn a_progress_file_is_imported_wherever_it_is_opened() {
     let mut model = fresh();
     let run = model.runs.name.clone();
     let (name, text) = ("raftarium progress.txt".into(), Ok(other.write()));
-    update(&mut model, Msg::Runs(Change::Opened { name, text }));
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name, text }));
     assert_eq!(mark(&model, "why-a-majority"), Some(StepOutcome::Right));
     assert_eq!(model.runs.name, run, "the run that is open stays");
     assert!(model.notice.is_some_and(|notice| notice.text.starts_with("Imported")));

@@ -8,7 +8,7 @@ use crate::sim::client::{Call, Client};
 use crate::sim::event::Outcome;
 use crate::store::Response;
 use crate::ui::state::time::picture::Drawing;
-use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, Hit};
+use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, HitTarget};
 
 /// Maximum number of operations drawn per client. If there are more, they are sampled evenly.
 const MAX_DRAWN_CALLS: usize = 300;
@@ -109,10 +109,10 @@ impl CallBar {
     }
 
     /// Returns the pointer targets: the bar's end selects the answer, the rest selects the call.
-    pub(crate) fn hits(&self, y: f64) -> impl Iterator<Item = Hit> {
+    pub(crate) fn hits(&self, y: f64) -> impl Iterator<Item = HitTarget> {
         let (begun, ended) = self.events;
-        let end = ended.map(|event| Hit { from: (self.to, y), to: (self.to, y), event });
-        end.into_iter().chain([Hit { from: (self.from, y), to: (self.to, y), event: begun }])
+        let end = ended.map(|event| HitTarget { from: (self.to, y), to: (self.to, y), event });
+        end.into_iter().chain([HitTarget { from: (self.from, y), to: (self.to, y), event: begun }])
     }
 }
 

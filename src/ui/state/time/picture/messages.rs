@@ -10,7 +10,7 @@ use crate::raft::Time;
 use crate::raft::message::Message;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::packet::{Body, MessageId, Packet};
-use crate::ui::state::time::picture::parts::{Flights, Hit};
+use crate::ui::state::time::picture::parts::{Flights, HitTarget};
 use crate::ui::state::time::picture::{Drawing, round_to_tenth};
 
 /// Fraction of the line drawn for a message that is lost as it is sent, which would otherwise be invisible.
@@ -60,12 +60,12 @@ impl Drawing<'_> {
                 round_to_tenth(y + fraction * (to - y)),
             ),
         );
-        let path = if is_thin(packet) { &mut flights.thin } else { &mut flights.thick };
+        let path = if is_routine(packet) { &mut flights.thin } else { &mut flights.thick };
         for (separator, length) in [('M', from.0), (' ', from.1), ('L', to.0), (' ', to.1)] {
             path.push(separator);
             push_tenths(path, length);
         }
-        flights.hits.push(Hit { from, to, event });
+        flights.hits.push(HitTarget { from, to, event });
         if lost.is_some() {
             let _ = write!(
                 flights.lost,
@@ -73,7 +73,7 @@ impl Drawing<'_> {
                 round_to_tenth(to.0 - 3.0),
                 round_to_tenth(to.1 - 3.0)
             );
-            flights.hits.push(Hit { from: to, to, event });
+            flights.hits.push(HitTarget { from: to, to, event });
         }
     }
 }
@@ -117,7 +117,7 @@ fn update_routes<'a>(routes: &mut BTreeMap<MessageId, Route<'a>>, event: &'a Eve
 
 /// Returns whether a message is routine: a heartbeat, a successful AppendEntries reply, or client traffic,
 /// which the client lanes already show.
-fn is_thin(packet: &Packet) -> bool {
+fn is_routine(packet: &Packet) -> bool {
     match &packet.body {
         Body::Server(Message::AppendEntries(append)) => append.entries.is_empty(),
         Body::Server(Message::AppendEntriesReply(reply)) => reply.success,

@@ -27,7 +27,7 @@ pub struct Picture {
     /// Message density as one path per shade, lightest first; empty when zoomed in.
     pub density: Vec<String>,
     /// Pointer targets other than messages.
-    pub hits: Vec<Hit>,
+    pub hits: Vec<HitTarget>,
     /// Position of the latest time the run has reached.
     pub known: f64,
     /// A path with a square in the leader's lane for each commit.
@@ -62,15 +62,15 @@ pub struct Flights {
     /// A cross for each lost message.
     pub lost: String,
     /// The messages' pointer targets.
-    pub hits: Vec<Hit>,
+    pub hits: Vec<HitTarget>,
 }
 
 /// The spans of a lane: start, end, and the term, or `None` while the server is down.
-pub type Stretches = Vec<(f64, f64, Option<Term>)>;
+pub type TermSpans = Vec<(f64, f64, Option<Term>)>;
 
 /// A pointer target: a line segment, or a point if both ends are equal.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Hit {
+pub struct HitTarget {
     pub from: (f64, f64),
     pub to: (f64, f64),
     /// The event that a click selects.
@@ -81,8 +81,8 @@ impl Picture {
     /// Returns the event nearest to a point, if one is close enough. Marks take priority over messages. Marks
     /// in other lanes are ignored, however thin the lanes are.
     pub fn hit(&self, x: f64, y: f64) -> Option<EventId> {
-        let is_in_lane = |hit: &&Hit| !hit.is_point() || (hit.from.1 - y).abs() <= self.step / 2.0;
-        let nearest = |hits: &[Hit]| {
+        let is_in_lane = |hit: &&HitTarget| !hit.is_point() || (hit.from.1 - y).abs() <= self.step / 2.0;
+        let nearest = |hits: &[HitTarget]| {
             let near =
                 hits.iter().filter(is_in_lane).map(|hit| (hit.distance(x, y) / hit.tolerance(), hit.event));
             let near = near.filter(|(distance, _)| *distance <= 1.0);
@@ -92,7 +92,7 @@ impl Picture {
     }
 }
 
-impl Hit {
+impl HitTarget {
     fn is_point(&self) -> bool {
         self.from == self.to
     }
@@ -119,7 +119,7 @@ pub struct Row {
     pub y: f64,
     /// Half the lane's height.
     pub half: f64,
-    pub spans: Stretches,
+    pub spans: TermSpans,
     /// For each span, the server's role and whether it is paused.
     pub parts: Vec<(Part, bool)>,
     /// Positions of elections won.
@@ -190,8 +190,8 @@ mod tests {
 
     #[test]
     fn hit_finds_the_nearest_target_but_ignores_other_lanes() {
-        let at = |x: f64, y: f64, event| Hit { from: (x, y), to: (x, y), event: EventId(event) };
-        let line = Hit { from: (0.0, 0.0), to: (100.0, 24.0), event: EventId(3) };
+        let at = |x: f64, y: f64, event| HitTarget { from: (x, y), to: (x, y), event: EventId(event) };
+        let line = HitTarget { from: (0.0, 0.0), to: (100.0, 24.0), event: EventId(3) };
         let flights = Rc::new(Flights { hits: vec![line], ..Flights::default() });
         let hits = vec![at(20.0, 0.0, 1), at(40.0, 8.0, 2)];
         let picture = Picture { step: 8.0, hits, flights, ..Picture::default() };

@@ -9,7 +9,9 @@ use crate::sim::event::EventId;
 use crate::ui::state::time::overview::Overview;
 use crate::ui::state::time::picture::parts::Flights;
 use crate::ui::state::time::picture::{Canvas, MAX_MESSAGE_LINES, is_zoomed_far_out};
-use crate::ui::state::time::window::{NAME, PLAYHEAD_FRACTION, SPANS, Window, max_span};
+use crate::ui::state::time::window::{
+    LABEL_HEIGHT, MIN_AND_DEFAULT_SPAN, PLAYHEAD_FRACTION, Window, max_span,
+};
 
 /// Maximum number of events replayed for one picture; more than `MAX_MESSAGE_LINES` messages can cause.
 const MAX_REPLAYED_EVENTS: usize = 6 * MAX_MESSAGE_LINES as usize;
@@ -53,7 +55,7 @@ impl Window {
         let canvas = Canvas {
             margins: self.margins(),
             height: self.height,
-            name: if self.large { LARGE_LABEL_HEIGHT } else { NAME },
+            name: if self.large { LARGE_LABEL_HEIGHT } else { LABEL_HEIGHT },
             origin: viewport.origin,
             left: (self.start - viewport.origin) * self.scale(),
             // Also draw what may scroll into view before the next event.
@@ -115,7 +117,7 @@ impl Window {
 
     /// Limits zooming and scrolling so that the view does not move past the end of the run.
     pub(crate) fn clamp_to_run(&mut self, latest: Time) {
-        self.span = self.span.clamp(SPANS.0, max_span(latest).max(self.min_limit));
+        self.span = self.span.clamp(MIN_AND_DEFAULT_SPAN.0, max_span(latest).max(self.always_allowed_span));
         self.start = self.start.clamp(0.0, (latest.0 as f64 - PLAYHEAD_FRACTION * self.span).max(0.0));
     }
 

@@ -6,7 +6,7 @@ use crate::recording::timeline::Kind;
 use crate::script::{Line, parse_line};
 use crate::sim::event::Event;
 use crate::sim::statement::Setup;
-use crate::ui::state::time::picture::parts::Hit;
+use crate::ui::state::time::picture::parts::HitTarget;
 
 fn playhead_after_seek(window: &mut Window, player: &mut Player, micros: u64) -> f64 {
     player.seek(Time(micros));
@@ -113,7 +113,7 @@ fn every_visible_message_has_a_line_at_any_playhead_position() {
         let sent = events.iter().flat_map(Event::sent).count();
         // Allow for coordinates being rounded to tenths of a pixel.
         let seen = start - 1_000.0..end + 1_000.0;
-        let begins = |hit: &&Hit| seen.contains(&(window.moment(hit.from.0 + window.shift()).0 as f64));
+        let begins = |hit: &&HitTarget| seen.contains(&(window.moment(hit.from.0 + window.shift()).0 as f64));
         let lines = window.picture.flights.hits.iter().filter(begins).count();
         assert!(sent > 100 && lines >= sent, "{lines} lines for {sent} messages, at {now} s from {from}");
     }
