@@ -228,7 +228,7 @@ pub mod console {
         };
     }
     pub mod line {
-        pub use crate::ui::view::console::line::{CommandLine, Props, offers, usage};
+        pub use crate::ui::view::console::line::{CommandLine, Props, suggestion_list as offers, usage};
     }
     pub mod offers {
         pub use crate::ui::state::console::suggestions::Suggestions as Offers;
@@ -244,7 +244,7 @@ pub mod dialogs {
     pub use crate::ui::view::dialogs::{Dialogs, Props};
 }
 pub mod dials {
-    pub use crate::ui::view::dials::{Dials, Props};
+    pub use crate::ui::view::dials::{Props, SettingsPanel as Dials};
     pub mod presets {
         pub use crate::ui::state::run::presets::{PRESETS, Preset};
     }
@@ -324,7 +324,7 @@ pub mod header {
     pub use crate::ui::view::header::{Header, Props, is_modified, modified_tag, rules_off};
 }
 pub mod history {
-    pub use crate::ui::view::history::{History, Props, Shared, static_view as still, view};
+    pub use crate::ui::view::history::{History, Props, SharedPicture as Shared, static_view as still, view};
     pub mod cuts {
         pub use crate::ui::view::history::cuts::brackets;
     }
@@ -353,7 +353,7 @@ pub mod history {
         pub use crate::ui::state::time::vertical::{
             EventSymbol as Mark, Row, Rows, VerticalHistory as Upright,
         };
-        pub use crate::ui::view::history::vertical::{Props, Sheet, view};
+        pub use crate::ui::view::history::vertical::{Props, VerticalHistoryPanel as Sheet, view};
     }
     pub mod window {
         pub use crate::ui::state::time::window::{LABEL_HEIGHT as NAME, Margins, Window};
@@ -432,7 +432,7 @@ pub mod palette {
     pub use crate::ui::state::find::palette::{
         Palette, PaletteMsg as Move, best_match as first, rebuild as renew,
     };
-    pub use crate::ui::view::palette::{List, Props};
+    pub use crate::ui::view::palette::{PaletteList as List, Props};
     pub mod items {
         pub use crate::ui::state::find::palette::items::{Item, all};
     }
@@ -470,7 +470,7 @@ pub mod rail {
 }
 pub mod reads {
     pub use crate::ui::state::find::reads::{Comparison, ReadResult as Tried, compare};
-    pub use crate::ui::view::reads::{Props, SideBySide};
+    pub use crate::ui::view::reads::{Props, ReadComparison as SideBySide};
 }
 pub mod ring {
     pub use crate::ui::state::time::lost::{LostMark, lost_in};
@@ -482,7 +482,7 @@ pub mod ring {
         pub use crate::ui::view::ring::buttons::{Buttons, Props};
     }
     pub mod crowd {
-        pub use crate::ui::view::ring::message_dots::{Crowd, Props};
+        pub use crate::ui::view::ring::message_dots::{MessageDots as Crowd, Props};
     }
     pub mod groups {
         pub use crate::ui::view::ring::groups::Groups;
@@ -515,7 +515,9 @@ pub mod ring {
         pub use crate::ui::view::ring::stroke::{groups, statements as said};
     }
     pub mod touch {
-        pub use crate::ui::view::ring::touch::{OwnedStage as Field, Touch, message_under, under, use_touch};
+        pub use crate::ui::view::ring::touch::{
+            OwnedStage as Field, Touch, message_under, selection_under as under, use_touch,
+        };
     }
     pub mod zones {
         pub use crate::ui::state::run::zone::Zone;
@@ -539,14 +541,15 @@ pub mod stepping {
 }
 pub mod transport {
     pub use crate::ui::view::transport::{
-        ActionProps, Actions, Props, Travel, clock_and_speed as passing, turning_point_button as turn,
+        ActionProps, Actions, PlaybackButtons as Travel, Props, clock_and_speed as passing,
+        turning_point_button as turn,
     };
     pub mod reels {
         pub use crate::ui::view::transport::reels::{Clock, Props};
     }
 }
 pub mod why {
-    pub use crate::ui::view::why::{help_button as small, protects, view};
+    pub use crate::ui::view::why::{describe_protection as protects, help_button as small, view};
 }
 pub mod worker {
     pub use crate::ui::browser::worker::WorkerHandle as Seeker;

@@ -13,7 +13,7 @@ use crate::ui::state::screen::{Dialog, Rail};
 use crate::ui::state::time::notes;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::{guide, lesson, live};
-use crate::ui::view::action_buttons::{self, Acts};
+use crate::ui::view::action_buttons::{self, ActionButtons};
 use crate::ui::view::caption::Caption;
 use crate::ui::view::dialogs::Dialogs;
 use crate::ui::view::dock::{self, Dock};
@@ -24,7 +24,7 @@ use crate::ui::view::legend::Legend;
 use crate::ui::view::logs::Logs;
 use crate::ui::view::rail::Rail as LeftRail;
 use crate::ui::view::ring::Ring;
-use crate::ui::view::transport::{Actions, Travel, clock_and_speed};
+use crate::ui::view::transport::{Actions, PlaybackButtons, clock_and_speed};
 use crate::ui::view::{self, embed, health, notice};
 
 /// The parts of the stage that describe the whole cluster, as they were drawn last.
@@ -127,7 +127,7 @@ impl App {
         });
         Story {
             health: health::line((!model.learning.is_asking()).then_some(&telling), frame, send),
-            action_buttons: html! { <Acts offers={story::offers(&frame.cluster).map(|offer| requests::fit_to_task(&model.learning, offer))} next={next.as_ref().map(|next| next.step)} send={send.clone()} /> },
+            action_buttons: html! { <ActionButtons offers={story::offers(&frame.cluster).map(|offer| requests::fit_to_task(&model.learning, offer))} next={next.as_ref().map(|next| next.step)} send={send.clone()} /> },
             guide: view::guide::view(model, next.as_ref(), send),
             is_troubled: !telling.is_healthy,
             headline: if model.learning.is_asking() {
@@ -193,7 +193,7 @@ impl App {
         html! {
             <section class="time" aria-label="Time">
                 <div class="transport">
-                    <Travel playing={model.playback.playing} send={send.clone()} />
+                    <PlaybackButtons playing={model.playback.playing} send={send.clone()} />
                     { clock_and_speed(model.now, model.pace(), model.playback.stop, send) }
                     if screen.embedded {
                         { embed::full_page_link() }

@@ -6,7 +6,7 @@ use crate::raft::ServerId;
 use crate::story::{Action, Offer, Step};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::button::{button, sends};
+use crate::ui::view::button::{button, send_on_click};
 
 /// What the buttons show.
 #[derive(Properties, PartialEq)]
@@ -19,13 +19,13 @@ pub(crate) struct Props {
 
 /// Draws the three buttons.
 #[component]
-pub(crate) fn Acts(props: &Props) -> Html {
+pub(crate) fn ActionButtons(props: &Props) -> Html {
     let act = |offer: &Offer| {
         let class = classes!("act", (props.next == Some(Step::Act(offer.action))).then_some("primary"));
         // Unlike a disabled button, it keeps the focus while it has nothing to do.
         let idle = offer.statements.is_empty().then_some("true");
         html! {
-            <button {class} aria-disabled={idle} onclick={sends(Msg::Act(offer.action), &props.send)}>
+            <button {class} aria-disabled={idle} onclick={send_on_click(Msg::Act(offer.action), &props.send)}>
                 { icon(offer.action).view() }<b>{ &offer.title }</b><small>{ &offer.hint }</small>
             </button>
         }

@@ -18,7 +18,7 @@ use crate::ui::state::find::operation_log::{self, OperationEvent, OperationLog, 
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::view::reads::SideBySide;
+use crate::ui::view::reads::ReadComparison;
 
 /// Maximum number of finished operations listed per client.
 const MAX_LISTED_OPERATIONS: usize = 20;
@@ -62,7 +62,7 @@ pub fn Clients(props: &Props) -> Html {
             <div>{ for cluster.clients.values().map(client) }</div>
             <p><button class="btn" onclick={ask}>{ format!("Another client: c{another}") }</button>{ " " }
             <button class="btn" disabled={idle} title="All calls so far as JSON, to check with raftarium linearize" onclick={export}>{ "Save the history" }</button></p>
-            <SideBySide comparison={props.comparison.clone()} moment={props.moment.clone()} send={props.send.clone()} />
+            <ReadComparison comparison={props.comparison.clone()} moment={props.moment.clone()} send={props.send.clone()} />
         </div>
     }
 }
@@ -169,7 +169,7 @@ pub fn inspector_view(
     let fields = [
         ("open call", open_call),
         ("asks", tries),
-        ("session", session(client, moment)),
+        ("session", describe_session(client, moment)),
         ("ended", format!("{}, {unknown} unknown", client.closed.len())),
         ("presumed leader", client.believes.to_string()),
         ("times out at", timeout),
@@ -205,7 +205,7 @@ pub fn inspector_view(
 }
 
 /// Describes whether the leader's store has a session for the client.
-fn session(client: &Client, moment: &Moment) -> String {
+fn describe_session(client: &Client, moment: &Moment) -> String {
     let cluster = &moment.cluster;
     let leader = cluster.leader().and_then(|id| cluster.machines.get(&id));
     let Some(host) = leader.and_then(|machine| machine.host.as_ref()) else { return "no leader".into() };

@@ -12,7 +12,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::compare_runs::{CompareMsg, HISTORY_SIZE, RunComparison};
 use crate::ui::state::time::picture::parts::Picture;
-use crate::ui::view::history::{Shared, static_view};
+use crate::ui::view::history::{SharedPicture, static_view};
 
 /// Renders the dialog's content.
 pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
@@ -61,7 +61,7 @@ fn run_history(beside: &RunComparison, index: usize) -> Html {
             <div class="beside-lanes">
                 <svg class="beside-names" viewBox={names} aria-hidden="true">{ lane_names(picture) }</svg>
                 <svg class="history" viewBox={lanes} preserveAspectRatio="xMidYMid slice" role="img" aria-label={format!("{name}: {}", beside.told[index])}>
-                    { static_view(&Shared(Rc::clone(picture))) }
+                    { static_view(&SharedPicture(Rc::clone(picture))) }
                     <line class="playhead" x1={now.to_string()} x2={now.to_string()} y1="0" y2={picture.floor.to_string()} />
                 </svg>
             </div>

@@ -35,12 +35,12 @@ pub fn Console(props: &Props) -> Html {
     let follow = use_auto_scroll(Axis::Down, (talk.gone, talk.lines.clone()), Callback::noop());
     html! {
         <div class="console">
-            { tools(talk, send) }
+            { toolbar(talk, send) }
             <div class="output" role="group" aria-label="Console" tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
                 if talk.lines.is_empty() { { welcome(send) } }
                 <div role="log">{ for talk.lines.iter().enumerate().map(|(place, line)| transcript_line(talk.gone + place, line)) }</div>
             </div>
-            { line::offers(talk, send) }
+            { line::suggestion_list(talk, send) }
             <p class="usage" id="usage">{ line::usage(talk) }</p>
             <CommandLine input={talk.input.clone()} offered={talk.offers.are_open()} chosen={talk.offers.chosen} send={send.clone()} />
         </div>
@@ -48,7 +48,7 @@ pub fn Console(props: &Props) -> Html {
 }
 
 /// Renders the console's toolbar.
-fn tools(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
+fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
     let tool = |word: &'static str, title: &'static str, edit: Edit, disabled: bool| {
         let press = send.reform(move |_: MouseEvent| Msg::Edit(edit.clone()));
         html! { <button {title} {disabled} onclick={press}>{ word }</button> }

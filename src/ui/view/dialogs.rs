@@ -17,7 +17,7 @@ use crate::ui::state::run::sharing::Sharing;
 use crate::ui::state::screen::{Dialog, Preferences};
 use crate::ui::view::console::sentence;
 use crate::ui::view::new_run::NewRun;
-use crate::ui::view::palette::List;
+use crate::ui::view::palette::PaletteList;
 use crate::ui::view::{
     about, branches, compare_runs, header, health, preferences, runs, save_picture, scenarios, share, why,
 };
@@ -86,14 +86,16 @@ fn content(props: &Props) -> Html {
     let send = &props.send;
     let Some(open) = props.open else { return html! { <div></div> } };
     let (title, body) = match open {
-        Dialog::Keys => return keys(props),
-        Dialog::Palette => return html! { <List palette={props.palette.clone()} send={send.clone()} /> },
+        Dialog::Keys => return shortcut_list(props),
+        Dialog::Palette => {
+            return html! { <PaletteList palette={props.palette.clone()} send={send.clone()} /> };
+        }
         Dialog::Look => ("Appearance and shortcuts", preferences::view(props.look, send)),
         Dialog::Scenarios => ("Scenarios", scenarios::cards(|_| true, send)),
         Dialog::Health => {
             ("Health of the cluster", props.moment.iter().map(|frame| health::details(frame, send)).collect())
         }
-        Dialog::Why => ("Why?", props.reason.iter().map(|reason| why::short(reason, send)).collect()),
+        Dialog::Why => ("Why?", props.reason.iter().map(|reason| why::short_answer(reason, send)).collect()),
         Dialog::Menu => ("Menu", header::menu(send)),
         Dialog::Runs => ("Runs", runs::view(&props.runs, send)),
         Dialog::NewRun => ("New run", html! { <NewRun send={send.clone()} /> }),
@@ -115,31 +117,31 @@ fn content(props: &Props) -> Html {
         <div key={title}>
             <h2 id="dialog-title">{ title }</h2>
             { body }
-            <div class="row last"><p role="status">{ said }</p>{ close(props, way_out) }</div>
+            <div class="row last"><p role="status">{ said }</p>{ close_button(props, way_out) }</div>
         </div>
     }
 }
 
-fn close(props: &Props, word: &'static str) -> Html {
+fn close_button(props: &Props, word: &'static str) -> Html {
     let close = props.send.reform(|_: MouseEvent| Msg::CloseDialog);
     html! { <button class="btn" onclick={close}>{ word }</button> }
 }
 
-fn keys(props: &Props) -> Html {
+fn shortcut_list(props: &Props) -> Html {
     html! {
         <div key="keys">
             // Focus the heading. Otherwise the Close button would get the focus and scroll to the end.
             <h2 id="dialog-title" tabindex="-1" autofocus=true>{ "All keys" }</h2>
-            <div class="all-keys">{ for Group::ALL.into_iter().map(keys_of) }</div>
+            <div class="all-keys">{ for Group::ALL.into_iter().map(shortcut_group) }</div>
             <div class="row last">
                 <p>{ "help in the console lists all statements" }</p>
-                { close(props, "Close") }
+                { close_button(props, "Close") }
             </div>
         </div>
     }
 }
 
-fn keys_of(group: Group) -> Html {
+fn shortcut_group(group: Group) -> Html {
     let with_keys = ACTIONS.iter().filter(|action| action.group == group && !action.keys.is_empty());
     let row = |keys: Vec<String>, name: &'static str| {
         let keys = keys.into_iter().map(|key| html! { <><kbd>{ key }</kbd>{ " " }</> });

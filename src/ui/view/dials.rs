@@ -14,7 +14,7 @@ use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::presets::{self, PRESETS};
-use crate::ui::view::dials::choices::{CHOICES, Choice};
+use crate::ui::view::dials::choices::{CHOICES, SettingSelect};
 use crate::ui::view::dials::concerns::Concerns;
 use crate::ui::view::dials::slider::{SLIDERS, Slider};
 
@@ -25,13 +25,13 @@ pub struct Props {
 }
 
 #[component]
-pub fn Dials(props: &Props) -> Html {
+pub fn SettingsPanel(props: &Props) -> Html {
     let (settings, send) = (&props.moment.cluster.settings, &props.send);
-    let slider = |(name, turn): &(&'static str, slider::Scale)| {
+    let slider = |(name, turn): &(&'static str, slider::ValueKind)| {
         html! { <Slider key={*name} info={info(name)} turn={*turn} value={value(settings, name)} send={send.clone()} /> }
     };
     let choice = |(name, counts): &(&'static str, &'static [u64])| {
-        html! { <Choice key={*name} info={info(name)} counts={*counts} value={value(settings, name)} send={send.clone()} /> }
+        html! { <SettingSelect key={*name} info={info(name)} counts={*counts} value={value(settings, name)} send={send.clone()} /> }
     };
     html! {
         <div class="panel">

@@ -9,7 +9,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Panel;
 use crate::ui::state::time::notes::Slide;
 use crate::ui::state::types::panes::{Pane, Panes};
-use crate::ui::view::button::{button, icon_button, sends};
+use crate::ui::view::button::{button, icon_button, send_on_click};
 
 /// What is open.
 #[derive(Properties, PartialEq)]
@@ -58,7 +58,7 @@ fn label(pane: Pane) -> (OutlineIcon, &'static str) {
 }
 
 fn tab((icon, name): (OutlineIcon, &'static str), is_open: bool, msg: Msg, send: &Callback<Msg>) -> Html {
-    html! { <button class="btn plain" aria-pressed={is_open.to_string()} onclick={sends(msg, send)}>{ icon.view() }{ name }</button> }
+    html! { <button class="btn plain" aria-pressed={is_open.to_string()} onclick={send_on_click(msg, send)}>{ icon.view() }{ name }</button> }
 }
 
 /// Draws the buttons that do what a clicker does, and the way out of the presenter view.

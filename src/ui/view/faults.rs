@@ -16,7 +16,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::faults::link::LinkEditor;
-use crate::ui::view::faults::partition::Parting;
+use crate::ui::view::faults::partition::PartitionEditor;
 use crate::words;
 
 #[derive(Properties, PartialEq)]
@@ -46,7 +46,7 @@ pub fn Faults(props: &Props) -> Html {
             <LinkEditor moment={props.moment.clone()} send={props.send.clone()} />
             <h3>{ "Groups" }</h3>
             <p>{ "Press servers to put them into groups. In the ring, drag a server away from the others, or onto one to join it." }</p>
-            <Parting key={format!("{ids:?}")} ids={ids.clone()} send={props.send.clone()} />
+            <PartitionEditor key={format!("{ids:?}")} ids={ids.clone()} send={props.send.clone()} />
             <h3>{ "Machines" }</h3>
             <div>{ for cluster.machines.iter().map(|(id, machine)| machine::row(*id, words::role_in(cluster, *id), machine, &props.send)) }</div>
         </div>

@@ -71,10 +71,10 @@ fn chart_figure(chart: &Chart) -> Html {
 
 /// Renders the measurements as a table. The panel is only wide enough for three columns.
 fn table(figures: &Measured) -> Html {
-    const HEAD: [&str; 3] = ["From", "Commands", "Elections and messages"];
+    const COLUMN_TITLES: [&str; 3] = ["From", "Commands", "Elections and messages"];
     html! {
         <table class="figure-table" key="table">
-            <thead><tr>{ for HEAD.iter().map(|head| html! { <th key={*head} scope="col">{ *head }</th> }) }</tr></thead>
+            <thead><tr>{ for COLUMN_TITLES.iter().map(|head| html! { <th key={*head} scope="col">{ *head }</th> }) }</tr></thead>
             <tbody>{ for figures.buckets().map(|(from, bucket)| row(from, bucket)) }</tbody>
         </table>
     }

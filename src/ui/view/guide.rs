@@ -37,7 +37,9 @@ fn what_to_notice(
     let is_old_news = !matches!(action, Action::Write | Action::Heal);
     let learn = |class| button(class, "Learn how it works", Msg::Learn(LessonMsg::Show), send);
     let onward = match next.step {
-        Step::Watch(scenario) => html! { <>{ watch("Watch it", scenario, send) }{ learn("btn") }</> },
+        Step::Watch(scenario) => {
+            html! { <>{ scenario_button("Watch it", scenario, send) }{ learn("btn") }</> }
+        }
         Step::Learn => learn("btn primary"),
         Step::Act(_) | Step::Wait => Html::default(),
     };
@@ -61,7 +63,7 @@ fn narration(
     let mut later = SCENARIOS.iter().skip_while(|other| other.id != scenario.id).skip(1);
     let onward = match later.next() {
         _ if number < count => button("btn", "Skip ahead", Msg::SkipToNote, send),
-        Some(next) => watch("Next scenario", next, send),
+        Some(next) => scenario_button("Next scenario", next, send),
         None => button("btn primary", "Learn how it works", Msg::Learn(LessonMsg::Show), send),
     };
     html! {
@@ -80,6 +82,6 @@ fn narration(
     }
 }
 
-fn watch(text: &str, scenario: &'static Scenario, send: &Callback<Msg>) -> Html {
+fn scenario_button(text: &str, scenario: &'static Scenario, send: &Callback<Msg>) -> Html {
     button("btn primary", text, Msg::Runs(RunsMsg::Scenario(scenario.id)), send)
 }

@@ -9,7 +9,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::screen::Dialog;
-use crate::ui::view::button::{button, icon_button, sends};
+use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::words;
 
 #[derive(Properties)]
@@ -46,7 +46,7 @@ pub fn Header(props: &Props) -> Html {
             <h1>{ "Raftarium" }</h1>
             <p class="purpose">{ "See how servers keep the same data, even when some fail" }</p>
             <button class={classes!("run-name", (!props.kept).then_some("unkept"))} hidden={props.plain && props.kept}
-                title="Open, rename, export or import runs" onclick={sends(Msg::Show(Dialog::Runs), send)}>
+                title="Open, rename, export or import runs" onclick={send_on_click(Msg::Show(Dialog::Runs), send)}>
                 <span>{ &props.run }</span>{ if props.kept { " ▾" } else { " not saved ▾" } }
             </button>
             if props.assigned { { button("btn assigned", "Assignment", Msg::Assignment, send) } }

@@ -12,7 +12,7 @@ use crate::story::Narration;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Dialog;
-use crate::ui::view::button::sends;
+use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
 use crate::ui::view::header::rules_off;
 use crate::words;
@@ -31,7 +31,7 @@ pub(crate) fn line(narration: Option<&Narration>, frame: &Frame, send: &Callback
     html! {
         <>
             <button class={classes!("health", alarm.map(|_| "broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
-                title="Show the details" disabled={narration.is_none()} onclick={sends(Msg::Show(Dialog::Health), send)}>
+                title="Show the details" disabled={narration.is_none()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
                 { icon.view() }
                 <span>{ rules_off(&frame.cluster) }<b>{ verdict }</b>{ " " }{ sentence(meaning) }</span>
             </button>

@@ -29,9 +29,9 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::picture::ruler;
 use crate::ui::view::history::highlights::Highlights;
-use crate::ui::view::history::layers::{Ahead, LaneLabels, Past, Ruler};
+use crate::ui::view::history::layers::{FutureLayer, LaneLabels, PastLayer, Ruler};
 use crate::ui::view::history::pointer::{
-    Pressed, on_pointer_down, on_pointer_move, on_pointer_up, on_touch_move, on_wheel,
+    PressOrigin, on_pointer_down, on_pointer_move, on_pointer_up, on_touch_move, on_wheel,
 };
 
 /// How far the ruler's labels may extend beyond the lanes, in pixels.
@@ -52,7 +52,7 @@ pub struct Props {
     pub width: f64,
     /// The left and right edges of the lanes.
     pub ends: (f64, f64),
-    pub picture: Shared,
+    pub picture: SharedPicture,
     /// Highlights drawn over the lanes.
     pub linked: Highlights,
     /// The current caption, for screen readers.
@@ -64,10 +64,10 @@ pub struct Props {
 
 /// A picture as a component property, compared by pointer.
 #[derive(Clone, Debug)]
-pub struct Shared(pub Rc<Picture>);
+pub struct SharedPicture(pub Rc<Picture>);
 
-impl PartialEq for Shared {
-    fn eq(&self, other: &Shared) -> bool {
+impl PartialEq for SharedPicture {
+    fn eq(&self, other: &SharedPicture) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
@@ -77,7 +77,7 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let window = &model.window;
     html! {
         <History now={model.now} latest={model.latest} seen={window.offsets_at(model.now)} away={window.offscreen_side(model.now)}
-            width={window.width} ends={window.ends()} picture={Shared(window.picture.clone())}
+            width={window.width} ends={window.ends()} picture={SharedPicture(window.picture.clone())}
             linked={highlights::collect(model)} told={model.reading.told.clone()} framed={model.screen.embedded} send={send.clone()} />
     }
 }
@@ -88,7 +88,7 @@ pub fn History(props: &Props) -> Html {
     let node = use_size(measured);
     let ((left, right), width, HistoryOffset { playhead, shift }) = (props.ends, props.width, props.seen);
     let picture = &props.picture;
-    let press = use_mut_ref(Pressed::default);
+    let press = use_mut_ref(PressOrigin::default);
     let (past, ahead, ruler) = (use_strip(), use_strip(), use_strip());
     let head = use_node_ref();
     let strips = [&past, &ahead, &ruler].map(Strip::clone);
@@ -129,8 +129,8 @@ pub fn History(props: &Props) -> Html {
                 </text>
                 <g transform={format!("translate({left} 0)")}>{ pinned }</g>
             </svg>
-            { past.view(html! { <><Past picture={picture.clone()} />{ scrolling }{ highlights.clone() }</> }) }
-            { ahead.view(html! { <><Ahead picture={picture.clone()} />{ highlights }</> }) }
+            { past.view(html! { <><PastLayer picture={picture.clone()} />{ scrolling }{ highlights.clone() }</> }) }
+            { ahead.view(html! { <><FutureLayer picture={picture.clone()} />{ highlights }</> }) }
             { ruler.view(html! { <Ruler picture={picture.clone()} /> }) }
             <svg class="reel" aria-hidden="true">
                 <g transform={format!("translate({left} 0)")}>{ layers::pinned_term_labels(&picture.0, shift - left, playhead - left) }</g>
@@ -183,6 +183,6 @@ fn slider(props: &Props) -> Html {
 }
 
 /// Renders a static history without a playhead.
-pub fn static_view(picture: &Shared) -> Html {
-    html! { <><Past picture={picture.clone()} />{ layers::pinned_term_labels(&picture.0, 0.0, f64::INFINITY) }<Ruler picture={picture.clone()} /></> }
+pub fn static_view(picture: &SharedPicture) -> Html {
+    html! { <><PastLayer picture={picture.clone()} />{ layers::pinned_term_labels(&picture.0, 0.0, f64::INFINITY) }<Ruler picture={picture.clone()} /></> }
 }

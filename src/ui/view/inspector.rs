@@ -70,27 +70,29 @@ pub fn Inspector(props: &Props) -> Html {
 fn selection_view(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     match props.selection {
-        Some(Selection::Entry(id, index)) => entry::view(cluster, id, index).unwrap_or_else(nothing),
+        Some(Selection::Entry(id, index)) => {
+            entry::view(cluster, id, index).unwrap_or_else(empty_selection_view)
+        }
         Some(Selection::Client(id)) => match cluster.clients.get(&id) {
             Some(client) => inspector_view(client, &props.moment, &props.trails, &props.send),
-            None => nothing(),
+            None => empty_selection_view(),
         },
         Some(Selection::Server(id)) => match cluster.machines.get(&id) {
             Some(machine) => server::view(cluster, id, machine, &props.send),
-            None => nothing(),
+            None => empty_selection_view(),
         },
         Some(Selection::Message(id)) => match cluster.network.in_flight.get(&id) {
             Some(flight) => packet::view(flight, &props.send),
-            None => nothing(),
+            None => empty_selection_view(),
         },
         Some(Selection::Link(ends)) => link::view(cluster, ends, &props.send),
         Some(Selection::Event(_)) if props.asked.is_some() => html! {},
-        Some(Selection::Event(_)) => nothing(),
-        None => nothing(),
+        Some(Selection::Event(_)) => empty_selection_view(),
+        None => empty_selection_view(),
     }
 }
 
-fn nothing() -> Html {
+fn empty_selection_view() -> Html {
     html! {
         <div class="inspector">
             <h2>{ "Nothing selected" }</h2>

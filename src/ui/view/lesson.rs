@@ -32,7 +32,7 @@ use crate::ui::state::lesson::{LessonState, LoadState, steps};
 use crate::ui::state::msg::Msg;
 
 /// The DOM id of the feedback on an answer or task.
-const VERDICT: &str = "verdict";
+const VERDICT_ID: &str = "verdict";
 
 #[derive(Properties)]
 pub struct Props {
@@ -65,13 +65,13 @@ pub fn Panel(props: &Props) -> Html {
     let is_told = matches!(learning.at.answer, AnswerState::Told(..)) || learning.at.reached.is_some();
     let is_asked = learning.at.shown && learning.step().is_some();
     use_effect_with((learning.at.step, is_told, is_asked), |(_, is_told, is_asked)| {
-        if *is_told || *is_asked && is_presented() {
-            scroll_into_view(VERDICT);
+        if *is_told || *is_asked && is_presenting() {
+            scroll_into_view(VERDICT_ID);
         }
     });
     use_effect_with((learning.at.hints, learning.at.solution), |help| {
         if *help != Default::default() {
-            scroll_into_view(VERDICT);
+            scroll_into_view(VERDICT_ID);
         }
     });
     let is_listing = learning.link.is_none() && matches!(learning.index, LoadState::Here(_));
@@ -84,14 +84,16 @@ pub fn Panel(props: &Props) -> Html {
             Some(results) => results::view(learning, results, &props.send),
             None => list::view(learning, &props.send),
         },
-        (Some(_), Some(why)) => html! { <>{ bar::top(learning, &props.send) }{ trouble(props, why) }</> },
-        (Some(_), None) if learning.lesson.is_none() && learning.sheet.is_none() => {
-            html! { <>{ bar::top(learning, &props.send) }<p class="lesson-text loading">{ "Loading the lesson" }</p></> }
+        (Some(_), Some(why)) => {
+            html! { <>{ bar::top_bar(learning, &props.send) }{ error_view(props, why) }</> }
         }
-        (Some(_), None) => opened(props),
+        (Some(_), None) if learning.lesson.is_none() && learning.sheet.is_none() => {
+            html! { <>{ bar::top_bar(learning, &props.send) }<p class="lesson-text loading">{ "Loading the lesson" }</p></> }
+        }
+        (Some(_), None) => open_lesson_view(props),
     };
     let drafts = props.drafts.as_ref().map(|is| drafts::view(is, &props.send));
-    html! { <div class="lesson" onclick={pressed}><review::Calendar send={props.send.clone()} />{ for drafts }{ inside }</div> }
+    html! { <div class="lesson" onclick={pressed}><review::DateReporter send={props.send.clone()} />{ for drafts }{ inside }</div> }
 }
 
 /// Moves the focus to a new step's heading, so that screen readers and the Tab key start there. Returns `None`, and
@@ -104,7 +106,7 @@ fn focus_heading() -> Option<()> {
 }
 
 /// Returns whether the page is in presentation mode.
-fn is_presented() -> bool {
+fn is_presenting() -> bool {
     let root = web_sys::window()
         .and_then(|window| window.document())
         .and_then(|document| document.document_element());
@@ -130,7 +132,7 @@ fn prose(text: &str) -> Html {
 }
 
 /// Draws an error, with a retry button if loading failed.
-fn trouble(props: &Props, why: &str) -> Html {
+fn error_view(props: &Props, why: &str) -> Html {
     if steps::pending_file(&props.learning).is_none() {
         return html! {
             <div class="lesson-text" role="alert">
@@ -149,12 +151,12 @@ fn trouble(props: &Props, why: &str) -> Html {
     }
 }
 
-fn opened(props: &Props) -> Html {
+fn open_lesson_view(props: &Props) -> Html {
     let learning = &*props.learning;
     let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
     html! {
         <>
-            { bar::top(learning, &props.send) }
+            { bar::top_bar(learning, &props.send) }
             <div class="lesson-body" role="group" aria-label="Lesson" data-announce="" {key} tabindex="0">
                 { if learning.lesson.is_some() { step(props) } else { challenge(props) } }
             </div>
@@ -180,7 +182,7 @@ fn step(props: &Props) -> Html {
             if learning.at.away {
                 { return_prompt(props) }
             } else {
-                { to_do(props) }
+                { exercise_view(props) }
             }
             { playback_controls(props) }
         </div>
@@ -188,7 +190,7 @@ fn step(props: &Props) -> Html {
 }
 
 /// Draws the step's question, task or challenge.
-fn to_do(props: &Props) -> Html {
+fn exercise_view(props: &Props) -> Html {
     let learning = &*props.learning;
     match learning.step().map(|step| &step.part) {
         Some(Part::Ask(asked)) => ask::view(asked, &learning.at, props.showing, &props.send),

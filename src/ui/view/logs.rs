@@ -166,14 +166,14 @@ fn select_entry(send: &Callback<Msg>) -> Callback<MouseEvent> {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let cell = target.and_then(|target| target.closest("[data-entry]").ok().flatten());
         let place = cell.and_then(|cell| cell.get_attribute("data-entry"));
-        if let Some((server, index)) = place.as_deref().and_then(parse_place) {
+        if let Some((server, index)) = place.as_deref().and_then(parse_server_and_index) {
             send.emit(Msg::Select(Some(Selection::Entry(server, index))));
         }
     })
 }
 
 /// Parses `S1:5`.
-fn parse_place(place: &str) -> Option<(ServerId, Index)> {
+fn parse_server_and_index(place: &str) -> Option<(ServerId, Index)> {
     let (server, index) = place.strip_prefix('S')?.split_once(':')?;
     Some((ServerId(server.parse().ok()?), Index(index.parse().ok()?)))
 }
@@ -244,7 +244,7 @@ mod tests {
 
     #[test]
     fn a_place_is_read_back() {
-        assert_eq!(parse_place("S12:5"), Some((ServerId(12), Index(5))));
-        assert_eq!(parse_place("c1:5"), None);
+        assert_eq!(parse_server_and_index("S12:5"), Some((ServerId(12), Index(5))));
+        assert_eq!(parse_server_and_index("c1:5"), None);
     }
 }

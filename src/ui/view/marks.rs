@@ -22,11 +22,11 @@ use crate::ui::view::marks::cases::{Case, LINKS, LOGS, MESSAGES, SERVERS};
 use crate::ui::view::ring::scene::Scene;
 
 /// The size of a server's sample.
-const BOX: Size = Size { width: 300.0, height: 150.0 };
+const SERVER_SAMPLE_SIZE: Size = Size { width: 300.0, height: 150.0 };
 /// The size of a link's sample.
-const LONG: Size = Size { width: 300.0, height: 110.0 };
+const LINK_SAMPLE_SIZE: Size = Size { width: 300.0, height: 110.0 };
 /// The size of a client's sample.
-const CORNER: Size = Size { width: 300.0, height: 60.0 };
+const CLIENT_SAMPLE_SIZE: Size = Size { width: 300.0, height: 60.0 };
 
 /// The page.
 #[component]
@@ -37,18 +37,18 @@ pub fn Marks() -> Html {
             <h1>{ "Marks" }</h1>
             <p>{ "Hue means term, and nothing else. Requests are filled, answers are hollow. Nothing is shown by colour alone." }</p>
             <h2>{ "Servers" }</h2>
-            <div class="gallery">{ for SERVERS.iter().filter_map(of_server) }</div>
+            <div class="gallery">{ for SERVERS.iter().filter_map(server_sample) }</div>
             <h2>{ "Messages" }</h2>
-            <div class="gallery small">{ for MESSAGES.iter().filter_map(of_message) }</div>
+            <div class="gallery small">{ for MESSAGES.iter().filter_map(message_sample) }</div>
             <h2>{ "Links" }</h2>
-            <div class="gallery">{ for LINKS.iter().filter_map(of_link) }</div>
+            <div class="gallery">{ for LINKS.iter().filter_map(link_sample) }</div>
             <h2>{ "Clients" }</h2>
-            <div class="gallery">{ for cases::CLIENTS.iter().filter_map(of_client) }</div>
+            <div class="gallery">{ for cases::CLIENTS.iter().filter_map(client_sample) }</div>
             <h2>{ "Logs" }</h2>
-            { for LOGS.iter().filter_map(of_logs) }
+            { for LOGS.iter().filter_map(logs_sample) }
             <h2>{ "History" }</h2>
-            <figure data-mark="history"><past::Past whole=true /><figcaption>{ "Two leaders, a pause, links cut and healed, a crash and a start, lost messages, commits as squares, and what a client asked" }</figcaption></figure>
-            <figure data-mark="due"><past::Past whole=false /><figcaption>{ "The end of that run, with the pending timers after the playhead" }</figcaption></figure>
+            <figure data-mark="history"><past::SampleHistory whole=true /><figcaption>{ "Two leaders, a pause, links cut and healed, a crash and a start, lost messages, commits as squares, and what a client asked" }</figcaption></figure>
+            <figure data-mark="due"><past::SampleHistory whole=false /><figcaption>{ "The end of that run, with the pending timers after the playhead" }</figcaption></figure>
         </main>
     }
 }
@@ -57,20 +57,20 @@ fn figure(mark: &'static str, says: &'static str, picture: Html) -> Html {
     html! { <figure key={mark} data-mark={mark}>{ picture }<figcaption>{ says }</figcaption></figure> }
 }
 
-fn field(size: Size, content: Html) -> Html {
+fn sample_svg(size: Size, content: Html) -> Html {
     html! { <svg class="ring mark-of" width={size.width.to_string()} height={size.height.to_string()} aria-hidden="true">{ content }</svg> }
 }
 
 /// Draws S1, or the learner S4, at the end of a case.
-fn of_server(case: &Case) -> Option<Html> {
-    let cluster = case.end()?;
+fn server_sample(case: &Case) -> Option<Html> {
+    let cluster = case.final_cluster()?;
     let scene = Scene::of(&cluster, &Scene::default());
     let who = if case.name == "learner" { ServerId(4) } else { ServerId(1) };
     let mark: &ServerMark = scene.servers.iter().find(|mark| mark.id == who)?;
     // The second of two servers has its label on the right.
     let plan = Plan::new(Size { width: 700.0, height: 330.0 }, false, &[ServerId(2), who], &[]);
     let mut place = *plan.servers.get(&who)?;
-    place.at = Point { x: 70.0, y: BOX.height / 2.0 };
+    place.at = Point { x: 70.0, y: SERVER_SAMPLE_SIZE.height / 2.0 };
     let due = scene.timers.iter().find(|timer| timer.server == mark.id);
     let timer = due.map(|mark| {
         let left = (mark.due - cluster.now).0 as f64 / mark.longest.0.max(1) as f64;
@@ -82,11 +82,11 @@ fn of_server(case: &Case) -> Option<Html> {
             { server(mark, place, plan.scale, case.name == "selected") }
         </g>
     };
-    Some(figure(case.name, case.says, field(BOX, drawn)))
+    Some(figure(case.name, case.says, sample_svg(SERVER_SAMPLE_SIZE, drawn)))
 }
 
 /// Draws the message that the case's last line sends.
-fn of_message(case: &Case) -> Option<Html> {
+fn message_sample(case: &Case) -> Option<Html> {
     let packet = case.message()?;
     let more = match case.name {
         "copy" => duplicate_outline(),
@@ -102,14 +102,14 @@ fn of_message(case: &Case) -> Option<Html> {
             </g>
         </g>
     };
-    Some(figure(case.name, case.says, field(Size { width: 96.0, height: 60.0 }, drawn)))
+    Some(figure(case.name, case.says, sample_svg(Size { width: 96.0, height: 60.0 }, drawn)))
 }
 
 /// Draws the link between S1 and S2.
-fn of_link(case: &Case) -> Option<Html> {
-    let scene = Scene::of(&case.end()?, &Scene::default());
+fn link_sample(case: &Case) -> Option<Html> {
+    let scene = Scene::of(&case.final_cluster()?, &Scene::default());
     let mark: &LinkMark = scene.links.first()?;
-    let plan = Plan::new(LONG, false, &[ServerId(1), ServerId(2)], &[]);
+    let plan = Plan::new(LINK_SAMPLE_SIZE, false, &[ServerId(1), ServerId(2)], &[]);
     let servers = scene
         .servers
         .iter()
@@ -117,21 +117,21 @@ fn of_link(case: &Case) -> Option<Html> {
     let drawn = html! {
         <g data-link={mark.name()}>{ link(mark, &plan, case.name == "selected-link")? }{ for servers }</g>
     };
-    Some(figure(case.name, case.says, field(LONG, drawn)))
+    Some(figure(case.name, case.says, sample_svg(LINK_SAMPLE_SIZE, drawn)))
 }
 
 /// Draws client c1.
-fn of_client(case: &Case) -> Option<Html> {
-    let scene = Scene::of(&case.end()?, &Scene::default());
+fn client_sample(case: &Case) -> Option<Html> {
+    let scene = Scene::of(&case.final_cluster()?, &Scene::default());
     let mark = scene.clients.first()?;
-    let plan = Plan { worded: true, ..Plan::new(CORNER, false, &[], &[ClientId(1)]) };
-    let at = Point { x: 27.0, y: CORNER.height / 2.0 };
+    let plan = Plan { worded: true, ..Plan::new(CLIENT_SAMPLE_SIZE, false, &[], &[ClientId(1)]) };
+    let at = Point { x: 27.0, y: CLIENT_SAMPLE_SIZE.height / 2.0 };
     let drawn = html! { <g data-client="c1">{ client(mark, at, &plan, case.name == "selected-client") }</g> };
-    Some(figure(case.name, case.says, field(CORNER, drawn)))
+    Some(figure(case.name, case.says, sample_svg(CLIENT_SAMPLE_SIZE, drawn)))
 }
 
-fn of_logs(case: &Case) -> Option<Html> {
-    let cluster: Cluster = case.end()?;
+fn logs_sample(case: &Case) -> Option<Html> {
+    let cluster: Cluster = case.final_cluster()?;
     Some(html! {
         <figure key={case.name} class="log-figure" data-mark={case.name}>
             { static_view(&cluster) }<figcaption>{ case.says }</figcaption>

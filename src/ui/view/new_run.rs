@@ -10,7 +10,7 @@ use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
 use crate::ui::state::run::presets::PRESETS;
 use crate::ui::state::run::runs::RunsMsg;
 
-const CLIENTS: [u16; 5] = [0, 1, 2, 3, 5];
+const CLIENT_COUNTS: [u16; 5] = [0, 1, 2, 3, 5];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -21,7 +21,7 @@ pub struct Props {
 #[component]
 pub fn NewRun(props: &Props) -> Html {
     let plan = use_state(Plan::default);
-    let put = |change: fn(&mut Plan, u64)| {
+    let on_change = |change: fn(&mut Plan, u64)| {
         let plan = plan.clone();
         Callback::from(move |value: u64| {
             let mut next = (*plan).clone();
@@ -40,11 +40,11 @@ pub fn NewRun(props: &Props) -> Html {
         PRESETS.iter().enumerate().map(|(n, preset)| (n as u64, preset.name.to_string())).collect();
     html! {
         <div class="new-run">
-            { choice("Servers", &numbers(&CLUSTER_SIZES), plan.servers.into(), put(|plan, n| plan.servers = n as u16)) }
-            { number("Any number of servers", plan.servers.into(), MAX_SERVERS.into(), put(|plan, n| plan.servers = n as u16)) }
-            { choice("Automatic clients (10 requests a second each)", &numbers(&CLIENTS), plan.clients.into(), put(|plan, n| plan.clients = n as u16)) }
-            { choice("Network, disks and timers", &presets, plan.preset as u64, put(|plan, n| plan.preset = n as usize)) }
-            { number("Random seed", plan.seed, u32::MAX.into(), put(|plan, n| plan.seed = n)) }
+            { choice_field("Servers", &numbers(&CLUSTER_SIZES), plan.servers.into(), on_change(|plan, n| plan.servers = n as u16)) }
+            { number_field("Any number of servers", plan.servers.into(), MAX_SERVERS.into(), on_change(|plan, n| plan.servers = n as u16)) }
+            { choice_field("Automatic clients (10 requests a second each)", &numbers(&CLIENT_COUNTS), plan.clients.into(), on_change(|plan, n| plan.clients = n as u16)) }
+            { choice_field("Network, disks and timers", &presets, plan.preset as u64, on_change(|plan, n| plan.preset = n as usize)) }
+            { number_field("Random seed", plan.seed, u32::MAX.into(), on_change(|plan, n| plan.seed = n)) }
             <div class="row"><button class="btn primary" onclick={begin}>{ format!("Begin with {} servers", plan.servers) }</button></div>
             <h3>{ "Or start from a situation" }</h3>
             <ul class="examples">{ for EXAMPLES.iter().map(|example| situation(example, &props.send)) }</ul>
@@ -52,22 +52,22 @@ pub fn NewRun(props: &Props) -> Html {
     }
 }
 
-fn choice(legend: &'static str, values: &[(u64, String)], now: u64, put: Callback<u64>) -> Html {
+fn choice_field(legend: &'static str, values: &[(u64, String)], now: u64, on_change: Callback<u64>) -> Html {
     let button = |(value, word): &(u64, String)| {
         let value = *value;
-        let press = put.reform(move |_: MouseEvent| value);
+        let press = on_change.reform(move |_: MouseEvent| value);
         let chosen = value == now;
         html! { <button key={word.clone()} class={classes!("btn", chosen.then_some("primary"))} aria-pressed={chosen.to_string()} onclick={press}>{ word }</button> }
     };
     html! { <fieldset><legend>{ legend }</legend>{ for values.iter().map(button) }</fieldset> }
 }
 
-fn number(label: &'static str, now: u64, limit: u64, put: Callback<u64>) -> Html {
+fn number_field(label: &'static str, now: u64, limit: u64, on_change: Callback<u64>) -> Html {
     let typed = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let number = field.value_as_number();
         match number.is_finite() {
-            true => put.emit((number as u64).clamp(1, limit)),
+            true => on_change.emit((number as u64).clamp(1, limit)),
             false => field.set_value(&now.to_string()),
         }
     });

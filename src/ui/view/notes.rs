@@ -12,14 +12,14 @@ use crate::ui::state::lesson::presenter::{PresenterMsg, SpeakerNotes};
 
 /// The window's root component.
 pub struct Notes {
-    line: Option<Channel>,
+    channel: Option<Channel>,
     /// The current notes, or `None` until the presentation has sent any.
-    desk: Option<SpeakerNotes>,
+    current_notes: Option<SpeakerNotes>,
     /// Whether the presentation was closed.
-    gone: bool,
+    is_presentation_closed: bool,
     /// When the clock was started and when the step began, in milliseconds.
-    since: (f64, f64),
-    _second: Interval,
+    start_times: (f64, f64),
+    _ticker: Interval,
     _keys: EventListener,
 }
 
@@ -42,9 +42,9 @@ impl Component for Notes {
     fn create(ctx: &Context<Notes>) -> Notes {
         let window = web_sys::window().expect("the page has a window");
         let hash = window.location().hash().unwrap_or_default();
-        let line =
+        let channel =
             Channel::open(hash.strip_prefix(MARK).unwrap_or_default(), ctx.link().callback(NotesMsg::Heard));
-        line.iter().for_each(|line| line.send(PresenterMsg::Tell.word()));
+        channel.iter().for_each(|channel| channel.send(PresenterMsg::Tell.word()));
         let link = ctx.link().clone();
         let pressed = ctx.link().callback(NotesMsg::Wish);
         let keys = EventListener::new_with_options(
@@ -58,23 +58,30 @@ impl Component for Notes {
         );
         let second = Interval::new(1_000, move || link.send_message(NotesMsg::Second));
         let now = Date::now();
-        Notes { line, desk: None, gone: false, since: (now, now), _second: second, _keys: keys }
+        Notes {
+            channel,
+            current_notes: None,
+            is_presentation_closed: false,
+            start_times: (now, now),
+            _ticker: second,
+            _keys: keys,
+        }
     }
 
     fn update(&mut self, _: &Context<Notes>, news: NotesMsg) -> bool {
         match news {
-            NotesMsg::Heard(text) if text == CLOSED_MESSAGE => self.gone = true,
+            NotesMsg::Heard(text) if text == CLOSED_MESSAGE => self.is_presentation_closed = true,
             NotesMsg::Heard(text) => self.receive(&text),
-            NotesMsg::Wish(msg) => self.line.iter().for_each(|line| line.send(msg.word())),
-            NotesMsg::Reset => self.since = (Date::now(), Date::now()),
+            NotesMsg::Wish(msg) => self.channel.iter().for_each(|channel| channel.send(msg.word())),
+            NotesMsg::Reset => self.start_times = (Date::now(), Date::now()),
             NotesMsg::Second => {}
         }
         true
     }
 
     fn view(&self, ctx: &Context<Notes>) -> Html {
-        match &self.desk {
-            Some(desk) if !desk.lesson.is_empty() => self.notes_view(desk, ctx),
+        match &self.current_notes {
+            Some(current_notes) if !current_notes.lesson.is_empty() => self.notes_view(current_notes, ctx),
             Some(_) => placeholder(
                 "No lesson is open",
                 "Open a lesson in the presentation, and its notes appear here.",
@@ -90,29 +97,29 @@ impl Notes {
     fn receive(&mut self, text: &str) {
         let Some(notes) = SpeakerNotes::read(text) else { return };
         let place = |notes: &SpeakerNotes| (notes.lesson.clone(), notes.step);
-        if self.desk.as_ref().map(place) != Some(place(&notes)) {
-            self.since.1 = Date::now();
+        if self.current_notes.as_ref().map(place) != Some(place(&notes)) {
+            self.start_times.1 = Date::now();
         }
-        (self.desk, self.gone) = (Some(notes), false);
+        (self.current_notes, self.is_presentation_closed) = (Some(notes), false);
     }
 
     fn notes_view(&self, notes: &SpeakerNotes, ctx: &Context<Notes>) -> Html {
         let msg = |msg: PresenterMsg| ctx.link().callback(move |_: MouseEvent| NotesMsg::Wish(msg));
         let reset = ctx.link().callback(|_: MouseEvent| NotesMsg::Reset);
-        let passed = |since: f64| ((Date::now() - since) / 1_000.0) as u64;
-        let (all, step) = (passed(self.since.0), passed(self.since.1));
+        let passed = |start_times: f64| ((Date::now() - start_times) / 1_000.0) as u64;
+        let (all, step) = (passed(self.start_times.0), passed(self.start_times.1));
         html! {
             <main class="desk">
                 <header>
                     <p class="desk-lesson">{ &notes.lesson }</p>
                     <p>{ format!("Step {} of {}", notes.step, notes.steps) }</p>
-                    <p class="desk-clock" aria-label="Time so far">{ clock(all) }</p>
+                    <p class="desk-clock" aria-label="Time so far">{ format_clock(all) }</p>
                     <button class="btn" onclick={reset}>{ "Begin at 0:00" }</button>
                 </header>
                 <h1>{ &notes.title }</h1>
                 <p class="desk-time">{ describe_time(step, notes.seconds) }</p>
                 <p class="desk-cue" role="status">
-                    if self.gone { { "The presentation was closed. Open it again, and it goes on here." } }
+                    if self.is_presentation_closed { { "The presentation was closed. Open it again, and it goes on here." } }
                     else if !notes.cue.is_empty() { <b>{ "The room reads " }</b>{ &notes.cue } }
                 </p>
                 <div class="desk-notes">{ notes_text(&notes.notes) }</div>
@@ -149,13 +156,13 @@ fn next_step(next: &str) -> Html {
 /// Formats elapsed and planned time: `0:42 of 1:30`.
 fn describe_time(passed: u64, seconds: u64) -> String {
     match seconds {
-        0 => clock(passed),
-        seconds => format!("{} of {}", clock(passed), clock(seconds)),
+        0 => format_clock(passed),
+        seconds => format!("{} of {}", format_clock(passed), format_clock(seconds)),
     }
 }
 
 /// Formats seconds as `12:04`.
-fn clock(seconds: u64) -> String {
+fn format_clock(seconds: u64) -> String {
     format!("{}:{:02}", seconds / 60, seconds % 60)
 }
 

@@ -18,7 +18,7 @@ pub struct Props {
 
 /// The palette's search field and results.
 #[component]
-pub fn List(props: &Props) -> Html {
+pub fn PaletteList(props: &Props) -> Html {
     let Props { palette, send } = props;
     let chosen = format!("palette-{}", palette.chosen);
     // Mark no option as active until the user acts. A screen reader would jump to it and treat typed letters
@@ -36,7 +36,7 @@ pub fn List(props: &Props) -> Html {
             // Ctrl+K also closes the palette. Left unhandled, it would open the browser's search.
             let is_shortcut = (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("k");
             let msg =
-                if is_shortcut { Some(Msg::CloseDialog) } else { move_for_key(&event).map(Msg::Palette) };
+                if is_shortcut { Some(Msg::CloseDialog) } else { message_for_key(&event).map(Msg::Palette) };
             if let Some(msg) = msg {
                 event.prevent_default();
                 send.emit(msg);
@@ -68,7 +68,7 @@ fn status_text(palette: &Palette) -> String {
     }
 }
 
-fn move_for_key(event: &KeyboardEvent) -> Option<PaletteMsg> {
+fn message_for_key(event: &KeyboardEvent) -> Option<PaletteMsg> {
     Some(match event.key().as_str() {
         "ArrowDown" => PaletteMsg::Choose(Direction::Onward),
         "ArrowUp" => PaletteMsg::Choose(Direction::Back),

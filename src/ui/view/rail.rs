@@ -20,10 +20,10 @@ use crate::ui::state::lesson::preview::LessonPreview;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::screen::Rail as Tab;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::view::button::{button, icon_button, sends};
+use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::Console;
-use crate::ui::view::dials::Dials;
+use crate::ui::view::dials::SettingsPanel;
 use crate::ui::view::events::Events;
 use crate::ui::view::faults::Faults;
 use crate::ui::view::figures::Figures;
@@ -92,7 +92,7 @@ pub fn Rail(props: &Props) -> Html {
         Tab::Settings => html! {
             <>
                 <p class="add-server">{ button("btn", "Add server", Msg::Do(UserAction::AddServer), &send) }</p>
-                <Dials {moment} {send} />
+                <SettingsPanel {moment} {send} />
             </>
         },
         Tab::Figures => html! { <Figures key="figures" {moment} {send} /> },
@@ -143,7 +143,7 @@ fn lockable_panel(props: &Props, panel: Html) -> Html {
 fn tab_buttons(props: &Props) -> Html {
     let button = |tab: &Tab| {
         html! {
-            <button aria-pressed={(*tab == props.tab).to_string()} onclick={sends(Msg::Rail(*tab), &props.send)}>{ name_of(*tab) }</button>
+            <button aria-pressed={(*tab == props.tab).to_string()} onclick={send_on_click(Msg::Rail(*tab), &props.send)}>{ name_of(*tab) }</button>
         }
     };
     let group = GROUPS.iter().find(|(_, tabs)| tabs.len() > 1 && tabs.contains(&props.tab));
@@ -151,7 +151,7 @@ fn tab_buttons(props: &Props) -> Html {
 }
 
 fn group_button(props: &Props, name: &'static str, tabs: &[Tab]) -> Html {
-    let open = sends(Msg::Rail(tabs[0]), &props.send);
+    let open = send_on_click(Msg::Rail(tabs[0]), &props.send);
     let selected = tabs.contains(&props.tab);
     html! {
         <button key={name} id={selected.then_some(OPEN_TAB_ID)} role="tab" aria-selected={selected.to_string()} aria-controls="rail-panel"

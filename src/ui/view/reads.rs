@@ -9,7 +9,7 @@ use crate::ui::state::msg::Msg;
 use crate::words;
 
 /// Explains whether this kind of read can be stale.
-fn may_miss(way: Reads) -> &'static str {
+fn describe_staleness(way: Reads) -> &'static str {
     match way {
         Reads::Log => "Never stale: it goes through the log, like a write.",
         Reads::Index => "Never stale: a majority confirms the leader first.",
@@ -28,7 +28,7 @@ pub struct Props {
 
 /// Draws the four ways to read.
 #[component]
-pub fn SideBySide(props: &Props) -> Html {
+pub fn ReadComparison(props: &Props) -> Html {
     let compare = props.send.reform(|event: SubmitEvent| {
         event.prevent_default();
         Msg::Compare
@@ -77,7 +77,7 @@ fn result_view(tried: &ReadResult) -> Html {
         <li key={way}>
             <div><b>{ way }</b><b>{ answer }</b></div>
             <div><small>{ format!("asks {}", tried.asked) }</small><small>{ format!("{} messages · {}", tried.messages, words::span(tried.took)) }</small></div>
-            <p><b>{ stale }</b>{ tried.failure.as_deref().unwrap_or(may_miss(tried.way)) }</p>
+            <p><b>{ stale }</b>{ tried.failure.as_deref().unwrap_or(describe_staleness(tried.way)) }</p>
         </li>
     }
 }

@@ -48,7 +48,7 @@ use crate::ui::view::ring::bar::bar;
 use crate::ui::view::ring::buttons::Buttons;
 use crate::ui::view::ring::gesture::Gesture;
 use crate::ui::view::ring::groups::Groups;
-use crate::ui::view::ring::handlers::{bar_action, double_click, keys, press};
+use crate::ui::view::ring::handlers::{bar_action, on_click, on_double_click, on_key_down};
 use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::scene::{Scene, SceneCache};
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
@@ -149,7 +149,7 @@ pub fn Ring(props: &Props) -> Html {
     let bubble = bubble
         .map(|(server, content)| html! { <Bubble scenery={scenery.clone()} {server}>{ content }</Bubble> });
     let groups = use_groups(props.parting, &scene);
-    use_first_server(&field, groups.is_some());
+    use_focus_first_server(&field, groups.is_some());
     let shown = OwnedStage { node: field.clone(), scene: scene.clone(), plan: plan.clone(), now: props.now };
     let mut touch = use_touch(&shown, &on_gesture(props), &props.grasp);
     let stroke = Rc::new(touch.grip.as_ref().map_or_else(Vec::new, |drag| drag.stroke().to_vec()));
@@ -184,19 +184,19 @@ pub fn Ring(props: &Props) -> Html {
     let calls: Vec<_> = clients.filter_map(|client| Some((client.id, client.open.as_ref()?.asked))).collect();
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
-            lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse)} groups={(*groups).clone()}
+            lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
             scenery={scenery.clone()} {wording} {calls} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
-                cards={scenery.layout.cards.clone()} picked={props.picked.clone()} press={press(props, &groups)} strike={double_click(props, &scene)} />
+                cards={scenery.layout.cards.clone()} picked={props.picked.clone()} press={on_click(props, &groups)} strike={on_double_click(props, &scene)} />
         </Picture>
     };
     html! {
         <div class="ring">
             <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"))} ref={field} onpointerdown={down} oncontextmenu={context} onpointermove={touch.moved} onpointerup={touch.up}
-                onpointercancel={touch.cancelled} onkeydown={keys(props, groups.as_ref())}>
+                onpointercancel={touch.cancelled} onkeydown={on_key_down(props, groups.as_ref())}>
                 { if size.width > 0.0 { picture } else { html! { <div></div> } } }
                 <div>{ for bubble }</div>
                 <div>{ for menu }</div>
@@ -260,7 +260,7 @@ fn use_groups(parting: bool, scene: &Scene) -> UseStateHandle<Option<Groups>> {
 
 /// Focuses the first server when grouping starts.
 #[hook]
-fn use_first_server(field: &NodeRef, parting: bool) {
+fn use_focus_first_server(field: &NodeRef, parting: bool) {
     let field = field.clone();
     use_effect_with(parting, move |parting| {
         let first = field
@@ -280,7 +280,7 @@ fn on_gesture(props: &Props) -> Callback<Gesture> {
 }
 
 /// Returns the server that this event elected, deposed or let commit.
-fn pulse(event: &Happened) -> Option<(ServerId, EventId)> {
+fn pulse_target(event: &Happened) -> Option<(ServerId, EventId)> {
     let turns = |note: &Note| {
         matches!(
             note,

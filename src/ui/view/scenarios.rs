@@ -6,7 +6,7 @@ use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::Dialog;
-use crate::ui::view::button::{button, sends};
+use crate::ui::view::button::{button, send_on_click};
 
 /// The scenarios of the first screen: those that the three buttons don't show anyway.
 const FEATURED: [&str; 3] = ["six-hour-outage", "stale-read", "slow-disk"];
@@ -54,7 +54,7 @@ pub(crate) fn Featured(props: &Props) -> Html {
 pub(crate) fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> Html {
     let card = |(scenario, (lines, discs)): (&'static Scenario, (&'static str, &[Disc]))| {
         html! {
-            <button class="scenario-card" onclick={sends(Msg::Runs(RunsMsg::Scenario(scenario.id)), send)}>
+            <button class="scenario-card" onclick={send_on_click(Msg::Runs(RunsMsg::Scenario(scenario.id)), send)}>
                 <svg viewBox="0 0 92 66" aria-hidden="true"><path d={lines} />{ for discs.iter().map(disc) }</svg>
                 <span><b>{ scenario.title }</b><small>{ scenario.text }{ " " }{ scenario.watch }</small></span>
             </button>

@@ -14,7 +14,7 @@ use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::playback::{Pace, SPEEDS};
-use crate::ui::view::button::{button, icon_button, sends};
+use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::transport::reels::Clock;
 
 #[derive(Properties, PartialEq)]
@@ -26,13 +26,13 @@ pub struct Props {
 
 /// Draws Play or Pause, and the buttons that step through time.
 #[component]
-pub fn Travel(props: &Props) -> Html {
+pub fn PlaybackButtons(props: &Props) -> Html {
     let send = &props.send;
     let (icon, word) = if props.playing { (icons::pause(), "Pause") } else { (icons::play(), "Play") };
     let class = classes!("btn", "play", if props.playing { "plain" } else { "primary" });
     html! {
         <>
-            <button {class} id="play" title={tooltip(word, &Msg::PlayOrPause)} onclick={sends(Msg::PlayOrPause, send)}>
+            <button {class} id="play" title={tooltip(word, &Msg::PlayOrPause)} onclick={send_on_click(Msg::PlayOrPause, send)}>
                 { icon }<span>{ word }</span>
             </button>
             <span class="stepper">
@@ -112,7 +112,7 @@ pub fn Actions(props: &ActionProps) -> Html {
     html! {
         <>
             { button("btn plain branch", &format!("Branch: {}", props.branch), Msg::Show(Dialog::Branches), send) }
-            <button class="btn plain set" title={props.next_set.title()} onclick={sends(Msg::Do(UserAction::SetX), send)}>
+            <button class="btn plain set" title={props.next_set.title()} onclick={send_on_click(Msg::Do(UserAction::SetX), send)}>
                 { props.next_set.statement().to_string() }
             </button>
         </>

@@ -50,11 +50,11 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
                 <h2>{ "Why?" }</h2>
                 <button class="btn plain square" aria-label="Close the answer" title={close} onclick={on_click(send, ExplainMsg::Close)}>{ icons::close() }</button>
             </header>
-            { for why.explanation.clone().map(|explanation| explained(&explanation.into(), send)) }
+            { for why.explanation.clone().map(|explanation| reason_view(&explanation.into(), send)) }
             <p class="asked" role="status">{ &why.sentence }</p>
-            { list("What led to it", &why.steps, why.earlier, why.event, send) }
+            { event_list("What led to it", &why.steps, why.earlier, why.event, send) }
             <p>{ begun.unwrap_or_default() }</p>
-            { list("What came together", &why.parts, 0, None, send) }
+            { event_list("What came together", &why.parts, 0, None, send) }
             { all_effects(news) }
             { rule_section(why.rule, &why.unruled, &why.beside, cluster, send) }
         </section>
@@ -62,17 +62,17 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
 }
 
 /// Draws the short answer for the whole cluster, with the way to the long one.
-pub(crate) fn short(reason: &Reason, send: &Callback<Msg>) -> Html {
+pub(crate) fn short_answer(reason: &Reason, send: &Callback<Msg>) -> Html {
     html! {
         <div class="short-answer" tabindex="-1" autofocus=true role="group" aria-labelledby="short-cause">
-            <div id="short-cause">{ explained(reason, send) }</div>
+            <div id="short-cause">{ reason_view(reason, send) }</div>
             { button("link-button", "Show the latest event, step by step", Msg::Ask(ExplainMsg::Told), send) }
         </div>
     }
 }
 
 /// Draws the cause, what follows from it, what helps, and the button that does it.
-pub(crate) fn explained(Reason { cause, follows, helps, remedy }: &Reason, send: &Callback<Msg>) -> Html {
+pub(crate) fn reason_view(Reason { cause, follows, helps, remedy }: &Reason, send: &Callback<Msg>) -> Html {
     let label = match &remedy[..] {
         [Statement::Heal(None)] => "Heal the network".to_string(),
         [Statement::Start(server)] => format!("Start {server} again"),
@@ -89,7 +89,7 @@ pub(crate) fn explained(Reason { cause, follows, helps, remedy }: &Reason, send:
 }
 
 /// Renders a list of events, each with a button that seeks to it.
-fn list(
+fn event_list(
     heading: &'static str,
     steps: &[Step],
     earlier: usize,
@@ -154,10 +154,10 @@ fn rule_section(
         <>
             <h3><span>{ "The rule" }</span><span>{ words::cited(rule) }</span></h3>
             <p class="rule"><b>{ rule.id() }</b>{ " " }{ sentence(rule.info().text) }</p>
-            <p>{ protects(rule) }</p>
+            <p>{ describe_protection(rule) }</p>
             <p class="code">{ "In the code " }<code>{ for code::function(rule).split_inclusive("::").map(|part| html! { <>{ part }<wbr /></> }) }</code></p>
             <p class="also">{ also }</p>
-            { what_if_not(rule, cluster, send) }
+            { what_if_button(rule, cluster, send) }
         </>
     }
 }
@@ -167,7 +167,7 @@ fn sentence(text: &str) -> String {
 }
 
 /// Describes what a rule protects, or what goes wrong without it.
-pub fn protects(rule: Rule) -> String {
+pub fn describe_protection(rule: Rule) -> String {
     let Some(breaks) = rule.info().breaks else { return "It cannot be switched off.".into() };
     match Invariant::named(breaks) {
         Some(invariant) => format!("It protects {}.", invariant.name()),
@@ -176,7 +176,7 @@ pub fn protects(rule: Rule) -> String {
     }
 }
 
-fn what_if_not(rule: Rule, cluster: &Cluster, send: &Callback<Msg>) -> Html {
+fn what_if_button(rule: Rule, cluster: &Cluster, send: &Callback<Msg>) -> Html {
     if rule.info().breaks.is_none() {
         return html! {};
     }

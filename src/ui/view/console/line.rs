@@ -17,7 +17,7 @@ use crate::ui::state::msg::Msg;
 const MAX_ROWS: usize = 6;
 
 /// Renders the suggestions. They overlay the transcript, so that the layout does not shift.
-pub fn offers(console: &ConsoleState, send: &Callback<Msg>) -> Html {
+pub fn suggestion_list(console: &ConsoleState, send: &Callback<Msg>) -> Html {
     if !console.offers.are_open() {
         return html! { <ul key="offers" class="offers" id="offers" role="listbox" aria-label="Completions" hidden=true></ul> };
     }

@@ -38,7 +38,7 @@ impl PartialEq for Props {
 
 /// Draws a drop-down list for one setting.
 #[component]
-pub fn Choice(props: &Props) -> Html {
+pub fn SettingSelect(props: &Props) -> Html {
     let (info, current) = (props.info, props.value);
     let id = format!("set-{}", info.name);
     let mut options = options(info, props.counts);

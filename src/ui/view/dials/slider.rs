@@ -14,7 +14,7 @@ use crate::words::span;
 
 /// The kind of value that a slider sets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scale {
+pub enum ValueKind {
     /// A duration in microseconds.
     Span,
     /// A range of times.
@@ -24,15 +24,15 @@ pub enum Scale {
 }
 
 /// All dials, in reading order.
-pub const SLIDERS: &[(&str, Scale)] = &[
-    ("latency", Scale::Range),
-    ("loss", Scale::Share),
-    ("duplicate", Scale::Share),
-    ("election-timeout", Scale::Range),
-    ("heartbeat", Scale::Span),
-    ("fsync", Scale::Range),
-    ("clock-drift", Scale::Share),
-    ("client-timeout", Scale::Span),
+pub const SLIDERS: &[(&str, ValueKind)] = &[
+    ("latency", ValueKind::Range),
+    ("loss", ValueKind::Share),
+    ("duplicate", ValueKind::Share),
+    ("election-timeout", ValueKind::Range),
+    ("heartbeat", ValueKind::Span),
+    ("fsync", ValueKind::Range),
+    ("clock-drift", ValueKind::Share),
+    ("client-timeout", ValueKind::Span),
 ];
 
 /// Slider positions for durations, in microseconds.
@@ -47,31 +47,31 @@ const SHARES: &[u64] = &[
     400_000, 500_000, 600_000, 700_000, 800_000, 900_000, 1_000_000,
 ];
 
-impl Scale {
+impl ValueKind {
     /// Returns the slider positions that the setting allows.
     fn stops(self, info: &SettingInfo) -> Vec<u64> {
-        let all = if self == Scale::Share { SHARES } else { TIMES };
+        let all = if self == ValueKind::Share { SHARES } else { TIMES };
         all.iter().copied().filter(|stop| info.with_bounds(*stop, *stop).is_some()).collect()
     }
 
     /// Returns the size and symbol of the number field's unit.
     fn unit(self) -> (u64, &'static str) {
         match self {
-            Scale::Share => (10_000, "%"),
-            Scale::Span | Scale::Range => (1_000, "ms"),
+            ValueKind::Share => (10_000, "%"),
+            ValueKind::Span | ValueKind::Range => (1_000, "ms"),
         }
     }
 
     fn format_value(self, parts: u64) -> String {
         match self {
-            Scale::Share => format!("{}%", parts as f64 / 10_000.0),
-            Scale::Span | Scale::Range => span(Micros(parts)),
+            ValueKind::Share => format!("{}%", parts as f64 / 10_000.0),
+            ValueKind::Span | ValueKind::Range => span(Micros(parts)),
         }
     }
 }
 
 /// Returns both ends of a range, or a single value twice.
-fn ends(setting: Setting) -> (u64, u64) {
+fn range_bounds(setting: Setting) -> (u64, u64) {
     match setting {
         Setting::ElectionTimeout(low, high) | Setting::Latency(low, high) | Setting::Fsync(low, high) => {
             (low.0, high.0)
@@ -104,7 +104,7 @@ enum End {
 #[derive(Properties)]
 pub struct Props {
     pub info: &'static SettingInfo,
-    pub turn: Scale,
+    pub turn: ValueKind,
     pub value: Setting,
     pub send: Callback<Msg>,
 }
@@ -120,10 +120,10 @@ impl PartialEq for Props {
 pub fn Slider(props: &Props) -> Html {
     let preview = use_state(|| None::<(u64, u64)>);
     let (info, turn) = (props.info, props.turn);
-    let set = ends(props.value);
+    let set = range_bounds(props.value);
     let shown = preview.unwrap_or(set);
     let (_, value) = &printed(info.with_bounds(shown.0, shown.1).unwrap_or(props.value));
-    let which: &[End] = if turn == Scale::Range { &[End::Low, End::High] } else { &[End::Only] };
+    let which: &[End] = if turn == ValueKind::Range { &[End::Low, End::High] } else { &[End::Only] };
     html! {
         <div class="dial" role="group" aria-label={info.name}>
             <div class="dial-head"><b>{ info.name }</b><output>{ value }</output></div>
@@ -154,8 +154,8 @@ impl EndControls<'_> {
         html! {
             <div class="dial-end" key={word}>
                 <span aria-hidden="true">{ word }</span>
-                { self.range(parts, &label) }
-                { self.number(parts, &label) }
+                { self.range_input(parts, &label) }
+                { self.number_input(parts, &label) }
             </div>
         }
     }
@@ -173,7 +173,7 @@ impl EndControls<'_> {
         })
     }
 
-    fn range(&self, parts: u64, label: &str) -> Html {
+    fn range_input(&self, parts: u64, label: &str) -> Html {
         let EndControls { end, set, .. } = *self;
         let turn = self.props.turn;
         let stops = turn.stops(self.props.info);
@@ -210,7 +210,7 @@ impl EndControls<'_> {
         }
     }
 
-    fn number(&self, parts: u64, label: &str) -> Html {
+    fn number_input(&self, parts: u64, label: &str) -> Html {
         let (say, (unit, sign)) = (self.setter(), self.props.turn.unit());
         let typed = Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
@@ -218,19 +218,19 @@ impl EndControls<'_> {
             match number.is_finite() && number >= 0.0 {
                 // Round to a microsecond or a part per million.
                 true => say.emit((number * unit as f64).round() as u64),
-                false => field.set_value(&in_unit(parts, unit)),
+                false => field.set_value(&format_in_unit(parts, unit)),
             }
         });
         html! {
             <>
-                <input type="number" min="0" step="any" value={in_unit(parts, unit)} aria-label={format!("{label} in {sign}")} onchange={typed} />
+                <input type="number" min="0" step="any" value={format_in_unit(parts, unit)} aria-label={format!("{label} in {sign}")} onchange={typed} />
                 <span aria-hidden="true">{ sign }</span>
             </>
         }
     }
 }
 
-fn in_unit(parts: u64, unit: u64) -> String {
+fn format_in_unit(parts: u64, unit: u64) -> String {
     (parts as f64 / unit as f64).to_string()
 }
 
@@ -250,7 +250,7 @@ mod tests {
         for (name, turn) in SLIDERS {
             for stop in turn.stops(info(name)) {
                 let made = info(name).with_bounds(stop, stop).unwrap_or_else(|| panic!("{name} at {stop}"));
-                assert_eq!(ends(made), (stop, stop), "{name}");
+                assert_eq!(range_bounds(made), (stop, stop), "{name}");
                 assert!(crate::script::parse_line(&format!("set {made}")).is_ok(), "{made}");
             }
         }
@@ -260,7 +260,7 @@ mod tests {
     fn every_dial_begins_at_a_stop() {
         let settings = Settings::default();
         for (name, turn) in SLIDERS {
-            let (low, high) = ends(value(&settings, name));
+            let (low, high) = range_bounds(value(&settings, name));
             let stops = turn.stops(info(name));
             for end in [low, high] {
                 assert_eq!(stops[position_for(&stops, end)], end, "{name}");

@@ -13,7 +13,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn Parting(props: &Props) -> Html {
+pub fn PartitionEditor(props: &Props) -> Html {
     let groups = {
         let ids = props.ids.clone();
         use_state(move || Groups::new(&ids))

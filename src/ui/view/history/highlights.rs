@@ -35,7 +35,7 @@ pub fn collect(model: &Model) -> Highlights {
     let visible = margins.left - window.shift()..=window.width - margins.right - window.shift();
     if let Some(asked) = &model.asked {
         let steps = asked.why.steps.iter();
-        linked.chain = steps.filter_map(|step| place(window, find(model, step.event)?)).collect();
+        linked.chain = steps.filter_map(|step| event_position(window, find(model, step.event)?)).collect();
     }
     for selection in [model.selection, model.pointed].into_iter().flatten() {
         match selection {
@@ -67,7 +67,7 @@ pub fn collect(model: &Model) -> Highlights {
 impl Highlights {
     fn add_event(&mut self, window: &Window, event: Option<&Event>) {
         let Some(event) = event else { return };
-        self.spots.extend(place(window, event));
+        self.spots.extend(event_position(window, event));
         if let Trigger::Arrival(packet) = &event.trigger {
             let ends = [y(window, packet.from), y(window, packet.to)];
             if let [Some(from), Some(to)] = ends {
@@ -86,7 +86,7 @@ fn find(model: &Model, id: EventId) -> Option<&Event> {
 }
 
 /// Returns an event's coordinates, or `None` if it belongs to no lane.
-fn place(window: &Window, event: &Event) -> Option<(f64, f64)> {
+fn event_position(window: &Window, event: &Event) -> Option<(f64, f64)> {
     Some((x(window, event.at), y(window, lane_of(event)?)?))
 }
 

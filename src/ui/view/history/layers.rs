@@ -6,7 +6,7 @@ use crate::raft::Term;
 use crate::recording::timeline::lanes;
 use crate::ui::base::term::hue;
 use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, Picture, Row};
-use crate::ui::view::history::Shared;
+use crate::ui::view::history::SharedPicture;
 
 /// Half the height a lane needs for a term number, in character widths.
 const MIN_LABELLED_HALF_HEIGHT: f64 = 0.6;
@@ -15,12 +15,12 @@ const MIN_OUTLINED_HALF_HEIGHT: f64 = 2.0;
 
 /// Properties of a layer that depends only on the picture.
 #[derive(Properties, PartialEq)]
-pub(crate) struct Part {
-    pub picture: Shared,
+pub(crate) struct LayerProps {
+    pub picture: SharedPicture,
 }
 
 #[component]
-pub(crate) fn LaneLabels(part: &Part) -> Html {
+pub(crate) fn LaneLabels(part: &LayerProps) -> Html {
     let Picture { rows, clients, columns, .. } = &*part.picture.0;
     let servers = rows.iter().map(|row| (row.server.to_string(), row.y));
     let lanes = servers.chain(clients.iter().map(|row| (row.client.to_string(), row.y)));
@@ -38,13 +38,13 @@ pub(crate) fn LaneLabels(part: &Part) -> Html {
 }
 
 #[component]
-pub(crate) fn Ruler(part: &Part) -> Html {
+pub(crate) fn Ruler(part: &LayerProps) -> Html {
     let picture = &part.picture.0;
     html! { <g>{ for picture.ticks.iter().map(|(x, text)| tick(*x, text, picture.bottom)) }</g> }
 }
 
 #[component]
-pub(crate) fn Past(part: &Part) -> Html {
+pub(crate) fn PastLayer(part: &LayerProps) -> Html {
     let picture = &part.picture.0;
     let flights = &picture.flights;
     // Routine messages go beneath the lanes unless the view is zoomed in.
@@ -60,15 +60,15 @@ pub(crate) fn Past(part: &Part) -> Html {
             <path class="flight lost" d={flights.lost.clone()} />
             <g>{ for picture.rows.iter().map(|row| term_labels(row, picture)) }</g>
             <path class="commits" d={picture.commits.clone()} />
-            <g>{ for picture.rows.iter().map(marks) }</g>
-            <g>{ for picture.clients.iter().map(|row| calls(row, picture)) }</g>
+            <g>{ for picture.rows.iter().map(crowns_and_crashes) }</g>
+            <g>{ for picture.clients.iter().map(|row| call_bars(row, picture)) }</g>
             <path class="violated" d={picture.broken.iter().map(|x| format!("M{x} 22V{}M{} 12l8 8m0 -8l-8 8", picture.floor, x - 4.0)).collect::<String>()} />
         </g>
     }
 }
 
 #[component]
-pub(crate) fn Ahead(part: &Part) -> Html {
+pub(crate) fn FutureLayer(part: &LayerProps) -> Html {
     let picture = &part.picture.0;
     html! { <g>{ for picture.rows.iter().map(|row| future_lane(row, picture.known)) }{ for picture.rows.iter().map(timeout_flag) }</g> }
 }
@@ -165,7 +165,7 @@ fn future_lane(row: &Row, until: f64) -> Html {
 }
 
 /// Renders crowns and crashes. They have no Yew keys, because two of them can happen at the same time.
-fn marks(row: &Row) -> Html {
+fn crowns_and_crashes(row: &Row) -> Html {
     let crown = |x: &f64| {
         let to = format!("translate({x} {})", row.y - row.half - 1.0);
         html! { <path class="solid" transform={to} d="M-7 0V-8L-3-4L0-9L3-4L7-8V0Z" /> }
@@ -183,7 +183,7 @@ fn marks(row: &Row) -> Html {
 }
 
 /// Renders a client's operations as bars from call to answer.
-fn calls(row: &ClientRow, Picture { left, letter, .. }: &Picture) -> Html {
+fn call_bars(row: &ClientRow, Picture { left, letter, .. }: &Picture) -> Html {
     let (top, height) = (row.y - row.half, 2.0 * row.half);
     let bar = |call: &CallBar| {
         let (width, class) = (call.to - call.from, call.end.class());

@@ -31,14 +31,14 @@ fn pointer_y(event: &MouseEvent) -> f64 {
 /// The position of a press, and the history's left edge at that time. Measuring the edge on every move would
 /// force a layout.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Pressed {
+pub(crate) struct PressOrigin {
     left: f64,
     at: (f64, f64),
 }
 
-pub(crate) type Press = Rc<RefCell<Pressed>>;
+pub(crate) type SharedPressOrigin = Rc<RefCell<PressOrigin>>;
 
-pub(crate) fn on_pointer_down(props: &Props, press: &Press) -> Callback<PointerEvent> {
+pub(crate) fn on_pointer_down(props: &Props, press: &SharedPressOrigin) -> Callback<PointerEvent> {
     let press = press.clone();
     props.send.reform(move |event: PointerEvent| {
         if let Some(history) = history_element(&event) {
@@ -47,12 +47,12 @@ pub(crate) fn on_pointer_down(props: &Props, press: &Press) -> Callback<PointerE
         }
         let (x, y) = (pointer_x(&event), pointer_y(&event));
         let at = (f64::from(event.client_x()), f64::from(event.client_y()));
-        *press.borrow_mut() = Pressed { left: at.0 - x, at };
+        *press.borrow_mut() = PressOrigin { left: at.0 - x, at };
         Msg::Grab { x, y }
     })
 }
 
-pub(crate) fn on_pointer_move(props: &Props, press: &Press) -> Callback<PointerEvent> {
+pub(crate) fn on_pointer_move(props: &Props, press: &SharedPressOrigin) -> Callback<PointerEvent> {
     let (send, press) = (props.send.clone(), press.clone());
     Callback::from(move |event: PointerEvent| {
         if event.buttons() & 1 == 1 {
@@ -64,7 +64,7 @@ pub(crate) fn on_pointer_move(props: &Props, press: &Press) -> Callback<PointerE
 }
 
 /// Ends a press. It is cancelled if the pointer left the history vertically or the browser took it over.
-pub(crate) fn on_pointer_up(props: &Props, press: &Press) -> Callback<PointerEvent> {
+pub(crate) fn on_pointer_up(props: &Props, press: &SharedPressOrigin) -> Callback<PointerEvent> {
     let press = press.clone();
     props.send.reform(move |event: PointerEvent| {
         let (x, y) = press.borrow().at;

@@ -27,7 +27,7 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     match model.screen.panel {
         Panel::History => {
             let servers: Vec<ServerId> = model.player.timeline().lanes.keys().copied().collect();
-            html! { <Sheet key="upright" rows={model.upright.rows.clone()} {servers} due={words::no_leader(&model.frame.cluster)} send={send.clone()} /> }
+            html! { <VerticalHistoryPanel key="upright" rows={model.upright.rows.clone()} {servers} due={words::no_leader(&model.frame.cluster)} send={send.clone()} /> }
         }
         _ => Html::default(),
     }
@@ -45,7 +45,7 @@ pub struct Props {
 
 /// The panel that holds the vertical history.
 #[component]
-pub fn Sheet(props: &Props) -> Html {
+pub fn VerticalHistoryPanel(props: &Props) -> Html {
     let follow = use_auto_scroll(Axis::Down, props.rows.clone(), Callback::noop());
     let lane = if props.servers.len() > MAX_FULL_WIDTH_LANES {
         LANE_WIDTH * MAX_FULL_WIDTH_LANES as f64 / props.servers.len() as f64

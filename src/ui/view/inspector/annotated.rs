@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::sim::packet::{Body, Packet};
 use crate::ui::view::inspector::octets::fixed::fixed_parts;
-use crate::ui::view::inspector::octets::{Part, parts};
+use crate::ui::view::inspector::octets::{AnnotatedBytes, parts};
 use crate::ui::view::inspector::packet::fields;
 
 #[derive(Properties, PartialEq)]
@@ -20,7 +20,7 @@ type Highlight = UseStateHandle<Option<String>>;
 
 /// Renders a message's fields, with its bytes below them.
 #[component]
-pub fn Annotated(props: &Props) -> Html {
+pub fn AnnotatedMessage(props: &Props) -> Html {
     let highlight: Highlight = use_state(|| None);
     let packet = &*props.packet;
     let what =
@@ -55,8 +55,8 @@ fn field((name, value): (&'static str, String), highlight: &Highlight) -> Html {
     }
 }
 
-fn byte_rows(parts: &[Part], highlight: &Highlight) -> Html {
-    let part = |(place, part): (usize, &Part)| {
+fn byte_rows(parts: &[AnnotatedBytes], highlight: &Highlight) -> Html {
+    let part = |(place, part): (usize, &AnnotatedBytes)| {
         let hex: Vec<String> = part.bytes.iter().map(|byte| format!("{byte:02x}")).collect();
         let class = is_highlighted(&part.field, highlight).then_some("marked");
         let (on, off) = (set_highlight(&*part.field, highlight), set_highlight(None, highlight));

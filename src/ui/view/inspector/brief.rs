@@ -25,7 +25,7 @@ pub(super) fn view(
                 if is_up { { button("btn", if machine.paused { "Resume it" } else { "Pause it" }, Msg::Do(UserAction::PauseOrResume), send) } }
             </div>
             <p>{ &portrait.text }</p>
-            { for portrait.trouble.iter().map(|trouble| why::explained(trouble, send)) }
+            { for portrait.trouble.iter().map(|trouble| why::reason_view(trouble, send)) }
             <button class="link-button" onclick={show_all}>{ "All values and actions" }</button>
         </div>
     }

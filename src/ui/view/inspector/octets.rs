@@ -11,7 +11,7 @@ use crate::store::{Command, Report, Response};
 
 /// A range of bytes that encodes one value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct AnnotatedBytes {
     /// The message field that these bytes belong to.
     pub field: String,
     pub name: String,
@@ -21,7 +21,7 @@ pub struct Part {
 }
 
 /// Encodes a message and annotates its bytes.
-pub fn parts(packet: &Packet) -> Vec<Part> {
+pub fn parts(packet: &Packet) -> Vec<AnnotatedBytes> {
     let bytes = encode(&packet.body);
     let mut annotator = Annotator { bytes: &bytes, parts: Vec::new(), field: None };
     annotator.byte("version", "1");
@@ -39,7 +39,7 @@ pub fn parts(packet: &Packet) -> Vec<Part> {
 /// A cursor over the remaining bytes, with the parts read so far.
 struct Annotator<'a> {
     bytes: &'a [u8],
-    parts: Vec<Part>,
+    parts: Vec<AnnotatedBytes>,
     /// The field that new parts belong to, or `None` to derive it from each part's name.
     field: Option<&'static str>,
 }
@@ -49,7 +49,12 @@ impl Annotator<'_> {
         let (bytes, rest) = self.bytes.split_at(length.min(self.bytes.len()));
         let base_name = name.split([',', '?']).next().unwrap_or(name);
         let field = self.field.unwrap_or(base_name).to_string();
-        self.parts.push(Part { field, name: name.into(), value: value(bytes), bytes: bytes.to_vec() });
+        self.parts.push(AnnotatedBytes {
+            field,
+            name: name.into(),
+            value: value(bytes),
+            bytes: bytes.to_vec(),
+        });
         self.bytes = rest;
     }
 
@@ -297,7 +302,7 @@ impl Annotator<'_> {
     }
 
     /// Returns the parts. Unread bytes become a final part named "rest".
-    fn finish(mut self) -> Vec<Part> {
+    fn finish(mut self) -> Vec<AnnotatedBytes> {
         if !self.bytes.is_empty() {
             self.annotate("rest", self.bytes.len(), printable);
         }

@@ -10,7 +10,7 @@ use crate::ui::base::clock;
 use crate::ui::state::keys::tooltip;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::zone::Zone;
-use crate::ui::view::inspector::annotated::Annotated;
+use crate::ui::view::inspector::annotated::AnnotatedMessage;
 use crate::words;
 
 /// Renders a message's details and action buttons.
@@ -23,7 +23,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
                 <p>{ format!("{} → {}, {}", packet.from, packet.to, words::contents(packet)) }</p>
                 <h3><span>{ "Timing" }</span></h3>
                 <dl class="fields">{ for timing(flight).into_iter().map(field) }</dl>
-                <Annotated packet={flight.packet.clone()} />
+                <AnnotatedMessage packet={flight.packet.clone()} />
                 <p>{ "Selecting a message pauses the run. Press Space to continue, or M for the next message." }</p>
             </div>
             { actions(flight, send) }

@@ -29,9 +29,9 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
         <>
             <div class="inspector" key={id.to_string()}>
                 <h2>{ id.to_string() }{ " " }<span>{ words::role_in(cluster, id) }</span></h2>
-                { persistent(id, machine, send) }
+                { persistent_state(id, machine, send) }
                 { pending_writes(cluster, machine) }
-                <div>{ for running.map(|host| volatile(&host.server, send)) }</div>
+                <div>{ for running.map(|host| volatile_state(&host.server, send)) }</div>
                 <div>{ for running.and_then(|host| role_state(&host.server)) }</div>
                 { links(cluster, id, send) }
                 <h3><span>{ "Clock and disk" }</span></h3>
@@ -45,7 +45,7 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
 }
 
 /// Renders Figure 2's persistent state. Where memory and disk differ, both values are shown.
-fn persistent(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
+fn persistent_state(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
     let disk = &machine.disk.durable;
     let memory = machine.host.as_ref().map(|host| &host.server);
     let same = memory.is_none_or(|server| {
@@ -66,7 +66,7 @@ fn persistent(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
             Subject::Vote(id),
             memory_and_disk(memory.map(|s| s.voted_for), disk.voted_for, |vote| server_or_dash(*vote)),
         ),
-        ("log[]", Subject::Log(id), log(memory, disk)),
+        ("log[]", Subject::Log(id), describe_log(memory, disk)),
     ];
     html! {
         <>
@@ -82,8 +82,12 @@ fn pending_writes(cluster: &Cluster, machine: &Machine) -> Html {
         let left = if write.done > cluster.now { write.done - cluster.now } else { Micros(0) };
         (describe_write(&write.write), format!("{} left", words::span(left)))
     });
-    let held =
-        machine.host.iter().flat_map(|host| host.held_back()).filter_map(held_back).collect::<Vec<_>>();
+    let held = machine
+        .host
+        .iter()
+        .flat_map(|host| host.held_back())
+        .filter_map(describe_held_effect)
+        .collect::<Vec<_>>();
     let list = |heading: &'static str, rows: Vec<(String, String)>| match rows.is_empty() {
         true => html! {},
         false => html! {
@@ -111,7 +115,7 @@ fn describe_write(write: &Write) -> String {
 }
 
 /// Returns the name and target of an effect that is waiting for the disk.
-fn held_back(effect: &Effect) -> Option<(String, String)> {
+fn describe_held_effect(effect: &Effect) -> Option<(String, String)> {
     Some(match effect {
         Effect::Send { to, message, .. } => (message.kind().to_string(), format!("to {to}")),
         Effect::Apply { index, .. } => ("apply".into(), format!("entry {index}")),
@@ -144,31 +148,31 @@ fn server_or_dash(vote: Option<ServerId>) -> String {
     vote.map_or("–".into(), |id| id.to_string())
 }
 
-fn log(memory: Option<&Server>, disk: &Durable) -> String {
+fn describe_log(memory: Option<&Server>, disk: &Durable) -> String {
     match memory {
-        Some(server) if server.log != disk.log && count(&server.log) == count(&disk.log) => {
-            format!("{}, not yet on disk", entries(&server.log))
+        Some(server) if server.log != disk.log && entry_count(&server.log) == entry_count(&disk.log) => {
+            format!("{}, not yet on disk", describe_entries(&server.log))
         }
         Some(server) if server.log != disk.log => {
-            format!("{} / {} entries", count(&server.log), count(&disk.log))
+            format!("{} / {} entries", entry_count(&server.log), entry_count(&disk.log))
         }
-        _ => entries(&disk.log),
+        _ => describe_entries(&disk.log),
     }
 }
 
-fn count(log: &Log) -> u64 {
+fn entry_count(log: &Log) -> u64 {
     log.last_index().0 - log.prefix.index.0
 }
 
-fn entries(log: &Log) -> String {
+fn describe_entries(log: &Log) -> String {
     let after = if log.prefix.index.0 > 0 { format!(" after {}", log.prefix.index) } else { String::new() };
-    match count(log) {
+    match entry_count(log) {
         1 => format!("1 entry{after}"),
         n => format!("{n} entries{after}"),
     }
 }
 
-fn volatile(server: &Server, send: &Callback<Msg>) -> Html {
+fn volatile_state(server: &Server, send: &Callback<Msg>) -> Html {
     let voters: Vec<String> = server.configuration().voters.iter().map(ServerId::to_string).collect();
     let learners: Vec<String> = server.configuration().learners.iter().map(ServerId::to_string).collect();
     let fields = [

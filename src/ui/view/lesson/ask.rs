@@ -7,11 +7,12 @@ use crate::ui::state::lesson::data::{AnswerMethod, Ask, Choice};
 use crate::ui::state::lesson::place::{AnswerState, StepState};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::lesson::{VERDICT, button, prose};
+use crate::ui::view::lesson::{VERDICT_ID, button, prose};
 
 /// Draws the question's card.
 pub fn view(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Html {
-    let choices = ask.choices.iter().enumerate().map(|(place, choice)| option(choice, place, at, send));
+    let choices =
+        ask.choices.iter().enumerate().map(|(place, choice)| choice_button(choice, place, at, send));
     let answers = match ask.by {
         AnswerMethod::Number => {
             html! { <NumberField is_open={at.answer == AnswerState::Open} send={send.clone()} /> }
@@ -29,7 +30,7 @@ pub fn view(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> H
             <div class="asked">{ prose(&ask.html) }</div>
             if ask.by == AnswerMethod::Server { <p class="how">{ "Press the server in the picture, or answer here." }</p> }
             { answers }
-            <div class="verdict-of" id={VERDICT}>{ verdict(ask, at, showing, send) }</div>
+            <div class="verdict-of" id={VERDICT_ID}>{ verdict(ask, at, showing, send) }</div>
         </div>
     }
 }
@@ -94,7 +95,7 @@ fn NumberField(props: &NumberFieldProps) -> Html {
     }
 }
 
-fn option(choice: &Choice, place: usize, at: &StepState, send: &Callback<Msg>) -> Html {
+fn choice_button(choice: &Choice, place: usize, at: &StepState, send: &Callback<Msg>) -> Html {
     let (chosen, happened) = match &at.answer {
         AnswerState::Open => (None, None),
         AnswerState::Given(chosen) => (*chosen, None),
@@ -131,7 +132,7 @@ fn verdict(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Ht
         AnswerState::Told(chosen, happened) => html! {
             <>
                 { guess_feedback(ask, at, *chosen, happened, send) }
-                { for true_choices(ask, happened).map(|choice| right(ask.by, choice)) }
+                { for true_choices(ask, happened).map(|choice| correct_answer_view(ask.by, choice)) }
                 <p class="row">{ button(send, "quiet", "Try it again", LessonMsg::Again) }</p>
             </>
         },
@@ -139,7 +140,7 @@ fn verdict(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Ht
 }
 
 /// The first sentence of the feedback on a wrong answer.
-const WRONG: &str = "Not this time. Here's what happened.";
+const WRONG_ANSWER_TEXT: &str = "Not this time. Here's what happened.";
 
 /// Draws whether the guess was right, and if not, why.
 fn guess_feedback(
@@ -150,7 +151,7 @@ fn guess_feedback(
     send: &Callback<Msg>,
 ) -> Html {
     let Some(choice) = chosen.and_then(|chosen| ask.choices.get(chosen)) else {
-        return html! { if at.is_answered_freely() { <p><b>{ WRONG }</b></p> } };
+        return html! { if at.is_answered_freely() { <p><b>{ WRONG_ANSWER_TEXT }</b></p> } };
     };
     if true_choices(ask, happened).any(|came| came == choice) {
         return html! { <p><b>{ "Yes! That's what happened." }</b></p> };
@@ -160,7 +161,7 @@ fn guess_feedback(
     });
     html! {
         <>
-            <p><b>{ WRONG }</b></p>
+            <p><b>{ WRONG_ANSWER_TEXT }</b></p>
             { for choice.why.iter().map(|why| prose(&format!("<p>✕ {why}</p>"))) }
             <p class="row">{ believed }</p>
         </>
@@ -173,7 +174,7 @@ fn true_choices<'a>(ask: &'a Ask, happened: &'a [bool]) -> impl Iterator<Item = 
 }
 
 /// Draws what happened, and why. If the choices are shown, only screen readers need the right one repeated.
-fn right(by: AnswerMethod, choice: &Choice) -> Html {
+fn correct_answer_view(by: AnswerMethod, choice: &Choice) -> Html {
     let (answer, why) = (&choice.html, choice.why.as_deref().unwrap_or_default());
     prose(&match by {
         AnswerMethod::Number | AnswerMethod::Servers => {

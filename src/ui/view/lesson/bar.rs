@@ -10,7 +10,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::button;
 
 /// Draws the name of what is open, the button that closes it, and a lesson's steps.
-pub fn top(learning: &LessonState, send: &Callback<Msg>) -> Html {
+pub fn top_bar(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let lesson = learning.lesson.as_ref().filter(|_| !learning.is_review);
     let list = send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::List));
     let leave = send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::Leave));
@@ -30,8 +30,8 @@ pub fn top(learning: &LessonState, send: &Callback<Msg>) -> Html {
             }
             <button class="btn plain leave" aria-label="All lessons" onclick={leave}><span>{ "All lessons" }</span></button>
             if let Some(lesson) = lesson {
-                <ol class="dots">{ for (0..lesson.steps.len()).map(|place| dot(learning, lesson, place)) }</ol>
-                if learning.listed { { titles(learning, lesson) } }
+                <ol class="dots">{ for (0..lesson.steps.len()).map(|place| step_dot(learning, lesson, place)) }</ol>
+                if learning.listed { { step_titles(learning, lesson) } }
             }
         </div>
     }
@@ -99,11 +99,11 @@ fn take_over_button(learning: &LessonState, send: &Callback<Msg>) -> Html {
     html! { <button class="btn plain own" {title} onclick={press}>{ word }</button> }
 }
 
-fn link(lesson: &Lesson, place: usize) -> String {
+fn step_link(lesson: &Lesson, place: usize) -> String {
     Link::lesson(&lesson.id, Some(&lesson.steps[place].id)).fragment()
 }
 
-fn state(learning: &LessonState, lesson: &Lesson, place: usize) -> (&'static str, &'static str) {
+fn step_status(learning: &LessonState, lesson: &Lesson, place: usize) -> (&'static str, &'static str) {
     match learning.progress.of(&lesson.id, &lesson.steps[place].id) {
         None => ("", ""),
         Some(StepOutcome::Seen) => ("seen", ", seen"),
@@ -112,24 +112,24 @@ fn state(learning: &LessonState, lesson: &Lesson, place: usize) -> (&'static str
     }
 }
 
-fn dot(learning: &LessonState, lesson: &Lesson, place: usize) -> Html {
+fn step_dot(learning: &LessonState, lesson: &Lesson, place: usize) -> Html {
     let is_here = learning.at.step == place;
-    let (class, text) = state(learning, lesson, place);
+    let (class, text) = step_status(learning, lesson, place);
     let title = format!("Step {}: {}{text}", place + 1, lesson.steps[place].title);
     html! {
         <li key={place}>
-            <a {class} href={link(lesson, place)} aria-current={is_here.then_some("step")} aria-label={title.clone()} {title}></a>
+            <a {class} href={step_link(lesson, place)} aria-current={is_here.then_some("step")} aria-label={title.clone()} {title}></a>
         </li>
     }
 }
 
-fn titles(learning: &LessonState, lesson: &Lesson) -> Html {
+fn step_titles(learning: &LessonState, lesson: &Lesson) -> Html {
     let row = |place: usize| {
-        let (class, text) = state(learning, lesson, place);
+        let (class, text) = step_status(learning, lesson, place);
         let is_here = learning.at.step == place;
         html! {
             <li key={place}>
-                <a {class} href={link(lesson, place)} aria-current={is_here.then_some("step")}>
+                <a {class} href={step_link(lesson, place)} aria-current={is_here.then_some("step")}>
                     { &lesson.steps[place].title }<span class="out-of-sight">{ text }</span>
                 </a>
             </li>

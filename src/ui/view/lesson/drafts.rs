@@ -10,7 +10,7 @@ pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
     let leave = send.reform(|_: MouseEvent| Msg::Draft(PreviewMsg::Leave));
     html! {
         <section class="drafts" aria-label="Preview">
-            <p class="row"><b>{ format!("Preview of {}", drafts.name) }</b><span role="status">{ state(drafts) }</span>
+            <p class="row"><b>{ format!("Preview of {}", drafts.name) }</b><span role="status">{ status_text(drafts) }</span>
                 <button class="btn plain" onclick={leave}>{ "Back to the course" }</button></p>
             if let Some(notice) = &drafts.notice { <p>{ notice }</p> }
             if !drafts.faults.is_empty() { <ol>{ for drafts.faults.iter().map(fault) }</ol> }
@@ -18,7 +18,7 @@ pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn state(drafts: &LessonPreview) -> String {
+fn status_text(drafts: &LessonPreview) -> String {
     match (&drafts.trouble, drafts.faults.len()) {
         (Some(why), _) => format!("It cannot be read: {why}."),
         (None, 0) => "✓ Nothing is wrong. It is read again whenever you save.".into(),

@@ -16,7 +16,7 @@ use crate::ui::view::lesson::{button, drafts, review};
 /// Draws the list.
 pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
     match &learning.index {
-        LoadState::Here(index) => all(index, learning, send),
+        LoadState::Here(index) => course_list(index, learning, send),
         LoadState::Failed(why) => html! {
             <div class="lesson-text" role="alert">
                 <h2>{ "The lessons didn't load" }</h2>
@@ -30,7 +30,7 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn all(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
+fn course_list(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
     let progress = &learning.progress;
     let solved = index.challenges.iter().filter(|listed| progress.solution(&listed.id).is_some()).count();
     html! {

@@ -32,7 +32,7 @@ pub(super) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callbac
     };
     html! {
         <>
-            { bar::top(learning, send) }
+            { bar::top_bar(learning, send) }
             <div class="lesson-body lesson-text class-results">
                 <h2>{ "Check result codes" }</h2>
                 <p>{ "Paste a list, a mail or cells of a spreadsheet. Each code is played again here, and nothing leaves this browser." }</p>

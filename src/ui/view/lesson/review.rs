@@ -14,7 +14,7 @@ use crate::ui::view::lesson::prose;
 /// Draws the card for the first screen. Returns `None`, and loads nothing, for anyone without earlier progress.
 pub fn view(learning: &Rc<LessonState>, send: &Callback<Msg>) -> Option<Html> {
     let has_offers = learning.review_state.is_returning && !matches!(learning.index, LoadState::Failed(_));
-    has_offers.then(|| html! { <><Calendar send={send.clone()} />{ offers(learning, send) }</> })
+    has_offers.then(|| html! { <><DateReporter send={send.clone()} />{ offers(learning, send) }</> })
 }
 
 #[derive(Properties, PartialEq)]
@@ -24,7 +24,7 @@ pub(super) struct CalendarProps {
 
 /// Reports the date when it is mounted, and draws nothing.
 #[component]
-pub(super) fn Calendar(props: &CalendarProps) -> Html {
+pub(super) fn DateReporter(props: &CalendarProps) -> Html {
     let send = props.send.clone();
     use_effect_with((), move |()| send.emit(Msg::Learn(LessonMsg::Today(today()))));
     html! {}
@@ -34,7 +34,7 @@ pub(super) fn Calendar(props: &CalendarProps) -> Html {
 pub(super) fn offers(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let is_loaded =
         learning.review_state.candidates.is_empty() && matches!(learning.index, LoadState::Here(_));
-    let offers = [review(learning).or_else(|| next_step(learning)), daily(learning)];
+    let offers = [review_offer(learning).or_else(|| next_step(learning)), daily_offer(learning)];
     let draw = |Offer { label, text, learn }| {
         let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
         html! { <button onclick={press}><small>{ label }</small><b>{ text }</b></button> }
@@ -52,7 +52,7 @@ struct Offer {
     learn: LessonMsg,
 }
 
-fn review(learning: &LessonState) -> Option<Offer> {
+fn review_offer(learning: &LessonState) -> Option<Offer> {
     let review = learning.review_state.review.as_ref()?;
     let Part::Ask(ask) = &review.lesson.steps[review.step].part else { return None };
     // A button may hold neither paragraphs nor links.
@@ -74,7 +74,7 @@ fn next_step(learning: &LessonState) -> Option<Offer> {
     })
 }
 
-fn daily(learning: &LessonState) -> Option<Offer> {
+fn daily_offer(learning: &LessonState) -> Option<Offer> {
     let daily = learning.daily_challenge()?;
     let label = match learning.progress.solution(&daily.id) {
         Some(_) => "Today's rule: broken ✓",

@@ -14,7 +14,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::console::line::{self, CommandLine};
 use crate::ui::view::lesson::dial::Slider;
-use crate::ui::view::lesson::{Props, VERDICT, button, prose, run_line};
+use crate::ui::view::lesson::{Props, VERDICT_ID, button, prose, run_line};
 
 /// Draws the task's card.
 pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
@@ -27,11 +27,11 @@ pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
             if let Some(challenge) = challenge { <p class="facts">{ describe_limits(challenge, at.actions) }</p> }
             if let Some(dial) = &task.dial { <Slider dial={dial.clone()} is_reset={at.actions == 0} send={send.clone()} /> }
             <p class="row">{ time_buttons(task, challenge, send) }</p>
-            if !props.locks.has(Lock::Console) { { line(props) } }
-            <p class="row">{ help(task, at, props) }</p>
+            if !props.locks.has(Lock::Console) { { command_line(props) } }
+            <p class="row">{ help_buttons(task, at, props) }</p>
             if at.hints > 0 { <ol class="hints">{ for hints }</ol> }
             if at.solution != SolutionState::Closed { <pre>{ task.solution.trim_end() }</pre> }
-            <div class="verdict-of" id={VERDICT}>{ verdict(task, at, challenge, send) }</div>
+            <div class="verdict-of" id={VERDICT_ID}>{ verdict(task, at, challenge, send) }</div>
         </div>
     }
 }
@@ -64,12 +64,12 @@ fn unmet_goals(task: &Task, at: &StepState) -> Html {
 }
 
 /// Draws the command line and its latest output, so that typing doesn't need the console.
-fn line(props: &Props) -> Html {
+fn command_line(props: &Props) -> Html {
     let (talk, send) = (&props.talk, &props.send);
     let last = talk.lines.iter().skip(talk.lines.len().saturating_sub(MAX_OUTPUT_LINES));
     html! {
         <div class="task-line">
-            { line::offers(talk, send) }
+            { line::suggestion_list(talk, send) }
             <CommandLine input={talk.input.clone()} offered={talk.offers.are_open()} chosen={talk.offers.chosen} send={send.clone()} />
             <p class="usage" id="usage" data-quiet="">{ line::usage(talk) }</p>
             <div class="said">{ for last.enumerate().map(|(nth, line)| html! { <p data-quiet={(nth == 0).then_some("")}>{ line.to_string() }</p> }) }</div>
@@ -88,7 +88,7 @@ fn describe_limits(challenge: &Challenge, actions: usize) -> String {
 }
 
 /// Draws the buttons that help. One that can't be used now keeps its place and the focus.
-fn help(task: &Task, at: &StepState, props: &Props) -> Html {
+fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
     let (send, locks) = (&props.send, props.locks);
     let is_played = at.solution == SolutionState::Played;
     let solution = if at.solution == SolutionState::Closed { "Solution" } else { "Play the solution" };

@@ -20,7 +20,7 @@ const MAX_LETTERS: usize = 10;
 
 /// How much room a label gets.
 #[derive(Clone, Copy, PartialEq)]
-enum Fit {
+enum LabelFit {
     /// `x = 1`
     Spaced,
     /// `x=1`
@@ -56,27 +56,27 @@ pub fn LogRow(props: &Props) -> Html {
         None => (columns.hidden.0 > 0).then(|| html! { <td key="before"></td> }),
     };
     let fit = match columns.hidden {
-        (0, 0) if props.plain => Fit::Spaced,
-        (0, 0) => Fit::Compact,
-        _ => Fit::Cut,
+        (0, 0) if props.plain => LabelFit::Spaced,
+        (0, 0) => LabelFit::Compact,
+        _ => LabelFit::Cut,
     };
     let mut last_term = None;
     let cells = row.cells.iter().map(|cell| {
         // Scripts fill logs with no-ops. Only the first of a term is a leader's own.
         let first_of_term = |entry: &Stored| last_term.replace(entry.term) != Some(entry.term) && entry.payload == Payload::Noop;
-        let crowned = props.plain && cell.entry.as_ref().is_some_and(first_of_term);
+        let is_first_of_term = props.plain && cell.entry.as_ref().is_some_and(first_of_term);
         let chosen = *selection == Some(Selection::Entry(row.server, cell.index));
-        let beyond = cell.index > columns.needed;
-        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {beyond} {crowned} {fit} /> }
+        let is_padding = cell.index > columns.needed;
+        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {is_padding} {is_first_of_term} {fit} /> }
     });
     html! {
         <tr class={selection.is_some().then_some("chosen-row")}>
-            { for once(head(props)).chain(before).chain(cells) }
+            { for once(row_header(props)).chain(before).chain(cells) }
         </tr>
     }
 }
 
-fn head(props: &Props) -> Html {
+fn row_header(props: &Props) -> Html {
     let Props { row, role, send, .. } = props;
     let server = row.server;
     let select = send.reform(move |_: MouseEvent| Msg::Select(Some(Selection::Server(server))));
@@ -102,9 +102,9 @@ struct CellProps {
     server: ServerId,
     cell: Cell,
     chosen: bool,
-    beyond: bool,
-    crowned: bool,
-    fit: Fit,
+    is_padding: bool,
+    is_first_of_term: bool,
+    fit: LabelFit,
 }
 
 /// Draws one cell. It is a component so that unchanged cells are skipped.
@@ -114,14 +114,17 @@ fn LogCell(props: &CellProps) -> Html {
     match &cell.entry {
         Some(entry) => entry_cell(props, entry),
         None => html! {
-            <td class={props.beyond.then_some("beyond")} aria-label={format!("index {}, missing", cell.index)}>
-                <div class={classes!("entry", "missing", pointer_class(cell))}>{ marks(cell) }</div>
+            <td class={props.is_padding.then_some("beyond")} aria-label={format!("index {}, missing", cell.index)}>
+                <div class={classes!("entry", "missing", pointer_class(cell))}>{ index_markers(cell) }</div>
             </td>
         },
     }
 }
 
-fn entry_cell(CellProps { server, cell, chosen, fit, crowned, .. }: &CellProps, entry: &Stored) -> Html {
+fn entry_cell(
+    CellProps { server, cell, chosen, fit, is_first_of_term, .. }: &CellProps,
+    entry: &Stored,
+) -> Html {
     let place = format!("{server}:{}", cell.index);
     let description = AttrValue::from(describe_entry(cell.index, entry));
     let status = if entry.conflict { "conflict" } else { entry.status.name() };
@@ -137,7 +140,7 @@ fn entry_cell(CellProps { server, cell, chosen, fit, crowned, .. }: &CellProps, 
     html! {
         <td data-entry={place} data-term={entry.term.to_string()} data-status={status}
             aria-label={description.clone()} title={description}>
-            <div {class}><small>{ entry.term.to_string() }</small>{ if *crowned { crown() } else { label(&entry.payload, *fit) } }{ marks(cell) }</div>
+            <div {class}><small>{ entry.term.to_string() }</small>{ if *is_first_of_term { crown() } else { label(&entry.payload, *fit) } }{ index_markers(cell) }</div>
         </td>
     }
 }
@@ -146,7 +149,7 @@ fn pointer_class(cell: &Cell) -> Option<&'static str> {
     (cell.next || cell.matched).then_some("with-pointer")
 }
 
-fn marks(cell: &Cell) -> Html {
+fn index_markers(cell: &Cell) -> Html {
     html! {
         <>
             { for cell.next.then(|| html! { <i key="next" class="next"></i> }) }
@@ -155,12 +158,12 @@ fn marks(cell: &Cell) -> Html {
     }
 }
 
-fn label(payload: &Payload, fit: Fit) -> Html {
+fn label(payload: &Payload, fit: LabelFit) -> Html {
     let label = entry_label(payload);
     let label = match fit {
-        Fit::Spaced => label,
-        Fit::Compact => compact(&label),
-        Fit::Cut => text::cut(&compact(&label), MAX_LETTERS),
+        LabelFit::Spaced => label,
+        LabelFit::Compact => compact(&label),
+        LabelFit::Cut => text::cut(&compact(&label), MAX_LETTERS),
     };
     html! { <b>{ label }</b> }
 }

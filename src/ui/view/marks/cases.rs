@@ -156,7 +156,7 @@ pub const LOGS: &[Case] = &[
 
 impl Case {
     /// Returns the cluster after the script.
-    pub fn end(&self) -> Option<Cluster> {
+    pub fn final_cluster(&self) -> Option<Cluster> {
         Some(self.run_script()?.frame().cluster.clone())
     }
 
@@ -194,6 +194,14 @@ impl Case {
     }
 }
 
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Case {
+    pub fn end(&self) -> Option<Cluster> {
+        self.final_cluster()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -203,7 +211,7 @@ mod tests {
     #[test]
     fn every_case_runs() {
         for case in [SERVERS, LINKS, CLIENTS, LOGS].concat() {
-            assert!(case.end().is_some(), "{}: {}", case.name, case.script);
+            assert!(case.final_cluster().is_some(), "{}: {}", case.name, case.script);
         }
         for case in MESSAGES {
             assert!(case.message().is_some(), "{}", case.name);
@@ -214,7 +222,7 @@ mod tests {
     fn servers_are_in_the_states_they_are_shown_in() {
         let check = |name: &str, role: &str, state: &str| {
             let case = SERVERS.iter().find(|case| case.name == name).unwrap();
-            let scene = Scene::of(&case.end().unwrap(), &Scene::default());
+            let scene = Scene::of(&case.final_cluster().unwrap(), &Scene::default());
             let mark = scene.servers.iter().find(|mark| mark.id == ServerId(1)).unwrap();
             assert_eq!((mark.role_name(), mark.state_name()), (role, state), "{name}");
         };

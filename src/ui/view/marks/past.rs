@@ -38,7 +38,7 @@ pub struct Props {
 
 /// Draws a history that resizes but takes no input.
 #[component]
-pub fn Past(props: &Props) -> Html {
+pub fn SampleHistory(props: &Props) -> Html {
     let whole = props.whole;
     let model = use_state(|| RefCell::new(sample_run()));
     let again = use_force_update();

@@ -45,10 +45,10 @@ pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, action: &Callb
 /// Renders the buttons for the selected item.
 pub fn selection_buttons(scene: &Scene, selection: Option<Selection>, action: &Callback<BarAction>) -> Html {
     match selection {
-        Some(Selection::Server(id) | Selection::Entry(id, _)) => server(scene, id, action),
-        Some(Selection::Link(ends)) => link(scene, ends, action),
-        Some(Selection::Message(id)) => message(scene, id, action),
-        Some(Selection::Client(id)) => client(scene, id, action),
+        Some(Selection::Server(id) | Selection::Entry(id, _)) => server_buttons(scene, id, action),
+        Some(Selection::Link(ends)) => link_buttons(scene, ends, action),
+        Some(Selection::Message(id)) => message_buttons(scene, id, action),
+        Some(Selection::Client(id)) => client_buttons(scene, id, action),
         Some(Selection::Event(_)) | None => Html::default(),
     }
 }
@@ -73,7 +73,7 @@ fn partition_controls(groups: &Groups, action: &Callback<BarAction>) -> Html {
     }
 }
 
-fn server(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
+fn server_buttons(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
     let Some(mark) = scene.servers.iter().find(|mark| mark.id == id) else { return missing_selection() };
     let say = |word, can, statement| button(word, can, BarAction::Say(statement), action);
     let runs = mark.state == StateMark::Running;
@@ -90,13 +90,13 @@ fn server(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
             { if mark.state == StateMark::Paused { say("Resume", true, Statement::Resume(id)) } else { say("Pause", runs, Statement::Pause(id)) } }
             { say("Wipe disk", mark.state == StateMark::Crashed, Statement::Wipe(id)) }
             { say("Isolate", true, Statement::Partition(vec![vec![id], others])) }
-            { links_of(scene, id, action) }
+            { link_select(scene, id, action) }
         </>
     }
 }
 
 /// Renders a drop-down list of a server's links, which is easier to use than clicking a line.
-fn links_of(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
+fn link_select(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
     let ids: Vec<ServerId> = scene.server_ids().into_iter().filter(|other| *other != id).collect();
     let choices = ids.clone();
     let choose = action.reform(move |event: Event| {
@@ -112,7 +112,7 @@ fn links_of(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
     }
 }
 
-fn link(scene: &Scene, ends: Ends, action: &Callback<BarAction>) -> Html {
+fn link_buttons(scene: &Scene, ends: Ends, action: &Callback<BarAction>) -> Html {
     let (a, b) = (ends.from, ends.to);
     let cut = |from: Party, to: Party| {
         scene
@@ -133,7 +133,7 @@ fn link(scene: &Scene, ends: Ends, action: &Callback<BarAction>) -> Html {
     }
 }
 
-fn message(scene: &Scene, id: MessageId, action: &Callback<BarAction>) -> Html {
+fn message_buttons(scene: &Scene, id: MessageId, action: &Callback<BarAction>) -> Html {
     let Some(mark) = scene.flights.iter().find(|mark| mark.packet.id == id) else {
         return missing_selection();
     };
@@ -148,7 +148,7 @@ fn message(scene: &Scene, id: MessageId, action: &Callback<BarAction>) -> Html {
     }
 }
 
-fn client(scene: &Scene, id: ClientId, action: &Callback<BarAction>) -> Html {
+fn client_buttons(scene: &Scene, id: ClientId, action: &Callback<BarAction>) -> Html {
     let Some(mark) = scene.clients.iter().find(|mark| mark.id == id) else { return missing_selection() };
     html! {
         <>

@@ -18,7 +18,7 @@ use crate::ui::draw::glyph::server::ServerMark;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::Scene;
 
-const HTML: &str = "http://www.w3.org/1999/xhtml";
+const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 
 /// What the buttons are made from.
 #[derive(Properties)]
@@ -63,14 +63,14 @@ pub fn Buttons(props: &Props) -> Html {
     // Without a role an SVG is a document of its own, and Orca is silent when the focus enters or leaves it.
     html! {
         <svg class="hits" role="none">
-            <g role="group" aria-label="Servers">{ for props.scene.servers.iter().filter_map(|mark| server(props, mark)) }</g>
-            <g role="group" aria-label="Links">{ for link(props, &at) }</g>
-            <g role="group" aria-label="Clients">{ for props.scene.clients.iter().enumerate().filter_map(|(nth, mark)| client(props, mark, props.cards.get(nth))) }</g>
+            <g role="group" aria-label="Servers">{ for props.scene.servers.iter().filter_map(|mark| server_button(props, mark)) }</g>
+            <g role="group" aria-label="Links">{ for link_button(props, &at) }</g>
+            <g role="group" aria-label="Clients">{ for props.scene.clients.iter().enumerate().filter_map(|(nth, mark)| client_button(props, mark, props.cards.get(nth))) }</g>
         </svg>
     }
 }
 
-fn server(props: &Props, mark: &ServerMark) -> Option<Html> {
+fn server_button(props: &Props, mark: &ServerMark) -> Option<Html> {
     let id = mark.id;
     let at = props.plan.servers.get(&id)?.at;
     let across = 2.0 * props.plan.scale.hit_radius();
@@ -83,15 +83,15 @@ fn server(props: &Props, mark: &ServerMark) -> Option<Html> {
     let press = props.press.reform(move |_: MouseEvent| Selection::Server(id));
     let strike = props.strike.reform(move |_: MouseEvent| id);
     let button = html! {
-        <button xmlns={HTML} class="hit" aria-label={label} aria-pressed={pressed.to_string()} onclick={press} ondblclick={strike}
+        <button xmlns={XHTML_NAMESPACE} class="hit" aria-label={label} aria-pressed={pressed.to_string()} onclick={press} ondblclick={strike}
             data-server={id.to_string()} data-role={mark.role_name()} data-state={mark.state_name()}
             data-term={mark.term.to_string()} data-member={mark.member.to_string()}></button>
     };
-    Some(spot(id.to_string(), at, Size { width: across, height: across }, button))
+    Some(centred_html(id.to_string(), at, Size { width: across, height: across }, button))
 }
 
 /// Draws the one keyboard button for links. The up and down arrows move it from link to link.
-fn link(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
+fn link_button(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
     let links = &props.scene.links;
     let place = **at % links.len().max(1);
     let mark = links.get(place)?;
@@ -112,32 +112,32 @@ fn link(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
     let label =
         format!("{}, {} of {count}; arrows up and down for the others", mark.accessible_name(), place + 1);
     let button = html! {
-        <button xmlns={HTML} class="hit link-hit" aria-label={label} aria-pressed={pressed.to_string()} onclick={press} onkeydown={walk}>
+        <button xmlns={XHTML_NAMESPACE} class="hit link-hit" aria-label={label} aria-pressed={pressed.to_string()} onclick={press} onkeydown={walk}>
             { format!("{} – {}", mark.ends.0, mark.ends.1) }
         </button>
     };
-    Some(spot("link".into(), middle, Size { width: 76.0, height: 30.0 }, button))
+    Some(centred_html("link".into(), middle, Size { width: 76.0, height: 30.0 }, button))
 }
 
-fn client(props: &Props, mark: &ClientMark, card: Option<&Rect>) -> Option<Html> {
+fn client_button(props: &Props, mark: &ClientMark, card: Option<&Rect>) -> Option<Html> {
     let id: ClientId = mark.id;
     let at = *props.plan.clients.get(&id)?;
     let width = TAG_SIZE.width * props.plan.scale.k.max(1.0) + 10.0;
     let pressed = props.selection == Some(Selection::Client(id));
     let press = props.press.reform(move |_: MouseEvent| Selection::Client(id));
     let button = html! {
-        <button xmlns={HTML} class="hit tag" aria-label={mark.name.clone()} aria-pressed={pressed.to_string()} onclick={press}
+        <button xmlns={XHTML_NAMESPACE} class="hit tag" aria-label={mark.name.clone()} aria-pressed={pressed.to_string()} onclick={press}
             data-client={id.to_string()}></button>
     };
     // Narrow boxes are probably touch screens and need a larger target.
     let height = if props.plan.scale.beside { TAG_SIZE.height + 8.0 } else { MIN_TOUCH_SIZE };
     let (at, width, height) =
         card.map_or((at, width, height), |card| (card.at, card.size.width, card.size.height.max(height)));
-    Some(spot(id.to_string(), at, Size { width, height }, button))
+    Some(centred_html(id.to_string(), at, Size { width, height }, button))
 }
 
 /// Centres HTML content at a point.
-fn spot(key: String, at: Point, size: Size, content: Html) -> Html {
+fn centred_html(key: String, at: Point, size: Size, content: Html) -> Html {
     html! {
         <foreignObject {key} x={px(at.x - size.width / 2.0)} y={px(at.y - size.height / 2.0)}
             width={px(size.width)} height={px(size.height)}>{ content }</foreignObject>

@@ -8,26 +8,26 @@ use crate::sim::statement::Statement;
 /// Which server is in which group, from 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Groups {
-    of: BTreeMap<ServerId, usize>,
+    group_by_server: BTreeMap<ServerId, usize>,
 }
 
 impl Groups {
     /// Puts all servers into one group.
     pub fn new(servers: &[ServerId]) -> Groups {
-        Groups { of: servers.iter().map(|id| (*id, 0)).collect() }
+        Groups { group_by_server: servers.iter().map(|id| (*id, 0)).collect() }
     }
 
     /// Returns the letter of a server's group.
     pub fn letter(&self, id: ServerId) -> char {
-        let group = self.of.get(&id).copied().unwrap_or(0);
+        let group = self.group_by_server.get(&id).copied().unwrap_or(0);
         char::from(b'A' + group as u8)
     }
 
     /// Moves a server to the next group, then to a new one, then back to the first.
     pub fn cycle(&mut self, id: ServerId) {
-        let others = self.of.iter().filter(|(other, _)| **other != id).map(|(_, group)| *group);
+        let others = self.group_by_server.iter().filter(|(other, _)| **other != id).map(|(_, group)| *group);
         let max = others.max().map_or(0, |group| group + 1);
-        if let Some(group) = self.of.get_mut(&id) {
+        if let Some(group) = self.group_by_server.get_mut(&id) {
             *group = if *group >= max { 0 } else { *group + 1 };
         }
     }
@@ -35,7 +35,7 @@ impl Groups {
     /// Returns the partition, or `None` while there is only one group.
     pub fn statement(&self) -> Option<Statement> {
         let mut groups: BTreeMap<usize, Vec<ServerId>> = BTreeMap::new();
-        for (id, group) in &self.of {
+        for (id, group) in &self.group_by_server {
             groups.entry(*group).or_default().push(*id);
         }
         (groups.len() > 1).then(|| Statement::Partition(groups.into_values().collect()))

@@ -16,7 +16,7 @@ use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::touch::message_under;
 
 /// Handles a click: selects, or moves a server to the next group.
-pub(crate) fn press(props: &Props, groups: &UseStateHandle<Option<Groups>>) -> Callback<Selection> {
+pub(crate) fn on_click(props: &Props, groups: &UseStateHandle<Option<Groups>>) -> Callback<Selection> {
     let (select, groups) = (props.select.clone(), groups.clone());
     Callback::from(move |pressed| match (pressed, &*groups) {
         (Selection::Server(id), Some(now)) => {
@@ -29,7 +29,7 @@ pub(crate) fn press(props: &Props, groups: &UseStateHandle<Option<Groups>>) -> C
 }
 
 /// Handles a double click: crashes or restarts a server.
-pub(crate) fn double_click(props: &Props, scene: &Rc<Scene>) -> Callback<ServerId> {
+pub(crate) fn on_double_click(props: &Props, scene: &Rc<Scene>) -> Callback<ServerId> {
     let (say, scene, parting) = (props.say.clone(), scene.clone(), props.parting);
     Callback::from(move |id| {
         let mark = scene.servers.iter().find(|mark| mark.id == id).filter(|_| !parting);
@@ -41,7 +41,7 @@ pub(crate) fn double_click(props: &Props, scene: &Rc<Scene>) -> Callback<ServerI
 }
 
 /// Handles the keys for the focused message, and G, which applies the partition being edited.
-pub(crate) fn keys(props: &Props, groups: Option<&Groups>) -> Callback<KeyboardEvent> {
+pub(crate) fn on_key_down(props: &Props, groups: Option<&Groups>) -> Callback<KeyboardEvent> {
     let (select, say, frame) = (props.select.clone(), props.say.clone(), props.frame.clone());
     let (deed, partition) = (bar_action(props), groups.and_then(Groups::statement));
     Callback::from(move |event: KeyboardEvent| {

@@ -150,17 +150,16 @@ pub struct TimersProps {
 /// Draws and animates the election timers.
 #[component]
 pub fn Timers(props: &TimersProps) -> Html {
-    let hands = use_node_ref();
+    let arcs_node = use_node_ref();
     let marks = use_mut_ref(AnimatedStyles::default);
     let plan = &props.plan;
     let mut timers: Vec<TimerMark> =
         props.timers.iter().filter(|mark| plan.servers.contains_key(&mark.server)).copied().collect();
-    let dials = timers.iter().map(|mark| (mark.server, !mark.runs)).collect::<Vec<_>>();
+    let rings = timers.iter().map(|mark| (mark.server, !mark.runs)).collect::<Vec<_>>();
     timers.retain(|mark| !(props.on_canvas && mark.runs));
-    let drawn =
-        html! { <Dials {dials} on_canvas={props.on_canvas} plan={plan.clone()} hands={hands.clone()} /> };
+    let drawn = html! { <TimerRings {rings} on_canvas={props.on_canvas} plan={plan.clone()} arcs_node={arcs_node.clone()} /> };
     use_motion(DisplayTime { now: props.now, ..DisplayTime::default() }, move || {
-        marks.borrow_mut().sync(children(&hands), "stroke-dashoffset");
+        marks.borrow_mut().sync(children(&arcs_node), "stroke-dashoffset");
         move |at: &DisplayTime| {
             let left = |mark: &TimerMark| mark.left(at.now);
             marks.borrow().set(timers.iter().map(|mark| dash_offset(left(mark), !mark.runs)));
@@ -170,24 +169,24 @@ pub fn Timers(props: &TimersProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct DialsProps {
+struct TimerRingsProps {
     /// Each timer's server, and whether the timer is stopped.
-    dials: Vec<(ServerId, bool)>,
+    rings: Vec<(ServerId, bool)>,
     plan: Rc<Plan>,
-    hands: NodeRef,
+    arcs_node: NodeRef,
     on_canvas: bool,
 }
 
 /// Draws the timers' elements, which don't change when a timer is reset.
 #[component]
-fn Dials(props: &DialsProps) -> Html {
+fn TimerRings(props: &TimerRingsProps) -> Html {
     let one = |(id, stale): &(ServerId, bool), draw: fn(Point, Scale, bool) -> Html| {
         html! { <key={id.0}>{ draw(props.plan.servers[id].at, props.plan.scale, *stale) }</> }
     };
     html! {
         <g class="timers">
-            <g>{ for props.dials.iter().map(|dial| one(dial, track)) }</g>
-            <g class="hands" ref={props.hands.clone()}>{ for props.dials.iter().filter(|(_, stale)| *stale || !props.on_canvas).map(|dial| one(dial, moving_arc)) }</g>
+            <g>{ for props.rings.iter().map(|dial| one(dial, track)) }</g>
+            <g class="hands" ref={props.arcs_node.clone()}>{ for props.rings.iter().filter(|(_, stale)| *stale || !props.on_canvas).map(|dial| one(dial, moving_arc)) }</g>
         </g>
     }
 }

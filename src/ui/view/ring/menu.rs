@@ -10,9 +10,9 @@ use crate::ui::draw::glyph::px;
 use crate::ui::view::ring::Props;
 use crate::ui::view::ring::bar::{BarAction, selection_buttons};
 use crate::ui::view::ring::scene::Scene;
-use crate::ui::view::ring::touch::under;
+use crate::ui::view::ring::touch::selection_under;
 
-const HTML: &str = "http://www.w3.org/1999/xhtml";
+const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 const WIDTH: f64 = 200.0;
 /// The height reserved for the menu.
 const HEIGHT: f64 = 260.0;
@@ -23,7 +23,7 @@ pub fn open_handler(props: &Props, scene: &Scene, set: Callback<Option<Point>>) 
     Callback::from(move |event: MouseEvent| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let field = target.as_ref().and_then(|target| target.closest(".field").ok().flatten());
-        let selection = target.as_ref().and_then(|target| under(target, &links));
+        let selection = target.as_ref().and_then(|target| selection_under(target, &links));
         let (Some(field), Some(selection)) = (field, selection) else { return };
         event.prevent_default();
         let corner = field.get_bounding_client_rect();
@@ -64,7 +64,7 @@ pub fn menu(
     html! {
         <svg class="hits">
             <foreignObject x={px(x)} y={px(y)} width={px(WIDTH)} height={px(HEIGHT)}>
-                <div xmlns={HTML} class="context-menu" role="group" aria-label="Actions" onpointerdown={pressed} onkeydown={key}>
+                <div xmlns={XHTML_NAMESPACE} class="context-menu" role="group" aria-label="Actions" onpointerdown={pressed} onkeydown={key}>
                     { selection_buttons(scene, selection, &done) }
                 </div>
             </foreignObject>

@@ -16,10 +16,10 @@ use crate::ui::draw::glyph::timer;
 use crate::ui::draw::motion::{DisplayTime, use_motion};
 use crate::ui::view::ring::scene::{FlightMark, TimerMark};
 
-/// The radius of a dot, and the smaller one used from `MANY` dots on.
-const DOT: f64 = 7.0;
-const SMALL_DOT: f64 = 4.0;
-const MANY: usize = 100;
+/// The radius of a dot, and the smaller one used from `MIN_COUNT_FOR_SMALL_DOTS` dots on.
+const DOT_RADIUS: f64 = 7.0;
+const SMALL_DOT_RADIUS: f64 = 4.0;
+const MIN_COUNT_FOR_SMALL_DOTS: usize = 100;
 /// Six colours for terms, and one for messages without a term.
 const HUES: usize = 7;
 
@@ -42,10 +42,10 @@ struct Dot {
 
 /// Draws the messages as dots.
 #[component]
-pub fn Crowd(props: &Props) -> Html {
+pub fn MessageDots(props: &Props) -> Html {
     let canvas = use_node_ref();
-    let (node, crowd) = (canvas.clone(), by_hue(props));
-    let radius = if props.flights.len() < MANY { DOT } else { SMALL_DOT };
+    let (node, dots_by_hue) = (canvas.clone(), by_hue(props));
+    let radius = if props.flights.len() < MIN_COUNT_FOR_SMALL_DOTS { DOT_RADIUS } else { SMALL_DOT_RADIUS };
     let (size, plan, timers) = (props.plan.size, props.plan.clone(), props.timers.clone());
     let otherwise = DisplayTime { now: props.now, ..DisplayTime::default() };
     let painter = use_mut_ref(|| None::<Rc<Painter>>);
@@ -56,7 +56,7 @@ pub fn Crowd(props: &Props) -> Html {
         let painter = known.clone();
         move |at: &DisplayTime| {
             if let Some(painter) = &painter {
-                painter.draw(&crowd, radius, at.now);
+                painter.draw(&dots_by_hue, radius, at.now);
                 painter.draw_timers(&timers, &plan, at.now);
             }
         }
@@ -74,25 +74,25 @@ pub fn Crowd(props: &Props) -> Html {
 }
 
 fn by_hue(props: &Props) -> [Vec<Dot>; HUES] {
-    let mut crowd: [Vec<Dot>; HUES] = Default::default();
+    let mut dots_by_hue: [Vec<Dot>; HUES] = Default::default();
     for mark in props.flights.iter() {
         let packet = &mark.packet;
         if let Some(lane) = props.plan.lane(packet.from, packet.to) {
             let hue = packet.body.term().map_or(HUES - 1, |term| (term.0 % 6) as usize);
-            crowd[hue].push(Dot { lane, sent_at: packet.sent_at, arrives_at: packet.arrives_at });
+            dots_by_hue[hue].push(Dot { lane, sent_at: packet.sent_at, arrives_at: packet.arrives_at });
         }
     }
-    crowd
+    dots_by_hue
 }
 
 /// The canvas, with a hidden element for each colour to read it from the stylesheet.
 struct Painter {
     canvas: HtmlCanvasElement,
-    pen: CanvasRenderingContext2d,
+    context: CanvasRenderingContext2d,
     swatches: Vec<Element>,
     window: Window,
     /// The media queries in [`COLOUR_QUERIES`].
-    looks: Vec<MediaQueryList>,
+    media_queries: Vec<MediaQueryList>,
     colours: RefCell<Option<Colours>>,
     is_empty: Cell<bool>,
 }
@@ -111,77 +111,77 @@ const COLOUR_QUERIES: [&str; 3] =
 
 impl Painter {
     fn new(canvas: HtmlCanvasElement) -> Option<Painter> {
-        let pen = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+        let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         let children = canvas.children();
         let swatches = (0..children.length()).filter_map(|place| children.item(place)).collect();
         let window = web_sys::window()?;
-        let looks = COLOUR_QUERIES
+        let media_queries = COLOUR_QUERIES
             .iter()
             .filter_map(|colour_inputs| window.match_media(colour_inputs).ok().flatten())
             .collect();
         Some(Painter {
             canvas,
-            pen,
+            context,
             swatches,
             window,
-            looks,
+            media_queries,
             colours: RefCell::default(),
             is_empty: Cell::new(false),
         })
     }
 
-    fn draw(&self, crowd: &[Vec<Dot>; HUES], radius: f64, now: Time) {
-        let is_empty = crowd.iter().all(Vec::is_empty);
+    fn draw(&self, dots_by_hue: &[Vec<Dot>; HUES], radius: f64, now: Time) {
+        let is_empty = dots_by_hue.iter().all(Vec::is_empty);
         if self.is_empty.replace(is_empty) && is_empty {
             return;
         }
         let dense = self.window.device_pixel_ratio();
         // This fails only for invalid numbers.
-        let _ = self.pen.set_transform(dense, 0.0, 0.0, dense, 0.0, 0.0);
+        let _ = self.context.set_transform(dense, 0.0, 0.0, dense, 0.0, 0.0);
         let (width, height) = (f64::from(self.canvas.width()), f64::from(self.canvas.height()));
-        self.pen.clear_rect(0.0, 0.0, width, height);
-        self.pen.set_line_width(0.75);
+        self.context.clear_rect(0.0, 0.0, width, height);
+        self.context.set_line_width(0.75);
         let mut known = self.colours.borrow_mut();
         let colour_inputs = self.colour_inputs();
         let colours = match known.take() {
             Some(colours) if colours.colour_inputs == colour_inputs => known.insert(colours),
             _ => known.insert(self.read(colour_inputs)),
         };
-        self.pen.set_stroke_style_str(&colours.ink);
-        for (dots, hue) in crowd.iter().zip(&colours.hues).filter(|(dots, _)| !dots.is_empty()) {
-            self.pen.begin_path();
+        self.context.set_stroke_style_str(&colours.ink);
+        for (dots, hue) in dots_by_hue.iter().zip(&colours.hues).filter(|(dots, _)| !dots.is_empty()) {
+            self.context.begin_path();
             for dot in dots {
                 let at = dot.lane.at(progress(dot.sent_at, dot.arrives_at, now));
                 self.circle(at, radius);
             }
-            self.pen.set_fill_style_str(hue);
-            self.pen.fill();
-            self.pen.stroke();
+            self.context.set_fill_style_str(hue);
+            self.context.fill();
+            self.context.stroke();
         }
     }
 
     fn draw_timers(&self, timers: &[TimerMark], plan: &Plan, now: Time) {
         let colours = self.colours.borrow();
         let Some(colour) = colours.as_ref().and_then(|colours| colours.hues.get(HUES)) else { return };
-        self.pen.set_stroke_style_str(colour);
-        self.pen.set_line_width(timer::WIDTH * plan.scale.k);
+        self.context.set_stroke_style_str(colour);
+        self.context.set_line_width(timer::WIDTH * plan.scale.k);
         for (mark, at) in timers.iter().filter_map(|mark| Some((mark, plan.at(mark.server.into())?))) {
             self.is_empty.set(false);
-            self.pen.begin_path();
-            let _ = self.pen.arc(
+            self.context.begin_path();
+            let _ = self.context.arc(
                 at.x,
                 at.y,
                 plan.scale.radius * TIMER_RADIUS,
                 -TAU / 4.0,
                 TAU * (mark.left(now) - 0.25),
             );
-            self.pen.stroke();
+            self.context.stroke();
         }
     }
 
     fn circle(&self, at: Point, radius: f64) {
-        self.pen.move_to(at.x + radius, at.y);
-        let _ = self.pen.arc(at.x, at.y, radius, 0.0, TAU);
+        self.context.move_to(at.x + radius, at.y);
+        let _ = self.context.arc(at.x, at.y, radius, 0.0, TAU);
     }
 
     /// Returns everything that the colours depend on.
@@ -189,7 +189,7 @@ impl Painter {
         let root = self.window.document().and_then(|page| page.document_element());
         let attribute = |name| root.as_ref().and_then(|root| root.get_attribute(name)).unwrap_or_default();
         let theme = root.is_some().then(|| attribute("data-theme") + &attribute("data-mode"));
-        (theme, self.looks.iter().map(MediaQueryList::matches).collect())
+        (theme, self.media_queries.iter().map(MediaQueryList::matches).collect())
     }
 
     fn read(&self, colour_inputs: (Option<String>, Vec<bool>)) -> Colours {

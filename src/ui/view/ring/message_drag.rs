@@ -18,11 +18,11 @@ use crate::words;
 /// A message released farther than this from its path is lost.
 const MAX_DISTANCE: f64 = MIN_TOUCH_SIZE;
 /// The number of points sampled on a path.
-const PIECES: usize = 100;
+const PATH_SAMPLES: usize = 100;
 /// The maximum flight time, as a multiple of the time already flown.
 const MAX_SLOWDOWN: f64 = 20.0;
 /// Delays are rounded to this many microseconds.
-const STEP: f64 = 100.0;
+const DELAY_STEP_MICROS: f64 = 100.0;
 
 /// Returns the statement for dragging a message from `from` to `to`, or `None` if it flies on unchanged.
 pub fn drop_action(mark: &FlightMark, from: Point, to: Point, stage: &Stage) -> Option<Statement> {
@@ -70,12 +70,12 @@ fn delay_for(mark: &FlightMark, share: f64, stage: &Stage) -> Micros {
     let passed = (stage.now - mark.packet.sent_at).0 as f64;
     let whole = (mark.packet.arrives_at - mark.packet.sent_at).0 as f64;
     let by = passed / share.max(1.0 / MAX_SLOWDOWN) - whole;
-    Micros(((by / STEP).ceil() * STEP).max(STEP) as u64)
+    Micros(((by / DELAY_STEP_MICROS).ceil() * DELAY_STEP_MICROS).max(DELAY_STEP_MICROS) as u64)
 }
 
 /// Returns the fraction of the path nearest to a point, and the distance to it.
 fn nearest_on_path(lane: &Lane, to: Point) -> (f64, f64) {
-    let shares = (0..=PIECES).map(|piece| piece as f64 / PIECES as f64);
+    let shares = (0..=PATH_SAMPLES).map(|piece| piece as f64 / PATH_SAMPLES as f64);
     let all = shares.map(|share| (share, lane.at(share).distance(to)));
     all.min_by(|(_, one), (_, other)| one.total_cmp(other)).unwrap_or_default()
 }
@@ -112,7 +112,7 @@ mod tests {
     }
 
     /// Releases it `far` pixels beside a point on its path.
-    fn beside(share: f64, far: f64) -> Option<String> {
+    fn release_beside_path(share: f64, far: f64) -> Option<String> {
         release_at(|lane, _, _| {
             let on = lane.at(share);
             Point { x: on.x - lane.along.y * far, y: on.y + lane.along.x * far }
@@ -121,17 +121,17 @@ mod tests {
 
     #[test]
     fn dragging_back_delays_in_proportion() {
-        assert_eq!(beside(0.25, 10.0).as_deref(), Some("delay 1"));
-        assert_eq!(beside(0.1, 0.0).as_deref(), Some("delay 4"));
-        assert_eq!(beside(0.0, 0.0).as_deref(), Some("delay 9"));
+        assert_eq!(release_beside_path(0.25, 10.0).as_deref(), Some("delay 1"));
+        assert_eq!(release_beside_path(0.1, 0.0).as_deref(), Some("delay 4"));
+        assert_eq!(release_beside_path(0.0, 0.0).as_deref(), Some("delay 9"));
     }
 
     #[test]
     fn a_message_flies_on_unless_it_is_released_off_its_path() {
-        assert_eq!(beside(0.5, 30.0), None);
-        assert_eq!(beside(0.7, 0.0), None);
-        assert_eq!(beside(0.5, 60.0).as_deref(), Some("drop it"));
-        assert_eq!(beside(0.25, 60.0).as_deref(), Some("drop it"));
+        assert_eq!(release_beside_path(0.5, 30.0), None);
+        assert_eq!(release_beside_path(0.7, 0.0), None);
+        assert_eq!(release_beside_path(0.5, 60.0).as_deref(), Some("drop it"));
+        assert_eq!(release_beside_path(0.25, 60.0).as_deref(), Some("drop it"));
     }
 
     #[test]

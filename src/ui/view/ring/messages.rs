@@ -19,15 +19,15 @@ use crate::ui::draw::glyph::{css_translate, px, svg_translate_and_scale};
 use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, use_motion};
 use crate::ui::state::time::lost::{LostMark, MAX_DETAILED_MESSAGES};
 use crate::ui::view::ring::gesture::DraggedMessage;
-use crate::ui::view::ring::message_dots::Crowd;
+use crate::ui::view::ring::message_dots::MessageDots;
 use crate::ui::view::ring::scene::{FlightMark, TimerMark};
 use crate::ui::view::ring::scenery::Scenery;
 use crate::words;
 
 /// The length of a tail, as a fraction of the path.
-const TAIL: f64 = 0.24;
+const TAIL_FRACTION: f64 = 0.24;
 /// The number of straight segments that animate a message along a curved link.
-const STEPS: u32 = 16;
+const CURVE_SEGMENTS: u32 = 16;
 
 #[derive(Properties, PartialEq)]
 pub struct FlightsProps {
@@ -59,7 +59,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
     let marks = use_mut_ref(<[AnimatedStyles; 2]>::default);
     let routes = routes(props);
     let node = bodies.clone();
-    let drawn: Vec<Html> = routes.iter().map(|route| body(props, route)).collect();
+    let drawn: Vec<Html> = routes.iter().map(|route| message_box(props, route)).collect();
     let arrows = routes.iter().filter(|route| route.carried.is_none() && route.still);
     let arrows: Vec<Html> = arrows.map(|route| arrow(route, &props.plan)).collect();
     use_motion(DisplayTime { now: props.now, ..DisplayTime::default() }, move || {
@@ -73,17 +73,17 @@ pub fn Flights(props: &FlightsProps) -> Html {
             let tailed = routes.iter().filter(|route| route.has_tail());
             if let Some(clock) = at.course {
                 body.animate(clock, routes.iter().map(Route::flight_animation));
-                tail.animate(clock, tailed.map(Route::growth));
+                tail.animate(clock, tailed.map(Route::tail_animation));
             } else {
                 body.set(routes.iter().map(|route| css_translate(route.at(at))));
-                tail.set(tailed.map(|route| tail_transform(&route.lane, route.share(at))));
+                tail.set(tailed.map(|route| tail_transform(&route.lane, route.progress(at))));
             }
         }
     });
     let crowd = (is_crowded(props) || props.blink > Micros(0)).then(|| {
         let flights: Vec<FlightMark> =
             props.flights.iter().filter(|mark| is_dot(props, mark)).cloned().collect();
-        html! { <Crowd {flights} timers={props.timers.clone()} plan={props.plan.clone()} now={props.now} /> }
+        html! { <MessageDots {flights} timers={props.timers.clone()} plan={props.plan.clone()} now={props.now} /> }
     });
     html! {
         <>
@@ -122,7 +122,7 @@ impl Route {
     }
 
     /// Returns its progress. A message delivered by hand finishes its path while time is stopped.
-    fn share(&self, at: &DisplayTime) -> f64 {
+    fn progress(&self, at: &DisplayTime) -> f64 {
         let packet = &self.mark.packet;
         let gone = progress(packet.sent_at, packet.arrives_at, at.now);
         let by_hand = at.travelling.filter(|(id, _)| *id == packet.id);
@@ -130,7 +130,7 @@ impl Route {
     }
 
     fn at(&self, at: &DisplayTime) -> Point {
-        self.carried.unwrap_or_else(|| self.lane.at(self.share(at)))
+        self.carried.unwrap_or_else(|| self.lane.at(self.progress(at)))
     }
 
     /// Returns the animation of the flight.
@@ -141,8 +141,8 @@ impl Route {
     }
 
     /// Returns the animation of the tail, which grows at first and turns in a curve.
-    fn growth(&self) -> Animation {
-        self.animation(if self.lane.is_straight() { TAIL } else { 1.0 }, |share| {
+    fn tail_animation(&self) -> Animation {
+        self.animation(if self.lane.is_straight() { TAIL_FRACTION } else { 1.0 }, |share| {
             tail_transform(&self.lane, share)
         })
     }
@@ -151,7 +151,7 @@ impl Route {
     fn animation(&self, to: f64, value: impl Fn(f64) -> String) -> Animation {
         let (sent_at, arrives_at) = (self.mark.packet.sent_at, self.mark.packet.arrives_at);
         let end = sent_at + Micros(((arrives_at - sent_at).0 as f64 * to) as u64);
-        let steps = if self.lane.is_straight() { 1 } else { STEPS };
+        let steps = if self.lane.is_straight() { 1 } else { CURVE_SEGMENTS };
         let values = (0..=steps).map(|step| value(to * f64::from(step) / f64::from(steps)));
         Animation { times: (sent_at, end), values: values.collect(), beyond: None, leaps: None, again: false }
     }
@@ -159,8 +159,8 @@ impl Route {
 
 /// Returns the tail's transform. On a straight path it stops changing once the tail has its full length.
 fn tail_transform(lane: &Lane, share: f64) -> String {
-    let turned = px(lane.degrees_at((share - TAIL / 2.0).max(0.0)));
-    format!("rotate({turned}deg) scaleX({})", px((share / TAIL).clamp(0.02, 1.0)))
+    let turned = px(lane.degrees_at((share - TAIL_FRACTION / 2.0).max(0.0)));
+    format!("rotate({turned}deg) scaleX({})", px((share / TAIL_FRACTION).clamp(0.02, 1.0)))
 }
 
 fn routes(props: &FlightsProps) -> Vec<Route> {
@@ -173,7 +173,7 @@ fn routes(props: &FlightsProps) -> Vec<Route> {
 }
 
 /// Draws a message in its own movable box.
-fn body(props: &FlightsProps, route: &Route) -> Html {
+fn message_box(props: &FlightsProps, route: &Route) -> Html {
     let Route { mark, lane, carried, .. } = route;
     let packet = &mark.packet;
     let name = AttrValue::from(words::named(packet));
@@ -187,7 +187,7 @@ fn body(props: &FlightsProps, route: &Route) -> Html {
     let class =
         classes!("message", hue_of(packet), selected.then_some("selected"), carried.map(|_| "carried"));
     let middle = Point { x: MIN_TOUCH_SIZE / 2.0, y: MIN_TOUCH_SIZE / 2.0 };
-    let k = size(&props.plan);
+    let k = message_scale(&props.plan);
     // Moving an HTML box costs half as much as moving an SVG group.
     html! {
         <div key={packet.id.0} {class} data-message={packet.id.to_string()} data-kind={packet.kind()}
@@ -208,13 +208,13 @@ fn body(props: &FlightsProps, route: &Route) -> Html {
 }
 
 /// Returns the scale of messages, which keeps their text readable when discs shrink.
-fn size(plan: &Plan) -> f64 {
+fn message_scale(plan: &Plan) -> f64 {
     (plan.scale.font / 14.5).min(plan.scale.k * 1.2).max(0.93)
 }
 
 /// Draws a message's tail, pointing left; the caller rotates it.
 fn tail(lane: &Lane, from: Point, plan: &Plan) -> Html {
-    let long = TAIL * lane.start.distance(lane.end);
+    let long = TAIL_FRACTION * lane.start.distance(lane.end);
     let d = format!("M{} {}h{}", px(from.x), px(from.y), px(-long));
     html! {
         <svg class="tail" aria-hidden="true"><path {d} stroke-width={px(4.2 * plan.scale.k)} /></svg>
@@ -272,7 +272,7 @@ pub fn Losses(props: &LossesProps) -> Html {
 /// Draws a message that bursts where it was lost, or that flies on to the wall ahead and stops there.
 fn lost_message(props: &LossesProps, LostMark { packet, at }: &LostMark) -> Option<Html> {
     let lane = props.plan.lane(packet.from, packet.to)?;
-    let (shape, k) = (shape_for_wording(packet, props.plain), size(&props.plan));
+    let (shape, k) = (shape_for_wording(packet, props.plain), message_scale(&props.plan));
     let share = progress(packet.sent_at, packet.arrives_at, *at);
     let start = lane.at(share);
     let split = props.scenery.iter().filter(|scenery| scenery.separates(packet.from, packet.to));

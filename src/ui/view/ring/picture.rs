@@ -152,22 +152,22 @@ fn ghost(id: ServerId, at: Point, plan: &Plan) -> Html {
 }
 
 /// The width of a letter and the height of a line, in em.
-const LETTER: f64 = 0.56;
-const LINE: f64 = 1.3;
+const CHAR_WIDTH_EM: f64 = 0.56;
+const LINE_HEIGHT_EM: f64 = 1.3;
 
 /// Draws a hint near the pointer or at an edge, wherever it covers the fewest servers and drop zones.
 fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
     let font = plan.scale.font;
-    let room = ((plan.size.width - 16.0) / (font * LETTER)).max(8.0) as usize;
+    let room = ((plan.size.width - 16.0) / (font * CHAR_WIDTH_EM)).max(8.0) as usize;
     let lines = wrap_text(text, room);
     let longest = lines.iter().map(|line| line.chars().count()).max().unwrap_or_default();
-    let half = longest as f64 * font * LETTER / 2.0 + 8.0;
+    let half = longest as f64 * font * CHAR_WIDTH_EM / 2.0 + 8.0;
     let x = at.x.clamp(half.min(plan.size.width / 2.0), (plan.size.width - half).max(plan.size.width / 2.0));
-    let height = lines.len() as f64 * font * LINE;
+    let height = lines.len() as f64 * font * LINE_HEIGHT_EM;
     let (tall, last) = (height + font * 0.7, plan.size.height - height);
-    let ends = [at.y - 30.0 - height + font, at.y + 44.0, font * LINE + 4.0, last];
+    let ends = [at.y - 30.0 - height + font, at.y + 44.0, font * LINE_HEIGHT_EM + 4.0, last];
     let covered = |top: f64| {
-        let (left, upper) = (x - half, top - font * LINE);
+        let (left, upper) = (x - half, top - font * LINE_HEIGHT_EM);
         let covers = |disc: Point| {
             let beside =
                 Point { x: disc.x.clamp(left, left + 2.0 * half), y: disc.y.clamp(upper, upper + tall) };
@@ -177,14 +177,14 @@ fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
         let hidden = zones.is_some_and(|zones| zones.overlap(corners));
         plan.servers.values().filter(|place| covers(place.at)).count() + usize::from(hidden)
     };
-    let fits = |top: &f64| *top >= font * LINE && *top <= last;
-    let top = ends.into_iter().filter(fits).min_by_key(|top| covered(*top)).unwrap_or(font * LINE);
+    let fits = |top: &f64| *top >= font * LINE_HEIGHT_EM && *top <= last;
+    let top = ends.into_iter().filter(fits).min_by_key(|top| covered(*top)).unwrap_or(font * LINE_HEIGHT_EM);
     let line = |(nth, line): (usize, &String)| {
-        html! { <tspan key={nth} x={px(x)} y={px(top + nth as f64 * font * LINE)}>{ line }</tspan> }
+        html! { <tspan key={nth} x={px(x)} y={px(top + nth as f64 * font * LINE_HEIGHT_EM)}>{ line }</tspan> }
     };
     html! {
         <g class="hint" aria-hidden="true">
-            <rect x={px(x - half)} y={px(top - font * LINE)} width={px(2.0 * half)} height={px(height + font * 0.7)} rx="7" />
+            <rect x={px(x - half)} y={px(top - font * LINE_HEIGHT_EM)} width={px(2.0 * half)} height={px(height + font * 0.7)} rx="7" />
             <text font-size={px(font)} text-anchor="middle">{ for lines.iter().enumerate().map(line) }</text>
         </g>
     }

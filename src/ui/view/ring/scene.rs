@@ -71,13 +71,13 @@ pub struct TimerMark {
 }
 
 /// The number of steps in a full circle, about half a pixel each.
-const STEPS: u64 = 500;
+const TIMER_STEPS: u64 = 500;
 
 impl TimerMark {
     /// Returns the fraction of the longest timeout that is left. All timers step together, so one repaint serves
     /// them all.
     pub fn left(&self, now: Time) -> f64 {
-        let step = (self.longest.0 / STEPS).max(1);
+        let step = (self.longest.0 / TIMER_STEPS).max(1);
         (self.due - Time(now.0 - now.0 % step)).0 as f64 / self.longest.0.max(1) as f64
     }
 }
@@ -85,11 +85,11 @@ impl TimerMark {
 impl Scene {
     /// Returns the scene of a cluster, sharing unchanged parts with `before`.
     pub fn of(cluster: &Cluster, before: &Scene) -> Scene {
-        Scene::worded(cluster, before, Wording::default())
+        Scene::with_wording(cluster, before, Wording::default())
     }
 
     /// Like [`Scene::of`], in the given wording.
-    pub(crate) fn worded(cluster: &Cluster, before: &Scene, wording: Wording) -> Scene {
+    pub(crate) fn with_wording(cluster: &Cluster, before: &Scene, wording: Wording) -> Scene {
         let machines = || cluster.machines.iter();
         Scene {
             servers: reuse_if_equal(
@@ -140,7 +140,7 @@ impl Scene {
 }
 
 /// In real time, labels and links are brought up to date this often. Nobody reads faster.
-const REFRESH: Micros = Micros(250_000);
+const REFRESH_INTERVAL: Micros = Micros(250_000);
 
 /// The latest scene. In real time most frames change only its messages and timers.
 #[derive(Default)]
@@ -161,14 +161,16 @@ impl SceneCache {
         let roles: Vec<_> = cluster.machines.values().map(role).collect();
         // With nothing in flight there may be no further frame to catch up in.
         let is_busy = is_real_time && !cluster.network.in_flight.is_empty();
-        if is_busy && roles == self.roles && (self.refreshed..self.refreshed + REFRESH).contains(&cluster.now)
+        if is_busy
+            && roles == self.roles
+            && (self.refreshed..self.refreshed + REFRESH_INTERVAL).contains(&cluster.now)
         {
             self.scene.flights = Rc::new(cluster.network.in_flight.values().map(flight).collect());
             self.scene.timers = Rc::new(
                 cluster.machines.iter().filter_map(|(id, machine)| timer(cluster, *id, machine)).collect(),
             );
         } else {
-            self.scene = Scene::worded(cluster, &self.scene, wording);
+            self.scene = Scene::with_wording(cluster, &self.scene, wording);
             (self.refreshed, self.roles) = (cluster.now, roles);
         }
         self.scene.clone()
@@ -191,7 +193,7 @@ fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) 
     };
     let state = if machine.paused { StateMark::Paused } else { StateMark::Running };
     let term = host.server.current_term;
-    let writing = (!machine.disk.pending.is_empty()).then(|| held_back(machine));
+    let writing = (!machine.disk.pending.is_empty()).then(|| count_waiting_for_disk(machine));
     ServerMark { id, term, role: role(&host.server), state, member, word, name, writing, clock }
 }
 
@@ -211,7 +213,7 @@ fn count_votes(server: &Server, votes: &[ServerId], pre: bool) -> Votes {
 }
 
 /// Counts the messages and answers that wait for the disk.
-fn held_back(machine: &Machine) -> usize {
+fn count_waiting_for_disk(machine: &Machine) -> usize {
     let effects = machine.host.iter().flat_map(|host| host.held_back());
     effects.filter(|effect| matches!(effect, Effect::Send { .. } | Effect::Reject { .. })).count()
 }
@@ -297,7 +299,7 @@ mod tests {
     use crate::sim::statement::Setup;
     use crate::sim::statement::Statement;
 
-    fn fresh(servers: u16) -> Cluster {
+    fn new_cluster(servers: u16) -> Cluster {
         Cluster::new(&Setup { servers, ..Setup::default() }).expect("it begins")
     }
 
@@ -310,7 +312,7 @@ mod tests {
 
     #[test]
     fn unchanged_parts_are_reused() {
-        let mut cluster = fresh(3);
+        let mut cluster = new_cluster(3);
         let leader = until_leader(&mut cluster);
         let before = Scene::of(&cluster, &Scene::default());
         let ends = Ends { from: ServerId(1).into(), to: ServerId(2).into(), both: false };
@@ -324,7 +326,7 @@ mod tests {
 
     #[test]
     fn in_real_time_only_labels_wait() {
-        let (mut cluster, mut cache) = (fresh(3), SceneCache::default());
+        let (mut cluster, mut cache) = (new_cluster(3), SceneCache::default());
         let leader = until_leader(&mut cluster);
         let mut show =
             |cluster: &Cluster, is_real_time| cache.update(cluster, Wording::default(), is_real_time);
@@ -342,7 +344,7 @@ mod tests {
 
     #[test]
     fn every_pair_is_linked_once() {
-        let scene = Scene::of(&fresh(5), &Scene::default());
+        let scene = Scene::of(&new_cluster(5), &Scene::default());
         assert_eq!(scene.links.len(), 10);
         assert_eq!(scene.servers.len(), 5);
         assert!(scene.clients.is_empty());
@@ -350,7 +352,7 @@ mod tests {
 
     #[test]
     fn a_candidate_shows_its_votes_and_its_write() {
-        let mut cluster = fresh(3);
+        let mut cluster = new_cluster(3);
         cluster.act(&Statement::Timeout(Party::Server(ServerId(2)))).expect("it can");
         let scene = Scene::of(&cluster, &Scene::default());
         let candidate = &scene.servers[1];

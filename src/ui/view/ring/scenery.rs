@@ -55,13 +55,13 @@ impl Scenery {
 
 /// Returns the scenery, and lays it out again only when the cast changes.
 #[hook]
-pub(crate) fn use_scenery(cast: LayoutInput, sides: &[Side]) -> Scenery {
+pub(crate) fn use_scenery(input: LayoutInput, sides: &[Side]) -> Scenery {
     let cache = use_mut_ref(|| None::<(LayoutInput, Scenery)>);
     let sides = sides.to_vec();
-    let layout = || Rc::new(Layout::new(&cast));
+    let layout = || Rc::new(Layout::new(&input));
     let scenery = match cache.take() {
-        Some((old, scenery)) if old == cast => Scenery { sides, ..scenery },
-        Some((old, scenery)) if old.groups != cast.groups => Scenery {
+        Some((old, scenery)) if old == input => Scenery { sides, ..scenery },
+        Some((old, scenery)) if old.groups != input.groups => Scenery {
             layout: layout(),
             previous: Some(scenery.layout),
             generation: scenery.generation + 1,
@@ -70,7 +70,7 @@ pub(crate) fn use_scenery(cast: LayoutInput, sides: &[Side]) -> Scenery {
         Some((_, scenery)) => Scenery { layout: layout(), previous: None, sides, ..scenery },
         None => Scenery { layout: layout(), previous: None, generation: 0, sides },
     };
-    cache.replace(Some((cast, scenery.clone())));
+    cache.replace(Some((input, scenery.clone())));
     scenery
 }
 

@@ -8,7 +8,7 @@ use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::link::LinkMark;
 
 /// The number of segments that approximate a curved link.
-const PIECES: usize = 8;
+const CURVE_SEGMENTS: usize = 8;
 
 /// Returns one `partition` if the stroke cleanly separates groups, otherwise a `cut` for each link it crosses.
 pub fn statements(stroke: &[Point], plan: &Plan, links: &[LinkMark]) -> Vec<Statement> {
@@ -28,15 +28,15 @@ fn is_cut(link: &LinkMark) -> bool {
 
 fn crossings(stroke: &[Point], plan: &Plan, link: &LinkMark) -> usize {
     let Some(way) = plan.link(link.ends.0, link.ends.1) else { return 0 };
-    let places: Vec<Point> = (0..=PIECES).map(|i| way.at(i as f64 / PIECES as f64)).collect();
+    let places: Vec<Point> = (0..=CURVE_SEGMENTS).map(|i| way.at(i as f64 / CURVE_SEGMENTS as f64)).collect();
     let crosses = |step: &[Point]| {
-        places.windows(2).filter(|piece| cross(step[0], step[1], piece[0], piece[1])).count()
+        places.windows(2).filter(|piece| segments_cross(step[0], step[1], piece[0], piece[1])).count()
     };
     stroke.windows(2).map(crosses).sum()
 }
 
 /// Returns whether two line segments cross.
-fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
+fn segments_cross(a: Point, b: Point, c: Point, d: Point) -> bool {
     // A point on the line counts for one side, so a stroke can't slip through between two segments.
     let left = |p: Point, q: Point, r: Point| (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x) > 0.0;
     left(a, b, c) != left(a, b, d) && left(c, d, a) != left(c, d, b)
@@ -59,7 +59,7 @@ fn exact_partition(crossed: &[&LinkMark], plan: &Plan, links: &[LinkMark]) -> Op
     let gone = |link: &LinkMark| is_cut(link) || crossed.iter().any(|other| other.ends == link.ends);
     let whole: BTreeSet<(ServerId, ServerId)> =
         links.iter().filter(|link| !gone(link)).filter_map(between).collect();
-    let parts = parts(plan.servers.keys().copied().collect(), &whole);
+    let parts = connected_components(plan.servers.keys().copied().collect(), &whole);
     let together = |a, b| parts.iter().any(|part| part.contains(&a) && part.contains(&b));
     let exact = links
         .iter()
@@ -78,7 +78,7 @@ pub fn groups(plan: &Plan, links: &[LinkMark]) -> Vec<Vec<ServerId>> {
         links.iter().filter_map(|link| Some((link, between(&link)?))).collect();
     let members: BTreeSet<ServerId> = pairs.iter().flat_map(|(_, (a, b))| [*a, *b]).collect();
     let whole = pairs.iter().filter(|(link, _)| link.cut == (false, false)).map(|(_, ends)| *ends).collect();
-    let mut groups = parts(members.iter().copied().collect(), &whole);
+    let mut groups = connected_components(members.iter().copied().collect(), &whole);
     let others = plan.servers.keys().copied().filter(|id| !members.contains(id));
     match groups.first_mut() {
         Some(first) => first.extend(others),
@@ -88,7 +88,10 @@ pub fn groups(plan: &Plan, links: &[LinkMark]) -> Vec<Vec<ServerId>> {
 }
 
 /// Returns the connected components.
-fn parts(mut left: Vec<ServerId>, whole: &BTreeSet<(ServerId, ServerId)>) -> Vec<Vec<ServerId>> {
+fn connected_components(
+    mut left: Vec<ServerId>,
+    whole: &BTreeSet<(ServerId, ServerId)>,
+) -> Vec<Vec<ServerId>> {
     let mut parts = Vec::new();
     while !left.is_empty() {
         let mut part = vec![left.remove(0)];
@@ -111,7 +114,7 @@ mod tests {
     use crate::ui::draw::geometry::Size;
 
     /// Five servers in a box, S1 at the top and on clockwise.
-    fn five() -> (Plan, Vec<LinkMark>) {
+    fn five_servers() -> (Plan, Vec<LinkMark>) {
         let ids: Vec<ServerId> = (1..=5).map(ServerId).collect();
         let plan = Plan::new(Size { width: 808.0, height: 360.0 }, false, &ids, &[]);
         let link = |a: ServerId, b: ServerId| LinkMark {
@@ -126,7 +129,7 @@ mod tests {
 
     /// A straight stroke between these places.
     fn draw(from: (f64, f64), to: (f64, f64)) -> Vec<String> {
-        let (plan, links) = five();
+        let (plan, links) = five_servers();
         let stroke = [Point { x: from.0, y: from.1 }, Point { x: to.0, y: to.1 }];
         statements(&stroke, &plan, &links).iter().map(statement_text).collect()
     }
@@ -145,7 +148,7 @@ mod tests {
 
     #[test]
     fn a_stroke_around_a_server_isolates_it() {
-        let (plan, links) = five();
+        let (plan, links) = five_servers();
         let at = plan.servers[&ServerId(1)].at;
         let around = [(-80.0, -20.0), (-60.0, 90.0), (60.0, 90.0), (80.0, -20.0)];
         let stroke = around.map(|(x, y)| Point { x: at.x + x, y: at.y + y });
@@ -160,7 +163,7 @@ mod tests {
 
     #[test]
     fn a_short_stroke_cuts_one_link() {
-        let (plan, _) = five();
+        let (plan, _) = five_servers();
         let middle = plan.servers[&ServerId(3)].at.toward(plan.servers[&ServerId(4)].at, 0.5);
         assert_eq!(draw((middle.x, middle.y - 10.0), (middle.x + 4.0, middle.y + 10.0)), ["cut S3 - S4"]);
     }

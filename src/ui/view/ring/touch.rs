@@ -54,19 +54,23 @@ impl OwnedStage {
 
 /// Tracks the pointer and reports each finished gesture.
 #[hook]
-pub fn use_touch(field: &OwnedStage, mean: &Callback<Gesture>, grasp: &Callback<bool>) -> Touch {
+pub fn use_touch(
+    field: &OwnedStage,
+    on_gesture: &Callback<Gesture>,
+    on_message_drag: &Callback<bool>,
+) -> Touch {
     let drag = use_state(|| None::<Rc<Drag>>);
     // Time stops during the drag, so that the message doesn't arrive.
     let grasped = drag.as_ref().is_some_and(|drag| drag.holds_message());
-    let grasp = grasp.clone();
-    use_effect_with(grasped, move |grasped| grasp.emit(*grasped));
+    let on_message_drag = on_message_drag.clone();
+    use_effect_with(grasped, move |grasped| on_message_drag.emit(*grasped));
     use_escape(&drag);
     let zones = use_zones(drag.as_deref(), field);
     Touch {
         grip: (*drag).clone(),
         down: on_pointer_down(field.node.clone(), field.scene.clone(), drag.clone()),
         moved: on_pointer_move(field.node.clone(), drag.clone()),
-        up: on_pointer_up(field.clone(), zones.clone(), drag.clone(), mean.clone()),
+        up: on_pointer_up(field.clone(), zones.clone(), drag.clone(), on_gesture.clone()),
         cancelled: Callback::from(move |_: PointerEvent| drag.set(None)),
         zones,
     }
@@ -118,20 +122,20 @@ fn on_pointer_down(
         // Don't capture the pointer yet: this may be a click on the button.
         if let Some(button) = closest(&target, "button") {
             if let Some(id) = server(&button) {
-                drag.set(Some(Rc::new(Drag::new(DragTarget::Server(id), place(&event, &field)))));
+                drag.set(Some(Rc::new(Drag::new(DragTarget::Server(id), pointer_position(&event, &field)))));
             }
             return;
         }
         // Keep receiving events when the pointer leaves the field.
         let _ = field.set_pointer_capture(event.pointer_id());
-        drag.set(Some(Rc::new(Drag::new(drag_target(&target, &scene), place(&event, &field)))));
+        drag.set(Some(Rc::new(Drag::new(drag_target(&target, &scene), pointer_position(&event, &field)))));
     })
 }
 
 fn on_pointer_move(field: NodeRef, drag: UseStateHandle<Option<Rc<Drag>>>) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
         if let (Some(held), Some(field)) = (&*drag, field.cast::<Element>()) {
-            let held = held.moved(place(&event, &field));
+            let held = held.moved(pointer_position(&event, &field));
             if held.is_moving() {
                 let _ = field.set_pointer_capture(event.pointer_id());
             }
@@ -144,11 +148,11 @@ fn on_pointer_up(
     field: OwnedStage,
     zones: Rc<Zones>,
     drag: UseStateHandle<Option<Rc<Drag>>>,
-    mean: Callback<Gesture>,
+    on_gesture: Callback<Gesture>,
 ) -> Callback<PointerEvent> {
     Callback::from(move |_: PointerEvent| {
         if let Some(held) = &*drag {
-            mean.emit(held.gesture(&field.stage(&zones)));
+            on_gesture.emit(held.gesture(&field.stage(&zones)));
             drag.set(None);
         }
     })
@@ -182,7 +186,7 @@ fn server(target: &Element) -> Option<ServerId> {
 }
 
 /// Returns what a press on this element selects.
-pub fn under(target: &Element, links: &[LinkMark]) -> Option<Selection> {
+pub fn selection_under(target: &Element, links: &[LinkMark]) -> Option<Selection> {
     let link = || {
         let name = closest(target, "[data-link]")?.get_attribute("data-link")?;
         links.iter().find(|mark| mark.name() == name).map(|mark| Selection::Link(mark.both()))
@@ -196,7 +200,7 @@ fn message(target: &Element) -> Option<MessageId> {
 }
 
 /// Returns the pointer's position relative to the field.
-fn place(event: &PointerEvent, field: &Element) -> Point {
+fn pointer_position(event: &PointerEvent, field: &Element) -> Point {
     let corner = field.get_bounding_client_rect();
     Point { x: f64::from(event.client_x()) - corner.left(), y: f64::from(event.client_y()) - corner.top() }
 }

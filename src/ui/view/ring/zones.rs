@@ -15,9 +15,9 @@ const NARROW_WIDTH: f64 = 62.0;
 /// The gap around each zone.
 const GAP: f64 = 6.0;
 /// The numbers of columns to try.
-const COLUMNS: [usize; 4] = [5, 3, 2, 1];
+const COLUMN_COUNTS: [usize; 4] = [5, 3, 2, 1];
 /// The grid on which positions are tried, in pixels.
-const STEP: f64 = 8.0;
+const GRID_STEP: f64 = 8.0;
 /// The clearance around a message's path.
 const PATH_CLEARANCE: f64 = MIN_TOUCH_SIZE / 2.0;
 
@@ -26,18 +26,19 @@ const PATH_CLEARANCE: f64 = MIN_TOUCH_SIZE / 2.0;
 pub struct Zones {
     corner: Point,
     columns: usize,
-    breadth: f64,
+    zone_width: f64,
 }
 
 impl Zones {
     /// Places the zones for a message that was picked up at `start`.
     pub fn new(start: Point, lane: Option<&Lane>, plan: &Plan) -> Zones {
-        let breadth = if plan.scale.beside { WIDTH } else { NARROW_WIDTH };
+        let zone_width = if plan.scale.beside { WIDTH } else { NARROW_WIDTH };
         let way: Vec<Point> =
             lane.map_or(vec![], |lane| (0..=16).map(|i| lane.at(f64::from(i) / 16.0)).collect());
-        let steps = |room: f64| (0..=(room.max(0.0) / STEP) as usize).map(|step| step as f64 * STEP);
-        let tries = COLUMNS.iter().flat_map(|columns| {
-            let shape = Zones { corner: Point::default(), columns: *columns, breadth };
+        let steps =
+            |room: f64| (0..=(room.max(0.0) / GRID_STEP) as usize).map(|step| step as f64 * GRID_STEP);
+        let tries = COLUMN_COUNTS.iter().flat_map(|columns| {
+            let shape = Zones { corner: Point::default(), columns: *columns, zone_width };
             let (width, height) = shape.size();
             let tops: Vec<f64> = steps(plan.size.height - height).collect();
             steps(plan.size.width - width).flat_map(move |x| {
@@ -53,8 +54,8 @@ impl Zones {
     /// Returns the zone under the pointer.
     pub fn at(&self, pointer: Point) -> Option<Zone> {
         let within = |place: &usize| {
-            let Point { x, y } = self.place(*place);
-            (x..x + self.breadth).contains(&pointer.x) && (y..y + MIN_TOUCH_SIZE).contains(&pointer.y)
+            let Point { x, y } = self.zone_position(*place);
+            (x..x + self.zone_width).contains(&pointer.x) && (y..y + MIN_TOUCH_SIZE).contains(&pointer.y)
         };
         (0..Zone::ALL.len()).find(within).map(|place| Zone::ALL[place])
     }
@@ -68,13 +69,13 @@ impl Zones {
     /// Returns the total width and height, including gaps.
     fn size(&self) -> (f64, f64) {
         let rows = Zone::ALL.len().div_ceil(self.columns);
-        (self.columns as f64 * (self.breadth + GAP) + GAP, rows as f64 * (MIN_TOUCH_SIZE + GAP) + GAP)
+        (self.columns as f64 * (self.zone_width + GAP) + GAP, rows as f64 * (MIN_TOUCH_SIZE + GAP) + GAP)
     }
 
-    fn place(&self, nth: usize) -> Point {
+    fn zone_position(&self, nth: usize) -> Point {
         let (column, row) = (nth % self.columns.max(1), nth / self.columns.max(1));
         Point {
-            x: self.corner.x + GAP + column as f64 * (self.breadth + GAP),
+            x: self.corner.x + GAP + column as f64 * (self.zone_width + GAP),
             y: self.corner.y + GAP + row as f64 * (MIN_TOUCH_SIZE + GAP),
         }
     }
@@ -109,12 +110,12 @@ impl Zones {
 pub fn view(zones: &Zones, pointer: Point, held: bool) -> Html {
     let chosen = zones.at(pointer);
     let one = |(nth, zone): (usize, &Zone)| {
-        let Point { x, y } = zones.place(nth);
+        let Point { x, y } = zones.zone_position(nth);
         let class = classes!("zone", (chosen == Some(*zone)).then_some("chosen"));
         html! {
             <g key={nth} {class}>
-                <rect x={px(x)} y={px(y)} width={px(zones.breadth)} height={px(MIN_TOUCH_SIZE)} rx="7" />
-                <text x={px(x + zones.breadth / 2.0)} y={px(y + MIN_TOUCH_SIZE / 2.0 + 5.0)} font-size="14" text-anchor="middle">
+                <rect x={px(x)} y={px(y)} width={px(zones.zone_width)} height={px(MIN_TOUCH_SIZE)} rx="7" />
+                <text x={px(x + zones.zone_width / 2.0)} y={px(y + MIN_TOUCH_SIZE / 2.0 + 5.0)} font-size="14" text-anchor="middle">
                     { zone.word(held) }
                 </text>
             </g>
@@ -144,7 +145,7 @@ mod tests {
     }
 
     /// Returns the zones and the position of a message halfway from S1 to another server.
-    fn placed(plan: &Plan, to: u16) -> (Zones, Point) {
+    fn zones_for_message(plan: &Plan, to: u16) -> (Zones, Point) {
         let lane = plan.lane(ServerId(1).into(), ServerId(to).into()).expect("both stand");
         let start = lane.at(0.5);
         (Zones::new(start, Some(&lane), plan), start)
@@ -157,7 +158,7 @@ mod tests {
         {
             let plan = plan(width, height, servers);
             for to in 2..=servers {
-                let (zones, start) = placed(&plan, to);
+                let (zones, start) = zones_for_message(&plan, to);
                 let near = plan.servers.values().map(|place| zones.distance(place.at));
                 let nearest = near.fold(f64::MAX, f64::min);
                 assert!(
@@ -167,7 +168,7 @@ mod tests {
                 assert!(zones.distance(start) > JITTER, "it is not in one from the beginning");
                 let (right, bottom) = zones.size();
                 assert!(zones.corner.x + right <= width && zones.corner.y + bottom <= height);
-                assert!(zones.breadth > MIN_TOUCH_SIZE);
+                assert!(zones.zone_width > MIN_TOUCH_SIZE);
             }
         }
     }
@@ -177,9 +178,9 @@ mod tests {
 
     #[test]
     fn hit_areas_match_the_drawing() {
-        let (zones, _) = placed(&plan(808.0, 345.0, 5), 3);
+        let (zones, _) = zones_for_message(&plan(808.0, 345.0, 5), 3);
         for (nth, zone) in Zone::ALL.into_iter().enumerate() {
-            let Point { x, y } = zones.place(nth);
+            let Point { x, y } = zones.zone_position(nth);
             assert_eq!(zones.at(Point { x: x + 1.0, y: y + 1.0 }), Some(zone));
             assert_eq!(zones.at(Point { x: x - 1.0, y: y + 1.0 }).filter(|found| *found == zone), None);
             assert!(zones.overlap((Point { x, y }, Point { x: x + 1.0, y: y + 1.0 })));

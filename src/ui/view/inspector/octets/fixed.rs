@@ -4,11 +4,11 @@ use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
 use crate::sim::packet::{Body, Packet};
 use crate::store::compat::Compat;
-use crate::ui::view::inspector::octets::{Annotator, Part, printable};
+use crate::ui::view::inspector::octets::{AnnotatedBytes, Annotator, printable};
 
 /// Annotates a client's SET or GET, or the JOIN of an entry that adds a server. Returns `None` for other
 /// messages.
-pub fn fixed_parts(packet: &Packet) -> Option<Vec<Part>> {
+pub fn fixed_parts(packet: &Packet) -> Option<Vec<AnnotatedBytes>> {
     let (command, field) = match &packet.body {
         Body::Request(request) => (Compat::of(&request.operation.command)?, "command"),
         Body::Server(Message::AppendEntries(append)) => (append.entries.iter().find_map(join)?, "entries"),
