@@ -17,18 +17,18 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
-fn there_is_a_page_to_draw_on() {
+fn the_browser_provides_a_document() {
     let window = web_sys::window().expect("the tests run in a window");
     assert!(window.document().is_some());
 }
 
 #[wasm_bindgen_test]
-fn sixty_seconds_with_faults_have_the_digest_that_they_have_natively() {
+fn a_run_with_faults_has_the_same_digest_as_natively() {
     assert_eq!(long_run::digest(), long_run::EXPECTED);
 }
 
 #[wasm_bindgen_test]
-fn a_link_that_was_sent_opens_with_the_digest_that_it_has_natively() {
+fn a_shared_link_has_the_same_digest_as_natively() {
     assert_eq!(sent::digest(), sent::EXPECTED);
 }
 

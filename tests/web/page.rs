@@ -34,10 +34,10 @@ impl Page {
         document().body().expect("a body").append_child(&root).expect("it has room");
         let handle = yew::Renderer::<App>::with_root(root.clone().into()).render();
         let page = Page { root, handle };
-        page.drawn().await;
+        page.wait_for_render().await;
         for button in page.all(".dock [aria-pressed=false]") {
             button.unchecked_ref::<HtmlElement>().click();
-            page.drawn().await;
+            page.wait_for_render().await;
         }
         page.press("Escape").await;
         if page.text(".transport .play").contains("Pause") {
@@ -47,7 +47,7 @@ impl Page {
         page
     }
 
-    async fn drawn(&self) {
+    async fn wait_for_render(&self) {
         yew::scheduler::flush().await;
     }
 
@@ -71,7 +71,7 @@ impl Page {
     }
 
     /// Returns the statements that buttons and keys caused.
-    fn clicked(&self) -> Vec<String> {
+    fn clicked_statements(&self) -> Vec<String> {
         self.all(".output .clicked b").iter().filter_map(|line| line.text_content()).collect()
     }
 
@@ -83,7 +83,7 @@ impl Page {
         bubbles.set_bubbles(true);
         let input = Event::new_with_event_init_dict("input", &bubbles).expect("an event");
         field.dispatch_event(&input).expect("it is sent");
-        self.drawn().await;
+        self.wait_for_render().await;
         self.press_on(&field, "Enter").await;
     }
 
@@ -99,10 +99,10 @@ impl Page {
         init.set_key(key);
         let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &init).expect("an event");
         on.dispatch_event(&event).expect("it is sent");
-        self.drawn().await;
+        self.wait_for_render().await;
     }
 
-    fn leave(self) {
+    fn unmount(self) {
         self.handle.destroy();
         self.root.remove();
     }
@@ -123,18 +123,18 @@ async fn a_command_is_typed_and_answered() {
         page.all(".output .answer b").iter().filter_map(|line| line.text_content()).collect();
     assert_eq!(answers, ["OK", "\"1\""]);
     assert_eq!(page.all("[data-entry$=':2'][data-status=applied]").len(), 5, "it is applied everywhere");
-    page.leave();
+    page.unmount();
 }
 
 #[wasm_bindgen_test]
-async fn what_is_not_understood_is_underlined_and_nothing_changes() {
+async fn a_syntax_error_is_underlined_and_changes_nothing() {
     let page = Page::new().await;
     let before = page.text(".clock");
     page.type_in("kill S9").await;
     assert_eq!(page.text(".output mark"), "S9");
     assert!(page.last_line().contains("S9"), "{}", page.last_line());
     assert_eq!(page.text(".clock"), before);
-    page.leave();
+    page.unmount();
 }
 
 #[wasm_bindgen_test]
@@ -145,14 +145,14 @@ async fn a_server_a_link_and_a_message_are_reached_by_key() {
     page.press("l").await;
     page.press("c").await;
     page.press("c").await;
-    assert_eq!(page.clicked(), ["cut S2 -> S1", "cut S1 -> S2"]);
+    assert_eq!(page.clicked_statements(), ["cut S2 -> S1", "cut S1 -> S2"]);
     page.type_in("run 3ms").await;
     page.press("m").await;
     let message = page.text(".inspector h2 span");
     page.press("k").await;
     page.press("Delete").await;
-    assert_eq!(page.clicked()[2..], [format!("hold {message}"), format!("drop {message}")]);
-    page.leave();
+    assert_eq!(page.clicked_statements()[2..], [format!("hold {message}"), format!("drop {message}")]);
+    page.unmount();
 }
 
 #[wasm_bindgen_test]
@@ -162,7 +162,7 @@ async fn typed_letters_are_not_shortcuts() {
     page.press_on(&field, "x").await;
     page.press_on(&field, "2").await;
     assert_eq!(page.text(".inspector h2"), "Nothing selected");
-    page.leave();
+    page.unmount();
 }
 
 #[wasm_bindgen_test]
@@ -179,7 +179,7 @@ async fn modified_raft_is_marked_on_the_page_and_in_the_window() {
     );
     page.type_in("mend commit-own-term").await;
     assert_eq!((document().title(), page.all(".is-modified").len()), ("Raftarium".to_string(), 0));
-    page.leave();
+    page.unmount();
 }
 
 #[wasm_bindgen_test]
@@ -207,7 +207,7 @@ async fn no_animation_frame_is_requested_while_paused() {
     frame(&window, &real).await;
     assert!(asked.get() > before, "until it plays again");
     Reflect::set(&window, &"requestAnimationFrame".into(), &real).expect("it can be put back");
-    page.leave();
+    page.unmount();
 }
 
 /// Waits for the browser's next frame.
@@ -227,13 +227,13 @@ async fn a_run_survives_a_reload() {
     page.press("x").await;
     page.type_in("kill S2").await;
     let (clock, state) = (page.text(".clock"), page.text(".health"));
-    page.leave();
+    page.unmount();
 
     let page = Page::open().await;
     assert_eq!((page.text(".clock"), page.text(".health")), (clock, state));
     assert_eq!(page.text(".run-name span"), "Run 1");
     assert!(page.all(".output .clicked").len() >= 3);
-    page.leave();
+    page.unmount();
 }
 
 #[wasm_bindgen_test]
@@ -249,14 +249,14 @@ async fn an_unreadable_saved_run_is_reported_and_kept() {
     assert_eq!(kept.as_deref(), Some("\u{0}not a run"));
     let mut names = (0..LocalStorage::length()).filter_map(|place| storage.key(place).ok().flatten());
     assert!(names.any(|name| name.starts_with("raftarium:/") && name.ends_with(":run.Run 1")));
-    page.leave();
+    page.unmount();
 }
 
 #[wasm_bindgen_test]
-async fn the_sentence_has_a_time_only_while_the_clock_stands() {
+async fn the_caption_shows_its_time_only_while_paused() {
     let page = Page::new().await;
     assert_eq!(page.text(".caption time"), page.text(".clock"));
     page.press(" ").await;
     assert_eq!(page.text(".caption time"), "");
-    page.leave();
+    page.unmount();
 }

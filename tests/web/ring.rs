@@ -19,7 +19,7 @@ struct Stage {
     root: HtmlElement,
     handle: AppHandle<Ring>,
     player: Player,
-    said: Rc<RefCell<Vec<Statement>>>,
+    sent_statements: Rc<RefCell<Vec<Statement>>>,
     selected: Rc<RefCell<Vec<Option<Selection>>>>,
     callbacks: (Callback<Statement>, Callback<Option<Selection>>),
 }
@@ -31,16 +31,16 @@ impl Stage {
         while player.frame().cluster.leader().is_none() {
             player.step();
         }
-        let said = Rc::new(RefCell::new(Vec::new()));
+        let sent_statements = Rc::new(RefCell::new(Vec::new()));
         let selected = Rc::new(RefCell::new(Vec::new()));
-        let (saying, selecting) = (said.clone(), selected.clone());
+        let (saying, selecting) = (sent_statements.clone(), selected.clone());
         let say = Callback::from(move |statement| saying.borrow_mut().push(statement));
         let select = Callback::from(move |selection| selecting.borrow_mut().push(selection));
-        let root = room();
+        let root = create_container();
         let callbacks = (say, select);
         let props = props(&player, player.now(), &callbacks);
         let handle = yew::Renderer::<Ring>::with_root_and_props(root.clone().into(), props).render();
-        let stage = Stage { root, handle, player, said, selected, callbacks };
+        let stage = Stage { root, handle, player, sent_statements, selected, callbacks };
         stage.settle().await;
         stage
     }
@@ -92,7 +92,7 @@ impl Stage {
         }
     }
 
-    fn leave(self) {
+    fn unmount(self) {
         self.handle.destroy();
         self.root.remove();
     }
@@ -113,7 +113,7 @@ fn props(
 }
 
 /// Creates an empty container with the stage's usual size and real style.
-fn room() -> HtmlElement {
+fn create_container() -> HtmlElement {
     let document: Document = web_sys::window().and_then(|window| window.document()).expect("a page");
     let body = document.body().expect("a body");
     let style = document.create_element("style").expect("an element");
@@ -145,11 +145,11 @@ async fn servers_are_buttons_with_names() {
     assert!(rect.width() >= 44.0 && rect.height() >= 44.0);
     leader.unchecked_ref::<HtmlElement>().click();
     assert!(matches!(stage.selected.borrow()[..], [Some(Selection::Server(_))]));
-    stage.leave();
+    stage.unmount();
 }
 
 #[wasm_bindgen_test]
-async fn only_what_moves_is_drawn_again() {
+async fn only_moving_elements_are_redrawn() {
     let mut stage = Stage::new().await;
     while stage.player.frame().cluster.network.in_flight.is_empty() {
         stage.player.step();
@@ -167,7 +167,7 @@ async fn only_what_moves_is_drawn_again() {
     assert_eq!(button.outer_html(), button_was);
     let focused = web_sys::window().and_then(|w| w.document()).and_then(|d| d.active_element());
     assert_eq!(focused, Some(button), "the focus stays where it was");
-    stage.leave();
+    stage.unmount();
 }
 
 #[wasm_bindgen_test]
@@ -178,8 +178,8 @@ async fn a_stroke_around_a_server_sends_a_partition() {
         [(-80.0, -30.0), (-60.0, 75.0), (60.0, 75.0), (80.0, -30.0)].map(|(dx, dy)| (x + dx, y + dy));
     stage.draw(".field", &around).await;
     let others = [2, 3, 4, 5].map(ServerId).to_vec();
-    assert_eq!(*stage.said.borrow(), [Statement::Partition(vec![vec![ServerId(1)], others])]);
-    stage.leave();
+    assert_eq!(*stage.sent_statements.borrow(), [Statement::Partition(vec![vec![ServerId(1)], others])]);
+    stage.unmount();
 }
 
 #[wasm_bindgen_test]
@@ -188,13 +188,13 @@ async fn a_press_on_nothing_deselects_and_on_a_link_selects_it() {
     stage.draw(".field", &[(4.0, 180.0)]).await;
     stage.draw("[data-link=S1-S2]", &[(300.0, 100.0)]).await;
     assert!(matches!(stage.selected.borrow()[..], [None, Some(Selection::Link(_))]));
-    stage.leave();
+    stage.unmount();
 }
 
 #[wasm_bindgen_test]
 async fn a_message_pulled_away_is_dropped() {
     let stage = Stage::new().await;
     stage.draw("[data-message] .reach", &[(100.0, 100.0), (100.0, 60.0), (100.0, -1_000.0)]).await;
-    assert!(matches!(stage.said.borrow()[..], [Statement::Drop(_)]));
-    stage.leave();
+    assert!(matches!(stage.sent_statements.borrow()[..], [Statement::Drop(_)]));
+    stage.unmount();
 }

@@ -229,14 +229,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_window_of_a_strip_is_read_off_its_style() {
+    fn clip_edges_are_parsed_from_the_clip_path() {
         assert_eq!(parse_clip_edges("inset(0px calc(100% - 900.5px) 0px 64px)", 1440.0), Some((64.0, 900.5)));
         assert_eq!(parse_clip_edges("inset(0px 40px 0px 64px)", 1440.0), Some((64.0, 1400.0)));
         assert_eq!(parse_clip_edges("none", 1440.0), None);
     }
 
     #[test]
-    fn a_drawing_that_is_only_shifted_keeps_its_form() {
+    fn translation_is_removed_from_a_transform() {
         assert_eq!(without_translation("matrix(1, 0, 0, 1, -20.5, 3)"), None);
         assert_eq!(without_translation("none"), None);
         assert_eq!(
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn paint_is_written_as_other_programs_read_it() {
+    fn exported_paint_values_are_portable() {
         assert_eq!(portable_value("url(\"#hatch\")"), "url(#hatch)");
         assert_eq!(portable_value("url(https://example.org/#hatch)"), "url(#hatch)");
         assert_eq!(portable_value("1.5px, 3px"), "1.5, 3");

@@ -83,7 +83,7 @@ mod tests {
     use crate::raft::Term;
 
     #[test]
-    fn lengths_are_short() {
+    fn lengths_have_at_most_two_decimals() {
         let check = |length: f64, text: &str| assert_eq!(px(length), text);
         check(12.0, "12");
         check(100.0, "100");

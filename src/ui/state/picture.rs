@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn every_view_of_the_model_is_a_picture_that_stands_alone() {
+    fn every_view_exports_as_a_standalone_svg() {
         let model = model(&[
             "run until leader within 5s",
             "SET x \"<&>\"",
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn the_title_tells_the_run_the_moment_and_the_link() {
+    fn the_title_has_the_run_name_time_and_link() {
         let model = model(&["run 250ms"]);
         let drawn = Drawing { marks: String::new(), width: 700.0, height: 100.0 };
         let picture = svg_document(
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_picture_of_modified_raft_says_so() {
+    fn a_picture_is_labelled_if_a_rule_is_off() {
         let model = model(&["break persist-vote"]);
         let drawn = drawing(&model, View::Logs, &palette::LIGHT).unwrap();
         let picture = svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, "");

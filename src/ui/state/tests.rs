@@ -66,13 +66,13 @@ fn has_leader(model: &Model) -> bool {
     model.frame.cluster.leader().is_some()
 }
 
-fn fresh() -> Model {
+fn new_model() -> Model {
     Model::new(StartupInput::default())
 }
 
 /// Builds a paused model whose first leader is selected.
 fn with_a_leader() -> (Model, ServerId) {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, has_leader);
     let leader = model.frame.cluster.leader().unwrap();
     update(&mut model, Msg::Select(Some(Selection::Server(leader))));
@@ -80,7 +80,7 @@ fn with_a_leader() -> (Model, ServerId) {
     (model, leader)
 }
 
-fn said(model: &Model) -> Vec<String> {
+fn console_lines(model: &Model) -> Vec<String> {
     let words = model.talk.lines.iter().map(|line| match &line.words {
         LineContent::Typed { text, .. }
         | LineContent::Clicked(text)
@@ -100,7 +100,7 @@ fn pausing_shows_the_latest_caption() {
 
 #[test]
 fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
-    let mut model = fresh();
+    let mut model = new_model();
     assert_eq!(model.pace(), playback::Pace::UntilLeader);
     let wall = play_until(&mut model, has_leader);
     assert!(wall < 2_000_000.0, "{wall} µs");
@@ -116,7 +116,7 @@ fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
 
 #[test]
 fn text_updates_are_throttled_until_paused() {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, Msg::Speed(playback::SPEEDS.len() - 1));
     command::run_command_line(&mut model, "load c1 rate=100/s");
@@ -133,8 +133,8 @@ fn text_updates_are_throttled_until_paused() {
 }
 
 #[test]
-fn a_quiet_stretch_is_over_soon() {
-    let mut model = fresh();
+fn playback_speeds_through_quiet_periods() {
+    let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, Msg::Speed(0));
     while model.pace() != playback::Pace::Quiet {
@@ -147,7 +147,7 @@ fn a_quiet_stretch_is_over_soon() {
 
 #[test]
 fn a_tab_that_was_hidden_does_not_jump() {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, has_leader);
     let before = model.now;
     update(&mut model, Msg::Tick(3_600_000_000.0));
@@ -173,7 +173,7 @@ fn tick_does_nothing_while_paused() {
 
 #[test]
 fn a_frame_in_which_only_time_passed_draws_nothing() {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, has_leader);
     let mut drawn = 0;
     for _ in 0..600 {
@@ -188,7 +188,7 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
 
 #[test]
 fn stepping_pauses_and_works_in_both_directions() {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, Msg::Step(Direction::Onward));
     assert!(!model.playback.playing);
@@ -205,7 +205,7 @@ fn stepping_pauses_and_works_in_both_directions() {
 
 #[test]
 fn a_turning_point_is_found_in_both_directions() {
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::Turn(Direction::Onward));
     let first = model.frame.event.clone().expect("an election is won");
     assert_eq!(crate::words::weight(&first), crate::words::Weight::Turning);
@@ -216,7 +216,7 @@ fn a_turning_point_is_found_in_both_directions() {
 
 #[test]
 fn seeks_to_just_before_a_violation() {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, has_leader);
     for line in ["break majority-elects one-vote-a-term", "timeout S3", "timeout S2", "run 50ms"] {
         command::run_command_line(&mut model, line);
@@ -244,7 +244,7 @@ fn click_echoes_its_statement() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
     assert!(model.frame.cluster.machines[&leader].host.is_none());
-    assert_eq!(said(&model), [format!("kill {leader}")]);
+    assert_eq!(console_lines(&model), [format!("kill {leader}")]);
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
     assert!(model.frame.cluster.machines[&leader].host.is_some());
 }
@@ -253,19 +253,19 @@ fn click_echoes_its_statement() {
 fn a_refused_statement_says_why_and_changes_nothing() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Say(Statement::Start(leader)));
-    assert_eq!(said(&model).len(), 2);
+    assert_eq!(console_lines(&model).len(), 2);
     assert!(model.frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
 fn crash_without_a_selection_asks_for_one() {
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
-    assert_eq!(said(&model), ["Select a server first: press it, or its number."]);
+    assert_eq!(console_lines(&model), ["Select a server first: press it, or its number."]);
 }
 
 #[test]
-fn a_link_is_cut_by_key_one_way_both_ways_the_other_way() {
+fn the_cut_shortcut_cycles_through_a_links_directions() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::SelectNext(SelectableKind::Link));
     let Some(Selection::Link(ends)) = model.selection else { panic!("no link is selected") };
@@ -275,7 +275,10 @@ fn a_link_is_cut_by_key_one_way_both_ways_the_other_way() {
     }
     let (a, b) = (ends.from, ends.to);
     let each = ["cut A -> B", "cut B -> A", "heal A -> B", "heal B -> A"];
-    assert_eq!(said(&model), each.map(|line| line.replace('A', &a.to_string()).replace('B', &b.to_string())));
+    assert_eq!(
+        console_lines(&model),
+        each.map(|line| line.replace('A', &a.to_string()).replace('B', &b.to_string()))
+    );
     for _ in 0..4 {
         update(&mut model, Msg::SelectNext(SelectableKind::Link));
     }
@@ -284,7 +287,7 @@ fn a_link_is_cut_by_key_one_way_both_ways_the_other_way() {
 
 #[test]
 fn selecting_a_message_pauses() {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
     update(&mut model, Msg::SelectNext(SelectableKind::Message));
     assert!(!model.playback.playing);
@@ -292,13 +295,16 @@ fn selecting_a_message_pauses() {
     for action in [UserAction::Hold, UserAction::Hold, UserAction::CutOrCopy, UserAction::Drop] {
         update(&mut model, Msg::Do(action));
     }
-    assert_eq!(said(&model), ["hold", "release", "duplicate", "drop"].map(|word| format!("{word} {id}")));
+    assert_eq!(
+        console_lines(&model),
+        ["hold", "release", "duplicate", "drop"].map(|word| format!("{word} {id}"))
+    );
     assert_eq!(model.selection, None, "what is gone cannot be looked at");
 }
 
 #[test]
 fn a_message_can_be_delayed_and_delivered_by_key() {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
     update(&mut model, Msg::SelectNext(SelectableKind::Message));
     let Some(Selection::Message(id)) = model.selection else { panic!("no message is selected") };
@@ -307,7 +313,7 @@ fn a_message_can_be_delayed_and_delivered_by_key() {
     update(&mut model, Msg::Do(UserAction::Delay));
     assert!(arrives(&model) > before);
     update(&mut model, Msg::Do(UserAction::Deliver));
-    let output = said(&model);
+    let output = console_lines(&model);
     assert!(
         output[0].starts_with(&format!("delay {id} ")) && output[1] == format!("deliver {id}"),
         "{output:?}"
@@ -334,7 +340,7 @@ fn crashing_the_leader_shows_the_consequence() {
 
 #[test]
 fn time_waits_while_a_message_is_dragged() {
-    let mut model = fresh();
+    let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, Msg::Grasp(true));
     let before = model.now;
@@ -356,11 +362,11 @@ fn refusal_is_shown_in_the_caption() {
 fn set_button_is_answered_and_increments_its_value() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::SetX));
-    assert_eq!(said(&model), ["SET x 1", "…"]);
+    assert_eq!(console_lines(&model), ["SET x 1", "…"]);
     update(&mut model, Msg::PlayOrPause);
     update(&mut model, Msg::Speed(playback::SPEEDS.len() - 1));
-    play_until(&mut model, |model| said(model)[1] != "…");
-    assert_eq!(said(&model), ["SET x 1", "OK"]);
+    play_until(&mut model, |model| console_lines(model)[1] != "…");
+    assert_eq!(console_lines(&model), ["SET x 1", "OK"]);
     let next = |model: &Model| NextSetCommand::of(model).statement().to_string();
     assert_eq!(next(&model), "SET x 2");
     update(&mut model, Msg::Try("c2: SET x 40".into()));
@@ -443,7 +449,7 @@ fn text_updates_are_throttled_during_a_drag_and_then_catch_up() {
 }
 
 #[test]
-fn a_dialog_that_is_closed_late_closes_no_other() {
+fn a_late_close_event_does_not_close_the_next_dialog() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Show(Dialog::Keys));
     update(&mut model, Msg::Show(Dialog::Palette));
@@ -482,7 +488,7 @@ fn escape_closes_what_is_open_first() {
 
 #[test]
 fn the_theme_is_changed_and_remembered() {
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::ChangeTheme);
     assert_eq!(model.screen.look.theme, Theme::Dark);
     assert_eq!(model.errands, [SideEffect::Paint, SideEffect::KeepLook]);

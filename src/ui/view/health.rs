@@ -108,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_not_decided_is_not_claimed() {
+    fn an_undecided_invariant_is_not_shown_as_holding() {
         assert_eq!(unbroken_state(Invariant::Linearizability, Verdict::Linearizable), "holds");
         assert!(
             unbroken_state(Invariant::Linearizability, Verdict::NotDecided).starts_with("is not decided")

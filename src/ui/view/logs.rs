@@ -243,7 +243,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_place_is_read_back() {
+    fn parses_a_server_and_an_index() {
         assert_eq!(parse_server_and_index("S12:5"), Some((ServerId(12), Index(5))));
         assert_eq!(parse_server_and_index("c1:5"), None);
     }

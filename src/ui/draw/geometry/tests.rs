@@ -23,7 +23,7 @@ static PLANS: LazyLock<Vec<Plan>> = LazyLock::new(|| {
 });
 
 #[test]
-fn discs_stand_inside_the_box() {
+fn discs_are_inside_the_box() {
     for plan in &*PLANS {
         let outer = plan.scale.radius * TIMER_RADIUS;
         for place in plan.servers.values() {
@@ -53,7 +53,7 @@ fn discs_do_not_touch() {
 }
 
 #[test]
-fn names_stand_inside_the_box() {
+fn labels_are_inside_the_box() {
     for plan in &*PLANS {
         for place in plan.servers.values() {
             let y = place.at.y + place.label.at.y;
@@ -129,7 +129,7 @@ fn a_message_is_where_virtual_time_puts_it() {
 }
 
 #[test]
-fn a_lane_leads_from_edge_to_edge() {
+fn a_lane_runs_between_the_edges_of_its_discs() {
     let lane = Lane::new(Point { x: 0.0, y: 0.0 }, Point { x: 100.0, y: 0.0 }, 10.0, 20.0, 12.0);
     assert_eq!(lane.start, Point { x: 10.0, y: 12.0 });
     assert_eq!(lane.end, Point { x: 80.0, y: 12.0 });
@@ -138,7 +138,7 @@ fn a_lane_leads_from_edge_to_edge() {
 }
 
 #[test]
-fn everything_is_large_enough_for_a_finger() {
+fn touch_targets_are_large_enough() {
     assert!(PLANS.iter().all(|plan| plan.scale.hit_radius() * 2.0 >= MIN_TOUCH_SIZE));
 }
 

@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn a_write_travels_waits_and_happens() {
+    fn a_write_is_in_flight_then_uncommitted_then_committed() {
         let mut player = player_with_leader();
         run_line(&mut player, "SET x 1");
         assert_eq!(fate(&player), Fate::Travels);

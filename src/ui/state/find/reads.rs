@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn a_local_read_says_by_how_much_it_is_behind() {
+    fn a_local_read_reports_its_staleness() {
         let lines = ["timeout S1", "run 200ms", "SET x 1", "run 300ms", "partition S5 | S1 S2 S3 S4"];
         let later = ["SET x 2", "run 100ms", "SET x 3", "run 300ms"];
         let cluster = run(&[&lines[..], &later[..]].concat());

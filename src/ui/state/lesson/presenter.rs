@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_sent_arrives() {
+    fn presenter_messages_round_trip() {
         let speaker_notes = SpeakerNotes {
             lesson: "A \"b\"".into(),
             step: 2,

@@ -377,13 +377,13 @@ pub(crate) mod tests {
     ";
 
     #[test]
-    fn what_a_majority_holds_is_committed_and_applied() {
+    fn entries_on_a_majority_are_committed_and_applied() {
         check(CONFLICT, 1, "a a a a .");
         check(CONFLICT, 2, "s s s s= .^");
     }
 
     #[test]
-    fn what_waits_for_the_disk_is_committed_and_not_applied() {
+    fn a_committed_entry_is_not_applied_until_it_is_on_disk() {
         let news = "set timers=off fsync=0ms\ntimeout S1\nsettle\nSET x 1\nsettle\nset fsync=20ms\nSET y 2";
         check(
             &format!("{news}\ndeliver c1 -> S1\nsync S1\ndeliver S1 -> S2 AppendEntries"),

@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn before_anything_happens_the_charts_are_empty_and_say_so() {
+    fn charts_of_a_new_run_are_labelled_as_empty() {
         let charts = all(&Figures::default());
         assert_eq!(
             charts
@@ -406,7 +406,7 @@ mod tests {
     }
 
     #[test]
-    fn edges_are_round_numbers() {
+    fn axis_limits_are_round_numbers() {
         let check = |value: u64, round: u64| assert_eq!(round_up(value), round);
         check(0, 1);
         check(1, 1);

@@ -45,7 +45,7 @@ mod tests {
     use crate::recording::link::Options;
 
     #[test]
-    fn unframed_clears_only_the_embedded_option() {
+    fn only_the_embed_option_is_cleared() {
         let embedded = Link { options: Options { embedded: true, ..Options::default() }, ..Link::default() };
         assert_eq!(without_embed_option(&embedded.encode()), Link::default().encode());
         for other in ["", "#lessons", "#run=AQ", &Link::default().encode()] {

@@ -5,7 +5,7 @@ use crate::recording::link::Link;
 use crate::recording::link::locks::Locks;
 
 /// Opens a link with the given locks.
-fn assigned(locks: &str) -> Model {
+fn model_with_locks(locks: &str) -> Model {
     let (model, _) = with_a_leader();
     let options = crate::recording::link::Options { locks: Locks::read(locks), ..Default::default() };
     let link =
@@ -19,7 +19,7 @@ fn notice(model: &Model) -> &str {
 
 #[test]
 fn locked_actions_are_announced_and_refused() {
-    let mut model = assigned("settings,faults");
+    let mut model = model_with_locks("settings,faults");
     assert!(
         notice(&model).starts_with("This is an assignment: settings and rules are fixed"),
         "{}",
@@ -28,7 +28,10 @@ fn locked_actions_are_announced_and_refused() {
     let before = model.player.recording().clone();
     for line in ["set latency=5..5ms", "break persist-vote", "kill S1"] {
         command::run_command_line(&mut model, line);
-        assert!(said(&model).iter().any(|text| text.contains("Locked by this assignment")), "{line}");
+        assert!(
+            console_lines(&model).iter().any(|text| text.contains("Locked by this assignment")),
+            "{line}"
+        );
     }
     assert_eq!(model.player.recording(), &before);
     update(&mut model, Msg::Runs(crate::ui::state::run::runs::RunsMsg::New));
@@ -40,7 +43,7 @@ fn locked_actions_are_announced_and_refused() {
 
 #[test]
 fn locked_console_ignores_input_but_buttons_work() {
-    let mut model = assigned("console");
+    let mut model = model_with_locks("console");
     update(&mut model, Msg::Edit(crate::ui::state::console::editing::Edit::Type("kill S1".into())));
     update(&mut model, Msg::Edit(crate::ui::state::console::editing::Edit::Enter));
     assert!(model.player.recording().acts.is_empty());
@@ -51,7 +54,7 @@ fn locked_console_ignores_input_but_buttons_work() {
 
 #[test]
 fn without_locks_nothing_is_refused() {
-    let mut model = assigned("");
+    let mut model = model_with_locks("");
     assert_eq!(notice(&model), "");
     command::run_command_line(&mut model, "set latency=5..5ms");
     assert_eq!(model.player.recording().acts.len(), 1);

@@ -16,7 +16,7 @@ fn fork(model: &mut Model, fork: BranchMsg) {
 }
 
 /// Builds a run with two branches: in one the leader crashes, in the other it is isolated a little earlier.
-fn forked() -> (Model, ServerId) {
+fn model_with_two_branches() -> (Model, ServerId) {
     let (mut model, leader) = with_a_leader();
     let before = model.now;
     command::run_command_line(&mut model, "run 100ms");
@@ -39,7 +39,7 @@ fn is_down(model: &Model, id: ServerId) -> bool {
 
 #[test]
 fn the_old_future_stays_and_can_be_opened() {
-    let (mut model, leader) = forked();
+    let (mut model, leader) = model_with_two_branches();
     let all = names(&model);
     assert_eq!(all[0], (0, "Main".to_string()));
     assert!(all[1].0 == 1 && all[1].1.starts_with("partition "), "{all:?}");
@@ -47,8 +47,13 @@ fn the_old_future_stays_and_can_be_opened() {
     fork(&mut model, BranchMsg::Open(0));
     update(&mut model, Msg::Latest);
     assert!(is_down(&model, leader));
-    let shows_partition = |model: &Model| said(model).iter().any(|line| line.starts_with("partition "));
-    assert!(!shows_partition(&model), "what was done elsewhere was never said here: {:?}", said(&model));
+    let shows_partition =
+        |model: &Model| console_lines(model).iter().any(|line| line.starts_with("partition "));
+    assert!(
+        !shows_partition(&model),
+        "what was done elsewhere was never said here: {:?}",
+        console_lines(&model)
+    );
     fork(&mut model, BranchMsg::Open(1));
     assert!(shows_partition(&model));
     update(&mut model, Msg::Latest);
@@ -75,7 +80,7 @@ fn changing_the_past_shows_a_notice_and_can_be_undone() {
     update(&mut model, Msg::Latest);
     assert!(!is_down(&model, leader) && model.player.recording().acts.is_empty());
     fork(&mut model, BranchMsg::Undo);
-    assert_eq!(said(&model).last().map(String::as_str), Some("There is nothing to undo."));
+    assert_eq!(console_lines(&model).last().map(String::as_str), Some("There is nothing to undo."));
     fork(&mut model, BranchMsg::Redo);
     fork(&mut model, BranchMsg::Redo);
     assert_eq!(names(&model).len(), 2);
@@ -84,7 +89,7 @@ fn changing_the_past_shows_a_notice_and_can_be_undone() {
 
 #[test]
 fn branches_can_be_renamed_deleted_and_restored() {
-    let (mut model, _) = forked();
+    let (mut model, _) = model_with_two_branches();
     fork(&mut model, BranchMsg::Name(1, " alone \n".into()));
     assert_eq!(names(&model)[1].1, "alone");
     fork(&mut model, BranchMsg::Name(0, "alone".into()));
@@ -100,7 +105,7 @@ fn branches_can_be_renamed_deleted_and_restored() {
 
 #[test]
 fn branch_names_are_unique() {
-    let (mut model, _) = forked();
+    let (mut model, _) = model_with_two_branches();
     fork(&mut model, BranchMsg::Name(1, "Main".into()));
     assert_eq!(names(&model)[1].1, "Main 2");
     fork(&mut model, BranchMsg::Name(1, "Main".into()));
@@ -199,7 +204,7 @@ fn replacing_the_run_can_be_undone() {
 
 #[test]
 fn branches_are_kept_with_the_run() {
-    let (mut model, leader) = forked();
+    let (mut model, leader) = model_with_two_branches();
     let text = saved_run::write(&model);
     let read = saved_run::read(&text).unwrap();
     assert_eq!((&read.recording, read.branches.open), (model.player.recording(), 1));
@@ -218,7 +223,7 @@ fn branches_are_kept_with_the_run() {
 
 #[test]
 fn compared_branches_share_a_playhead() {
-    let (mut model, _) = forked();
+    let (mut model, _) = model_with_two_branches();
     update(&mut model, Msg::Beside(CompareMsg::Branch(0)));
     let beside = model.beside.clone().unwrap();
     let first = beside.comparison.first.clone().unwrap();
@@ -291,7 +296,7 @@ fn playhead_moves_at_once_and_the_player_catches_up() {
 
 #[test]
 fn a_link_opens_the_same_run_at_the_same_moment() {
-    let (mut model, leader) = forked();
+    let (mut model, leader) = model_with_two_branches();
     update(&mut model, Msg::Zoom { factor: 0.5, x: Some(200.0) });
     update(&mut model, Msg::Speed(4));
     // Stop between two requests that have the same timestamp.
@@ -337,7 +342,7 @@ fn link_before_the_first_leader_keeps_its_speed() {
 
 #[test]
 fn reloading_a_link_keeps_later_changes() {
-    let (mut model, _) = forked();
+    let (mut model, _) = model_with_two_branches();
     update(&mut model, Msg::Share(ShareMsg::Show));
     update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Bare)));
     let fragment = model.sharing.fragment.clone();
@@ -350,7 +355,7 @@ fn reloading_a_link_keeps_later_changes() {
 
 #[test]
 fn invalid_link_shows_an_error_and_keeps_the_run() {
-    let (mut model, _) = forked();
+    let (mut model, _) = model_with_two_branches();
     let before = saved_run::write(&model);
     for fragment in ["#run=AnYg", "#run=AQ", "#run=%%%"] {
         update(&mut model, Msg::Linked(fragment.into()));

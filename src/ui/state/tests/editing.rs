@@ -44,7 +44,7 @@ fn tab_completes_the_common_prefix_and_then_selects() {
     assert_eq!(model.talk.input, "break commit-up-to-new ");
     update(&mut model, Msg::Edit(Edit::Close));
     update(&mut model, Msg::Edit(Edit::Enter));
-    assert_eq!(said(&model), ["break commit-up-to-new"]);
+    assert_eq!(console_lines(&model), ["break commit-up-to-new"]);
 }
 
 #[test]
@@ -67,7 +67,12 @@ fn pasted_lines_run_as_a_script() {
     let (mut model, _) = with_a_leader();
     let script = "# a comment\nSET x 1\n\nrun 200ms\nexpect reply OK\nstart S1\nexpect refused\nkill S5\n";
     edit(&mut model, Edit::Paste(script.into()));
-    assert_eq!(said(&model).last().map(String::as_str), Some("8 lines were run."), "{:?}", said(&model));
+    assert_eq!(
+        console_lines(&model).last().map(String::as_str),
+        Some("8 lines were run."),
+        "{:?}",
+        console_lines(&model)
+    );
     assert!(model.frame.cluster.machines[&ServerId(5)].host.is_none());
     assert_eq!(model.talk.input, "");
     edit(&mut model, Edit::Walk(Direction::Back));
@@ -79,7 +84,7 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
     let (mut model, _) = with_a_leader();
     let check = |model: &mut Model, script: &str, line: &str, left: &str| {
         edit(model, Edit::Paste(script.into()));
-        let last = said(model).last().cloned().unwrap_or_default();
+        let last = console_lines(model).last().cloned().unwrap_or_default();
         assert!(last.starts_with(line), "{last}");
         assert_eq!(model.talk.input, left);
     };
@@ -113,10 +118,10 @@ fn transcript_is_copied_with_the_disabled_rules_and_can_be_cleared() {
 fn help_is_complete() {
     let (mut model, _) = with_a_leader();
     command::run_command_line(&mut model, "help");
-    let text = said(&model).pop().unwrap_or_default();
+    let text = console_lines(&model).pop().unwrap_or_default();
     for part in ["kill S1", "SET key value", "expect", "clear", "Ctrl R", "Ctrl K"] {
         assert!(text.contains(part), "{part}");
     }
     command::run_command_line(&mut model, "help clear");
-    assert!(said(&model).pop().is_some_and(|text| text.contains("Empties the console")));
+    assert!(console_lines(&model).pop().is_some_and(|text| text.contains("Empties the console")));
 }

@@ -27,7 +27,7 @@ fn texts(model: &Model) -> Vec<&str> {
     model.listing.rows.iter().map(|row| row.text.as_str()).collect()
 }
 
-fn here(model: &Model) -> &ListedRow {
+fn current_row(model: &Model) -> &ListedRow {
     model.listing.rows.iter().find(|row| row.place == RowPosition::Here).expect("the moment is among them")
 }
 
@@ -63,7 +63,7 @@ fn choosing_an_event_seeks_to_it_and_selects_it() {
     assert_eq!(model.frame.event.as_ref().map(|event| event.id), Some(row.event));
     assert_eq!(model.selection, Some(Selection::Event(row.event)));
     assert!(model.asked.is_some());
-    assert_eq!(here(&model).event, row.event);
+    assert_eq!(current_row(&model).event, row.event);
     filter(&mut model, Filter::default());
     assert!(
         model.listing.rows.iter().any(|row| row.place == RowPosition::Ahead),
@@ -101,7 +101,7 @@ fn old_events_are_found_over_several_frames() {
     assert_eq!((texts(&model).len(), model.listing.within), (1, (None, None)));
     let event = model.listing.rows[0].event;
     update(&mut model, Msg::List(EventListMsg::Choose(event)));
-    assert_eq!(here(&model).event, event);
+    assert_eq!(current_row(&model).event, event);
     // Events after the playhead are found, until a change to the past removes them.
     update(&mut model, Msg::Latest);
     rest(&mut model);
@@ -125,14 +125,14 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     update(&mut model, Msg::List(EventListMsg::Note(" watch \"this\" ".into())));
     let noted = model.frame.event.clone().unwrap();
     assert_eq!(crate::words::caption(&noted).text, "watch \"this\"");
-    assert!(here(&model).is_note);
+    assert!(current_row(&model).is_note);
     update(&mut model, Msg::Latest);
     assert_eq!(model.latest, latest);
     assert_eq!((description(&model), crate::words::state(&model.frame.cluster)), end);
 
     let text = saved_run::write(&model);
     assert!(text.contains("note \"watch \\\"this\\\"\""), "{text}");
-    let mut again = fresh();
+    let mut again = new_model();
     update(&mut again, Msg::Runs(runs_change(text)));
     update(&mut again, Msg::Rail(Rail::Events));
     filter(&mut again, Filter { kind: Some(Kind::Notes), ..Filter::default() });

@@ -9,7 +9,7 @@ use crate::ui::state::types::panes::{Pane, Panes};
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     for line in lines {
-        assert!(command::run_command_line(model, line), "{line}: {:?}", said(model));
+        assert!(command::run_command_line(model, line), "{line}: {:?}", console_lines(model));
     }
 }
 
@@ -45,7 +45,7 @@ fn presenting_puts_the_panes_away_and_brings_them_back() {
 
 #[test]
 fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
-    let mut model = fresh();
+    let mut model = new_model();
     watch(&mut model, 9);
     assert!(statements(&model).is_empty());
     watch(&mut model, 2);
@@ -59,8 +59,8 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
 }
 
 #[test]
-fn nothing_is_written_into_anybodys_run() {
-    let mut touched = fresh();
+fn the_idle_write_never_changes_a_users_run() {
+    let mut touched = new_model();
     update(&mut touched, Msg::Share(ShareMsg::Show));
     let linked =
         Model::new(StartupInput { fragment: touched.sharing.fragment.clone(), ..StartupInput::default() });
@@ -78,9 +78,9 @@ fn nothing_is_written_into_anybodys_run() {
 }
 
 #[test]
-fn following_the_black_button_tells_the_story_within_a_minute_and_a_half() {
+fn the_suggested_actions_finish_within_ninety_seconds() {
     use Action::{Crash, Heal, Split, Start, Write};
-    let (mut model, mut pressed) = (fresh(), Vec::new());
+    let (mut model, mut pressed) = (new_model(), Vec::new());
     for _ in 0..45 {
         watch(&mut model, 2);
         if let Step::Act(action) = story::next(&model.frame.cluster, &model.guide.tried).step {
@@ -128,7 +128,7 @@ fn a_cluster_in_trouble_is_not_called_healthy() {
 }
 
 #[test]
-fn why_names_the_split_holds_time_and_offers_to_heal() {
+fn why_explains_a_partition_pauses_and_offers_to_heal() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Act(Action::Split));
     watch(&mut model, 20);
@@ -150,15 +150,15 @@ fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Act(Action::Crash));
     update(&mut model, Msg::StartOver);
-    assert!(statements(&model).is_empty() && said(&model).is_empty() && model.playback.playing);
+    assert!(statements(&model).is_empty() && console_lines(&model).is_empty() && model.playback.playing);
     assert_eq!((model.runs.name.as_str(), model.guide.tried.latest), ("Run 2", None));
 }
 
 #[test]
-fn a_situation_does_not_begin_with_the_lines_of_the_one_before() {
-    let mut model = fresh();
+fn opening_an_example_clears_the_previous_console_lines() {
+    let mut model = new_model();
     for script in ["cluster 3\nkill S1", "cluster 3\nkill S2"] {
         update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script: script.into(), play: false }));
     }
-    assert_eq!(said(&model), ["kill S2"]);
+    assert_eq!(console_lines(&model), ["kill S2"]);
 }

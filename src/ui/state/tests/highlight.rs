@@ -5,7 +5,7 @@ use crate::raft::Index;
 use crate::ui::state::find::highlight::{highlighted, parse_attribute};
 use crate::ui::view::history::highlights::collect;
 
-fn a_run() -> Model {
+fn sample_run() -> Model {
     let (mut model, _) = with_a_leader();
     for line in ["SET x 1", "run 300ms"] {
         command::run_command_line(&mut model, line);
@@ -20,7 +20,7 @@ fn is_highlighted(model: &Model, selector: &str) -> bool {
 
 #[test]
 fn event_highlights_its_row_servers_message_and_entry() {
-    let mut model = a_run();
+    let mut model = sample_run();
     assert!(highlighted(&model).is_empty());
     let known = model.player.kept_events();
     let committed =
@@ -44,7 +44,7 @@ fn event_highlights_its_row_servers_message_and_entry() {
 
 #[test]
 fn crash_highlights_its_server_and_console_line() {
-    let mut model = a_run();
+    let mut model = sample_run();
     command::run_command_line(&mut model, "kill S3");
     let event = model.player.events().last().unwrap().id;
     command::run_command_line(&mut model, "kill S4");
@@ -58,7 +58,7 @@ fn crash_highlights_its_server_and_console_line() {
 
 #[test]
 fn entry_highlights_its_events_only_while_paused() {
-    let mut model = a_run();
+    let mut model = sample_run();
     model.playback.playing = false;
     update(&mut model, Msg::PointAt(Some(("data-entry", "S3:2".into()))));
     assert!(is_highlighted(&model, "[data-entry$=\":2\"]"));
@@ -73,7 +73,7 @@ fn entry_highlights_its_events_only_while_paused() {
 
 #[test]
 fn data_attributes_parse_to_selections() {
-    let model = a_run();
+    let model = sample_run();
     let check = |attribute, value: &str, found| {
         assert_eq!(parse_attribute(&model, attribute, value), found, "{value}")
     };
@@ -91,7 +91,7 @@ fn data_attributes_parse_to_selections() {
 
 #[test]
 fn history_shows_the_chain_of_causes() {
-    let mut model = a_run();
+    let mut model = sample_run();
     let leader = model.frame.cluster.leader().unwrap();
     update(&mut model, Msg::Select(Some(Selection::Server(leader))));
     update(&mut model, Msg::Ask(ExplainMsg::Selected));
@@ -116,7 +116,7 @@ fn seek_shows_the_most_important_skipped_event() {
 
 #[test]
 fn hovering_in_the_history_highlights_the_event() {
-    let mut model = a_run();
+    let mut model = sample_run();
     update(&mut model, Msg::Measured { width: 1200.0, height: 150.0 });
     let hit = model.window.picture.flights.hits[0];
     let (x, y) = (hit.from.0 + model.window.shift(), hit.from.1);
@@ -131,7 +131,7 @@ fn hovering_in_the_history_highlights_the_event() {
 
 #[test]
 fn future_event_is_not_highlighted() {
-    let mut model = a_run();
+    let mut model = sample_run();
     let event = model.frame.event.as_ref().unwrap().id;
     update(&mut model, Msg::Select(Some(Selection::Event(event))));
     update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
@@ -144,7 +144,7 @@ fn future_event_is_not_highlighted() {
 
 #[test]
 fn the_console_goes_to_turning_points_of_a_kind() {
-    let mut model = a_run();
+    let mut model = sample_run();
     let end = model.now;
     assert!(command::run_command_line(&mut model, "go start") && model.now == crate::raft::Time(0));
     assert!(command::run_command_line(&mut model, "go next election"));

@@ -35,11 +35,11 @@ fn files() -> &'static BTreeMap<String, String> {
 
 fn learn(model: &mut Model, learn: LessonMsg) {
     update(model, Msg::Learn(learn));
-    serve(model);
+    serve_requested_files(model);
 }
 
 /// Loads the files that the model requests.
-pub fn serve(model: &mut Model) {
+pub fn serve_requested_files(model: &mut Model) {
     for effect in std::mem::take(&mut model.errands) {
         if let SideEffect::Learn(LessonEffect::Fetch(file)) = effect {
             let text =
@@ -50,7 +50,7 @@ pub fn serve(model: &mut Model) {
 }
 
 fn open(link: Link) -> Model {
-    let mut model = fresh();
+    let mut model = new_model();
     learn(&mut model, LessonMsg::Open(link));
     assert_eq!(model.learning.trouble, None);
     model
@@ -73,14 +73,14 @@ fn enter_line(model: &mut Model, line: &str) {
     update(model, Msg::Dismiss);
 }
 
-fn mark(model: &Model, step: &str) -> Option<StepOutcome> {
+fn step_outcome(model: &Model, step: &str) -> Option<StepOutcome> {
     model.learning.progress.of("02-leader-election", step)
 }
 
 #[test]
-fn every_step_of_every_lesson_can_be_staged_and_the_run_says_which_answer_is_right() {
+fn every_lesson_step_loads_and_its_run_decides_the_answer() {
     let LoadState::Here(index) = ({
-        let mut model = fresh();
+        let mut model = new_model();
         learn(&mut model, LessonMsg::Show);
         model.learning.index.clone()
     }) else {
@@ -107,7 +107,7 @@ fn every_step_of_every_lesson_can_be_staged_and_the_run_says_which_answer_is_rig
                     assert_eq!(happened.len(), ask.choices.len());
                     asked += 1;
                 }
-                Some(Part::Do(_) | Part::Challenge(_)) => solved_by_its_solution(&mut model, &place),
+                Some(Part::Do(_) | Part::Challenge(_)) => assert_solution_reaches_goal(&mut model, &place),
                 _ => {}
             }
         }
@@ -115,7 +115,7 @@ fn every_step_of_every_lesson_can_be_staged_and_the_run_says_which_answer_is_rig
     assert!(asked >= 60, "{asked} questions");
 }
 
-fn solved_by_its_solution(model: &mut Model, place: &str) {
+fn assert_solution_reaches_goal(model: &mut Model, place: &str) {
     assert_eq!(model.learning.at.reached, None, "{place}");
     learn(model, LessonMsg::Solution);
     learn(model, LessonMsg::Solution);
@@ -125,7 +125,7 @@ fn solved_by_its_solution(model: &mut Model, place: &str) {
 }
 
 #[test]
-fn a_step_stops_before_the_moment_and_the_run_answers() {
+fn a_step_pauses_for_its_question_and_then_reveals_the_answer() {
     let mut model = lesson("nobody-leads-yet");
     assert!(model.playback.playing, "what a step shows is played");
     watch(&mut model);
@@ -136,9 +136,13 @@ fn a_step_stops_before_the_moment_and_the_run_answers() {
     watch(&mut model);
     assert_eq!(model.learning.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
     assert_eq!(model.learning.at.remark.as_deref(), Some("S1's timer ran out first"));
-    assert_eq!(mark(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong));
+    assert_eq!(step_outcome(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong));
     learn(&mut model, LessonMsg::Answer(Some(0)));
-    assert_eq!(mark(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong), "the first prediction counts");
+    assert_eq!(
+        step_outcome(&model, "nobody-leads-yet"),
+        Some(StepOutcome::Wrong),
+        "the first prediction counts"
+    );
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The page of a real cluster, fed by servers in memory.
 
-use super::{fresh, said, statements, watch};
+use super::{console_lines, new_model, statements, watch};
 use crate::export::{self, Form};
 use crate::figures::Availability;
 use crate::live::memory::MemoryCluster;
@@ -23,7 +23,7 @@ use crate::ui::state::types::live::{LiveMsg, Reply};
 use crate::ui::state::update::update;
 
 /// A page and its cluster. It does what the browser and the cluster's routes would do.
-struct Watched {
+struct LiveFixture {
     model: Model,
     cluster: MemoryCluster,
     epoch: Time,
@@ -44,12 +44,12 @@ fn file(text: &str) -> Msg {
     Msg::Runs(RunsMsg::Opened { name: "run.raft".into(), text: Ok(text.into()) })
 }
 
-impl Watched {
-    fn new() -> Watched {
+impl LiveFixture {
+    fn new() -> LiveFixture {
         let mut cluster = MemoryCluster::new(3, ClusterInfo::new(7, "").unwrap());
         cluster.run(Micros::millis(1_000));
         let mut page =
-            Watched { model: connecting(), cluster, epoch: Time(0), lines_sent: 0, orders: vec![] };
+            LiveFixture { model: connecting(), cluster, epoch: Time(0), lines_sent: 0, orders: vec![] };
         page.begin_epoch();
         page
     }
@@ -58,14 +58,14 @@ impl Watched {
         self.cluster.with_node(self.leader(), |node, uptime| node.save(uptime));
         self.cluster.run(Micros::millis(700));
         (self.epoch, self.lines_sent) = (self.cluster.newest_epoch(), 0);
-        self.pass(1);
+        self.advance(1);
     }
 
-    fn pass(&mut self, seconds: u32) {
-        self.carry_out_orders();
+    fn advance(&mut self, seconds: u32) {
+        self.run_sent_statements();
         self.stream(seconds);
         watch(&mut self.model, seconds);
-        self.carry_out_orders();
+        self.run_sent_statements();
     }
 
     fn stream(&mut self, seconds: u32) {
@@ -78,7 +78,7 @@ impl Watched {
         self.lines_sent = whole.lines().count() - 1;
     }
 
-    fn carry_out_orders(&mut self) {
+    fn run_sent_statements(&mut self) {
         while let Some(effect) = self.model.errands.pop() {
             assert!(effect != SideEffect::KeepRun || !self.model.player.recording().is_real());
             let SideEffect::Order(statement) = effect else { continue };
@@ -130,39 +130,39 @@ impl Watched {
 
 #[test]
 fn the_buttons_act_on_the_real_cluster_and_nothing_happens_unasked() {
-    let mut page = Watched::new();
+    let mut page = LiveFixture::new();
     let old = page.leader();
-    page.pass(12);
+    page.advance(12);
     for action in [Action::Write, Action::Crash, Action::Start] {
         page.send(Msg::Act(action));
-        page.pass(1);
+        page.advance(1);
         page.assert_shows(Showing::Live);
     }
     assert_ne!(page.leader(), old);
     assert_eq!(page.orders, ["SET x 1".into(), format!("kill {old}"), format!("start {old}")]);
-    assert!(said(&page.model).contains(&"SET x 1 → done".into()));
+    assert!(console_lines(&page.model).contains(&"SET x 1 → done".into()));
     page.send(Msg::Fork(BranchMsg::Undo));
     assert!(page.notice().contains("can't be undone"));
 }
 
 #[test]
 fn an_election_is_replayed_slowly_and_explained() {
-    let mut page = Watched::new();
+    let mut page = LiveFixture::new();
     page.send(Msg::Act(Action::Crash));
-    page.pass(2);
+    page.advance(2);
     let sentence = Banner::of(&page.model).unwrap().election.unwrap();
     assert!(sentence.starts_with(&format!("{} won", page.leader())), "{sentence}");
     page.live(LiveMsg::ReplayElection);
-    page.pass(2);
+    page.advance(2);
     page.assert_shows(Showing::Past);
     assert_eq!(page.model.frame.cluster.leader(), None);
-    page.pass(10);
+    page.advance(10);
     assert_eq!(
         (page.model.playback.playing, page.model.frame.cluster.leader()),
         (false, Some(page.leader()))
     );
     page.live(LiveMsg::Return);
-    page.pass(1);
+    page.advance(1);
     page.assert_shows(Showing::Live);
     page.live(LiveMsg::ExplainElection);
     assert!(page.model.asked.as_ref().unwrap().why.steps.len() > 2);
@@ -170,23 +170,23 @@ fn an_election_is_replayed_slowly_and_explained() {
 }
 
 #[test]
-fn what_real_servers_cannot_do_opens_a_branch_that_stays() {
+fn an_unsupported_statement_opens_a_simulated_branch() {
     let kill = Statement::Kill(ServerId(1));
     let refused = LiveMsg::Answered(kill.clone(), Reply::OnlySimulated("no".into()));
     let in_the_past = vec![Msg::Step(Direction::Back), Msg::Say(kill)];
     for messages in [vec![Msg::Try("set loss=10%".into())], vec![Msg::Live(refused)], in_the_past] {
-        let mut page = Watched::new();
+        let mut page = LiveFixture::new();
         messages.into_iter().for_each(|msg| page.send(msg));
         assert!(page.notice().contains("simulated branch"));
         page.send(Msg::Fork(BranchMsg::Undo));
         page.assert_shows(Showing::Past);
         page.send(Msg::Fork(BranchMsg::Redo));
         page.enter("kill S2");
-        page.pass(2);
+        page.advance(2);
         page.assert_shows(Showing::Simulated);
         page.live(LiveMsg::Return);
         page.lines_sent = 0;
-        page.pass(1);
+        page.advance(1);
         page.assert_shows(Showing::Live);
         page.send(Msg::Fork(BranchMsg::Open(1)));
         assert_eq!(statements(&page.model).last().unwrap(), "kill S2");
@@ -195,8 +195,8 @@ fn what_real_servers_cannot_do_opens_a_branch_that_stays() {
 }
 
 #[test]
-fn a_new_recording_leaves_a_branch_alone_and_within_reach() {
-    let mut page = Watched::new();
+fn a_branch_survives_a_new_recording() {
+    let mut page = LiveFixture::new();
     page.enter("set loss=10%");
     page.begin_epoch();
     page.assert_shows(Showing::Simulated);
@@ -210,14 +210,14 @@ fn a_new_recording_leaves_a_branch_alone_and_within_reach() {
 
 #[test]
 fn a_note_a_pause_or_a_seek_beyond_the_end_does_not_derail_the_replay() {
-    let mut page = Watched::new();
+    let mut page = LiveFixture::new();
     for line in ["note \"here\"", "run 5s", "cut c1 S1", "pause", "run 60s"] {
         page.enter(line);
-        page.pass(1);
+        page.advance(1);
     }
     page.assert_shows(Showing::Past);
     page.send(Msg::PlayOrPause);
-    page.pass(3);
+    page.advance(3);
     page.assert_shows(Showing::Live);
     assert!(page.model.now < Time(20_000_000));
     assert!(statements(&page.model).iter().any(|line| line.starts_with("note")));
@@ -225,18 +225,18 @@ fn a_note_a_pause_or_a_seek_beyond_the_end_does_not_derail_the_replay() {
 
 #[test]
 fn files_links_and_scenarios_send_nothing() {
-    let mut other = Watched::new();
+    let mut other = LiveFixture::new();
     let script = other.model.player.recording().to_script(other.model.now) + "kill S1\nSET x 1\n";
     other.send(Msg::Share(ShareMsg::Show));
     let begin = Msg::Runs(RunsMsg::Begin { name: None, script: script.clone(), play: true });
     let links = [other.model.sharing.fragment, "#scenario=crash".into()].map(Msg::Linked);
     for msg in [file("kill S1\nSET x 1\n"), file(&script), begin].into_iter().chain(links) {
-        let mut page = Watched::new();
+        let mut page = LiveFixture::new();
         page.send(msg);
-        page.pass(1);
+        page.advance(1);
         assert!(Banner::of(&page.model).unwrap().can_return);
         page.live(LiveMsg::Return);
-        page.pass(1);
+        page.advance(1);
         page.assert_shows(Showing::Live);
         assert!(page.orders.is_empty());
     }
@@ -245,7 +245,7 @@ fn files_links_and_scenarios_send_nothing() {
 #[test]
 fn a_word_that_begins_with_a_shortcut_sends_nothing() {
     for (keys, orders) in [("in", vec![]), ("i", vec!["partition S1 | S2 S3"])] {
-        let mut page = Watched::new();
+        let mut page = LiveFixture::new();
         page.send(Msg::SelectNth(0));
         for key in keys.chars() {
             let press =
@@ -253,10 +253,10 @@ fn a_word_that_begins_with_a_shortcut_sends_nothing() {
             page.send(Msg::Key { press, at: 0.0 });
             page.stream(1);
             page.send(Msg::Tick(50_000.0));
-            page.carry_out_orders();
+            page.run_sent_statements();
         }
-        page.pass(1);
-        page.pass(2);
+        page.advance(1);
+        page.advance(2);
         page.assert_shows(Showing::Live);
         assert_eq!(page.orders, orders);
     }
@@ -264,7 +264,7 @@ fn a_word_that_begins_with_a_shortcut_sends_nothing() {
 
 #[test]
 fn the_bar_reports_delay_silence_a_difference_and_a_lost_connection() {
-    let mut page = Watched::new();
+    let mut page = LiveFixture::new();
     page.stream(30);
     page.send(Msg::Tick(16_000.0));
     page.assert_shows(Showing::Behind);
@@ -294,15 +294,15 @@ fn a_static_host_says_how_to_get_real_servers() {
 
 #[test]
 fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
-    let mut page = Watched::new();
+    let mut page = LiveFixture::new();
     let old = page.leader();
     for line in ["SET x 7".into(), format!("kill {old}")] {
         page.enter(&line);
-        page.pass(1);
+        page.advance(1);
     }
     page.begin_epoch();
     page.send(Msg::Act(Action::Start));
-    page.pass(1);
+    page.advance(1);
     page.send(Msg::Compare);
     let Model { player, frame, comparison, now, .. } = &page.model;
     assert_eq!(player.timeline().lanes[&page.leader()].spans[0].part, Part::Leads);
@@ -320,10 +320,10 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
 
 #[test]
 fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulation() {
-    let mut page = Watched::new();
+    let mut page = LiveFixture::new();
     page.send(Msg::Share(ShareMsg::Show));
     for msg in [file(&saved_run::write(&page.model)), Msg::Linked(page.model.sharing.fragment.clone())] {
-        let mut model = fresh();
+        let mut model = new_model();
         update(&mut model, msg);
         assert_eq!(
             (showing(&model), model.player.digest()),

@@ -3,28 +3,28 @@
 use super::*;
 
 /// Runs a line on a cluster with a leader and returns the console's output.
-fn answered(line: &str) -> (Model, String) {
+fn run_and_read_output(line: &str) -> (Model, String) {
     let (mut model, _) = with_a_leader();
     let before = model.talk.total_lines();
     command::run_command_line(&mut model, line);
-    let output = said(&model).split_off(before);
+    let output = console_lines(&model).split_off(before);
     (model, output.join(" "))
 }
 
 #[test]
 fn common_guesses_work() {
-    let (model, output) = answered("isolate S3");
+    let (model, output) = run_and_read_output("isolate S3");
     assert_eq!(output, "isolate S3 partition S3 | S1 S2 S4 S5");
     assert!(model.frame.cluster.network.is_cut(ServerId(3).into(), ServerId(1).into()));
-    assert!(answered("why is S2 no leader?").0.asked.is_some());
-    assert!(answered("why").0.asked.is_some());
-    assert!(answered("play").0.playback.playing);
+    assert!(run_and_read_output("why is S2 no leader?").0.asked.is_some());
+    assert!(run_and_read_output("why").0.asked.is_some());
+    assert!(run_and_read_output("play").0.playback.playing);
     for line in ["crash S2", "kill 2", "kill S2, S4"] {
-        let machines = &answered(line).0.frame.cluster.machines;
+        let machines = &run_and_read_output(line).0.frame.cluster.machines;
         assert!(machines[&ServerId(2)].host.is_none(), "{line}");
     }
-    assert_eq!(answered("load c2").0.frame.cluster.loads.len(), 1);
-    let (mut model, _) = answered("kill S3");
+    assert_eq!(run_and_read_output("load c2").0.frame.cluster.loads.len(), 1);
+    let (mut model, _) = run_and_read_output("kill S3");
     command::run_command_line(&mut model, "undo");
     assert!(model.frame.cluster.machines[&ServerId(3)].host.is_some());
     command::run_command_line(&mut model, "redo");
@@ -34,7 +34,7 @@ fn common_guesses_work() {
 #[test]
 fn other_guesses_suggest_the_right_command() {
     let check = |line: &str, expected: &str| {
-        let output = answered(line).1;
+        let output = run_and_read_output(line).1;
         assert!(output.contains(expected), "{line}: {output}");
     };
     check("c1 SET x 1", "`c1: GET x`");

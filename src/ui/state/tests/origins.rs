@@ -6,20 +6,20 @@ use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::saved_run;
 
 /// Rewrites a saved run as if another version had recorded it with the digests in `trail`.
-fn foreign(text: &str, trail: DigestTrail) -> String {
+fn as_other_version(text: &str, trail: DigestTrail) -> String {
     let (first, rest) = text.split_once('\n').unwrap();
     let rest: Vec<&str> = rest.lines().filter(|line| !line.starts_with("# Core ")).collect();
     format!("{first}\n{}{}\n", Origin { core: CORE + 1, trail }.comment(), rest.join("\n"))
 }
 
 fn open(text: String) -> Model {
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::Runs(RunsMsg::Opened { name: "theirs".into(), text: Ok(text) }));
     assert_eq!(model.runs.said, "theirs is open.");
     model
 }
 
-fn a_run(last: &str) -> Model {
+fn sample_run(last: &str) -> Model {
     let (mut model, _) = with_a_leader();
     for line in ["SET x 1", "run 300ms", last, "run 1s"] {
         command::run_command_line(&mut model, line);
@@ -29,11 +29,11 @@ fn a_run(last: &str) -> Model {
 
 #[test]
 fn difference_is_reported_once_with_a_link_to_the_original_release() {
-    let (theirs, ours) = (a_run("kill S2"), a_run("kill S3"));
-    let mut model = open(foreign(&saved_run::write(&ours), theirs.player.origin().trail));
+    let (theirs, ours) = (sample_run("kill S2"), sample_run("kill S3"));
+    let mut model = open(as_other_version(&saved_run::write(&ours), theirs.player.origin().trail));
     let notice = model.notice.clone().unwrap();
     assert!(notice.text.contains("This one plays it differently, beginning between "), "{}", notice.text);
-    assert!(said(&model).contains(&notice.text));
+    assert!(console_lines(&model).contains(&notice.text));
     let address = "https://example.org/v/0.1.0/#run=AQ".to_string();
     update(&mut model, Msg::Released(address.clone()));
     assert_eq!(model.notice.as_ref().unwrap().offer, Some(("Open it there", Msg::Visit(address))));
@@ -52,14 +52,14 @@ fn difference_is_reported_once_with_a_link_to_the_original_release() {
 
 #[test]
 fn run_that_plays_the_same_opens_without_a_notice() {
-    let ours = a_run("kill S3");
-    let text = foreign(&saved_run::write(&ours), ours.player.origin().trail);
+    let ours = sample_run("kill S3");
+    let text = as_other_version(&saved_run::write(&ours), ours.player.origin().trail);
     assert_eq!(open(text).notice, None);
 }
 
 #[test]
 fn each_branch_keeps_its_origin() {
-    let mut model = a_run("kill S3");
+    let mut model = sample_run("kill S3");
     let before = Time(model.now.0 - 1_200_000);
     update(&mut model, Msg::Seek(before));
     command::run_command_line(&mut model, "SET y 1");

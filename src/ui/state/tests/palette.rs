@@ -14,7 +14,7 @@ fn open(model: &mut Model, typed: &str) -> Vec<String> {
 }
 
 /// Types a query and runs the first result.
-fn take(model: &mut Model, typed: &str) {
+fn run_first_match(model: &mut Model, typed: &str) {
     open(model, typed);
     update(model, Msg::Palette(PaletteMsg::Take(None)));
 }
@@ -30,38 +30,38 @@ fn every_action_is_found_by_its_name() {
 #[test]
 fn choosing_an_item_runs_it_and_closes_the_palette() {
     let (mut model, leader) = with_a_leader();
-    take(&mut model, &format!("crash {leader}"));
+    run_first_match(&mut model, &format!("crash {leader}"));
     assert!(model.frame.cluster.machines[&leader].host.is_none());
-    assert_eq!((model.screen.dialog, said(&model)), (None, vec![format!("kill {leader}")]));
-    take(&mut model, "break persist-vote");
+    assert_eq!((model.screen.dialog, console_lines(&model)), (None, vec![format!("kill {leader}")]));
+    run_first_match(&mut model, "break persist-vote");
     assert!(!model.frame.cluster.rules.keep(Rule::PersistVote));
     assert_eq!(open(&mut model, "persist-vote")[0], "Mend persist-vote");
-    take(&mut model, "set prevote=on");
+    run_first_match(&mut model, "set prevote=on");
     assert!(model.frame.cluster.settings.server.prevote);
-    take(&mut model, "speed real time");
+    run_first_match(&mut model, "speed real time");
     assert_eq!(model.playback.slowdown(), 1);
-    take(&mut model, "find run one-vote-a-term");
+    run_first_match(&mut model, "find run one-vote-a-term");
     assert!(model.searching.is_running());
 }
 
 #[test]
 fn focus_moves_to_the_opened_panel() {
     let (mut model, _) = with_a_leader();
-    take(&mut model, "show the rules");
+    run_first_match(&mut model, "show the rules");
     assert_eq!(model.screen.rail, Rail::Rules);
     assert!(model.errands.contains(&SideEffect::FocusRail));
-    take(&mut model, "show the console");
+    run_first_match(&mut model, "show the console");
     assert!(model.errands.contains(&SideEffect::FocusCommand));
 }
 
 #[test]
 fn palette_drafts_statements_and_shows_help() {
     let (mut model, _) = with_a_leader();
-    take(&mut model, "partition S1 S2");
+    run_first_match(&mut model, "partition S1 S2");
     assert_eq!((model.talk.input.as_str(), model.screen.rail), ("partition ", Rail::Console));
     assert!(model.errands.contains(&SideEffect::FocusCommand));
-    take(&mut model, "help on transfer");
-    assert!(said(&model).last().is_some_and(|text| text.contains("transfer S2")));
+    run_first_match(&mut model, "help on transfer");
+    assert!(console_lines(&model).last().is_some_and(|text| text.contains("transfer S2")));
 }
 
 /// Returns the terms of the servers that are up.
@@ -92,36 +92,36 @@ fn seeks_to_a_time_event_term_or_index() {
         command::run_command_line(&mut model, &line);
     }
     let (end, elected) = (model.now, terms(&model).max().unwrap());
-    take(&mut model, "0.3 s");
+    run_first_match(&mut model, "0.3 s");
     assert_eq!(model.now, Time(300_000));
-    take(&mut model, "event 12");
+    run_first_match(&mut model, "event 12");
     assert_eq!(model.frame.event.as_ref().map(|event| event.id.0), Some(12));
-    take(&mut model, "index 2");
+    run_first_match(&mut model, "index 2");
     let committed = |model: &Model| {
         let hosts = model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
         hosts.map(|host| host.server.commit_index.0).max()
     };
     assert_eq!(committed(&model), Some(2));
-    take(&mut model, &format!("term {}", elected.0));
+    run_first_match(&mut model, &format!("term {}", elected.0));
     assert!(model.frame.cluster.leader().is_some_and(|new| new != leader) && model.now < end);
     let here = model.now;
-    take(&mut model, "term 99");
+    run_first_match(&mut model, "term 99");
     let shown = model.telling.told.text.as_str();
     assert_eq!((model.now, shown), (here, "No server was in term 99 so far."));
     // Term 2 had no leader, so this seeks to its start.
-    take(&mut model, "term 2");
+    run_first_match(&mut model, "term 2");
     assert!(elected > Term(2) && terms(&model).max() == Some(Term(2)) && model.now < here);
     let here = model.now;
-    take(&mut model, "event 999999");
+    run_first_match(&mut model, "event 999999");
     assert_eq!(model.now, here);
-    take(&mut model, "99 s");
+    run_first_match(&mut model, "99 s");
     assert_eq!(model.now, end, "no farther than it went");
 }
 
 #[test]
 fn go_to_item_starts_a_query() {
     let (mut model, _) = with_a_leader();
-    take(&mut model, "go to a term");
+    run_first_match(&mut model, "go to a term");
     assert_eq!((model.palette.query.as_str(), model.screen.dialog), ("term ", Some(Dialog::Palette)));
     update(&mut model, Msg::Palette(PaletteMsg::Choose(Direction::Back)));
     assert_eq!(model.palette.chosen, model.palette.shown.len() - 1, "before the first comes the last");
@@ -135,19 +135,19 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     let (mut model, leader) = with_a_leader();
     open(&mut model, "");
     update(&mut model, Msg::Palette(PaletteMsg::Query("lesson".into())));
-    lesson::serve(&mut model);
+    lesson::serve_requested_files(&mut model);
     let shown = |kind: &str| model.palette.shown.iter().any(|item| item.name.starts_with(kind));
     assert!(shown("Lesson: "), "the list is asked for, and taken up when it comes");
-    take(&mut model, "preset flaky");
+    run_first_match(&mut model, "preset flaky");
     assert_eq!(model.frame.cluster.settings.link.loss.0, 100_000);
     let end = model.now;
     command::run_command_line(&mut model, "run 500ms");
     update(&mut model, Msg::Seek(end));
     command::run_command_line(&mut model, &format!("kill {leader}"));
     assert_eq!(open(&mut model, "compare with the branch").len(), 1);
-    take(&mut model, "situation figure 8");
+    run_first_match(&mut model, "situation figure 8");
     assert_eq!(model.runs.name, "Figure 8");
-    take(&mut model, "new run with 25 servers");
+    run_first_match(&mut model, "new run with 25 servers");
     assert_eq!(model.frame.cluster.machines.len(), 25);
 }
 
@@ -158,17 +158,17 @@ fn palette_cuts_and_heals_links_and_exports() {
     let cut = |model: &Model| {
         (model.frame.cluster.network.is_cut(s1, s2), model.frame.cluster.network.is_cut(s2, s1))
     };
-    take(&mut model, "cut S1 – S2");
+    run_first_match(&mut model, "cut S1 – S2");
     assert_eq!(cut(&model), (true, true));
-    take(&mut model, "heal S2 → S1");
+    run_first_match(&mut model, "heal S2 → S1");
     assert_eq!(cut(&model), (true, false));
     assert!(!open(&mut model, "cut S1 S2").contains(&"Cut S1 → S2".to_string()), "it is cut already");
-    take(&mut model, "shiviz");
+    run_first_match(&mut model, "shiviz");
     let name = |effect: &SideEffect| matches!(effect, SideEffect::HandOver { name, .. } if name.ends_with("shiviz.log"));
     assert!(model.errands.iter().any(name));
-    take(&mut model, "save png ring");
+    run_first_match(&mut model, "save png ring");
     assert!(model.errands.contains(&SideEffect::SavePicture(View::Ring, Format::Png)));
-    take(&mut model, "share run playing");
+    run_first_match(&mut model, "share run playing");
     assert!(model.screen.dialog == Some(Dialog::Share) && model.sharing.options.playing);
 }
 

@@ -10,13 +10,13 @@ fn change(model: &mut Model, change: RunsMsg) {
     update(model, Msg::Runs(change));
 }
 
-fn shelved(name: &str) -> SavedRunInfo {
+fn saved_run_info(name: &str) -> SavedRunInfo {
     SavedRunInfo { name: name.into(), size: 10, modified: false }
 }
 
 #[test]
 fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
-    let (mut model, text) = a_kept_run();
+    let (mut model, text) = model_and_saved_text();
     assert!(!saved_run::is_modified(&text));
     command::run_command_line(&mut model, "break persist-vote");
     command::run_command_line(&mut model, "mend persist-vote");
@@ -27,7 +27,7 @@ fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
 }
 
 /// Builds a changed run and its saved text.
-fn a_kept_run() -> (Model, String) {
+fn model_and_saved_text() -> (Model, String) {
     let (mut model, leader) = with_a_leader();
     for line in ["set loss=5%".to_string(), "SET x 1".into(), "run 300ms".into(), format!("kill {leader}")] {
         command::run_command_line(&mut model, &line);
@@ -41,9 +41,9 @@ fn a_kept_run() -> (Model, String) {
 
 #[test]
 fn saved_run_reopens_at_the_same_position() {
-    let (model, text) = a_kept_run();
+    let (model, text) = model_and_saved_text();
     let remembered = StartupInput {
-        runs: vec![shelved("Mine")],
+        runs: vec![saved_run_info("Mine")],
         left_open: Some(("Mine".into(), text)),
         ..StartupInput::default()
     };
@@ -59,7 +59,7 @@ fn saved_run_reopens_at_the_same_position() {
 
 #[test]
 fn run_is_saved_after_its_first_change() {
-    let mut model = fresh();
+    let mut model = new_model();
     assert!(!needs_saving(&model));
     update(&mut model, Msg::Do(UserAction::SetX));
     update(&mut model, Msg::Do(UserAction::SetX));
@@ -68,7 +68,7 @@ fn run_is_saved_after_its_first_change() {
 
 #[test]
 fn unreadable_file_is_reported_and_changes_nothing() {
-    let (mut model, text) = a_kept_run();
+    let (mut model, text) = model_and_saved_text();
     let before = saved_run::write(&model);
     let cut: Vec<&str> = (60..text.len()).map(|length| &text[..length]).collect();
     for bad in ["PK\u{3}\u{4}\0\0", "hello", "{\"a\": 1}", "cluster 99\n"].into_iter().chain(cut) {
@@ -87,7 +87,7 @@ fn altered_recording_opens_with_a_warning() {
     update(&mut model, Msg::Say(Statement::Start(leader)));
     let text = saved_run::write(&model);
     for (altered, refused) in [(text.clone(), false), (text.replace("kill S", "pause S"), true)] {
-        let mut model = fresh();
+        let mut model = new_model();
         change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok(altered) });
         let told = model.notice.as_ref().is_some_and(|notice| notice.text.contains("runs already"));
         assert_eq!(told, refused, "{:?}", model.notice);
@@ -96,12 +96,17 @@ fn altered_recording_opens_with_a_warning() {
 
 #[test]
 fn opening_a_script_runs_its_lines() {
-    let mut model = fresh();
+    let mut model = new_model();
     let text = "cluster 3\nset reads=log\ngiven S1 term=1 log=1\ntimeout S1\nrun 100ms\nexpect leader S1\n";
     change(&mut model, RunsMsg::Opened { name: "story".into(), text: Ok(text.into()) });
     assert_eq!(model.frame.cluster.machines.len(), 3);
     assert_eq!(model.player.recording().setup.given.len(), 1);
-    assert_eq!(said(&model).last().map(String::as_str), Some("holds"), "{:?}", said(&model));
+    assert_eq!(
+        console_lines(&model).last().map(String::as_str),
+        Some("holds"),
+        "{:?}",
+        console_lines(&model)
+    );
     assert_eq!(model.runs.name, "story");
     let end = model.now;
 
@@ -120,7 +125,7 @@ fn opening_a_script_runs_its_lines() {
 
 #[test]
 fn unsaved_run_cannot_be_closed() {
-    let (mut model, text) = a_kept_run();
+    let (mut model, text) = model_and_saved_text();
     change(&mut model, RunsMsg::Kept(Err("It does not fit.".into())));
     assert_eq!(model.telling.told.text, "Refused: It does not fit.");
     let before = saved_run::write(&model);
@@ -142,8 +147,8 @@ fn unsaved_run_cannot_be_closed() {
 
 #[test]
 fn run_names_are_unique() {
-    let (mut model, _) = a_kept_run();
-    let kept = vec![shelved("Mine"), shelved("Run 1")];
+    let (mut model, _) = model_and_saved_text();
+    let kept = vec![saved_run_info("Mine"), saved_run_info("Run 1")];
     change(&mut model, RunsMsg::Kept(Ok(kept)));
     model.errands.clear();
     change(&mut model, RunsMsg::Name("Mine".into()));
@@ -166,7 +171,7 @@ fn run_saved_by_another_tab_is_not_overwritten() {
     runs.seen.set(Some(hash_text("ours")));
     assert_eq!(runs.place(Some("ours")), "Mine");
     assert_eq!(runs.place(Some("theirs")), "Mine 2");
-    let mut model = fresh();
+    let mut model = new_model();
     let name = model.runs.name.clone();
     change(&mut model, RunsMsg::Moved("Mine 2".into()));
     assert_eq!(model.runs.name, "Mine 2");
@@ -175,7 +180,7 @@ fn run_saved_by_another_tab_is_not_overwritten() {
 
 #[test]
 fn a_warning_does_not_hide_that_a_file_from_the_prompt_is_cut() {
-    let (mut model, _) = a_kept_run();
+    let (mut model, _) = model_and_saved_text();
     change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok("# Core 3\ncluster 3\n".into()) });
     change(&mut model, RunsMsg::Warn("It was read as Windows-1252.".into()));
     let notice = model.notice.unwrap().text;

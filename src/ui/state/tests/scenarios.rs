@@ -7,14 +7,14 @@ use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::time::notes::slide;
 
-fn at(fragment: &str) -> Model {
+fn open_fragment(fragment: &str) -> Model {
     Model::new(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
 }
 
 #[test]
 fn every_scenario_plays_from_its_link_and_leaves_time_to_read_each_note() {
     for scenario in SCENARIOS {
-        let mut model = at(&scenario.fragment());
+        let mut model = open_fragment(&scenario.fragment());
         assert!(model.now == Time(0) && model.playback.playing, "{}", scenario.id);
         let mut seconds = vec![0; slide(&model).count + 1];
         for _ in 0..100 {
@@ -43,7 +43,7 @@ fn the_back_button_returns_to_the_run_before() {
 
 #[test]
 fn a_changed_scenario_is_the_visitors_own_run() {
-    let mut model = at("#scenario=crash");
+    let mut model = open_fragment("#scenario=crash");
     watch(&mut model, 3);
     update(&mut model, Msg::Act(Action::Split));
     assert!(model.guide.watched().is_none() && model.errands.contains(&SideEffect::KeepRun));
@@ -51,16 +51,16 @@ fn a_changed_scenario_is_the_visitors_own_run() {
 
 #[test]
 fn an_unknown_scenario_is_named() {
-    assert_eq!(at("#scenario=crush").notice.unwrap().text, "There is no scenario called `crush`.");
-    assert_eq!(at("#scenario=").notice.unwrap().text, "This link names no scenario.");
-    let long = at(&format!("#scenario={}", "w".repeat(500))).notice.unwrap().text;
+    assert_eq!(open_fragment("#scenario=crush").notice.unwrap().text, "There is no scenario called `crush`.");
+    assert_eq!(open_fragment("#scenario=").notice.unwrap().text, "This link names no scenario.");
+    let long = open_fragment(&format!("#scenario={}", "w".repeat(500))).notice.unwrap().text;
     assert!(long.ends_with("w…`.") && long.len() < 80, "{long}");
 }
 
 #[test]
 fn the_clicker_goes_from_note_to_note() {
     use Direction::{Back, Onward};
-    let mut model = at("#scenario=figure-8");
+    let mut model = open_fragment("#scenario=figure-8");
     let numbers = [Onward, Onward, Onward, Onward, Back, Back].map(|direction| {
         update(&mut model, Msg::Page(direction));
         slide(&model).number
@@ -70,7 +70,7 @@ fn the_clicker_goes_from_note_to_note() {
 
 #[test]
 fn without_notes_the_clicker_goes_to_turning_points() {
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::Page(Direction::Onward));
     assert!(has_leader(&model));
 }

@@ -15,7 +15,7 @@ fn status_after(model: &mut Model, news: WorkerReport) -> String {
 }
 
 /// Returns the request that the model sent to its worker.
-fn order(model: &mut Model) -> SearchRequest {
+fn sent_request(model: &mut Model) -> SearchRequest {
     let order = model.errands.iter().find_map(|effect| match effect {
         SideEffect::Search(order) => Some(*order),
         _ => None,
@@ -25,7 +25,7 @@ fn order(model: &mut Model) -> SearchRequest {
 }
 
 /// Runs a search and returns its best result.
-fn best(order: SearchRequest) -> BestRun {
+fn best_result(order: SearchRequest) -> BestRun {
     let mut found = None;
     order.run_search(
         || false,
@@ -44,13 +44,13 @@ fn result_opens_just_before_the_violation() {
     step(&mut model, SearchMsg::Servers(3));
     step(&mut model, SearchMsg::Runs(100));
     step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
-    let order = order(&mut model);
+    let order = sent_request(&mut model);
     assert_eq!(
         (order.rule, order.servers, order.actions, order.budget),
         (Rule::MajorityElects, Some(3), 40, 100)
     );
     assert_eq!(status_after(&mut model, WorkerReport::Tried(60)), "Tried 60 runs");
-    let best = best(order);
+    let best = best_result(order);
     assert!(
         status_after(&mut model, WorkerReport::Found(best))
             .starts_with("Tried 60 runs. Found a run of 2 events")
@@ -67,16 +67,16 @@ fn result_opens_just_before_the_violation() {
 }
 
 #[test]
-fn nothing_found_is_no_proof() {
-    let mut model = fresh();
+fn an_empty_search_result_is_not_reported_as_proof() {
+    let mut model = new_model();
     step(&mut model, SearchMsg::Begin(Rule::PersistVote));
     assert_eq!(
         status_after(&mut model, WorkerReport::Over(20_000)),
         "No violation in 20,000 runs. That is not a proof."
     );
-    let first = order(&mut model);
+    let first = sent_request(&mut model);
     step(&mut model, SearchMsg::Begin(Rule::PersistVote));
-    assert_ne!(order(&mut model).seed, first.seed, "to search again is to try other runs");
+    assert_ne!(sent_request(&mut model).seed, first.seed, "to search again is to try other runs");
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn reports_after_cancelling_are_ignored() {
     step(&mut model, SearchMsg::Runs(100));
     let name = model.runs.name.clone();
     step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
-    let best = best(order(&mut model));
+    let best = best_result(sent_request(&mut model));
     status_after(&mut model, WorkerReport::Tried(60));
     step(&mut model, SearchMsg::Cancel);
     assert_eq!(model.searching.describe(), "Cancelled after 60 runs");
@@ -109,7 +109,7 @@ fn result_does_not_replace_an_unsaved_run() {
     let (mut model, _) = with_a_leader();
     step(&mut model, SearchMsg::Runs(100));
     step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
-    let best = best(order(&mut model));
+    let best = best_result(sent_request(&mut model));
     update(&mut model, Msg::Runs(crate::ui::state::run::runs::RunsMsg::Kept(Err("It does not fit.".into()))));
     status_after(&mut model, WorkerReport::Found(best));
     step(&mut model, SearchMsg::Take);

@@ -22,7 +22,7 @@ fn stored_item(name: &str) -> String {
 }
 
 fn open(name: &str, text: String) -> Model {
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text) }));
     assert_eq!(model.runs.said, format!("{} is open.", name.trim_end_matches(".raft")));
     model

@@ -13,7 +13,7 @@ fn long_script(asks: usize) -> String {
 }
 
 fn opened(text: &str) -> Model {
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::Runs(RunsMsg::Opened { name: "long".into(), text: Ok(text.into()) }));
     model
 }

@@ -9,7 +9,7 @@ fn run_lines(model: &mut Model, lines: &[&str]) {
 }
 
 /// Returns each line and whether it is after the playhead.
-fn later(model: &Model) -> Vec<(String, bool)> {
+fn lines_with_future_flag(model: &Model) -> Vec<(String, bool)> {
     model.talk.lines.iter().map(|line| (line.to_string(), line.later)).collect()
 }
 
@@ -19,12 +19,12 @@ fn seeking_back_hides_answers_and_marks_later_statements() {
     run_lines(&mut model, &["SET x 1"]);
     let asked = model.now;
     run_lines(&mut model, &["run 300ms", "kill S5", "expect S5 state=crashed"]);
-    let end = later(&model);
+    let end = lines_with_future_flag(&model);
     assert!(end[1].0.starts_with("OK  index 2 · "), "{end:?}");
     assert!(end.iter().all(|(_, later)| !later));
 
     update(&mut model, Msg::Seek(Time(asked.0 + 1_000)));
-    let back = later(&model);
+    let back = lines_with_future_flag(&model);
     assert!(back[1].0.starts_with('…'), "it is not answered yet: {back:?}");
     assert_eq!(
         back.iter().map(|(_, later)| *later).collect::<Vec<_>>(),
@@ -32,9 +32,9 @@ fn seeking_back_hides_answers_and_marks_later_statements() {
     );
 
     update(&mut model, Msg::Seek(Time(asked.0 - 1)));
-    assert!(later(&model).iter().all(|(_, later)| *later));
+    assert!(lines_with_future_flag(&model).iter().all(|(_, later)| *later));
     update(&mut model, Msg::Latest);
-    assert_eq!(later(&model), end, "and forth all is as it was");
+    assert_eq!(lines_with_future_flag(&model), end, "and forth all is as it was");
 }
 
 #[test]
@@ -64,10 +64,13 @@ fn playhead_can_be_between_simultaneous_statements() {
     run_lines(&mut model, &["pause S4", "pause S5"]);
     update(&mut model, Msg::Step(Direction::Back));
     assert!(!model.frame.cluster.machines[&ServerId(5)].paused);
-    assert_eq!(later(&model).iter().map(|(_, later)| *later).collect::<Vec<_>>(), [false, true]);
+    assert_eq!(
+        lines_with_future_flag(&model).iter().map(|(_, later)| *later).collect::<Vec<_>>(),
+        [false, true]
+    );
     run_lines(&mut model, &["kill S4"]);
     let undone: Vec<bool> = model.talk.lines.iter().map(|line| line.undone).collect();
-    assert_eq!(undone, [false, true, false, false], "{:?}", said(&model));
+    assert_eq!(undone, [false, true, false, false], "{:?}", console_lines(&model));
 }
 
 #[test]
@@ -77,7 +80,7 @@ fn page_commands_are_never_undone() {
         command::run_command_line(&mut model, line);
     }
     let undone = model.talk.lines.iter().filter(|line| line.undone).map(ToString::to_string);
-    assert_eq!(undone.collect::<Vec<_>>(), ["# undone: run 300ms"], "{:?}", said(&model));
+    assert_eq!(undone.collect::<Vec<_>>(), ["# undone: run 300ms"], "{:?}", console_lines(&model));
 }
 
 #[test]
@@ -85,16 +88,17 @@ fn opened_run_marks_only_lines_after_the_playhead() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["SET x 1", "run 300ms", "pause S4", "pause S5", "run 100ms"]);
     let opened = RunsMsg::Opened { name: "theirs".into(), text: Ok(saved_run::write(&model)) };
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::Runs(opened));
-    let said_later =
-        |model: &Model| -> Vec<bool> { later(model)[..3].iter().map(|(_, later)| *later).collect() };
+    let said_later = |model: &Model| -> Vec<bool> {
+        lines_with_future_flag(model)[..3].iter().map(|(_, later)| *later).collect()
+    };
     update(&mut model, Msg::Step(Direction::Back));
-    assert_eq!(said_later(&model), [false; 3], "{:?}", later(&model));
+    assert_eq!(said_later(&model), [false; 3], "{:?}", lines_with_future_flag(&model));
     while model.frame.cluster.machines[&ServerId(5)].paused {
         update(&mut model, Msg::Step(Direction::Back));
     }
-    assert_eq!(said_later(&model), [false, false, true], "{:?}", later(&model));
+    assert_eq!(said_later(&model), [false, false, true], "{:?}", lines_with_future_flag(&model));
 }
 
 #[test]

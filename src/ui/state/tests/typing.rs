@@ -31,7 +31,7 @@ fn every_word_goes_to_the_console_and_changes_nothing_else() {
         let state = |model: &Model| {
             (
                 statements(model),
-                said(model),
+                console_lines(model),
                 model.screen.clone(),
                 model.selection,
                 model.branches.can_undo_and_redo(),
@@ -57,7 +57,7 @@ fn letters_more_than_half_a_second_apart_are_two_shortcuts() {
 }
 
 #[test]
-fn a_run_that_was_only_saved_for_a_shortcut_is_removed_again() {
+fn undoing_a_shortcut_deletes_the_run_that_it_saved() {
     let (mut model, _) = with_a_leader();
     type_keys(&mut model, "ti", 499.0);
     assert!(model.errands.contains(&SideEffect::ForgetRun("Run 1".into())));

@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn every_dial_begins_at_a_stop() {
+    fn every_default_value_is_a_slider_position() {
         let settings = Settings::default();
         for (name, turn) in SLIDERS {
             let (low, high) = range_bounds(value(&settings, name));

@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn a_press_selects_and_beside_everything_it_deselects() {
+    fn a_press_selects_an_item_or_clears_the_selection() {
         let (scene, plan) = stage();
         let id = scene.flights[0].packet.id;
         let press = |on| gesture_of(&Drag::new(on, at(5.0, 5.0)).moved(at(7.0, 6.0)), &scene, &plan);
@@ -299,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn a_server_that_is_pulled_away_is_alone_and_one_put_onto_another_joins_it() {
+    fn dragging_a_server_isolates_it_or_joins_it_to_a_group() {
         let mut cluster = Cluster::new(&Setup { servers: 5, ..Setup::default() }).expect("it begins");
         let mut drag = |id: u16, to: Option<u16>| {
             let scene = Scene::of(&cluster, &Scene::default());
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stroke_says_beforehand_what_it_will_do() {
+    fn a_stroke_shows_a_hint_before_it_is_released() {
         let (scene, plan) = stage();
         let drag = Drag::new(DragTarget::Stage, at(0.0, 150.0)).moved(at(600.0, 150.0));
         let stage = Stage { scene: &scene, plan: &plan, now: Time(0), zones: &Zones::default() };

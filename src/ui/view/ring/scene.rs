@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn in_real_time_only_labels_wait() {
+    fn in_real_time_only_label_updates_are_throttled() {
         let (mut cluster, mut cache) = (new_cluster(3), SceneCache::default());
         let leader = until_leader(&mut cluster);
         let mut show =

@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn they_hide_no_server_and_lie_within_the_stage() {
+    fn zones_cover_no_server_and_stay_inside_the_stage() {
         for (width, height, servers) in
             [(808.0, 345.0, 3), (808.0, 345.0, 5), (560.0, 420.0, 5), (390.0, 290.0, 3), (808.0, 345.0, 25)]
         {

@@ -12,7 +12,7 @@ fn doing_the_task_reaches_the_goal() {
     assert!(!model.learning.at.away, "this is what the step asks for");
     enter_line(&mut model, "run until leader S4");
     assert!(matches!(model.learning.at.reached, Some(Ok((grade, None))) if grade.actions == 1));
-    assert_eq!(mark(&model, "make-one-lead"), Some(StepOutcome::Right));
+    assert_eq!(step_outcome(&model, "make-one-lead"), Some(StepOutcome::Right));
     assert!(!model.playback.playing, "play stops where the goal is reached");
 }
 
@@ -56,9 +56,9 @@ fn a_solved_challenge_gives_a_code_that_can_be_verified() {
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "set loss=20%");
     assert!(
-        said(&model).iter().any(|line| line.contains("may not be used in this challenge")),
+        console_lines(&model).iter().any(|line| line.contains("may not be used in this challenge")),
         "{:?}",
-        said(&model)
+        console_lines(&model)
     );
     enter_line(&mut model, "timeout S3");
     play_until(&mut model, |model| model.learning.at.reached.is_some());

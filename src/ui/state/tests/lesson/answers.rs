@@ -21,7 +21,7 @@ fn a_request_is_answered_without_play() {
 }
 
 #[test]
-fn time_stands_again_once_the_answer_is_there_even_if_the_goal_is_not() {
+fn playback_pauses_after_the_reply_even_if_the_goal_is_unmet() {
     let mut model = open(Link::lesson("01-one-server", Some("lose-one")));
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "GET x");
@@ -35,7 +35,7 @@ fn time_stands_again_once_the_answer_is_there_even_if_the_goal_is_not() {
 }
 
 #[test]
-fn what_is_done_meanwhile_is_done_at_the_moment_that_is_seen() {
+fn an_action_during_playback_applies_at_the_displayed_time() {
     let mut model = lesson("make-one-lead");
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "timeout S4");
@@ -50,7 +50,7 @@ fn what_is_done_meanwhile_is_done_at_the_moment_that_is_seen() {
 }
 
 #[test]
-fn a_message_that_is_delivered_by_hand_is_seen_travelling() {
+fn a_manual_delivery_is_animated() {
     let mut model = lesson("why-a-majority");
     learn(&mut model, LessonMsg::Skip);
     learn(&mut model, LessonMsg::Answer(Some(0)));
@@ -68,7 +68,7 @@ fn a_message_that_is_delivered_by_hand_is_seen_travelling() {
 }
 
 #[test]
-fn messages_that_the_learner_delivers_are_seen_one_by_one_and_the_next_line_is_about_what_they_did() {
+fn manual_deliveries_animate_in_turn_and_finish_before_the_next_line() {
     let mut model = open(Link::lesson("08-repairing-logs", Some("until-they-agree")));
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "settle");
@@ -81,11 +81,11 @@ fn messages_that_the_learner_delivers_are_seen_one_by_one_and_the_next_line_is_a
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "settle");
     enter_line(&mut model, "expect all log=1*3,4,4,5,5,6*3,8");
-    assert!(model.talk.latest_error().is_none(), "{:?}", said(&model));
+    assert!(model.talk.latest_error().is_none(), "{:?}", console_lines(&model));
 }
 
 #[test]
-fn a_challenge_stands_still_while_its_solution_does_more_at_once() {
+fn a_challenge_stays_paused_between_simultaneous_actions() {
     let mut model = open(Link::challenge("outlive-two"));
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "kill S1");
@@ -115,14 +115,14 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     watch(&mut model);
     assert_eq!(model.learning.at.answer, AnswerState::Told(None, vec![true, false, false]));
     assert_eq!(
-        mark(&model, "nobody-leads-yet"),
+        step_outcome(&model, "nobody-leads-yet"),
         Some(StepOutcome::Wrong),
         "S5 is none of the choices, and wrong"
     );
 }
 
 #[test]
-fn a_number_is_typed_and_one_that_is_no_choice_is_wrong() {
+fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
     let question = |model: &Model| match model.learning.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) if ask.by == AnswerMethod::Number => Some(ask.clone()),
         _ => None,
@@ -135,16 +135,19 @@ fn a_number_is_typed_and_one_that_is_no_choice_is_wrong() {
     });
     let ask = question(&model).unwrap();
     let id = model.learning.step().unwrap().id.clone();
-    let mark = |model: &Model| model.learning.progress.of("14-snapshots", &id);
+    let step_outcome = |model: &Model| model.learning.progress.of("14-snapshots", &id);
 
     learn(&mut model, LessonMsg::Number("two".into()));
-    assert_eq!((&model.learning.at.answer, mark(&model)), (&AnswerState::Open, Some(StepOutcome::Seen)));
+    assert_eq!(
+        (&model.learning.at.answer, step_outcome(&model)),
+        (&AnswerState::Open, Some(StepOutcome::Seen))
+    );
     learn(&mut model, LessonMsg::Number("977".into()));
     watch(&mut model);
     let AnswerState::Told(None, happened) = model.learning.at.answer.clone() else {
         panic!("{:?}", model.learning.at)
     };
-    assert_eq!(mark(&model), Some(StepOutcome::Wrong));
+    assert_eq!(step_outcome(&model), Some(StepOutcome::Wrong));
 
     let right = happened.iter().position(|happened| *happened).unwrap();
     let number = ask.choices[right].number().unwrap();
@@ -155,7 +158,7 @@ fn a_number_is_typed_and_one_that_is_no_choice_is_wrong() {
 }
 
 #[test]
-fn a_run_that_was_taken_over_answers_too() {
+fn requests_are_answered_after_taking_over_a_run() {
     let mut model = lesson("a-candidate-asks-for-votes");
     learn(&mut model, LessonMsg::Skip);
     for line in ["SET x 1", "GET x"] {
@@ -165,12 +168,12 @@ fn a_run_that_was_taken_over_answers_too() {
         assert!(model.frame.cluster.clients.values().all(|client| client.open.is_none()));
         assert_eq!(model.stretch, None);
     }
-    assert!(said(&model).iter().any(|line| line == "\"1\""), "{:?}", said(&model));
+    assert!(console_lines(&model).iter().any(|line| line == "\"1\""), "{:?}", console_lines(&model));
 }
 
 #[test]
-fn no_task_needs_play() {
-    let mut model = fresh();
+fn every_task_can_be_solved_without_pressing_play() {
+    let mut model = new_model();
     learn(&mut model, LessonMsg::Show);
     let LoadState::Here(index) = model.learning.index.clone() else { panic!("the list did not come") };
     let mut tasks = 0;
@@ -216,7 +219,7 @@ fn picked_servers_are_right_only_if_they_are_exactly_the_answer() {
         assert!(model.learning.is_asking());
         learn(&mut model, LessonMsg::AnswerPicked);
         watch(&mut model);
-        assert_eq!(mark(&model, "question-1"), Some(expected), "{presses:?}");
+        assert_eq!(step_outcome(&model, "question-1"), Some(expected), "{presses:?}");
     }
 }
 

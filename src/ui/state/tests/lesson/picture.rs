@@ -54,7 +54,7 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
 }
 
 #[test]
-fn a_task_opens_in_plain_words_and_only_beginners_keep_them() {
+fn only_beginner_tasks_keep_the_plain_headline() {
     for (lesson, step, keeps) in
         [("01-one-server", "lose-one", true), ("02-leader-election", "make-one-lead", false)]
     {

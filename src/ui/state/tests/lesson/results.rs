@@ -4,7 +4,7 @@ use super::*;
 
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {
-    serve(model);
+    serve_requested_files(model);
     for _ in 0..model.learning.results.as_ref().unwrap().submissions.len() {
         learn(model, LessonMsg::JudgeNext);
     }
@@ -18,7 +18,7 @@ fn table(model: &mut Model) -> Vec<(String, bool)> {
 }
 
 fn paste(text: &str) -> Vec<(String, bool)> {
-    let mut model = fresh();
+    let mut model = new_model();
     learn(&mut model, LessonMsg::ShowResults(Some(text.into())));
     table(&mut model)
 }
@@ -32,7 +32,7 @@ fn codes_of_earlier_editions_are_confirmed() {
 }
 
 #[test]
-fn each_code_of_a_class_gets_its_name_and_its_verdict() {
+fn each_pasted_code_gets_a_name_and_a_verdict() {
     let code = RELEASED_CODES.lines().find(|line| line.starts_with("elect-s3.")).unwrap();
     let (head, tail) = code.split_at(code.len() - 5);
     let text = format!(

@@ -65,7 +65,7 @@ fn renaming_keeps_the_right_answer_of_every_question() {
             all += 1;
             let Some(lesson) = rename_servers(&lesson, step, all) else { continue };
             renamed += 1;
-            let mut model = fresh();
+            let mut model = new_model();
             std::rc::Rc::make_mut(&mut model.learning).lesson = Some(lesson.into());
             [LessonMsg::Step(step), LessonMsg::Answer(None), LessonMsg::Skip]
                 .into_iter()

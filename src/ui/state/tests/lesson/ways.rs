@@ -4,7 +4,7 @@ use super::*;
 use crate::ui::state::run::runs::autosave::needs_saving;
 
 #[test]
-fn the_run_that_was_open_before_comes_back() {
+fn leaving_a_lesson_restores_the_previous_run() {
     let (mut model, leader) = with_a_leader();
     enter_line(&mut model, &format!("kill {leader}"));
     let (name, now) = (model.runs.name.clone(), model.now);
@@ -16,7 +16,7 @@ fn the_run_that_was_open_before_comes_back() {
             .iter()
             .any(|effect| matches!(effect, SideEffect::KeepText { name: kept, .. } if *kept == name))
     );
-    serve(&mut model);
+    serve_requested_files(&mut model);
     assert_ne!(model.runs.name, name);
     assert!(!needs_saving(&model), "a lesson's run is not kept as anybody's");
     learn(&mut model, LessonMsg::Leave);
@@ -26,7 +26,7 @@ fn the_run_that_was_open_before_comes_back() {
 
 #[test]
 fn a_failed_load_can_be_retried() {
-    let mut model = fresh();
+    let mut model = new_model();
     update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("05-replication", None))));
     let file = "05-replication".to_string();
     for text in [Err("the network does not answer".into()), Ok("<!doctype html>".into()), Ok("{}".into())] {
@@ -36,14 +36,14 @@ fn a_failed_load_can_be_retried() {
         update(&mut model, Msg::Learn(LessonMsg::Retry));
         assert!(model.errands.contains(&SideEffect::Learn(LessonEffect::Fetch(file.clone()))));
     }
-    serve(&mut model);
+    serve_requested_files(&mut model);
     assert!(model.learning.lesson.is_some());
     learn(&mut model, LessonMsg::Leave);
     assert_eq!(model.learning.link, None);
 }
 
 #[test]
-fn without_a_lesson_its_keys_lead_to_the_list_and_leave_the_run_as_it_is() {
+fn lesson_keys_open_the_list_if_no_lesson_is_open() {
     let (mut model, _) = with_a_leader();
     let run = model.player.recording().clone();
     for learn in [LessonMsg::Next, LessonMsg::Back] {
@@ -82,7 +82,7 @@ fn one_key_presents_a_whole_step() {
 fn a_link_opens_its_step_and_an_empty_one_leaves() {
     let fragment = "#lesson=02-leader-election&step=why-a-majority".to_string();
     let mut model = Model::new(StartupInput { fragment, ..StartupInput::default() });
-    serve(&mut model);
+    serve_requested_files(&mut model);
     assert_eq!(model.learning.at.step, 2);
     assert_eq!((model.screen.rail, model.screen.panel), (Rail::Learn, Panel::Learn));
     update(&mut model, Msg::Linked("#lesson=02-leader-election&step=question-1".into()));
@@ -95,7 +95,7 @@ fn a_link_opens_its_step_and_an_empty_one_leaves() {
 fn locks_stay_in_force_in_the_list() {
     let fragment = "#challenge=elect-s3&locks=solutions".to_string();
     let mut model = Model::new(StartupInput { fragment, ..StartupInput::default() });
-    serve(&mut model);
+    serve_requested_files(&mut model);
     update(&mut model, Msg::Learn(LessonMsg::Leave));
     let list = "#lessons&locks=solutions".to_string();
     assert!(model.errands.contains(&SideEffect::Learn(LessonEffect::Address(list.clone()))));
@@ -116,11 +116,11 @@ fn a_hidden_history_keeps_its_size() {
 fn a_progress_file_is_imported_wherever_it_is_opened() {
     let mut other = Progress::default();
     other.note("02-leader-election", "why-a-majority", StepOutcome::Right);
-    let mut model = fresh();
+    let mut model = new_model();
     let run = model.runs.name.clone();
     let (name, text) = ("raftarium progress.txt".into(), Ok(other.write()));
     update(&mut model, Msg::Runs(RunsMsg::Opened { name, text }));
-    assert_eq!(mark(&model, "why-a-majority"), Some(StepOutcome::Right));
+    assert_eq!(step_outcome(&model, "why-a-majority"), Some(StepOutcome::Right));
     assert_eq!(model.runs.name, run, "the run that is open stays");
     assert!(model.notice.is_some_and(|notice| notice.text.starts_with("Imported")));
 }

@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tenths_are_written_as_floats_are() {
+    fn push_tenths_matches_float_formatting() {
         for length in [0.0, 0.4, -0.4, 7.0, 10.0, 99.9, -120.5, 1_000.1] {
             let mut path = String::new();
             push_tenths(&mut path, length);

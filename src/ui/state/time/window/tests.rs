@@ -164,7 +164,7 @@ fn seeking_while_zoomed_out_reuses_the_picture() {
 }
 
 #[test]
-fn away_reports_the_side_of_an_off_screen_playhead() {
+fn reports_the_side_of_an_off_screen_playhead() {
     let (mut player, mut window) = fresh();
     playhead_after_seek(&mut window, &mut player, 5_000_000);
     let (now, latest) = (Time(2_000_000), player.now());
