@@ -249,7 +249,7 @@ impl Component for App {
         for effect in std::mem::take(&mut self.model.errands) {
             match effect {
                 SideEffect::Search(order) => {
-                    let report = self.send.reform(|news| Msg::Search(search::SearchMsg::Told(news)));
+                    let report = self.send.reform(|message| Msg::Search(search::SearchMsg::Told(message)));
                     self.worker_handle = WorkerHandle::start(order, &report);
                     if self.worker_handle.is_none() {
                         report.emit(None);

@@ -33,8 +33,8 @@ impl Stage {
         }
         let sent_statements = Rc::new(RefCell::new(Vec::new()));
         let selected = Rc::new(RefCell::new(Vec::new()));
-        let (saying, selecting) = (sent_statements.clone(), selected.clone());
-        let say = Callback::from(move |statement| saying.borrow_mut().push(statement));
+        let (statement_sink, selecting) = (sent_statements.clone(), selected.clone());
+        let say = Callback::from(move |statement| statement_sink.borrow_mut().push(statement));
         let select = Callback::from(move |selection| selecting.borrow_mut().push(selection));
         let root = create_container();
         let callbacks = (say, select);

@@ -30,8 +30,8 @@ fn copy_from_a_field(text: &str) -> Option<()> {
     field.set_value(text);
     // While a dialog is open, nothing outside it can be selected.
     let dialog = page.query_selector("dialog[open]").ok().flatten();
-    let place = dialog.or_else(|| page.body().map(Into::into))?;
-    place.append_child(&field).ok()?;
+    let parent = dialog.or_else(|| page.body().map(Into::into))?;
+    parent.append_child(&field).ok()?;
     field.select();
     let done = page.dyn_ref::<HtmlDocument>()?.exec_command("copy");
     field.remove();

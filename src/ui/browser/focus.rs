@@ -160,7 +160,7 @@ fn is_command_or_note_input(element: &Element) -> bool {
 
 fn focusable_elements(within: &Element) -> Vec<HtmlElement> {
     let Ok(all) = within.query_selector_all(FOCUSABLE) else { return Vec::new() };
-    let all = (0..all.length()).filter_map(|place| all.item(place)?.dyn_into::<HtmlElement>().ok());
+    let all = (0..all.length()).filter_map(|index| all.item(index)?.dyn_into::<HtmlElement>().ok());
     all.filter(is_visible).collect()
 }
 

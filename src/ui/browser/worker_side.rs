@@ -18,7 +18,7 @@ pub fn serve() {
     let report = {
         let scope = scope.clone();
         // This cannot fail, because strings can always be cloned.
-        move |news: WorkerReport| drop(scope.post_message(&news.to_string().into()))
+        move |message: WorkerReport| drop(scope.post_message(&message.to_string().into()))
     };
     let ready = report.clone();
     let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {

@@ -92,15 +92,15 @@ impl CaptionState {
 
     /// Shows the caption of a specific event, such as the one stored in a shared link.
     pub fn show_event(&mut self, event: EventId, events: &[Event], frame: &Frame) {
-        if let Ok(place) = events.binary_search_by_key(&event, |event| event.id) {
-            self.show(&events[place], events, frame);
+        if let Ok(index) = events.binary_search_by_key(&event, |event| event.id) {
+            self.show(&events[index], events, frame);
         }
     }
 
     /// On pausing, shows a waiting event at once if it is at least as important as the current caption.
     pub fn on_pause(&mut self, frame: &Frame, events: &[Event]) {
-        let news = self.most_important_unshown(events);
-        if let Some(event) = news.filter(|event| self.weight <= Some(words::weight(event))) {
+        let unshown = self.most_important_unshown(events);
+        if let Some(event) = unshown.filter(|event| self.weight <= Some(words::weight(event))) {
             self.show(event, events, frame);
         }
     }

@@ -79,14 +79,14 @@ fn client_status(client: &Client) -> String {
 fn watch_summary(client: &Client) -> Html {
     let watched: Vec<String> = client.watches.iter().map(|watch| watch.watched.to_string()).collect();
     let before = client.heard.len().saturating_sub(MAX_LISTED_WATCH_EVENTS);
-    let heard = client.heard.from(before).map(|heard| match &**heard {
+    let watch_event = client.heard.from(before).map(|watch_event| match &**watch_event {
         WatchEvent::Change(text) => format!("{text} (revision {})", text.revision),
         WatchEvent::Missed { upto } => format!("missed compacted changes up to revision {upto}"),
     });
     let text = (before > 0)
         .then(|| format!("{before} more"))
         .into_iter()
-        .chain(heard)
+        .chain(watch_event)
         .collect::<Vec<_>>()
         .join(", ");
     let text = if text.is_empty() { "nothing yet".into() } else { text };

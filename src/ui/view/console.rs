@@ -38,7 +38,7 @@ pub fn Console(props: &Props) -> Html {
             { toolbar(talk, send) }
             <div class="output" role="group" aria-label="Console" tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
                 if talk.lines.is_empty() { { welcome(send) } }
-                <div role="log">{ for talk.lines.iter().enumerate().map(|(place, line)| transcript_line(talk.gone + place, line)) }</div>
+                <div role="log">{ for talk.lines.iter().enumerate().map(|(index, line)| transcript_line(talk.gone + index, line)) }</div>
             </div>
             { line::suggestion_list(talk, send) }
             <p class="usage" id="usage">{ line::usage(talk) }</p>
@@ -120,7 +120,7 @@ fn typed_line(text: &str, fault: Option<ErrorSpan>) -> Html {
 
 /// Renders a sentence with the parts in backticks in bold.
 pub fn sentence(text: &str) -> Html {
-    let part = |(place, part): (usize, &str)| match place % 2 {
+    let part = |(index, part): (usize, &str)| match index % 2 {
         0 => html! { <>{ part }</> },
         _ => html! { <b>{ part }</b> },
     };

@@ -53,7 +53,7 @@ fn charts(figures: &Measured) -> Html {
 }
 
 fn chart_figure(chart: &Chart) -> Html {
-    let mark = |(place, mark): (usize, &chart::StyledPath)| html! { <path key={place} class={mark.class.clone()} d={mark.d.clone()} /> };
+    let mark = |(index, mark): (usize, &chart::StyledPath)| html! { <path key={index} class={mark.class.clone()} d={mark.d.clone()} /> };
     html! {
         <figure class="chart" key={chart.name} data-figure={chart.name}>
             <figcaption><b>{ chart.title }</b><span>{ &chart.value }</span></figcaption>

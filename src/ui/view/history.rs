@@ -157,8 +157,8 @@ fn hover_caption(props: &Props) -> Html {
 
 /// Renders the button that scrolls back to an off-screen playhead.
 fn show_playhead_button(props: &Props, side: Direction) -> Html {
-    let place = props.now.0 as f64 / props.latest.0.max(1) as f64;
-    let go = props.send.reform(move |_: MouseEvent| Msg::LookAt(place));
+    let fraction = props.now.0 as f64 / props.latest.0.max(1) as f64;
+    let go = props.send.reform(move |_: MouseEvent| Msg::LookAt(fraction));
     // Keep the history underneath from treating the press as a seek.
     let stop_propagation = Callback::from(|event: PointerEvent| event.stop_propagation());
     let now = clock::seconds(props.now);

@@ -64,8 +64,9 @@ pub fn Logs(props: &Props) -> Html {
         cells.filter_map(|cell| cell.entry.as_mut()).for_each(|entry| entry.conflict = false);
     }
     let set_viewport = viewport.setter();
-    let looked = Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));
-    let follow = use_auto_scroll(Axis::Right, (table.columns, table.end, viewport.sight.width), looked);
+    let on_scrolled =
+        Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));
+    let follow = use_auto_scroll(Axis::Right, (table.columns, table.end, viewport.sight.width), on_scrolled);
     let saved = (props.plain && !props.quiz).then(|| SavedEntries::of(cluster));
     let sides = sides(cluster);
     let class = classes!(

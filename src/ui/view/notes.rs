@@ -68,8 +68,8 @@ impl Component for Notes {
         }
     }
 
-    fn update(&mut self, _: &Context<Notes>, news: NotesMsg) -> bool {
-        match news {
+    fn update(&mut self, _: &Context<Notes>, message: NotesMsg) -> bool {
+        match message {
             NotesMsg::Heard(text) if text == CLOSED_MESSAGE => self.is_presentation_closed = true,
             NotesMsg::Heard(text) => self.receive(&text),
             NotesMsg::Wish(msg) => self.channel.iter().for_each(|channel| channel.send(msg.word())),

@@ -52,7 +52,7 @@ pub fn Rules(props: &Props) -> Html {
             { filter_field(props, shown.len()) }
             <div class="panel rules">
                 { summary(props) }
-                { for GROUPS.iter().enumerate().map(|(place, (title, _))| group(props, place, title, &shown)) }
+                { for GROUPS.iter().enumerate().map(|(index, (title, _))| group(props, index, title, &shown)) }
             </div>
             { finder::view(&props.searching, &props.send) }
         </div>
@@ -106,9 +106,9 @@ fn rule_link(props: &Props, rule: Rule) -> Html {
     html! { <button class="try" onclick={narrow}>{ rule.id() }</button> }
 }
 
-fn group(props: &Props, place: usize, title: &'static str, shown: &[&'static RuleInfo]) -> Html {
-    let first = GROUPS[place].1;
-    let next = GROUPS.get(place + 1).map(|(_, rule)| *rule);
+fn group(props: &Props, index: usize, title: &'static str, shown: &[&'static RuleInfo]) -> Html {
+    let first = GROUPS[index].1;
+    let next = GROUPS.get(index + 1).map(|(_, rule)| *rule);
     let belongs = |info: &&&RuleInfo| info.rule >= first && next.is_none_or(|next| info.rule < next);
     let rows: Vec<Html> = shown.iter().filter(belongs).map(|info| rule_row(props, info)).collect();
     if rows.is_empty() {

@@ -132,7 +132,7 @@ fn all_effects(news: &[String]) -> Html {
     html! {
         <details>
             <summary>{ format!("All {} things that happened at once", news.len()) }</summary>
-            <ul class="news">{ for news.iter().enumerate().map(|(place, text)| html! { <li key={place}>{ text }</li> }) }</ul>
+            <ul class="news">{ for news.iter().enumerate().map(|(index, text)| html! { <li key={index}>{ text }</li> }) }</ul>
         </details>
     }
 }

@@ -27,8 +27,8 @@ use crate::ui::state::types::last_statement::MAX_STATEMENT_EVENTS;
 pub fn run_command_line(model: &mut Model, text: &str) -> bool {
     // Users often type `/`, the shortcut that opens the command line, into it.
     let text = text.strip_prefix('/').filter(|rest| !rest.starts_with('/')).unwrap_or(text);
-    if let Some(heard) = page_commands::run(model, text) {
-        return heard;
+    if let Some(succeeded) = page_commands::run(model, text) {
+        return succeeded;
     }
     let lines_before = model.talk.total_lines();
     let parsed = script::parse_lines(text).and_then(|lines| {

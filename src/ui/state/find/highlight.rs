@@ -64,7 +64,7 @@ fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
 /// Returns the latest events that stored, committed or applied an entry. Returns nothing during playback,
 /// because searching in every frame would be slow.
 pub fn events_of_entry(model: &Model, wanted: Index) -> Vec<&Event> {
-    let is_about = |news: &EventDetail| match news {
+    let is_about = |detail: &EventDetail| match detail {
         EventDetail::Server(_, note) => entry_index(note) == Some(wanted),
         EventDetail::Applied { index, .. } => *index == wanted,
         _ => false,
@@ -105,8 +105,8 @@ fn related_selectors(event: &Event) -> Vec<String> {
         Trigger::Timer(id) | Trigger::Written(id) => highlighted.extend(party_selectors((*id).into())),
         Trigger::ClientTimer(id) | Trigger::Load(id) => highlighted.extend(party_selectors((*id).into())),
     }
-    for news in &event.news {
-        match news {
+    for detail in &event.news {
+        match detail {
             EventDetail::Sent(packet) => highlighted.push(format!("[data-message=\"{}\"]", packet.id)),
             EventDetail::Server(id, note) => {
                 highlighted.extend(party_selectors((*id).into()));

@@ -89,8 +89,8 @@ impl OperationLog {
 
     fn record_event(&mut self, event: &Event) {
         self.last_event = event.id;
-        for news in &event.news {
-            match news {
+        for detail in &event.news {
+            match detail {
                 EventDetail::Asked { client, sequence, server, attempt } => {
                     self.add(
                         (*client, *sequence),

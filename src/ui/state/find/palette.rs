@@ -76,9 +76,9 @@ pub(crate) fn apply_input(model: &mut Model, change: PaletteMsg) -> Option<Chose
     match change {
         PaletteMsg::Query(query) => Rc::make_mut(&mut model.palette).set_query(query),
         PaletteMsg::Choose(direction) => Rc::make_mut(&mut model.palette).choose(direction),
-        PaletteMsg::Take(place) => {
-            let place = place.unwrap_or(model.palette.chosen);
-            let item = model.palette.shown.get(place).cloned()?;
+        PaletteMsg::Take(index) => {
+            let index = index.unwrap_or(model.palette.chosen);
+            let item = model.palette.shown.get(index).cloned()?;
             if !matches!(item.does, Msg::Palette(_)) {
                 model.screen.dialog = None;
             }

@@ -33,7 +33,7 @@ pub fn update(model: &mut Model, step: SearchMsg) {
             model.errands.push(SideEffect::EndSearch);
         }
         SearchMsg::Take => open_result(model),
-        SearchMsg::Told(news) => on_worker_message(model, news),
+        SearchMsg::Told(message) => on_worker_message(model, message),
     }
 }
 
@@ -52,10 +52,10 @@ fn start_search(model: &mut Model, rule: Rule) {
     model.screen.show_rail(Rail::Rules);
 }
 
-fn on_worker_message(model: &mut Model, news: Option<WorkerReport>) {
+fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
     let Some((_, status)) = &mut Rc::make_mut(&mut model.searching).latest else { return };
     let SearchStatus::Tries { runs, best } = status else { return };
-    match news {
+    match message {
         Some(WorkerReport::Ready) => {}
         Some(WorkerReport::Tried(tried)) => *runs = tried,
         Some(WorkerReport::Found(found)) => *best = Some(found),

@@ -58,8 +58,8 @@ pub(crate) fn select_next(model: &mut Model, kind: SelectableKind) {
     }
 }
 
-pub(crate) fn select_nth(model: &mut Model, place: usize) {
-    if let Some(id) = model.frame.cluster.machines.keys().nth(place) {
+pub(crate) fn select_nth(model: &mut Model, index: usize) {
+    if let Some(id) = model.frame.cluster.machines.keys().nth(index) {
         let id = *id;
         model.asked = None;
         model.selection = Some(Selection::Server(id));

@@ -163,13 +163,13 @@ mod tests {
             assert_eq!(SearchRequest::read(&order.to_string()), Some(order));
         }
         let best = BestRun { events: 2, text: "cluster 2\ntimeout S1\n".into() };
-        for news in [
+        for message in [
             WorkerReport::Ready,
             WorkerReport::Tried(3_100),
             WorkerReport::Found(best),
             WorkerReport::Over(20_000),
         ] {
-            assert_eq!(WorkerReport::read(&news.to_string()), Some(news));
+            assert_eq!(WorkerReport::read(&message.to_string()), Some(message));
         }
         for wrong in ["", "tried", "tried all", "found\n", "hello"] {
             assert_eq!(WorkerReport::read(wrong), None, "{wrong:?}");
@@ -181,14 +181,14 @@ mod tests {
     #[test]
     fn search_reports_progress_and_its_result() {
         let mut reports = Vec::new();
-        REQUEST.run_search(|| true, |news| reports.push(news));
+        REQUEST.run_search(|| true, |message| reports.push(message));
         let runs: Vec<u64> = reports
             .iter()
-            .filter_map(|news| if let WorkerReport::Tried(runs) = news { Some(*runs) } else { None })
+            .filter_map(|message| if let WorkerReport::Tried(runs) = message { Some(*runs) } else { None })
             .collect();
         assert!(runs.is_sorted() && runs.len() > 5, "{runs:?}");
         assert!(
-            reports.iter().any(|news| matches!(news, WorkerReport::Found(best) if best.events == 2)),
+            reports.iter().any(|message| matches!(message, WorkerReport::Found(best) if best.events == 2)),
             "{reports:?}"
         );
         assert!(matches!(reports.last(), Some(WorkerReport::Over(1..=200))), "{:?}", reports.last());

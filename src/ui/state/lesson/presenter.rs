@@ -74,12 +74,12 @@ impl PresenterMsg {
 
     /// Encodes the message.
     pub fn word(self) -> &'static str {
-        PresenterMsg::ALL.iter().find(|(wish, _)| *wish == self).map_or("", |(_, word)| word)
+        PresenterMsg::ALL.iter().find(|(request, _)| *request == self).map_or("", |(_, word)| word)
     }
 
     /// Decodes a message, or returns `None` if it is of another kind.
     pub fn read(word: &str) -> Option<PresenterMsg> {
-        PresenterMsg::ALL.iter().find(|(_, said)| *said == word).map(|(wish, _)| *wish)
+        PresenterMsg::ALL.iter().find(|(_, name)| *name == word).map(|(request, _)| *request)
     }
 
     /// Returns the message for the page, or `None` if the window only asks for the current notes.
@@ -107,9 +107,9 @@ mod tests {
             ..SpeakerNotes::default()
         };
         assert_eq!(SpeakerNotes::read(&speaker_notes.write()), Some(speaker_notes));
-        for (wish, word) in PresenterMsg::ALL {
-            assert_eq!(PresenterMsg::read(word), Some(wish));
-            assert_eq!(wish.word(), word);
+        for (request, word) in PresenterMsg::ALL {
+            assert_eq!(PresenterMsg::read(word), Some(request));
+            assert_eq!(request.word(), word);
         }
         for other in ["", "{}", "next ", "[1]"] {
             assert_eq!((SpeakerNotes::read(other), PresenterMsg::read(other)), (None, None), "{other}");

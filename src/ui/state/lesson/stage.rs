@@ -72,9 +72,9 @@ pub fn stage(before: &[&str], last: &str) -> Result<StagedRun, String> {
     // Scripts before the last `case` have no effect.
     let first = pieces.iter().rposition(|piece| begins_new_run(piece)).unwrap_or(0);
     let (mut begin, mut happened, mut noted) = (stage.now(), 0, 0);
-    for (place, piece) in pieces.iter().enumerate().skip(first) {
-        if place + 1 == pieces.len() {
-            (begin, happened, noted) = match place == first {
+    for (index, piece) in pieces.iter().enumerate().skip(first) {
+        if index + 1 == pieces.len() {
+            (begin, happened, noted) = match index == first {
                 true => Default::default(),
                 false => (stage.now(), stage.events().len(), count_notes_now(&stage)),
             };

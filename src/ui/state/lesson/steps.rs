@@ -99,8 +99,8 @@ fn go_to_next_step(model: &mut Model) {
 /// Returns the id of the lesson after the open one.
 pub fn next_lesson(learning: &LessonState) -> Option<String> {
     let (LoadState::Here(index), Some(lesson)) = (&learning.index, &learning.lesson) else { return None };
-    let place = index.lessons.iter().position(|listed| listed.id == lesson.id)?;
-    index.lessons.get(place + 1).map(|listed| listed.id.clone())
+    let position = index.lessons.iter().position(|listed| listed.id == lesson.id)?;
+    index.lessons.get(position + 1).map(|listed| listed.id.clone())
 }
 
 /// Opens a loaded lesson or challenge, if it is still wanted.
@@ -132,9 +132,9 @@ pub fn pending_file(learning: &LessonState) -> Option<String> {
 
 fn begin_lesson(model: &mut Model, lesson: Lesson, link: &Link) {
     let wanted = link.step.as_ref();
-    let place = lesson.steps.iter().position(|step| Some(&step.id) == wanted);
+    let position = lesson.steps.iter().position(|step| Some(&step.id) == wanted);
     // An author who renames the open step of a draft stays at that step.
-    let step = place.unwrap_or(model.learning.at.step.min(lesson.steps.len() - 1));
+    let step = position.unwrap_or(model.learning.at.step.min(lesson.steps.len() - 1));
     state_mut(model).lesson = Some(Rc::new(lesson));
     open_step(model, step);
 }

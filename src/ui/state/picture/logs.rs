@@ -33,13 +33,13 @@ pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
             palette.ink_3
         );
     }
-    for (place, row) in table.rows.iter().enumerate() {
+    for (position, row) in table.rows.iter().enumerate() {
         draw_row(
             &mut marks,
             &table,
             row,
             words::role_in(cluster, row.server),
-            TOP_MARGIN + ROW_HEIGHT * place as f64,
+            TOP_MARGIN + ROW_HEIGHT * position as f64,
             width,
             palette,
         );

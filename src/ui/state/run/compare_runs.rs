@@ -168,10 +168,10 @@ impl RunComparison {
             .iter()
             .map(|player| player.timeline().lanes.len() + player.frame().cluster.clients.len());
         let lanes = lanes.max().unwrap_or_default();
-        for (place, player) in self.players.iter().enumerate() {
-            self.pictures[place] = Rc::new(picture(player, at, lanes));
+        for (index, player) in self.players.iter().enumerate() {
+            self.pictures[index] = Rc::new(picture(player, at, lanes));
             let latest = player.events().iter().rev().find(|event| event.at <= at);
-            self.told[place] = latest.map_or(String::new(), |event| words::caption(event).text);
+            self.told[index] = latest.map_or(String::new(), |event| words::caption(event).text);
         }
     }
 }

@@ -29,11 +29,11 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
             model.branches.renamed(&old, name);
-            let said = format!(
+            let status = format!(
                 "Another run is saved as {old}, perhaps by another tab. This one is saved as {name}."
             );
-            print_line(model, LineContent::Remark(said.clone()));
-            model.runs.said = said;
+            print_line(model, LineContent::Remark(status.clone()));
+            model.runs.said = status;
         }
         RunsMsg::New => start_new_run(model),
         RunsMsg::Begin { name, script, play } => {
@@ -52,7 +52,7 @@ pub fn change(model: &mut Model, change: RunsMsg) {
         RunsMsg::Forget(name) => delete(model, name),
         RunsMsg::Import => model.errands.push(SideEffect::Import),
         RunsMsg::SaveAs => model.errands.push(SideEffect::SaveAs),
-        RunsMsg::Saved(said) => model.runs.said = said,
+        RunsMsg::Saved(status) => model.runs.said = status,
         RunsMsg::Export => model.errands.push(SideEffect::Export),
         RunsMsg::Tell(form) => export_trace(model, form),
         RunsMsg::ExportHistory => model.errands.push(SideEffect::ExportHistory),

@@ -48,10 +48,13 @@ fn crash_highlights_its_server_and_console_line() {
     command::run_command_line(&mut model, "kill S3");
     let event = model.player.events().last().unwrap().id;
     command::run_command_line(&mut model, "kill S4");
-    let said = model.talk.lines.iter().find(|line| line.to_string() == "kill S3").unwrap().event;
-    assert_eq!(parse_attribute(&model, "data-said", &said.0.to_string()), Some(Selection::Event(event)));
+    let statement_event = model.talk.lines.iter().find(|line| line.to_string() == "kill S3").unwrap().event;
+    assert_eq!(
+        parse_attribute(&model, "data-said", &statement_event.0.to_string()),
+        Some(Selection::Event(event))
+    );
     update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
-    for selector in ["[data-server=\"S3\"]".into(), format!("[data-said=\"{}\"]", said.0)] {
+    for selector in ["[data-server=\"S3\"]".into(), format!("[data-said=\"{}\"]", statement_event.0)] {
         assert!(is_highlighted(&model, &selector), "{selector} of {:?}", highlighted(&model));
     }
 }
@@ -84,8 +87,8 @@ fn data_attributes_parse_to_selections() {
     check("data-server", "", None);
     check("data-of", "Süd", None);
     check("data-entry", "S3", None);
-    let said = model.talk.lines.first().unwrap().event;
-    let found = parse_attribute(&model, "data-said", &said.0.to_string());
+    let statement_event = model.talk.lines.first().unwrap().event;
+    let found = parse_attribute(&model, "data-said", &statement_event.0.to_string());
     assert!(matches!(found, Some(Selection::Event(_))), "{found:?}");
 }
 

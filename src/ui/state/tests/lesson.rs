@@ -92,22 +92,27 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
         for step in 0..listed.steps.len() {
             learn(&mut model, LessonMsg::Step(step));
             learn(&mut model, LessonMsg::Skip);
-            let place = format!("{}, step {}: {:?}", listed.id, step + 1, model.learning.trouble);
-            assert!(model.learning.trouble.is_none() && model.learning.at.shown, "{place}");
+            let context = format!("{}, step {}: {:?}", listed.id, step + 1, model.learning.trouble);
+            assert!(model.learning.trouble.is_none() && model.learning.at.shown, "{context}");
             let notes = model.learning.step().is_some_and(|step| step.show.contains("note \""));
-            assert_eq!(model.learning.at.remark.is_some(), notes, "{place}: {:?}", model.learning.at.remark);
+            assert_eq!(
+                model.learning.at.remark.is_some(),
+                notes,
+                "{context}: {:?}",
+                model.learning.at.remark
+            );
             match model.learning.step().map(|step| step.part.clone()) {
                 Some(Part::Ask(ask)) => {
                     learn(&mut model, LessonMsg::Answer(None));
                     learn(&mut model, LessonMsg::Skip);
                     let AnswerState::Told(None, happened) = &model.learning.at.answer else {
-                        panic!("{place}")
+                        panic!("{context}")
                     };
-                    assert_eq!(happened.iter().filter(|happened| **happened).count(), 1, "{place}");
+                    assert_eq!(happened.iter().filter(|happened| **happened).count(), 1, "{context}");
                     assert_eq!(happened.len(), ask.choices.len());
                     asked += 1;
                 }
-                Some(Part::Do(_) | Part::Challenge(_)) => assert_solution_reaches_goal(&mut model, &place),
+                Some(Part::Do(_) | Part::Challenge(_)) => assert_solution_reaches_goal(&mut model, &context),
                 _ => {}
             }
         }
@@ -115,12 +120,12 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
     assert!(asked >= 60, "{asked} questions");
 }
 
-fn assert_solution_reaches_goal(model: &mut Model, place: &str) {
-    assert_eq!(model.learning.at.reached, None, "{place}");
+fn assert_solution_reaches_goal(model: &mut Model, context: &str) {
+    assert_eq!(model.learning.at.reached, None, "{context}");
     learn(model, LessonMsg::Solution);
     learn(model, LessonMsg::Solution);
     learn(model, LessonMsg::Skip);
-    assert!(matches!(model.learning.at.reached, Some(Ok((_, None)))), "{place}: {:?}", model.learning.at);
+    assert!(matches!(model.learning.at.reached, Some(Ok((_, None)))), "{context}: {:?}", model.learning.at);
     assert_eq!(model.learning.at.solution, SolutionState::Played);
 }
 

@@ -89,8 +89,8 @@ fn altered_recording_opens_with_a_warning() {
     for (altered, refused) in [(text.clone(), false), (text.replace("kill S", "pause S"), true)] {
         let mut model = new_model();
         change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok(altered) });
-        let told = model.notice.as_ref().is_some_and(|notice| notice.text.contains("runs already"));
-        assert_eq!(told, refused, "{:?}", model.notice);
+        let has_notice = model.notice.as_ref().is_some_and(|notice| notice.text.contains("runs already"));
+        assert_eq!(has_notice, refused, "{:?}", model.notice);
     }
 }
 

@@ -9,8 +9,8 @@ fn step(model: &mut Model, step: SearchMsg) {
     update(model, Msg::Search(step));
 }
 
-fn status_after(model: &mut Model, news: WorkerReport) -> String {
-    step(model, SearchMsg::Told(Some(news)));
+fn status_after(model: &mut Model, message: WorkerReport) -> String {
+    step(model, SearchMsg::Told(Some(message)));
     model.searching.describe()
 }
 
@@ -29,8 +29,8 @@ fn best_result(order: SearchRequest) -> BestRun {
     let mut found = None;
     order.run_search(
         || false,
-        |news| {
-            if let WorkerReport::Found(best) = news {
+        |message| {
+            if let WorkerReport::Found(best) = message {
                 found = Some(best)
             }
         },

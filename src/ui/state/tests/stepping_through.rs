@@ -32,11 +32,11 @@ fn run_to_end(model: &mut Model) -> usize {
 fn batched_script_gives_the_same_recording() {
     let text = long_script(4_000);
     let mut model = opened(&text);
-    let (said, more) = progress(&model);
-    assert!((1..4_000).contains(&said) && more && model.needs_frames(), "{said} said at once");
+    let (lines_run, more) = progress(&model);
+    assert!((1..4_000).contains(&lines_run) && more && model.needs_frames(), "{lines_run} said at once");
     assert!(!model.errands.contains(&SideEffect::KeepRun), "half of it is not kept");
     assert!(update(&mut model, Msg::Tick(16_000.0)), "how far it is is drawn");
-    assert!(progress(&model).0 > said);
+    assert!(progress(&model).0 > lines_run);
     assert!(run_to_end(&mut model) > 1);
     assert_eq!(progress(&model), (8_000, false));
     assert!(model.errands.contains(&SideEffect::KeepRun) && !model.needs_frames());
@@ -81,8 +81,8 @@ fn each_run_of_a_file_can_be_opened() {
     let mut model = opened("cluster 3\ncase \"one\"\nkill S1\ncase \"two\"\nkill S2\nkill S3\n");
     let opened = |model: &Model| {
         let stepping = model.stepping.as_ref().unwrap();
-        let (cases, place) = stepping.cases.as_ref().unwrap();
-        (cases.names[*place].clone(), stepping.said, model.player.recording().acts.len())
+        let (cases, index) = stepping.cases.as_ref().unwrap();
+        (cases.names[*index].clone(), stepping.said, model.player.recording().acts.len())
     };
     assert_eq!(opened(&model), ("one".into(), 1, 1));
     update(&mut model, Msg::Lines(ScriptMsg::Case(1)));

@@ -23,7 +23,7 @@ pub struct LostMark {
 /// Returns the last dozen messages that were lost in these events.
 pub fn lost_in(events: &[Event]) -> Vec<LostMark> {
     let lost = events.iter().rev().flat_map(|event| {
-        event.news.iter().rev().filter_map(move |news| match news {
+        event.news.iter().rev().filter_map(move |detail| match detail {
             EventDetail::Lost(packet, _) => Some(LostMark { packet: packet.clone(), at: event.at }),
             _ => None,
         })

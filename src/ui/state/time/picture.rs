@@ -101,17 +101,17 @@ impl Drawing<'_> {
     }
 
     fn y(&self, id: ServerId) -> Option<f64> {
-        self.lanes.lanes.keys().position(|lane| *lane == id).map(|place| self.lane_y(place))
+        self.lanes.lanes.keys().position(|lane| *lane == id).map(|position| self.lane_y(position))
     }
 
     /// Returns the centre of a client's lane. Clients are below the servers.
     fn y_of_client(&self, id: ClientId) -> Option<f64> {
-        let place = drawn_clients(&self.frame.cluster).position(|client| client.id == id)?;
-        Some(self.lane_y(self.lanes.lanes.len() + place))
+        let position = drawn_clients(&self.frame.cluster).position(|client| client.id == id)?;
+        Some(self.lane_y(self.lanes.lanes.len() + position))
     }
 
-    fn lane_y(&self, place: usize) -> f64 {
-        round_to_tenth(self.canvas.margins.top + self.lane_spacing() * (place as f64 + 0.5))
+    fn lane_y(&self, position: usize) -> f64 {
+        round_to_tenth(self.canvas.margins.top + self.lane_spacing() * (position as f64 + 0.5))
     }
 
     fn lane_spacing(&self) -> f64 {
@@ -221,9 +221,9 @@ impl Drawing<'_> {
     /// Adds the commit squares, and the pointer targets of the marks on and above the lanes.
     fn add_marks(&self, picture: &mut Picture) {
         let mut mark = |at: Time, y: f64, event: EventId| {
-            let place = (self.x(at), y);
-            if place.0 > -20.0 {
-                picture.hits.push(HitTarget { from: place, to: place, event });
+            let position = (self.x(at), y);
+            if position.0 > -20.0 {
+                picture.hits.push(HitTarget { from: position, to: position, event });
             }
         };
         for (id, lane) in &self.lanes.lanes {
@@ -247,7 +247,7 @@ impl Drawing<'_> {
         for cut in &self.lanes.cuts {
             let begun = self.lanes.turns.binary_search_by_key(&cut.from, |turn| turn.at);
             let (from, to) = (self.x(cut.from), self.x(cut.to.unwrap_or(Time(self.canvas.end as u64))));
-            let event = begun.map(|place| self.lanes.turns[place].event);
+            let event = begun.map(|position| self.lanes.turns[position].event);
             picture.hits.extend(event.map(|event| HitTarget {
                 from: (from, TOP_MARKS_Y),
                 to: (to, TOP_MARKS_Y),

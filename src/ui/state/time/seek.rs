@@ -149,10 +149,10 @@ pub(crate) fn go_before_violation(model: &mut Model) {
 }
 
 /// Seeks to a named position, or reports that it does not exist.
-pub(crate) fn go_to(model: &mut Model, place: SeekTarget) {
+pub(crate) fn go_to(model: &mut Model, target: SeekTarget) {
     model.playback.playing = false;
     finish_seek(model);
-    let result = match place {
+    let result = match target {
         SeekTarget::Moment(time) => {
             seek_towards(model, Moment::end_of(time.min(model.latest)));
             match time <= model.latest {
@@ -161,11 +161,11 @@ pub(crate) fn go_to(model: &mut Model, place: SeekTarget) {
             }
         }
         SeekTarget::Turn(direction, wanted) => return seek_turn_and_report(model, direction, Some(wanted)),
-        _ => places::seek_to(&mut model.player, place, model.latest),
+        _ => places::seek_to(&mut model.player, target, model.latest),
     };
     sync_with_player(model);
     match result {
-        Ok(()) if !matches!(place, SeekTarget::Moment(_)) => show_current_caption(model),
+        Ok(()) if !matches!(target, SeekTarget::Moment(_)) => show_current_caption(model),
         result => result.unwrap_or_else(|why| report_failure(model, why)),
     }
 }

@@ -91,13 +91,13 @@ fn row(timeline: &Timeline, event: &Event) -> Row {
         Trigger::Written(id) | Trigger::Timer(id) => (lane(*id), None),
         _ => (event.notes().next().and_then(|(id, _)| lane(id)), None),
     };
-    let crash = event.news.iter().find_map(|news| match news {
+    let crash = event.news.iter().find_map(|detail| match detail {
         EventDetail::Crashed { server, .. } => lane(*server),
         _ => None,
     });
     let elected = event.notes().find(|(_, note)| matches!(note, Note::Elected { .. }));
     let crown = elected.and_then(|(id, _)| lane(id));
-    let lost = event.news.iter().any(|news| matches!(news, EventDetail::Lost(..)));
+    let lost = event.news.iter().any(|detail| matches!(detail, EventDetail::Lost(..)));
     let mark = match (crown, crash.is_some() || lost) {
         (Some(_), _) => EventSymbol::Crown,
         (None, true) => EventSymbol::Cross,

@@ -30,7 +30,7 @@ pub struct RunComparison {
 
 impl PartialEq for RunComparison {
     fn eq(&self, other: &RunComparison) -> bool {
-        let same = |place: usize| Rc::ptr_eq(&self.pictures[place], &other.pictures[place]);
+        let same = |index: usize| Rc::ptr_eq(&self.pictures[index], &other.pictures[index]);
         (self.at, &self.names) == (other.at, &other.names) && same(0) && same(1)
     }
 }

@@ -21,10 +21,10 @@ pub fn suggestion_list(console: &ConsoleState, send: &Callback<Msg>) -> Html {
     if !console.offers.are_open() {
         return html! { <ul key="offers" class="offers" id="offers" role="listbox" aria-label="Completions" hidden=true></ul> };
     }
-    let offer = |(place, word): (usize, &String)| {
-        let take = send.reform(move |_: MouseEvent| Msg::Edit(Edit::Take(place)));
-        let chosen = (console.offers.chosen == Some(place)).to_string();
-        html! { <li key={place} id={format!("offer-{place}")} role="option" aria-selected={chosen} onclick={take}>{ word }</li> }
+    let offer = |(index, word): (usize, &String)| {
+        let take = send.reform(move |_: MouseEvent| Msg::Edit(Edit::Take(index)));
+        let chosen = (console.offers.chosen == Some(index)).to_string();
+        html! { <li key={index} id={format!("offer-{index}")} role="option" aria-selected={chosen} onclick={take}>{ word }</li> }
     };
     let none = console.offers.words.is_empty().then(|| html! { <li key="none" role="option" aria-selected="false" aria-disabled="true">{ "No earlier command matches" }</li> });
     // Keep the focus in the input when a suggestion is clicked.
@@ -66,7 +66,7 @@ pub struct Props {
 #[component]
 pub fn CommandLine(props: &Props) -> Html {
     let send = &props.send;
-    let chosen = props.chosen.map(|place| format!("offer-{place}"));
+    let chosen = props.chosen.map(|index| format!("offer-{index}"));
     use_effect_with(chosen.clone(), |chosen| {
         if let Some(chosen) = chosen {
             scroll_into_view(chosen);
@@ -135,11 +135,11 @@ fn pasted_script(event: &Event) -> Option<String> {
         return None;
     }
     let field: HtmlTextAreaElement = event.target()?.dyn_into().ok()?;
-    let place = |at: Option<u32>, otherwise: usize| at.map_or(otherwise, |at| at as usize);
+    let index = |at: Option<u32>, otherwise: usize| at.map_or(otherwise, |at| at as usize);
     // The browser counts in UTF-16.
     let line: Vec<u16> = field.value().encode_utf16().collect();
-    let from = place(field.selection_start().ok().flatten(), line.len()).min(line.len());
-    let to = place(field.selection_end().ok().flatten(), line.len()).clamp(from, line.len());
+    let from = index(field.selection_start().ok().flatten(), line.len()).min(line.len());
+    let to = index(field.selection_end().ok().flatten(), line.len()).clamp(from, line.len());
     Some(format!(
         "{}{text}{}",
         String::from_utf16_lossy(&line[..from]),

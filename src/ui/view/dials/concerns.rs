@@ -35,16 +35,16 @@ pub fn Concerns(props: &Props) -> Html {
             page.set(all.iter().position(|concern| !before.contains(concern)).unwrap_or(0));
         }
     });
-    let place = *page % all.len().max(1);
-    let next = Callback::from(move |_: MouseEvent| page.set(place + 1));
+    let index = *page % all.len().max(1);
+    let next = Callback::from(move |_: MouseEvent| page.set(index + 1));
     html! {
         <div class="concerns">
-            <p role="status" class={classes!(all.get(place).is_some_and(|one| one.grave).then_some("grave"))}>
-                { draw_concern(all.get(place), &cluster.settings) }
+            <p role="status" class={classes!(all.get(index).is_some_and(|one| one.grave).then_some("grave"))}>
+                { draw_concern(all.get(index), &cluster.settings) }
             </p>
             if all.len() > 1 {
                 <div class="concern-pages">
-                    <span>{ format!("{} of {} reasons", place + 1, all.len()) }</span>
+                    <span>{ format!("{} of {} reasons", index + 1, all.len()) }</span>
                     <button onclick={next}>{ "Next reason" }</button>
                 </div>
             }

@@ -177,23 +177,23 @@ impl EndControls<'_> {
         let EndControls { end, set, .. } = *self;
         let turn = self.props.turn;
         let stops = turn.stops(self.props.info);
-        let (place, last) = (position_for(&stops, parts), stops.len() - 1);
+        let (index, last) = (position_for(&stops, parts), stops.len() - 1);
         let stood = position_for(&stops, if end == End::Low { set.0 } else { set.1 });
         let before = stops[stood];
         let at = move |event: &web_sys::Event| {
             let slider = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
-            let place = slider.map_or(0, |slider| slider.value_as_number() as usize);
-            stops[place.min(last)]
+            let index = slider.map_or(0, |slider| slider.value_as_number() as usize);
+            stops[index.min(last)]
         };
         let moved = {
             let (preview, at) = (self.preview.clone(), at.clone());
             Callback::from(move |event: InputEvent| preview.set(Some(move_end(set, end, at(&event)))))
         };
         let let_go = {
-            let (say, preview) = (self.setter(), self.preview.clone());
+            let (set_value, preview) = (self.setter(), self.preview.clone());
             Callback::from(move |event: Event| match at(&event) {
                 to if to == before => preview.set(None),
-                to => say.emit(to),
+                to => set_value.emit(to),
             })
         };
         // A touch that turns into scrolling must not change the value.
@@ -205,19 +205,19 @@ impl EndControls<'_> {
             })
         };
         html! {
-            <input type="range" min="0" max={last.to_string()} step="1" value={place.to_string()} aria-label={label.to_string()}
+            <input type="range" min="0" max={last.to_string()} step="1" value={index.to_string()} aria-label={label.to_string()}
                 aria-valuetext={turn.format_value(parts)} oninput={moved} onchange={let_go} onpointercancel={scrolled} />
         }
     }
 
     fn number_input(&self, parts: u64, label: &str) -> Html {
-        let (say, (unit, sign)) = (self.setter(), self.props.turn.unit());
+        let (set_value, (unit, sign)) = (self.setter(), self.props.turn.unit());
         let typed = Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let number = field.value_as_number();
             match number.is_finite() && number >= 0.0 {
                 // Round to a microsecond or a part per million.
-                true => say.emit((number * unit as f64).round() as u64),
+                true => set_value.emit((number * unit as f64).round() as u64),
                 false => field.set_value(&format_in_unit(parts, unit)),
             }
         });

@@ -14,17 +14,17 @@ pub fn brackets(Picture { cuts, letter, .. }: &Picture, shift: f64, end: f64) ->
     let mut room = end - 8.0;
     let (mut pinned, mut scrolling): (Vec<Html>, Vec<Html>) = Default::default();
     let done = cuts.partition_point(|(from, ..)| (from + shift).round() <= end.round());
-    for (place, (from, to, text)) in cuts[..done].iter().enumerate().rev() {
+    for (index, (from, to, text)) in cuts[..done].iter().enumerate().rev() {
         let (start, to) = ((from + shift).round(), (to + shift).round());
-        let latest = place + 1 == done;
+        let latest = index + 1 == done;
         let begin = start.max(0.0) + 4.0;
         let left = begin.min(if latest { room - text_width(text) } else { f64::MAX }).max(4.0);
         let fits = latest || left + text_width(text) <= room.min(to);
         room = room.min(if fits { left } else { start } - 8.0);
         let moves = start > 0.0 && left == begin;
-        let word = |x: f64| html! { <text key={place} class="cut" x={x.round().to_string()} y="12">{ if fits { text } else { "" } }</text> };
+        let word = |x: f64| html! { <text key={index} class="cut" x={x.round().to_string()} y="12">{ if fits { text } else { "" } }</text> };
         scrolling.push(html! {
-            <g key={place}>
+            <g key={index}>
                 <path class="bracket" d={format!("M{from} 22v-6H{}v6", (to - shift).round())} />
                 { if moves { word(left - shift) } else { Html::default() } }
             </g>

@@ -84,7 +84,7 @@ fn event_row(row: &Row, lane: f64, send: &Callback<Msg>) -> Html {
     let at = row.at;
     let go = send.reform(move |_: MouseEvent| Msg::Seek(at));
     let width = lane * row.terms.len() as f64;
-    let x = |place: usize| px(lane * (place as f64 + 0.5));
+    let x = |position: usize| px(lane * (position as f64 + 0.5));
     let bar = |(i, term): (usize, &Option<Term>)| match term {
         Some(term) => html! {
             <rect key={i} class={classes!("lane", hue(*term))} x={px(lane * (i as f64 + 0.5) - BAR_WIDTH.min(lane * 0.6) / 2.0)} y="-2"
@@ -101,7 +101,7 @@ fn event_row(row: &Row, lane: f64, send: &Callback<Msg>) -> Html {
                     <g>{ for row.sender.zip(row.place).map(|(from, to)| html! {
                         <line class="flight" x1={x(from)} y1="0" x2={x(to)} y2="50%" />
                     }) }</g>
-                    <g>{ for row.place.map(|place| mark(row.mark, x(place))) }</g>
+                    <g>{ for row.place.map(|position| mark(row.mark, x(position))) }</g>
                 </svg>
                 <span>{ &row.text }</span>
             </button>

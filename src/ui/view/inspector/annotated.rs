@@ -56,12 +56,12 @@ fn field((name, value): (&'static str, String), highlight: &Highlight) -> Html {
 }
 
 fn byte_rows(parts: &[AnnotatedBytes], highlight: &Highlight) -> Html {
-    let part = |(place, part): (usize, &AnnotatedBytes)| {
+    let part = |(index, part): (usize, &AnnotatedBytes)| {
         let hex: Vec<String> = part.bytes.iter().map(|byte| format!("{byte:02x}")).collect();
         let class = is_highlighted(&part.field, highlight).then_some("marked");
         let (on, off) = (set_highlight(&*part.field, highlight), set_highlight(None, highlight));
         html! {
-            <li key={place} class={classes!(class)} tabindex="-1" onmouseenter={on.reform(drop)} onmouseleave={off.reform(drop)} onfocus={on.reform(drop)} onblur={off.reform(drop)}>
+            <li key={index} class={classes!(class)} tabindex="-1" onmouseenter={on.reform(drop)} onmouseleave={off.reform(drop)} onfocus={on.reform(drop)} onblur={off.reform(drop)}>
                 <code>{ hex.join(" ") }</code><span>{ &part.name }</span><b>{ &part.value }</b>
             </li>
         }

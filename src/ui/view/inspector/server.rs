@@ -93,7 +93,7 @@ fn pending_writes(cluster: &Cluster, machine: &Machine) -> Html {
         false => html! {
             <>
                 <h3><span>{ heading }</span></h3>
-                <dl class="fields">{ for rows.into_iter().enumerate().map(|(place, (name, value))| html! { <><dt key={place}>{ name }</dt><dd>{ value }</dd></> }) }</dl>
+                <dl class="fields">{ for rows.into_iter().enumerate().map(|(index, (name, value))| html! { <><dt key={index}>{ name }</dt><dd>{ value }</dd></> }) }</dl>
             </>
         },
     };

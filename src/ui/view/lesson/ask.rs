@@ -12,7 +12,7 @@ use crate::ui::view::lesson::{VERDICT_ID, button, prose};
 /// Draws the question's card.
 pub fn view(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Html {
     let choices =
-        ask.choices.iter().enumerate().map(|(place, choice)| choice_button(choice, place, at, send));
+        ask.choices.iter().enumerate().map(|(index, choice)| choice_button(choice, index, at, send));
     let answers = match ask.by {
         AnswerMethod::Number => {
             html! { <NumberField is_open={at.answer == AnswerState::Open} send={send.clone()} /> }
@@ -95,24 +95,24 @@ fn NumberField(props: &NumberFieldProps) -> Html {
     }
 }
 
-fn choice_button(choice: &Choice, place: usize, at: &StepState, send: &Callback<Msg>) -> Html {
+fn choice_button(choice: &Choice, index: usize, at: &StepState, send: &Callback<Msg>) -> Html {
     let (chosen, happened) = match &at.answer {
         AnswerState::Open => (None, None),
         AnswerState::Given(chosen) => (*chosen, None),
-        AnswerState::Told(chosen, happened) => (*chosen, happened.get(place).copied()),
+        AnswerState::Told(chosen, happened) => (*chosen, happened.get(index).copied()),
     };
-    let (mark, meaning) = match (happened, chosen == Some(place)) {
+    let (mark, meaning) = match (happened, chosen == Some(index)) {
         (Some(true), _) => ("✓ ", Some("This happened")),
         (Some(false), true) => ("✕ ", Some("This didn't happen")),
         (None, true) => ("→ ", None),
         _ => ("", None),
     };
-    let predict = send.reform(move |_: MouseEvent| Msg::Learn(LessonMsg::Answer(Some(place))));
+    let predict = send.reform(move |_: MouseEvent| Msg::Learn(LessonMsg::Answer(Some(index))));
     let class = classes!("choice", (happened == Some(true)).then_some("came-so"));
     // A disabled button would lose the focus. Presses after the first are ignored anyway.
     let is_open = at.answer == AnswerState::Open;
     html! {
-        <button key={place} {class} title={meaning} aria-disabled={(!is_open).to_string()} aria-pressed={(chosen == Some(place)).to_string()} onclick={predict}>
+        <button key={index} {class} title={meaning} aria-disabled={(!is_open).to_string()} aria-pressed={(chosen == Some(index)).to_string()} onclick={predict}>
             <b aria-hidden="true">{ mark }</b>{ prose(&format!("<span>{}</span>", choice.html)) }
         </button>
     }

@@ -30,7 +30,7 @@ pub fn top_bar(learning: &LessonState, send: &Callback<Msg>) -> Html {
             }
             <button class="btn plain leave" aria-label="All lessons" onclick={leave}><span>{ "All lessons" }</span></button>
             if let Some(lesson) = lesson {
-                <ol class="dots">{ for (0..lesson.steps.len()).map(|place| step_dot(learning, lesson, place)) }</ol>
+                <ol class="dots">{ for (0..lesson.steps.len()).map(|position| step_dot(learning, lesson, position)) }</ol>
                 if learning.listed { { step_titles(learning, lesson) } }
             }
         </div>
@@ -42,10 +42,10 @@ fn name(learning: &LessonState) -> String {
         (Some(lesson), _) if learning.is_review => format!("One more try: {}", lesson.title),
         (Some(lesson), _) => {
             let listed = if let LoadState::Here(index) = &learning.index { &index.lessons[..] } else { &[] };
-            let place = listed.iter().position(|listed| listed.id == lesson.id);
-            place.map_or_else(
+            let position = listed.iter().position(|listed| listed.id == lesson.id);
+            position.map_or_else(
                 || lesson.title.clone(),
-                |place| format!("Lesson {}: {}", place + 1, lesson.title),
+                |position| format!("Lesson {}: {}", position + 1, lesson.title),
             )
         }
         (None, Some(sheet)) => {
@@ -99,12 +99,12 @@ fn take_over_button(learning: &LessonState, send: &Callback<Msg>) -> Html {
     html! { <button class="btn plain own" {title} onclick={press}>{ word }</button> }
 }
 
-fn step_link(lesson: &Lesson, place: usize) -> String {
-    Link::lesson(&lesson.id, Some(&lesson.steps[place].id)).fragment()
+fn step_link(lesson: &Lesson, position: usize) -> String {
+    Link::lesson(&lesson.id, Some(&lesson.steps[position].id)).fragment()
 }
 
-fn step_status(learning: &LessonState, lesson: &Lesson, place: usize) -> (&'static str, &'static str) {
-    match learning.progress.of(&lesson.id, &lesson.steps[place].id) {
+fn step_status(learning: &LessonState, lesson: &Lesson, position: usize) -> (&'static str, &'static str) {
+    match learning.progress.of(&lesson.id, &lesson.steps[position].id) {
         None => ("", ""),
         Some(StepOutcome::Seen) => ("seen", ", seen"),
         Some(StepOutcome::Wrong) => ("seen wrong", ", your guess was wrong"),
@@ -112,25 +112,25 @@ fn step_status(learning: &LessonState, lesson: &Lesson, place: usize) -> (&'stat
     }
 }
 
-fn step_dot(learning: &LessonState, lesson: &Lesson, place: usize) -> Html {
-    let is_here = learning.at.step == place;
-    let (class, text) = step_status(learning, lesson, place);
-    let title = format!("Step {}: {}{text}", place + 1, lesson.steps[place].title);
+fn step_dot(learning: &LessonState, lesson: &Lesson, position: usize) -> Html {
+    let is_here = learning.at.step == position;
+    let (class, text) = step_status(learning, lesson, position);
+    let title = format!("Step {}: {}{text}", position + 1, lesson.steps[position].title);
     html! {
-        <li key={place}>
-            <a {class} href={step_link(lesson, place)} aria-current={is_here.then_some("step")} aria-label={title.clone()} {title}></a>
+        <li key={position}>
+            <a {class} href={step_link(lesson, position)} aria-current={is_here.then_some("step")} aria-label={title.clone()} {title}></a>
         </li>
     }
 }
 
 fn step_titles(learning: &LessonState, lesson: &Lesson) -> Html {
-    let row = |place: usize| {
-        let (class, text) = step_status(learning, lesson, place);
-        let is_here = learning.at.step == place;
+    let row = |position: usize| {
+        let (class, text) = step_status(learning, lesson, position);
+        let is_here = learning.at.step == position;
         html! {
-            <li key={place}>
-                <a {class} href={step_link(lesson, place)} aria-current={is_here.then_some("step")}>
-                    { &lesson.steps[place].title }<span class="out-of-sight">{ text }</span>
+            <li key={position}>
+                <a {class} href={step_link(lesson, position)} aria-current={is_here.then_some("step")}>
+                    { &lesson.steps[position].title }<span class="out-of-sight">{ text }</span>
                 </a>
             </li>
         }

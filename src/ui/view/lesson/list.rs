@@ -38,7 +38,7 @@ fn course_list(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> H
             <h2 tabindex="-1">{ "Lessons" }</h2>
             <p>{ "Each lesson has a cluster of its own. Yours waits until you come back." }</p>
             { review::offers(learning, send) }
-            <ol>{ for index.lessons.iter().enumerate().map(|(place, listed)| lesson(place, listed, progress)) }</ol>
+            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, progress)) }</ol>
             <h2>{ "Challenges" }</h2>
             <p>{ format!("{solved} of {} solved. Par is the number of actions that a good solution takes.", index.challenges.len()) }</p>
             <ol>{ for index.challenges.iter().map(|listed| challenge(listed, progress)) }</ol>
@@ -53,7 +53,7 @@ fn course_list(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> H
     }
 }
 
-fn lesson(place: usize, listed: &IndexEntry, progress: &Progress) -> Html {
+fn lesson(position: usize, listed: &IndexEntry, progress: &Progress) -> Html {
     let seen = listed.steps.iter().filter(|step| progress.of(&listed.id, step).is_some()).count();
     let all = listed.steps.len();
     let state = match seen {
@@ -64,7 +64,7 @@ fn lesson(place: usize, listed: &IndexEntry, progress: &Progress) -> Html {
     let builders = listed.for_builders.then(|| html! { <small>{ "for people who build Raft" }</small> });
     html! {
         <li key={listed.id.clone()}>
-            <a href={Link::lesson(&listed.id, None).fragment()}><i>{ place + 1 }</i><b>{ &listed.title }{ for builders }</b><span>{ state }</span></a>
+            <a href={Link::lesson(&listed.id, None).fragment()}><i>{ position + 1 }</i><b>{ &listed.title }{ for builders }</b><span>{ state }</span></a>
         </li>
     }
 }

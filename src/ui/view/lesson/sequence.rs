@@ -47,7 +47,7 @@ fn describe(event: &Event) -> Option<(String, String)> {
         return is_step.then(|| (statement.to_string(), String::new()));
     };
     let is_lost =
-        event.news.iter().any(|news| matches!(news, EventDetail::Lost(lost, _) if lost.id == packet.id));
+        event.news.iter().any(|detail| matches!(detail, EventDetail::Lost(lost, _) if lost.id == packet.id));
     let fate = if is_lost { ", lost" } else { "" };
     Some((format!("{} → {}{fate}", packet.from, packet.to), packet.body.kind().into()))
 }

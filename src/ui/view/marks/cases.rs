@@ -164,10 +164,12 @@ impl Case {
     pub fn message(&self) -> Option<Arc<Packet>> {
         let player = self.run_script()?;
         let sent =
-            player.events().iter().rev().flat_map(|event| event.news.iter()).filter_map(|news| match news {
-                EventDetail::Sent(packet) => Some(packet.clone()),
-                _ => None,
-            });
+            player.events().iter().rev().flat_map(|event| event.news.iter()).filter_map(
+                |detail| match detail {
+                    EventDetail::Sent(packet) => Some(packet.clone()),
+                    _ => None,
+                },
+            );
         let mut sent: Vec<Arc<Packet>> = sent.collect();
         let answer =
             sent.iter().position(|packet| self.name == "client-answer" && packet.kind() == "ClientReply");

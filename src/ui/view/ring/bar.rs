@@ -75,21 +75,21 @@ fn partition_controls(groups: &Groups, action: &Callback<BarAction>) -> Html {
 
 fn server_buttons(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
     let Some(mark) = scene.servers.iter().find(|mark| mark.id == id) else { return missing_selection() };
-    let say = |word, can, statement| button(word, can, BarAction::Say(statement), action);
+    let statement_button = |word, can, statement| button(word, can, BarAction::Say(statement), action);
     let runs = mark.state == StateMark::Running;
     let others = scene.server_ids().into_iter().filter(|other| *other != id).collect();
     let up_or_down = match mark.state {
-        StateMark::Crashed => say("Start", true, Statement::Start(id)),
-        _ => say("Crash", true, Statement::Kill(id)),
+        StateMark::Crashed => statement_button("Start", true, Statement::Start(id)),
+        _ => statement_button("Crash", true, Statement::Kill(id)),
     };
     html! {
         <>
             <b>{ id.to_string() }</b>
             { up_or_down }
-            { say("Time out", runs && mark.role_name() != "leader", Statement::Timeout(id.into())) }
-            { if mark.state == StateMark::Paused { say("Resume", true, Statement::Resume(id)) } else { say("Pause", runs, Statement::Pause(id)) } }
-            { say("Wipe disk", mark.state == StateMark::Crashed, Statement::Wipe(id)) }
-            { say("Isolate", true, Statement::Partition(vec![vec![id], others])) }
+            { statement_button("Time out", runs && mark.role_name() != "leader", Statement::Timeout(id.into())) }
+            { if mark.state == StateMark::Paused { statement_button("Resume", true, Statement::Resume(id)) } else { statement_button("Pause", runs, Statement::Pause(id)) } }
+            { statement_button("Wipe disk", mark.state == StateMark::Crashed, Statement::Wipe(id)) }
+            { statement_button("Isolate", true, Statement::Partition(vec![vec![id], others])) }
             { link_select(scene, id, action) }
         </>
     }
@@ -137,13 +137,13 @@ fn message_buttons(scene: &Scene, id: MessageId, action: &Callback<BarAction>) -
     let Some(mark) = scene.flights.iter().find(|mark| mark.packet.id == id) else {
         return missing_selection();
     };
-    let say = |word, zone: Zone| {
+    let statement_button = |word, zone: Zone| {
         button(word, true, BarAction::Say(zone.statement(&mark.packet, mark.held)), action)
     };
     html! {
         <>
             <b>{ mark.packet.kind() }</b>
-            { for Zone::ALL.into_iter().map(|zone| say(zone.word(mark.held), zone)) }
+            { for Zone::ALL.into_iter().map(|zone| statement_button(zone.word(mark.held), zone)) }
         </>
     }
 }

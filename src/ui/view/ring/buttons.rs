@@ -93,16 +93,16 @@ fn server_button(props: &Props, mark: &ServerMark) -> Option<Html> {
 /// Draws the one keyboard button for links. The up and down arrows move it from link to link.
 fn link_button(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
     let links = &props.scene.links;
-    let place = **at % links.len().max(1);
-    let mark = links.get(place)?;
+    let index = **at % links.len().max(1);
+    let mark = links.get(index)?;
     let middle = props.plan.link(mark.ends.0, mark.ends.1)?.at(0.5);
     let selection = Selection::Link(mark.both());
     let press = props.press.reform(move |_: MouseEvent| selection);
     let (at, count) = (at.clone(), links.len());
     let walk = Callback::from(move |event: KeyboardEvent| {
         let next = match &*event.key() {
-            "ArrowDown" => place + 1,
-            "ArrowUp" => place + count - 1,
+            "ArrowDown" => index + 1,
+            "ArrowUp" => index + count - 1,
             _ => return,
         };
         event.prevent_default();
@@ -110,7 +110,7 @@ fn link_button(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
     });
     let pressed = props.selection == Some(selection);
     let label =
-        format!("{}, {} of {count}; arrows up and down for the others", mark.accessible_name(), place + 1);
+        format!("{}, {} of {count}; arrows up and down for the others", mark.accessible_name(), index + 1);
     let button = html! {
         <button xmlns={XHTML_NAMESPACE} class="hit link-hit" aria-label={label} aria-pressed={pressed.to_string()} onclick={press} onkeydown={walk}>
             { format!("{} – {}", mark.ends.0, mark.ends.1) }

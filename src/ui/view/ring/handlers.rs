@@ -30,23 +30,23 @@ pub(crate) fn on_click(props: &Props, groups: &UseStateHandle<Option<Groups>>) -
 
 /// Handles a double click: crashes or restarts a server.
 pub(crate) fn on_double_click(props: &Props, scene: &Rc<Scene>) -> Callback<ServerId> {
-    let (say, scene, parting) = (props.say.clone(), scene.clone(), props.parting);
+    let (run_statement, scene, parting) = (props.say.clone(), scene.clone(), props.parting);
     Callback::from(move |id| {
         let mark = scene.servers.iter().find(|mark| mark.id == id).filter(|_| !parting);
         if let Some(mark) = mark {
             let crashed = mark.state == StateMark::Crashed;
-            say.emit(if crashed { Statement::Start(id) } else { Statement::Kill(id) });
+            run_statement.emit(if crashed { Statement::Start(id) } else { Statement::Kill(id) });
         }
     })
 }
 
 /// Handles the keys for the focused message, and G, which applies the partition being edited.
 pub(crate) fn on_key_down(props: &Props, groups: Option<&Groups>) -> Callback<KeyboardEvent> {
-    let (select, say, frame) = (props.select.clone(), props.say.clone(), props.frame.clone());
-    let (deed, partition) = (bar_action(props), groups.and_then(Groups::statement));
+    let (select, run_statement, frame) = (props.select.clone(), props.say.clone(), props.frame.clone());
+    let (on_action, partition) = (bar_action(props), groups.and_then(Groups::statement));
     Callback::from(move |event: KeyboardEvent| {
         if let (Some(partition), "g" | "G") = (&partition, &*event.key()) {
-            deed.emit(BarAction::Say(partition.clone()));
+            on_action.emit(BarAction::Say(partition.clone()));
             event.prevent_default();
             return event.stop_propagation();
         }
@@ -64,7 +64,9 @@ pub(crate) fn on_key_down(props: &Props, groups: Option<&Groups>) -> Callback<Ke
             None => select.emit(Some(Selection::Message(id))),
             Some(zone) => {
                 let flight = frame.cluster.network.in_flight.get(&id);
-                flight.into_iter().for_each(|flight| say.emit(zone.statement(&flight.packet, flight.held)));
+                flight
+                    .into_iter()
+                    .for_each(|flight| run_statement.emit(zone.statement(&flight.packet, flight.held)));
             }
         }
         event.prevent_default();
@@ -74,13 +76,13 @@ pub(crate) fn on_key_down(props: &Props, groups: Option<&Groups>) -> Callback<Ke
 
 /// Handles the buttons of the stage bar and the context menu.
 pub(crate) fn bar_action(props: &Props) -> Callback<BarAction> {
-    let (select, say, part) = (props.select.clone(), props.say.clone(), props.part.clone());
+    let (select, run_statement, part) = (props.select.clone(), props.say.clone(), props.part.clone());
     let parting = props.parting;
     Callback::from(move |action| match action {
         BarAction::Select(selection) => select.emit(Some(selection)),
         BarAction::Part(on) => part.emit(on),
         BarAction::Say(statement) => {
-            say.emit(statement);
+            run_statement.emit(statement);
             if parting {
                 part.emit(false);
             }

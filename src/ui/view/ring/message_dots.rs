@@ -113,7 +113,7 @@ impl Painter {
     fn new(canvas: HtmlCanvasElement) -> Option<Painter> {
         let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         let children = canvas.children();
-        let swatches = (0..children.length()).filter_map(|place| children.item(place)).collect();
+        let swatches = (0..children.length()).filter_map(|index| children.item(index)).collect();
         let window = web_sys::window()?;
         let media_queries = COLOUR_QUERIES
             .iter()

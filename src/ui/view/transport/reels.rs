@@ -44,7 +44,7 @@ pub fn Clock(props: &Props) -> Html {
             }
         }
     });
-    let reel = |place: usize| html! { <i key={place}></i> };
+    let reel = |index: usize| html! { <i key={index}></i> };
     html! {
         <output class="clock" data-time={props.now.0.to_string()} aria-label="Time of the run" aria-live="off">
             <span class="out-of-sight">{ clock::seconds(props.now) }</span>

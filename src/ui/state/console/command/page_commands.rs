@@ -29,7 +29,7 @@ pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
             Rc::make_mut(&mut model.talk).clear();
             return Some(true);
         }
-        ("go", place) => return Some(run_go(model, text, place)),
+        ("go", target) => return Some(run_go(model, text, target)),
         ("why", subject) => return Some(run_why(model, text, subject)),
         ("isolate", server) => return isolate(model, text, server),
         ("undo", "") => branches::change(model, BranchMsg::Undo),

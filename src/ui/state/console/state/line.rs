@@ -95,11 +95,11 @@ impl fmt::Display for Line {
 /// Updates the transcript for the playhead's position. Leaves the `Rc` untouched if nothing has changed.
 pub fn sync(console: &mut Rc<ConsoleState>, frame: &Frame, now: Time) {
     let event = frame.event.as_ref().map_or(EventId(0), |event| event.id);
-    let news: Vec<(usize, bool, Option<RequestStatus>)> = console
+    let updates: Vec<(usize, bool, Option<RequestStatus>)> = console
         .lines
         .iter()
         .enumerate()
-        .filter_map(|(place, line)| {
+        .filter_map(|(index, line)| {
             let later = !line.undone && line.is_after(now, event);
             let said = match &line.words {
                 LineContent::Answer { whose: Some((client, sequence)), said } if !line.undone && !later => {
@@ -107,17 +107,17 @@ pub fn sync(console: &mut Rc<ConsoleState>, frame: &Frame, now: Time) {
                 }
                 _ => None,
             };
-            (later != line.later || said.is_some()).then_some((place, later, said))
+            (later != line.later || said.is_some()).then_some((index, later, said))
         })
         .collect();
-    if news.is_empty() && console.event == event {
+    if updates.is_empty() && console.event == event {
         return;
     }
     let console = Rc::make_mut(console);
     console.event = event;
-    for (place, later, new) in news {
-        console.lines[place].later = later;
-        if let (LineContent::Answer { said, .. }, Some(new)) = (&mut console.lines[place].words, new) {
+    for (index, later, new) in updates {
+        console.lines[index].later = later;
+        if let (LineContent::Answer { said, .. }, Some(new)) = (&mut console.lines[index].words, new) {
             *said = new;
         }
     }

@@ -38,7 +38,7 @@ impl Filter {
         }
         let wanted = self.text.trim().to_lowercase();
         let has = |text: &str| text.to_lowercase().contains(&wanted);
-        has(&words::caption(event).text) || event.news.iter().any(|news| has(&words::sentence(news).text))
+        has(&words::caption(event).text) || event.news.iter().any(|detail| has(&words::sentence(detail).text))
     }
 }
 
@@ -58,8 +58,8 @@ pub fn servers(event: &Event) -> impl Iterator<Item = ServerId> {
 }
 
 /// Returns the servers and clients involved in one detail of an event.
-fn parties(news: &EventDetail) -> Vec<Party> {
-    match news {
+fn parties(detail: &EventDetail) -> Vec<Party> {
+    match detail {
         EventDetail::Server(id, _) => vec![(*id).into()],
         EventDetail::Sent(packet) | EventDetail::Lost(packet, _) | EventDetail::Queued(packet) => {
             vec![packet.from, packet.to]
@@ -89,7 +89,7 @@ fn mentions_term(event: &Event, term: Term) -> bool {
         _ => false,
     };
     arrived
-        || event.news.iter().any(|news| match news {
+        || event.news.iter().any(|detail| match detail {
             EventDetail::Sent(packet) | EventDetail::Lost(packet, _) => packet.body.term() == Some(term),
             EventDetail::Applied { term: of, .. } => *of == term,
             EventDetail::Server(_, note) => term_of(note) == Some(term),

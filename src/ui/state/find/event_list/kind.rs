@@ -51,7 +51,7 @@ impl Kind {
             Kind::ByHand => matches!(event.trigger, Trigger::Act(_)),
             Kind::Notes => note_of(event).is_some(),
             Kind::Faults if is_fault(&event.trigger) => true,
-            _ => event.news.iter().any(|news| kind_of(news) == Some(self)),
+            _ => event.news.iter().any(|detail| kind_of(detail) == Some(self)),
         }
     }
 }
@@ -71,8 +71,8 @@ fn is_fault(trigger: &Trigger) -> bool {
 }
 
 /// Classifies one detail of an event. Returns `None` for a heartbeat.
-fn kind_of(news: &EventDetail) -> Option<Kind> {
-    Some(match news {
+fn kind_of(detail: &EventDetail) -> Option<Kind> {
+    Some(match detail {
         EventDetail::Server(_, note) => kind_of_note(note),
         EventDetail::Lost(..)
         | EventDetail::Queued(_)

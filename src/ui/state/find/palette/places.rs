@@ -12,8 +12,8 @@ pub use crate::ui::state::types::place::SeekTarget;
 
 /// Returns a "Go to" item for each reading of `typed`. A bare number has several.
 pub fn items(typed: &str) -> Vec<Item> {
-    let item = |(place, name): (SeekTarget, String)| {
-        Item::new("Time", format!("Go to {name}"), "", Msg::GoTo(place))
+    let item = |(target, name): (SeekTarget, String)| {
+        Item::new("Time", format!("Go to {name}"), "", Msg::GoTo(target))
     };
     parse_places(typed).into_iter().map(item).collect()
 }
@@ -46,7 +46,7 @@ pub(crate) enum Destination {
 /// Converts the argument of `go`, such as `event 12` or `next election`, to a message.
 pub fn go_message(typed: &str) -> Option<Msg> {
     Some(match parse_destination(typed)? {
-        Destination::To(place) => Msg::GoTo(place),
+        Destination::To(target) => Msg::GoTo(target),
         Destination::Step(direction) => Msg::Step(direction),
         Destination::TurningPoint(direction) => Msg::Turn(direction),
         Destination::Start => Msg::Start,
@@ -69,7 +69,7 @@ pub(crate) fn parse_destination(typed: &str) -> Option<Destination> {
         (Some(direction), [_]) | (Some(direction), [_, "event"]) => Some(Destination::Step(direction)),
         (Some(direction), [_, "turn"]) => Some(Destination::TurningPoint(direction)),
         (Some(direction), [_, name]) => Some(Destination::To(SeekTarget::Turn(direction, sort(name)?))),
-        _ => parse_places(typed).first().map(|(place, _)| Destination::To(*place)),
+        _ => parse_places(typed).first().map(|(target, _)| Destination::To(*target)),
     }
 }
 
@@ -91,7 +91,7 @@ fn parse_places(typed: &str) -> Vec<(SeekTarget, String)> {
     let moment = parse_time(number).map(|time| (SeekTarget::Moment(time), crate::words::moment(time)));
     let fits = |name: &str| word.is_empty() || name.starts_with(word);
     let all = [("time", moment), ("event", event), ("term", term), ("index", index)];
-    all.into_iter().filter(|(name, _)| fits(name)).filter_map(|(_, place)| place).collect()
+    all.into_iter().filter(|(name, _)| fits(name)).filter_map(|(_, target)| target).collect()
 }
 
 /// Parses a time such as `1.862 s` or `450 ms`. A bare number means seconds.
@@ -107,9 +107,9 @@ fn parse_time(text: &str) -> Option<Time> {
     Some(number * micros).filter(|time| *time < 1e15).map(|time| Time(time.round() as u64))
 }
 
-/// Seeks to `place`, but not past `latest`. Returns an error message if the run has no such place.
-pub fn seek_to(player: &mut Player, place: SeekTarget, latest: Time) -> Result<(), String> {
-    let event = match place {
+/// Seeks to `target`, but not past `latest`. Returns an error message if the run has no such place.
+pub fn seek_to(player: &mut Player, target: SeekTarget, latest: Time) -> Result<(), String> {
+    let event = match target {
         SeekTarget::Moment(time) => {
             player.seek(time.min(latest));
             return Ok(());
@@ -122,7 +122,7 @@ pub fn seek_to(player: &mut Player, place: SeekTarget, latest: Time) -> Result<(
             find_turning_point(player, |kind| matches!(kind, Kind::Commit(_, index) if index >= wanted))
         }
     };
-    player.seek_event(event.ok_or_else(|| not_found_message(place))?);
+    player.seek_event(event.ok_or_else(|| not_found_message(target))?);
     Ok(())
 }
 
@@ -139,8 +139,8 @@ fn last_event(player: &mut Player, latest: Time) -> EventId {
     last
 }
 
-fn not_found_message(place: SeekTarget) -> String {
-    match place {
+fn not_found_message(target: SeekTarget) -> String {
+    match target {
         SeekTarget::Moment(time) => format!("There is no moment {}.", crate::words::moment(time)),
         SeekTarget::Event(EventId(number)) => format!("There is no event {number} in this run so far."),
         SeekTarget::Term(term) => format!("No server was in term {term} so far."),
@@ -169,7 +169,7 @@ mod tests {
     #[test]
     fn parses_times_events_terms_and_indexes() {
         let check = |typed: &str, expected: &[SeekTarget]| {
-            let places: Vec<SeekTarget> = parse_places(typed).into_iter().map(|(place, _)| place).collect();
+            let places: Vec<SeekTarget> = parse_places(typed).into_iter().map(|(target, _)| target).collect();
             assert_eq!(places, expected, "{typed}");
         };
         check("1.862 s", &[SeekTarget::Moment(Time(1_862_000))]);

@@ -173,16 +173,17 @@ pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) 
     Ok(())
 }
 
-/// Opens a script and runs its case number `place` line by line.
-pub(crate) fn open_script_case(model: &mut Model, text: &str, place: usize) -> Result<(), String> {
+/// Opens a script and runs its case number `case_index` line by line.
+pub(crate) fn open_script_case(model: &mut Model, text: &str, case_index: usize) -> Result<(), String> {
     let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
-    let lines = script.cases.get(place).map_or(&[][..], |case| &case.lines);
+    let lines = script.cases.get(case_index).map_or(&[][..], |case| &case.lines);
     let mut beginning = Recording::default();
     let sources = lines.iter().map(|at| &script.lines[*at]);
-    let begins = |recording: &mut Recording, place: usize| {
-        script.lines[lines[place]].line.as_ref().is_ok_and(|line| recording.begins_with(line))
+    let begins = |recording: &mut Recording, case_index: usize| {
+        script.lines[lines[case_index]].line.as_ref().is_ok_and(|line| recording.begins_with(line))
     };
-    let first = (0..lines.len()).find(|place| !begins(&mut beginning, *place)).unwrap_or(lines.len());
+    let first =
+        (0..lines.len()).find(|case_index| !begins(&mut beginning, *case_index)).unwrap_or(lines.len());
     model.begin(beginning.setup).map_err(|refused| refused.to_string())?;
     Rc::make_mut(&mut model.talk).clear();
     model.playback.playing = false;
@@ -190,7 +191,7 @@ pub(crate) fn open_script_case(model: &mut Model, text: &str, place: usize) -> R
     let said: Vec<(usize, String)> =
         sources.skip(first).map(|source| (source.number, source.text.clone())).collect();
     let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();
-    let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), place));
+    let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), case_index));
     script_runner::open_and_run(model, ScriptRunner { cases, ..ScriptRunner::of(setup, said) });
     Ok(())
 }

@@ -196,8 +196,8 @@ fn every_task_can_be_solved_without_pressing_play() {
                 enter_line(&mut model, line);
                 play_until(&mut model, |model| !model.playback.playing);
             }
-            let place = format!("{}, {}: {acts:?}", listed.id, listed.steps[step]);
-            assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{place}: {:?}", model.learning.at);
+            let context = format!("{}, {}: {acts:?}", listed.id, listed.steps[step]);
+            assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{context}: {:?}", model.learning.at);
             tasks += 1;
         }
     }

@@ -103,8 +103,8 @@ fn update_routes<'a>(routes: &mut BTreeMap<MessageId, Route<'a>>, event: &'a Eve
     if let Trigger::Arrival(packet) = &event.trigger {
         routes.insert(packet.id, Route { event: event.id, end: event.at, ..Route::of(packet) });
     }
-    for news in &event.news {
-        match news {
+    for detail in &event.news {
+        match detail {
             EventDetail::Sent(packet) => drop(routes.insert(packet.id, Route::of(packet))),
             EventDetail::Lost(packet, _) => {
                 let route = routes.entry(packet.id).or_insert(Route::of(packet));
