@@ -154,7 +154,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         }
         SideEffect::ExportHistory => run_storage::export_history(model),
         SideEffect::Order(statement) => live::send_statement(statement, send.clone()),
-        // The component `App` holds what these need.
+        // `App` runs these itself, because it owns the workers and connections.
         SideEffect::Search(_)
         | SideEffect::EndSearch
         | SideEffect::Connect { .. }

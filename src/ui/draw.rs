@@ -1,4 +1,5 @@
-//! Drawing without a model: geometry, marks, icons, motion, measuring. Knows Yew, but neither the model nor its messages.
+//! Drawing primitives: geometry, glyphs, icons, animation and measuring. They use Yew, but not the model or its
+//! messages.
 
 pub(crate) mod auto_scroll;
 pub mod geometry;

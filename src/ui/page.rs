@@ -7,7 +7,7 @@
 //! fewer frames are needed (`frames`). While paused, no frames are requested.
 //!
 //! At real-time speed there are events in every frame. Only the ring is then rendered each time, and the
-//! other views are throttled ([`reading`]).
+//! other views are throttled ([`crate::ui::state::time::throttled_frame`]).
 
 pub(crate) mod frames;
 pub mod panic_backup;
@@ -164,7 +164,7 @@ impl Component for App {
             send,
         };
         app.draw_outer_regions(false);
-        // Time begins with the frame that shows the page, not with the one after it.
+        // Start the clock in the page's first frame rather than its second.
         app.request_frame(ctx);
         app
     }

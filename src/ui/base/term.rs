@@ -1,4 +1,4 @@
-//! The hue of a term.
+//! The colour of a term.
 
 use crate::raft::Term;
 

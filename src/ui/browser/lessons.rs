@@ -51,7 +51,7 @@ fn save_progress(text: &str) {
     }
     // Merges what other tabs saved. Anything unreadable is overwritten.
     let _ = all.take(&load_progress());
-    // If storage is full, this mark is lost. No saved run is removed for it.
+    // If storage is full, this progress is lost. Saved runs are never deleted to make space.
     storage::set(PROGRESS_KEY, &all.write());
 }
 

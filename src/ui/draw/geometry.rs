@@ -58,13 +58,13 @@ pub struct Scale {
 /// The positions of all servers and clients.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// The box.
+    /// The size of the stage.
     pub size: Size,
-    /// How large things are.
+    /// The sizes of discs, text and lines.
     pub scale: Scale,
-    /// The servers' places.
+    /// The position of each server.
     pub servers: BTreeMap<ServerId, ServerPosition>,
-    /// The clients' places.
+    /// The position of each client.
     pub clients: BTreeMap<ClientId, Point>,
     /// Whether there is room for the clients' commands and answers.
     pub worded: bool,
@@ -72,7 +72,7 @@ pub struct Plan {
     pub bows: LinkCurves,
 }
 
-/// A server's place.
+/// The position of a server's disc and label.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ServerPosition {
     /// The middle of its disc.
@@ -167,7 +167,7 @@ impl Scale {
         Scale { radius, k: ratio.min(0.6 + 0.4 * ratio), ..self }
     }
 
-    /// Returns how far the shaded floor of a group reaches from the centres of its servers.
+    /// Returns the radius of the shaded area around each server of a partition group.
     pub(crate) fn floor_radius(self) -> f64 {
         self.radius * TIMER_RADIUS + 8.0 * self.k
     }

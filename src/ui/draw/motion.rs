@@ -51,13 +51,13 @@ extern "C" {
 pub struct DisplayTime {
     /// The time of the run.
     pub now: Time,
-    /// What the history shows.
+    /// The history's scroll position.
     pub seen: HistoryOffset,
     /// The playback clock, if the speed is steady enough for browser animations.
     pub course: Option<PlaybackClock>,
-    /// The time of the next event, and what the history shows then.
+    /// The time of the next event, and the history's scroll position then.
     pub next: Option<(Time, HistoryOffset)>,
-    /// The message that is being delivered by hand, and which share of its way it has gone.
+    /// The message that is being delivered manually, and its progress from 0 to 1.
     pub travelling: Option<(MessageId, f64)>,
 }
 

@@ -13,7 +13,7 @@ use crate::ui::draw::glyph::px;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::draw::motion::scroll::ScrollAnimation;
 
-/// Three nested elements: the fixed window, the sliding box (`sliding_box`) and the drawing (`drawing`).
+/// Three nested elements: a fixed window, a sliding box and the drawing.
 #[derive(Clone)]
 pub struct Strip {
     window: NodeRef,

@@ -133,7 +133,7 @@ impl App {
             headline: if model.learning.is_asking() {
                 "What do you think?".into()
             } else if is_modified(&frame.cluster) {
-                // The headline relies on the rules.
+                // The headline assumes that all of Raft's rules are on.
                 telling.verdict.into()
             } else {
                 telling.headline.into()
@@ -141,7 +141,7 @@ impl App {
         }
     }
 
-    /// Draws the sentence on top and the ring, between what was drawn before.
+    /// Draws the caption and the ring, together with the cached views around them.
     pub(super) fn stage(&self) -> Html {
         let (model, send, story) = (&self.model, &self.send, &self.outer_regions.story);
         let quiet = model.learning.is_asking() || model.guide.watched().is_some() && model.playback.playing;

@@ -1,4 +1,4 @@
-//! A visitor's first steps: the three buttons, the short answer to *Why?*, and what happens if nobody does anything.
+//! Guides a new visitor: the Write, Crash and Split buttons, the short answer to *Why?*, and prompts when idle.
 
 use std::rc::Rc;
 
@@ -23,13 +23,13 @@ const IDLE_TIME_BEFORE_SUGGESTION: f64 = 25_000_000.0;
 /// A longer frame means that the tab was hidden, which doesn't count as watching.
 const MAX_FRAME_DURATION: f64 = 120_000.0;
 
-/// Carries out one of the three buttons, and lets time run.
+/// Runs the action of the Write, Crash or Split button, and resumes playback.
 pub(crate) fn run_button_action(model: &mut Model, action: Action) {
     for statement in fit_to_task(&model.learning, story::offer(&model.frame.cluster, action)).statements {
         apply_from_ui(model, statement);
     }
     model.guide.echo = None;
-    // A lesson decides itself how time runs, and counts every statement.
+    // A lesson controls playback itself, and counts every statement as an action.
     if model.learning.link.is_none() {
         (model.playback.playing, model.guide.shortens_waits) = (true, true);
         // The inspector may be covering the logs.
@@ -39,10 +39,10 @@ pub(crate) fn run_button_action(model: &mut Model, action: Action) {
     }
 }
 
-/// Takes note of a statement that the visitor caused.
+/// Updates the guide after a statement from the user.
 pub(crate) fn record_statement(model: &mut Model, statement: &Statement) {
     model.guide.tried.note(statement);
-    // On a phone the inspector covers the lesson, which now has something to say.
+    // On a phone the inspector would hide the lesson's feedback.
     if model.learning.link.is_some()
         && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)
     {
@@ -53,7 +53,7 @@ pub(crate) fn record_statement(model: &mut Model, statement: &Statement) {
     model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
 }
 
-/// Forgets what belonged to the run before.
+/// Clears the guide's state from the previous run.
 pub(crate) fn reset(model: &mut Model) {
     let Guide { tried, scenario, .. } = std::mem::take(&mut model.guide);
     model.guide.tried = Tried { latest: None, ..tried };
@@ -88,7 +88,7 @@ pub(crate) fn explain(model: &mut Model) {
     (model.screen.dialog, model.playback.held) = (Some(Dialog::Why), true);
 }
 
-/// Carries out what helps against a trouble, and lets time run.
+/// Runs the statements that fix the cluster's problem, and resumes playback.
 pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
     (model.screen.dialog, model.asked) = (None, None);
     statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
@@ -104,7 +104,7 @@ pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
         .and_then(|_| model.frame.cluster.leader())
 }
 
-/// Does what is due after `wall` more microseconds of playing.
+/// Advances the guide by `wall` real microseconds.
 pub(crate) fn tick(model: &mut Model, wall: f64) {
     model.guide.idle = model.guide.idle.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
     if model.guide.idle.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
@@ -124,7 +124,7 @@ fn shorten_waits(model: &mut Model) {
     let scene = Scene::of(cluster);
     let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
     model.playback.fast_forwards = scene.working_leader().is_none() && scene.able.is_some() && !is_electing;
-    // In the past, a statement would replace what came later.
+    // A statement at an earlier playhead position would replace the rest of the run.
     let is_present = model.player.now() > model.latest;
     if story::hurry(cluster).is_some_and(|timeout| is_present && model.player.act(timeout).is_ok()) {
         runs::schedule_save(model);
@@ -156,7 +156,7 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     let at = &model.learning.at;
     let is_untouched =
         model.learning.is_staged() && model.learning.task().is_some() && at.shown && at.actions == 0;
-    // The plain sentences rely on the rules.
+    // The plain headlines assume that all of Raft's rules are on.
     let is_expert = (model.is_workbench() && !is_untouched) || model.frame.cluster.rules.are_modified();
     let is_echo = shown.event.is_some() && shown.event == model.guide.echo;
     let is_alarm = shown.broken && model.guide.watched().is_none();

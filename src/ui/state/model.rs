@@ -114,7 +114,7 @@ pub struct Model {
     /// Side effects for the browser layer to run, in order.
     pub errands: Vec<SideEffect>,
     pub(crate) guide: Guide,
-    /// Returns the page's time in milliseconds, to limit the work in one frame. In tests it stands still.
+    /// Returns the page's time in milliseconds, to limit the work in one frame. It is constant in tests.
     pub(crate) stopwatch: fn() -> f64,
     /// The real cluster; `None` unless the page watches one.
     pub(crate) live: Option<Box<Live>>,
@@ -125,7 +125,7 @@ pub struct Model {
 /// A key that may turn out to be part of a word.
 #[derive(Clone)]
 pub(crate) enum LastKey {
-    /// It acted as a shortcut at this time of the page, in milliseconds.
+    /// The key ran a shortcut at page time `at`, in milliseconds. `before` allows undoing it.
     Shortcut { letter: String, at: f64, before: Box<Model> },
     /// It went to the command line, which may not have the focus yet.
     Typed { at: f64 },

@@ -243,7 +243,7 @@ pub enum Msg {
     Toggle(Pane),
     /// Closes a pane.
     Close(Pane),
-    /// News from a real cluster, or an action on its bar.
+    /// A report from the real cluster, or an action in its status bar.
     Live(LiveMsg),
     /// A character was typed outside the command line, at this time of the page in milliseconds.
     Key {

@@ -29,7 +29,7 @@ pub struct Drawing {
 /// The text above and below a drawing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Title {
-    /// The run and its moment.
+    /// The run's name and the current time.
     pub text: String,
     /// Which rules are off, if any.
     pub modified: Option<String>,

@@ -33,8 +33,8 @@ impl Model {
         self.learning.link.is_some() && !self.screen.present
     }
 
-    /// Returns whether the page is a workbench, with smaller type and Raft's own words: in a lesson, and from the second
-    /// open pane on.
+    /// Returns whether to use the dense layout, with smaller type and Raft's terminology: in a lesson, or with two or
+    /// more panes open.
     pub(crate) fn is_workbench(&self) -> bool {
         self.learning.link.is_some()
             || (self.screen.open.iter().count() > 1 && !self.screen.present && !self.screen.embedded)

@@ -56,7 +56,7 @@ fn type_text(model: &mut Model, text: &str, now: f64) {
     model.last_key = Some(LastKey::Typed { at: now });
 }
 
-/// Takes a shortcut back, together with what it changed in the browser.
+/// Undoes a shortcut, including its side effects in the browser.
 fn undo_shortcut(model: &mut Model, before: Model) {
     let mut after = std::mem::replace(model, before);
     let was_saved = runs::needs_saving(&after);

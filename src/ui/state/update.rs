@@ -168,7 +168,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
             comparison.at = model.now;
             comparison.tried = reads::compare(&model.frame.cluster, &comparison.key.trim().into());
         }
-        // `change` has done these.
+        // `change` has already handled these messages.
         Msg::PointAt(_) | Msg::Hover { .. } => {}
         #[allow(deprecated)]
         Msg::Point(at) => model.pointed = at,

@@ -1,4 +1,4 @@
-//! The sentence on top: what the cluster is doing, or what happened in the latest event.
+//! The caption above the ring: what the cluster is doing, or what happened in the latest event.
 
 use std::rc::Rc;
 
@@ -31,7 +31,7 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// Draws the sentence on top.
+/// Draws the caption above the ring.
 #[component]
 pub fn Caption(props: &Props) -> Html {
     let Props { told, headline, send, .. } = props;
@@ -43,7 +43,7 @@ pub fn Caption(props: &Props) -> Html {
     let class =
         classes!("caption", is_broken.then_some("broken"), (text.len() > MAX_LARGE_LENGTH).then_some("long"));
     let is_announced = !props.quiet && (headline.is_some() || !props.playing);
-    // The time of an event and the clock are drawn at different rates, and only agree while time stands.
+    // The caption and the clock update at different rates, so show the event's time only while paused.
     let time = event.filter(|_| !props.playing).and_then(|told| told.at).map(clock::seconds);
     html! {
         <div {class} data-announce={is_announced.then_some("")} data-event={id.map(|event| event.0.to_string())}>

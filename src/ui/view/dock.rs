@@ -1,4 +1,4 @@
-//! The right end of the bottom bar: the buttons that open panes, and the presenter's.
+//! The right end of the bottom bar: the buttons that open panes, and the presenter's controls.
 
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::ui::state::time::notes::Slide;
 use crate::ui::state::types::panes::{Pane, Panes};
 use crate::ui::view::button::{button, icon_button, send_on_click};
 
-/// What is open.
+/// The open panes, whose buttons appear pressed.
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub panes: Panes,
@@ -61,7 +61,7 @@ fn tab((icon, name): (OutlineIcon, &'static str), is_open: bool, msg: Msg, send:
     html! { <button class="btn plain" aria-pressed={is_open.to_string()} onclick={send_on_click(msg, send)}>{ icon.view() }{ name }</button> }
 }
 
-/// Draws the buttons that do what a clicker does, and the way out of the presenter view.
+/// Draws the presenter's buttons for paging and for leaving the presenter view.
 pub(crate) fn presenter(slide: &Slide, has_history: bool, send: &Callback<Msg>) -> Html {
     html! {
         <div class="clicker" role="group" aria-label="Presenting" data-announce="">

@@ -1,4 +1,4 @@
-//! The strip under the buttons: scenarios to choose from at first, then what to notice, or a scenario's notes.
+//! The strip under the action buttons. It shows scenario cards, a hint about the last action, or a scenario's notes.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The header: what the page is for, the name of the run, and the ways to scenarios, lessons and sharing.
+//! The header: the tagline, the run's name, and buttons for scenarios, lessons and sharing.
 
 use yew::prelude::*;
 

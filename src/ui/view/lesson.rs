@@ -222,8 +222,8 @@ fn challenge(props: &Props) -> Html {
     }
 }
 
-/// Draws the buttons for what is being shown, and the remark at which it waits. It all comes and goes by itself, so it is
-/// below everything that can be pressed, and the buttons keep their place.
+/// Draws the playback buttons and the current note. They appear and disappear, so they go last, where they shift no
+/// other control.
 fn playback_controls(props: &Props) -> Html {
     let at = &props.learning.at;
     if at.away {
@@ -243,7 +243,7 @@ fn playback_controls(props: &Props) -> Html {
     }
 }
 
-/// Draws the way back for a learner who has taken the run over.
+/// Draws the prompt to return to the step after the learner has taken over its run.
 fn return_prompt(props: &Props) -> Html {
     html! {
         <div class="card">

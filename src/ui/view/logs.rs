@@ -34,7 +34,7 @@ struct Viewport {
 /// What the logs show.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The moment.
+    /// The frame to show.
     pub moment: Moment,
     /// What is selected.
     pub selection: Option<Selection>,
@@ -47,7 +47,7 @@ pub struct Props {
     /// Whether a lesson's question is open, so that no verdict may give the answer away.
     #[prop_or_default]
     pub quiz: bool,
-    /// Where messages go.
+    /// Sends a message to the model.
     pub send: Callback<Msg>,
 }
 

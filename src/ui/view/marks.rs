@@ -28,7 +28,7 @@ const LINK_SAMPLE_SIZE: Size = Size { width: 300.0, height: 110.0 };
 /// The size of a client's sample.
 const CLIENT_SAMPLE_SIZE: Size = Size { width: 300.0, height: 60.0 };
 
-/// The page.
+/// Draws the gallery of all symbols.
 #[component]
 pub fn Marks() -> Html {
     html! {

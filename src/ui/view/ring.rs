@@ -60,7 +60,7 @@ use crate::ui::view::ring::wording::Wording;
 pub struct Props {
     /// The current frame. It changes only with an event.
     pub frame: Rc<Frame>,
-    /// The moment.
+    /// The time at the playhead.
     pub now: Time,
     /// The selection.
     pub selection: Option<Selection>,

@@ -8,7 +8,7 @@ use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::{button, send_on_click};
 
-/// The scenarios of the first screen: those that the three buttons don't show anyway.
+/// The scenarios on the first screen. They show what the Write, Crash and Split buttons can't.
 const FEATURED: [&str; 3] = ["six-hour-outage", "stale-read", "slow-disk"];
 
 /// A server in a picture: its centre, its hue, and whether it wears a crown.
@@ -30,7 +30,7 @@ const PICTURES: [(&str, &[Disc]); SCENARIOS.len()] = [
     ("M42 12h34v11H42zM42 28h34v11H42zM42 44h34v11H42zM82 7L37 60", &[(20, 38, "hue-2", true)]),
 ];
 
-/// Where the cards' messages go.
+/// The properties of [`Featured`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub send: Callback<Msg>,

@@ -105,7 +105,7 @@ pub struct ActionProps {
     pub send: Callback<Msg>,
 }
 
-/// Draws the buttons that come with the history: the branches, and a write that doesn't start time.
+/// Draws the Branches button, and a write button that doesn't resume playback.
 #[component]
 pub fn Actions(props: &ActionProps) -> Html {
     let send = &props.send;

@@ -61,7 +61,7 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
     }
 }
 
-/// Draws the short answer for the whole cluster, with the way to the long one.
+/// Draws the short explanation of the cluster's state, with a button for the detailed one.
 pub(crate) fn short_answer(reason: &Reason, send: &Callback<Msg>) -> Html {
     html! {
         <div class="short-answer" tabindex="-1" autofocus=true role="group" aria-labelledby="short-cause">
@@ -71,7 +71,7 @@ pub(crate) fn short_answer(reason: &Reason, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Draws the cause, what follows from it, what helps, and the button that does it.
+/// Draws a problem's cause, consequence and fix, with a button that applies the fix.
 pub(crate) fn reason_view(Reason { cause, follows, helps, remedy }: &Reason, send: &Callback<Msg>) -> Html {
     let label = match &remedy[..] {
         [Statement::Heal(None)] => "Heal the network".to_string(),

@@ -7,7 +7,7 @@ use crate::ui::draw::geometry::{Anchor, Label, Point, Scale, ServerPosition, Siz
 /// The number of segments that approximate the rim.
 const RIM_SEGMENTS: usize = 180;
 
-/// How long the longest name with its role is, as a factor of the font's size: a crown and `new leader`.
+/// The width of the longest label, a crown and `new leader`, in em.
 pub(super) const MAX_LABEL_WIDTH_EM: f64 = 6.8;
 
 /// An ellipse and the angles of the servers on it.
@@ -24,7 +24,7 @@ pub fn server_positions(size: Size, scale: Scale, servers: usize) -> Vec<ServerP
     positions_on_rim(size, scale, &shares)
 }
 
-/// Returns the places at these shares of the rim's length, clockwise from the top.
+/// Returns the positions at these fractions of the perimeter, clockwise from the top.
 pub(super) fn positions_on_rim(size: Size, scale: Scale, shares: &[f64]) -> Vec<ServerPosition> {
     let ring = fit_and_space(size, scale, shares);
     let place = |&angle: &f64| {
@@ -99,7 +99,7 @@ fn largest_ellipse(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     Ring { center: Point { x: size.width / 2.0, y }, rx: rx.max(0.0), ry, angles }
 }
 
-/// Converts shares of the rim's length to angles. Two servers are side by side.
+/// Converts fractions of the perimeter to angles. A cluster of two is placed side by side.
 fn rim_angles(ring: &Ring, shares: &[f64]) -> Vec<f64> {
     if shares.len() == 2 {
         return vec![PI, 0.0];

@@ -1,4 +1,4 @@
-//! Places what surrounds the servers: clients' cards, the walls and verdicts of a split, a speech bubble.
+//! Lays out the clients' cards, a speech bubble, and a partition's walls and verdicts (signs such as `Can save`).
 
 use std::f64::consts::TAU;
 use std::rc::Rc;
@@ -10,15 +10,15 @@ use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, THICKNESS, Wall};
 use crate::ui::draw::geometry::{Lane, Plan, Point, Scale, Size, TIMER_RADIUS, curve};
 
-/// With more groups than this, only their floors show which one has a majority.
+/// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
 const MAX_SIGNS: usize = 5;
-/// In a split with more clients than this, they stay in the corners as tags.
+/// Maximum number of clients drawn as cards during a partition. With more, all are small tags in the corners.
 const MAX_CARDS: usize = 4;
 
 /// Everything that a layout depends on.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutInput {
-    /// The box.
+    /// The size of the stage.
     pub size: Size,
     /// Whether it is shown on a projector.
     pub present: bool,
@@ -34,7 +34,7 @@ pub struct LayoutInput {
     pub client_groups: Vec<usize>,
 }
 
-/// A plan and what surrounds it.
+/// The positions of everything on the stage: servers, clients, walls and signs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
     /// The places of servers and clients.
@@ -120,7 +120,7 @@ impl Layout {
         Rc::make_mut(&mut self.plan).clients.insert(client, card.nearest(centre));
     }
 
-    /// Places a verdict again if a card had nowhere to go but onto it.
+    /// Moves any group's sign that a client's card overlaps.
     fn move_signs_off_cards(&mut self) {
         for group in 0..self.signs.len() {
             if self.cards.iter().any(|card| card.overlap(self.signs[group]) > 0.0) {

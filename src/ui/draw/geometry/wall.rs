@@ -21,7 +21,7 @@ pub const THICKNESS: f64 = 14.0;
 /// A straight piece of wall.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Wall {
-    /// The end at which building starts.
+    /// The end at which the wall's animation starts.
     pub from: Point,
     /// The other end.
     pub to: Point,
@@ -40,7 +40,8 @@ impl Wall {
         boxes.iter().all(|rect| rect.line_overlap(self.from, self.to, THICKNESS * scale.k * 0.7) == 0.0)
     }
 
-    /// Returns after which share of the straight line from `start` to `end` it meets the wall, if it does.
+    /// Returns where the line from `start` to `end` crosses the wall, as a fraction of its length, or `None` if it
+    /// doesn't.
     pub fn crossing(self, start: Point, end: Point) -> Option<f64> {
         let side = |a: Point, b: Point, of: Point| (b.x - a.x) * (of.y - a.y) - (b.y - a.y) * (of.x - a.x);
         let (before, after) = (side(self.from, self.to, start), side(self.from, self.to, end));
@@ -84,7 +85,7 @@ pub(super) fn arrange(size: Size, scale: Scale, servers: &[ServerId], groups: &[
 }
 
 impl Split {
-    /// Returns whether no wall touches a floor.
+    /// Returns whether the walls are clear of every group's shaded area.
     fn has_room(&self) -> bool {
         let room = self.scale.floor_radius() + THICKNESS * self.scale.k * 0.7;
         self.floors.iter().all(|floor| {

@@ -33,15 +33,15 @@ pub struct ServerMark {
 /// The role of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RoleMark {
-    /// It follows.
+    /// A voting follower.
     Follower,
-    /// It gets the log and has no vote.
+    /// A member that receives the log but doesn't vote.
     Learner,
-    /// It wants to lead.
+    /// A candidate or pre-candidate, with its votes so far.
     Candidate(Votes),
-    /// It leads.
+    /// The leader of its term.
     Leader,
-    /// It is down.
+    /// No role, because the server is down.
     None,
 }
 
@@ -52,7 +52,7 @@ pub enum StateMark {
     Running,
     /// It is paused.
     Paused,
-    /// It is down.
+    /// It has crashed.
     Crashed,
 }
 

@@ -1,4 +1,4 @@
-//! The marks of a split network: a brick wall, a floor under each group, and a sign with its verdict.
+//! Draws a partition: a brick wall, a shaded floor under each group, and a sign that says whether the group can commit.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::ui::draw::glyph::{CHECK, CROSS, px, svg_translate, svg_translate_and_
 
 const HALF_BRICK: f64 = 12.0;
 
-/// Draws two courses of bricks, `k` times the usual size.
+/// Draws a wall of two rows of bricks, scaled by `k`.
 pub fn wall(Wall { from, to }: Wall, k: f64) -> Html {
     let (length, half) = (from.distance(to) / k, THICKNESS / 2.0);
     let joint = |nth: u32| {

@@ -19,7 +19,7 @@ pub type Operation = (ClientId, u64);
 /// What became of a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It is committed at this index: it happened and stays.
+    /// The write is committed at this index.
     Happened(Index),
     /// A store applied it; its entry is compacted away.
     Applied,
@@ -29,7 +29,7 @@ pub enum Fate {
     Overruled { index: Index, on: Vec<ServerId> },
     /// It is in no log yet, but a message carries it.
     Travels,
-    /// No log has it and no message carries it: it never happened, and never will unless it is asked again.
+    /// The write is in no log and no message. It can only take effect if the client retries.
     Lost,
 }
 

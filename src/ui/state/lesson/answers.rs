@@ -18,8 +18,7 @@ fn open_question(model: &Model, by: AnswerMethod) -> Option<&Ask> {
     }
 }
 
-/// Takes a server that was pressed as the answer, and returns whether one was wanted. The second press of a double click is
-/// the same answer.
+/// Uses a clicked server as the answer. Returns whether the question consumed the click; a double click counts once.
 pub(crate) fn press_server(model: &mut Model, id: ServerId) -> bool {
     if is_same_press(model, id) {
         return true;

@@ -30,11 +30,11 @@ const MAX_EVENTS: usize = 4_000;
 /// What to wait for after a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum AwaitedEffect {
-    /// The client was told what became of its operation.
+    /// Wait until this client's operation has ended.
     Client(ClientId),
-    /// Every running server has a leader that it can talk to.
+    /// Wait until every running server can reach a leader.
     Cluster,
-    /// The message has arrived. The learner moves everything else.
+    /// Wait only for the message to arrive.
     Delivery,
     /// The statement has no effect to wait for.
     Nothing,
@@ -154,8 +154,8 @@ fn play(model: &mut Model, shows: StretchKind, events: &[Event], end: Moment, re
     model.playback.playing = true;
 }
 
-/// Returns what happens until the answer is there, and when that is. If the goal comes by itself soon after, the answer is
-/// that.
+/// Simulates a copy of the run until the awaited effect, or until the goal if that comes soon after. Returns the events
+/// and the end.
 fn play_ahead(player: &Player, answer: AwaitedEffect, goal: Option<&Task>) -> (Vec<Event>, Moment) {
     let mut ahead = player.clone();
     let since = ahead.now();

@@ -1,4 +1,4 @@
-//! The course as the page holds it.
+//! The data types of the loaded course.
 
 pub(crate) mod read;
 
@@ -36,7 +36,7 @@ pub struct IndexEntry {
 }
 
 impl Index {
-    /// Returns the rule to break on a day, counted from 1970. It is the same for everybody.
+    /// Returns the challenge for `day`, in days since 1970. It is the same for everybody.
     pub fn daily_challenge(&self, day: u32) -> Option<&IndexEntry> {
         let all: Vec<&IndexEntry> = self.challenges.iter().filter(|listed| listed.breaks_rule).collect();
         Some(all[(day as usize).checked_rem(all.len())?])

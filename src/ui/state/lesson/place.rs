@@ -10,9 +10,9 @@ use crate::raft::ServerId;
 pub struct StepState {
     /// The step, from 0.
     pub step: usize,
-    /// Whether the step's stretch has played to its end.
+    /// Whether the step's playback has finished.
     pub shown: bool,
-    /// The text of the latest cue.
+    /// The text of the latest note at which playback paused.
     pub remark: Option<String>,
     pub answer: AnswerState,
     /// The text typed as a numeric answer.
@@ -41,7 +41,7 @@ pub struct StepState {
 }
 
 impl StepState {
-    /// Returns whether a server or a number was given as the answer. If no choice was chosen, it is none of them.
+    /// Returns whether the learner answered with a server or a number, rather than by pressing a choice.
     pub fn is_answered_freely(&self) -> bool {
         self.typed.is_some() || self.pressed.is_some() || self.picked.is_some()
     }
@@ -53,9 +53,9 @@ pub enum AnswerState {
     /// Not answered yet.
     #[default]
     Open,
-    /// The reveal is playing. Holds the chosen option, or `None` if the learner chose none.
+    /// The outcome is being played. Holds the chosen option, or `None` if the learner chose none.
     Given(Option<usize>),
-    /// The reveal has ended. Holds the chosen option, and for each option whether it came true.
+    /// The outcome has been shown. Holds the chosen option, and for each option whether it came true.
     Told(Option<usize>, Vec<bool>),
 }
 
@@ -64,8 +64,8 @@ pub enum AnswerState {
 pub enum SolutionState {
     #[default]
     Closed,
-    /// Its script is shown.
+    /// The solution's script is shown.
     Open,
-    /// The run has played it.
+    /// The solution's script has been run on the cluster.
     Played,
 }

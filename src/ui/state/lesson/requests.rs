@@ -10,7 +10,7 @@ use crate::ui::base::label::command_label;
 use crate::ui::state::lesson::LessonState;
 use crate::ui::state::lesson::data::Part;
 
-/// A request that a step speaks of, and that is not sent yet.
+/// A client request that a step's text mentions but that has not been sent yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UpcomingRequest {
     pub client: ClientId,
@@ -20,8 +20,8 @@ pub struct UpcomingRequest {
     pub server: Option<ServerId>,
 }
 
-/// Returns the requests with which an open question's reveal or an untouched task's solution begins. Later ones might
-/// give the answer away.
+/// Returns the first requests in the script that answers the open question or solves the unstarted task. Later requests
+/// might give the answer away.
 pub(crate) fn upcoming(learning: &LessonState, cluster: &Cluster) -> Vec<UpcomingRequest> {
     match learning.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) if learning.is_asking() => opening_requests(&ask.reveal, cluster),

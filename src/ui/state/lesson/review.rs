@@ -1,4 +1,4 @@
-//! Reasons to come back: a question that was missed in an earlier visit, and a rule to break each day.
+//! Offers a returning learner a previously missed question and the daily challenge.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use crate::ui::state::lesson::{opening, state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::types::lesson::Review;
 
-/// Loads what is offered on a day. The missed questions take turns from day to day.
+/// Loads the review question and the challenge for `day`. The missed questions rotate daily.
 pub(crate) fn begin_day(model: &mut Model, day: u32) {
     if model.learning.review_state.today == Some(day) {
         return;

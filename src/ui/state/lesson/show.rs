@@ -1,4 +1,4 @@
-//! Plays a step's stretch event by event, at a pace that is easy to watch. Pauses at each note and at the end.
+//! Plays a step's part of the run (its stretch) at a pace that is easy to watch. Pauses at each note and at the end.
 
 use crate::raft::Time;
 use crate::recording::Player;
@@ -62,7 +62,7 @@ pub fn finish(model: &mut Model) {
     }
 }
 
-/// Returns what happens up to a moment, found out on a copy of the run.
+/// Returns the events up to `end` by simulating a copy of the run.
 pub(crate) fn preview_events(player: &Player, end: Moment) -> Vec<Event> {
     let mut ahead = player.clone();
     let mut events = Vec::new();

@@ -242,7 +242,7 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     Ok(())
 }
 
-/// Takes a prediction, and lets the run answer. `None` if the answer is wanted without one, or none of the choices was given.
+/// Records the learner's prediction and plays the outcome. `choice` is `None` if they skipped it or matched no option.
 pub(crate) fn predict(model: &mut Model, choice: Option<usize>) {
     let Some(Part::Ask(ask)) = model.learning.step().map(|step| &step.part) else { return };
     if model.learning.at.answer == AnswerState::Open && choice.is_none_or(|choice| choice < ask.choices.len())

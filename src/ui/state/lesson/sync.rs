@@ -131,7 +131,7 @@ fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
     }
 }
 
-/// Records and saves the step's mark.
+/// Records and saves the step's outcome.
 fn record_outcome(model: &mut Model, mark: StepOutcome) {
     let learning = state_mut(model);
     if let Some(lesson) = learning.lesson.clone() {

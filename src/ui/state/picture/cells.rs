@@ -81,9 +81,9 @@ pub struct Cell {
     pub index: Index,
     /// The entry, or `None` if the log is shorter.
     pub entry: Option<Stored>,
-    /// The leader will send from here next.
+    /// Whether this index is the leader's nextIndex for the server.
     pub next: bool,
-    /// The leader knows the logs to agree up to here.
+    /// Whether this index is the leader's matchIndex for the server.
     pub matched: bool,
 }
 
@@ -92,7 +92,7 @@ pub struct Cell {
 pub struct Stored {
     /// Its term.
     pub term: Term,
-    /// What it carries.
+    /// The entry's payload.
     pub payload: Payload,
     /// Whether it is committed or applied.
     pub status: Status,
@@ -105,11 +105,11 @@ pub struct Stored {
 /// The progress of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// It is in the log.
+    /// In the log, but not known to be committed.
     Stored,
-    /// It will stay there for ever.
+    /// Committed, but not applied yet.
     Committed,
-    /// The store has carried it out.
+    /// Applied to the store.
     Applied,
 }
 
@@ -351,8 +351,8 @@ pub(crate) mod tests {
         Table::of(&cluster(lines))
     }
 
-    /// One row of it; a cell prints as its state: `a`pplied, `c`ommitted, `s`tored, `!` before a conflict,
-    /// `^` where the leader sends next, `=` up to where it knows to agree.
+    /// Asserts one server's row. Cells print as `a`pplied, `c`ommitted or `s`tored, with `!` for a conflict, `^` for
+    /// nextIndex and `=` for matchIndex.
     fn check(lines: &str, server: u16, expected: &str) {
         let row = &table(lines).rows[usize::from(server) - 1];
         let cells: Vec<String> = row.cells.iter().take(5).map(format_cell).collect();
@@ -422,7 +422,7 @@ pub(crate) mod tests {
         assert_eq!(drawn(22, None), (1, 23, (0, 0)));
         assert_eq!(drawn(300, None), (282, 301, (281, 0)));
         assert_eq!(drawn(300, Some(100)), (101, 120, (100, 181)));
-        // The log was longer when somebody scrolled there.
+        // The scroll position is past the end, as after the log was truncated.
         assert_eq!(drawn(300, Some(5_000)), (282, 301, (281, 0)));
     }
 

@@ -19,13 +19,13 @@ const TOP_MARGIN: f64 = 3.0;
 pub struct Chart {
     /// Its name in files and tests.
     pub name: &'static str,
-    /// What it shows.
+    /// The chart's heading.
     pub title: &'static str,
     /// The total for the whole run.
     pub value: String,
     /// The value at the upper edge.
     pub top: String,
-    /// What its marks mean.
+    /// The legend's text.
     pub key: &'static str,
     /// The description for screen readers.
     pub said: String,

@@ -11,7 +11,7 @@ use crate::ui::state::picture::{Drawing, escape_xml};
 
 /// The horizontal and vertical scale of an exported chart.
 const SCALE: (f64, f64) = (2.6, 1.8);
-/// The height of a chart with its words.
+/// The height of a chart including its labels.
 const ROW_HEIGHT: f64 = HEIGHT * SCALE.1 + 56.0;
 const LEFT: f64 = 16.0;
 

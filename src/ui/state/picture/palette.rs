@@ -5,7 +5,7 @@ use crate::raft::Term;
 /// The colours of a theme.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Palette {
-    /// The page.
+    /// The page's background.
     pub surface: &'static str,
     /// The background of cards.
     pub raised: &'static str,

@@ -15,7 +15,8 @@ pub struct SavedEntries<'a> {
     voters: Vec<ServerId>,
     /// The most up-to-date log. It contains every committed entry (§5.4).
     newest: Option<&'a Log>,
-    /// The highest index that was applied for a client. It outlives a leader that crashes before it tells the others.
+    /// The highest index that was applied for a client. It is known even if the leader crashed before announcing the
+    /// commit.
     applied: Index,
 }
 

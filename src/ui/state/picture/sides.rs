@@ -1,4 +1,4 @@
-//! The sides of a split network, and which of them can save.
+//! The sides of a network partition, and which of them can commit.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ pub struct Side {
     pub servers: Vec<ServerId>,
     /// Whether one of them reaches a majority of running voters.
     pub has_majority: bool,
-    /// What follows from that: `Can save`.
+    /// The label that says whether this side can commit, such as `Can save`.
     pub verdict: &'static str,
     /// The count behind the verdict: `3 of 5 servers`.
     pub reason: String,
@@ -49,7 +49,7 @@ fn connected_groups(cluster: &Cluster) -> Vec<Vec<ServerId>> {
     groups
 }
 
-/// Counts by the side's own configuration, because it can't hear of a later one.
+/// Decides whether a side has a majority. Uses the side's own configuration, because it can't learn of a later one.
 fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
     let newest = newest_log(cluster, &servers)?;
     let configuration = newest.configuration_at(newest.last_index()).1;

@@ -20,7 +20,7 @@ use crate::ui::state::types::panes::Pane;
 /// A longer unknown id is shortened in the notice.
 const MAX_SHOWN_ID_LENGTH: usize = 32;
 
-/// Returns the id in a fragment such as `#scenario=crash`, without what a mail or a tracker appended.
+/// Returns the id in a fragment such as `#scenario=crash`, ignoring anything that a mail client or tracker appended.
 pub(crate) fn id_from_fragment(fragment: &str) -> Option<&str> {
     let rest = fragment.strip_prefix("#scenario=")?;
     rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-').next()

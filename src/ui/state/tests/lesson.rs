@@ -60,7 +60,7 @@ fn lesson(step: &str) -> Model {
     open(Link::lesson("02-leader-election", Some(step)))
 }
 
-/// Plays the step to its end, continuing at each cue.
+/// Plays the step to its end, resuming after each note.
 fn watch(model: &mut Model) {
     while lesson::show::is_under_way(model) {
         model.playback.playing = true;

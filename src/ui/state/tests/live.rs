@@ -1,4 +1,4 @@
-//! The page of a real cluster, fed by servers in memory.
+//! Tests the live view against an in-memory cluster.
 
 use super::{console_lines, new_model, statements, watch};
 use crate::export::{self, Form};

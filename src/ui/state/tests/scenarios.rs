@@ -1,4 +1,4 @@
-//! Scenarios, their addresses, and the clicker.
+//! Tests scenarios, their URLs and paging through their notes.
 
 use super::*;
 use crate::examples::scenarios::SCENARIOS;

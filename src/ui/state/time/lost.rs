@@ -16,7 +16,7 @@ const MAX_LOST: usize = 12;
 pub struct LostMark {
     /// The message.
     pub packet: Arc<Packet>,
-    /// The moment.
+    /// When it was lost.
     pub at: Time,
 }
 

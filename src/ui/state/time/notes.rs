@@ -1,4 +1,4 @@
-//! The notes of a run as slides: which one is current, and the clicker's way from one to the next.
+//! Treats a run's notes as slides that a presenter can page through.
 
 use crate::recording::{Moment, Timed};
 use crate::sim::statement::Statement;
@@ -6,7 +6,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::seek;
 
-/// How far a run is among its notes.
+/// The playhead's position among the run's notes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Slide {
     /// Number of notes up to now.
@@ -30,7 +30,7 @@ fn compare(model: &Model, note: Moment) -> std::cmp::Ordering {
     (note.at, note.after).cmp(&(model.player.now(), Some(model.player.checked().cluster.events_now())))
 }
 
-/// Returns how far the run is among its notes.
+/// Returns the playhead's position among the run's notes.
 pub(crate) fn slide(model: &Model) -> Slide {
     let passed = || notes(model).filter(|(note, _)| compare(model, *note).is_le());
     Slide {
@@ -55,7 +55,7 @@ pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
     }
 }
 
-/// Goes to the next note, and plays on once there was time to read it.
+/// Seeks to the next note, and resumes playback after a pause for reading.
 pub(crate) fn skip(model: &mut Model) {
     turn_page(model, Direction::Onward);
     model.playback.playing = true;

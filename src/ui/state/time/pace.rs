@@ -8,7 +8,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::time::lost::MAX_DETAILED_MESSAGES;
 use crate::ui::state::time::playback::Pace;
 
-/// Messages that fly for less than three frames are gone before anybody sees what they are.
+/// The shortest flight for which a message is drawn in full: three frames.
 const MIN_VISIBLE_FLIGHT: Micros = Micros(50_000);
 
 impl Model {

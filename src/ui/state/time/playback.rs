@@ -32,7 +32,7 @@ const MAX_EVENTS_PER_FRAME: u32 = 2_000;
 const REDUCED_MOTION_INTERVAL: f64 = 800_000.0;
 /// How long a scenario waits at a note, in microseconds for each character.
 const READING_TIME: f64 = 55_000.0;
-/// How many times faster slow time passes while the visitor only waits for an election timer.
+/// The speed-up of slow playback while nothing is pending but an election timer.
 const FAST_FORWARD_FACTOR: f64 = 4.0;
 
 /// Whether time moves, and how fast.
@@ -55,7 +55,7 @@ pub struct Playback {
     pub(crate) is_scenario: bool,
     /// Microseconds that are left to read the current note.
     pub(crate) reading: f64,
-    /// Whether the visitor only waits for an election timer.
+    /// Whether playback is sped up until an election timer fires.
     pub(crate) fast_forwards: bool,
 }
 

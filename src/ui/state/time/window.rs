@@ -41,7 +41,7 @@ pub struct Window {
     start: f64,
     /// The visible duration in microseconds.
     span: f64,
-    /// A visible duration that is allowed even if the run is shorter.
+    /// The history can always zoom out to this duration, even if the run is shorter.
     always_allowed_span: f64,
     /// The x coordinate of the current press, or infinity once it drags the playhead.
     held: Option<f64>,

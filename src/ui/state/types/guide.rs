@@ -1,4 +1,4 @@
-//! What the page knows about a visitor's first steps.
+//! The state of the guide for new visitors.
 
 use crate::examples::scenarios::Scenario;
 use crate::sim::event::EventId;
@@ -12,11 +12,11 @@ pub(crate) struct Guide {
     pub idle: Option<f64>,
     /// Whether the run's only statement is a write that the page made by itself. That alone isn't worth saving.
     pub wrote: bool,
-    /// Whether one of the three buttons caused the latest statement. Then long waits are shortened.
+    /// Whether to fast-forward long waits, which is done after the Write, Crash and Split buttons.
     pub shortens_waits: bool,
     /// Whether the visitor steps through time, so that the sentence on top describes single events.
     pub shows_events: bool,
-    /// The event of the latest statement, unless one of the three buttons caused it. The sentence on top confirms it.
+    /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
     pub echo: Option<EventId>,
     /// The scenario that the address names.
     pub scenario: Option<OpenScenario>,
@@ -24,7 +24,7 @@ pub(crate) struct Guide {
     pub reason: Option<Reason>,
 }
 
-/// A scenario, and what comes back when it is left.
+/// An open scenario, with the run and speed to restore when it closes.
 #[derive(Clone, Debug)]
 pub(crate) struct OpenScenario {
     pub scenario: &'static Scenario,
@@ -36,7 +36,7 @@ pub(crate) struct OpenScenario {
 }
 
 impl Guide {
-    /// Returns the scenario that plays as it was written.
+    /// Returns the open scenario, unless the user has changed its run.
     pub fn watched(&self) -> Option<&'static Scenario> {
         self.scenario.as_ref().filter(|open| !open.is_changed).map(|open| open.scenario)
     }

@@ -100,7 +100,7 @@ impl LessonState {
         }
     }
 
-    /// Returns today's rule to break, once the date and the index are known.
+    /// Returns today's challenge, once the date and the index are known.
     pub(crate) fn daily_challenge(&self) -> Option<&data::IndexEntry> {
         let LoadState::Here(index) = &self.index else { return None };
         index.daily_challenge(self.review_state.today?)
@@ -182,7 +182,7 @@ pub enum LessonMsg {
     Today(u32),
     /// Opens the question that was missed in an earlier visit.
     OpenReview,
-    /// Opens today's rule to break.
+    /// Opens today's challenge.
     OpenDaily,
     /// Opens the table of result codes, with this pasted text if any.
     ShowResults(Option<String>),

@@ -14,7 +14,7 @@ pub enum LiveMsg {
     Run(String),
     /// The recording's next lines.
     More(String),
-    /// Why there are no lines now.
+    /// The cluster has no recording to send at the moment, for this reason.
     Waiting(String),
     /// Where the replay differs from the servers.
     Differs(String),
@@ -47,7 +47,7 @@ pub(crate) struct Live {
     pub silence: f64,
     /// `None` until the first recording arrives.
     pub feed: Option<Feed>,
-    /// The player that will replace the model's; `None` if that one already plays the feed.
+    /// The player that is catching up with a new recording; `None` once it has replaced the model's player.
     pub loading: Option<Loading>,
     pub tracking: Tracking,
     pub outbox: Outbox,
@@ -86,9 +86,9 @@ pub(crate) struct Loading {
 pub(crate) enum Tracking {
     #[default]
     Off,
-    /// It will once the recording is loaded. Another run is still on screen.
+    /// Tracking starts once the recording is loaded. Another run is still on screen.
     Soon,
-    /// It does, and was last put at this time. Anything else that moves it ends the tracking.
+    /// Tracking is on, and last moved the playhead to this time. Any other seek turns it off.
     At(Time),
 }
 

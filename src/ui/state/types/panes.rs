@@ -5,11 +5,11 @@
 pub enum Pane {
     /// The left rail: lessons, console, faults, settings and figures.
     Console,
-    /// The run over time.
+    /// The timeline of the run.
     History,
     /// The details of what is selected.
     Inspector,
-    /// What the marks mean.
+    /// The legend of the symbols.
     Legend,
 }
 

@@ -66,7 +66,7 @@ pub enum Rail {
     Settings,
     /// Charts of the run's measurements.
     Figures,
-    /// The rules, to switch off.
+    /// Switches that turn Raft's rules off.
     Rules,
     /// The clients' operations.
     Clients,
@@ -77,15 +77,15 @@ pub enum Rail {
 pub enum Panel {
     /// The logs.
     Logs,
-    /// The history, from top to bottom.
+    /// The vertical history.
     History,
     /// The inspector.
     Server,
     /// The left rail.
     Rail,
-    /// The lesson in it.
+    /// The left rail's Learn tab.
     Learn,
-    /// What the marks mean.
+    /// The legend of the symbols.
     Legend,
 }
 
@@ -113,7 +113,7 @@ pub enum Dialog {
     Health,
     /// The short answer to *Why?*.
     Why,
-    /// What a phone's header has no room for.
+    /// The header's overflow menu on a phone.
     Menu,
 }
 
@@ -156,7 +156,7 @@ impl Screen {
         }
     }
 
-    /// Returns the panes that are open at the next visit. A lesson isn't: its address opens it.
+    /// Returns the panes to reopen at the next visit. A lesson's pane is left out, because its URL opens it.
     pub(crate) fn panes_to_save(&self) -> Panes {
         let mut panes = if self.present { self.open_before_presenting } else { self.open };
         panes.set(Pane::Console, panes.has(Pane::Console) && self.rail != Rail::Learn);

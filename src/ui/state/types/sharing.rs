@@ -53,13 +53,13 @@ pub enum ShareMsg {
 /// An option of a shared link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkOption {
-    /// At this moment, not at the end.
+    /// Opens at the playhead rather than at the end.
     Here,
-    /// Playing.
+    /// Starts playing at once.
     Play,
     /// Embedded: only the stage and the history.
     Embed,
-    /// Presenting.
+    /// Opens in the presenter view.
     Present,
     /// Without the console.
     Bare,

@@ -18,7 +18,7 @@ pub(crate) const MANUAL_DELIVERY_DURATION: f64 = 600_000.0;
 /// A stretch that would take longer than this is sped up.
 const MAX_DURATION: f64 = 7_000_000.0;
 
-/// A stretch of the run that is shown.
+/// The part of a run that a lesson plays, with its pacing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stretch {
     /// Where it begins.
@@ -60,7 +60,7 @@ impl Stretch {
         Stretch { end: staged.end, noted: staged.noted, pause_factor, ..Stretch::empty(staged.begin) }
     }
 
-    /// Returns one that begins and ends here.
+    /// Returns an empty stretch at `here`.
     pub(crate) fn empty(here: Moment) -> Stretch {
         Stretch {
             begin: here,
@@ -74,8 +74,8 @@ impl Stretch {
         }
     }
 
-    /// Returns it with the pace at which these events, the first of them after `from`, can be seen. Messages that are delivered
-    /// by hand are seen travelling.
+    /// Returns the stretch with its pace fitted to `events`, which start after `from`. Manual deliveries get time for
+    /// an animation.
     pub(crate) fn paced(self, from: Time, events: &[Event], slowed: u32) -> Stretch {
         let manual_deliveries: BTreeMap<EventId, MessageId> =
             events.iter().filter_map(|event| Some((event.id, delivered_by_hand(event)?))).collect();
@@ -98,7 +98,7 @@ impl Stretch {
         }
     }
 
-    /// Returns it with its end here.
+    /// Returns the stretch shortened to `end`.
     pub(crate) fn cut_at(self, end: Moment) -> Stretch {
         Stretch { end, travelling: None, ..self }
     }
@@ -109,7 +109,7 @@ impl Stretch {
         self.manual_deliveries.get(&EventId(last + 1)).copied()
     }
 
-    /// Returns the message that is being delivered by hand, and which share of its way it has gone.
+    /// Returns the message that is being delivered manually, and its progress from 0 to 1.
     pub fn travelling(&self, player: &Player) -> Option<(MessageId, f64)> {
         self.travelling.filter(|(id, _)| self.delivered_next(player) == Some(*id))
     }

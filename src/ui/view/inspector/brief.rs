@@ -1,4 +1,4 @@
-//! A server for newcomers: a sentence, its trouble if it has one, and three things to do to it.
+//! The simplified server inspector: a summary, any current problem, and three action buttons.
 
 use yew::prelude::*;
 

@@ -66,7 +66,7 @@ struct NumberFieldProps {
     send: Callback<Msg>,
 }
 
-/// Takes a number as the answer. It is no form: pages in a frame may be forbidden to send forms.
+/// Draws the input for a numeric answer. It avoids `<form>`, which a sandboxed iframe may block.
 #[component]
 fn NumberField(props: &NumberFieldProps) -> Html {
     let field = use_node_ref();

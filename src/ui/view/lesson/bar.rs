@@ -57,7 +57,7 @@ fn name(learning: &LessonState) -> String {
     }
 }
 
-/// Draws the buttons at the bottom. The way forward stands out once the step is done.
+/// Draws the navigation buttons. The forward button is highlighted once the step is done.
 pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return html! {} };
     let at = &learning.at;

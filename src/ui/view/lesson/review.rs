@@ -1,4 +1,4 @@
-//! The card for a returning learner: a question that was missed, and today's rule to break.
+//! The card for a returning learner: a previously missed question and today's challenge.
 
 use std::rc::Rc;
 

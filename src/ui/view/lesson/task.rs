@@ -36,7 +36,7 @@ pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
     }
 }
 
-/// Draws the buttons that move a run on if it doesn't move by itself.
+/// Draws the buttons that advance a paused run.
 fn time_buttons(task: &Task, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
     let lines: Vec<Line> = task.solution.lines().filter_map(|line| parse_line(line).ok().flatten()).collect();
     let acts = lines.iter().any(|line| matches!(line, Line::Act(_)));
@@ -87,7 +87,7 @@ fn describe_limits(challenge: &Challenge, actions: usize) -> String {
     format!("Actions so far: {actions}. A good solution (par) takes {}{max}{within}.", challenge.par)
 }
 
-/// Draws the buttons that help. One that can't be used now keeps its place and the focus.
+/// Draws the hint and solution buttons. Unavailable ones stay in place and keep the focus.
 fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
     let (send, locks) = (&props.send, props.locks);
     let is_played = at.solution == SolutionState::Played;
@@ -107,7 +107,7 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
     }
 }
 
-/// Draws what became of the goal, and what to notice once it is reached.
+/// Draws whether the goal was reached and, if so, the task's explanation.
 fn verdict(task: &Task, at: &StepState, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
     let then = || task.then.as_ref().map(|then| prose(&format!("<p class=\"then\">{then}</p>")));
     match (&at.reached, challenge) {

@@ -43,7 +43,7 @@ pub struct Props {
     pub plain: bool,
     /// What is selected, if it is this server or one of its entries.
     pub selection: Option<Selection>,
-    /// Where messages go.
+    /// Sends a message to the model.
     pub send: Callback<Msg>,
 }
 
@@ -62,7 +62,7 @@ pub fn LogRow(props: &Props) -> Html {
     };
     let mut last_term = None;
     let cells = row.cells.iter().map(|cell| {
-        // Scripts fill logs with no-ops. Only the first of a term is a leader's own.
+        // Scripts fill logs with no-ops. Only the first in a term is the one that a new leader appends.
         let first_of_term = |entry: &Stored| last_term.replace(entry.term) != Some(entry.term) && entry.payload == Payload::Noop;
         let is_first_of_term = props.plain && cell.entry.as_ref().is_some_and(first_of_term);
         let chosen = *selection == Some(Selection::Entry(row.server, cell.index));

@@ -1,4 +1,4 @@
-//! Scripts that bring about each state of each mark.
+//! Scripts that produce each sample in the gallery of symbols.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::sim::event::EventDetail;
 use crate::sim::packet::Packet;
 use crate::sim::statement::{Setup, Statement};
 
-/// A state of a mark.
+/// One sample in the gallery, and the script that produces it.
 #[derive(Clone, Copy, Debug)]
 pub struct Case {
     /// The value of `data-mark`.
@@ -24,7 +24,7 @@ const fn case(name: &'static str, says: &'static str, script: &'static str) -> C
     Case { name, says, script }
 }
 
-/// What S1 can look like.
+/// Samples of the states of server S1.
 pub const SERVERS: &[Case] = &[
     case("follower", "A follower: the arc shows the time until its election timeout", "cluster 3"),
     case("leader", "A leader: a second ring and a crown", "set timers=off fsync=0ms\ntimeout S1\nsettle"),
@@ -103,7 +103,7 @@ pub const MESSAGES: &[Case] = &[
     case("tail", "where it comes from", "send S1 -> S2 AppendEntries term=1"),
 ];
 
-/// What the link between S1 and S2 can look like.
+/// Samples of the states of the link between S1 and S2.
 pub const LINKS: &[Case] = &[
     case("link", "A link at rest", "cluster 2"),
     case("cut", "Cut both ways", "cluster 2\ncut S1 - S2"),
@@ -112,7 +112,7 @@ pub const LINKS: &[Case] = &[
     case("selected-link", "Selected", "cluster 2"),
 ];
 
-/// What client c1 can look like.
+/// Samples of the states of client c1.
 pub const CLIENTS: &[Case] = &[
     case("open", "It waits for an answer", "SET x 1"),
     case("answered", "It was answered", "set timers=off fsync=0ms\ntimeout S1\nsettle\nSET x 1\nsettle"),

@@ -1,4 +1,4 @@
-//! The history of a short run that contains all its marks.
+//! A sample history that shows every symbol a history can have.
 
 use std::cell::RefCell;
 

@@ -25,7 +25,7 @@ const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 pub struct Props {
     /// The marks to show.
     pub scene: Rc<Scene>,
-    /// Their positions.
+    /// The positions of servers and clients.
     pub plan: Rc<Plan>,
     /// The selection.
     pub selection: Option<Selection>,

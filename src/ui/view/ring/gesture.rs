@@ -23,9 +23,9 @@ const MIN_ISOLATING_DRAG: f64 = 44.0;
 pub struct Stage<'a> {
     /// The marks to show.
     pub scene: &'a Scene,
-    /// Their positions.
+    /// The positions of servers and clients.
     pub plan: &'a Plan,
-    /// The moment.
+    /// The time at the playhead.
     pub now: Time,
     /// The drop zones for a dragged message.
     pub zones: &'a Zones,
@@ -52,7 +52,7 @@ pub struct DraggedMessage {
 /// What was under the pointer when it went down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DragTarget {
-    /// Nothing.
+    /// The empty background.
     Stage,
     /// A link.
     Link(Ends),

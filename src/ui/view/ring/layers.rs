@@ -26,7 +26,7 @@ pub struct LinksProps {
     pub links: Rc<Vec<LinkMark>>,
     pub plan: Rc<Plan>,
     pub selected: Option<Ends>,
-    /// Walls and cards; `None` draws neither.
+    /// The layout of partition walls and client cards; `None` draws neither.
     #[prop_or_default]
     pub scenery: Option<Scenery>,
 }

@@ -1,7 +1,7 @@
 //! Messages in flight and those that were just lost.
 //!
 //! A message's position follows from virtual time. Very many or very fast messages are drawn as dots
-//! ([`crate::ui::view::ring::crowd`]).
+//! ([`crate::ui::view::ring::message_dots`]).
 
 use std::rc::Rc;
 
@@ -244,7 +244,7 @@ pub struct LossesProps {
     pub plan: Rc<Plan>,
     /// The time of the latest event. With reduced motion its losses stay visible until the next one.
     pub latest: Option<Time>,
-    /// Walls and cards; `None` draws neither.
+    /// The layout of partition walls and client cards; `None` draws neither.
     #[prop_or_default]
     pub scenery: Option<Scenery>,
     /// Whether the stage uses everyday words.

@@ -28,17 +28,17 @@ use crate::ui::view::ring::zones::{self, Zones};
 pub struct Props {
     /// The marks to show.
     pub scene: Rc<Scene>,
-    /// Their positions.
+    /// The positions of servers and clients.
     pub plan: Rc<Plan>,
-    /// The moment.
+    /// The time at the playhead.
     pub now: Time,
-    /// Walls and cards; `None` draws neither.
+    /// The layout of partition walls and client cards; `None` draws neither.
     #[prop_or_default]
     pub scenery: Option<Scenery>,
     /// The clients that wait for an answer, each with the server it asked.
     #[prop_or_default]
     pub calls: Vec<(ClientId, ServerId)>,
-    /// Which words are used.
+    /// Whether labels use everyday words or Raft's terminology.
     #[prop_or_default]
     pub wording: Wording,
     /// Whether the reader prefers reduced motion.
@@ -68,7 +68,7 @@ pub struct Props {
     /// The message being dragged.
     #[prop_or_default]
     pub carried: Option<DraggedMessage>,
-    /// Its drop zones.
+    /// The drop zones for the dragged message.
     #[prop_or_default]
     pub zones: Rc<Zones>,
     /// The server being dragged, and its position.

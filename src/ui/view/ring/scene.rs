@@ -139,7 +139,7 @@ impl Scene {
     }
 }
 
-/// In real time, labels and links are brought up to date this often. Nobody reads faster.
+/// The interval between updates of labels and links at real-time speed.
 const REFRESH_INTERVAL: Micros = Micros(250_000);
 
 /// The latest scene. In real time most frames change only its messages and timers.
@@ -276,7 +276,7 @@ fn client(client: &Client, wording: Wording, fates: impl Fn() -> Fates) -> Optio
     Some(ClientMark { id: client.id, wants, told, open: call.end.is_none(), name })
 }
 
-/// Returns the command as it is shown beside a client; empty in everyday words, whose sentence includes it.
+/// Returns the command shown beside a client. It is empty in plain wording, where the status line includes it.
 fn command_line(command: &str, wording: Wording) -> String {
     if wording.plain { String::new() } else { text::cut(command, MAX_CLIENT_LETTERS) }
 }

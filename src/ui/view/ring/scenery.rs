@@ -53,7 +53,7 @@ impl Scenery {
     }
 }
 
-/// Returns the scenery, and lays it out again only when the cast changes.
+/// Returns the scenery, and recomputes the layout only when `input` changes.
 #[hook]
 pub(crate) fn use_scenery(input: LayoutInput, sides: &[Side]) -> Scenery {
     let cache = use_mut_ref(|| None::<(LayoutInput, Scenery)>);

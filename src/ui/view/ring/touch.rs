@@ -39,9 +39,9 @@ pub struct OwnedStage {
     pub node: NodeRef,
     /// The marks to show.
     pub scene: Rc<Scene>,
-    /// Their positions.
+    /// The positions of servers and clients.
     pub plan: Rc<Plan>,
-    /// The moment.
+    /// The time at the playhead.
     pub now: Time,
 }
 

@@ -15,7 +15,7 @@ use crate::words;
 pub struct Wording {
     /// Everyday words, and Raft's only where they help.
     pub plain: bool,
-    /// No verdicts, because a lesson's question is open.
+    /// Whether to hide labels that would give away the answer to a lesson's question.
     pub quiz: bool,
 }
 
@@ -30,8 +30,8 @@ impl Wording {
         }
     }
 
-    /// A leader is old once a later one was elected. That one is new while the old one still leads, and on the plain
-    /// stage also until its first write.
+    /// Returns a leader's label. It is "old" once a later leader exists. It is "new" while an old one still leads and,
+    /// in plain wording, until its first write.
     fn leader(self, cluster: &Cluster, id: ServerId) -> &'static str {
         let Some(own) = cluster.machines[&id].host.as_ref().map(|host| &host.server) else { return "leader" };
         let servers = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server));

@@ -1,8 +1,8 @@
-//! Time runs when the learner acts, messages delivered by hand are seen travelling, and questions are answered in the picture.
+//! Tests playback after a learner's action, animated manual deliveries, and answering questions in the ring.
 
 use super::*;
 
-/// Lets frames pass until time stands again, as long as that takes.
+/// Runs frames until playback pauses, and returns the time that took.
 fn watch_answer(model: &mut Model) -> f64 {
     assert!(model.playback.playing, "time runs by itself");
     play_until(model, |model| !model.playback.playing)

@@ -1,4 +1,4 @@
-//! The next visit: a missed question with renamed servers, and the rule to break each day.
+//! Tests the review of missed questions and the daily challenge.
 
 use std::collections::BTreeSet;
 

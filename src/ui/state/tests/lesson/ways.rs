@@ -1,4 +1,4 @@
-//! The ways into a lesson, through it, and out of it.
+//! Tests opening, navigating and leaving lessons.
 
 use super::*;
 use crate::ui::state::run::runs::autosave::needs_saving;
