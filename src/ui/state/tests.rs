@@ -14,9 +14,9 @@ pub(crate) mod origins;
 pub(crate) mod palette;
 pub(crate) mod runs;
 mod scenarios;
+pub(crate) mod script_runner;
 pub(crate) mod searching;
 pub(crate) mod specimens;
-pub(crate) mod stepping_through;
 pub(crate) mod transcript;
 mod typing;
 

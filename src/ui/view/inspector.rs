@@ -4,9 +4,9 @@ pub(crate) mod annotated;
 mod brief;
 pub(crate) mod entry;
 pub(crate) mod link;
-pub(crate) mod octets;
 pub(crate) mod packet;
 pub(crate) mod server;
+pub(crate) mod wire_bytes;
 
 use std::rc::Rc;
 

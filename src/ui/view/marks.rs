@@ -3,7 +3,7 @@
 //! Each sample is a real cluster after a short script, drawn by the same functions as the stage.
 
 pub mod cases;
-pub(crate) mod past;
+pub(crate) mod sample_history;
 
 use yew::prelude::*;
 
@@ -47,8 +47,8 @@ pub fn Marks() -> Html {
             <h2>{ "Logs" }</h2>
             { for LOGS.iter().filter_map(logs_sample) }
             <h2>{ "History" }</h2>
-            <figure data-mark="history"><past::SampleHistory whole=true /><figcaption>{ "Two leaders, a pause, links cut and healed, a crash and a start, lost messages, commits as squares, and what a client asked" }</figcaption></figure>
-            <figure data-mark="due"><past::SampleHistory whole=false /><figcaption>{ "The end of that run, with the pending timers after the playhead" }</figcaption></figure>
+            <figure data-mark="history"><sample_history::SampleHistory whole=true /><figcaption>{ "Two leaders, a pause, links cut and healed, a crash and a start, lost messages, commits as squares, and what a client asked" }</figcaption></figure>
+            <figure data-mark="due"><sample_history::SampleHistory whole=false /><figcaption>{ "The end of that run, with the pending timers after the playhead" }</figcaption></figure>
         </main>
     }
 }

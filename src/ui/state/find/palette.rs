@@ -1,11 +1,11 @@
 //! The command palette, which finds any action by a few letters.
 
-pub(crate) mod beginnings;
 pub(crate) mod files;
 pub(crate) mod fuzzy;
 pub mod items;
 pub(crate) mod links;
 pub mod places;
+pub(crate) mod starting_points;
 
 use std::rc::Rc;
 

@@ -2,10 +2,10 @@
 
 pub(crate) mod actions;
 pub(crate) mod answers;
+pub(crate) mod navigation;
 mod picture;
 mod results;
 mod review;
-pub(crate) mod ways;
 
 use std::collections::BTreeMap;
 use std::path::Path;

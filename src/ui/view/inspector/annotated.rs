@@ -6,9 +6,9 @@ use std::sync::Arc;
 use yew::prelude::*;
 
 use crate::sim::packet::{Body, Packet};
-use crate::ui::view::inspector::octets::fixed::fixed_parts;
-use crate::ui::view::inspector::octets::{AnnotatedBytes, parts};
 use crate::ui::view::inspector::packet::fields;
+use crate::ui::view::inspector::wire_bytes::fixed::fixed_parts;
+use crate::ui::view::inspector::wire_bytes::{AnnotatedBytes, parts};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -10,7 +10,7 @@ use crate::sim::statement::Statement;
 use crate::store::USAGES;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::console::editing::Edit;
-use crate::ui::state::find::palette::{PaletteMsg, beginnings, files, links, places};
+use crate::ui::state::find::palette::{PaletteMsg, files, links, places, starting_points};
 use crate::ui::state::find::search::SearchMsg;
 use crate::ui::state::find::worker::protected_invariant;
 use crate::ui::state::keys::{ACTIONS, Action, Group, label};
@@ -36,7 +36,7 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(links::all(cluster));
     items.extend(themes(model));
     items.extend(settings());
-    items.extend(beginnings::all(model));
+    items.extend(starting_points::all(model));
     items.extend(files::all());
     items.extend(runs(model));
     items.extend(RULES.iter().flat_map(|info| rule_items(cluster, info.rule)));

@@ -4,7 +4,7 @@ use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
 use crate::sim::packet::{Body, Packet};
 use crate::store::compat::Compat;
-use crate::ui::view::inspector::octets::{AnnotatedBytes, Annotator, printable};
+use crate::ui::view::inspector::wire_bytes::{AnnotatedBytes, Annotator, printable};
 
 /// Annotates a client's SET or GET, or the JOIN of an entry that adds a server. Returns `None` for other
 /// messages.
