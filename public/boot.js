@@ -13,14 +13,14 @@ function fail(id) {
 }
 
 // Waits until the cluster moves, for two seconds at most.
-const moving = () => new Promise(done => {
+const untilPlaying = () => new Promise(done => {
   const began = performance.now();
-  const look = () => {
+  const poll = () => {
     const { time } = document.querySelector('[data-time]')?.dataset ?? {};
     if (time > 0 || performance.now() - began > 2000) setTimeout(done, 100);
-    else setTimeout(look, 100);
+    else setTimeout(poll, 100);
   };
-  look();
+  poll();
 });
 
 // Replaces a release's small first stylesheet by the complete one.
@@ -71,19 +71,19 @@ if (typeof WebAssembly === 'undefined') {
   fail('no-wasm');
 } else {
   const loadFonts = () => { document.getElementById('fonts').media = 'all'; };
-  const kept = isKept();
-  if (kept) loadFonts(); // They are cached, so they delay nothing.
+  const isCached = isKept();
+  if (isCached) loadFonts(); // They are cached, so they delay nothing.
   try {
     // A query or fragment can open any view, so it needs all styles.
-    if (kept || location.search || location.hash) await loadStyles();
-    if (later.length > 0 && !kept && !location.search && !location.hash) page.dataset.begins = '';
+    if (isCached || location.search || location.hash) await loadStyles();
+    if (later.length > 0 && !isCached && !location.search && !location.hash) page.dataset.begins = '';
     const [more, all] = await start(at(js), at(wasm), later);
     if (all) deferClicks(all);
     dispatchEvent(new Event('TrunkApplicationStarted'));
     await Promise.all([more?.(), loadStyles()]);
     delete page.dataset.begins;
     dispatchEvent(new Event('more'));
-    await moving();
+    await untilPlaying();
     loadFonts();
     // If this fails, the part is fetched again when it is needed.
     const whole = () => {

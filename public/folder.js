@@ -5,14 +5,14 @@ const MAX_BYTES = 1 << 20;
 const MAX_FILES = 500;
 const isText = path => /\.(md|raft)$/.test(path) && !path.split('/').some(part => part.startsWith('.'));
 
-let look = null; // reads the folder once more
-let seen = '';
+let rescan = null; // reads the folder once more
+let lastTexts = '';
 const guessed = new Set(); // the paths that were read as Windows-1252
 
 // The course's files that are used if the folder lacks its own.
 const LISTS = ['glossary.md', 'misconceptions.md'];
 let lists = null;
-async function lent() {
+async function loadFallbacks() {
   const load = async name => {
     const response = await fetch(`lessons/${name}`);
     return [name, response.ok ? await response.text() : ''];
@@ -26,8 +26,8 @@ const report = detail => dispatchEvent(new CustomEvent('folder', { detail: JSON.
 // Reads the folder now, and once a second while the page is visible. `lost` is the message for browsers that cannot read a
 // file again after it changed.
 async function watch(name, read, lost) {
-  seen = '';
-  look = async () => {
+  lastTexts = '';
+  rescan = async () => {
     guessed.clear();
     const files = await read();
     const notice = guessed.size > 0 && `Read as Windows-1252: ${[...guessed].join(', ')}. If letters look wrong, save as UTF-8.`;
@@ -36,24 +36,24 @@ async function watch(name, read, lost) {
     const within = path => (alone ? `${name}/${path}` : path);
     const texts = Object.fromEntries(Object.entries(files).map(([path, text]) => [within(path), text]));
     const now = JSON.stringify(texts);
-    if (now !== seen) report({ name, texts, notice, lent: await lent() });
-    seen = now;
+    if (now !== lastTexts) report({ name, texts, notice, lent: await loadFallbacks() });
+    lastTexts = now;
   };
-  const mine = look;
+  const ownRescan = rescan;
   try {
-    await look();
+    await rescan();
   } catch (error) {
     report({ name, error: String(error.message ?? error) });
   }
   const timer = setInterval(async () => {
-    if (look !== mine) return clearInterval(timer);
+    if (rescan !== ownRescan) return clearInterval(timer);
     if (document.hidden) return;
     try {
-      await look();
+      await rescan();
     } catch {
       // A file can be unreadable while it is being saved. Try again next time.
-      if (!lost || look !== mine) return;
-      look = null;
+      if (!lost || rescan !== ownRescan) return;
+      rescan = null;
       report({ name, error: lost });
     }
   }, 1000);
@@ -88,22 +88,22 @@ async function walk(entry, path, files) {
     return;
   }
   const reader = entry.createReader();
-  const some = () => new Promise((done, failed) => reader.readEntries(done, failed));
-  for (let entries = await some(); entries.length > 0; entries = await some()) {
+  const nextBatch = () => new Promise((done, failed) => reader.readEntries(done, failed));
+  for (let entries = await nextBatch(); entries.length > 0; entries = await nextBatch()) {
     for (const inner of entries) await walk(inner, path ? `${path}/${inner.name}` : inner.name, files);
   }
 }
 
 // Reads a folder from the browser's directory picker.
-async function enter(folder, path, files) {
+async function readDirectory(folder, path, files) {
   for await (const [name, handle] of folder.entries()) {
     const inner = path ? `${path}/${name}` : name;
-    if (handle.kind === 'directory') await enter(handle, inner, files);
+    if (handle.kind === 'directory') await readDirectory(handle, inner, files);
     else if (isText(inner)) await add(files, inner, await handle.getFile());
   }
 }
 
-const reading = fill => async () => {
+const makeReader = fill => async () => {
   const files = {};
   await fill(files);
   return files;
@@ -116,20 +116,20 @@ addEventListener('drop', event => {
   event.preventDefault();
   event.stopImmediatePropagation();
   const path = folder.isFile ? 'lesson.md' : '';
-  watch(folder.name.replace(/\.md$/, ''), reading(files => walk(folder, path, files)));
+  watch(folder.name.replace(/\.md$/, ''), makeReader(files => walk(folder, path, files)));
 }, true);
 
 async function choose() {
   // Browsers forbid the picker in a frame of another site.
   if ('showDirectoryPicker' in window && window === top) {
     const folder = await window.showDirectoryPicker();
-    return watch(folder.name, reading(files => enter(folder, '', files)));
+    return watch(folder.name, makeReader(files => readDirectory(folder, '', files)));
   }
   const input = Object.assign(document.createElement('input'), { type: 'file', webkitdirectory: true });
   input.addEventListener('change', () => {
     const name = input.files[0]?.webkitRelativePath.split('/')[0] ?? 'lessons';
     const inner = file => file.webkitRelativePath.slice(name.length + 1);
-    watch(name, reading(async files => {
+    watch(name, makeReader(async files => {
       for (const file of input.files) if (isText(inner(file))) await add(files, inner(file), file);
     }), 'a text has changed since; drop the folder on the page, and this browser reads it whenever you save');
   });
@@ -141,4 +141,4 @@ addEventListener('click', event => {
   // Closing the picker is not an error.
   choose().catch(error => { if (error.name !== 'AbortError') report({ name: 'lessons', error: error.message }); });
 });
-addEventListener('close-folder', () => { look = null; });
+addEventListener('close-folder', () => { rescan = null; });

@@ -6,14 +6,14 @@ const serviceWorker = (() => {
 
 if (serviceWorker) {
   const { js } = document.querySelector('script[data-wasm]').dataset;
-  const look = async () => (await serviceWorker.ready).active.postMessage(js);
+  const checkForUpdate = async () => (await serviceWorker.ready).active.postMessage(js);
   serviceWorker.addEventListener('message', () => { document.getElementById('new-version').hidden = false; });
   document.getElementById('reload').addEventListener('click', () => location.reload());
-  document.addEventListener('visibilitychange', () => document.hidden || look());
+  document.addEventListener('visibilitychange', () => document.hidden || checkForUpdate());
   addEventListener('load', async () => {
     try {
       await serviceWorker.register(new URL('sw.js', document.baseURI));
-      await look();
+      await checkForUpdate();
     } catch (error) {
       console.warn(error); // it works without
     }

@@ -10,16 +10,16 @@ export async function start(js, wasm, later) {
   const compiled = async url => {
     const response = await fetch(url);
     if (!response.ok) throw new Error(`${url} answers ${response.status}`);
-    const isNamed = response.headers.get('Content-Type')?.startsWith('application/wasm');
-    return isNamed ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
+    const hasWasmType = response.headers.get('Content-Type')?.startsWith('application/wasm');
+    return hasWasmType ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
   };
   const app = await import(js);
-  const coming = {};
+  const pending = {};
   const modules = {};
   const compile = part => {
-    coming[part] ??= compiled(later[part - 1])
-      .then(module => { modules[part] = module; }, error => { delete coming[part]; throw error; });
-    return coming[part];
+    pending[part] ??= compiled(later[part - 1])
+      .then(module => { modules[part] = module; }, error => { delete pending[part]; throw error; });
+    return pending[part];
   };
   const join = part => {
     const first = { ...app.initSync() }; // the exports of the running instance
