@@ -23,11 +23,11 @@ fn main() {
     let Some(window) = web_sys::window() else { return worker_side::serve() };
     select_language(&window);
     let page = window.document().expect("a window has a page");
-    let place = page.get_element_by_id("app").expect("index.html has a place for the app");
+    let root = page.get_element_by_id("app").expect("index.html has a place for the app");
     // The speaker notes and the gallery of marks are separate pages, which don't start a cluster.
     match window.location().hash().as_deref() {
-        Ok(hash) if hash.starts_with(MARK) => drop(yew::Renderer::<Notes>::with_root(place).render()),
-        Ok("#marks") => drop(yew::Renderer::<Marks>::with_root(place).render()),
-        _ => drop(yew::Renderer::<App>::with_root(place).render()),
+        Ok(hash) if hash.starts_with(MARK) => drop(yew::Renderer::<Notes>::with_root(root).render()),
+        Ok("#marks") => drop(yew::Renderer::<Marks>::with_root(root).render()),
+        _ => drop(yew::Renderer::<App>::with_root(root).render()),
     }
 }

@@ -54,7 +54,7 @@ pub fn diff(arguments: &Diff) -> ExitCode {
 /// Plays a file and returns its events. Prints the error and returns `None` if it cannot be read.
 fn play_file(path: &Path) -> Option<Vec<CheckedEvent>> {
     let name = escaped(&path.display().to_string());
-    let text = file::script(path, MAX_SCRIPT_BYTES).map_err(|why| eprintln!("{name}: {why}")).ok()?;
+    let text = file::read_script(path, MAX_SCRIPT_BYTES).map_err(|why| eprintln!("{name}: {why}")).ok()?;
     let script =
         Script::parse(&text).map_err(|unreadable| eprintln!("{}", unreadable.explain(&name))).ok()?;
     let mut log = EventLog::default();

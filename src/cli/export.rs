@@ -63,7 +63,8 @@ pub fn export(arguments: &Export) -> ExitCode {
 
 /// Reads the script and keeps only the chosen case.
 fn read_case(arguments: &Export, name: &str) -> Result<Script, String> {
-    let text = file::script(&arguments.file, MAX_SCRIPT_BYTES).map_err(|why| format!("{name}: {why}"))?;
+    let text =
+        file::read_script(&arguments.file, MAX_SCRIPT_BYTES).map_err(|why| format!("{name}: {why}"))?;
     let mut script = Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
     if let Some(case) = &arguments.case {
         script.cases.retain(|known| known.name.as_ref() == Some(case));

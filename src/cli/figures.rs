@@ -16,19 +16,19 @@ pub struct Table {
 
 impl Table {
     /// Starts a new run.
-    pub fn begin(&mut self, file: &str, case: &str) {
+    pub fn start_run(&mut self, file: &str, case: &str) {
         self.runs.push((file.into(), case.into(), Figures::default()));
     }
 
     /// Adds an event to the current run.
-    pub fn take(&mut self, event: &Event, cluster: &Cluster) {
+    pub fn record_event(&mut self, event: &Event, cluster: &Cluster) {
         if let Some((_, _, figures)) = self.runs.last_mut() {
             figures.take(event, cluster);
         }
     }
 
     /// Ends the current run at `now`, which may be later than its last event.
-    pub fn end(&mut self, now: Time) {
+    pub fn end_run(&mut self, now: Time) {
         if let Some((_, _, figures)) = self.runs.last_mut() {
             *figures = figures.up_to(now);
         }
@@ -37,7 +37,7 @@ impl Table {
     /// Writes the table to a file.
     pub fn write(&self, path: &Path) -> io::Result<()> {
         let row = |(file, case, figures): &(String, String, Figures)| {
-            let run = format!("{},{}", quoted(file), quoted(case));
+            let run = format!("{},{}", quote_csv_field(file), quote_csv_field(case));
             rows(figures).map(|row| format!("{run},{row}\n")).collect::<String>()
         };
         let text: String = self.runs.iter().map(row).collect();
@@ -46,7 +46,7 @@ impl Table {
 }
 
 /// Quotes a CSV field if necessary (RFC 4180).
-fn quoted(text: &str) -> String {
+fn quote_csv_field(text: &str) -> String {
     match text.contains([',', '"', '\n', '\r']) {
         true => format!("\"{}\"", text.replace('"', "\"\"")),
         false => text.into(),

@@ -22,12 +22,12 @@ pub enum Input {
 /// Reads an argument that is a link, or that names a file with a link or a script.
 ///
 /// # Errors
-/// If [`text`] fails, or the end of a recording is missing.
+/// If [`read_text`] fails, or the end of a recording is missing.
 pub fn read_input(path: &Path, max_bytes: usize) -> Result<Input, String> {
     if let Some(link) = path.to_str().filter(|text| has_link(text)) {
         return Ok(Input::Link(link.to_owned()));
     }
-    let text = text(path, max_bytes)?;
+    let text = read_text(path, max_bytes)?;
     match is_link(&text) {
         true => Ok(Input::Link(text)),
         false if Recording::is_cut_short(&text) => {
@@ -42,7 +42,7 @@ pub fn read_input(path: &Path, max_bytes: usize) -> Result<Input, String> {
 ///
 /// # Errors
 /// If [`read_input`] fails, or the link is invalid.
-pub fn script(path: &Path, max_bytes: usize) -> Result<String, String> {
+pub fn read_script(path: &Path, max_bytes: usize) -> Result<String, String> {
     let script = match read_input(path, max_bytes)? {
         Input::Link(link) => return script_of_link(&link),
         Input::Script(script) => script,
@@ -65,7 +65,7 @@ fn script_of_link(link: &str) -> Result<String, String> {
 }
 
 /// Plays a recording up to `end` and returns its digests. The result is empty if its setup is invalid.
-pub fn origin(recording: &Recording, end: Time) -> Origin {
+pub fn compute_origin(recording: &Recording, end: Time) -> Origin {
     let Ok(mut player) = Player::open(recording.clone()) else { return Origin::today() };
     player.approach(end, MAX_EVENTS);
     player.origin()
@@ -87,23 +87,23 @@ pub fn replay_warning(recording: &Recording, end: Time, origin: &Origin) -> Opti
 ///
 /// # Errors
 /// If the file cannot be read, is larger than `max_bytes` or is not text.
-pub fn text(path: &Path, max_bytes: usize) -> Result<String, String> {
-    let Decoded { text, notice } = decode_or_guess(bytes(path, max_bytes)?)?;
+pub fn read_text(path: &Path, max_bytes: usize) -> Result<String, String> {
+    let Decoded { text, notice } = decode_or_guess(read_bytes(path, max_bytes)?)?;
     if let Some(notice) = notice {
         eprintln!("{}: {notice}", escaped(&path.display().to_string()));
     }
     Ok(text)
 }
 
-/// Reads a file like [`text`], but accepts any 8-bit encoding, such as that of Excel's CSV. Only its ASCII is reliable.
-pub fn lossy_text(path: &Path, max_bytes: usize) -> Result<String, String> {
-    let bytes = bytes(path, max_bytes)?;
+/// Reads a file like [`read_text`], but accepts any 8-bit encoding, such as that of Excel's CSV. Only its ASCII is reliable.
+pub fn read_text_lossy(path: &Path, max_bytes: usize) -> Result<String, String> {
+    let bytes = read_bytes(path, max_bytes)?;
     decode_or_guess(bytes.clone())
         .map(|decoded| decoded.text)
         .or_else(|_| decode(String::from_utf8_lossy(&bytes).into_owned().into_bytes()))
 }
 
-fn bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
+fn read_bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read_limit = max_bytes as u64 + 1;
     let read = if path == Path::new("-") {

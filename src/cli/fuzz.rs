@@ -29,19 +29,19 @@ use bar::Bar;
 #[derive(Debug, Args)]
 pub struct Fuzz {
     /// The seeds, from A up to but not including B.
-    #[arg(long, value_name = "A..B", value_parser = seeds)]
+    #[arg(long, value_name = "A..B", value_parser = parse_seeds)]
     seeds: Range<u64>,
     /// The minimum number of events in the fault phase of each run.
     #[arg(long, value_name = "N", default_value_t = 2_000, value_parser = clap::value_parser!(u64).range(1..=10_000_000))]
     events: u64,
     /// Settings that every run starts with, written as after `set`.
-    #[arg(long, value_name = "SETTINGS", value_parser = settings, default_value = "")]
-    settings: Chosen,
+    #[arg(long, value_name = "SETTINGS", value_parser = parse_settings, default_value = "")]
+    settings: FixedSettings,
     /// Switch a rule off in every run; may be repeated.
-    #[arg(long = "break", value_name = "RULE", value_parser = rule)]
+    #[arg(long = "break", value_name = "RULE", value_parser = parse_rule)]
     broken: Vec<Rule>,
     /// Run only every n-th seed, starting with the i-th, to split the work over n machines.
-    #[arg(long, value_name = "i/n", value_parser = shard, default_value = "1/1")]
+    #[arg(long, value_name = "i/n", value_parser = parse_shard, default_value = "1/1")]
     shard: Shard,
     /// Continue after finding a fault.
     #[arg(long)]
@@ -57,29 +57,29 @@ pub struct Fuzz {
 
 /// Settings that are valid together.
 #[derive(Clone, Debug)]
-struct Chosen(Vec<Setting>);
+struct FixedSettings(Vec<Setting>);
 
 /// The `number`-th of `of` parts, from 1.
 #[derive(Clone, Copy, Debug)]
 struct Shard {
     number: u64,
-    of: u64,
+    total: u64,
 }
 
 /// Seeds per batch. A fixed size makes the findings independent of the number of cores.
-const BLOCK: usize = 256;
+const SEEDS_PER_BATCH: usize = 256;
 
 /// The results so far.
 #[derive(Debug, Default)]
 struct Results {
     counts: Counts,
     coverage: Coverage,
-    found: Vec<Found>,
+    failures: Vec<FailedSeed>,
 }
 
 /// A failing seed.
 #[derive(Debug)]
-struct Found {
+struct FailedSeed {
     seed: u64,
     text: String,
     script: String,
@@ -92,26 +92,26 @@ pub fn fuzz(arguments: &Fuzz) -> ExitCode {
         settings: arguments.settings.0.clone(),
         broken: arguments.broken.clone(),
     };
-    let seeds: Vec<u64> = arguments.of_shard().collect();
+    let seeds: Vec<u64> = arguments.seeds_in_shard().collect();
     let stop = stopped_by_ctrl_c();
     let (start, bar) = (Instant::now(), Bar::new(seeds.len() as u64));
     let (mut results, mut done) = (Results::default(), 0);
-    for block in seeds.chunks(BLOCK) {
+    for block in seeds.chunks(SEEDS_PER_BATCH) {
         let lives = block.par_iter().filter(|_| !stop.load(Ordering::Relaxed));
-        let of_one = |seed: &u64| of_seed(&plan, *seed, arguments.anything, &bar);
-        let of_block = lives.map(of_one).reduce(Results::default, Results::and);
-        results = results.and(of_block);
+        let of_one = |seed: &u64| run_seed(&plan, *seed, arguments.anything, &bar);
+        let of_block = lives.map(of_one).reduce(Results::default, Results::merge);
+        results = results.merge(of_block);
         let is_over = stop.load(Ordering::Relaxed);
-        if is_over || !results.found.is_empty() && !arguments.keep_going {
+        if is_over || !results.failures.is_empty() && !arguments.keep_going {
             break;
         }
         done += block.len();
     }
-    bar.end();
+    bar.finish();
     let mut output = Output::new();
-    results.found.sort_by_key(|found| found.seed);
+    results.failures.sort_by_key(|found| found.seed);
     let rules = plan.broken.iter().fold(Rules::default(), |rules, rule| rules.without(*rule));
-    report::print_faults(&mut output, &results.found, rules);
+    report::print_faults(&mut output, &results.failures, rules);
     report::print_counts(
         &mut output,
         &results.counts,
@@ -121,28 +121,28 @@ pub fn fuzz(arguments: &Fuzz) -> ExitCode {
     );
     let is_covered = coverage::print(&mut output, &results, arguments.coverage);
     let has_gaps = arguments.coverage && !is_covered;
-    ExitCode::from(u8::from(!results.found.is_empty() || has_gaps))
+    ExitCode::from(u8::from(!results.failures.is_empty() || has_gaps))
 }
 
 impl Fuzz {
-    fn of_shard(&self) -> impl Iterator<Item = u64> + use<> {
-        let Shard { number, of } = self.shard;
+    fn seeds_in_shard(&self) -> impl Iterator<Item = u64> + use<> {
+        let Shard { number, total } = self.shard;
         let first = self.seeds.start.saturating_add(number - 1);
-        (first..self.seeds.end).step_by(of as usize)
+        (first..self.seeds.end).step_by(total as usize)
     }
 }
 
 impl Results {
-    fn and(mut self, mut other: Results) -> Results {
+    fn merge(mut self, mut other: Results) -> Results {
         self.counts.add(&other.counts);
         self.coverage.add(&other.coverage);
-        self.found.append(&mut other.found);
+        self.failures.append(&mut other.failures);
         self
     }
 }
 
 /// Plays one seed. A panic counts as a fault.
-fn of_seed(plan: &Plan, seed: u64, anything: bool, bar: &Bar) -> Results {
+fn run_seed(plan: &Plan, seed: u64, anything: bool, bar: &Bar) -> Results {
     let mut results = Results::default();
     match if anything { FuzzRun::of_anything(plan, seed) } else { FuzzRun::new(plan, seed) } {
         Ok(mut life) => {
@@ -154,17 +154,17 @@ fn of_seed(plan: &Plan, seed: u64, anything: bool, bar: &Bar) -> Results {
             };
             results.counts.add(life.counts());
             results.coverage.add(life.coverage());
-            results.found.extend(found.map(|(text, script)| Found { seed, text, script }));
+            results.failures.extend(found.map(|(text, script)| FailedSeed { seed, text, script }));
         }
-        Err(refused) => results.found.push(Found { seed, text: refused.0, script: String::new() }),
+        Err(refused) => results.failures.push(FailedSeed { seed, text: refused.0, script: String::new() }),
     }
-    bar.done(&results);
+    bar.record_seed(&results);
     results
 }
 
 // Arguments.
 
-fn seeds(text: &str) -> Result<Range<u64>, String> {
+fn parse_seeds(text: &str) -> Result<Range<u64>, String> {
     let expected = || "expected A..B with A below B, such as 0..1000".to_owned();
     let (from, to) = text.split_once("..").ok_or_else(expected)?;
     let number = |text: &str| text.parse::<u64>().map_err(|_| expected());
@@ -172,21 +172,21 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
     if seeds.is_empty() { Err(expected()) } else { Ok(seeds) }
 }
 
-fn settings(text: &str) -> Result<Chosen, String> {
+fn parse_settings(text: &str) -> Result<FixedSettings, String> {
     if text.trim().is_empty() {
-        return Ok(Chosen(Vec::new()));
+        return Ok(FixedSettings(Vec::new()));
     }
     match parse_line(&format!("set {text}")) {
         Ok(Some(Line::Act(Statement::Set(settings)))) => {
             Settings::default().set_all(&settings)?;
-            Ok(Chosen(settings))
+            Ok(FixedSettings(settings))
         }
         Ok(_) => Err("expected settings, such as \"prevote=on loss=5%\"".into()),
         Err(error) => Err(error.message),
     }
 }
 
-fn rule(text: &str) -> Result<Rule, String> {
+fn parse_rule(text: &str) -> Result<Rule, String> {
     match parse_line(&format!("break {text}")) {
         Ok(Some(Line::Act(Statement::Break(rules)))) if rules.len() == 1 => Ok(rules[0]),
         Ok(_) => Err("expected one rule".into()),
@@ -194,10 +194,11 @@ fn rule(text: &str) -> Result<Rule, String> {
     }
 }
 
-fn shard(text: &str) -> Result<Shard, String> {
-    let parts = text.split_once('/').and_then(|(number, of)| Some((number.parse().ok()?, of.parse().ok()?)));
+fn parse_shard(text: &str) -> Result<Shard, String> {
+    let parts =
+        text.split_once('/').and_then(|(number, total)| Some((number.parse().ok()?, total.parse().ok()?)));
     match parts {
-        Some((number, of)) if 1 <= number && number <= of => Ok(Shard { number, of }),
+        Some((number, total)) if 1 <= number && number <= total => Ok(Shard { number, total }),
         _ => Err("expected i/n with i from 1 to n, such as 1/8".into()),
     }
 }

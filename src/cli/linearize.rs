@@ -58,7 +58,7 @@ pub struct Linearize {
 struct Judgement {
     verdict: Verdict,
     /// Lines that explain the verdict.
-    why: Vec<String>,
+    explanation: Vec<String>,
 }
 
 /// Judges all files, and prints one verdict each.
@@ -67,8 +67,8 @@ pub fn linearize(arguments: &Linearize) -> ExitCode {
     let (mut is_read, mut is_fine) = (true, true);
     for path in &arguments.files {
         let name = escaped(&path.display().to_string());
-        match file::text(path, MAX_FILE_BYTES).and_then(|text| judge_text(&text, arguments)) {
-            Ok(Judgement { verdict, why }) => {
+        match file::read_text(path, MAX_FILE_BYTES).and_then(|text| judge_text(&text, arguments)) {
+            Ok(Judgement { verdict, explanation: why }) => {
                 is_fine &= verdict == Verdict::Linearizable;
                 output.line(format!("{name}: {}", describe_verdict(verdict)));
                 why.iter().for_each(|line| output.line(format!("  {line}")));
@@ -109,16 +109,16 @@ fn judge_text(text: &str, arguments: &Linearize) -> Result<Judgement, String> {
     }
     let mut steps: Vec<Step> = steps.into_iter().flatten().collect();
     let workload = Workload::prepare(&mut steps)?;
-    let objects = objects::objects(&steps, workload)?;
+    let objects = objects::group_by_object(&steps, workload)?;
     let initial = match arguments.initial.as_deref() {
         Some("nil") => None,
         Some(value) => Some(value.into()),
         None => default_initial(steps.iter()),
     };
     let mut judgement = judge_objects(&objects, workload, &initial, budget)?;
-    judgement.why.extend(workload.note().map(String::from));
+    judgement.explanation.extend(workload.consistency_note().map(String::from));
     if workload == Workload::Register && judgement.verdict == Verdict::NotLinearizable {
-        judgement.why.extend(register_hint(&objects, &initial, budget).map(String::from));
+        judgement.explanation.extend(register_hint(&objects, &initial, budget).map(String::from));
     }
     Ok(judgement)
 }
@@ -150,15 +150,15 @@ fn default_initial<'a>(mut steps: impl Iterator<Item = &'a Step>) -> Value {
 
 /// Judges histories in our own format, with the checker that watches live runs.
 fn judge_runs(runs: &[history::RunHistory], budget: usize) -> Judgement {
-    let mut judgement = Judgement { verdict: Verdict::Linearizable, why: Vec::new() };
+    let mut judgement = Judgement { verdict: Verdict::Linearizable, explanation: Vec::new() };
     for run in runs {
         let verdict = run.history.verdict_after(budget);
         judgement.verdict = judgement.verdict.max(verdict);
         let name = run.name.as_ref().filter(|_| runs.len() > 1);
         let of = name.map_or_else(String::new, |name| format!("{}: ", quoted(name.as_bytes())));
-        judgement.why.extend(run.broken.iter().map(|why| format!("{of}{why}")));
+        judgement.explanation.extend(run.broken.iter().map(|why| format!("{of}{why}")));
         if verdict == Verdict::NotDecided {
-            judgement.why.push(format!("{of}{}", describe_exhausted_budget(budget)));
+            judgement.explanation.push(format!("{of}{}", describe_exhausted_budget(budget)));
         }
     }
     judgement
@@ -171,23 +171,23 @@ fn judge_objects(
     initial: &Value,
     budget: usize,
 ) -> Result<Judgement, String> {
-    let mut judgement = Judgement { verdict: Verdict::Linearizable, why: Vec::new() };
+    let mut judgement = Judgement { verdict: Verdict::Linearizable, explanation: Vec::new() };
     for object in objects {
         match workload {
             Workload::Register if object.has_transactions() => {
-                judgement.add(object, &object.as_table(initial), budget)
+                judgement.check_object(object, &object.as_table(initial), budget)
             }
-            Workload::Register => judgement.add(object, &object.as_register(initial), budget),
-            Workload::Set => judgement.report(object, set::find_conflict(object)?),
-            Workload::Queue => judgement.report(object, queue::find_conflict(object)?),
+            Workload::Register => judgement.check_object(object, &object.as_register(initial), budget),
+            Workload::Set => judgement.record_conflict(object, set::find_conflict(object)?),
+            Workload::Queue => judgement.record_conflict(object, queue::find_conflict(object)?),
             Workload::Counter => {
                 let initial = initial.as_deref().map_or(Ok(0), str::parse::<i64>);
                 let initial =
                     initial.map_err(|_| "is a counter's history, so `--initial` takes an integer")?;
                 let calls = counter::calls(object, initial.into())?;
                 match counter::find_read_out_of_bounds(object, calls.state) {
-                    None => judgement.add(object, &calls, budget),
-                    conflict => judgement.report(object, conflict),
+                    None => judgement.check_object(object, &calls, budget),
+                    conflict => judgement.record_conflict(object, conflict),
                 }
             }
         }
@@ -197,28 +197,28 @@ fn judge_objects(
 
 impl Judgement {
     /// Records a conflict, if there is one.
-    fn report(&mut self, object: &Object, conflict: Option<Conflict>) {
+    fn record_conflict(&mut self, object: &Object, conflict: Option<Conflict>) {
         let Some(Conflict { reason, calls }) = conflict else { return };
         self.verdict = Verdict::NotLinearizable;
-        self.why.push(format!("{}{}:", object.prefix(), escaped(&reason)));
+        self.explanation.push(format!("{}{}:", object.key_prefix(), escaped(&reason)));
         let omitted = calls.len().saturating_sub(MAX_LISTED_CALLS);
-        self.why.extend((omitted > 0).then(|| format!("  ({omitted} earlier not shown)")));
-        self.why.extend(calls[omitted..].iter().map(|call| format!("  {}", call.describe())));
+        self.explanation.extend((omitted > 0).then(|| format!("  ({omitted} earlier not shown)")));
+        self.explanation.extend(calls[omitted..].iter().map(|call| format!("  {}", call.describe())));
     }
 
     /// Searches for an order, and records the result.
-    fn add<M: Foresee>(&mut self, object: &Object, calls: &Calls<M>, budget: usize) {
+    fn check_object<M: Foresee>(&mut self, object: &Object, calls: &Calls<M>, budget: usize) {
         let verdict = order(calls, &mut { budget });
         self.verdict = self.verdict.max(verdict);
         match verdict {
             Verdict::Linearizable => {}
             Verdict::NotDecided => {
-                self.why.push(format!("{}{}", object.prefix(), describe_exhausted_budget(budget)))
+                self.explanation.push(format!("{}{}", object.key_prefix(), describe_exhausted_budget(budget)))
             }
             Verdict::NotLinearizable => {
                 let blamed = smallest(calls, MAX_BLAME_STEPS);
                 let calls = blamed.iter().map(|index| &object.operations[*index]);
-                self.report(object, Some(Conflict::new(describe_conflict(blamed.len()), calls)));
+                self.record_conflict(object, Some(Conflict::new(describe_conflict(blamed.len()), calls)));
             }
         }
     }

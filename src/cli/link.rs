@@ -46,7 +46,7 @@ pub struct Link {
 /// Prints the link, or an error.
 pub fn link(arguments: &Link) -> ExitCode {
     let name = escaped(&arguments.file.display().to_string());
-    let text = match file::script(&arguments.file, MAX_SCRIPT_BYTES) {
+    let text = match file::read_script(&arguments.file, MAX_SCRIPT_BYTES) {
         Ok(text) => text,
         Err(why) => return fail(&name, &why),
     };
@@ -59,7 +59,7 @@ pub fn link(arguments: &Link) -> ExitCode {
     let options = Options { playing, embedded, presenting, without_console, locks };
     let now = Moment::end_of(arguments.at.map_or(end, Time)).within(end);
     let foreign = Origin::of_script(&text).filter(|origin| !origin.is_today());
-    let origin = foreign.unwrap_or_else(|| file::origin(&recording, end));
+    let origin = foreign.unwrap_or_else(|| file::compute_origin(&recording, end));
     let fragment = link::Link { recording, end, now, options, view: View::default() }.encode_with(&origin);
     if fragment.len() > MAX_LINK_LENGTH {
         let length = fragment.len();

@@ -71,7 +71,7 @@ pub fn open(arguments: &Open) -> ExitCode {
 
 fn serve(arguments: &Open) -> Result<(), String> {
     check_own_page()?;
-    let fragment = arguments.file.as_deref().map_or(Ok(String::new()), fragment)?;
+    let fragment = arguments.file.as_deref().map_or(Ok(String::new()), encode_fragment)?;
     let listener = listen(arguments.port)?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
     let address = format!("http://{address}/{fragment}");
@@ -79,7 +79,7 @@ fn serve(arguments: &Open) -> Result<(), String> {
     if !arguments.no_browser && open::that_detached(&address).is_err() {
         println!("No browser could be started: open the address yourself.");
     }
-    site::serve(listener, find).map_err(|error| format!("the page can't be served: {error}"))
+    site::serve(listener, find_file).map_err(|error| format!("the page can't be served: {error}"))
 }
 
 /// Checks that this program has a page.
@@ -92,7 +92,7 @@ pub(super) fn check_own_page() -> Result<(), String> {
 pub(super) fn page_file(path: &str) -> axum::response::Response {
     use axum::response::IntoResponse;
     let missing = |why| (axum::http::StatusCode::NOT_FOUND, why);
-    check_own_page().map(|()| site::respond(path, &find)).map_err(missing).into_response()
+    check_own_page().map(|()| site::respond(path, &find_file)).map_err(missing).into_response()
 }
 
 /// Checks that there is a page to serve.
@@ -108,9 +108,9 @@ fn check_page(page: &Page) -> Result<(), String> {
 }
 
 /// Encodes the run in a file as a URL fragment.
-fn fragment(path: &Path) -> Result<String, String> {
+fn encode_fragment(path: &Path) -> Result<String, String> {
     let failed = |why: String| format!("{}: {why}", escaped(&path.display().to_string()));
-    let text = file::script(path, MAX_SCRIPT_BYTES).map_err(failed)?;
+    let text = file::read_script(path, MAX_SCRIPT_BYTES).map_err(failed)?;
     let (recording, end) = Recording::of_text(&text).map_err(failed)?;
     let options = Options { playing: true, ..Options::default() };
     let link = Link { recording, end, now: Moment::default(), options, view: View::default() }.encode();
@@ -149,7 +149,7 @@ fn listen(requested: Option<u16>) -> Result<TcpListener, String> {
 }
 
 /// Returns the content of one of the page's files.
-fn find(path: &str) -> Option<Content> {
+fn find_file(path: &str) -> Option<Content> {
     match PAGE {
         Page::Carried { files, lessons } => match path.strip_prefix("lessons/") {
             Some(name) => rendered_lessons(lessons).get(name).map(|text| Cow::Borrowed(text.as_bytes())),
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn a_taken_port_is_named_and_another_is_found() {
+    fn a_busy_port_is_reported_or_a_free_one_is_chosen() {
         let taken = listen(Some(0)).unwrap();
         let port = taken.local_addr().unwrap().port();
         let why = listen(Some(port)).unwrap_err();
@@ -198,15 +198,19 @@ mod tests {
     }
 
     #[test]
-    fn a_run_becomes_part_of_the_address() {
+    fn a_run_is_encoded_in_the_url() {
         let script = std::env::temp_dir().join(format!("raftarium-open-{}.raft", std::process::id()));
         std::fs::write(&script, "timeout S1\nrun 1s").unwrap();
-        let link = fragment(&script);
+        let link = encode_fragment(&script);
         std::fs::remove_file(&script).unwrap();
         let link = Link::decode(&link.unwrap()).unwrap();
         assert_eq!((link.now, link.options.playing), (Moment::default(), true));
         assert!(link.recording.to_script(link.end).contains("timeout S1"));
-        assert!(fragment(Path::new("no-such.raft")).unwrap_err().starts_with("no-such.raft: cannot be read"));
+        assert!(
+            encode_fragment(Path::new("no-such.raft"))
+                .unwrap_err()
+                .starts_with("no-such.raft: cannot be read")
+        );
     }
 
     #[test]

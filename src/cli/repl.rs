@@ -50,9 +50,9 @@ pub fn repl(arguments: &Repl) -> ExitCode {
         let remote = remote::Remote::connect(address, arguments.secret_file.as_deref());
         return remote
             .inspect_err(|why| eprintln!("{why}"))
-            .map_or(ExitCode::from(2), |mut remote| read(&mut remote));
+            .map_or(ExitCode::from(2), |mut remote| read_input(&mut remote));
     }
-    read(&mut Prompt::new(arguments))
+    read_input(&mut Prompt::new(arguments))
 }
 
 /// What answers the lines: a simulated cluster or a real one.
@@ -68,7 +68,7 @@ trait Interpreter {
     fn had_error(&self) -> bool;
 }
 
-fn read(prompt: &mut dyn Interpreter) -> ExitCode {
+fn read_input(prompt: &mut dyn Interpreter) -> ExitCode {
     if !stdin().is_terminal() {
         return read_pipe(prompt);
     }
@@ -123,16 +123,16 @@ enum Flow {
     Exit,
 }
 
-type Lines = Editor<Helper, DefaultHistory>;
+type LineEditor = Editor<Helper, DefaultHistory>;
 
-fn editor() -> rustyline::Result<Lines> {
+fn editor() -> rustyline::Result<LineEditor> {
     let config = Config::builder().completion_type(CompletionType::List).auto_add_history(true).build();
     let mut editor = Editor::with_config(config)?;
     editor.set_helper(Some(Helper::default()));
     Ok(editor)
 }
 
-fn run_interactive(mut editor: Lines, prompt: &mut dyn Interpreter) -> ExitCode {
+fn run_interactive(mut editor: LineEditor, prompt: &mut dyn Interpreter) -> ExitCode {
     let file = history::file();
     // The file does not exist on first use.
     file.iter().for_each(|file| drop(editor.load_history(file)));
@@ -148,7 +148,7 @@ fn run_interactive(mut editor: Lines, prompt: &mut dyn Interpreter) -> ExitCode 
 }
 
 /// Answers lines until the user exits.
-fn read_lines(editor: &mut Lines, prompt: &mut dyn Interpreter) -> ExitCode {
+fn read_lines(editor: &mut LineEditor, prompt: &mut dyn Interpreter) -> ExitCode {
     loop {
         if let Some(helper) = editor.helper_mut() {
             helper.known = prompt.known();
@@ -215,7 +215,7 @@ impl rustyline::highlight::Highlighter for Helper {
 struct Prompt {
     session: Session,
     /// The statements executed so far, for `save` and `link`.
-    acts: Vec<Timed>,
+    statements: Vec<Timed>,
     trace: bool,
     output: Output,
     /// Number of violations already reported.
@@ -270,7 +270,7 @@ impl Prompt {
         session.setup.servers = arguments.servers;
         Prompt {
             session,
-            acts: Vec::new(),
+            statements: Vec::new(),
             trace: arguments.trace,
             output: Output::new(),
             reported_violations: 0,
@@ -285,7 +285,7 @@ impl Prompt {
                 let is_done = lines.iter().all(|line| self.run_statement(line, text));
                 hint(text).filter(|_| is_done).into_iter().for_each(|hint| self.output.line(hint));
             }
-            Err(error) => self.refuse(&error, text),
+            Err(error) => self.report_error(&error, text),
         }
     }
 
@@ -306,7 +306,7 @@ impl Prompt {
             line => match self.session.names().check(line, text) {
                 Ok(()) => self.execute(line),
                 Err(error) => {
-                    self.refuse(&error, text);
+                    self.report_error(&error, text);
                     return false;
                 }
             },
@@ -317,22 +317,23 @@ impl Prompt {
     fn reset(&mut self, servers: u16) {
         self.session = Session::default();
         self.session.setup.servers = servers;
-        (self.acts, self.reported_violations) = (Vec::new(), 0);
+        (self.statements, self.reported_violations) = (Vec::new(), 0);
     }
 
-    fn refuse(&mut self, error: &Error, text: &str) {
+    fn report_error(&mut self, error: &Error, text: &str) {
         self.had_error = true;
         self.output.line(error.explain("repl", text));
     }
 
     fn execute(&mut self, line: &Line) {
         if self.session.needs_cluster(line) {
-            self.begin();
+            self.ensure_started();
         }
         let mut acts = Vec::new();
         let before = self.session.now();
-        let result = self.watch(line, |session, on_event| session.record(line, &mut acts, on_event));
-        self.acts.append(&mut acts);
+        let result =
+            self.run_and_print_events(line, |session, on_event| session.record(line, &mut acts, on_event));
+        self.statements.append(&mut acts);
         match result {
             LineResult::Done => {}
             LineResult::Held => self.output.line("It holds."),
@@ -340,7 +341,7 @@ impl Prompt {
             LineResult::Failed(found) => self.output.line(format!("It does not hold: {found}.")),
         }
         if let Line::Act(Statement::Ask { client, .. }) = line {
-            self.wait_for(*client, line);
+            self.wait_for_answer(*client, line);
         }
         if self.session.now() > before {
             self.output.line(format!("It is {} now.", moment(self.session.now())));
@@ -352,18 +353,20 @@ impl Prompt {
     }
 
     /// Builds the cluster, if there is none yet.
-    fn begin(&mut self) {
+    fn ensure_started(&mut self) {
         for (given, refused) in self.session.begin() {
             self.output.line(format!("{given} is left out: {refused}"));
         }
     }
 
     /// Lets time pass until the client has its answer.
-    fn wait_for(&mut self, client: ClientId, line: &Line) {
+    fn wait_for_answer(&mut self, client: ClientId, line: &Line) {
         let pending = |negated| Condition { negated, claim: Claim::Reply(Some(client), Reply::Pending) };
         let timers = self.session.watched.as_ref().is_some_and(|watched| watched.cluster.settings.timers);
         if timers {
-            self.watch(line, |session, on_event| session.wait(&pending(true), DEFAULT_TIME_LIMIT, on_event));
+            self.run_and_print_events(line, |session, on_event| {
+                session.wait(&pending(true), DEFAULT_TIME_LIMIT, on_event)
+            });
         }
         match self.session.scene().answer(Some(client)) {
             Some(answer) => self.output.line(answer),
@@ -375,7 +378,7 @@ impl Prompt {
     }
 
     /// Runs `act` and prints its events. Routine events are left out when the line only waits.
-    fn watch(
+    fn run_and_print_events(
         &mut self,
         line: &Line,
         act: impl FnOnce(&mut Session, &mut dyn FnMut(&Event, &CheckedCluster)) -> LineResult,
@@ -387,7 +390,7 @@ impl Prompt {
         let (trace, output) = (self.trace, &mut self.output);
         act(&mut self.session, &mut |event, watched| {
             if trace {
-                output.line(trace::event(event, watched.cluster.rules));
+                output.line(trace::format_event(event, watched.cluster.rules));
             } else if all || weight(event) > Weight::Dull {
                 output.line(format!("{:>12}  {}", moment(event.at), caption(event)));
             }

@@ -88,7 +88,7 @@ struct Reporter<'a> {
 impl Reporter<'_> {
     /// Parses a file. Prints the errors and returns `None` if that fails.
     fn read(&mut self, path: &Path) -> Option<Script> {
-        let text = match file::script(path, MAX_SCRIPT_BYTES) {
+        let text = match file::read_script(path, MAX_SCRIPT_BYTES) {
             Ok(text) => text,
             Err(why) => {
                 self.report_read_error(&why);
@@ -127,7 +127,7 @@ impl Reporter<'_> {
 impl Observer for Reporter<'_> {
     fn case(&mut self, name: Option<&str>) {
         if let Some(table) = &mut self.table {
-            table.begin(self.file, name.unwrap_or_default());
+            table.start_run(self.file, name.unwrap_or_default());
         }
         match name {
             Some(name) if self.json => self.output.line(json!({ "case": name, "file": self.file })),
@@ -148,19 +148,19 @@ impl Observer for Reporter<'_> {
 
     fn event(&mut self, event: &Event, watched: &CheckedCluster) {
         if let Some(table) = &mut self.table {
-            table.take(event, &watched.cluster);
+            table.record_event(event, &watched.cluster);
         }
         let rules = watched.cluster.rules;
         if self.json {
             self.output.line(json::event(event, rules));
         } else if self.trace {
-            self.output.line(trace::event(event, rules));
+            self.output.line(trace::format_event(event, rules));
         }
     }
 
     fn ended(&mut self, name: Option<&str>, watched: &CheckedCluster) {
         if let Some(table) = &mut self.table {
-            table.end(watched.cluster.now);
+            table.end_run(watched.cluster.now);
         }
         if let Some(histories) = &mut self.histories {
             let name = name.map_or(self.file.to_owned(), |name| format!("{}: {name}", self.file));

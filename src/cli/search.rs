@@ -24,10 +24,10 @@ use bar::Bar;
 #[derive(Debug, Args)]
 pub struct Arguments {
     /// The rule to switch off. With all rules on, nothing should be found.
-    #[arg(long = "break", value_name = "RULE", value_parser = rule)]
+    #[arg(long = "break", value_name = "RULE", value_parser = parse_rule)]
     broken: Option<Rule>,
     /// Run the same search as --break, but with the rule on: nothing should be found.
-    #[arg(long = "keep", value_name = "RULE", value_parser = rule, conflicts_with = "broken")]
+    #[arg(long = "keep", value_name = "RULE", value_parser = parse_rule, conflicts_with = "broken")]
     kept: Option<Rule>,
     /// Switch off every rule in turn and print a table of what was found.
     #[arg(long, conflicts_with_all = ["broken", "kept"])]
@@ -53,7 +53,7 @@ pub struct Arguments {
 }
 
 /// The default for `--actions` in a random search.
-const ACTIONS: u16 = 40;
+const DEFAULT_ACTIONS: u16 = 40;
 
 /// Runs the search and prints the result.
 pub fn search(arguments: &Arguments) -> ExitCode {
@@ -66,7 +66,7 @@ pub fn search(arguments: &Arguments) -> ExitCode {
     }
     let rule = arguments.broken.or(arguments.kept);
     if let Some(info) = arguments.broken.map(Rule::info)
-        && target(info).is_none()
+        && protected_invariant(info).is_none()
     {
         let (id, breaks) = (info.id, info.breaks.unwrap_or_default());
         eprintln!(
@@ -76,13 +76,13 @@ pub fn search(arguments: &Arguments) -> ExitCode {
     }
     let done = run(arguments.task(rule), &stop);
     let Some(found) = done.search.found() else {
-        eprintln!("nothing found in {}", done.effort());
+        eprintln!("nothing found in {}", done.describe_effort());
         return ExitCode::from(1);
     };
     let mut output = Output::new();
     output.line(found.script().trim_end());
     output.flush();
-    eprintln!("found in {}", done.effort());
+    eprintln!("found in {}", done.describe_effort());
     ExitCode::SUCCESS
 }
 
@@ -92,9 +92,9 @@ impl Arguments {
             rule,
             kept: self.kept.is_some(),
             // With the rule on, no invariant may break.
-            target: rule.filter(|_| self.kept.is_none()).and_then(|rule| target(rule.info())),
+            target: rule.filter(|_| self.kept.is_none()).and_then(|rule| protected_invariant(rule.info())),
             servers: self.servers,
-            actions: self.actions.unwrap_or(ACTIONS).into(),
+            actions: self.actions.unwrap_or(DEFAULT_ACTIONS).into(),
             budget: self.budget,
             seed: self.seed,
         }
@@ -102,19 +102,19 @@ impl Arguments {
 }
 
 /// Returns the invariant that breaks without a rule.
-fn target(info: &RuleInfo) -> Option<Invariant> {
+fn protected_invariant(info: &RuleInfo) -> Option<Invariant> {
     info.breaks.and_then(Invariant::named)
 }
 
 /// A finished search.
-struct Done {
+struct FinishedSearch {
     search: Search,
-    took: Duration,
+    elapsed: Duration,
     /// Whether it was interrupted.
     stopped: bool,
 }
 
-fn run(task: Task, stop: &AtomicBool) -> Done {
+fn run(task: Task, stop: &AtomicBool) -> FinishedSearch {
     let began = Instant::now();
     let bar = Bar::new(&task);
     let mut search = Search::new(task);
@@ -125,26 +125,26 @@ fn run(task: Task, stop: &AtomicBool) -> Done {
         let stopped = outcomes.is_none();
         outcomes.into_iter().for_each(|outcomes| search.learn(outcomes));
         if stopped || jobs.is_empty() {
-            bar.end();
-            return Done { search, took: began.elapsed(), stopped };
+            bar.finish();
+            return FinishedSearch { search, elapsed: began.elapsed(), stopped };
         }
-        bar.show(&search);
+        bar.update(&search);
     }
 }
 
-impl Done {
+impl FinishedSearch {
     /// Describes the number of runs and the time taken.
-    fn effort(&self) -> String {
+    fn describe_effort(&self) -> String {
         let stopped = if self.stopped { ", stopped before the end" } else { "" };
-        format!("{} runs, {}{stopped}", self.search.runs(), seconds(self.took))
+        format!("{} runs, {}{stopped}", self.search.runs(), format_seconds(self.elapsed))
     }
 }
 
-fn seconds(span: Duration) -> String {
+fn format_seconds(span: Duration) -> String {
     format!("{:.1} s", span.as_secs_f64())
 }
 
-fn rule(text: &str) -> Result<Rule, String> {
+fn parse_rule(text: &str) -> Result<Rule, String> {
     let rule = match parse_line(&format!("break {text}")) {
         Ok(Some(Line::Act(Statement::Break(rules)))) if rules.len() == 1 => rules[0],
         Ok(_) => return Err("expected one rule".into()),

@@ -30,7 +30,7 @@ pub struct Verify {
 
 /// Verifies all codes, one line each.
 pub fn verify(arguments: &Verify) -> ExitCode {
-    let course = match course(arguments.lessons.as_deref()) {
+    let course = match load_course(arguments.lessons.as_deref()) {
         Ok(course) => course,
         Err(why) => {
             eprintln!("{why}");
@@ -73,14 +73,14 @@ pub fn verify(arguments: &Verify) -> ExitCode {
 fn codes_in(argument: &str) -> Result<Vec<String>, String> {
     let path = Path::new(argument);
     let text = match argument == "-" || path.is_file() {
-        true => file::lossy_text(path, MAX_BYTES)?,
+        true => file::read_text_lossy(path, MAX_BYTES)?,
         false => argument.to_owned(),
     };
     let codes = codes(&text);
     Ok(if codes.is_empty() { vec![text] } else { codes })
 }
 
-fn course(folder: Option<&Path>) -> Result<Course, String> {
+fn load_course(folder: Option<&Path>) -> Result<Course, String> {
     let files: Files = match folder {
         Some(folder) => read(folder)?,
         None => challenges().map(|(name, text)| (format!("challenges/{name}.md"), text.to_owned())).collect(),

@@ -17,24 +17,24 @@ const STYLE: &str = "{bar:32} {percent}% · {human_pos} of {human_len} seeds · 
 /// Counts and shows the finished seeds.
 pub struct Bar {
     bar: Option<ProgressBar>,
-    all: u64,
-    done: AtomicU64,
+    total_seeds: u64,
+    finished_seeds: AtomicU64,
     events: AtomicU64,
     start: Instant,
     last_line: Mutex<Instant>,
 }
 
 impl Bar {
-    pub fn new(all: u64) -> Bar {
+    pub fn new(total_seeds: u64) -> Bar {
         let style = || ProgressStyle::with_template(STYLE).expect("the template is valid");
-        let bar = stderr().is_terminal().then(|| ProgressBar::new(all).with_style(style()));
+        let bar = stderr().is_terminal().then(|| ProgressBar::new(total_seeds).with_style(style()));
         let (done, events, start) = (AtomicU64::new(0), AtomicU64::new(0), Instant::now());
-        Bar { bar, all, done, events, start, last_line: Mutex::new(start) }
+        Bar { bar, total_seeds, finished_seeds: done, events, start, last_line: Mutex::new(start) }
     }
 
     /// Counts a finished seed.
-    pub fn done(&self, results: &Results) {
-        let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
+    pub fn record_seed(&self, results: &Results) {
+        let done = self.finished_seeds.fetch_add(1, Ordering::Relaxed) + 1;
         let events = self.events.fetch_add(results.counts.events, Ordering::Relaxed) + results.counts.events;
         let rate = (events as u128 * 1_000) / self.start.elapsed().as_millis().max(1);
         if let Some(bar) = &self.bar {
@@ -46,12 +46,12 @@ impl Bar {
             && last.elapsed() >= LINE_INTERVAL
         {
             *last = Instant::now();
-            let left = self.start.elapsed().as_secs() * (self.all - done) / done;
-            eprintln!("{done} of {} seeds, {rate} events/s, {left} s left", self.all);
+            let left = self.start.elapsed().as_secs() * (self.total_seeds - done) / done;
+            eprintln!("{done} of {} seeds, {rate} events/s, {left} s left", self.total_seeds);
         }
     }
 
-    pub fn end(&self) {
+    pub fn finish(&self) {
         self.bar.iter().for_each(ProgressBar::finish_and_clear);
     }
 }

@@ -17,16 +17,16 @@ pub fn print(output: &mut Output, results: &Results, lists_gaps: bool) -> bool {
     for kind in StatementKind::ALL {
         let count = coverage.statements.get(kind).copied().unwrap_or(0);
         let (least, setting) = rarest_setting(coverage, *kind);
-        row(output, kind.name(), format!("{count:>8}  {least} with {}", setting.name()));
+        print_row(output, kind.name(), format!("{count:>8}  {least} with {}", setting.name()));
     }
     output.line("\ncoverage: statements while a setting had another value than its default");
     for kind in SettingKind::ALL {
-        row(output, kind.name(), coverage.settings.get(kind).map_or("never".into(), u64::to_string));
+        print_row(output, kind.name(), coverage.settings.get(kind).map_or("never".into(), u64::to_string));
     }
     output.line("\ncoverage: messages that arrived");
-    coverage.messages.iter().for_each(|(kind, count)| row(output, kind, count));
+    coverage.messages.iter().for_each(|(kind, count)| print_row(output, kind, count));
     output.line("\ncoverage: events that could have broken an invariant");
-    coverage.invariants.iter().for_each(|(invariant, count)| row(output, invariant.id(), count));
+    coverage.invariants.iter().for_each(|(invariant, count)| print_row(output, invariant.id(), count));
     let (missing, impossible): (Vec<Gap>, Vec<Gap>) =
         coverage.gaps(&results.counts.rules).into_iter().partition(|gap| gap.reason.is_none());
     output.line(match missing.len() {
@@ -50,6 +50,6 @@ fn rarest_setting(coverage: &Coverage, statement: StatementKind) -> (u64, Settin
     counts.min().expect("there are settings")
 }
 
-fn row(output: &mut Output, name: &str, text: impl Display) {
+fn print_row(output: &mut Output, name: &str, text: impl Display) {
     output.line(format!("  {name:20}  {text}"));
 }

@@ -18,21 +18,21 @@ const MAX_DEPTH: usize = 4;
 /// If one of them cannot be read.
 pub fn read(folder: &Path) -> Result<Files, String> {
     let mut files = Files::new();
-    collect(folder, "", MAX_DEPTH, &mut files)?;
+    collect_files(folder, "", MAX_DEPTH, &mut files)?;
     Ok(files)
 }
 
-fn collect(folder: &Path, before: &str, depth: usize, files: &mut Files) -> Result<(), String> {
+fn collect_files(folder: &Path, prefix: &str, depth: usize, files: &mut Files) -> Result<(), String> {
     let failed = |why: String| format!("{}: {why}", escaped(&folder.display().to_string()));
     let entries = fs::read_dir(folder).map_err(|error| failed(format!("cannot be read: {error}")))?;
     for entry in entries {
         let entry = entry.map_err(|error| failed(format!("cannot be read: {error}")))?;
         let path = entry.path();
-        let name = format!("{before}{}", entry.file_name().to_string_lossy());
+        let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
         if path.is_dir() && depth > 0 {
-            collect(&path, &format!("{name}/"), depth - 1, files)?;
+            collect_files(&path, &format!("{name}/"), depth - 1, files)?;
         } else if path.extension().is_some_and(|end| end == "md" || end == "raft") {
-            let text = file::text(&path, MAX_FILE_BYTES)
+            let text = file::read_text(&path, MAX_FILE_BYTES)
                 .map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))?;
             files.insert(name, text);
         }

@@ -13,21 +13,23 @@ const DOCUMENTS: [(&str, &str, &str, &str); 3] = [
 ];
 
 /// Returns the name and HTML of each page.
-pub fn files() -> impl Iterator<Item = (String, String)> {
-    DOCUMENTS.into_iter().map(|(_, file, title, text)| (file.to_owned(), page(file, title, &body(text))))
+pub fn render_pages() -> impl Iterator<Item = (String, String)> {
+    DOCUMENTS
+        .into_iter()
+        .map(|(_, file, title, text)| (file.to_owned(), page(file, title, &render_body(text))))
 }
 
-fn body(text: &str) -> String {
+fn render_body(text: &str) -> String {
     let events: Vec<Event> = Parser::new_ext(text, Options::ENABLE_TABLES).collect();
     let mut is_linked = false;
     let linked = (0..events.len()).filter_map(|at| match &events[at] {
         Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
-            let id = Some(slug(&heading(&events[at + 1..])).into());
+            let id = Some(slug(&heading_text(&events[at + 1..])).into());
             let (classes, attrs) = (classes.clone(), attrs.clone());
             Some(Event::Start(Tag::Heading { level: *level, id, classes, attrs }))
         }
         Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
-            let dest_url = address(dest_url)?.into();
+            let dest_url = link_url(dest_url)?.into();
             is_linked = true;
             Some(Event::Start(Tag::Link {
                 link_type: *link_type,
@@ -45,7 +47,7 @@ fn body(text: &str) -> String {
 }
 
 /// Returns the text of the heading that was opened just before these events.
-fn heading(events: &[Event]) -> String {
+fn heading_text(events: &[Event]) -> String {
     let within = events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_))));
     let word = |event: &Event| match event {
         Event::Text(text) | Event::Code(text) => text.to_string(),
@@ -56,11 +58,11 @@ fn heading(events: &[Event]) -> String {
 
 /// Returns where a link of a document leads: among the plain pages, or to a step or challenge in the app. `None` if what it names
 /// is in neither.
-fn address(to: &str) -> Option<String> {
-    if let Some(address) = address_in_app(to) {
+fn link_url(to: &str) -> Option<String> {
+    if let Some(address) = app_url(to) {
         return Some(address);
     }
-    let (file, place) =
+    let (file, anchor) =
         to.split_once('#').map_or((to, String::new()), |(file, part)| (file, format!("#{part}")));
     let list =
         |file: &str| file.strip_prefix("../lessons/")?.strip_suffix(".md").map(|list| format!("{list}.html"));
@@ -70,11 +72,11 @@ fn address(to: &str) -> Option<String> {
         file if file.starts_with("https://") => Some(file.to_owned()),
         file => document.or_else(|| list(file)),
     };
-    file.map(|file| file + &place)
+    file.map(|file| file + &anchor)
 }
 
 /// Returns the address of a step or a challenge in the app, if a document links to its text.
-fn address_in_app(to: &str) -> Option<String> {
+fn app_url(to: &str) -> Option<String> {
     let path = to.strip_prefix("../lessons/")?;
     if let Some(challenge) = path.strip_prefix("challenges/") {
         return Some(format!("../#challenge={}", challenge.strip_suffix(".md")?));

@@ -1,13 +1,13 @@
 //! The speaker's notes of all lessons on one printable page.
 
-use super::page::{page, text};
-use super::sheets::prose;
+use super::page::{escape_html, page};
+use super::sheets::render_prose;
 use crate::lesson::course::Course;
 use crate::lesson::read::{Lesson, Step};
 use crate::script::print_span;
 
 /// Renders the page.
-pub fn page_of(course: &Course) -> String {
+pub fn render_page(course: &Course) -> String {
     let mut body = "<h1>For lecturers</h1>\n<p class=\"question\">What to say and what to ask the room, step by step. In the \
         app, P presents and the notes open in a window of their own.</p>\n\
         <p><a href=\"teaching.html\">Plans for 45 and 90 minutes, with an assignment</a></p>\n\
@@ -18,7 +18,7 @@ pub fn page_of(course: &Course) -> String {
 }
 
 fn render_lesson(lesson: &Lesson) -> String {
-    let (id, title) = (&lesson.id, text(&lesson.title));
+    let (id, title) = (&lesson.id, escape_html(&lesson.title));
     let mut body = format!(
         "<section class=\"entry\" id=\"{id}\">\n<h2><a href=\"{id}.html\">{title}</a></h2>\n\
          <p class=\"about\">{}</p>\n",
@@ -41,8 +41,8 @@ fn describe_duration(lesson: &Lesson) -> String {
 }
 
 fn render_step(lesson: &str, number: usize, step: &Step) -> String {
-    let (id, title) = (&step.id, text(&step.title.text));
-    let notes: String = step.notes.iter().map(prose).collect();
+    let (id, title) = (&step.id, escape_html(&step.title.text));
+    let notes: String = step.notes.iter().map(render_prose).collect();
     let time = step
         .time
         .map(|time| format!(" <span class=\"number\">{}</span>", print_span(time)))

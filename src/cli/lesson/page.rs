@@ -2,20 +2,20 @@
 
 use crate::lesson::target::Target;
 
-const FONTS: &str = include_str!("../../../styles/fonts.css");
-const TOKENS: &str = include_str!("../../../styles/tokens.css");
-const PLAIN: &str = include_str!("../../../styles/plain.css");
+const FONTS_CSS: &str = include_str!("../../../styles/fonts.css");
+const TOKENS_CSS: &str = include_str!("../../../styles/tokens.css");
+const PLAIN_PAGE_CSS: &str = include_str!("../../../styles/plain.css");
 
 /// Returns the stylesheet, with the app's colours and fonts.
-pub fn style() -> String {
-    FONTS.replace("url(\"fonts/", "url(\"../fonts/") + TOKENS + PLAIN
+pub fn stylesheet() -> String {
+    FONTS_CSS.replace("url(\"fonts/", "url(\"../fonts/") + TOKENS_CSS + PLAIN_PAGE_CSS
 }
 
 /// The content security policy. The pages run no scripts.
-const POLICY: &str = "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'";
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'";
 
 /// The navigation: each page's file and title.
-const PLACES: [(&str, &str); 5] = [
+const NAVIGATION_LINKS: [(&str, &str); 5] = [
     ("index.html", "Lessons"),
     ("challenges.html", "Challenges"),
     ("glossary.html", "Glossary"),
@@ -25,50 +25,50 @@ const PLACES: [(&str, &str); 5] = [
 
 /// Wraps a body in a complete page.
 pub fn page(file: &str, title: &str, body: &str) -> String {
-    let title = text(title);
-    let place = |(to, word): &(&str, &str)| {
+    let title = escape_html(title);
+    let render_link = |(to, word): &(&str, &str)| {
         let here = if *to == file { " aria-current=\"page\"" } else { "" };
         format!(" <a href=\"{to}\"{here}>{word}</a>")
     };
-    let places: String = PLACES.iter().map(place).collect();
+    let links: String = NAVIGATION_LINKS.iter().map(render_link).collect();
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
-         <meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
+         <meta http-equiv=\"Content-Security-Policy\" content=\"{CONTENT_SECURITY_POLICY}\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta name=\"color-scheme\" content=\"light dark\">\n<title>{title} · Raftarium</title>\n\
          <link rel=\"icon\" href=\"../favicon.svg\" type=\"image/svg+xml\">\n\
          <link rel=\"stylesheet\" href=\"lessons.css\">\n</head>\n<body>\n\
-         <nav class=\"above\" aria-label=\"Raftarium\"><a class=\"brand\" href=\"../\">Raftarium</a>{places}</nav>\n\
+         <nav class=\"above\" aria-label=\"Raftarium\"><a class=\"brand\" href=\"../\">Raftarium</a>{links}</nav>\n\
          <main>\n{body}</main>\n</body>\n</html>\n"
     )
 }
 
 /// Escapes text for HTML.
-pub fn text(text: &str) -> String {
+pub fn escape_html(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 /// Renders a collapsed section.
 pub fn collapsed_section(summary: &str, body: &str) -> String {
-    format!("<details>\n<summary>{}</summary>\n{body}\n</details>\n", text(summary))
+    format!("<details>\n<summary>{}</summary>\n{body}\n</details>\n", escape_html(summary))
 }
 
 /// Renders a script as a code block.
-pub fn script(script: &str) -> String {
-    format!("<pre><code>{}</code></pre>\n", text(script.trim_end()))
+pub fn render_script(script: &str) -> String {
+    format!("<pre><code>{}</code></pre>\n", escape_html(script.trim_end()))
 }
 
 /// The fields for name and date on a printed sheet.
-pub const NAME: &str =
+pub const NAME_AND_DATE_FIELDS: &str =
     "<p class=\"name on-paper\" aria-hidden=\"true\"><span>Name</span><span>Date</span></p>\n";
 
 /// Renders blank lines to write on. They only appear in print.
-pub fn lines(many: usize) -> String {
-    "<p class=\"line on-paper\" aria-hidden=\"true\"></p>\n".repeat(many)
+pub fn render_blank_lines(count: usize) -> String {
+    "<p class=\"line on-paper\" aria-hidden=\"true\"></p>\n".repeat(count)
 }
 
 /// Returns the address of a link's target in the plain pages.
-pub fn address(to: &str) -> String {
+pub fn link_url(to: &str) -> String {
     match Target::read(to) {
         Target::Lesson(lesson, Some(step)) => format!("{lesson}.html#{step}"),
         Target::Lesson(lesson, None) => format!("{lesson}.html"),

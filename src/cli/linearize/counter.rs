@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::edn::{Edn, shown};
+use super::edn::{Edn, excerpt};
 use super::objects::{Conflict, NEVER, Object, Operation};
 use super::steps::Action;
 use crate::check::linearize::Model;
@@ -29,16 +29,16 @@ pub fn calls(object: &Object, initial: i128) -> Result<Calls<Counter>, String> {
     for call in &object.operations {
         let value = if call.action() == Action::Add { Some(call.argument()) } else { call.answer() };
         if let Some(value) = value.filter(|value| value.integer().is_none()) {
-            let (line, value) = (call.line(), shown(&value.to_string()));
+            let (line, value) = (call.line(), excerpt(&value.to_string()));
             return Err(format!(
                 "line {line}: this call has {value}; expected a 64-bit integer for a counter"
             ));
         }
     }
     let call = |call: &Operation| Call {
-        begins: call.begins(),
+        begins: call.start_position(),
         deed: Arc::new(amount(call)),
-        end: (call.ends() != NEVER).then(|| (call.ends(), value_read(call))),
+        end: (call.end_position() != NEVER).then(|| (call.end_position(), value_read(call))),
     };
     Ok(Calls { state: initial, calls: object.operations.iter().map(call).collect() })
 }
@@ -49,12 +49,12 @@ pub fn find_read_out_of_bounds<'a>(object: &'a Object, initial: i128) -> Option<
         let additions = object.operations.iter().filter_map(|call| Some((time(call), amount(call)?)));
         running_total(additions.filter(|(_, amount)| amount.signum() == sign).collect())
     };
-    let [begun_up, begun_down] = [1, -1].map(|sign| total(|call| call.begins(), sign));
-    let [ended_up, ended_down] = [1, -1].map(|sign| total(|call| call.ends(), sign));
+    let [begun_up, begun_down] = [1, -1].map(|sign| total(|call| call.start_position(), sign));
+    let [ended_up, ended_down] = [1, -1].map(|sign| total(|call| call.end_position(), sign));
     object.operations.iter().find_map(|call| {
         let value = value_read(call)?;
-        let min = initial + ended_up(call.begins()) + begun_down(call.ends());
-        let max = initial + begun_up(call.ends()) + ended_down(call.begins());
+        let min = initial + ended_up(call.start_position()) + begun_down(call.end_position());
+        let max = initial + begun_up(call.end_position()) + ended_down(call.start_position());
         let (side, bound) = if value < min { ("least", min) } else { ("most", max) };
         (!(min..=max).contains(&value))
             .then(|| Conflict::new(format!("the counter was at {side} {bound} during this read"), [call]))

@@ -70,46 +70,47 @@ impl fmt::Display for Edn {
 pub struct Reader<'a> {
     text: &'a str,
     /// The byte offset of the next character.
-    pub at: usize,
+    pub offset: usize,
     is_json: bool,
 }
 
 impl<'a> Reader<'a> {
     pub fn new(text: &'a str) -> Reader<'a> {
-        Reader { text, at: 0, is_json: false }
+        Reader { text, offset: 0, is_json: false }
     }
 
     pub fn json(text: &'a str) -> Reader<'a> {
-        Reader { text, at: 0, is_json: true }
+        Reader { text, offset: 0, is_json: true }
     }
 
     pub fn peek(&self) -> Option<char> {
-        self.text[self.at..].chars().next()
+        self.text[self.offset..].chars().next()
     }
 
     fn next(&mut self) -> Option<char> {
         let next = self.peek()?;
-        self.at += next.len_utf8();
+        self.offset += next.len_utf8();
         Some(next)
     }
 
     /// Skips spaces, commas, which are spaces in EDN, and comments.
     pub fn skip_space(&mut self) {
         loop {
-            let rest = self.text[self.at..].trim_start_matches(|c| is_space(c) || self.is_json && c == ':');
-            self.at = self.text.len() - rest.len();
+            let rest =
+                self.text[self.offset..].trim_start_matches(|c| is_space(c) || self.is_json && c == ':');
+            self.offset = self.text.len() - rest.len();
             if !rest.starts_with(';') {
                 return;
             }
-            self.at += rest.find('\n').unwrap_or(rest.len());
+            self.offset += rest.find('\n').unwrap_or(rest.len());
         }
     }
 
     /// Reads a keyword, a symbol, a number or a tag.
-    pub fn word(&mut self) -> &'a str {
-        let rest = &self.text[self.at..];
+    pub fn read_word(&mut self) -> &'a str {
+        let rest = &self.text[self.offset..];
         let end = rest.find(|c| is_space(c) || "{}[]()\";".contains(c)).unwrap_or(rest.len());
-        self.at += end;
+        self.offset += end;
         &rest[..end]
     }
 
@@ -117,31 +118,31 @@ impl<'a> Reader<'a> {
     ///
     /// # Errors
     /// What is wrong with it.
-    pub fn value(&mut self, depth: usize) -> Result<Edn, String> {
+    pub fn read_value(&mut self, depth: usize) -> Result<Edn, String> {
         self.skip_space();
         match self.peek() {
             None => Err("the text ends too early".into()),
-            Some('"') => self.text(),
+            Some('"') => self.read_string(),
             Some(open @ ('{' | '[' | '(')) if depth < MAX_DEPTH => {
-                self.at += 1;
+                self.offset += 1;
                 let close = match open {
                     '{' => '}',
                     '[' => ']',
                     _ => ')',
                 };
-                self.collection(close, depth).map(if open == '{' { Edn::Map } else { Edn::List })
+                self.read_collection(close, depth).map(if open == '{' { Edn::Map } else { Edn::List })
             }
-            Some(found) => match self.word() {
-                "" => Err(format!("unexpected {}", shown(&found.to_string()))),
+            Some(found) => match self.read_word() {
+                "" => Err(format!("unexpected {}", excerpt(&found.to_string()))),
                 "#" if self.peek() == Some('{') && depth < MAX_DEPTH => {
-                    self.at += 1;
-                    let mut members = self.collection('}', depth)?;
+                    self.offset += 1;
+                    let mut members = self.read_collection('}', depth)?;
                     members.sort();
                     Ok(Edn::Set(members))
                 }
                 // Skip tags.
                 word if word.starts_with('#') && !word.starts_with("##") && depth < MAX_DEPTH => {
-                    self.value(depth + 1)
+                    self.read_value(depth + 1)
                 }
                 "null" if self.is_json => Ok(Edn::Word("nil".into())),
                 word => Ok(Edn::Word(word.to_owned())),
@@ -149,24 +150,24 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn collection(&mut self, close: char, depth: usize) -> Result<Vec<Edn>, String> {
+    fn read_collection(&mut self, close: char, depth: usize) -> Result<Vec<Edn>, String> {
         let mut items = Vec::new();
         loop {
             self.skip_space();
             match self.peek() {
                 None => return Err(format!("its closing {close} is missing")),
                 Some(found) if found == close => {
-                    self.at += 1;
+                    self.offset += 1;
                     return Ok(items);
                 }
-                Some(_) => items.push(self.value(depth + 1)?),
+                Some(_) => items.push(self.read_value(depth + 1)?),
             }
         }
     }
 
-    fn text(&mut self) -> Result<Edn, String> {
+    fn read_string(&mut self) -> Result<Edn, String> {
         let mut text = String::new();
-        self.at += 1;
+        self.offset += 1;
         loop {
             match self.next().ok_or("a closing quote is missing")? {
                 '"' => return Ok(Edn::Text(text)),
@@ -188,6 +189,6 @@ fn is_space(c: char) -> bool {
     c.is_whitespace() || c == ','
 }
 
-pub fn shown(text: &str) -> String {
+pub fn excerpt(text: &str) -> String {
     quoted(cut(text.trim(), 60).as_bytes())
 }

@@ -2,7 +2,7 @@
 //!
 //! Whatever follows the value is ignored, and so are other log messages, stack traces and the final analysis.
 
-use super::edn::{Reader, shown};
+use super::edn::{Reader, excerpt};
 use super::steps::Step;
 
 /// The parts of Jepsen that log steps.
@@ -16,27 +16,27 @@ pub fn read(text: &str) -> Result<Vec<Option<Step>>, String> {
     let mut is_in_error = false;
     for (line, number) in text.lines().map(str::trim).zip(1..) {
         let Some(text) = step_text(line, is_log || is_in_error) else { continue };
-        steps.push(step(text, number).map_err(|why| format!("line {number}: {why}"))?);
+        steps.push(parse_step(text, number).map_err(|why| format!("line {number}: {why}"))?);
         is_in_error = text.split('\t').count() > 4;
     }
     Ok(steps)
 }
 
-fn step(text: &str, line: usize) -> Result<Option<Step>, String> {
+fn parse_step(text: &str, line: usize) -> Result<Option<Step>, String> {
     let (process, rest) = first_word(text);
     let (kind, rest) = first_word(rest);
     let (action, rest) = first_word(rest);
     if action.is_empty() {
-        return Err(format!("{} is not a step such as `3 :invoke :write 1`", shown(text)));
+        return Err(format!("{} is not a step such as `3 :invoke :write 1`", excerpt(text)));
     }
     if process == ":nemesis" {
         return Ok(None);
     }
     if process.parse::<u64>().is_err() {
-        return Err(format!("{} is not a process number", shown(process)));
+        return Err(format!("{} is not a process number", excerpt(process)));
     }
-    let value = (!rest.is_empty()).then(|| Reader::new(rest).value(0)).transpose();
-    let value = value.map_err(|why| format!("{} is not a value: {why}", shown(rest)))?;
+    let value = (!rest.is_empty()).then(|| Reader::new(rest).read_value(0)).transpose();
+    let value = value.map_err(|why| format!("{} is not a value: {why}", excerpt(rest)))?;
     Step::new(line, process, kind.trim_start_matches(':'), action.trim_start_matches(':'), value.as_ref())
         .map(Some)
 }

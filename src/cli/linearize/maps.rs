@@ -3,18 +3,18 @@
 //! The maps may be in a list, have tags, span several lines and have comments between them. Unknown keys are ignored.
 //! The same maps are accepted in JSON.
 
-use super::edn::{Edn, Reader, shown};
+use super::edn::{Edn, Reader, excerpt};
 use super::steps::{Step, value_of};
 
 /// Returns a reader if the text consists of such maps.
 pub fn detect(text: &str) -> Option<Reader<'_>> {
     let mut reader = Reader::new(text);
     reader.skip_space();
-    if text[reader.at..].starts_with(['[', '(']) {
-        reader.at += 1;
+    if text[reader.offset..].starts_with(['[', '(']) {
+        reader.offset += 1;
         reader.skip_space();
     }
-    match text[reader.at..].strip_prefix('{') {
+    match text[reader.offset..].strip_prefix('{') {
         Some(map) if map.trim_start().starts_with(':') => Some(reader),
         Some(map) => (map.contains("\"process\"") && !map.contains("\"raftarium-history\""))
             .then(|| Reader::json(text)),
@@ -28,28 +28,31 @@ pub fn read(text: &str, mut reader: Reader) -> Result<Vec<Option<Step>>, String>
     let mut steps = Vec::new();
     loop {
         reader.skip_space();
-        let start = reader.at;
+        let start = reader.offset;
         line += text[counted..start].matches('\n').count();
         counted = start;
         match reader.peek() {
             None => return Ok(steps),
             // Skip the list around all maps, and the tag before one.
-            Some('[' | ']' | '(' | ')') => reader.at += 1,
+            Some('[' | ']' | '(' | ')') => reader.offset += 1,
             Some('#') => {
-                reader.word();
+                reader.read_word();
             }
             Some(_) => {
-                let step = reader.value(0).and_then(|map| step(&map, &text[start..reader.at], line));
+                let step =
+                    reader.read_value(0).and_then(|map| parse_step(&map, &text[start..reader.offset], line));
                 steps.push(step.map_err(|why| format!("line {line}: {why}"))?);
             }
         }
     }
 }
 
-fn step(map: &Edn, source: &str, line: usize) -> Result<Option<Step>, String> {
+fn parse_step(map: &Edn, source: &str, line: usize) -> Result<Option<Step>, String> {
     let pairs = match map {
         Edn::Map(pairs) if pairs.len() % 2 == 0 => pairs,
-        _ => return Err(format!("{} is not a map such as {{:process 0, :type :invoke, …}}", shown(source))),
+        _ => {
+            return Err(format!("{} is not a map such as {{:process 0, :type :invoke, …}}", excerpt(source)));
+        }
     };
     let find = |name: &str| pairs.chunks_exact(2).find(|pair| pair[0].name() == name).map(|pair| &pair[1]);
     let word = |name: &str| find(name).map(Edn::name).ok_or_else(|| format!("a step without :{name}"));

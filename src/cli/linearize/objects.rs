@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::edn::{Edn, shown};
+use super::edn::{Edn, excerpt};
 use super::steps::{Access, Action, Kind, Step};
 use super::table::{self, Table};
 use super::workload::Workload;
@@ -41,14 +41,14 @@ pub struct Conflict<'a> {
 impl<'a> Conflict<'a> {
     pub fn new(reason: String, calls: impl IntoIterator<Item = &'a Operation<'a>>) -> Conflict<'a> {
         let mut calls: Vec<_> = calls.into_iter().collect();
-        calls.sort_by_key(|call| call.begins());
-        calls.dedup_by_key(|call| call.begins());
+        calls.sort_by_key(|call| call.start_position());
+        calls.dedup_by_key(|call| call.start_position());
         Conflict { reason, calls }
     }
 }
 
 /// Returns the objects in the order of their keys, or reports the first step that does not fit those before it.
-pub fn objects(steps: &[Step], workload: Workload) -> Result<Vec<Object<'_>>, String> {
+pub fn group_by_object(steps: &[Step], workload: Workload) -> Result<Vec<Object<'_>>, String> {
     let mut open: BTreeMap<&str, Operation> = BTreeMap::new();
     let mut all = Vec::new();
     for (position, step) in (1..).zip(steps) {
@@ -82,7 +82,7 @@ pub fn objects(steps: &[Step], workload: Workload) -> Result<Vec<Object<'_>>, St
             (Kind::Fail, Some(_)) => {}
             (Kind::Info, Some(call)) => all.push(call),
             (Kind::Ok, Some(mut call)) => {
-                if call.accesses.iter().any(|access| access.deed == Deed::Read) {
+                if call.accesses.iter().any(|access| access.operation == Deed::Read) {
                     call.accesses = step.accesses().map_err(at)?;
                 }
                 all.push(Operation { end: Some((position, step)), ..call });
@@ -98,7 +98,7 @@ pub fn objects(steps: &[Step], workload: Workload) -> Result<Vec<Object<'_>>, St
 
 impl Object<'_> {
     /// Returns `key "7": `, or nothing for an object without a key.
-    pub fn prefix(&self) -> String {
+    pub fn key_prefix(&self) -> String {
         self.key.as_ref().map_or_else(String::new, |key| format!("key {}: ", quoted(key.as_bytes())))
     }
 
@@ -110,7 +110,7 @@ impl Object<'_> {
     pub fn as_register(&self, initial: &Value) -> Calls<Cell> {
         let call = |call: &Operation| Call {
             begins: call.start.0,
-            deed: Arc::new(call.accesses[0].deed.clone()),
+            deed: Arc::new(call.accesses[0].operation.clone()),
             end: call.end.map(|(position, _)| (position, call.accesses[0].answer.clone())),
         };
         Calls { state: initial.clone(), calls: self.operations.iter().map(call).collect() }
@@ -125,7 +125,10 @@ impl Object<'_> {
         let call = |call: &Operation| Call::<Table> {
             begins: call.start.0,
             deed: Arc::new(
-                call.accesses.iter().map(|access| (numbers[&access.register], access.deed.clone())).collect(),
+                call.accesses
+                    .iter()
+                    .map(|access| (numbers[&access.register], access.operation.clone()))
+                    .collect(),
             ),
             end: call.end.map(|(position, _)| {
                 (position, call.accesses.iter().map(|access| access.answer.clone()).collect())
@@ -147,12 +150,12 @@ impl Operation<'_> {
         self.start.1.line
     }
 
-    pub fn begins(&self) -> usize {
+    pub fn start_position(&self) -> usize {
         self.start.0
     }
 
     /// Returns the position of its answer, or [`NEVER`].
-    pub fn ends(&self) -> usize {
+    pub fn end_position(&self) -> usize {
         self.end.map_or(NEVER, |(position, _)| position)
     }
 
@@ -170,9 +173,11 @@ impl Operation<'_> {
         let Some((_, step)) = self.end.filter(|(_, step)| !step.value.is_nil()) else { return Ok(&[]) };
         match &step.value {
             Edn::List(members) | Edn::Set(members) => Ok(members),
-            Edn::Word(_) | Edn::Text(_) | Edn::Map(_) => {
-                Err(format!("line {}: {} is not a list or a set", step.line, shown(&step.value.to_string())))
-            }
+            Edn::Word(_) | Edn::Text(_) | Edn::Map(_) => Err(format!(
+                "line {}: {} is not a list or a set",
+                step.line,
+                excerpt(&step.value.to_string())
+            )),
         }
     }
 
@@ -206,16 +211,16 @@ impl Operation<'_> {
 
 /// Returns the operation and its answer in words.
 fn describe_access(access: &Access) -> (String, String) {
-    let call = match &access.deed {
+    let call = match &access.operation {
         Deed::Read => "read".into(),
-        Deed::Write(value) => format!("write {}", show(value)),
-        Deed::Append(text) => format!("append {}", show(&Some(text.clone()))),
-        Deed::Swap(old, new) => format!("cas from {} to {}", show(old), show(new)),
+        Deed::Write(value) => format!("write {}", format_value(value)),
+        Deed::Append(text) => format!("append {}", format_value(&Some(text.clone()))),
+        Deed::Swap(old, new) => format!("cas from {} to {}", format_value(old), format_value(new)),
     };
-    (call, if let Said::Found(value) = &access.answer { show(value) } else { "ok".into() })
+    (call, if let Said::Found(value) = &access.answer { format_value(value) } else { "ok".into() })
 }
 
-fn show(value: &Value) -> String {
+fn format_value(value: &Value) -> String {
     match value {
         None => "nil".into(),
         Some(number) if number.trim_matches('"').parse::<i64>().is_ok() => number.to_string(),

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::edn::{Edn, shown};
+use super::edn::{Edn, excerpt};
 use super::objects::{Conflict, NEVER, Object, Operation};
 use super::steps::Action;
 
@@ -18,8 +18,8 @@ struct Item<'a> {
 
 impl<'a> Item<'a> {
     /// Returns the earliest time at which it can leave the queue.
-    fn stays_until(&self) -> usize {
-        self.dequeue.map_or(NEVER, Operation::begins)
+    fn earliest_dequeue(&self) -> usize {
+        self.dequeue.map_or(NEVER, Operation::start_position)
     }
 
     fn calls(&self) -> impl Iterator<Item = &'a Operation<'a>> {
@@ -38,7 +38,7 @@ pub fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, Str
     for enqueue in enqueues {
         let value = enqueue.argument().to_string();
         if items.insert(value.clone(), Item { enqueue, dequeue: None }).is_some() {
-            let (line, value) = (enqueue.line(), shown(&value));
+            let (line, value) = (enqueue.line(), excerpt(&value));
             return Err(format!(
                 "line {line}: {value} is enqueued again; expected a queue of distinct values"
             ));
@@ -61,9 +61,9 @@ pub fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, Str
         }
     }
     let mut items: Vec<Item> = items.into_values().collect();
-    items.sort_by_key(|item| item.enqueue.ends());
+    items.sort_by_key(|item| item.enqueue.end_position());
     assign_lost_calls(&mut items, &lost);
-    Ok(compare_times(&items, &empty))
+    Ok(find_ordering_conflict(&items, &empty))
 }
 
 /// Records that `call` took these values, unless it cannot have.
@@ -75,20 +75,24 @@ fn take_values<'a>(
     let is_ordered = matches!(call.answer(), Some(Edn::List(_)));
     let mut latest: Option<&Operation> = None;
     for value in values {
-        let Some(item) = items.get_mut(&value.to_string()).filter(|item| item.enqueue.begins() < call.ends())
+        let Some(item) = items
+            .get_mut(&value.to_string())
+            .filter(|item| item.enqueue.start_position() < call.end_position())
         else {
             return Some(Conflict::new(format!("{value} was dequeued, but had not been enqueued"), [call]));
         };
         if let Some(other) = item.dequeue.replace(call) {
             return Some(Conflict::new(format!("{value} was dequeued twice"), [other, call]));
         }
-        if let Some(later) = latest.filter(|later| is_ordered && item.enqueue.ends() < later.begins()) {
+        if let Some(later) =
+            latest.filter(|later| is_ordered && item.enqueue.end_position() < later.start_position())
+        {
             return Some(Conflict::new(
                 format!("{} overtook {value}", later.argument()),
                 item.calls().chain([later]),
             ));
         }
-        latest = latest.into_iter().chain([item.enqueue]).max_by_key(|call| call.begins());
+        latest = latest.into_iter().chain([item.enqueue]).max_by_key(|call| call.start_position());
     }
     None
 }
@@ -104,24 +108,25 @@ fn assign_lost_calls<'a>(items: &mut [Item<'a>], lost: &[&'a Operation]) {
 
 /// Finds a value that overtook another, or a call that wrongly found the queue empty. `items` is sorted by the end of
 /// their enqueues.
-fn compare_times<'a>(items: &[Item<'a>], empty: &[&'a Operation]) -> Option<Conflict<'a>> {
+fn find_ordering_conflict<'a>(items: &[Item<'a>], empty: &[&'a Operation]) -> Option<Conflict<'a>> {
     // Only an item that stays longer than all before it can be the last to leave.
     let mut slowest: Vec<&Item> = items.iter().collect();
-    slowest.dedup_by(|item, before| item.stays_until() <= before.stays_until());
-    let last_to_leave = |time| slowest[..slowest.partition_point(|item| item.enqueue.ends() < time)].last();
+    slowest.dedup_by(|item, before| item.earliest_dequeue() <= before.earliest_dequeue());
+    let last_to_leave =
+        |time| slowest[..slowest.partition_point(|item| item.enqueue.end_position() < time)].last();
     let overtakes = |item: &Item<'a>| {
-        let older = last_to_leave(item.enqueue.begins())?;
-        (item.dequeue?.ends() < older.stays_until()).then(|| {
+        let older = last_to_leave(item.enqueue.start_position())?;
+        (item.dequeue?.end_position() < older.earliest_dequeue()).then(|| {
             let reason = format!("{} overtook {}", item.enqueue.argument(), older.enqueue.argument());
             Conflict::new(reason, older.calls().chain(item.calls()))
         })
     };
     let is_never_empty = |call: &&'a Operation| {
-        let (mut time, mut calls) = (call.begins(), vec![*call]);
-        while time < call.ends() {
-            let item = last_to_leave(time).filter(|item| item.stays_until() > time)?;
+        let (mut time, mut calls) = (call.start_position(), vec![*call]);
+        while time < call.end_position() {
+            let item = last_to_leave(time).filter(|item| item.earliest_dequeue() > time)?;
             calls.extend(item.calls());
-            time = item.stays_until();
+            time = item.earliest_dequeue();
         }
         Some(Conflict::new("the queue was found empty while it held a value".into(), calls))
     };

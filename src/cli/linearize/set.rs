@@ -23,7 +23,7 @@ pub fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, Str
     for call in &object.operations {
         if call.action() != Action::Read {
             additions.push((call.argument().to_string(), call));
-        } else if call.ends() != NEVER {
+        } else if call.end_position() != NEVER {
             reads.push(Read { call, members: call.members()?.iter().map(ToString::to_string).collect() });
         }
     }
@@ -37,22 +37,23 @@ fn compare_with_additions<'a>(
     mut additions: Vec<(String, &'a Operation)>,
 ) -> Option<Conflict<'a>> {
     let first_addition: BTreeMap<_, _> = additions.iter().rev().cloned().collect();
-    additions.sort_by_key(|(_, call)| call.ends());
+    additions.sort_by_key(|(_, call)| call.end_position());
     reads.iter().find_map(|read| {
         // The read takes effect after this call begins.
         let mut latest = read.call;
         for member in &read.members {
-            let Some(call) = first_addition.get(member).filter(|call| call.begins() < read.call.ends())
+            let Some(call) =
+                first_addition.get(member).filter(|call| call.start_position() < read.call.end_position())
             else {
                 return Some(Conflict::new(
                     format!("{member} was read, but had not been added"),
                     [read.call],
                 ));
             };
-            latest = std::cmp::max_by_key(latest, *call, |call| call.begins());
+            latest = std::cmp::max_by_key(latest, *call, |call| call.start_position());
         }
         let (missing, call) = additions.iter().find(|(value, _)| !read.members.contains(value))?;
-        (call.ends() < latest.begins()).then(|| {
+        (call.end_position() < latest.start_position()).then(|| {
             Conflict::new(format!("a read lacks {missing}, which had been added"), [*call, latest, read.call])
         })
     })
@@ -67,11 +68,11 @@ fn compare_reads<'a>(reads: &[Read<'a>]) -> Option<Conflict<'a>> {
     reads.windows(2).find_map(|pair| shrunk(&pair[0], &pair[1])).or_else(|| {
         let mut latest = reads.first()?;
         for equal in reads.chunk_by(|one, other| one.members.len() == other.members.len()) {
-            let earlier = equal.iter().find(|read| read.call.ends() < latest.call.begins());
+            let earlier = equal.iter().find(|read| read.call.end_position() < latest.call.start_position());
             if let Some(conflict) = earlier.and_then(|read| shrunk(read, latest)) {
                 return Some(conflict);
             }
-            latest = equal.iter().chain([latest]).max_by_key(|read| read.call.begins())?;
+            latest = equal.iter().chain([latest]).max_by_key(|read| read.call.start_position())?;
         }
         None
     })

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::edn::{Edn, shown};
+use super::edn::{Edn, excerpt};
 use super::workload::unsupported_workload;
 use crate::check::recorded::cell::{Deed, Said, Value};
 
@@ -68,7 +68,7 @@ const ACTIONS: [(&str, Action); 14] = [
 pub struct Access {
     /// The register within a transaction; `None` outside of one.
     pub register: Value,
-    pub deed: Deed,
+    pub operation: Deed,
     pub answer: Said,
 }
 
@@ -95,7 +95,7 @@ impl Step {
             _ => {
                 return Err(format!(
                     "{} is none of :invoke, :ok, :fail and :info",
-                    shown(&format!(":{kind}"))
+                    excerpt(&format!(":{kind}"))
                 ));
             }
         };
@@ -108,7 +108,7 @@ impl Step {
             let known = ACTIONS.map(|(name, _)| name).join(", :");
             return Err(format!(
                 "unknown operation {}; expected one of :{known}",
-                shown(&format!(":{action}"))
+                excerpt(&format!(":{action}"))
             ));
         };
         // After a failure or a timeout the value may be an error of any shape.
@@ -130,7 +130,7 @@ impl Step {
     /// Returns what the step does to registers. A mutex is a register that is `nil` while it is free.
     pub fn accesses(&self) -> Result<Vec<Access>, String> {
         let (value, locked) = (value_of(&self.value), || Some("locked".into()));
-        let (deed, answer) = match (self.action, items(&self.value)) {
+        let (operation, answer) = match (self.action, items(&self.value)) {
             (Action::Read | Action::Get, _) => (Deed::Read, Said::Found(value)),
             (Action::Write | Action::Put, _) => (Deed::Write(value), Said::Done),
             (Action::Append, _) => (Deed::Append(value.ok_or("append takes a value")?), Said::Done),
@@ -150,7 +150,7 @@ impl Step {
                 });
             }
         };
-        Ok(vec![Access { register: None, deed, answer }])
+        Ok(vec![Access { register: None, operation, answer }])
     }
 }
 
@@ -162,13 +162,13 @@ fn transaction_part(part: &Edn) -> Option<Access> {
         Some(all) => Some(all.iter().fold(String::new(), |text, item| text + " " + &item.to_string()).into()),
         None => value_of(value),
     };
-    let (deed, answer) = match name.name() {
+    let (operation, answer) = match name.name() {
         "r" | "read" => (Deed::Read, Said::Found(held)),
         "w" | "write" => (Deed::Write(held), Said::Done),
         "append" => (Deed::Append(format!(" {value}").into()), Said::Done),
         _ => return None,
     };
-    Some(Access { register: value_of(register), deed, answer })
+    Some(Access { register: value_of(register), operation, answer })
 }
 
 fn items(value: &Edn) -> Option<&[Edn]> {

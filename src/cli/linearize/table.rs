@@ -7,12 +7,12 @@ use crate::check::recorded::Foresee;
 use crate::check::recorded::cell::{Cell, Deed, Said, Value};
 
 /// Registers per chunk. The search keeps many states, and they share the chunks that did not change.
-const CHUNK: usize = 16;
+const REGISTERS_PER_CHUNK: usize = 16;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Table;
 
-type Registers = Vec<Arc<[Value; CHUNK]>>;
+type Registers = Vec<Arc<[Value; REGISTERS_PER_CHUNK]>>;
 
 /// The operations of one call, each with the number of its register.
 pub type Transaction = Vec<(usize, Deed)>;
@@ -20,7 +20,7 @@ pub type Transaction = Vec<(usize, Deed)>;
 /// Returns at least `count` registers that hold `initial`.
 pub fn registers(count: usize, initial: &Value) -> Registers {
     let chunk = Arc::new(std::array::from_fn(|_| initial.clone()));
-    vec![chunk; count.div_ceil(CHUNK)]
+    vec![chunk; count.div_ceil(REGISTERS_PER_CHUNK)]
 }
 
 impl Model for Table {
@@ -29,18 +29,18 @@ impl Model for Table {
     type Answer = Vec<Said>;
 
     fn step(state: &mut Registers, call: &Transaction) -> Vec<Said> {
-        let apply = |(register, deed): &(usize, Deed)| {
-            let (chunk, index) = (&mut state[register / CHUNK], register % CHUNK);
-            match Cell::reads_only(deed) {
+        let apply = |(register, operation): &(usize, Deed)| {
+            let (chunk, index) = (&mut state[register / REGISTERS_PER_CHUNK], register % REGISTERS_PER_CHUNK);
+            match Cell::reads_only(operation) {
                 true => Said::Found(chunk[index].clone()),
-                false => Cell::step(&mut Arc::make_mut(chunk)[index], deed),
+                false => Cell::step(&mut Arc::make_mut(chunk)[index], operation),
             }
         };
         call.iter().map(apply).collect()
     }
 
     fn reads_only(call: &Transaction) -> bool {
-        call.iter().all(|(_, deed)| Cell::reads_only(deed))
+        call.iter().all(|(_, operation)| Cell::reads_only(operation))
     }
 
     fn by_itself(_: &Registers) -> impl Iterator<Item = Registers> {

@@ -3,7 +3,7 @@
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 
-use super::objects::{NEVER, Operation, objects};
+use super::objects::{NEVER, Operation, group_by_object};
 use super::steps::{Action, Step};
 use super::{Linearize, Verdict, Workload, judge_text, log};
 
@@ -24,17 +24,17 @@ fn apply(workload: Workload, values: &mut Vec<i128>, added: Option<i128>) -> Str
     }
 }
 
-fn has_order(workload: Workload, values: &[i128], calls: &[&Operation]) -> bool {
-    let deadline = calls.iter().map(|call| call.ends()).min().unwrap_or(NEVER);
+fn has_valid_order(workload: Workload, values: &[i128], calls: &[&Operation]) -> bool {
+    let deadline = calls.iter().map(|call| call.end_position()).min().unwrap_or(NEVER);
     deadline == NEVER
-        || (0..calls.len()).filter(|index| calls[*index].begins() < deadline).any(|index| {
+        || (0..calls.len()).filter(|index| calls[*index].start_position() < deadline).any(|index| {
             let (mut values, mut rest) = (values.to_vec(), calls.to_vec());
             let call = rest.remove(index);
             let added =
                 call.argument().integer().filter(|_| matches!(call.action(), Action::Add | Action::Enqueue));
             let answer = apply(workload, &mut values, added);
             call.answer().is_none_or(|given| given.to_string() == answer)
-                && has_order(workload, &values, &rest)
+                && has_valid_order(workload, &values, &rest)
         })
 }
 
@@ -68,8 +68,8 @@ fn compare_with_every_order(workload: Workload) {
     for _ in 0..10_000 {
         let text = random_history(workload, &mut random);
         let steps: Vec<Step> = log::read(&text).unwrap().into_iter().flatten().collect();
-        let objects = objects(&steps, workload).unwrap();
-        let exists = has_order(workload, &[], &objects[0].operations.iter().collect::<Vec<_>>());
+        let objects = group_by_object(&steps, workload).unwrap();
+        let exists = has_valid_order(workload, &[], &objects[0].operations.iter().collect::<Vec<_>>());
         let expected = if exists { Verdict::Linearizable } else { Verdict::NotLinearizable };
         assert_eq!(judge_text(&text, &arguments).unwrap().verdict, expected, "{text}");
         counts[usize::from(exists)] += 1;
@@ -78,16 +78,16 @@ fn compare_with_every_order(workload: Workload) {
 }
 
 #[test]
-fn counters() {
+fn counter_verdicts_match_brute_force() {
     compare_with_every_order(Workload::Counter);
 }
 
 #[test]
-fn sets() {
+fn set_verdicts_match_brute_force() {
     compare_with_every_order(Workload::Set);
 }
 
 #[test]
-fn queues() {
+fn queue_verdicts_match_brute_force() {
     compare_with_every_order(Workload::Queue);
 }

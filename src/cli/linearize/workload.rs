@@ -19,7 +19,8 @@ impl Workload {
     /// # Errors
     /// If a step belongs to another workload.
     pub fn prepare(steps: &mut [Step]) -> Result<Workload, String> {
-        let Some(action) = steps.iter().map(|step| step.action).find(|f| !Workload::Register.has(*f)) else {
+        let Some(action) = steps.iter().map(|step| step.action).find(|f| !Workload::Register.supports(*f))
+        else {
             steps.iter_mut().for_each(Step::split_key);
             // A key-value store holds only strings, but in a register "4" is not 4.
             if !steps.iter().any(|step| matches!(step.action, Action::Get | Action::Put | Action::Append)) {
@@ -37,14 +38,14 @@ impl Workload {
         let adds_integer = |step: &Step| {
             (step.kind, step.action) == (Kind::Invoke, Action::Add) && step.value.integer().is_some()
         };
-        let workload = if Workload::Queue.has(action) {
+        let workload = if Workload::Queue.supports(action) {
             Workload::Queue
         } else if steps.iter().any(adds_integer) && !steps.iter().any(reads_collection) {
             Workload::Counter
         } else {
             Workload::Set
         };
-        match steps.iter().find(|step| !workload.has(step.action)) {
+        match steps.iter().find(|step| !workload.supports(step.action)) {
             Some(step) => Err(format!(
                 "line {}: :{} and :{} belong to different workloads; expected one workload per file",
                 step.line,
@@ -55,7 +56,7 @@ impl Workload {
         }
     }
 
-    fn has(self, action: Action) -> bool {
+    fn supports(self, action: Action) -> bool {
         match action {
             Action::Read => self != Workload::Queue,
             Action::Add => matches!(self, Workload::Counter | Workload::Set),
@@ -73,7 +74,7 @@ impl Workload {
     }
 
     /// Returns a note for workloads whose own checkers ask for less than linearizability.
-    pub fn note(self) -> Option<&'static str> {
+    pub fn consistency_note(self) -> Option<&'static str> {
         match self {
             Workload::Register => None,
             Workload::Counter => Some(

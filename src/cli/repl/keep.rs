@@ -21,14 +21,16 @@ impl Prompt {
         let done = match word {
             PromptCommand::Exit => Ok(String::new()),
             PromptCommand::Status => {
-                self.begin();
+                self.ensure_started();
                 let watched = self.session.watched.as_ref();
                 Ok(watched.map_or_else(String::new, |watched| status::describe(&watched.cluster)))
             }
             PromptCommand::Save(name) => self.save(name),
             PromptCommand::Open("") => Err("a file or a link is expected: `open first.raft`".into()),
             PromptCommand::Open(name) => self.open(name),
-            PromptCommand::Link(page) => self.recorded().map(|(recording, end)| link(page, recording, end)),
+            PromptCommand::Link(page) => {
+                self.current_recording().map(|(recording, end)| link(page, recording, end))
+            }
         };
         match done {
             Ok(text) => self.output.line(text),
@@ -39,15 +41,15 @@ impl Prompt {
         }
     }
 
-    fn recorded(&mut self) -> Result<(Recording, Time), String> {
-        self.begin();
-        Recording::of_session(&self.session, &self.acts)
+    fn current_recording(&mut self) -> Result<(Recording, Time), String> {
+        self.ensure_started();
+        Recording::of_session(&self.session, &self.statements)
     }
 
     fn save(&mut self, name: &str) -> Result<String, String> {
         let (path, shown) = path_to_save(name)?;
-        let (recording, end) = self.recorded()?;
-        let text = recording.to_file(&file::origin(&recording, end), end);
+        let (recording, end) = self.current_recording()?;
+        let text = recording.to_file(&file::compute_origin(&recording, end), end);
         fs::write(&path, text).map_err(|error| format!("{shown} cannot be written: {error}"))?;
         Ok(format!("{shown} holds the run up to {}.", moment(end)))
     }
@@ -56,7 +58,7 @@ impl Prompt {
     fn open(&mut self, name: &str) -> Result<String, String> {
         let shown = escaped(name);
         let text =
-            file::script(Path::new(name), MAX_SCRIPT_BYTES).map_err(|why| format!("{shown}: {why}"))?;
+            file::read_script(Path::new(name), MAX_SCRIPT_BYTES).map_err(|why| format!("{shown}: {why}"))?;
         let script = Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
         let (recording, end) = match Recording::from_script(&text) {
             Ok(recorded) => recorded,
@@ -64,30 +66,30 @@ impl Prompt {
         };
         self.reset(recording.setup.servers);
         self.session.setup = recording.setup.clone();
-        self.begin();
+        self.ensure_started();
         for act in recording.acts.iter() {
             let line = Some(Box::new(Line::Act(act.statement.clone())));
-            self.play(&Line::At { time: act.at, nth: Some(act.nth), line });
+            self.replay_line(&Line::At { time: act.at, nth: Some(act.nth), line });
         }
-        self.play(&Line::At { time: end, nth: None, line: None });
+        self.replay_line(&Line::At { time: end, nth: None, line: None });
         let watched = self.session.watched.as_ref();
         Ok(watched.map_or_else(String::new, |watched| status::describe(&watched.cluster)))
     }
 
     /// Replays a recorded line silently.
-    fn play(&mut self, line: &Line) {
-        self.session.record(line, &mut self.acts, &mut |_, _| {});
+    fn replay_line(&mut self, line: &Line) {
+        self.session.record(line, &mut self.statements, &mut |_, _| {});
     }
 }
 
 /// Returns whether a file may be replaced: it is empty, or holds a recording.
 fn is_recording(path: &Path) -> bool {
-    file::text(path, MAX_SCRIPT_BYTES)
+    file::read_text(path, MAX_SCRIPT_BYTES)
         .is_ok_and(|text| text.trim().is_empty() || Origin::of_script(&text).is_some())
 }
 
 pub(super) fn link(page: &str, recording: Recording, end: Time) -> String {
-    let origin = file::origin(&recording, end);
+    let origin = file::compute_origin(&recording, end);
     let link =
         Link { recording, end, now: Moment::end_of(end), options: Options::default(), view: View::default() };
     format!("{page}{}", link.encode_with(&origin))

@@ -10,21 +10,21 @@ const MAX_ENTRIES: usize = 4;
 
 /// Describes the cluster in a sentence, and each server in a line with its latest entries.
 pub fn describe(cluster: &Cluster) -> String {
-    let servers = cluster.machines.keys().map(|id| format!("  {}", server(cluster, *id)));
+    let servers = cluster.machines.keys().map(|id| format!("  {}", describe_server(cluster, *id)));
     let state = format!("It is {} now. {}", words::moment(cluster.now), words::summary(cluster));
     [state].into_iter().chain(servers).collect::<Vec<_>>().join("\n")
 }
 
-fn server(cluster: &Cluster, id: ServerId) -> String {
+fn describe_server(cluster: &Cluster, id: ServerId) -> String {
     let machine = &cluster.machines[&id];
     let log = machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log);
-    let entries = entries(log);
+    let entries = format_latest_entries(log);
     let separator = if entries.is_empty() { "" } else { ": " };
     format!("{}{separator}{entries}", words::server(cluster, id))
 }
 
 /// `… 3 a no-op, 4 SET x 1`
-fn entries(log: &Log) -> String {
+fn format_latest_entries(log: &Log) -> String {
     let all: Vec<String> =
         log.iter().map(|(index, entry)| format!("{index} {}", words::payload(&entry.payload))).collect();
     let left_out = all.len().saturating_sub(MAX_ENTRIES);

@@ -21,7 +21,7 @@ impl Bar {
     }
 
     /// Shows the search's progress.
-    pub fn show(&self, search: &Search) {
+    pub fn update(&self, search: &Search) {
         let Some(bar) = &self.0 else { return };
         bar.set_position(search.runs());
         if let Some(events) = search.events() {
@@ -29,7 +29,7 @@ impl Bar {
         }
     }
 
-    pub fn end(&self) {
+    pub fn finish(&self) {
         self.0.iter().for_each(ProgressBar::finish_and_clear);
     }
 }

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use rayon::prelude::*;
 
-use super::{Arguments, seconds};
+use super::{Arguments, format_seconds};
 use crate::cli::output::Output;
 use crate::search::every::scope::Scope;
 use crate::search::every::{Counterexample, Exploration, Job, Outcome};
@@ -24,15 +24,15 @@ pub fn search(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
         return table::print(arguments, stop);
     }
     match arguments.scope(arguments.broken).and_then(|scope| explore(scope, stop)) {
-        Ok(Explored { found: Some(found), effort }) => {
+        Ok(ExplorationResult { found: Some(found), stats }) => {
             let mut output = Output::new();
             output.line(found.script.trim_end());
             output.flush();
-            eprintln!("found after {} steps: {effort}", found.steps);
+            eprintln!("found after {} steps: {stats}", found.steps);
             ExitCode::SUCCESS
         }
-        Ok(Explored { found: None, effort }) => {
-            eprintln!("no run breaks an invariant: {effort}");
+        Ok(ExplorationResult { found: None, stats }) => {
+            eprintln!("no run breaks an invariant: {stats}");
             ExitCode::from(1)
         }
         Err(why) => {
@@ -43,20 +43,20 @@ pub fn search(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
 }
 
 /// The result of an exploration.
-struct Explored {
+struct ExplorationResult {
     found: Option<Counterexample>,
-    effort: Effort,
+    stats: ExplorationStats,
 }
 
 /// Its size and duration.
-struct Effort {
+struct ExplorationStats {
     states: usize,
-    took: Duration,
+    elapsed: Duration,
     /// Whether it was interrupted.
     stopped: bool,
 }
 
-fn explore(scope: Scope, stop: &AtomicBool) -> Result<Explored, String> {
+fn explore(scope: Scope, stop: &AtomicBool) -> Result<ExplorationResult, String> {
     let began = Instant::now();
     let bar = Bar::new();
     let mut exploration = Exploration::new(scope)?;
@@ -67,17 +67,18 @@ fn explore(scope: Scope, stop: &AtomicBool) -> Result<Explored, String> {
         let stopped = outcomes.is_none();
         outcomes.into_iter().for_each(|outcomes| exploration.learn(outcomes));
         if stopped || jobs.is_empty() {
-            bar.end();
-            let effort = Effort { states: exploration.progress().states, took: began.elapsed(), stopped };
-            return Ok(Explored { found: exploration.counterexample(), effort });
+            bar.finish();
+            let stats =
+                ExplorationStats { states: exploration.progress().states, elapsed: began.elapsed(), stopped };
+            return Ok(ExplorationResult { found: exploration.counterexample(), stats });
         }
-        bar.show(exploration.progress());
+        bar.update(exploration.progress());
     }
 }
 
-impl std::fmt::Display for Effort {
+impl std::fmt::Display for ExplorationStats {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let stopped = if self.stopped { ", stopped before the end" } else { "" };
-        write!(f, "{} states, {}{stopped}", self.states, seconds(self.took))
+        write!(f, "{} states, {}{stopped}", self.states, format_seconds(self.elapsed))
     }
 }

@@ -19,7 +19,7 @@ impl Bar {
     }
 
     /// Shows how far the exploration is.
-    pub fn show(&self, progress: Progress) {
+    pub fn update(&self, progress: Progress) {
         let Some(bar) = &self.0 else { return };
         bar.set_length(progress.total as u64);
         bar.set_position(progress.done as u64);
@@ -27,7 +27,7 @@ impl Bar {
     }
 
     /// Removes the bar.
-    pub fn end(&self) {
+    pub fn finish(&self) {
         self.0.iter().for_each(ProgressBar::finish_and_clear);
     }
 }

@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use super::super::Arguments;
 use crate::raft::rules::Rule;
 use crate::script::{Line, parse_line};
-use crate::search::every::scope::{Kind, Late, Order, Scope, beginning};
+use crate::search::every::scope::{Kind, Late, Order, Scope, setup_script};
 use crate::sim::statement::Statement;
 
 /// The scope of `--every`.
@@ -43,7 +43,7 @@ pub struct ScopeArguments {
     snapshots: Option<u8>,
     /// The kind of message of which one copy may arrive late, `any` or `none` [default: AppendEntries; `none` if
     /// --order is given].
-    #[arg(long, value_name = "KIND", requires = "every", value_parser = late)]
+    #[arg(long, value_name = "KIND", requires = "every", value_parser = parse_late_choice)]
     late: Option<LateChoice>,
     /// The order in which messages arrive [default: settled].
     #[arg(long, value_enum, requires = "every")]
@@ -52,7 +52,7 @@ pub struct ScopeArguments {
     #[arg(long, value_name = "N", requires = "order")]
     steps: Option<usize>,
     /// A statement that may be carried out once, at any moment: --once "set sessions=off".
-    #[arg(long, value_name = "STATEMENT", requires = "every", value_parser = statement)]
+    #[arg(long, value_name = "STATEMENT", requires = "every", value_parser = parse_statement)]
     once: Option<Statement>,
     /// Settings that every run begins with, as after `set`: --settings "membership=joint".
     #[arg(long, value_name = "SETTINGS", requires = "every", conflicts_with = "start")]
@@ -86,11 +86,11 @@ impl Arguments {
             (None, Some(Rule::JointMajorities)) => "membership=joint",
             (None, _) => "",
         };
-        let beginning = match &options.start {
+        let setup_script = match &options.start {
             Some(path) => {
                 std::fs::read_to_string(path).map_err(|why| format!("{}: {why}", path.display()))?
             }
-            None => beginning(self.servers.unwrap_or(3), settings, broken),
+            None => setup_script(self.servers.unwrap_or(3), settings, broken),
         };
         let order = options.order.map_or(Order::Settled, Order::from);
         let late = match (options.late, order) {
@@ -102,7 +102,7 @@ impl Arguments {
             return Err("with this --order any message may be late: leave out --late".into());
         }
         Ok(Scope {
-            beginning,
+            setup_script,
             actions: actions.map_err(|_| "with --every there are at most 255 actions")?,
             limits: options.limits(&default),
             terms: options.terms.unwrap_or(default.terms),
@@ -142,7 +142,7 @@ impl From<OrderChoice> for Order {
     }
 }
 
-fn late(text: &str) -> Result<LateChoice, String> {
+fn parse_late_choice(text: &str) -> Result<LateChoice, String> {
     let known =
         || "expected a kind of message between servers, such as AppendEntries, or `any` or `none`".to_owned();
     if text == "none" {
@@ -152,7 +152,7 @@ fn late(text: &str) -> Result<LateChoice, String> {
     }
 }
 
-fn statement(text: &str) -> Result<Statement, String> {
+fn parse_statement(text: &str) -> Result<Statement, String> {
     match parse_line(text) {
         Ok(Some(Line::Act(statement))) => Ok(statement),
         Ok(_) => Err("expected a statement, such as `set sessions=off`".into()),

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::super::{Arguments, seconds, target};
+use super::super::{Arguments, format_seconds, protected_invariant};
 use super::explore;
 use crate::cli::output::Output;
 use crate::raft::rules::{RULES, RuleInfo};
@@ -11,9 +11,9 @@ use crate::raft::rules::{RULES, RuleInfo};
 /// Switches off every rule that guards an invariant, and prints a line about each.
 pub fn print(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
     let mut output = Output::new();
-    output.line(columns(["rule", "steps", "states", "time", "breaks"]));
+    output.line(format_row(["rule", "steps", "states", "time", "breaks"]));
     let (mut found, mut all) = (0, 0);
-    for info in RULES.iter().filter(|info| target(info).is_some()) {
+    for info in RULES.iter().filter(|info| protected_invariant(info).is_some()) {
         let row = match row(arguments, info, stop) {
             Ok(row) => row,
             Err(why) => {
@@ -27,7 +27,7 @@ pub fn print(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
         }
         all += 1;
         found += usize::from(row[1] != "-");
-        output.line(columns(row.each_ref().map(String::as_str)));
+        output.line(format_row(row.each_ref().map(String::as_str)));
         output.flush();
     }
     output.line(format!("{found} of {all} rules that guard an invariant"));
@@ -39,10 +39,10 @@ fn row(arguments: &Arguments, info: &RuleInfo, stop: &AtomicBool) -> Result<[Str
     let steps = explored.found.as_ref().map_or("-".into(), |found| found.steps.to_string());
     let broken = explored.found.iter().flat_map(|found| &found.broken);
     let broken: Vec<&str> = broken.map(|invariant| invariant.id()).collect();
-    let (states, took) = (explored.effort.states.to_string(), seconds(explored.effort.took));
+    let (states, took) = (explored.stats.states.to_string(), format_seconds(explored.stats.elapsed));
     Ok([info.id.into(), steps, states, took, broken.join(", ")])
 }
 
-fn columns([rule, steps, states, time, breaks]: [&str; 5]) -> String {
+fn format_row([rule, steps, states, time, breaks]: [&str; 5]) -> String {
     format!("{rule:<30} {steps:>5} {states:>8} {time:>7}  {breaks}").trim_end().to_owned()
 }
