@@ -7,7 +7,7 @@
 use serde_json::{Value, json};
 
 use crate::check::Violation;
-use crate::export::events::marked;
+use crate::export::events::with_disabled_rules;
 use crate::script::Error;
 use crate::script::file::Source;
 use crate::script::run::{Failure, Unexpected};
@@ -23,14 +23,14 @@ pub fn statement(file: &str, source: &Source) -> Value {
 pub fn failure(file: &str, failure: &Failure) -> Value {
     let Error { line, column, length, message, .. } = &failure.error;
     let inner = json!({ "file": file, "line": line, "column": column, "length": length, "found": message, "source": failure.source, "case": failure.case });
-    json!({ "failure": marked(inner, failure.rules) })
+    json!({ "failure": with_disabled_rules(inner, failure.rules) })
 }
 
 /// Encodes a violation that the script did not expect.
 pub fn violation(file: &str, unexpected: &Unexpected) -> Value {
     let Violation { invariant, event, at, text, .. } = &unexpected.violation;
     let inner = json!({ "file": file, "case": unexpected.case, "invariant": invariant.id(), "event": event.0, "at": at.0, "text": text });
-    json!({ "violation": marked(inner, unexpected.rules) })
+    json!({ "violation": with_disabled_rules(inner, unexpected.rules) })
 }
 
 /// Encodes a parse error.

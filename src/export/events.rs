@@ -17,24 +17,24 @@ pub fn event(event: &Event, rules: Rules) -> Value {
         "at": event.at.0,
         // An event that was scheduled at the start has no cause.
         "cause": event.cause.filter(|cause| cause.0 > 0).map(|cause| cause.0),
-        "trigger": trigger(&event.trigger),
-        "news": event.news.iter().map(news).collect::<Vec<_>>(),
+        "trigger": trigger_to_json(&event.trigger),
+        "news": event.news.iter().map(detail_to_json).collect::<Vec<_>>(),
     });
-    marked(value, rules)
+    with_disabled_rules(value, rules)
 }
 
 /// Adds `"modified"` if any rules are off.
-pub fn marked(mut value: Value, rules: Rules) -> Value {
+pub fn with_disabled_rules(mut value: Value, rules: Rules) -> Value {
     if rules != Rules::default() {
         value["modified"] = rules.broken().map(Rule::id).collect();
     }
     value
 }
 
-fn trigger(trigger: &Trigger) -> Value {
+fn trigger_to_json(trigger: &Trigger) -> Value {
     match trigger {
         Trigger::Act(statement) => json!({ "kind": "act", "statement": statement.to_string() }),
-        Trigger::Arrival(packet) => json!({ "kind": "arrival", "message": message(packet) }),
+        Trigger::Arrival(packet) => json!({ "kind": "arrival", "message": message_to_json(packet) }),
         Trigger::Written(server) => json!({ "kind": "written", "server": server.to_string() }),
         Trigger::Timer(server) => json!({ "kind": "timer", "server": server.to_string() }),
         Trigger::Load(client) => json!({ "kind": "load", "client": client.to_string() }),
@@ -42,14 +42,14 @@ fn trigger(trigger: &Trigger) -> Value {
     }
 }
 
-fn news(news: &EventDetail) -> Value {
-    let mut object = kind(news);
+fn detail_to_json(news: &EventDetail) -> Value {
+    let mut object = detail_fields(news);
     object.insert("text".into(), sentence(news).text.into());
     Value::Object(object)
 }
 
 /// Returns the JSON fields that give the kind and subject of a piece of news.
-fn kind(news: &EventDetail) -> Map<String, Value> {
+fn detail_fields(news: &EventDetail) -> Map<String, Value> {
     let value = match news {
         EventDetail::Server(server, note) => {
             let rules: Vec<&str> = note.rules().map(|rule| rule.id()).collect();
@@ -57,7 +57,7 @@ fn kind(news: &EventDetail) -> Map<String, Value> {
             let name = name.split([' ', '(', '{']).next().unwrap_or_default();
             json!({ "kind": "note", "server": server.to_string(), "note": name, "rules": rules })
         }
-        EventDetail::Sent(packet) => json!({ "kind": "sent", "message": message(packet) }),
+        EventDetail::Sent(packet) => json!({ "kind": "sent", "message": message_to_json(packet) }),
         EventDetail::Lost(packet, loss) => {
             json!({ "kind": "lost", "message": packet.id.to_string(), "why": loss_reason(*loss) })
         }
@@ -123,7 +123,7 @@ fn loss_reason(loss: Loss) -> &'static str {
     }
 }
 
-fn message(packet: &Packet) -> Value {
+fn message_to_json(packet: &Packet) -> Value {
     let mut object = json!({
         "id": packet.id.to_string(),
         "from": packet.from.to_string(),
@@ -139,7 +139,7 @@ fn message(packet: &Packet) -> Value {
             names
                 .iter()
                 .zip(message.fields())
-                .map(|((name, _), value)| ((*name).to_string(), field(&value)))
+                .map(|((name, _), value)| ((*name).to_string(), field_to_json(&value)))
                 .collect()
         }
         Body::Request(request) => {
@@ -159,7 +159,7 @@ fn message(packet: &Packet) -> Value {
     object
 }
 
-fn field(value: &Field) -> Value {
+fn field_to_json(value: &Field) -> Value {
     match value {
         Field::Number(number) => (*number).into(),
         Field::Bool(truth) => (*truth).into(),
@@ -167,3 +167,7 @@ fn field(value: &Field) -> Value {
         Field::Terms(terms) => terms.iter().map(|term| term.0).collect(),
     }
 }
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+pub use with_disabled_rules as marked;

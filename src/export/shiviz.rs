@@ -43,8 +43,8 @@ impl Clocks {
                 *ours = count.max(*ours);
             });
         }
-        let hosts = hosts(event);
-        let lines = hosts.iter().map(|host| self.line(*host, event)).collect();
+        let hosts = involved_hosts(event);
+        let lines = hosts.iter().map(|host| self.format_line(*host, event)).collect();
         for packet in event.sent() {
             let carried = match packet.copy_of {
                 Some(original) => self.messages.get(&original).cloned(),
@@ -55,7 +55,7 @@ impl Clocks {
         lines
     }
 
-    fn line(&mut self, host: Party, event: &Event) -> String {
+    fn format_line(&mut self, host: Party, event: &Event) -> String {
         let clock = self.hosts.entry(host).or_default();
         *clock.entry(host).or_default() += 1;
         let clock: Value =
@@ -66,7 +66,7 @@ impl Clocks {
 }
 
 /// Returns the hosts involved in an event.
-fn hosts(event: &Event) -> Vec<Party> {
+fn involved_hosts(event: &Event) -> Vec<Party> {
     match &event.trigger {
         Trigger::Arrival(packet) => vec![packet.to],
         Trigger::Written(server) | Trigger::Timer(server) => vec![(*server).into()],
@@ -82,7 +82,7 @@ fn hosts(event: &Event) -> Vec<Party> {
                 _ => Vec::new(),
             };
             let mut hosts: Vec<Party> = named.into_iter().map(Party::from).collect();
-            hosts.extend(event.news.iter().filter_map(host));
+            hosts.extend(event.news.iter().filter_map(host_of_detail));
             hosts.sort_unstable();
             hosts.dedup();
             hosts
@@ -91,7 +91,7 @@ fn hosts(event: &Event) -> Vec<Party> {
 }
 
 /// Returns the host that a piece of news is about, if any.
-fn host(news: &EventDetail) -> Option<Party> {
+fn host_of_detail(news: &EventDetail) -> Option<Party> {
     let server = |server: &ServerId| Some(Party::Server(*server));
     let client = |client: &ClientId| Some(Party::Client(*client));
     match news {

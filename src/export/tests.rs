@@ -8,7 +8,7 @@ use crate::script::{Line, parse_line};
 use crate::sim::statement::Setup;
 
 /// A run in which a client writes, a leader crashes and a server joins.
-fn recorded() -> (Recording, Time) {
+fn sample_recording() -> (Recording, Time) {
     let mut player = Player::new(Setup { servers: 3, ..Setup::default() }).unwrap();
     let acts = [
         "SET x \"a b\"",
@@ -29,14 +29,14 @@ fn recorded() -> (Recording, Time) {
     (player.recording().clone(), Time(9_000_000))
 }
 
-fn exported(form: Form) -> String {
-    let (recording, end) = recorded();
+fn export_sample(form: Form) -> String {
+    let (recording, end) = sample_recording();
     export(&recording, end, form).unwrap()
 }
 
 #[test]
 fn every_event_is_a_line_of_json() {
-    let text = exported(Form::JsonLines);
+    let text = export_sample(Form::JsonLines);
     let events: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert!(events.len() > 500);
     for (event, number) in events.iter().zip(1..) {
@@ -49,7 +49,7 @@ fn every_event_is_a_line_of_json() {
 type Clock = BTreeMap<String, u64>;
 
 /// Parses the log as ShiViz does, with the regular expression in its first line.
-fn shown(text: &str) -> Vec<(String, Clock, String)> {
+fn parse_shiviz_log(text: &str) -> Vec<(String, Clock, String)> {
     let (parser, rest) = text.split_once('\n').unwrap();
     let log = rest.strip_prefix('\n').expect("no second line: one execution");
     let parser = Regex::new(parser).unwrap();
@@ -68,7 +68,7 @@ fn shown(text: &str) -> Vec<(String, Clock, String)> {
 
 #[test]
 fn the_shiviz_log_parses_and_has_valid_vector_clocks() {
-    let events = shown(&exported(Form::ShiViz));
+    let events = parse_shiviz_log(&export_sample(Form::ShiViz));
     assert!(events.len() > 500);
     let mut known: BTreeMap<String, Clock> = BTreeMap::new();
     let (mut hosts, mut influenced) = (BTreeSet::new(), 0);
@@ -111,7 +111,7 @@ fn the_trace_has_the_records_of_etcds_specification() {
         "SendRequestVoteResponse",
         "ReceiveRequestVoteResponse",
     ];
-    let text = exported(Form::Tla);
+    let text = export_sample(Form::Tla);
     let mut seen = BTreeSet::new();
     for line in text.lines() {
         let record: Value = serde_json::from_str(line).unwrap();
@@ -153,7 +153,7 @@ fn the_trace_has_the_records_of_etcds_specification() {
 /// etcd's `tla/validate.sh` sorts the lines by what follows the second colon.
 #[test]
 fn the_trace_stays_in_order_when_etcds_script_sorts_it() {
-    let text = exported(Form::Tla);
+    let text = export_sample(Form::Tla);
     let after_second_colon = |line: &str| line.splitn(3, ':').nth(2).unwrap().to_owned();
     let keys: Vec<String> = text.lines().map(after_second_colon).collect();
     assert!(keys.len() > 500 && keys.is_sorted_by(|one, next| one < next));
@@ -180,8 +180,8 @@ fn a_joint_change_writes_no_empty_record() {
 
 /// The start matches etcd's `tla/example.ndjson` for each of three servers.
 #[test]
-fn the_trace_begins_as_a_cluster_of_etcd_does() {
-    let text = exported(Form::Tla);
+fn the_trace_starts_with_etcds_bootstrap_records() {
+    let text = export_sample(Form::Tla);
     let events: Vec<Value> =
         text.lines().map(|line| serde_json::from_str::<Value>(line).unwrap()["event"].take()).collect();
     let of = |server: &str, count: usize| {
@@ -204,24 +204,24 @@ fn the_trace_begins_as_a_cluster_of_etcd_does() {
 /// itself.
 #[test]
 fn messages_are_sent_before_they_are_received() {
-    let text = exported(Form::Tla);
-    let (mut said, mut gone): (Vec<Value>, Vec<Value>) = (Vec::new(), Vec::new());
+    let text = export_sample(Form::Tla);
+    let (mut queued, mut in_flight): (Vec<Value>, Vec<Value>) = (Vec::new(), Vec::new());
     let mut own = BTreeSet::new();
     for line in text.lines() {
         let event = serde_json::from_str::<Value>(line).unwrap()["event"].take();
         let (name, server, message) = (event["name"].as_str().unwrap(), &event["nid"], &event["msg"]);
         if name.starts_with("Send") {
-            said.push(message.clone());
+            queued.push(message.clone());
         } else if name == "Ready" {
-            gone.extend(said.extract_if(.., |message| message["from"] == *server));
+            in_flight.extend(queued.extract_if(.., |message| message["from"] == *server));
         } else if name.starts_with("Receive") {
-            let place = gone.iter().position(|sent| sent == message);
-            gone.swap_remove(place.unwrap_or_else(|| panic!("{line}")));
+            let position = in_flight.iter().position(|sent| sent == message);
+            in_flight.swap_remove(position.unwrap_or_else(|| panic!("{line}")));
             if message["from"] == message["to"] {
                 own.insert((server.to_string(), name.to_owned()));
             }
         } else if name == "InitState" {
-            said.retain(|message| message["from"] != *server);
+            queued.retain(|message| message["from"] != *server);
         } else if name == "BecomeLeader" {
             assert!(own.contains(&(server.to_string(), "ReceiveRequestVoteResponse".to_owned())), "{line}");
         } else if name == "Commit" {
@@ -232,8 +232,8 @@ fn messages_are_sent_before_they_are_received() {
 
 /// etcd persists the commit index.
 #[test]
-fn the_trace_lets_no_server_forget_its_commit_index() {
-    let text = exported(Form::Tla);
+fn the_traced_commit_index_survives_a_crash() {
+    let text = export_sample(Form::Tla);
     let mut commits: BTreeMap<String, u64> = BTreeMap::new();
     for line in text.lines() {
         let event = &serde_json::from_str::<Value>(line).unwrap()["event"];
@@ -245,7 +245,7 @@ fn the_trace_lets_no_server_forget_its_commit_index() {
 
 /// Returns the last log line of a run in which S1 asks S2 for a vote, `fault` is applied, and `arrives` delivers the
 /// request.
-fn asked(fault: &str, arrives: &str) -> String {
+fn last_line_of_vote_request(fault: &str, arrives: &str) -> String {
     let mut player = Player::new(Setup { servers: 2, ..Setup::default() }).unwrap();
     for line in ["set timers=off fsync=0ms", "timeout S1", fault, arrives] {
         let Ok(Some(Line::Act(act))) = parse_line(line) else { panic!("{line}") };
@@ -258,9 +258,9 @@ fn asked(fault: &str, arrives: &str) -> String {
 #[test]
 fn only_a_received_message_advances_the_vector_clock() {
     for arrives in ["settle", "deliver RequestVote"] {
-        let last = asked("kill S2", arrives);
+        let last = last_line_of_vote_request("kill S2", arrives);
         assert!(last.starts_with("S2 ") && !last.contains("\"S1\""), "{last}");
-        let last = asked("cut S2 -> S1", arrives);
+        let last = last_line_of_vote_request("cut S2 -> S1", arrives);
         assert!(last.starts_with("S2 ") && last.contains("\"S1\""), "its answer alone is lost: {last}");
     }
 }

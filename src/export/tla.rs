@@ -22,7 +22,9 @@ use std::collections::{BTreeMap, VecDeque};
 
 use serde_json::{Value, json};
 
-use self::records::{Fields, bootstrap, changes, conf, ids, is_joint_for_one_voter, tagged};
+use self::records::{
+    Fields, bootstrap_records, ids, is_joint_for_one_voter, membership_changes, voter_sets, wrap_in_record,
+};
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note};
@@ -61,9 +63,9 @@ struct TracedServer {
     /// The last index that it acknowledges.
     matched: u64,
     /// Replies to itself, each with the term and index that must be on disk before it is received.
-    own: VecDeque<(Term, Index, TracedMessage)>,
+    replies_to_self: VecDeque<(Term, Index, TracedMessage)>,
     /// Messages that wait for its disk.
-    waiting: Vec<(ServerId, Message, TracedMessage)>,
+    waiting_for_disk: Vec<(ServerId, Message, TracedMessage)>,
 }
 
 /// A message's record name without `Send` or `Receive`, and its fields.
@@ -83,7 +85,7 @@ impl Tracer {
         for host in hosts() {
             if fresh {
                 tracer.servers.insert(host.server.id, tracer.current_state(&host.server));
-                tracer.traces.extend(bootstrap(&host.server));
+                tracer.traces.extend(bootstrap_records(&host.server));
             } else {
                 tracer.trace_start(&host.server);
             }
@@ -100,7 +102,7 @@ impl Tracer {
             match news {
                 EventDetail::Server(id, note) => self.trace_note(*id, note, arrived.as_ref(), now),
                 EventDetail::Started { server } => {
-                    if let Some(server) = in_cluster(now, *server) {
+                    if let Some(server) = running_server(now, *server) {
                         self.trace_start(server);
                     }
                 }
@@ -111,7 +113,7 @@ impl Tracer {
                     let prop = json!({ "cc": { "newconf": ids(&configuration.voters) } });
                     self.push_record(*server, "ApplyConfChange", None, Some(prop));
                     if let Some(traced) = self.servers.get_mut(server) {
-                        traced.conf = conf(configuration);
+                        traced.conf = voter_sets(configuration);
                     }
                 }
                 _ => {}
@@ -131,7 +133,7 @@ impl Tracer {
         };
         let (name, message) = self.in_flight.remove(&packet.id)?;
         let Party::Server(to) = packet.to else { return None };
-        in_cluster(now, to)?;
+        running_server(now, to)?;
         if event.news.iter().any(|news| matches!(news, EventDetail::Queued(_))) {
             return None;
         }
@@ -142,7 +144,9 @@ impl Tracer {
     fn trace_note(&mut self, id: ServerId, note: &Note, arrived: Option<&Value>, now: &Cluster) {
         if let Note::Elected { .. } | Note::Committed { by: CommittedBy::Majority, .. } = note {
             // With `fsync=0ms` no event marks the end of the write.
-            if self.servers.get(&id).is_some_and(|traced| !traced.own.is_empty()) && is_idle(now, id) {
+            if self.servers.get(&id).is_some_and(|traced| !traced.replies_to_self.is_empty())
+                && is_idle(now, id)
+            {
                 self.trace_ready(id, now);
             }
         }
@@ -197,9 +201,9 @@ impl Tracer {
 
     /// Traces a leader's append and its acknowledgement to itself.
     fn trace_append(&mut self, id: ServerId, index: Index, now: &Cluster) {
-        let Some(server) = in_cluster(now, id) else { return };
+        let Some(server) = running_server(now, id) else { return };
         let change = match server.log.get(index).map(|entry| &entry.payload) {
-            Some(Payload::Configuration(configuration)) => changes(configuration, server, index),
+            Some(Payload::Configuration(configuration)) => membership_changes(configuration, server, index),
             Some(Payload::Noop | Payload::Command(_)) | None => None,
         };
         // The entry that ends a joint configuration adds and removes no server. It is traced as an ordinary entry, so
@@ -220,7 +224,7 @@ impl Tracer {
         };
         self.push_record(id, &format!("Send{name}"), Some(message.clone()), None);
         if let Some(traced) = self.servers.get_mut(&id) {
-            traced.own.push_back((term, index, (name, message)));
+            traced.replies_to_self.push_back((term, index, (name, message)));
         }
     }
 }
@@ -247,10 +251,10 @@ impl Tracer {
             log: server.log.last_index().0 + indexes,
             commit,
             commit_on_disk: commit,
-            conf: conf(server.configuration()),
+            conf: voter_sets(server.configuration()),
             matched: 0,
-            own: VecDeque::new(),
-            waiting: Vec::new(),
+            replies_to_self: VecDeque::new(),
+            waiting_for_disk: Vec::new(),
         }
     }
 
@@ -269,12 +273,12 @@ impl Tracer {
             _ => None,
         });
         let Some(traced) = self.servers.get_mut(&id) else { return };
-        let mut waited = std::mem::take(&mut traced.waiting);
+        let mut waited = std::mem::take(&mut traced.waiting_for_disk);
         let mut ready = false;
         for (to, message, packet) in left.chain(held_back) {
             let known = waited.iter().position(|(other, known, _)| *other == to && known == message);
             let text = match known {
-                Some(place) => waited.remove(place).2,
+                Some(position) => waited.remove(position).2,
                 None => {
                     let Some((name, fields)) = self.convert_message(id, to, message) else { continue };
                     self.push_record(id, &format!("Send{name}"), Some(fields.clone()), None);
@@ -285,7 +289,7 @@ impl Tracer {
             if let Some(packet) = packet {
                 self.in_flight.insert(packet, text);
             } else if let Some(traced) = self.servers.get_mut(&id) {
-                traced.waiting.push((to, message.clone(), text));
+                traced.waiting_for_disk.push((to, message.clone(), text));
             }
         }
         if ready {
@@ -310,7 +314,7 @@ impl Tracer {
             disk.current_term >= *term && disk.log.last_index() >= *index
         };
         while let Some(traced) = self.servers.get_mut(&id)
-            && let Some((.., (name, message))) = traced.own.pop_front_if(has)
+            && let Some((.., (name, message))) = traced.replies_to_self.pop_front_if(has)
         {
             self.push_record(id, &format!("Receive{name}"), Some(message), None);
         }
@@ -374,11 +378,11 @@ impl Tracer {
         });
         message.into_iter().for_each(|message| event["msg"] = message);
         prop.into_iter().for_each(|prop| event["prop"] = prop);
-        self.traces.push(tagged(event));
+        self.traces.push(wrap_in_record(event));
     }
 }
 
-fn in_cluster(cluster: &Cluster, id: ServerId) -> Option<&Server> {
+fn running_server(cluster: &Cluster, id: ServerId) -> Option<&Server> {
     cluster.machines.get(&id)?.host.as_ref().map(|host| &host.server)
 }
 

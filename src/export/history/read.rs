@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::values::{Object, in_store, string};
+use super::values::{Object, as_string, to_store_value};
 use super::values::{
-    array, bytes, field, number, number_of, object, operation, outcome, pair_of, reads, stored_key,
+    as_array, as_number, as_object, as_pair, field, number_field, parse_bytes, parse_operation,
+    parse_outcome, parse_read_mode, parse_stored_key,
 };
 use super::{MARK, RunHistory, VERSION};
 use crate::check::changes::Change;
@@ -39,32 +40,34 @@ pub fn read_within(text: &str, steps: usize) -> Result<Vec<RunHistory>, String> 
             return Err(format!("is a history of version {}, and only {VERSION} is known", file[MARK]));
         }
     }
-    let runs = array(field(file, "runs")?)?;
+    let runs = as_array(field(file, "runs")?)?;
     let numbered = runs.iter().zip(1..);
-    numbered.map(|(value, number)| run(value, steps).map_err(|why| format!("run {number}: {why}"))).collect()
+    numbered
+        .map(|(value, number)| parse_run(value, steps).map_err(|why| format!("run {number}: {why}")))
+        .collect()
 }
 
-fn run(value: &Value, steps: usize) -> Result<RunHistory, String> {
-    let run = object(value)?;
+fn parse_run(value: &Value, steps: usize) -> Result<RunHistory, String> {
+    let run = as_object(value)?;
     let name = run.get("name").and_then(Value::as_str).map(str::to_owned);
     let commands = |name: &str| match run.get(name) {
         None => Ok(Vec::new()),
-        Some(list) => array(list)?
+        Some(list) => as_array(list)?
             .iter()
-            .map(|text| Ok(operation(string(text)?)?.command))
+            .map(|text| Ok(parse_operation(as_string(text)?)?.command))
             .collect::<Result<_, String>>(),
     };
     let beginning = Beginning { happened: commands("happened")?, may_happen: commands("mayHappen")? };
     let mut parsed = RunHistory { name, history: History::within(beginning, steps), broken: Vec::new() };
-    let mut known = Known { revision: parsed.history.revisions(), ..Known::default() };
+    let mut known = StepParser { revision: parsed.history.revisions(), ..StepParser::default() };
     let mut at = Time(0);
     if run.get("revisions") != Some(&Value::Bool(true)) {
         parsed.history.take(Moment { at, step: Step::Unclear });
     }
-    for (value, number) in array(field(run, "steps")?)?.iter().zip(1..) {
-        let step = object(value).and_then(|step| {
-            at = step.get("at").map_or(Ok(at), |at| number_of(at).map(Time))?;
-            known.step(step)
+    for (value, number) in as_array(field(run, "steps")?)?.iter().zip(1..) {
+        let step = as_object(value).and_then(|step| {
+            at = step.get("at").map_or(Ok(at), |at| as_number(at).map(Time))?;
+            known.parse_step(step)
         });
         let step = step.map_err(|why| format!("step {number}: {why}"))?;
         parsed.broken.extend(parsed.history.take(Moment { at, step }));
@@ -74,7 +77,7 @@ fn run(value: &Value, steps: usize) -> Result<RunHistory, String> {
 
 /// The calls, watches and revisions seen so far.
 #[derive(Default)]
-struct Known {
+struct StepParser {
     /// The calls, and whether they have ended.
     calls: BTreeMap<(u32, u64), bool>,
     watches: BTreeSet<(u32, u64)>,
@@ -82,46 +85,49 @@ struct Known {
     revision: (u64, u64),
 }
 
-impl Known {
-    fn step(&mut self, step: &Object) -> Result<Step, String> {
+impl StepParser {
+    fn parse_step(&mut self, step: &Object) -> Result<Step, String> {
         if step.contains_key("unclear") {
             return Ok(Step::Unclear);
         }
         if step.contains_key("revision") {
-            return self.change(step);
+            return self.parse_change(step);
         }
-        let client = u32::try_from(number(step, "client")?).ok().filter(|client| *client > 0);
+        let client = u32::try_from(number_field(step, "client")?).ok().filter(|client| *client > 0);
         let client = client.ok_or("a client's number is 1 to 4294967295")?;
         match step.contains_key("watch") {
-            true => self.watch((client, number(step, "watch")?), step),
-            false => self.call((client, number(step, "call")?), step),
+            true => self.parse_watch((client, number_field(step, "watch")?), step),
+            false => self.parse_call((client, number_field(step, "call")?), step),
         }
     }
 
-    fn call(&mut self, call: (u32, u64), step: &Object) -> Result<Step, String> {
-        let (client, place) = call;
+    fn parse_call(&mut self, call: (u32, u64), step: &Object) -> Result<Step, String> {
+        let (client, sequence) = call;
         if let Some(asked) = step.get("invoke") {
             if self.calls.insert(call, false).is_some() {
-                return Err(format!("client {client} begins its call {place} a second time"));
+                return Err(format!("client {client} begins its call {sequence} a second time"));
             }
-            let operation = Arc::new(operation(string(asked)?)?);
-            return Ok(Step::Begins { call, operation, reads: reads(step)? });
+            let operation = Arc::new(parse_operation(as_string(asked)?)?);
+            return Ok(Step::Begins { call, operation, reads: parse_read_mode(step)? });
         }
         let ended = self.calls.get_mut(&call).filter(|ended| !**ended);
-        let ended = ended.ok_or_else(|| format!("client {client} has no call {place} under way"))?;
+        let ended = ended.ok_or_else(|| format!("client {client} has no call {sequence} under way"))?;
         if step.contains_key("copied") {
             return Ok(Step::Copied { call });
         }
         *ended = true;
-        Ok(Step::Ends { call, outcome: outcome(step)? })
+        Ok(Step::Ends { call, outcome: parse_outcome(step)? })
     }
 
-    fn change(&mut self, step: &Object) -> Result<Step, String> {
-        let (revision, oldest) = (number(step, "revision")?, number(step, "oldest")?);
+    fn parse_change(&mut self, step: &Object) -> Result<Step, String> {
+        let (revision, oldest) = (number_field(step, "revision")?, number_field(step, "oldest")?);
         let mut keys = BTreeMap::new();
-        for pair in array(field(step, "keys")?)? {
-            let [key, value] = pair_of(pair)?;
-            keys.insert(bytes(key)?, if value.is_null() { None } else { Some(stored_key(value)?) });
+        for pair in as_array(field(step, "keys")?)? {
+            let [key, value] = as_pair(pair)?;
+            keys.insert(
+                parse_bytes(key)?,
+                if value.is_null() { None } else { Some(parse_stored_key(value)?) },
+            );
         }
         let (latest, before) = self.revision;
         let expected = latest + u64::from(!keys.is_empty());
@@ -132,28 +138,30 @@ impl Known {
         Ok(Step::Changed(Arc::new(Change { revision, oldest, keys: keys.into_iter().collect() })))
     }
 
-    fn watch(&mut self, watch: (u32, u64), step: &Object) -> Result<Step, String> {
+    fn parse_watch(&mut self, watch: (u32, u64), step: &Object) -> Result<Step, String> {
         if let Some(asks) = step.get("asks") {
-            let asks = object(asks)?;
+            let asks = as_object(asks)?;
             let (name, prefix) = match (asks.get("key"), asks.get("prefix")) {
-                (Some(key), None) => (bytes(key)?, false),
-                (None, Some(prefix)) => (bytes(prefix)?, true),
+                (Some(key), None) => (parse_bytes(key)?, false),
+                (None, Some(prefix)) => (parse_bytes(prefix)?, true),
                 _ => return Err("\"asks\" takes a \"key\" or a \"prefix\"".into()),
             };
             self.watches.insert(watch);
-            let after = number(step, "after")?;
+            let after = number_field(step, "after")?;
             return Ok(Step::Asks { watch, watched: WatchTarget { name, prefix }, after });
         }
         if !self.watches.contains(&watch) {
             return Err(format!("client {} has no watch {}", watch.0, watch.1));
         }
         let heard = match step.get("hears") {
-            None => WatchEvent::Missed { upto: number(step, "missed")? },
+            None => WatchEvent::Missed { upto: number_field(step, "missed")? },
             Some(parsed) => {
-                let parsed = object(parsed)?;
+                let parsed = as_object(parsed)?;
                 let value = field(parsed, "value")?;
-                let value = if value.is_null() { None } else { Some(in_store(&stored_key(value)?.held)) };
-                let (revision, key) = (number(parsed, "revision")?, bytes(field(parsed, "key")?)?);
+                let value =
+                    if value.is_null() { None } else { Some(to_store_value(&parse_stored_key(value)?.held)) };
+                let (revision, key) =
+                    (number_field(parsed, "revision")?, parse_bytes(field(parsed, "key")?)?);
                 WatchEvent::Change(store::Told { revision, key, value })
             }
         };

@@ -24,7 +24,7 @@ fn random_run(seed: u64, rule: Option<Rule>) -> (CheckedCluster, Vec<String>) {
 }
 
 #[test]
-fn what_is_read_is_what_was_written_and_the_verdict_is_the_same() {
+fn a_history_round_trips_with_the_same_verdict() {
     let (mut steps, mut worse) = (0, 0);
     for seed in 0..1_000 {
         if seed >= 30 && worse > 0 {
@@ -34,17 +34,17 @@ fn what_is_read_is_what_was_written_and_the_verdict_is_the_same() {
         let (watched, broken) = random_run(seed, rule);
         let live = watched.witness.history();
         let text = write([(Some("a \"run\""), live)]);
-        let [told] = &read(&text).unwrap()[..] else { panic!("one run") };
-        assert_eq!(told.name.as_deref(), Some("a \"run\""));
-        assert_eq!(told.history.verdict(), live.verdict(), "seed {seed}");
-        assert!(told.history.moments().eq(live.moments()), "seed {seed}");
-        assert_eq!(told.history.beginning(), live.beginning());
+        let [parsed] = &read(&text).unwrap()[..] else { panic!("one run") };
+        assert_eq!(parsed.name.as_deref(), Some("a \"run\""));
+        assert_eq!(parsed.history.verdict(), live.verdict(), "seed {seed}");
+        assert!(parsed.history.moments().eq(live.moments()), "seed {seed}");
+        assert_eq!(parsed.history.beginning(), live.beginning());
         // The live checker also mentions how reads were served.
         assert!(
-            broken.iter().all(|live| told.broken.iter().any(|read| live.starts_with(read))),
+            broken.iter().all(|live| parsed.broken.iter().any(|read| live.starts_with(read))),
             "seed {seed}"
         );
-        assert_eq!(write([(Some("a \"run\""), &told.history)]), text);
+        assert_eq!(write([(Some("a \"run\""), &parsed.history)]), text);
         steps += live.moments().count();
         worse += usize::from(live.verdict() == Verdict::NotLinearizable);
     }

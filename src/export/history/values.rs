@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
-use super::write::reads_name;
+use super::write::read_mode_name;
 use crate::check::model::{StoredKey, StoredValue};
 use crate::script::line::Line;
 use crate::script::parse_line;
@@ -15,16 +15,16 @@ use crate::store::{self, Bytes, Code, Error, Response, text};
 
 pub type Object = Map<String, Value>;
 
-pub fn reads(step: &Object) -> Result<Reads, String> {
+pub fn parse_read_mode(step: &Object) -> Result<Reads, String> {
     let Some(named) = step.get("reads") else { return Ok(Reads::Index) };
     let all = [Reads::Index, Reads::Lease, Reads::Log, Reads::Local];
-    let found = all.into_iter().find(|reads| named.as_str() == Some(reads_name(*reads)));
-    found.ok_or_else(|| format!("\"reads\" is index, lease, log or local, not {}", shown(named)))
+    let found = all.into_iter().find(|reads| named.as_str() == Some(read_mode_name(*reads)));
+    found.ok_or_else(|| format!("\"reads\" is index, lease, log or local, not {}", excerpt(named)))
 }
 
-pub fn outcome(step: &Object) -> Result<Outcome, String> {
+pub fn parse_outcome(step: &Object) -> Result<Outcome, String> {
     match (step.get("ok"), step.get("fail"), step.get("info")) {
-        (Some(said), None, None) => response(said, true).map(Outcome::Answered),
+        (Some(answer), None, None) => parse_response(answer, true).map(Outcome::Answered),
         (None, Some(why), None) if why.as_str() == Some("busy") => Ok(Outcome::Busy),
         (None, Some(_), None) => Ok(Outcome::NotLeader),
         (None, None, Some(_)) => Ok(Outcome::Unknown),
@@ -33,7 +33,7 @@ pub fn outcome(step: &Object) -> Result<Outcome, String> {
 }
 
 /// Parses an operation written as in a script.
-pub fn operation(line: &str) -> Result<Operation, String> {
+pub fn parse_operation(line: &str) -> Result<Operation, String> {
     let why = match parse_line(&format!("c1: {line}")) {
         Ok(Some(Line::Act(Statement::Ask { operation, .. }))) => return Ok(operation),
         Ok(_) => "expected a store command such as `SET x 1`".to_owned(),
@@ -42,7 +42,7 @@ pub fn operation(line: &str) -> Result<Operation, String> {
     Err(format!("{}: {why}", text::quoted(text::cut(line, 60).as_bytes())))
 }
 
-fn response(value: &Value, may_hold_others: bool) -> Result<Response, String> {
+fn parse_response(value: &Value, may_hold_others: bool) -> Result<Response, String> {
     Ok(match value {
         Value::Null => Response::Nil,
         Value::Bool(true) => Response::Yes,
@@ -52,31 +52,31 @@ fn response(value: &Value, may_hold_others: bool) -> Result<Response, String> {
         }
         Value::String(ok) if ok == "OK" => Response::Ok,
         Value::Array(each) if may_hold_others => {
-            Response::Each(each.iter().map(|one| response(one, false)).collect::<Result<_, _>>()?)
+            Response::Each(each.iter().map(|one| parse_response(one, false)).collect::<Result<_, _>>()?)
         }
         Value::Object(one) => match (one.get("value"), one.get("list"), one.get("lasts"), one.get("error")) {
-            (Some(value), None, None, None) => Response::Value(bytes(value)?),
+            (Some(value), None, None, None) => Response::Value(parse_bytes(value)?),
             (None, Some(list), None, None) => {
-                Response::List(array(list)?.iter().map(bytes).collect::<Result<_, _>>()?)
+                Response::List(as_array(list)?.iter().map(parse_bytes).collect::<Result<_, _>>()?)
             }
             (None, None, Some(Value::Null), None) => Response::Lasts(None),
-            (None, None, Some(micros), None) => Response::Lasts(Some(number_of(micros)?)),
-            (None, None, None, Some(code)) => Response::Error(error(code, one.get("sentence"))?),
-            _ => return Err(no_response(value)),
+            (None, None, Some(micros), None) => Response::Lasts(Some(as_number(micros)?)),
+            (None, None, None, Some(code)) => Response::Error(parse_error(code, one.get("sentence"))?),
+            _ => return Err(invalid_response_error(value)),
         },
-        _ => return Err(no_response(value)),
+        _ => return Err(invalid_response_error(value)),
     })
 }
 
-fn no_response(value: &Value) -> String {
+fn invalid_response_error(value: &Value) -> String {
     format!(
         "{} is not an answer: expected \"OK\", null, true, false, a number, {{\"value\":…}}, {{\"list\":[…]}}, \
          {{\"lasts\":…}}, {{\"error\":…}} or several of these in […]",
-        shown(value)
+        excerpt(value)
     )
 }
 
-fn error(code: &Value, sentence: Option<&Value>) -> Result<Error, String> {
+fn parse_error(code: &Value, sentence: Option<&Value>) -> Result<Error, String> {
     let all = [
         Code::WrongType,
         Code::NotANumber,
@@ -87,33 +87,34 @@ fn error(code: &Value, sentence: Option<&Value>) -> Result<Error, String> {
         Code::SessionExpired,
     ];
     let found = all.into_iter().find(|known| code.as_str() == Some(&known.to_string()));
-    let code = found.ok_or_else(|| format!("no error is called {}", shown(code)))?;
+    let code = found.ok_or_else(|| format!("no error is called {}", excerpt(code)))?;
     Ok(Error { code, sentence: sentence.and_then(Value::as_str).unwrap_or_default().to_owned() })
 }
 
-pub fn stored_key(value: &Value) -> Result<StoredKey, String> {
-    let kept = object(value)?;
+pub fn parse_stored_key(value: &Value) -> Result<StoredKey, String> {
+    let kept = as_object(value)?;
     let held = match (kept.get("string"), kept.get("hash"), kept.get("set")) {
-        (Some(text), None, None) => StoredValue::Text(bytes(text)?),
+        (Some(text), None, None) => StoredValue::Text(parse_bytes(text)?),
         (None, Some(pairs), None) => {
-            let pair =
-                |pair: &Value| pair_of(pair).and_then(|[field, value]| Ok((bytes(field)?, bytes(value)?)));
-            StoredValue::Fields(Arc::new(array(pairs)?.iter().map(pair).collect::<Result<_, String>>()?))
+            let pair = |pair: &Value| {
+                as_pair(pair).and_then(|[field, value]| Ok((parse_bytes(field)?, parse_bytes(value)?)))
+            };
+            StoredValue::Fields(Arc::new(as_array(pairs)?.iter().map(pair).collect::<Result<_, String>>()?))
         }
-        (None, None, Some(members)) => {
-            StoredValue::Members(Arc::new(array(members)?.iter().map(bytes).collect::<Result<_, _>>()?))
-        }
+        (None, None, Some(members)) => StoredValue::Members(Arc::new(
+            as_array(members)?.iter().map(parse_bytes).collect::<Result<_, _>>()?,
+        )),
         _ => {
             return Err(format!(
                 "{} is not a value: expected a \"string\", a \"hash\" or a \"set\"",
-                shown(value)
+                excerpt(value)
             ));
         }
     };
     Ok(StoredKey { held, mortal: kept.get("ends") == Some(&Value::Bool(true)) })
 }
 
-pub fn in_store(held: &StoredValue) -> store::Value {
+pub fn to_store_value(held: &StoredValue) -> store::Value {
     match held {
         StoredValue::Text(text) => store::Value::String(text.clone()),
         StoredValue::Fields(fields) => store::Value::Hash(fields.as_ref().clone()),
@@ -122,8 +123,8 @@ pub fn in_store(held: &StoredValue) -> store::Value {
 }
 
 /// Parses a string or `{"hex":"ff00"}`.
-pub fn bytes(value: &Value) -> Result<Bytes, String> {
-    let wrong = || format!("{} is neither a text nor {{\"hex\":\"…\"}}", shown(value));
+pub fn parse_bytes(value: &Value) -> Result<Bytes, String> {
+    let wrong = || format!("{} is neither a text nor {{\"hex\":\"…\"}}", excerpt(value));
     if let Value::String(text) = value {
         return Ok(text.as_bytes().to_vec());
     }
@@ -137,33 +138,33 @@ pub fn field<'a>(object: &'a Object, name: &str) -> Result<&'a Value, String> {
     object.get(name).ok_or_else(|| format!("expected \"{name}\""))
 }
 
-pub fn number(object: &Object, name: &str) -> Result<u64, String> {
-    number_of(field(object, name)?).map_err(|why| format!("\"{name}\": {why}"))
+pub fn number_field(object: &Object, name: &str) -> Result<u64, String> {
+    as_number(field(object, name)?).map_err(|why| format!("\"{name}\": {why}"))
 }
 
-pub fn number_of(value: &Value) -> Result<u64, String> {
-    value.as_u64().ok_or_else(|| format!("expected a whole number, found {}", shown(value)))
+pub fn as_number(value: &Value) -> Result<u64, String> {
+    value.as_u64().ok_or_else(|| format!("expected a whole number, found {}", excerpt(value)))
 }
 
-pub fn string(value: &Value) -> Result<&str, String> {
-    value.as_str().ok_or_else(|| format!("expected a text, found {}", shown(value)))
+pub fn as_string(value: &Value) -> Result<&str, String> {
+    value.as_str().ok_or_else(|| format!("expected a text, found {}", excerpt(value)))
 }
 
-pub fn object(value: &Value) -> Result<&Object, String> {
-    value.as_object().ok_or_else(|| format!("expected {{…}}, found {}", shown(value)))
+pub fn as_object(value: &Value) -> Result<&Object, String> {
+    value.as_object().ok_or_else(|| format!("expected {{…}}, found {}", excerpt(value)))
 }
 
-pub fn array(value: &Value) -> Result<&Vec<Value>, String> {
-    value.as_array().ok_or_else(|| format!("expected […], found {}", shown(value)))
+pub fn as_array(value: &Value) -> Result<&Vec<Value>, String> {
+    value.as_array().ok_or_else(|| format!("expected […], found {}", excerpt(value)))
 }
 
-pub fn pair_of(value: &Value) -> Result<[&Value; 2], String> {
+pub fn as_pair(value: &Value) -> Result<[&Value; 2], String> {
     match value.as_array().map(Vec::as_slice) {
         Some([one, other]) => Ok([one, other]),
-        _ => Err(format!("expected a pair, found {}", shown(value))),
+        _ => Err(format!("expected a pair, found {}", excerpt(value))),
     }
 }
 
-fn shown(value: &Value) -> String {
+fn excerpt(value: &Value) -> String {
     text::cut(&crate::script::error::escaped(&value.to_string()), 60)
 }

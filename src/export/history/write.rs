@@ -12,13 +12,13 @@ use crate::store::{self, Command, Response, WatchTarget};
 
 /// Formats the histories of several runs, one step per line.
 pub fn write<'a>(runs: impl IntoIterator<Item = (Option<&'a str>, &'a History)>) -> String {
-    let runs: Vec<String> = runs.into_iter().map(|(name, history)| run(name, history)).collect();
+    let runs: Vec<String> = runs.into_iter().map(|(name, history)| format_run(name, history)).collect();
     format!("{{\"{MARK}\":{VERSION},\"runs\":[\n{}\n]}}\n", runs.join(",\n"))
 }
 
-fn run(name: Option<&str>, history: &History) -> String {
+fn format_run(name: Option<&str>, history: &History) -> String {
     let Beginning { happened, may_happen } = history.beginning();
-    let steps: Vec<String> = history.moments().map(|moment| step(moment).to_string()).collect();
+    let steps: Vec<String> = history.moments().map(|moment| step_to_json(moment).to_string()).collect();
     let printed = |commands: &[Command]| json!(commands.iter().map(Command::to_string).collect::<Vec<_>>());
     format!(
         "{{\"name\":{},\"happened\":{},\"mayHappen\":{},\"revisions\":true,\"steps\":[\n{}\n]}}",
@@ -29,16 +29,16 @@ fn run(name: Option<&str>, history: &History) -> String {
     )
 }
 
-fn step(moment: &Moment) -> Value {
+fn step_to_json(moment: &Moment) -> Value {
     let mut value = match &moment.step {
         Step::Begins { call: (client, call), operation, reads } => {
-            json!({ "client": client, "call": call, "invoke": operation.to_string(), "reads": reads_name(*reads) })
+            json!({ "client": client, "call": call, "invoke": operation.to_string(), "reads": read_mode_name(*reads) })
         }
         Step::Copied { call: (client, call) } => json!({ "client": client, "call": call, "copied": true }),
         Step::Ends { call: (client, call), outcome } => {
             let mut value = json!({ "client": client, "call": call });
             let (name, reply) = match outcome {
-                Outcome::Answered(answer) => ("ok", response(answer)),
+                Outcome::Answered(answer) => ("ok", response_to_json(answer)),
                 Outcome::NotLeader => ("fail", "not leader".into()),
                 Outcome::Busy => ("fail", "busy".into()),
                 Outcome::Unknown => ("info", "unknown".into()),
@@ -47,20 +47,22 @@ fn step(moment: &Moment) -> Value {
             value
         }
         Step::Changed(change) => {
-            let keys =
-                change.keys.iter().map(|(key, kept)| json!([bytes(key), kept.as_ref().map(stored_key)]));
+            let keys = change
+                .keys
+                .iter()
+                .map(|(key, kept)| json!([bytes_to_json(key), kept.as_ref().map(stored_key_to_json)]));
             json!({ "revision": change.revision, "oldest": change.oldest, "keys": keys.collect::<Vec<_>>() })
         }
         Step::Unclear => json!({ "unclear": true }),
         Step::Asks { watch: (client, watch), watched, after } => {
-            json!({ "client": client, "watch": watch, "asks": self::watch_target(watched), "after": after })
+            json!({ "client": client, "watch": watch, "asks": self::watch_target_to_json(watched), "after": after })
         }
         Step::Heard { watch: (client, watch), heard } => match &**heard {
             WatchEvent::Missed { upto } => json!({ "client": client, "watch": watch, "missed": upto }),
             WatchEvent::Change(reported) => {
-                let value = reported.value.as_ref().map(|value| stored_value(&StoredValue::of(value)));
-                let reported =
-                    json!({ "revision": reported.revision, "key": bytes(&reported.key), "value": value });
+                let value =
+                    reported.value.as_ref().map(|value| stored_value_to_json(&StoredValue::of(value)));
+                let reported = json!({ "revision": reported.revision, "key": bytes_to_json(&reported.key), "value": value });
                 json!({ "client": client, "watch": watch, "hears": reported })
             }
         },
@@ -69,7 +71,7 @@ fn step(moment: &Moment) -> Value {
     value
 }
 
-pub(super) fn reads_name(reads: Reads) -> &'static str {
+pub(super) fn read_mode_name(reads: Reads) -> &'static str {
     match reads {
         Reads::Index => "index",
         Reads::Lease => "lease",
@@ -78,47 +80,48 @@ pub(super) fn reads_name(reads: Reads) -> &'static str {
     }
 }
 
-fn watch_target(watched: &WatchTarget) -> Value {
+fn watch_target_to_json(watched: &WatchTarget) -> Value {
     let name = if watched.prefix { "prefix" } else { "key" };
-    json!({ name: bytes(&watched.name) })
+    json!({ name: bytes_to_json(&watched.name) })
 }
 
-fn response(reply: &Response) -> Value {
+fn response_to_json(reply: &Response) -> Value {
     match reply {
         Response::Ok => "OK".into(),
         Response::Nil => Value::Null,
         Response::Yes => true.into(),
         Response::No => false.into(),
         Response::Count(count) => (*count).into(),
-        Response::Value(value) => json!({ "value": bytes(value) }),
-        Response::List(list) => json!({ "list": list.iter().map(bytes).collect::<Vec<_>>() }),
-        Response::Each(each) => each.iter().map(response).collect(),
+        Response::Value(value) => json!({ "value": bytes_to_json(value) }),
+        Response::List(list) => json!({ "list": list.iter().map(bytes_to_json).collect::<Vec<_>>() }),
+        Response::Each(each) => each.iter().map(response_to_json).collect(),
         Response::Lasts(micros) => json!({ "lasts": micros }),
         Response::Error(error) => json!({ "error": error.code.to_string(), "sentence": error.sentence }),
     }
 }
 
-fn stored_key(kept: &StoredKey) -> Value {
-    let mut value = stored_value(&kept.held);
+fn stored_key_to_json(kept: &StoredKey) -> Value {
+    let mut value = stored_value_to_json(&kept.held);
     if kept.mortal {
         value["ends"] = true.into();
     }
     value
 }
 
-fn stored_value(held: &StoredValue) -> Value {
+fn stored_value_to_json(held: &StoredValue) -> Value {
     let (name, value) = match held {
-        StoredValue::Text(text) => ("string", bytes(text)),
-        StoredValue::Fields(fields) => {
-            ("hash", fields.iter().map(|(field, value)| json!([bytes(field), bytes(value)])).collect())
-        }
-        StoredValue::Members(members) => ("set", members.iter().map(bytes).collect()),
+        StoredValue::Text(text) => ("string", bytes_to_json(text)),
+        StoredValue::Fields(fields) => (
+            "hash",
+            fields.iter().map(|(field, value)| json!([bytes_to_json(field), bytes_to_json(value)])).collect(),
+        ),
+        StoredValue::Members(members) => ("set", members.iter().map(bytes_to_json).collect()),
     };
     Value::Object(Map::from_iter([(name.to_owned(), value)]))
 }
 
 /// Encodes UTF-8 as a string, and other bytes in hexadecimal.
-fn bytes(bytes: &store::Bytes) -> Value {
+fn bytes_to_json(bytes: &store::Bytes) -> Value {
     match std::str::from_utf8(bytes) {
         Ok(text) => text.into(),
         Err(_) => json!({ "hex": bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>() }),

@@ -10,7 +10,7 @@ use crate::raft::server::Server;
 use crate::raft::{Index, ServerId};
 
 /// Returns the records of an etcd server's start: term 1, and one entry per member.
-pub(super) fn bootstrap(server: &Server) -> Vec<Value> {
+pub(super) fn bootstrap_records(server: &Server) -> Vec<Value> {
     let members = ids(&server.configuration().voters);
     let count = members.len() as u64;
     let at = |name: &str, term: u64, log: u64, members: &[String]| {
@@ -30,16 +30,16 @@ pub(super) fn bootstrap(server: &Server) -> Vec<Value> {
     });
     let first =
         [at("InitState", 0, 0, &[]), at("BecomeFollower", 0, 0, &[]), at("BecomeFollower", 1, 0, &[])];
-    first.into_iter().chain(joined).map(tagged).collect()
+    first.into_iter().chain(joined).map(wrap_in_record).collect()
 }
 
 /// Wraps an event in a trace record.
-pub(super) fn tagged(event: Value) -> Value {
+pub(super) fn wrap_in_record(event: Value) -> Value {
     json!({ "tag": "trace", "event": event })
 }
 
 /// Returns the servers that a configuration adds or removes, or `None` if there are none.
-pub(super) fn changes(new: &Configuration, server: &Server, index: Index) -> Option<Value> {
+pub(super) fn membership_changes(new: &Configuration, server: &Server, index: Index) -> Option<Value> {
     let before =
         server.log.iter().take_while(|(at, _)| *at < index).filter_map(|(_, entry)| match &entry.payload {
             Payload::Configuration(configuration) => Some(configuration),
@@ -90,7 +90,7 @@ pub(super) fn ids(servers: &BTreeSet<ServerId>) -> Vec<String> {
 }
 
 /// Returns the voters and the outgoing voters.
-pub(super) fn conf(configuration: &Configuration) -> [Vec<String>; 2] {
+pub(super) fn voter_sets(configuration: &Configuration) -> [Vec<String>; 2] {
     let outgoing = configuration.outgoing.iter().flatten();
     [ids(&configuration.voters), outgoing.map(|id| id.0.to_string()).collect()]
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::raft::Time;
 
 /// The Unix time at which the run starts, in seconds.
-const START: u64 = 1_000_000_000;
+const START_UNIX_SECONDS: u64 = 1_000_000_000;
 
 /// Gives each line its timestamp.
 #[derive(Clone, Debug, Default)]
@@ -23,7 +23,7 @@ impl Stamps {
     pub fn line(&mut self, at: Time, record: &Value) -> String {
         self.count = if at == self.latest { self.count + 1 } else { 0 };
         self.latest = at;
-        let (seconds, micros) = (START + at.0 / 1_000_000, at.0 % 1_000_000);
+        let (seconds, micros) = (START_UNIX_SECONDS + at.0 / 1_000_000, at.0 % 1_000_000);
         let record = record.to_string();
         let fields = record.strip_prefix('{').unwrap_or(&record);
         format!(
