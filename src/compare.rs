@@ -192,7 +192,7 @@ mod tests {
     use crate::sim::statement::{Setup, Statement};
 
     /// Records these statements half a second apart. Returns the recording and its end.
-    fn recorded(lines: &[&str]) -> (Recording, Time) {
+    fn record_lines(lines: &[&str]) -> (Recording, Time) {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in lines {
             player.run_to(Time(player.now().0 + 500_000));
@@ -204,7 +204,7 @@ mod tests {
     }
 
     fn compare(left: &[&str], right: &[&str]) -> Comparison {
-        let (left, right) = (recorded(left), recorded(right));
+        let (left, right) = (record_lines(left), record_lines(right));
         recordings((&left.0, left.1), (&right.0, right.1), 100_000).unwrap()
     }
 
@@ -245,7 +245,7 @@ mod tests {
     fn differing_events_get_different_descriptions() {
         let lines = ["kill S1", "SET x 1", "SET x 2", "start S1"];
         for setting in ["fsync=2..3ms", "reads=lease stickiness=on", "latency=12..15ms", "checkquorum=on"] {
-            let (own, end) = recorded(&lines);
+            let (own, end) = record_lines(&lines);
             let mut other = own.clone();
             let Ok(Some(Line::Act(Statement::Set(set)))) = script::parse_line(&format!("set {setting}"))
             else {
@@ -256,7 +256,7 @@ mod tests {
             let Some(Difference { events: [one, other], .. }) = found.first else { continue };
             assert_ne!(one, other, "{setting}");
         }
-        let (own, end) = recorded(&lines);
+        let (own, end) = record_lines(&lines);
         let mut other = own.clone();
         other.setup.rules.break_rule(Rule::PersistVote);
         let found = recordings((&own, end), (&other, end), 100_000).unwrap();

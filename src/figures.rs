@@ -84,7 +84,7 @@ impl Default for Figures {
 impl Figures {
     /// Iterates over the buckets and their start times, oldest first.
     pub fn buckets(&self) -> impl Iterator<Item = (Time, &Bucket)> {
-        self.buckets.iter().enumerate().map(|(position, bucket)| (self.start_of(position), &**bucket))
+        self.buckets.iter().enumerate().map(|(position, bucket)| (self.bucket_start(position), &**bucket))
     }
 
     /// The duration of each bucket.
@@ -95,7 +95,7 @@ impl Figures {
     /// Returns a copy extended to `now`, assuming no further events.
     pub fn up_to(&self, now: Time) -> Figures {
         let mut figures = self.clone();
-        figures.pass_to(now);
+        figures.advance_to(now);
         figures
     }
 
@@ -108,7 +108,7 @@ impl Figures {
     pub fn coarser(&self, max_buckets: usize) -> Figures {
         let mut figures = self.clone();
         while figures.buckets.len() > max_buckets.max(1) {
-            figures.widen();
+            figures.double_bucket_width();
         }
         figures
     }
@@ -119,23 +119,23 @@ impl Figures {
     }
 
     /// Counts an event. `cluster` is the state after it.
-    pub fn take(&mut self, event: &Event, cluster: &Cluster) {
+    pub fn record_event(&mut self, event: &Event, cluster: &Cluster) {
         if self.buckets.is_empty() && cluster.is_replay() {
-            self.begin_in_mid_term(cluster);
+            self.adopt_initial_state(cluster);
         }
-        self.pass_to(event.at);
+        self.advance_to(event.at);
         if matches!(event.trigger, Trigger::Act(_)) || event.news.iter().any(affects_availability) {
             self.availability = Availability::of(cluster);
             let terms = cluster.machines.values().filter_map(|machine| machine.host.as_ref());
             self.term = terms.map(|host| host.server.current_term).fold(self.term, Term::max);
         }
-        event.news.iter().for_each(|news| self.count_news(news, event.at));
+        event.news.iter().for_each(|news| self.count_detail(news, event.at));
         let term = self.term;
         self.bucket(event.at).term = term;
     }
 
     /// Adopts the state of real servers, which have a past before their recording.
-    fn begin_in_mid_term(&mut self, cluster: &Cluster) {
+    fn adopt_initial_state(&mut self, cluster: &Cluster) {
         self.availability = Availability::of(cluster);
         for host in cluster.machines.values().filter_map(|machine| machine.host.as_ref()) {
             self.term = self.term.max(host.server.current_term);
@@ -143,7 +143,7 @@ impl Figures {
         }
     }
 
-    fn count_news(&mut self, news: &EventDetail, at: Time) {
+    fn count_detail(&mut self, news: &EventDetail, at: Time) {
         match news {
             EventDetail::Server(_, Note::ElectionStarted { .. }) => self.bucket(at).elections += 1,
             EventDetail::Server(_, Note::Elected { .. }) => self.bucket(at).won += 1,
@@ -172,7 +172,7 @@ impl Figures {
     }
 
     /// Counts the time until `to` towards the current availability.
-    fn pass_to(&mut self, to: Time) {
+    fn advance_to(&mut self, to: Time) {
         while self.until < to {
             let position = self.until.0 / self.width.0;
             let end = Time((position + 1) * self.width.0).min(to);
@@ -185,7 +185,7 @@ impl Figures {
     /// Returns the bucket for a time, adding and merging buckets as needed.
     fn bucket(&mut self, at: Time) -> &mut Bucket {
         while at.0 / self.width.0 >= MAX_BUCKETS as u64 {
-            self.widen();
+            self.double_bucket_width();
         }
         let position = (at.0 / self.width.0) as usize;
         let new = Bucket { term: self.term, ..Bucket::default() };
@@ -196,7 +196,7 @@ impl Figures {
     }
 
     /// Doubles the width by merging pairs of buckets.
-    fn widen(&mut self) {
+    fn double_bucket_width(&mut self) {
         self.width = Micros(2 * self.width.0);
         let pairs = self.buckets.chunks(2);
         self.buckets = pairs
@@ -207,7 +207,7 @@ impl Figures {
             .collect();
     }
 
-    fn start_of(&self, position: usize) -> Time {
+    fn bucket_start(&self, position: usize) -> Time {
         Time(self.width.0 * position as u64)
     }
 }
@@ -254,6 +254,14 @@ fn affects_availability(news: &EventDetail) -> bool {
                 | Note::SnapshotInstalled { .. }
         ),
         _ => false,
+    }
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Figures {
+    pub fn take(&mut self, event: &Event, cluster: &Cluster) {
+        self.record_event(event, cluster)
     }
 }
 

@@ -23,7 +23,7 @@ impl Table {
     /// Adds an event to the current run.
     pub fn record_event(&mut self, event: &Event, cluster: &Cluster) {
         if let Some((_, _, figures)) = self.runs.last_mut() {
-            figures.take(event, cluster);
+            figures.record_event(event, cluster);
         }
     }
 

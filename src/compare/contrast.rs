@@ -24,7 +24,9 @@ fn describe_effect(news: &EventDetail, other: Option<&EventDetail>) -> String {
     let text = sentence(news).text;
     let Some(other) = other.filter(|other| sentence(other).text == text) else { return text };
     match (news, other) {
-        (EventDetail::Sent(packet), EventDetail::Sent(other)) => format!("{text} {}", detail(packet, other)),
+        (EventDetail::Sent(packet), EventDetail::Sent(other)) => {
+            format!("{text} {}", distinguishing_detail(packet, other))
+        }
         (EventDetail::WriteBegan { until, .. }, _) => format!("{text} It takes until {}.", moment(*until)),
         (EventDetail::Crashed { held_back, .. }, _) => {
             format!("{text} Messages and answers that it held back: {held_back}.")
@@ -34,7 +36,7 @@ fn describe_effect(news: &EventDetail, other: Option<&EventDetail>) -> String {
 }
 
 /// Gives a message's arrival time or, if both arrive together, the first field that differs.
-fn detail(packet: &Packet, other: &Packet) -> String {
+fn distinguishing_detail(packet: &Packet, other: &Packet) -> String {
     let fields = packet.message().zip(other.message()).filter(|_| packet.arrives_at == other.arrives_at);
     let differs = fields.and_then(|(message, other)| {
         let (_, names) = KINDS.iter().find(|(kind, _)| *kind == message.kind())?;

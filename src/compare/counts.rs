@@ -34,7 +34,7 @@ pub struct Counts {
     pub violations: u64,
     /// How long each answered operation took.
     latencies: Vec<Micros>,
-    invoked: BTreeMap<(ClientId, u64), Time>,
+    invocation_times: BTreeMap<(ClientId, u64), Time>,
 }
 
 impl Counts {
@@ -42,10 +42,10 @@ impl Counts {
         self.events += 1;
         self.violations += u64::from(happened.broke);
         let at = happened.event.at;
-        happened.event.news.iter().for_each(|news| self.count_news(at, news));
+        happened.event.news.iter().for_each(|news| self.count_detail(at, news));
     }
 
-    fn count_news(&mut self, at: Time, news: &EventDetail) {
+    fn count_detail(&mut self, at: Time, news: &EventDetail) {
         match news {
             EventDetail::Sent(_) => self.sent += 1,
             EventDetail::Lost(..) => self.lost += 1,
@@ -57,10 +57,10 @@ impl Counts {
                 self.committed = self.committed.max(*index);
             }
             EventDetail::Invoked { client, sequence, .. } => {
-                _ = self.invoked.insert((*client, *sequence), at)
+                _ = self.invocation_times.insert((*client, *sequence), at)
             }
             EventDetail::Closed { client, sequence, outcome, .. } => {
-                let since = self.invoked.remove(&(*client, *sequence));
+                let since = self.invocation_times.remove(&(*client, *sequence));
                 match outcome {
                     Outcome::Answered(_) => {
                         self.answered += 1;

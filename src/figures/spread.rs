@@ -13,12 +13,12 @@ pub struct Spread {
 impl Spread {
     /// Records a duration.
     pub fn add(&mut self, span: u64) {
-        self.put(bin_of(span), 1);
+        self.add_to_bin(bin_of(span), 1);
     }
 
     /// Merges another histogram into this one.
     pub fn add_all(&mut self, other: &Spread) {
-        other.counts.iter().for_each(|(bin, count)| self.put(*bin, *count));
+        other.counts.iter().for_each(|(bin, count)| self.add_to_bin(*bin, *count));
     }
 
     /// Returns a percentile, rounded down by at most 1/64; `None` if the histogram is empty.
@@ -33,10 +33,10 @@ impl Spread {
         found.map(|(bin, _)| lower_bound(*bin))
     }
 
-    fn put(&mut self, bin: u64, count: u64) {
+    fn add_to_bin(&mut self, bin: u64, count: u64) {
         match self.counts.binary_search_by_key(&bin, |(other, _)| *other) {
-            Ok(place) => self.counts[place].1 += count,
-            Err(place) => self.counts.insert(place, (bin, count)),
+            Ok(position) => self.counts[position].1 += count,
+            Err(position) => self.counts.insert(position, (bin, count)),
         }
     }
 }

@@ -14,7 +14,7 @@ fn execute(player: &mut Player, lines: &[&str]) {
 }
 
 /// Returns three servers led by S1, with timers off and a latency of 10 ms.
-fn with_leader() -> Player {
+fn player_with_leader() -> Player {
     let mut player = Player::new(Setup::default()).unwrap();
     execute(&mut player, &["set timers=off fsync=0ms latency=10ms", "timeout S1", "run 100ms"]);
     player
@@ -26,7 +26,7 @@ fn total(player: &Player) -> Bucket {
 
 #[test]
 fn an_election_is_counted_with_its_term_and_messages() {
-    let bucket = total(&with_leader());
+    let bucket = total(&player_with_leader());
     assert_eq!((bucket.elections, bucket.won, bucket.term), (1, 1, Term(1)));
     // Two RequestVotes and two AppendEntries, each with a reply.
     assert_eq!(bucket.messages, 8);
@@ -35,7 +35,7 @@ fn an_election_is_counted_with_its_term_and_messages() {
 
 #[test]
 fn latency_is_measured_from_append_to_commit() {
-    let mut player = with_leader();
+    let mut player = player_with_leader();
     let before = total(&player);
     execute(&mut player, &["SET x 1", "run 100ms"]);
     let bucket = total(&player);
@@ -50,7 +50,7 @@ fn latency_is_measured_from_append_to_commit() {
 
 #[test]
 fn bytes_are_counted_as_encoded() {
-    let mut player = with_leader();
+    let mut player = player_with_leader();
     execute(&mut player, &["SET x 1", "run 100ms"]);
     let sent = player.events().iter().flat_map(|event| event.sent());
     let bytes = sent.filter_map(|packet| match &packet.body {
@@ -62,7 +62,7 @@ fn bytes_are_counted_as_encoded() {
 
 #[test]
 fn availability_is_counted_to_the_microsecond() {
-    let mut player = with_leader();
+    let mut player = player_with_leader();
     let check = |player: &Player, expected: [u64; 3]| {
         assert_eq!(total(player).time.map(|span| span.0 / 1_000), expected);
     };
@@ -98,8 +98,8 @@ fn seeking_restores_the_figures_of_that_moment() {
         // Keep the next statement out of the saved moment.
         execute(&mut player, &["run 1ms"]);
     }
-    for place in [4, 1, 5, 0, 3] {
-        let (moment, figures) = &seen[place];
+    for index in [4, 1, 5, 0, 3] {
+        let (moment, figures) = &seen[index];
         player.seek(*moment);
         assert_eq!(player.figures(), figures, "at {moment:?}");
     }
@@ -112,7 +112,7 @@ fn seeking_restores_the_figures_of_that_moment() {
 
 #[test]
 fn a_long_run_needs_a_bounded_number_of_buckets() {
-    let mut player = with_leader();
+    let mut player = player_with_leader();
     execute(&mut player, &["SET x 1", "run 1s"]);
     let short = total(&player);
     execute(&mut player, &["run 3600s", "SET x 2", "run 1s"]);
@@ -139,8 +139,8 @@ fn merging_buckets_keeps_the_totals() {
 }
 
 #[test]
-fn a_row_of_values_for_each_bucket() {
-    let mut player = with_leader();
+fn the_csv_has_one_row_per_bucket() {
+    let mut player = player_with_leader();
     execute(&mut player, &["SET x 1", "run 100ms"]);
     let rows: Vec<String> = rows(player.figures()).collect();
     let columns = |row: &str| row.split(',').count();
@@ -150,8 +150,8 @@ fn a_row_of_values_for_each_bucket() {
 }
 
 #[test]
-fn hand_made_terms_are_seen() {
-    let mut player = with_leader();
+fn manually_set_terms_are_counted() {
+    let mut player = player_with_leader();
     execute(&mut player, &["send S2 -> S1 AppendEntries term=7"]);
     assert_eq!(total(&player).term, Term(7));
     assert_eq!(player.figures().availability, Availability::NoLeader);

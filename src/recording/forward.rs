@@ -109,7 +109,7 @@ impl Player {
         let broke = self.watched.witness.violations().last().is_some_and(|latest| latest.event == event.id);
         self.chronicle.record(&event, &self.watched.cluster, broke);
         self.take_digest(event.id, event.at);
-        self.figures.take(&event, &self.watched.cluster);
+        self.figures.record_event(&event, &self.watched.cluster);
         if self.happened == self.events.len() {
             self.events.push(event);
         }
