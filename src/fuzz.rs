@@ -22,7 +22,7 @@ use crate::world::World;
 
 use counts::Counts;
 use coverage::Coverage;
-use promises::EndedPromises;
+use promises::WaivedGuarantees;
 
 /// The parameters that all runs of a campaign share.
 #[derive(Clone, Debug)]
@@ -52,14 +52,14 @@ pub enum Fault {
 /// One random run.
 #[derive(Debug)]
 pub struct FuzzRun {
-    watched: CheckedCluster,
+    checked: CheckedCluster,
     world: World,
     recording: Recording,
     counts: Counts,
     coverage: Coverage,
-    ended: EndedPromises,
+    waived: WaivedGuarantees,
     /// Whether the second phase also requires a fully healthy cluster (`health.rs`).
-    asks_for_health: bool,
+    requires_full_health: bool,
 }
 
 impl Fault {
@@ -78,37 +78,37 @@ impl FuzzRun {
     /// # Errors
     /// If the setup is invalid.
     pub fn new(plan: &Plan, seed: u64) -> Result<FuzzRun, Refused> {
-        FuzzRun::of(World::with(seed, &plan.settings), plan, false)
+        FuzzRun::from_world(World::with(seed, &plan.settings), plan, false)
     }
 
     /// Sets up a run that may use every statement and setting.
     ///
     /// # Errors
     /// If the setup is invalid.
-    pub fn of_anything(plan: &Plan, seed: u64) -> Result<FuzzRun, Refused> {
-        let mut run = FuzzRun::of(World::of_anything(seed, &plan.settings), plan, true)?;
-        run.ended.note_settings(&run.world.setup.settings);
+    pub fn unrestricted(plan: &Plan, seed: u64) -> Result<FuzzRun, Refused> {
+        let mut run = FuzzRun::from_world(World::of_anything(seed, &plan.settings), plan, true)?;
+        run.waived.waive_for_settings(&run.world.setup.settings);
         Ok(run)
     }
 
-    fn of(mut world: World, plan: &Plan, asks_for_health: bool) -> Result<FuzzRun, Refused> {
+    fn from_world(mut world: World, plan: &Plan, requires_full_health: bool) -> Result<FuzzRun, Refused> {
         plan.broken.iter().for_each(|rule| world.setup.rules.break_rule(*rule));
-        let watched = CheckedCluster::new(&world.setup)?;
+        let checked = CheckedCluster::new(&world.setup)?;
         let recording = Recording { setup: world.setup.clone(), ..Recording::default() };
         let mut counts = Counts::default();
-        counts.world(&world.setup);
-        let (coverage, ended) = (Coverage::default(), EndedPromises::default());
-        Ok(FuzzRun { watched, world, recording, counts, coverage, ended, asks_for_health })
+        counts.record_setup(&world.setup);
+        let (coverage, waived) = (Coverage::default(), WaivedGuarantees::default());
+        Ok(FuzzRun { checked, world, recording, counts, coverage, waived, requires_full_health })
     }
 
     /// Plays both phases and returns the first fault.
     pub fn run(&mut self, plan: &Plan) -> Option<Fault> {
         self.inject_faults(plan.events);
-        self.watched.witness.check_snapshots(&self.watched.cluster);
+        self.checked.witness.check_snapshots(&self.checked.cluster);
         let stuck = if self.is_safe() { progress::check(self) } else { None };
         self.counts.not_decided =
-            u64::from(self.watched.witness.history().verdict_now() == Verdict::NotDecided);
-        let violation = self.ended.first_broken(self.watched.witness.violations()).cloned();
+            u64::from(self.checked.witness.history().verdict_now() == Verdict::NotDecided);
+        let violation = self.waived.first_unwaived_violation(self.checked.witness.violations()).cloned();
         violation.map(Fault::Violation).or(stuck)
     }
 
@@ -135,8 +135,8 @@ impl FuzzRun {
     fn inject_faults(&mut self, events: u64) {
         let mut calm = 0;
         while self.counts.events + calm < events && self.is_safe() {
-            match self.world.statement(&self.watched.cluster) {
-                Some(statement) => self.act(statement),
+            match self.world.statement(&self.checked.cluster) {
+                Some(statement) => self.execute(statement),
                 None if self.step() => {}
                 None => calm += 1,
             }
@@ -144,38 +144,38 @@ impl FuzzRun {
     }
 
     fn is_safe(&self) -> bool {
-        self.ended.first_broken(self.watched.witness.violations()).is_none()
+        self.waived.first_unwaived_violation(self.checked.witness.violations()).is_none()
     }
 
     fn now(&self) -> Time {
-        self.watched.cluster.now
+        self.checked.cluster.now
     }
 
     /// Runs the next event. Returns false if nothing is scheduled.
     fn step(&mut self) -> bool {
-        let event = self.watched.step();
-        event.iter().for_each(|event| self.count(event));
+        let event = self.checked.step();
+        event.iter().for_each(|event| self.record_event(event));
         event.is_some()
     }
 
-    fn count(&mut self, event: &Event) {
-        self.counts.event(event);
-        self.coverage.event(event, &self.watched.cluster.settings);
+    fn record_event(&mut self, event: &Event) {
+        self.counts.record_event(event);
+        self.coverage.record_event(event, &self.checked.cluster.settings);
     }
 
     /// Runs a statement and records it, unless it is refused.
-    fn act(&mut self, statement: Statement) {
-        let (at, nth) = (self.now(), self.watched.cluster.events_now());
-        let done = self.watched.act(&statement);
+    fn execute(&mut self, statement: Statement) {
+        let (at, nth) = (self.now(), self.checked.cluster.events_now());
+        let done = self.checked.act(&statement);
         let is_settle = matches!(statement, Statement::Settle(_));
         if done.is_err() && !is_settle {
-            self.watched.cluster.refusal_details().iter().for_each(|news| self.counts.detail(news));
+            self.checked.cluster.refusal_details().iter().for_each(|news| self.counts.record_detail(news));
             return;
         }
-        self.counts.statement(&statement, &self.watched.cluster.settings);
-        self.coverage.statement(&statement, &self.watched.cluster.settings);
-        self.ended.note(&statement, &self.watched.cluster);
-        done.iter().flatten().for_each(|event: &Event| self.count(event));
+        self.counts.record_statement(&statement, &self.checked.cluster.settings);
+        self.coverage.record_statement(&statement, &self.checked.cluster.settings);
+        self.waived.record_statement(&statement, &self.checked.cluster);
+        done.iter().flatten().for_each(|event: &Event| self.record_event(event));
         self.recording.acts.push(Timed { at, nth, statement });
     }
 }

@@ -144,7 +144,7 @@ impl Results {
 /// Plays one seed. A panic counts as a fault.
 fn run_seed(plan: &Plan, seed: u64, anything: bool, bar: &Bar) -> Results {
     let mut results = Results::default();
-    match if anything { FuzzRun::of_anything(plan, seed) } else { FuzzRun::new(plan, seed) } {
+    match if anything { FuzzRun::unrestricted(plan, seed) } else { FuzzRun::new(plan, seed) } {
         Ok(mut life) => {
             let fault = catch_unwind(AssertUnwindSafe(|| life.run(plan)));
             let found = match &fault {

@@ -52,7 +52,7 @@ impl Counts {
     }
 
     /// Counts a new run and its features.
-    pub(super) fn world(&mut self, setup: &Setup) {
+    pub(super) fn record_setup(&mut self, setup: &Setup) {
         self.worlds += 1;
         self.rules = vec![0; RULES.len()];
         let on = features(setup).into_iter().filter(|(_, on)| *on);
@@ -60,27 +60,27 @@ impl Counts {
     }
 
     /// Counts a statement that was accepted.
-    pub(super) fn statement(&mut self, statement: &Statement, settings: &Settings) {
-        *self.statements.entry(name(statement, settings)).or_default() += 1;
+    pub(super) fn record_statement(&mut self, statement: &Statement, settings: &Settings) {
+        *self.statements.entry(statement_label(statement, settings)).or_default() += 1;
     }
 
     /// Counts an event and its details.
-    pub(super) fn event(&mut self, event: &Event) {
+    pub(super) fn record_event(&mut self, event: &Event) {
         self.events += 1;
-        event.news.iter().for_each(|news| self.detail(news));
+        event.news.iter().for_each(|news| self.record_detail(news));
     }
 
     /// Counts one detail of an event or of a refused statement.
-    pub(super) fn detail(&mut self, news: &EventDetail) {
+    pub(super) fn record_detail(&mut self, news: &EventDetail) {
         news.rules().for_each(|(rule, _)| self.rules[rule as usize] += 1);
-        if let Some(name) = outcome(news) {
+        if let Some(name) = outcome_label(news) {
             *self.outcomes.entry(name).or_default() += 1;
         }
     }
 }
 
 /// Returns the name under which a detail is counted, if it is.
-fn outcome(news: &EventDetail) -> Option<&'static str> {
+fn outcome_label(news: &EventDetail) -> Option<&'static str> {
     Some(match news {
         EventDetail::Sent(packet) if packet.copy_of.is_some() => "message duplicated",
         EventDetail::Lost(_, Loss::Chance) => "message lost by chance",
@@ -127,7 +127,7 @@ fn features(setup: &Setup) -> Vec<(&'static str, bool)> {
 }
 
 /// Returns what a statement is called in the report.
-fn name(statement: &Statement, settings: &Settings) -> &'static str {
+fn statement_label(statement: &Statement, settings: &Settings) -> &'static str {
     match statement {
         Statement::Ask { operation, .. } if !operation.command.reads_only() => "write",
         Statement::Ask { operation, .. } => match (operation.how, settings.reads) {

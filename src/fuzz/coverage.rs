@@ -48,7 +48,7 @@ impl Coverage {
     }
 
     /// Counts a statement that was carried out with these settings.
-    pub(super) fn statement(&mut self, statement: &Statement, settings: &Settings) {
+    pub(super) fn record_statement(&mut self, statement: &Statement, settings: &Settings) {
         let kind = StatementKind::of(statement);
         *self.statements.entry(kind).or_default() += 1;
         for setting in changed(settings).iter().map(SettingKind::of) {
@@ -58,12 +58,13 @@ impl Coverage {
     }
 
     /// Counts what an event exercised.
-    pub(super) fn event(&mut self, event: &Event, settings: &Settings) {
+    pub(super) fn record_event(&mut self, event: &Event, settings: &Settings) {
         if let Trigger::Arrival(packet) = &event.trigger {
             *self.messages.entry(packet.kind()).or_default() += 1;
         }
         for news in &event.news {
-            for invariant in Invariant::ALL.into_iter().filter(|it| tests(*it, news, settings)) {
+            for invariant in Invariant::ALL.into_iter().filter(|it| exercises_invariant(*it, news, settings))
+            {
                 *self.invariants.entry(invariant).or_default() += 1;
             }
         }
@@ -103,16 +104,16 @@ impl Coverage {
 }
 
 /// What can't happen, with the reason.
-const IMPOSSIBLE: &[(StatementKind, SettingKind, &str)] = &[];
+const IMPOSSIBLE_PAIRS: &[(StatementKind, SettingKind, &str)] = &[];
 
 /// Says why a statement can't be carried out while a setting has another value than its default; `None` if it can.
 fn why_impossible(statement: StatementKind, setting: SettingKind) -> Option<&'static str> {
     let is_meant = |(one, other, _): &&(_, _, _)| (*one, *other) == (statement, setting);
-    IMPOSSIBLE.iter().find(is_meant).map(|(_, _, reason)| *reason)
+    IMPOSSIBLE_PAIRS.iter().find(is_meant).map(|(_, _, reason)| *reason)
 }
 
 /// Whether this could have broken the invariant.
-fn tests(invariant: Invariant, news: &EventDetail, settings: &Settings) -> bool {
+fn exercises_invariant(invariant: Invariant, news: &EventDetail, settings: &Settings) -> bool {
     let note = if let EventDetail::Server(_, note) = news { Some(note) } else { None };
     match invariant {
         Invariant::ElectionSafety | Invariant::LeaderCompleteness => {

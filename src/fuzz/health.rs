@@ -22,7 +22,7 @@ const MAX_TIMEOUTS: u64 = 200;
 const MAX_REQUESTS: usize = 20;
 
 /// The writer's operations per second: as many as a slow network carries without batching or pipelining.
-const RATE: u32 = 5;
+const OPERATIONS_PER_SECOND: u32 = 5;
 
 /// How long a healthy leader must stay, in longest election timeouts.
 const STABLE_TIMEOUTS: u64 = 2;
@@ -35,41 +35,48 @@ const WRITER: ClientId = ClientId(8);
 
 /// Heals these servers and returns the first requirement that they fail.
 pub(super) fn check(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<Fault> {
-    if !is_majority(members, &active_configurations(&run.watched.cluster)) {
+    if !is_majority(members, &active_configurations(&run.checked.cluster)) {
         // A change was taken back meanwhile, and the restored voters have no healthy majority.
         return None;
     }
     heal_servers(run, members);
     stop_removed_servers(run, members);
-    let calls = open_calls(&run.watched.cluster);
+    let calls = open_calls(&run.checked.cluster);
     // Without a no-op a new leader answers no read before somebody writes, and this client would wait for its read.
-    let reads = run.watched.cluster.settings.server.noop.then_some((Kind::Get, 1));
+    let reads = run.checked.cluster.settings.server.noop.then_some((Kind::Get, 1));
     let mix = [(Kind::Set, 2)].into_iter().chain(reads).collect();
-    run.act(Statement::Load { client: WRITER, load: Some(Load { rate: RATE, mix, keys: 3 }) });
+    run.execute(Statement::Load {
+        client: WRITER,
+        load: Some(Load { rate: OPERATIONS_PER_SECOND, mix, keys: 3 }),
+    });
     if !eventually(run, |cluster| settled_leader(cluster, members).is_some()) {
-        let leader = leader(&run.watched.cluster, members);
+        let leader = leader(&run.checked.cluster, members);
         let expected = leader.map(|leader| format!("{} commit>={}", leader.id, leader.configuration_index()));
         let expected = format!("expect {}", expected.unwrap_or("leader".into()));
-        return stuck(run, "a handover or a change of membership didn't end", expected);
+        return stuck_fault(run, "a handover or a change of membership didn't end", expected);
     }
     let Some(new) = add_server(run, members) else {
-        return stuck(run, "a new server was refused", "add S25".into());
+        return stuck_fault(run, "a new server was refused", "add S25".into());
     };
     // From now on the new server may lead, too.
     let members = &members.iter().copied().chain([new]).collect();
     if !becomes_voter(run, members, new) {
-        let expected = expected_voters(&run.watched.cluster, new);
-        return stuck(run, &format!("{new} was added and doesn't vote"), expected);
+        let expected = voters_expectation(&run.checked.cluster, new);
+        return stuck_fault(run, &format!("{new} was added and doesn't vote"), expected);
     }
-    let index = settled_leader(&run.watched.cluster, members).map_or(Index(0), |leader| leader.commit_index);
+    let index = settled_leader(&run.checked.cluster, members).map_or(Index(0), |leader| leader.commit_index);
     if !eventually(run, |cluster| lagging_member(cluster, members, index).is_none()) {
-        let late = lagging_member(&run.watched.cluster, members, index).unwrap_or(new);
-        return stuck(run, &format!("{late} doesn't catch up"), format!("expect {late} applied>={index}"));
+        let late = lagging_member(&run.checked.cluster, members, index).unwrap_or(new);
+        return stuck_fault(
+            run,
+            &format!("{late} doesn't catch up"),
+            format!("expect {late} applied>={index}"),
+        );
     }
     if !eventually(run, |cluster| open_calls(cluster).is_disjoint(&calls)) {
         let unanswered =
-            open_calls(&run.watched.cluster).intersection(&calls).next().map_or(0, |call| call.0.0);
-        return stuck(
+            open_calls(&run.checked.cluster).intersection(&calls).next().map_or(0, |call| call.0.0);
+        return stuck_fault(
             run,
             &format!("c{unanswered} gets no answer"),
             format!("expect c{unanswered} reply OK"),
@@ -81,7 +88,7 @@ pub(super) fn check(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<F
 
 /// Requires that every watch learns of the changes that the leader has applied by now.
 fn check_watches(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<Fault> {
-    let cluster = &run.watched.cluster;
+    let cluster = &run.checked.cluster;
     let store = cluster.machines[&leader(cluster, members)?.id].host.as_ref()?.store.clone();
     let lags = |watch: &Watch| {
         watch.after < store.revision() && !store.report(&watch.watched, watch.after, 1).told.is_empty()
@@ -90,8 +97,8 @@ fn check_watches(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<Faul
         cluster.clients.values().find(|client| client.watches.iter().any(lags)).map(|client| client.id)
     };
     eventually(run, |cluster| lagging(cluster).is_none());
-    let client = lagging(&run.watched.cluster)?;
-    stuck(
+    let client = lagging(&run.checked.cluster)?;
+    stuck_fault(
         run,
         &format!("a watch of {client} isn't told of a change"),
         format!("# {client} should know revision {}", store.revision()),
@@ -104,9 +111,9 @@ fn check_stable_leader(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Optio
     let mut expectation = String::from("expect leader");
     for _ in 0..=MAX_DEPOSED_LEADERS {
         eventually(run, |cluster| current(cluster).is_some());
-        let Some((id, term)) = current(&run.watched.cluster) else { break };
-        let end = run.now() + Micros(longest_timeout(&run.watched.cluster).0 * STABLE_TIMEOUTS);
-        if !run.runs_until(end, |cluster| current(cluster) != Some((id, term))) {
+        let Some((id, term)) = current(&run.checked.cluster) else { break };
+        let end = run.now() + Micros(longest_timeout(&run.checked.cluster).0 * STABLE_TIMEOUTS);
+        if !run.run_until(end, |cluster| current(cluster) != Some((id, term))) {
             return None;
         }
         expectation = format!("expect {id} role=leader\nexpect all term<={term}");
@@ -117,12 +124,12 @@ fn check_stable_leader(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Optio
 
 /// Runs until the condition holds. Returns false if that takes too long or an invariant breaks.
 fn eventually(run: &mut FuzzRun, condition: impl Fn(&Cluster) -> bool) -> bool {
-    let patience = longest_timeout(&run.watched.cluster).0 * MAX_TIMEOUTS;
+    let patience = longest_timeout(&run.checked.cluster).0 * MAX_TIMEOUTS;
     let end = run.now() + Micros(patience);
-    run.runs_until(end, condition)
+    run.run_until(end, condition)
 }
 
-fn stuck(run: &FuzzRun, what: &str, expectation: String) -> Option<Fault> {
+fn stuck_fault(run: &FuzzRun, what: &str, expectation: String) -> Option<Fault> {
     let text = format!("{what} within {MAX_TIMEOUTS} of the longest election timeouts, though all are well");
     run.is_safe().then_some(Fault::Stuck { text, expectation })
 }
@@ -141,15 +148,15 @@ fn settled_leader<'a>(cluster: &'a Cluster, members: &BTreeSet<ServerId>) -> Opt
 
 /// Asks for a new voter, again after a while if that is refused. Returns it, or `None` if it is refused every time.
 fn add_server(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<ServerId> {
-    let server = ServerId(run.watched.cluster.machines.keys().last().map_or(1, |last| last.0 + 1));
+    let server = ServerId(run.checked.cluster.machines.keys().last().map_or(1, |last| last.0 + 1));
     for _ in 0..MAX_REQUESTS {
-        let at = settled_leader(&run.watched.cluster, members).map(|leader| leader.id);
-        run.act(Statement::Add { server, learner: false, at });
-        if run.watched.cluster.machines.contains_key(&server) {
+        let at = settled_leader(&run.checked.cluster, members).map(|leader| leader.id);
+        run.execute(Statement::Add { server, learner: false, at });
+        if run.checked.cluster.machines.contains_key(&server) {
             return Some(server);
         }
-        let end = run.now() + longest_timeout(&run.watched.cluster);
-        run.runs_until(end, |_| false);
+        let end = run.now() + longest_timeout(&run.checked.cluster);
+        run.run_until(end, |_| false);
     }
     None
 }
@@ -161,28 +168,28 @@ fn becomes_voter(run: &mut FuzzRun, members: &BTreeSet<ServerId>, new: ServerId)
         if !eventually(run, |cluster| settled_leader(cluster, members).is_some()) {
             return false;
         }
-        let leader = settled_leader(&run.watched.cluster, members);
+        let leader = settled_leader(&run.checked.cluster, members);
         if leader.is_some_and(|leader| leader.configuration().is_voter(new)) {
             return true;
         }
         let at = leader.map(|leader| leader.id);
-        run.act(Statement::Add { server: new, learner: false, at });
-        let end = run.now() + longest_timeout(&run.watched.cluster);
-        run.runs_until(end, |_| false);
+        run.execute(Statement::Add { server: new, learner: false, at });
+        let end = run.now() + longest_timeout(&run.checked.cluster);
+        run.run_until(end, |_| false);
     }
     false
 }
 
 /// Stops servers that were removed and may not know it: they would disturb the others (D 4.2.3).
 fn stop_removed_servers(run: &mut FuzzRun, members: &BTreeSet<ServerId>) {
-    let machines = run.watched.cluster.machines.iter();
+    let machines = run.checked.cluster.machines.iter();
     let strangers = machines.filter(|(id, machine)| !members.contains(id) && machine.host.is_some());
     let strangers: Vec<ServerId> = strangers.map(|(id, _)| *id).collect();
-    strangers.into_iter().for_each(|id| run.act(Statement::Kill(id)));
+    strangers.into_iter().for_each(|id| run.execute(Statement::Kill(id)));
 }
 
 /// Returns the line of a script that expects this server among the voters.
-fn expected_voters(cluster: &Cluster, new: ServerId) -> String {
+fn voters_expectation(cluster: &Cluster, new: ServerId) -> String {
     let leader = cluster.leader().and_then(|id| cluster.machines[&id].host.as_ref());
     let Some(server) = leader.map(|host| &host.server) else { return "expect leader".into() };
     let mut voters = server.configuration().voters.clone();

@@ -42,18 +42,18 @@ const CLIENT: ClientId = ClientId(9);
 
 /// Heals a majority, if there is one, and returns the first requirement that it fails.
 pub(super) fn check(run: &mut FuzzRun) -> Option<Fault> {
-    let Some(healthy) = majority(run).filter(|_| !run.ended.progress) else {
+    let Some(healthy) = choose_majority(run).filter(|_| !run.waived.progress) else {
         *run.counts.progress.entry("not promised").or_default() += 1;
         return None;
     };
-    let others = run.watched.cluster.machines.keys().filter(|id| !healthy.contains(id)).copied().collect();
+    let others = run.checked.cluster.machines.keys().filter(|id| !healthy.contains(id)).copied().collect();
     heal_servers(run, &healthy);
     isolate_all(run, others, &healthy);
     let begun = run.now();
-    let longest = longest_timeout(&run.watched.cluster);
+    let longest = longest_timeout(&run.checked.cluster);
     let to_elect = begun + Micros(longest.0 * MAX_ELECTION_TIMEOUTS);
-    if !run.runs_until(to_elect, |cluster| leader(cluster, &healthy).is_some()) {
-        if !can_be_led(&run.watched.cluster, &healthy) {
+    if !run.run_until(to_elect, |cluster| leader(cluster, &healthy).is_some()) {
+        if !can_elect_leader(&run.checked.cluster, &healthy) {
             *run.counts.progress.entry("nobody can lead").or_default() += 1;
             return None;
         }
@@ -62,39 +62,39 @@ pub(super) fn check(run: &mut FuzzRun) -> Option<Fault> {
             expectation: "expect leader".into(),
         });
     }
-    run.act(new_write());
-    let patience = run.watched.cluster.settings.client_timeout.0 * 2;
-    let servers = run.watched.cluster.machines.len() as u64;
+    run.execute(new_write());
+    let patience = run.checked.cluster.settings.client_timeout.0 * 2;
+    let servers = run.checked.cluster.machines.len() as u64;
     let to_agree = to_elect + Micros(longest.0 * MAX_AGREEMENT_TIMEOUTS + patience * servers);
     let agree = |cluster: &Cluster| is_answered(cluster) && find_differing_log(cluster, &healthy).is_none();
-    let mut done = run.runs_until(to_agree, agree);
-    if !done && !run.watched.cluster.settings.server.noop && is_answered(&run.watched.cluster) {
+    let mut done = run.run_until(to_agree, agree);
+    if !done && !run.checked.cluster.settings.server.noop && is_answered(&run.checked.cluster) {
         // The answer may have been a deposed leader's BUSY. Without a no-op, only a write replaces its stale entries.
-        run.act(new_write());
+        run.execute(new_write());
         let end = run.now() + (to_agree - to_elect);
-        done = run.runs_until(end, agree);
+        done = run.run_until(end, agree);
     }
     if done {
         *run.counts.progress.entry("made").or_default() += 1;
-        return if run.asks_for_health {
-            health::check(run, &usable_servers(&run.watched.cluster))
+        return if run.requires_full_health {
+            health::check(run, &usable_servers(&run.checked.cluster))
         } else {
             None
         };
     }
-    (!done && run.is_safe()).then(|| stuck(&run.watched.cluster, &healthy))
+    (!done && run.is_safe()).then(|| stuck_fault(&run.checked.cluster, &healthy))
 }
 
 impl FuzzRun {
     /// Runs until the condition holds. Returns false if `end` comes first or an invariant breaks.
-    pub(super) fn runs_until(&mut self, end: Time, condition: impl Fn(&Cluster) -> bool) -> bool {
+    pub(super) fn run_until(&mut self, end: Time, condition: impl Fn(&Cluster) -> bool) -> bool {
         let max = self.counts.events + MAX_EVENTS;
         while self.is_safe() {
-            if condition(&self.watched.cluster) {
+            if condition(&self.checked.cluster) {
                 return true;
             }
             let is_endless = self.counts.events > max;
-            if is_endless || self.watched.cluster.next_at().is_none_or(|at| at > end) || !self.step() {
+            if is_endless || self.checked.cluster.next_at().is_none_or(|at| at > end) || !self.step() {
                 return false;
             }
         }
@@ -105,8 +105,8 @@ impl FuzzRun {
 // Choosing the healthy servers.
 
 /// Picks servers that are a majority of every active configuration, or returns `None` if there are too few.
-fn majority(run: &mut FuzzRun) -> Option<BTreeSet<ServerId>> {
-    let cluster = &run.watched.cluster;
+fn choose_majority(run: &mut FuzzRun) -> Option<BTreeSet<ServerId>> {
+    let cluster = &run.checked.cluster;
     let active_configurations = active_configurations(cluster);
     let mut healthy = usable_servers(cluster);
     if !is_majority(&healthy, &active_configurations) {
@@ -172,7 +172,7 @@ pub(super) fn is_majority(healthy: &BTreeSet<ServerId>, active_configurations: &
 ///
 /// A healthy majority isn't always enough. A server that knows it is a learner never campaigns (D 4.2.1). If the
 /// others still count it as a voter and have older logs, it also refuses the vote that they need.
-fn can_be_led(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> bool {
+fn can_elect_leader(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> bool {
     let log = |id: &ServerId| {
         let machine = &cluster.machines[id];
         machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
@@ -189,30 +189,30 @@ fn can_be_led(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> bool {
 
 /// Ends all faults of these servers and of the network.
 pub(super) fn heal_servers(run: &mut FuzzRun, healthy: &BTreeSet<ServerId>) {
-    run.act(Statement::Release(None));
-    run.act(Statement::Heal(None));
-    let loads: Vec<ClientId> = run.watched.cluster.loads.keys().copied().collect();
-    loads.into_iter().for_each(|client| run.act(Statement::Load { client, load: None }));
-    let calm = healthy_settings(&run.watched.cluster);
-    run.act(Statement::Set(calm.clone()));
-    for ends in own_links(&run.watched.cluster) {
-        run.act(Statement::Link(ends, calm[..3].to_vec()));
+    run.execute(Statement::Release(None));
+    run.execute(Statement::Heal(None));
+    let loads: Vec<ClientId> = run.checked.cluster.loads.keys().copied().collect();
+    loads.into_iter().for_each(|client| run.execute(Statement::Load { client, load: None }));
+    let calm = healthy_settings(&run.checked.cluster);
+    run.execute(Statement::Set(calm.clone()));
+    for ends in links_with_overrides(&run.checked.cluster) {
+        run.execute(Statement::Link(ends, calm[..3].to_vec()));
     }
     for id in healthy {
-        let machine = &run.watched.cluster.machines[id];
+        let machine = &run.checked.cluster.machines[id];
         let (is_down, is_paused, rate) = (machine.host.is_none(), machine.paused, machine.clock.rate);
         let disk_is_faulty = machine.disk.fault.is_some() || machine.disk.own.is_some();
-        let drift = run.watched.cluster.settings.server.clock_drift;
+        let drift = run.checked.cluster.settings.server.clock_drift;
         if rate.0.abs_diff(1_000_000) > drift {
-            run.act(Statement::Clock(*id, Share(1_000_000)));
+            run.execute(Statement::Clock(*id, Share(1_000_000)));
         }
         if disk_is_faulty {
-            run.act(Statement::Disk(*id, None));
+            run.execute(Statement::Disk(*id, None));
         }
         if is_down {
-            run.act(Statement::Start(*id));
+            run.execute(Statement::Start(*id));
         } else if is_paused {
-            run.act(Statement::Resume(*id));
+            run.execute(Statement::Resume(*id));
         }
     }
 }
@@ -223,21 +223,21 @@ fn isolate_all(run: &mut FuzzRun, others: Vec<ServerId>, healthy: &BTreeSet<Serv
 
 /// Crashes or disconnects a server outside the healthy majority.
 fn isolate(run: &mut FuzzRun, id: ServerId, healthy: &BTreeSet<ServerId>) {
-    let server = &run.watched.cluster.settings.server;
-    let stays_behind = run.watched.cluster.machines[&id].host.is_some();
+    let server = &run.checked.cluster.settings.server;
+    let is_running = run.checked.cluster.machines[&id].host.is_some();
     let deaf_is_harmless = server.prevote && server.checkquorum && server.stickiness;
     let cut =
         |from: ServerId, to: ServerId, both| Statement::Cut(Ends { from: from.into(), to: to.into(), both });
     let (name, cuts): (_, Vec<Statement>) = match run.world.dice.throw(4) {
-        0 if stays_behind => ("one cut off", healthy.iter().map(|to| cut(id, *to, true)).collect()),
-        1 if stays_behind && deaf_is_harmless => {
+        0 if is_running => ("one cut off", healthy.iter().map(|to| cut(id, *to, true)).collect()),
+        1 if is_running && deaf_is_harmless => {
             ("one deaf", healthy.iter().map(|from| cut(*from, id, false)).collect())
         }
-        _ if stays_behind => ("one crashed", vec![Statement::Kill(id)]),
+        _ if is_running => ("one crashed", vec![Statement::Kill(id)]),
         _ => ("one down", Vec::new()),
     };
     *run.counts.progress.entry(name).or_default() += 1;
-    cuts.into_iter().for_each(|statement| run.act(statement));
+    cuts.into_iter().for_each(|statement| run.execute(statement));
 }
 
 /// Returns settings under which messages arrive well within the timeouts. The first three are link settings.
@@ -273,7 +273,7 @@ fn healthy_settings(cluster: &Cluster) -> Vec<Setting> {
 }
 
 /// Returns the links that have settings of their own.
-fn own_links(cluster: &Cluster) -> Vec<Ends> {
+fn links_with_overrides(cluster: &Cluster) -> Vec<Ends> {
     let servers = cluster.machines.keys().map(|id| Party::from(*id));
     let parties: Vec<Party> = servers.chain(cluster.clients.keys().map(|id| Party::from(*id))).collect();
     let pairs = parties.iter().flat_map(|from| parties.iter().map(move |to| (*from, *to)));
@@ -297,7 +297,7 @@ pub(super) fn longest_timeout(cluster: &Cluster) -> Micros {
 
 /// Returns the leader, if no healthy member of its configuration has a higher term.
 pub(super) fn leader<'a>(cluster: &'a Cluster, healthy: &BTreeSet<ServerId>) -> Option<&'a Server> {
-    let servers = || running(cluster, healthy).map(|(_, server)| server);
+    let servers = || running_servers(cluster, healthy).map(|(_, server)| server);
     let stands = |leader: &&Server| {
         let mut members = servers().filter(|server| leader.configuration().contains(server.id));
         matches!(leader.role, Role::Leader(_))
@@ -314,11 +314,11 @@ fn find_differing_log(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> Option
         let applied = server.options.noop.then_some((server.commit_index, server.last_applied));
         (log.last_index(), log.term(log.last_index()), applied)
     };
-    let members = running(cluster, healthy).filter(|(id, _)| leader.configuration().contains(*id));
+    let members = running_servers(cluster, healthy).filter(|(id, _)| leader.configuration().contains(*id));
     members.into_iter().find(|(_, server)| end(server) != end(leader)).map(|(id, _)| id)
 }
 
-fn running<'a>(
+fn running_servers<'a>(
     cluster: &'a Cluster,
     healthy: &BTreeSet<ServerId>,
 ) -> impl Iterator<Item = (ServerId, &'a Server)> {
@@ -331,7 +331,7 @@ fn is_answered(cluster: &Cluster) -> bool {
     cluster.clients.get(&CLIENT).is_some_and(|client| !client.closed.is_empty())
 }
 
-fn stuck(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> Fault {
+fn stuck_fault(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> Fault {
     let after = format!("within {MAX_AGREEMENT_TIMEOUTS} more of the longest election timeouts");
     if !is_answered(cluster) {
         let (text, expectation) = (format!("no answer to a new write {after}"), "expect c9 reply OK".into());

@@ -13,12 +13,12 @@ use crate::sim::statement::{DiskFault, Statement};
 
 /// The promises that have ended in a run.
 #[derive(Clone, Debug, Default)]
-pub(super) struct EndedPromises {
+pub(super) struct WaivedGuarantees {
     invariants: BTreeSet<Invariant>,
     /// Whether a healthy majority may get stuck.
     pub progress: bool,
     /// Whether a clock has jumped.
-    has_jumped: bool,
+    has_clock_jumped: bool,
 }
 
 /// The invariants that still hold after a hand-made message.
@@ -26,28 +26,28 @@ const KEPT_AFTER_FORGERY: [Invariant; 1] = [Invariant::Monotonic];
 
 /// The invariants that still hold after a disk lied. Even `healthy-formed` doesn't: a follower may have to delete
 /// committed entries that the leader's disk lost.
-const KEPT_AFTER_LIES: [Invariant; 1] = [Invariant::LeaderAppendOnly];
+const KEPT_AFTER_LOST_WRITES: [Invariant; 1] = [Invariant::LeaderAppendOnly];
 
 /// The invariants that depend on clocks when reads use leases.
-const RELY_ON_CLOCKS: [Invariant; 2] = [Invariant::LoneLease, Invariant::Linearizability];
+const CLOCK_DEPENDENT_INVARIANTS: [Invariant; 2] = [Invariant::LoneLease, Invariant::Linearizability];
 
-impl EndedPromises {
+impl WaivedGuarantees {
     /// Records the guarantees that an accepted statement ends.
-    pub fn note(&mut self, statement: &Statement, cluster: &Cluster) {
+    pub fn record_statement(&mut self, statement: &Statement, cluster: &Cluster) {
         match statement {
-            Statement::Break(_) => self.end_all_but(&[]),
-            Statement::Send(_) => self.end_all_but(&KEPT_AFTER_FORGERY),
-            Statement::DiskFault(_, DiskFault::Forgets) => self.end_all_but(&KEPT_AFTER_LIES),
-            Statement::Clock(..) => self.note_clocks(cluster),
+            Statement::Break(_) => self.waive_all_except(&[]),
+            Statement::Send(_) => self.waive_all_except(&KEPT_AFTER_FORGERY),
+            Statement::DiskFault(_, DiskFault::Forgets) => self.waive_all_except(&KEPT_AFTER_LOST_WRITES),
+            Statement::Clock(..) => self.waive_for_clocks(cluster),
             Statement::ClockJump { back, .. } => {
-                self.has_jumped = true;
+                self.has_clock_jumped = true;
                 // Until its clock has caught up, the server thinks it has just heard the leader and refuses to vote.
                 self.progress |= back;
-                self.note_clocks(cluster);
+                self.waive_for_clocks(cluster);
             }
             Statement::Set(_) => {
-                self.note_settings(&cluster.settings);
-                self.note_clocks(cluster);
+                self.waive_for_settings(&cluster.settings);
+                self.waive_for_clocks(cluster);
             }
             Statement::DiskFault(_, DiskFault::Fails | DiskFault::Full | DiskFault::Blocks(..))
             | Statement::Mend(_)
@@ -86,28 +86,28 @@ impl EndedPromises {
     }
 
     /// Returns the first violation of what is still promised.
-    pub fn first_broken<'a>(&self, violations: &'a [Violation]) -> Option<&'a Violation> {
+    pub fn first_unwaived_violation<'a>(&self, violations: &'a [Violation]) -> Option<&'a Violation> {
         violations.iter().find(|violation| !self.invariants.contains(&violation.invariant))
     }
 
     /// Ends the guarantees of leases if a clock has jumped or drifts more than `clock-drift`.
-    fn note_clocks(&mut self, cluster: &Cluster) {
+    fn waive_for_clocks(&mut self, cluster: &Cluster) {
         let server = &cluster.settings.server;
         let mut rates = cluster.machines.values().map(|machine| machine.clock.rate.0);
         let differ = rates.any(|rate| rate.abs_diff(1_000_000) > server.clock_drift);
-        if server.lease && (differ || self.has_jumped) {
-            self.invariants.extend(RELY_ON_CLOCKS);
+        if server.lease && (differ || self.has_clock_jumped) {
+            self.invariants.extend(CLOCK_DEPENDENT_INVARIANTS);
         }
     }
 
     /// Ends linearizability if the settings allow stale reads or repeated writes.
-    pub fn note_settings(&mut self, settings: &Settings) {
+    pub fn waive_for_settings(&mut self, settings: &Settings) {
         if settings.reads == Reads::Local || !settings.sessions {
             self.invariants.insert(Invariant::Linearizability);
         }
     }
 
-    fn end_all_but(&mut self, kept: &[Invariant]) {
+    fn waive_all_except(&mut self, kept: &[Invariant]) {
         self.invariants.extend(Invariant::ALL.into_iter().filter(|invariant| !kept.contains(invariant)));
         self.progress = true;
     }

@@ -9,7 +9,7 @@ pub const EXPECTED: u64 = 11_709_079_850_266_159_784;
 pub fn digest() -> u64 {
     let plan = Plan { events: 500, settings: Vec::new(), broken: Vec::new() };
     let describe = |seed| {
-        let mut run = FuzzRun::of_anything(&plan, seed).expect("a valid setup");
+        let mut run = FuzzRun::unrestricted(&plan, seed).expect("a valid setup");
         let fault = run.run(&plan);
         let counts = run.counts();
         format!(
