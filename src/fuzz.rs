@@ -86,7 +86,7 @@ impl FuzzRun {
     /// # Errors
     /// If the setup is invalid.
     pub fn unrestricted(plan: &Plan, seed: u64) -> Result<FuzzRun, Refused> {
-        let mut run = FuzzRun::from_world(World::of_anything(seed, &plan.settings), plan, true)?;
+        let mut run = FuzzRun::from_world(World::unrestricted(seed, &plan.settings), plan, true)?;
         run.waived.waive_for_settings(&run.world.setup.settings);
         Ok(run)
     }

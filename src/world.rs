@@ -33,7 +33,7 @@ pub struct World {
     /// The actions to draw from. Repeated ones are more likely.
     action_mix: ActionMix,
     /// The average number of events per statement.
-    pause: u64,
+    events_per_statement: u64,
 }
 
 /// Initial values for some worlds. Otherwise they would hardly ever meet every statement.
@@ -45,7 +45,7 @@ enum ActionMix {
     /// Only actions that keep Raft's guarantees.
     Safe(Vec<Action>),
     /// Anything, with any setting changed at any moment.
-    Anything(Vec<StatementKind>),
+    Unrestricted(Vec<StatementKind>),
 }
 
 impl World {
@@ -57,18 +57,18 @@ impl World {
     /// Generates the world of a seed with some settings fixed. They must be valid together.
     pub fn with(seed: u64, fixed: &[Setting]) -> World {
         let mut dice = Dice::new(seed);
-        let setup = setup::setup(&mut dice, fixed);
+        let setup = setup::random_setup(&mut dice, fixed);
         let mut action_mix: Vec<Action> =
             (0..2 + dice.throw(10)).flat_map(|_| dice.pick(&ACTION_GROUPS)).copied().collect();
-        let pause = dice.pick(&[5, 15, 30, 60]);
+        let events_per_statement = dice.pick(&[5, 15, 30, 60]);
         if seed % 4 == 3 {
             (0..1 + dice.throw(3)).for_each(|_| action_mix.extend(dice.pick(&RARE_ACTIONS)));
         }
-        World { dice, setup, action_mix: ActionMix::Safe(action_mix), pause }
+        World { dice, setup, action_mix: ActionMix::Safe(action_mix), events_per_statement }
     }
 
     /// Generates a world that may use every statement and setting at any moment.
-    pub fn of_anything(seed: u64, fixed: &[Setting]) -> World {
+    pub fn unrestricted(seed: u64, fixed: &[Setting]) -> World {
         let mut world = World::with(seed, fixed);
         let (dice, setup) = (&mut world.dice, &mut world.setup);
         for _ in 0..dice.throw(8) {
@@ -80,26 +80,26 @@ impl World {
         }
         let _ = setup.settings.set_all(fixed);
         if dice.one_in(8) {
-            setup.given = given::given(dice, setup.servers);
+            setup.given = given::random_initial_states(dice, setup.servers);
         }
-        world.action_mix = ActionMix::Anything(anything::action_mix(dice));
+        world.action_mix = ActionMix::Unrestricted(anything::action_mix(dice));
         world
     }
 
     /// Draws the next statement, or `None` to let the cluster run. The statement may be refused.
     pub fn statement(&mut self, cluster: &Cluster) -> Option<Statement> {
-        if !self.dice.one_in(self.pause) {
+        if !self.dice.one_in(self.events_per_statement) {
             return None;
         }
         let asks = self.dice.one_in(2);
         match &self.action_mix {
             ActionMix::Safe(action_mix) => {
-                let action = if asks { Action::Ask } else { self.dice.pick(action_mix) };
-                actions::statement(&mut self.dice, cluster, action)
+                let action = if asks { Action::ClientRequest } else { self.dice.pick(action_mix) };
+                actions::random_statement(&mut self.dice, cluster, action)
             }
-            ActionMix::Anything(action_mix) => {
+            ActionMix::Unrestricted(action_mix) => {
                 let kind = if asks { StatementKind::Ask } else { self.dice.pick(action_mix) };
-                anything::statement(&mut self.dice, cluster, kind)
+                anything::random_statement(&mut self.dice, cluster, kind)
             }
         }
     }

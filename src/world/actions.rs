@@ -13,7 +13,7 @@ use crate::store::Command;
 /// A kind of action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    Ask,
+    ClientRequest,
     Kill,
     Start,
     Pause,
@@ -27,11 +27,11 @@ pub(super) enum Action {
     SlowLink,
     SlowDisk,
     DiskFault,
-    MendDisk,
+    RepairDisk,
     ChangeNetwork,
     Timeout,
     ClientTimeout,
-    Beat,
+    Heartbeat,
     Sync,
     Settle,
     Transfer,
@@ -60,7 +60,7 @@ pub(super) const ACTION_GROUPS: [&[Action]; 22] = [
     &[Cut, Heal],
     &[Cut, Cut, Heal],
     &[Timeout],
-    &[Beat],
+    &[Heartbeat],
     &[Transfer],
     &[Add, Promote, Remove, Add],
     &[Reconfigure],
@@ -79,59 +79,61 @@ pub(super) const ACTION_GROUPS: [&[Action]; 22] = [
 
 /// Additional actions for one world in four.
 pub(super) const RARE_ACTIONS: [&[Action]; 3] =
-    [&[DiskFault, MendDisk, Start], &[ClockJump], &[Demote, Promote]];
+    [&[DiskFault, RepairDisk, Start], &[ClockJump], &[Demote, Promote]];
 
 /// A disk for which its server waits, sometimes for longer than an election timeout.
-const BLOCKS: Fault = Fault::Blocks(Micros(0), Micros(500_000));
+const BLOCKING_DISK: Fault = Fault::Blocks(Micros(0), Micros(500_000));
 
 /// The maximum number of servers, including removed ones.
 const MAX_SERVERS: u64 = 9;
 
 /// Draws a statement of this kind, or `None` if none is possible now.
-pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, action: Action) -> Option<Statement> {
-    let id = server(dice, cluster, |_| true)?;
-    let at = if dice.one_in(6) { server(dice, cluster, Machine::is_running) } else { None };
+pub(super) fn random_statement(dice: &mut Dice, cluster: &Cluster, action: Action) -> Option<Statement> {
+    let id = pick_server(dice, cluster, |_| true)?;
+    let at = if dice.one_in(6) { pick_server(dice, cluster, Machine::is_running) } else { None };
     Some(match action {
-        Ask => ask(dice, id),
+        ClientRequest => random_request(dice, id),
         Kill => kill(dice, cluster)?,
-        Start => Statement::Start(server(dice, cluster, |machine| machine.host.is_none())?),
-        Pause => Statement::Pause(server(dice, cluster, Machine::is_running)?),
-        Resume => Statement::Resume(server(dice, cluster, |machine| machine.paused)?),
+        Start => Statement::Start(pick_server(dice, cluster, |machine| machine.host.is_none())?),
+        Pause => Statement::Pause(pick_server(dice, cluster, Machine::is_running)?),
+        Resume => Statement::Resume(pick_server(dice, cluster, |machine| machine.paused)?),
         Wipe => wipe(dice, cluster)?,
-        Clock => clock(dice, cluster, id),
-        ClockJump => jump(dice, cluster, id)?,
+        Clock => change_clock_rate(dice, cluster, id),
+        ClockJump => jump_clock(dice, cluster, id)?,
         Partition => partition(dice, cluster),
-        Cut => Statement::Cut(ends(dice, cluster)?),
+        Cut => Statement::Cut(pick_link(dice, cluster)?),
         Heal => Statement::Heal(None),
-        SlowLink => Statement::Link(ends(dice, cluster)?, vec![latency(dice, 300_000)]),
+        SlowLink => Statement::Link(pick_link(dice, cluster)?, vec![random_latency(dice, 300_000)]),
         SlowDisk => Statement::Set(vec![Setting::Fsync(Micros(0), Micros(dice.throw(20_000)))]),
         // A disk that forgets would end Raft's guarantees.
-        DiskFault => Statement::DiskFault(id, dice.pick(&[Fault::Fails, Fault::Full, BLOCKS])),
-        MendDisk => Statement::Disk(server(dice, cluster, |machine| machine.disk.fault.is_some())?, None),
+        DiskFault => Statement::DiskFault(id, dice.pick(&[Fault::Fails, Fault::Full, BLOCKING_DISK])),
+        RepairDisk => {
+            Statement::Disk(pick_server(dice, cluster, |machine| machine.disk.fault.is_some())?, None)
+        }
         ChangeNetwork => change_network(dice),
         Timeout => Statement::Timeout(Party::Server(id)),
-        ClientTimeout => Statement::Timeout(Party::Client(client(dice))),
-        Beat => Statement::Beat(cluster.leader()?),
-        Sync => Statement::Sync(server(dice, cluster, |machine| !machine.disk.pending.is_empty())?),
-        Settle => Statement::Settle(vec![id.into(), server(dice, cluster, |_| true)?.into()]),
+        ClientTimeout => Statement::Timeout(Party::Client(random_client(dice))),
+        Heartbeat => Statement::Beat(cluster.leader()?),
+        Sync => Statement::Sync(pick_server(dice, cluster, |machine| !machine.disk.pending.is_empty())?),
+        Settle => Statement::Settle(vec![id.into(), pick_server(dice, cluster, |_| true)?.into()]),
         Transfer => Statement::Transfer { to: id, at },
-        Add => Statement::Add { server: newcomer(dice), learner: dice.one_in(3), at },
+        Add => Statement::Add { server: random_server_id(dice), learner: dice.one_in(3), at },
         Promote => Statement::Promote { server: id, at },
         Demote => Statement::Demote { server: id, at },
         Remove => Statement::Remove { server: id, at },
         Reconfigure => reconfigure(dice, at),
-        Snapshot => Statement::Snapshot(server(dice, cluster, Machine::is_running)?),
-        Deliver => Statement::Deliver(in_flight(dice, cluster)?),
-        Duplicate => Statement::Duplicate(in_flight(dice, cluster)?),
-        Drop => Statement::Drop(in_flight(dice, cluster)?),
-        Hold => hold(dice),
+        Snapshot => Statement::Snapshot(pick_server(dice, cluster, Machine::is_running)?),
+        Deliver => Statement::Deliver(pick_message(dice, cluster)?),
+        Duplicate => Statement::Duplicate(pick_message(dice, cluster)?),
+        Drop => Statement::Drop(pick_message(dice, cluster)?),
+        Hold => hold_messages(dice),
         Release => Statement::Release(None),
         ChangeLoad => change_load(dice),
     })
 }
 
 /// Picks a random server that meets the condition.
-pub(super) fn server(
+pub(super) fn pick_server(
     dice: &mut Dice,
     cluster: &Cluster,
     condition: impl Fn(&Machine) -> bool,
@@ -142,11 +144,11 @@ pub(super) fn server(
     fits().nth(nth as usize).map(|(id, _)| *id)
 }
 
-fn newcomer(dice: &mut Dice) -> ServerId {
+fn random_server_id(dice: &mut Dice) -> ServerId {
     ServerId(1 + dice.throw(MAX_SERVERS) as u16)
 }
 
-fn client(dice: &mut Dice) -> ClientId {
+fn random_client(dice: &mut Dice) -> ClientId {
     ClientId(1 + dice.throw(4) as u32)
 }
 
@@ -156,7 +158,7 @@ fn kill(dice: &mut Dice, cluster: &Cluster) -> Option<Statement> {
     if running * 2 <= cluster.machines.len() && !dice.one_in(4) {
         return None;
     }
-    server(dice, cluster, |machine| machine.host.is_some()).map(Statement::Kill)
+    pick_server(dice, cluster, |machine| machine.host.is_some()).map(Statement::Kill)
 }
 
 /// Wipes a server that is down, or else crashes one. A majority keeps its disks.
@@ -165,19 +167,19 @@ fn wipe(dice: &mut Dice, cluster: &Cluster) -> Option<Statement> {
     if (wiped + 1) * 2 >= cluster.machines.len() {
         return None;
     }
-    let down = server(dice, cluster, |machine| machine.host.is_none() && !machine.disk.wiped);
+    let down = pick_server(dice, cluster, |machine| machine.host.is_none() && !machine.disk.wiped);
     down.map(Statement::Wipe).or_else(|| kill(dice, cluster))
 }
 
 /// Changes a clock's rate. With leases it stays within `clock-drift`.
-fn clock(dice: &mut Dice, cluster: &Cluster, id: ServerId) -> Statement {
+fn change_clock_rate(dice: &mut Dice, cluster: &Cluster, id: ServerId) -> Statement {
     let server = &cluster.settings.server;
     let off = if server.lease { u64::from(server.clock_drift) } else { 500_000 };
     Statement::Clock(id, Share((1_000_000 - off + dice.throw(2 * off + 1)) as u32))
 }
 
 /// Makes a clock jump, unless leases are on.
-fn jump(dice: &mut Dice, cluster: &Cluster, server: ServerId) -> Option<Statement> {
+fn jump_clock(dice: &mut Dice, cluster: &Cluster, server: ServerId) -> Option<Statement> {
     let by = Micros(1 + dice.throw(2_000_000));
     let back = dice.one_in(2);
     (!cluster.settings.server.lease).then_some(Statement::ClockJump { server, by, back })
@@ -195,13 +197,13 @@ fn partition(dice: &mut Dice, cluster: &Cluster) -> Statement {
 }
 
 /// Picks a link between two servers, or between a server and a client.
-pub(super) fn ends(dice: &mut Dice, cluster: &Cluster) -> Option<Ends> {
-    let (from, to) = (server(dice, cluster, |_| true)?, server(dice, cluster, |_| true)?);
-    let to = if from == to { client(dice).into() } else { to.into() };
+pub(super) fn pick_link(dice: &mut Dice, cluster: &Cluster) -> Option<Ends> {
+    let (from, to) = (pick_server(dice, cluster, |_| true)?, pick_server(dice, cluster, |_| true)?);
+    let to = if from == to { random_client(dice).into() } else { to.into() };
     Some(Ends { from: from.into(), to, both: dice.one_in(2) })
 }
 
-fn latency(dice: &mut Dice, max: u64) -> Setting {
+fn random_latency(dice: &mut Dice, max: u64) -> Setting {
     Setting::Latency(Micros(0), Micros(dice.throw(max)))
 }
 
@@ -211,24 +213,24 @@ fn change_network(dice: &mut Dice) -> Statement {
     let settings = [
         vec![Setting::Loss(dice.percent(max))],
         vec![Setting::Duplicate(dice.percent(max))],
-        vec![latency(dice, 60_000)],
+        vec![random_latency(dice, 60_000)],
     ];
     Statement::Set(dice.pick(&settings))
 }
 
 fn reconfigure(dice: &mut Dice, at: Option<ServerId>) -> Statement {
-    let one = newcomer(dice);
+    let one = random_server_id(dice);
     let voters = (1..=7).map(ServerId).filter(|id| *id == one || dice.one_in(2)).collect();
     Statement::Reconfigure { voters, at }
 }
 
 /// Picks a message in flight.
-fn in_flight(dice: &mut Dice, cluster: &Cluster) -> Option<Pattern> {
+fn pick_message(dice: &mut Dice, cluster: &Cluster) -> Option<Pattern> {
     let numbers: Vec<MessageId> = cluster.network.in_flight.keys().copied().collect();
     (!numbers.is_empty()).then(|| Pattern::Number(dice.pick(&numbers)))
 }
 
-fn hold(dice: &mut Dice) -> Statement {
+fn hold_messages(dice: &mut Dice) -> Statement {
     let kinds = ["AppendEntries", "AppendEntriesReply", "RequestVote", "InstallSnapshot"];
     Statement::Hold(Pattern::Fits { between: None, kind: Some(dice.pick(&kinds)), fields: Vec::new() })
 }
@@ -238,18 +240,18 @@ fn change_load(dice: &mut Dice) -> Statement {
     let kinds = Kind::ALL.map(|(kind, _)| kind);
     let mix = vec![(dice.pick(&kinds[..5]), 2), (dice.pick(&kinds[5..]), 1)];
     let load = Load { rate: 1 + dice.throw(40) as u32, mix, keys: 1 + dice.throw(2) as u32 };
-    Statement::Load { client: client(dice), load: (!dice.one_in(3)).then_some(load) }
+    Statement::Load { client: random_client(dice), load: (!dice.one_in(3)).then_some(load) }
 }
 
-fn ask(dice: &mut Dice, id: ServerId) -> Statement {
-    let command = command(dice);
+fn random_request(dice: &mut Dice, id: ServerId) -> Statement {
+    let command = random_command(dice);
     let how = match command.reads_only() {
         true if dice.one_in(3) => dice.pick(&[ReadMode::Local, ReadMode::Follower]),
         _ => ReadMode::AsSet,
     };
     let at = (how != ReadMode::AsSet || dice.one_in(5)).then_some(id);
     let revision = (command.reads_only() && dice.one_in(6)).then(|| dice.throw(30));
-    Statement::Ask { client: client(dice), operation: Operation { command, at, how, revision } }
+    Statement::Ask { client: random_client(dice), operation: Operation { command, at, how, revision } }
 }
 
 /// Commands on few keys, so that calls conflict. Each group is equally likely.
@@ -265,7 +267,7 @@ const COMMANDS: [&[&str]; 9] = [
     &["SET z 1 TTL 60ms", "SET z 2 TTL 1s", "EXPIRE z 90ms", "EXPIRE z 2s", "PERSIST z", "SET z 3"],
 ];
 
-fn command(dice: &mut Dice) -> Command {
+fn random_command(dice: &mut Dice) -> Command {
     let lines = dice.pick(&COMMANDS);
     let line = dice.pick(lines);
     let words: Vec<Vec<u8>> = line.split(' ').map(Into::into).collect();

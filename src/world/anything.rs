@@ -1,6 +1,6 @@
 //! Generates every kind of statement.
 
-use super::actions::{self, Action, server};
+use super::actions::{self, Action, pick_server};
 use super::kinds::StatementKind as Kind;
 use super::{Dice, messages, settings};
 use crate::raft::rules::{RULES, Rule};
@@ -10,7 +10,7 @@ use crate::sim::settings::Share;
 use crate::sim::statement::{DiskFault, Party, Statement};
 
 /// What happens in every world: settings change, and faults end.
-const ALWAYS: [Kind; 7] =
+const COMMON_KINDS: [Kind; 7] =
     [Kind::Set, Kind::Start, Kind::Resume, Kind::Heal, Kind::Release, Kind::Disk, Kind::Mend];
 
 /// After these Raft can't promise much any more, so they happen in few worlds.
@@ -25,7 +25,7 @@ pub(super) fn action_mix(dice: &mut Dice) -> Vec<Kind> {
         .copied()
         .collect();
     let mut kinds: Vec<Kind> = (0..3 + dice.throw(20)).map(|_| dice.pick(&usual)).collect();
-    kinds.extend(ALWAYS);
+    kinds.extend(COMMON_KINDS);
     if is_ruined {
         kinds.extend([dice.pick(&UNSAFE_KINDS); 3]);
     }
@@ -33,16 +33,16 @@ pub(super) fn action_mix(dice: &mut Dice) -> Vec<Kind> {
 }
 
 /// Draws a statement of this kind; `None` if there is no occasion for it. It may be refused.
-pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Option<Statement> {
-    let id = server(dice, cluster, |_| true)?;
+pub(super) fn random_statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Option<Statement> {
+    let id = pick_server(dice, cluster, |_| true)?;
     if !cluster.settings.timers && cluster.leader().is_none() && dice.one_in(2) {
         // With timers off nobody is elected, and without a leader most statements are refused.
         return Some(Statement::Timeout(Party::Server(id)));
     }
-    let mut action = |action| actions::statement(dice, cluster, action);
+    let mut action = |action| actions::random_statement(dice, cluster, action);
     match kind {
         Kind::Real => None,
-        Kind::Ask => action(Action::Ask),
+        Kind::Ask => action(Action::ClientRequest),
         Kind::Kill => action(Action::Kill),
         Kind::Start => action(Action::Start),
         Kind::Wipe => action(Action::Wipe),
@@ -50,7 +50,7 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Optio
         Kind::Resume => action(Action::Resume),
         Kind::Partition => action(Action::Partition),
         Kind::Cut => action(Action::Cut),
-        Kind::Beat => action(Action::Beat),
+        Kind::Beat => action(Action::Heartbeat),
         Kind::Sync => action(Action::Sync),
         Kind::Settle => action(Action::Settle),
         Kind::Transfer => action(Action::Transfer),
@@ -60,12 +60,12 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Optio
         Kind::Reconfigure => action(Action::Reconfigure),
         Kind::Snapshot => action(Action::Snapshot),
         Kind::Load => action(Action::ChangeLoad),
-        Kind::Timeout if dice.one_in(3) => actions::statement(dice, cluster, Action::ClientTimeout),
+        Kind::Timeout if dice.one_in(3) => actions::random_statement(dice, cluster, Action::ClientTimeout),
         Kind::Timeout => Some(Statement::Timeout(Party::Server(id))),
         Kind::Set => {
             Some(Statement::Set((0..1 + dice.throw(3)).map(|_| settings::any_setting(dice)).collect()))
         }
-        Kind::Break => Some(Statement::Break(vec![rule(dice)])),
+        Kind::Break => Some(Statement::Break(vec![random_rule(dice)])),
         Kind::Mend => Some(Statement::Mend(vec![cluster.rules.broken().next()?])),
         Kind::Clock => {
             Some(Statement::Clock(id, Share(dice.pick(&[500_000, 900_000, 1_000_000, 2_000_000]))))
@@ -75,23 +75,23 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Optio
             Some(Statement::ClockJump { server: id, by, back: dice.one_in(2) })
         }
         Kind::Promote => Some(promote(dice, cluster, id)),
-        Kind::Disk => Some(Statement::Disk(id, disk_time(dice))),
+        Kind::Disk => Some(Statement::Disk(id, random_write_times(dice))),
         Kind::DiskFails => Some(Statement::DiskFault(id, DiskFault::Fails)),
         Kind::DiskFull => Some(Statement::DiskFault(id, DiskFault::Full)),
         Kind::DiskForgets => Some(Statement::DiskFault(id, DiskFault::Forgets)),
         Kind::DiskBlocks => {
-            let (low, high) = disk_time(dice).unwrap_or((Micros(0), Micros(1_000_000)));
+            let (low, high) = random_write_times(dice).unwrap_or((Micros(0), Micros(1_000_000)));
             Some(Statement::DiskFault(id, DiskFault::Blocks(low, high)))
         }
-        Kind::Heal if dice.one_in(3) => Some(Statement::Heal(Some(actions::ends(dice, cluster)?))),
+        Kind::Heal if dice.one_in(3) => Some(Statement::Heal(Some(actions::pick_link(dice, cluster)?))),
         Kind::Heal => Some(Statement::Heal(None)),
         Kind::Link => {
-            let ends = actions::ends(dice, cluster)?;
+            let ends = actions::pick_link(dice, cluster)?;
             Some(Statement::Link(ends, vec![settings::link_setting(dice)]))
         }
         Kind::Hold => Some(Statement::Hold(match messages::pattern_in_flight(dice, cluster) {
             Some(pattern) if dice.one_in(2) => pattern,
-            _ => messages::pattern(dice, cluster),
+            _ => messages::random_pattern(dice, cluster),
         })),
         Kind::Release if dice.one_in(3) => {
             messages::pattern_in_flight(dice, cluster).map(|pattern| Statement::Release(Some(pattern)))
@@ -104,7 +104,7 @@ pub(super) fn statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Optio
             let pattern = messages::pattern_in_flight(dice, cluster)?;
             Some(Statement::Delay(pattern, Micros(dice.throw(2_000_000))))
         }
-        Kind::Send => messages::hand_made(dice, cluster).map(Statement::Send),
+        Kind::Send => messages::random_forged_message(dice, cluster).map(Statement::Send),
         Kind::Note => Some(Statement::Note("here".into())),
     }
 }
@@ -121,13 +121,13 @@ fn promote(dice: &mut Dice, cluster: &Cluster, id: ServerId) -> Statement {
 }
 
 /// Draws a rule that can be switched off.
-fn rule(dice: &mut Dice) -> Rule {
+fn random_rule(dice: &mut Dice) -> Rule {
     let rules: Vec<Rule> = RULES.iter().filter(|info| info.breaks.is_some()).map(|info| info.rule).collect();
     dice.pick(&rules)
 }
 
 /// Draws a disk's range of write times, or `None` for the default.
-fn disk_time(dice: &mut Dice) -> Option<(Micros, Micros)> {
+fn random_write_times(dice: &mut Dice) -> Option<(Micros, Micros)> {
     let slowest = dice.pick(&[1_000, 20_000, 200_000]);
     let (low, more) = (dice.throw(slowest), dice.throw(slowest));
     dice.one_in(2).then_some((Micros(low), Micros(low + more)))

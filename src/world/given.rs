@@ -6,8 +6,8 @@ use crate::sim::statement::{Given, GivenEntries};
 use crate::store::Command;
 
 /// Draws what each server of a cluster holds. What is committed is held by a majority.
-pub(super) fn given(dice: &mut Dice, servers: u16) -> Vec<Given> {
-    let log = log(dice);
+pub(super) fn random_initial_states(dice: &mut Dice, servers: u16) -> Vec<Given> {
+    let log = random_log(dice);
     let lengths: Vec<usize> = (0..servers).map(|_| dice.throw(log.len() as u64 + 1) as usize).collect();
     let mut longest_first = lengths.clone();
     longest_first.sort_unstable_by(|one, other| other.cmp(one));
@@ -26,7 +26,7 @@ pub(super) fn given(dice: &mut Dice, servers: u16) -> Vec<Given> {
 }
 
 /// Draws some entries whose terms never fall.
-fn log(dice: &mut Dice) -> Vec<GivenEntries> {
+fn random_log(dice: &mut Dice) -> Vec<GivenEntries> {
     let mut term = Term(1);
     let mut entry = |_| {
         term = Term(term.0 + dice.pick(&[0, 0, 1, 2]));

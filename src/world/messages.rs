@@ -17,7 +17,7 @@ pub(super) fn pattern_in_flight(dice: &mut Dice, cluster: &Cluster) -> Option<Pa
 }
 
 /// Draws a pattern for messages to come.
-pub(super) fn pattern(dice: &mut Dice, cluster: &Cluster) -> Pattern {
+pub(super) fn random_pattern(dice: &mut Dice, cluster: &Cluster) -> Pattern {
     let kinds: Vec<&str> = all_kinds().map(|(kind, _)| *kind).collect();
     let kind = Some(dice.pick(&kinds));
     let ids: Vec<Party> = cluster.machines.keys().map(|id| Party::from(*id)).collect();
@@ -39,14 +39,14 @@ fn pattern_for(dice: &mut Dice, packet: &Packet) -> Pattern {
     let mut fields = Vec::new();
     for (name, kind) in names {
         if let Some(value) = packet.field(name).filter(|_| dice.one_in(4)) {
-            fields.push(FieldTest { name, comparison: comparison(dice, *kind), value });
+            fields.push(FieldTest { name, comparison: random_comparison(dice, *kind), value });
         }
     }
     Pattern::Fits { between, kind: Some(packet.kind()), fields }
 }
 
 /// Draws a comparison that holds between equal values.
-fn comparison(dice: &mut Dice, kind: FieldKind) -> Comparison {
+fn random_comparison(dice: &mut Dice, kind: FieldKind) -> Comparison {
     match kind {
         FieldKind::Number => dice.pick(&[Comparison::Is, Comparison::AtLeast, Comparison::AtMost]),
         FieldKind::Bool | FieldKind::Server | FieldKind::Terms => Comparison::Is,
@@ -54,7 +54,7 @@ fn comparison(dice: &mut Dice, kind: FieldKind) -> Comparison {
 }
 
 /// Draws a message made by hand, with some fields given; `None` if there is only one server.
-pub(super) fn hand_made(dice: &mut Dice, cluster: &Cluster) -> Option<HandMade> {
+pub(super) fn random_forged_message(dice: &mut Dice, cluster: &Cluster) -> Option<HandMade> {
     let ids: Vec<ServerId> = cluster.machines.keys().copied().collect();
     let from = dice.pick(&ids);
     let others: Vec<ServerId> = ids.into_iter().filter(|id| *id != from).collect();
@@ -63,13 +63,13 @@ pub(super) fn hand_made(dice: &mut Dice, cluster: &Cluster) -> Option<HandMade> 
     let mut fields = Vec::new();
     for (name, kind) in names {
         if dice.one_in(3) {
-            fields.push((*name, field(dice, *kind, from)));
+            fields.push((*name, random_field(dice, *kind, from)));
         }
     }
     Some(HandMade { from, to, kind, fields })
 }
 
-fn field(dice: &mut Dice, kind: FieldKind, server: ServerId) -> Field {
+fn random_field(dice: &mut Dice, kind: FieldKind, server: ServerId) -> Field {
     match kind {
         FieldKind::Number => Field::Number(dice.throw(12)),
         FieldKind::Bool => Field::Bool(dice.one_in(2)),

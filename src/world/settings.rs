@@ -9,11 +9,11 @@ use crate::sim::settings::{Reads, Setting};
 /// Draws a setting of any kind.
 pub(super) fn any_setting(dice: &mut Dice) -> Setting {
     let kind = dice.pick(SettingKind::ALL);
-    setting(dice, kind)
+    random_setting(dice, kind)
 }
 
 /// Draws a setting of this kind.
-fn setting(dice: &mut Dice, kind: SettingKind) -> Setting {
+fn random_setting(dice: &mut Dice, kind: SettingKind) -> Setting {
     match kind {
         SettingKind::ElectionTimeout => {
             let shortest = dice.pick(&[40, 100, 150, 300, 1_000]);
@@ -21,7 +21,7 @@ fn setting(dice: &mut Dice, kind: SettingKind) -> Setting {
             Setting::ElectionTimeout(Micros::millis(shortest), Micros::millis(longest))
         }
         SettingKind::Heartbeat => Setting::Heartbeat(Micros::millis(dice.pick(&[10, 20, 50, 100, 400]))),
-        SettingKind::Latency => latency(dice),
+        SettingKind::Latency => random_latency(dice),
         SettingKind::Loss => Setting::Loss(dice.percent(40)),
         SettingKind::Duplicate => Setting::Duplicate(dice.percent(40)),
         SettingKind::Fsync => Setting::Fsync(Micros(0), Micros(dice.throw(20_000))),
@@ -51,10 +51,10 @@ fn setting(dice: &mut Dice, kind: SettingKind) -> Setting {
 /// Draws a setting that a link can have of its own.
 pub(super) fn link_setting(dice: &mut Dice) -> Setting {
     let kind = dice.pick(&[SettingKind::Latency, SettingKind::Loss, SettingKind::Duplicate]);
-    setting(dice, kind)
+    random_setting(dice, kind)
 }
 
-fn latency(dice: &mut Dice) -> Setting {
+fn random_latency(dice: &mut Dice) -> Setting {
     let (low, more) = (dice.throw(10_000), dice.throw(60_000));
     Setting::Latency(Micros(low), Micros(low + more))
 }

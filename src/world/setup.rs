@@ -7,9 +7,13 @@ use crate::sim::settings::{Reads, Setting, Settings, Share};
 use crate::sim::statement::Setup;
 
 /// Draws a setup that includes the `fixed` settings.
-pub(super) fn setup(dice: &mut Dice, fixed: &[Setting]) -> Setup {
+pub(super) fn random_setup(dice: &mut Dice, fixed: &[Setting]) -> Setup {
     let (servers, seed) = (dice.pick(&[1, 2, 3, 3, 3, 4, 5, 5]), dice.throw(1 << 30));
-    let drawn: Vec<Setting> = times(dice).into_iter().chain(protocol(dice)).chain(clocks(dice)).collect();
+    let drawn: Vec<Setting> = timing_settings(dice)
+        .into_iter()
+        .chain(protocol_settings(dice))
+        .chain(clock_settings(dice))
+        .collect();
     Setup { servers, seed, settings: merge_settings(&drawn, fixed), ..Setup::default() }
 }
 
@@ -25,7 +29,7 @@ fn merge_settings(drawn: &[Setting], fixed: &[Setting]) -> Settings {
     tries.into_iter().next().unwrap_or_default()
 }
 
-fn times(dice: &mut Dice) -> [Setting; 7] {
+fn timing_settings(dice: &mut Dice) -> [Setting; 7] {
     let shortest = dice.pick(&[40, 100, 150, 150, 300]);
     let longest = shortest * dice.pick(&[15, 20, 20, 30]) / 10;
     let fsync = dice.pick(&[0, 3_000, 20_000]);
@@ -41,7 +45,7 @@ fn times(dice: &mut Dice) -> [Setting; 7] {
     ]
 }
 
-fn protocol(dice: &mut Dice) -> [Setting; 14] {
+fn protocol_settings(dice: &mut Dice) -> [Setting; 14] {
     [
         Setting::Prevote(dice.one_in(2)),
         Setting::Stickiness(dice.one_in(2)),
@@ -60,6 +64,6 @@ fn protocol(dice: &mut Dice) -> [Setting; 14] {
     ]
 }
 
-fn clocks(dice: &mut Dice) -> [Setting; 1] {
+fn clock_settings(dice: &mut Dice) -> [Setting; 1] {
     [Setting::ClockDrift(dice.pick(&[Share(0), Share(0), Share(20_000), Share(200_000)]))]
 }
