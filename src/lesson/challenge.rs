@@ -7,7 +7,7 @@ use crate::script::print_span;
 use crate::sim::statement::Statement;
 
 /// Statements that would change the problem. They are forbidden unless `only` names them.
-const FORBIDDEN: [&str; 5] = ["set", "break", "mend", "send", "load"];
+const FORBIDDEN_STATEMENTS: [&str; 5] = ["set", "break", "mend", "send", "load"];
 /// The default time limit. It bounds the work of verifying a code.
 const MAX_TIME: Micros = Micros::millis(600_000);
 
@@ -50,7 +50,7 @@ impl Challenge {
     /// If the attempt exceeds a limit, uses a forbidden statement, can't be replayed or misses the goal.
     pub fn grade(&self, acts: &[Timed], end: (Time, u32)) -> Result<Grade, String> {
         let (mut stage, grade) = self.play(acts, end)?;
-        self.reached(&mut stage)?;
+        self.check_goals(&mut stage)?;
         Ok(grade)
     }
 
@@ -58,13 +58,13 @@ impl Challenge {
     ///
     /// # Errors
     /// If there are too many, or one may not be used.
-    pub fn count(&self, acts: &[Timed]) -> Result<usize, String> {
+    pub fn count_actions(&self, acts: &[Timed]) -> Result<usize, String> {
         let counts = |act: &&Timed| !matches!(act.statement, Statement::Note(_));
         let actions = acts.iter().filter(counts).count();
         if let Some(max) = self.most.filter(|max| actions > *max) {
             return Err(format!("it took {actions} actions, and {max} are allowed"));
         }
-        acts.iter().try_for_each(|act| self.allows(&act.statement))?;
+        acts.iter().try_for_each(|act| self.check_allowed(&act.statement))?;
         Ok(actions)
     }
 
@@ -73,7 +73,7 @@ impl Challenge {
     /// # Errors
     /// If the attempt exceeds a limit, uses a forbidden statement or can't be replayed.
     pub fn play(&self, acts: &[Timed], (end, nth): (Time, u32)) -> Result<(Stage, Grade), String> {
-        let actions = self.count(acts)?;
+        let actions = self.count_actions(acts)?;
         let mut stage = Stage::default();
         if let Some(fault) = stage.play(&self.start).first() {
             return Err(format!("the challenge itself does not begin: {fault}"));
@@ -90,7 +90,7 @@ impl Challenge {
             }
             stage.act(act).map_err(|why| format!("`{}` cannot be done: {why}", act.statement))?;
         }
-        stage.reach(end, nth)?;
+        stage.advance_to(end, nth)?;
         Ok((stage, Grade { actions, took }))
     }
 
@@ -98,7 +98,7 @@ impl Challenge {
     ///
     /// # Errors
     /// Names the first condition that fails, and what was found instead.
-    pub fn reached(&self, stage: &mut Stage) -> Result<(), String> {
+    pub fn check_goals(&self, stage: &mut Stage) -> Result<(), String> {
         for goal in &self.goals {
             let not = |found| format!("the goal is not reached: {found} (expected: {})", goal.said.text);
             stage.check(goal).map_err(not)?;
@@ -110,7 +110,7 @@ impl Challenge {
     ///
     /// # Errors
     /// If the challenge forbids it.
-    pub fn allows(&self, statement: &Statement) -> Result<(), String> {
+    pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
         let text = match statement {
             Statement::Note(_) => return Ok(()),
             Statement::Ask { .. } => "command".to_owned(),
@@ -119,7 +119,7 @@ impl Challenge {
         let among = |list: &[String]| list.iter().any(|word| starts_with_words(&text, word));
         let is_allowed = match &self.only {
             Some(only) => among(only),
-            None => !FORBIDDEN.iter().any(|word| starts_with_words(&text, word)),
+            None => !FORBIDDEN_STATEMENTS.iter().any(|word| starts_with_words(&text, word)),
         };
         if is_allowed && !among(&self.without) {
             Ok(())
@@ -132,4 +132,20 @@ impl Challenge {
 /// Returns whether a statement begins with these whole words.
 fn starts_with_words(text: &str, words: &str) -> bool {
     text.strip_prefix(words).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Challenge {
+    pub fn count(&self, acts: &[Timed]) -> Result<usize, String> {
+        self.count_actions(acts)
+    }
+
+    pub fn allows(&self, statement: &Statement) -> Result<(), String> {
+        self.check_allowed(statement)
+    }
+
+    pub fn reached(&self, stage: &mut Stage) -> Result<(), String> {
+        self.check_goals(stage)
+    }
 }

@@ -3,7 +3,7 @@
 
 mod loose;
 
-pub use loose::loose_goals;
+pub use loose::find_redundant_statements;
 
 use super::course::Course;
 use super::read::{Ask, Lesson, Part, Sheet, Task};
@@ -19,14 +19,14 @@ pub fn check(course: &Course) -> Vec<Fault> {
 
 /// Plays a lesson from its first step to its last.
 pub fn lesson(lesson: &Lesson) -> Vec<Fault> {
-    let mut player = Player::default();
+    let mut player = LessonChecker::default();
     for step in &lesson.steps {
         if let Some(show) = &step.show {
             player.play(show);
         }
         match &step.part {
-            Part::Ask(ask) => player.ask(ask),
-            Part::Do(task) => player.task(task),
+            Part::Ask(ask) => player.check_question(ask),
+            Part::Do(task) => player.check_task(task),
             Part::Read | Part::Challenge(_) => {}
         }
     }
@@ -35,10 +35,10 @@ pub fn lesson(lesson: &Lesson) -> Vec<Fault> {
 
 /// Plays a challenge's solution, and grades it like a learner's attempt.
 pub fn challenge(sheet: &Sheet) -> Vec<Fault> {
-    let mut player = Player::default();
+    let mut player = LessonChecker::default();
     player.play(&sheet.challenge.start);
     let before = player.stage.acts().len();
-    player.task(&sheet.task);
+    player.check_task(&sheet.task);
     if player.faults.is_empty() {
         let solution = &sheet.task.solution;
         let graded = sheet.challenge.grade(&player.stage.acts()[before..], player.stage.now());
@@ -56,13 +56,13 @@ pub fn challenge(sheet: &Sheet) -> Vec<Fault> {
 
 /// Plays a lesson and collects faults. After a script fails, the rest of its run is skipped to avoid follow-up errors.
 #[derive(Default)]
-struct Player {
+struct LessonChecker {
     stage: Stage,
     has_failed: bool,
     faults: Vec<Fault>,
 }
 
-impl Player {
+impl LessonChecker {
     fn play(&mut self, piece: &Passage) {
         let is_new = piece.text.trim_start().starts_with("case ");
         if self.has_failed && !is_new {
@@ -73,7 +73,7 @@ impl Player {
         self.faults.extend(faults);
     }
 
-    fn ask(&mut self, ask: &Ask) {
+    fn check_question(&mut self, ask: &Ask) {
         self.play(&ask.reveal);
         if self.has_failed {
             return;
@@ -98,8 +98,8 @@ impl Player {
         }
     }
 
-    fn task(&mut self, task: &Task) {
-        if !self.has_failed && self.all_hold(&task.goals) {
+    fn check_task(&mut self, task: &Task) {
+        if !self.has_failed && self.all_goals_hold(&task.goals) {
             self.faults.push(task.goals[0].said.fault("the goal is reached before anything was done"));
         }
         if task.goals.iter().any(|goal| matches!(goal.condition.claim, Claim::Violated(_))) {
@@ -120,7 +120,7 @@ impl Player {
         }
     }
 
-    fn all_hold(&mut self, goals: &[Goal]) -> bool {
+    fn all_goals_hold(&mut self, goals: &[Goal]) -> bool {
         !goals.is_empty() && goals.iter().all(|goal| self.stage.check(goal).is_ok())
     }
 }

@@ -17,7 +17,7 @@ use crate::script::{Line, parse_line};
 /// The current format version.
 const VERSION: u8 = 2;
 /// The version that has no origin.
-const WITHOUT_ORIGIN: u8 = 1;
+const VERSION_WITHOUT_ORIGIN: u8 = 1;
 /// The maximum length of a code, in bytes.
 pub const MAX_CODE_BYTES: usize = 64 << 10;
 
@@ -27,7 +27,7 @@ pub struct Code {
     /// The name of the challenge.
     pub challenge: String,
     /// The checksum of the challenge for which it was made.
-    of: u32,
+    challenge_checksum: u32,
     /// The learner's actions.
     pub acts: Vec<Timed>,
     /// When the goal was reached: the time, and the number of events at that time.
@@ -51,7 +51,7 @@ impl Code {
         let origin = challenge.play(acts, end).map_or_else(|_| Origin::today(), |(stage, _)| stage.origin());
         Code {
             challenge: challenge.id.clone(),
-            of: edition_checksum(challenge),
+            challenge_checksum: edition_checksum(challenge),
             acts: acts.to_vec(),
             end,
             origin,
@@ -68,7 +68,7 @@ impl Code {
         }
         text += &format!("{}/{}", self.end.0.0.saturating_sub(before.0), self.end.1);
         let mut bytes = vec![VERSION];
-        bytes.extend(self.of.to_be_bytes());
+        bytes.extend(self.challenge_checksum.to_be_bytes());
         bytes.extend(checksum(&[self.challenge.as_bytes(), &bytes, text.as_bytes()]).to_be_bytes());
         bytes.extend(text.as_bytes());
         format!("{}.{}", self.challenge, URL_SAFE_NO_PAD.encode(bytes))
@@ -95,7 +95,7 @@ impl Code {
         let altered = || "the code was altered or is incomplete: its checksum does not fit".to_owned();
         let bytes = URL_SAFE_NO_PAD.decode(rest).map_err(|_| altered())?;
         let (head, body) = bytes.split_at_checked(9).ok_or_else(altered)?;
-        if ![WITHOUT_ORIGIN, VERSION].contains(&head[0]) {
+        if ![VERSION_WITHOUT_ORIGIN, VERSION].contains(&head[0]) {
             return Err(format!("the code is of another version: {}, expected {VERSION}", head[0]));
         }
         let number = |at: usize| u32::from_be_bytes([head[at], head[at + 1], head[at + 2], head[at + 3]]);
@@ -105,14 +105,14 @@ impl Code {
         let body = std::str::from_utf8(body).map_err(|_| altered())?;
         let no_recording = "the code holds no recording: it was not made by the app";
         let (origin, body) = match head[0] {
-            WITHOUT_ORIGIN => (Origin::default(), body),
+            VERSION_WITHOUT_ORIGIN => (Origin::default(), body),
             _ => body
                 .split_once('\n')
                 .and_then(|(line, rest)| Some((Origin::read(line)?, rest)))
                 .ok_or(no_recording)?,
         };
         let (acts, end) = parse_recording(body).ok_or(no_recording)?;
-        Ok(Code { challenge: name.into(), of: number(1), acts, end, origin })
+        Ok(Code { challenge: name.into(), challenge_checksum: number(1), acts, end, origin })
     }
 
     /// Plays it once more, and returns its grade if it reaches the goal.
@@ -120,7 +120,7 @@ impl Code {
     /// # Errors
     /// If the attempt fails, or plays differently in the version that made it.
     pub fn confirm(&self, challenge: &Challenge) -> Result<Grade, Unconfirmed> {
-        challenge.count(&self.acts).map_err(Unconfirmed::Failed)?;
+        challenge.count_actions(&self.acts).map_err(Unconfirmed::Failed)?;
         challenge.grade(&self.acts, self.end).map_err(|why| {
             let plays_alike = || {
                 let played = challenge.play(&self.acts, self.end);
@@ -135,7 +135,7 @@ impl Code {
 
     /// Returns whether the code was made for this edition of the challenge.
     pub fn is_for(&self, challenge: &Challenge) -> bool {
-        self.challenge == challenge.id && self.of == edition_checksum(challenge)
+        self.challenge == challenge.id && self.challenge_checksum == edition_checksum(challenge)
     }
 }
 
@@ -144,14 +144,15 @@ fn parse_recording(text: &str) -> Option<(Vec<Timed>, (Time, u32))> {
     let (mut acts, mut now) = (Vec::new(), 0_u64);
     let mut lines = text.lines().peekable();
     while let Some(line) = lines.next() {
-        let (moment, said) = line.split_once(' ').map_or((line, None), |(moment, said)| (moment, Some(said)));
+        let (moment, source) =
+            line.split_once(' ').map_or((line, None), |(moment, source)| (moment, Some(source)));
         let (since, nth) = moment.split_once('/')?;
         now = now.checked_add(since.parse().ok()?)?;
         let (at, nth) = (Time(now), nth.parse().ok()?);
-        match (said, lines.peek()) {
+        match (source, lines.peek()) {
             (None, None) => return Some((acts, (at, nth))),
-            (Some(said), Some(_)) => {
-                let Ok(Some(Line::Act(statement))) = parse_line(said) else { return None };
+            (Some(source), Some(_)) => {
+                let Ok(Some(Line::Act(statement))) = parse_line(source) else { return None };
                 acts.push(Timed { at, nth, statement });
             }
             _ => return None,

@@ -12,7 +12,7 @@ use super::verdict::find_edition;
 use super::{Challenge, Fault, Passage};
 
 /// The subfolder of `challenges/` for earlier editions: `earlier/NAME.1.md`.
-const EARLIER: &str = "earlier/";
+const EARLIER_EDITIONS_FOLDER: &str = "earlier/";
 
 /// The texts of a folder by relative path, with `/` as the separator.
 pub type Files = BTreeMap<String, String>;
@@ -29,7 +29,7 @@ pub struct Course {
     pub glossary: Vec<Entry>,
     pub misconceptions: Vec<Entry>,
     /// The files among glossary and misconceptions that the folder lacks and borrows from the built-in course.
-    lent: Vec<String>,
+    fallback_files: Vec<String>,
 }
 
 /// An entry of the glossary, or a misconception.
@@ -44,7 +44,7 @@ pub struct Entry {
 impl Course {
     /// Reads a folder, and returns the faults of its texts and links without playing anything. A missing glossary
     /// or list of misconceptions is taken from `lent`.
-    pub fn read(files: &Files, lent: &Files) -> (Course, Vec<Fault>) {
+    pub fn read(files: &Files, fallback: &Files) -> (Course, Vec<Fault>) {
         let (mut course, mut faults) = (Course::default(), Vec::new());
         for (path, text) in files {
             let file: Arc<str> = path.as_str().into();
@@ -55,7 +55,7 @@ impl Course {
             } else if let Some(id) =
                 path.strip_prefix("challenges/").and_then(|name| name.strip_suffix(".md"))
             {
-                let earlier = id.strip_prefix(EARLIER).and_then(|name| name.split_once('.'));
+                let earlier = id.strip_prefix(EARLIER_EDITIONS_FOLDER).and_then(|name| name.split_once('.'));
                 let name = earlier.map_or(id, |(name, _)| name);
                 let (sheet, wrong) = read::challenge(name, &file, text, files);
                 match earlier {
@@ -66,7 +66,7 @@ impl Course {
             } else if path.ends_with(".md") {
                 let (page, wrong) = markdown::page(&file, text);
                 faults.extend(wrong);
-                match course.list(path) {
+                match course.entries_for_file(path) {
                     Some(list) => *list = page.sections.iter().map(entry).collect(),
                     None => {
                         let message =
@@ -76,14 +76,17 @@ impl Course {
                 }
             }
         }
-        for (path, text) in lent.iter().filter(|(path, _)| !files.contains_key(*path)) {
+        for (path, text) in fallback.iter().filter(|(path, _)| !files.contains_key(*path)) {
             let (page, _) = markdown::page(&path.as_str().into(), text);
-            course.lent.push(path.clone());
-            course.list(path).into_iter().for_each(|list| *list = page.sections.iter().map(entry).collect());
+            course.fallback_files.push(path.clone());
+            course
+                .entries_for_file(path)
+                .into_iter()
+                .for_each(|list| *list = page.sections.iter().map(entry).collect());
         }
         course.lessons.sort_by(|a, b| (a.place, &a.id).cmp(&(b.place, &b.id)));
         course.challenges.sort_by_key(|sheet| (sheet.challenge.level, sheet.challenge.id.clone()));
-        faults.extend(course.faults_of_links());
+        faults.extend(course.check_links());
         faults.sort();
         (course, faults)
     }
@@ -102,7 +105,7 @@ impl Course {
     }
 
     /// Returns the list that is stored in this file, if any.
-    fn list(&mut self, path: &str) -> Option<&mut Vec<Entry>> {
+    fn entries_for_file(&mut self, path: &str) -> Option<&mut Vec<Entry>> {
         match path {
             "glossary.md" => Some(&mut self.glossary),
             "misconceptions.md" => Some(&mut self.misconceptions),

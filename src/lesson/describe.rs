@@ -17,14 +17,14 @@ pub fn describe(condition: &Condition) -> String {
             (ClaimSubject::One(id), [field]) => format!("{id} {}", describe_field(field, negated)),
             _ => {
                 let fields: Vec<String> = fields.iter().map(|field| describe_field(field, false)).collect();
-                whole(format!("{} {}", subject(*who), fields.join(" and ")))
+                whole(format!("{} {}", describe_subject(*who), fields.join(" and ")))
             }
         },
-        Claim::Holds(who, item) => whole(format!("{} has {item} in its store", subject(*who))),
-        Claim::Lacks(who, item) => whole(format!("{} has no {item} in its store", subject(*who))),
-        Claim::Reply(id, Reply::Pending) => format!("{} {is} waiting for an answer", client(*id)),
-        Claim::Reply(id, Reply::Unknown) => format!("{} {has} given up waiting", client(*id)),
-        Claim::Reply(id, reply) => format!("{} {has} been told {reply}", client(*id)),
+        Claim::Holds(who, item) => whole(format!("{} has {item} in its store", describe_subject(*who))),
+        Claim::Lacks(who, item) => whole(format!("{} has no {item} in its store", describe_subject(*who))),
+        Claim::Reply(id, Reply::Pending) => format!("{} {is} waiting for an answer", describe_client(*id)),
+        Claim::Reply(id, Reply::Unknown) => format!("{} {has} given up waiting", describe_client(*id)),
+        Claim::Reply(id, reply) => format!("{} {has} been told {reply}", describe_client(*id)),
         Claim::Fate(id, fate) => whole(format!(
             "{id}'s unanswered write {}",
             match fate {
@@ -44,14 +44,14 @@ pub fn describe(condition: &Condition) -> String {
     }
 }
 
-fn subject(who: ClaimSubject) -> String {
+fn describe_subject(who: ClaimSubject) -> String {
     match who {
         ClaimSubject::One(id) => id.to_string(),
         ClaimSubject::All => "every running server".into(),
     }
 }
 
-fn client(id: Option<ClientId>) -> String {
+fn describe_client(id: Option<ClientId>) -> String {
     id.map_or_else(|| "the client".into(), |id| id.to_string())
 }
 
@@ -108,7 +108,7 @@ mod tests {
     use crate::lesson::{Goal, Passage};
 
     #[test]
-    fn conditions_keep_their_meaning_in_words() {
+    fn conditions_are_described_in_plain_english() {
         for (text, expected) in [
             ("leader S4", "S4 is the leader"),
             ("not leader", "there is no leader"),

@@ -22,19 +22,19 @@ pub fn files(course: &Course) -> Vec<(String, String)> {
     let editions: Vec<data::Sheet> =
         course.challenges.iter().chain(&course.earlier).map(render_sheet).collect();
     let mut files = vec![
-        file("index", contents(course)),
-        file("glossary", definitions(&course.glossary)),
-        file("misconceptions", definitions(&course.misconceptions)),
-        file(data::ALL_CHALLENGES, &editions),
+        json_file("index", table_of_contents(course)),
+        json_file("glossary", definitions(&course.glossary)),
+        json_file("misconceptions", definitions(&course.misconceptions)),
+        json_file(data::ALL_CHALLENGES, &editions),
     ];
-    files.extend(course.lessons.iter().map(|lesson| file(&lesson.id, render_lesson(lesson))));
+    files.extend(course.lessons.iter().map(|lesson| json_file(&lesson.id, render_lesson(lesson))));
     let current = editions.iter().take(course.challenges.len());
-    files.extend(current.map(|sheet| file(&format!("challenge-{}", sheet.challenge.id), sheet)));
+    files.extend(current.map(|sheet| json_file(&format!("challenge-{}", sheet.challenge.id), sheet)));
     files
 }
 
 /// Writes a value with its keys sorted.
-fn file(name: &str, value: impl Serialize) -> (String, String) {
+fn json_file(name: &str, value: impl Serialize) -> (String, String) {
     (format!("{name}.json"), json!(value).to_string())
 }
 
@@ -54,7 +54,7 @@ pub fn preview(texts: &str) -> String {
     json!({ "faults": faults.collect::<Vec<_>>(), "files": files }).to_string()
 }
 
-fn contents(course: &Course) -> data::Contents {
+fn table_of_contents(course: &Course) -> data::Contents {
     let step = |step: &Step| data::StepSummary { id: step.id.clone(), title: step.title.text.clone() };
     let lesson = |lesson: &Lesson| data::LessonSummary {
         id: lesson.id.clone(),
@@ -69,7 +69,7 @@ fn contents(course: &Course) -> data::Contents {
         title: challenge.title.clone(),
         level: challenge.level,
         par: challenge.par,
-        breaks_rule: lines(&challenge.start).any(|line| matches!(line, Line::Act(Statement::Break(_)))),
+        breaks_rule: parse_lines(&challenge.start).any(|line| matches!(line, Line::Act(Statement::Break(_)))),
     };
     data::Contents {
         lessons: course.lessons.iter().map(lesson).collect(),
@@ -78,8 +78,10 @@ fn contents(course: &Course) -> data::Contents {
 }
 
 fn definitions(entries: &[Entry]) -> BTreeMap<&str, data::Definition> {
-    let define =
-        |entry: &Entry| data::Definition { title: entry.title.text.clone(), html: prose(&entry.prose) };
+    let define = |entry: &Entry| data::Definition {
+        title: entry.title.text.clone(),
+        html: render_prose(&entry.prose),
+    };
     entries.iter().map(|entry| (entry.id.as_str(), define(entry))).collect()
 }
 
@@ -91,7 +93,7 @@ fn render_lesson(lesson: &Lesson) -> data::Lesson {
         for_builders: lesson.for_builders,
         question: lesson.question.clone(),
         for_beginners: lesson.for_beginners,
-        intro: prose(&lesson.intro),
+        intro: render_prose(&lesson.intro),
         steps: lesson.steps.iter().map(render_step).collect(),
     }
 }
@@ -100,7 +102,7 @@ fn render_step(step: &Step) -> data::Step {
     data::Step {
         id: step.id.clone(),
         title: step.title.text.clone(),
-        html: prose(&step.prose),
+        html: render_prose(&step.prose),
         show: step.show.clone().map(String::from).unwrap_or_default(),
         cues: step.show.as_ref().map(cues),
         part: match &step.part {
@@ -109,21 +111,21 @@ fn render_step(step: &Step) -> data::Step {
             Part::Do(task) => data::Part::Do(render_task(task)),
             Part::Challenge(id) => data::Part::Challenge(id.text.clone()),
         },
-        notes: step.notes.iter().map(prose).collect(),
+        notes: step.notes.iter().map(render_prose).collect(),
         seconds: step.time.map_or(0, |time| time.0 / 1_000_000),
     }
 }
 
 fn render_ask(ask: &Ask) -> data::Ask {
     let choice = |choice: &Choice| data::Choice {
-        html: inline(&choice.text),
+        html: render_inline(&choice.text),
         is_right: choice.is_right,
         when: choice.when.clone(),
         misconception: choice.misconception.clone().map(String::from),
-        why: choice.why.as_ref().map(inline),
+        why: choice.why.as_ref().map(render_inline),
     };
     data::Ask {
-        html: prose(&ask.question),
+        html: render_prose(&ask.question),
         by: ask.by,
         choices: ask.choices.iter().map(choice).collect(),
         reveal: ask.reveal.text.clone(),
@@ -133,10 +135,10 @@ fn render_ask(ask: &Ask) -> data::Ask {
 
 fn render_task(task: &Task) -> data::Task {
     data::Task {
-        html: prose(&task.text),
+        html: render_prose(&task.text),
         goals: task.goals.clone(),
-        hints: task.hints.iter().map(inline).collect(),
-        then: task.then.as_ref().map(inline),
+        hints: task.hints.iter().map(render_inline).collect(),
+        then: task.then.as_ref().map(render_inline),
         dial: task.dial.clone(),
         solution: task.solution.text.clone(),
     }
@@ -145,7 +147,7 @@ fn render_task(task: &Task) -> data::Task {
 fn render_sheet(sheet: &Sheet) -> data::Sheet {
     data::Sheet {
         challenge: sheet.challenge.clone(),
-        html: prose(&sheet.prose),
+        html: render_prose(&sheet.prose),
         task: render_task(&sheet.task),
     }
 }
@@ -153,15 +155,15 @@ fn render_sheet(sheet: &Sheet) -> data::Sheet {
 /// Returns the notes of a script, at which playback pauses.
 fn cues(script: &Passage) -> Vec<String> {
     let note = |line| if let Line::Act(Statement::Note(text)) = line { Some(text) } else { None };
-    lines(script).filter_map(note).collect()
+    parse_lines(script).filter_map(note).collect()
 }
 
-fn lines(script: &Passage) -> impl Iterator<Item = Line> {
+fn parse_lines(script: &Passage) -> impl Iterator<Item = Line> {
     script.text.lines().filter_map(|line| parse_line(line).ok().flatten())
 }
 
 /// Returns the address of a link's target in the app.
-fn address(to: &str) -> String {
+fn link_url(to: &str) -> String {
     match Target::read(to) {
         Target::Lesson(lesson, Some(step)) => format!("#lesson={lesson}&step={step}"),
         Target::Lesson(lesson, None) => format!("#lesson={lesson}"),
@@ -173,10 +175,10 @@ fn address(to: &str) -> String {
     }
 }
 
-fn prose(passage: &Passage) -> String {
-    html(&passage.text, &address)
+fn render_prose(passage: &Passage) -> String {
+    html(&passage.text, &link_url)
 }
 
-fn inline(passage: &Passage) -> String {
-    html_inline(&passage.text, &address)
+fn render_inline(passage: &Passage) -> String {
+    html_inline(&passage.text, &link_url)
 }

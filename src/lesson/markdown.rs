@@ -63,22 +63,22 @@ fn options() -> Options {
 /// # Errors
 /// Returns faults for HTML, images, unknown directives and headings other than `##`.
 pub fn page(file: &Arc<str>, text: &str) -> (Page, Vec<Fault>) {
-    let text = &with_plain_marks(text);
+    let text = &normalize_markup_spaces(text);
     let all = Passage { file: file.clone(), line: 1, text: text.clone() };
     let mut faults = Vec::new();
-    let (head, behind) = front_matter(&all, &mut faults);
+    let (head, head_lines) = front_matter(&all, &mut faults);
     let starts: Vec<usize> =
         std::iter::once(0).chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect();
-    let body_at = starts.get(behind).copied().unwrap_or(text.len());
+    let body_at = starts.get(head_lines).copied().unwrap_or(text.len());
     let line_of = |at: usize| starts.partition_point(|start| *start <= at);
-    let mut splitter = SectionSplitter { all: &all, starts: &starts, marks: Vec::new() };
+    let mut splitter = SectionSplitter { source: &all, line_starts: &starts, elements: Vec::new() };
     let mut depth = 0_usize;
     for (event, range) in Parser::new_ext(&text[body_at..], options()).into_offset_iter() {
         let range = range.start + body_at..range.end + body_at;
         let fault = |message: String| all.fault_at(line_of(range.start) - 1, message);
         match &event {
             Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) if depth == 0 => {
-                splitter.marks.push(Mark::Heading(line_of(range.start)));
+                splitter.elements.push(Element::Heading(line_of(range.start)));
             }
             Event::Start(Tag::Heading { level: HeadingLevel::H1, .. }) if head.is_empty() => {}
             Event::Start(Tag::Heading { .. }) => {
@@ -86,7 +86,7 @@ pub fn page(file: &Arc<str>, text: &str) -> (Page, Vec<Fault>) {
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if depth == 0 => {
                 let lines = line_of(range.start)..line_of(range.end.max(range.start + 1) - 1) + 1;
-                splitter.fence(info, lines, &mut faults);
+                splitter.record_fenced_block(info, lines, &mut faults);
             }
             Event::Html(_) | Event::InlineHtml(_) => {
                 faults.push(fault("expected no HTML; `<` as such is written `\\<`".into()));
@@ -100,13 +100,13 @@ pub fn page(file: &Arc<str>, text: &str) -> (Page, Vec<Fault>) {
             _ => {}
         }
     }
-    let (intro, sections) = splitter.cut(behind + 1);
+    let (intro, sections) = splitter.split(head_lines + 1);
     (Page { head, intro, sections }, faults)
 }
 
 /// Replaces unusual spaces in the markup at the start of each line. On keyboards where `#` needs Alt, `##` is often
 /// followed by a no-break space.
-fn with_plain_marks(text: &str) -> String {
+fn normalize_markup_spaces(text: &str) -> String {
     let is_mark =
         |c: char| "#`~-*+>[]xX.".contains(c) || c.is_ascii_digit() || c.is_whitespace() || c == '\u{200b}';
     let plain = |line: &str| {
@@ -162,20 +162,20 @@ fn without_quotes(value: &str) -> &str {
 }
 
 /// A heading or directive, with its line numbers.
-enum Mark {
+enum Element {
     Heading(usize),
     Block(Block, Range<usize>),
 }
 
 struct SectionSplitter<'a> {
-    all: &'a Passage,
-    starts: &'a [usize],
-    marks: Vec<Mark>,
+    source: &'a Passage,
+    line_starts: &'a [usize],
+    elements: Vec<Element>,
 }
 
 impl SectionSplitter<'_> {
     /// Records the fenced block on these lines, if it is a directive.
-    fn fence(&mut self, info: &str, lines: Range<usize>, faults: &mut Vec<Fault>) {
+    fn record_fenced_block(&mut self, info: &str, lines: Range<usize>, faults: &mut Vec<Fault>) {
         let (word, argument) = info.trim().split_once(char::is_whitespace).unwrap_or((info.trim(), ""));
         let small = word.to_lowercase();
         match small.as_str() {
@@ -185,26 +185,27 @@ impl SectionSplitter<'_> {
                 let known = DIRECTIVES.join(", ");
                 let message =
                     format!("unknown directive `{word}`; there are {known}, and text for what is only shown");
-                faults.push(self.all.fault_at(lines.start - 1, message));
+                faults.push(self.source.fault_at(lines.start - 1, message));
                 return;
             }
         }
         let is_closed = self.line(lines.end - 1).trim_start().starts_with("```") && lines.len() > 1;
         if !is_closed {
             faults.push(
-                self.all.fault_at(lines.start - 1, format!("this `{word}` block has no end: expected ```")),
+                self.source
+                    .fault_at(lines.start - 1, format!("this `{word}` block has no end: expected ```")),
             );
         }
         let body = lines.start + 1..lines.end - usize::from(is_closed);
-        let body = Passage { line: body.start, text: self.text(body), file: self.all.file.clone() };
+        let body = Passage { line: body.start, text: self.text(body), file: self.source.file.clone() };
         let block = Block { word: small, argument: argument.trim().into(), body };
-        self.marks.push(Mark::Block(block, lines));
+        self.elements.push(Element::Block(block, lines));
     }
 
     /// Returns the introduction and the sections, starting at line `from`.
-    fn cut(self, from: usize) -> (Section, Vec<Section>) {
-        let headings: Vec<usize> = self.marks.iter().filter_map(Mark::heading).collect();
-        let end = self.starts.len() + 1;
+    fn split(self, from: usize) -> (Section, Vec<Section>) {
+        let headings: Vec<usize> = self.elements.iter().filter_map(Element::heading).collect();
+        let end = self.line_starts.len() + 1;
         let ends = headings.iter().skip(1).copied().chain([end]);
         let intro = self.section(None, from..headings.first().copied().unwrap_or(end));
         let sections = headings.iter().zip(ends).map(|(at, end)| self.section(Some(*at), at + 1..end));
@@ -212,26 +213,26 @@ impl SectionSplitter<'_> {
     }
 
     fn section(&self, heading: Option<usize>, lines: Range<usize>) -> Section {
-        let within = |mark: &&Mark| matches!(mark, Mark::Block(_, at) if lines.contains(&at.start));
-        let blocks: Vec<&Mark> = self.marks.iter().filter(within).collect();
-        let is_cut = |line: usize| blocks.iter().any(|mark| mark.covers(line));
+        let within = |mark: &&Element| matches!(mark, Element::Block(_, at) if lines.contains(&at.start));
+        let blocks: Vec<&Element> = self.elements.iter().filter(within).collect();
+        let is_cut = |line: usize| blocks.iter().any(|mark| mark.contains_line(line));
         let kept = lines.clone().map(|line| if is_cut(line) { "" } else { self.line(line) });
         let prose = kept.collect::<Vec<_>>().join("\n");
         let heading_text = heading.map_or("", |line| self.line(line).trim_start_matches('#').trim());
         let (title, id) = split_name(heading_text);
-        let passage = |line: usize, text: String| Passage { file: self.all.file.clone(), line, text };
+        let passage = |line: usize, text: String| Passage { file: self.source.file.clone(), line, text };
         Section {
             title: passage(heading.unwrap_or(lines.start), title.into()),
             id: id.map_or_else(|| slug(title), str::to_owned),
             prose: passage(lines.start, prose),
-            blocks: blocks.into_iter().filter_map(Mark::block).cloned().collect(),
+            blocks: blocks.into_iter().filter_map(Element::block).cloned().collect(),
         }
     }
 
     /// Returns a line, counted from 1.
     fn line(&self, number: usize) -> &str {
-        let Some(start) = self.starts.get(number.wrapping_sub(1)) else { return "" };
-        self.all.text[*start..].lines().next().unwrap_or("")
+        let Some(start) = self.line_starts.get(number.wrapping_sub(1)) else { return "" };
+        self.source.text[*start..].lines().next().unwrap_or("")
     }
 
     fn text(&self, lines: Range<usize>) -> String {
@@ -239,17 +240,17 @@ impl SectionSplitter<'_> {
     }
 }
 
-impl Mark {
+impl Element {
     fn heading(&self) -> Option<usize> {
-        if let Mark::Heading(line) = self { Some(*line) } else { None }
+        if let Element::Heading(line) = self { Some(*line) } else { None }
     }
 
     fn block(&self) -> Option<&Block> {
-        if let Mark::Block(block, _) = self { Some(block) } else { None }
+        if let Element::Block(block, _) = self { Some(block) } else { None }
     }
 
-    fn covers(&self, line: usize) -> bool {
-        matches!(self, Mark::Block(_, lines) if lines.contains(&line))
+    fn contains_line(&self, line: usize) -> bool {
+        matches!(self, Element::Block(_, lines) if lines.contains(&line))
     }
 }
 

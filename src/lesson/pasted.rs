@@ -3,7 +3,7 @@
 use super::code::{Code, MAX_CODE_BYTES};
 
 /// A code has at least this many letters after its dot.
-const MIN_LETTERS: usize = 12;
+const MIN_PAYLOAD_CHARS: usize = 12;
 /// The maximum number of pieces into which line breaks may have cut a code.
 const MAX_PIECES: usize = 1_000;
 /// A longer word is the rest of a damaged code, and no name.
@@ -67,13 +67,13 @@ fn take_row(words: &mut &[Word]) -> (String, Vec<String>) {
 /// Returns the code that `words` begin with, and how many words it spans. Words are joined until the checksum fits. If it
 /// never does, the first word counts as a damaged code.
 fn leading_code(words: &[Word]) -> Option<(String, usize)> {
-    let first = words[0].1.trim_matches(|c| !is_letter(c));
+    let first = words[0].1.trim_matches(|c| !is_base64_char(c));
     let first = first.strip_prefix('_').map_or(first, |italic| italic.strip_suffix('_').unwrap_or(italic));
     if !first.contains(".A") {
         return None;
     }
-    let rest = words[1..].iter().map(|(_, word)| word.trim_end_matches(|c| !is_letter(c)));
-    let pieces = std::iter::once(first).chain(rest.take_while(|word| word.chars().all(is_letter)));
+    let rest = words[1..].iter().map(|(_, word)| word.trim_end_matches(|c| !is_base64_char(c)));
+    let pieces = std::iter::once(first).chain(rest.take_while(|word| word.chars().all(is_base64_char)));
     let mut code = String::new();
     for (piece, count) in pieces.zip(1..=MAX_PIECES) {
         code += piece;
@@ -93,11 +93,12 @@ fn is_code(word: &str) -> bool {
         !name.is_empty() && name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-')
     };
     // In base64, every version byte so far begins with `A`.
-    let is_recording =
-        |rest: &str| rest.len() >= MIN_LETTERS && rest.starts_with('A') && rest.chars().all(is_letter);
+    let is_recording = |rest: &str| {
+        rest.len() >= MIN_PAYLOAD_CHARS && rest.starts_with('A') && rest.chars().all(is_base64_char)
+    };
     word.split_once('.').is_some_and(|(name, rest)| is_name(name) && is_recording(rest))
 }
 
-fn is_letter(c: char) -> bool {
+fn is_base64_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '-' || c == '_'
 }

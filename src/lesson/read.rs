@@ -14,7 +14,7 @@ use crate::script::parse_line;
 use crate::store::duration;
 
 pub use ask::{Ask, Choice};
-use head::Head;
+use head::FrontMatter;
 
 /// The scripts beside the lessons, by their path.
 pub type Scripts = BTreeMap<String, String>;
@@ -99,19 +99,19 @@ pub struct Sheet {
 /// Reads a lesson. It continues after an error, to report all errors at once.
 pub fn lesson(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (Lesson, Vec<Fault>) {
     let (Page { head, intro, sections }, mut faults) = page(file, text);
-    let mut head = Head::new(file, head, &mut faults);
+    let mut head = FrontMatter::new(file, head, &mut faults);
     let (title, question) = (head.text("title"), head.text("question"));
     let minutes = head.number("minutes", 1, 60).unwrap_or(1) as u8;
-    let place = head.optional_number("place", 1, 999).unwrap_or_else(|| place_in_name(id));
+    let place = head.optional_number("place", 1, 999).unwrap_or_else(|| position_from_name(id));
     let audience = head.audience();
-    head.end(&["title", "minutes", "question", "place", "for"]);
+    head.report_unknown_keys(&["title", "minutes", "question", "place", "for"]);
     if let Some(block) = intro.blocks.first() {
         faults.push(
             block.body.fault(format!("`{}` comes before the first step: expected `## …` first", block.word)),
         );
     }
     let mut reader = Reader { scripts, faults };
-    let steps: Vec<Step> = sections.iter().map(|section| reader.step(section)).collect();
+    let steps: Vec<Step> = sections.iter().map(|section| reader.read_step(section)).collect();
     if steps.is_empty() {
         reader.faults.push(intro.prose.fault("a lesson has at least one step: expected `## …`"));
     }
@@ -136,7 +136,7 @@ pub fn lesson(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (Less
 }
 
 /// Returns the number with which a folder's name begins, as in `02-leader-election`. Others come last.
-fn place_in_name(id: &str) -> u16 {
+fn position_from_name(id: &str) -> u16 {
     id.split('-').next().and_then(|number| number.parse().ok()).unwrap_or(u16::MAX)
 }
 
@@ -146,16 +146,16 @@ pub fn challenge(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (O
     if let Some(section) = sections.first() {
         faults.push(section.title.fault("a challenge has no steps: expected no `##`"));
     }
-    let mut head = Head::new(file, head, &mut faults);
+    let mut head = FrontMatter::new(file, head, &mut faults);
     let title = head.text("title");
     let level = head.number("level", 1, 5).unwrap_or(1) as u8;
     let par = head.number("par", 1, 1000).unwrap_or(1) as usize;
     let most = head.optional_number("most", 1, 1000).map(|most| most as usize);
-    let within = head.span("within");
-    let (only, without) = (head.words("only"), head.words("without").unwrap_or_default());
-    head.end(&["title", "level", "par", "most", "within", "only", "without"]);
+    let within = head.duration("within");
+    let (only, without) = (head.comma_list("only"), head.comma_list("without").unwrap_or_default());
+    head.report_unknown_keys(&["title", "level", "par", "most", "within", "only", "without"]);
     let mut reader = Reader { scripts, faults };
-    let step = reader.step(&intro);
+    let step = reader.read_step(&intro);
     let (Part::Do(task), Some(start)) = (step.part, step.show) else {
         reader.faults.push(
             intro.prose.fault("a challenge has a `show` with which it begins, and a `do` with its goal"),
@@ -171,8 +171,8 @@ pub fn challenge(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (O
 ///
 /// # Errors
 /// If the text is not a condition, or one about a single statement.
-pub fn goal(said: Passage) -> Result<Goal, Fault> {
-    Goal::try_from(said)
+pub fn goal(value: Passage) -> Result<Goal, Fault> {
+    Goal::try_from(value)
 }
 
 /// Reads what follows `dial:`, a setting and its values.
@@ -196,10 +196,10 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn step(&mut self, section: &Section) -> Step {
+    fn read_step(&mut self, section: &Section) -> Step {
         let blocks = &section.blocks;
-        let show = self.only(blocks, "show").and_then(|block| self.script(block));
-        let found = ["ask", "do", "challenge"].map(|word| self.only(blocks, word));
+        let show = self.unique_block(blocks, "show").and_then(|block| self.read_script(block));
+        let found = ["ask", "do", "challenge"].map(|word| self.unique_block(blocks, word));
         if found.iter().flatten().count() > 1 {
             self.faults.push(
                 section
@@ -207,15 +207,15 @@ impl Reader<'_> {
                     .fault("a step has a question, a task or a challenge: expected one of the three"),
             );
         }
-        let (reveal, solution) = (self.only(blocks, "reveal"), self.only(blocks, "solution"));
+        let (reveal, solution) = (self.unique_block(blocks, "reveal"), self.unique_block(blocks, "solution"));
         for (block, with, word) in [(reveal, found[0], "ask"), (solution, found[1], "do")] {
             if let (Some(block), None) = (block, with) {
                 self.faults.push(block.body.fault(format!("`{}` without `{word}`", block.word)));
             }
         }
         let part = match found {
-            [Some(block), ..] => self.ask(block, reveal).map(Part::Ask),
-            [_, Some(block), _] => self.task(block, solution).map(Part::Do),
+            [Some(block), ..] => self.read_question(block, reveal).map(Part::Ask),
+            [_, Some(block), _] => self.read_task(block, solution).map(Part::Do),
             [.., Some(block)] => {
                 Some(Part::Challenge(Passage { text: block.body.text.trim().into(), ..block.body.clone() }))
             }
@@ -229,12 +229,12 @@ impl Reader<'_> {
             show,
             part: part.unwrap_or(Part::Read),
             notes: notes.collect(),
-            time: self.time(blocks),
+            time: self.lecture_duration(blocks),
         }
     }
 
     /// Returns the sum of the durations that the notes give.
-    fn time(&mut self, blocks: &[Block]) -> Option<Micros> {
+    fn lecture_duration(&mut self, blocks: &[Block]) -> Option<Micros> {
         let mut all = None;
         for block in blocks.iter().filter(|block| block.word == "notes" && !block.argument.is_empty()) {
             match duration::parse(&block.argument) {
@@ -249,7 +249,7 @@ impl Reader<'_> {
     }
 
     /// Returns the block with this directive, and reports any further one.
-    fn only<'b>(&mut self, blocks: &'b [Block], word: &str) -> Option<&'b Block> {
+    fn unique_block<'b>(&mut self, blocks: &'b [Block], word: &str) -> Option<&'b Block> {
         let mut all = blocks.iter().filter(|block| block.word == word);
         let first = all.next();
         self.faults.extend(all.map(|block| block.body.fault(format!("a second `{word}` in one step"))));
@@ -257,7 +257,7 @@ impl Reader<'_> {
     }
 
     /// Returns the script in a block, or in the file that the block names.
-    fn script(&mut self, block: &Block) -> Option<Passage> {
+    fn read_script(&mut self, block: &Block) -> Option<Passage> {
         let body = &block.body;
         if block.argument.is_empty() {
             return Some(body.clone());
@@ -279,7 +279,7 @@ impl Reader<'_> {
         }
     }
 
-    fn task(&mut self, block: &Block, solution: Option<&Block>) -> Option<Task> {
+    fn read_task(&mut self, block: &Block, solution: Option<&Block>) -> Option<Task> {
         let body = &block.body;
         let (mut goals, mut hints, mut then, mut text) = (Vec::new(), Vec::new(), None, Vec::new());
         let mut dial = None;
@@ -289,15 +289,15 @@ impl Reader<'_> {
                 line: body.line + below,
                 text: text.trim().into(),
             };
-            let said = line.split_once(':').map(|(key, said)| (key.trim().to_lowercase(), said));
-            match said.as_ref().map(|(key, said)| (key.as_str(), *said)) {
-                Some(("goal", said)) => {
-                    goals.extend(goal(passage(said)).map_err(|fault| self.faults.push(fault)));
+            let value = line.split_once(':').map(|(key, value)| (key.trim().to_lowercase(), value));
+            match value.as_ref().map(|(key, value)| (key.as_str(), *value)) {
+                Some(("goal", value)) => {
+                    goals.extend(goal(passage(value)).map_err(|fault| self.faults.push(fault)));
                 }
-                Some(("hint", said)) => hints.push(passage(said)),
-                Some(("then", said)) => then = Some(passage(said)),
-                Some(("dial", said)) => {
-                    dial = read_dial(&passage(said)).map_err(|fault| self.faults.push(fault)).ok()
+                Some(("hint", value)) => hints.push(passage(value)),
+                Some(("then", value)) => then = Some(passage(value)),
+                Some(("dial", value)) => {
+                    dial = read_dial(&passage(value)).map_err(|fault| self.faults.push(fault)).ok()
                 }
                 _ => text.push(line),
             }
@@ -308,7 +308,7 @@ impl Reader<'_> {
         if hints.is_empty() {
             self.faults.push(body.fault("a task has a hint: expected `hint: …`"));
         }
-        let Some(solution) = solution.and_then(|block| self.script(block)) else {
+        let Some(solution) = solution.and_then(|block| self.read_script(block)) else {
             self.faults.push(body.fault("a task has a solution: expected a block ```solution"));
             return None;
         };
@@ -316,8 +316,8 @@ impl Reader<'_> {
         Some(Task { text, goals, hints, then, dial, solution })
     }
 
-    fn ask(&mut self, block: &Block, reveal: Option<&Block>) -> Option<Ask> {
-        let Some(reveal) = reveal.and_then(|block| self.script(block)) else {
+    fn read_question(&mut self, block: &Block, reveal: Option<&Block>) -> Option<Ask> {
+        let Some(reveal) = reveal.and_then(|block| self.read_script(block)) else {
             self.faults.push(
                 block.body.fault("the run answers: expected a block ```reveal with the script that does"),
             );

@@ -3,16 +3,16 @@
 use super::{Fault, Passage};
 
 /// The sections of *In Search of an Understandable Consensus Algorithm (Extended Version)*.
-const PAPER: &[&str] = &[
+const PAPER_SECTIONS: &[&str] = &[
     "1", "2", "3", "4", "5", "5.1", "5.2", "5.3", "5.4", "5.4.1", "5.4.2", "5.4.3", "5.5", "5.6", "6", "7",
     "8", "9", "9.1", "9.2", "9.3", "10", "11",
 ];
 
 /// The number of figures in the paper.
-const FIGURES: u32 = 16;
+const PAPER_FIGURE_COUNT: u32 = 16;
 
 /// The sections of Ongaro's dissertation that are numbered.
-const DISSERTATION: &[&str] = &[
+const DISSERTATION_SECTIONS: &[&str] = &[
     "1", "2", "2.1", "2.2", "2.3", "3", "3.1", "3.2", "3.3", "3.4", "3.5", "3.6", "3.6.1", "3.6.2", "3.6.3",
     "3.7", "3.8", "3.9", "3.10", "3.11", "4", "4.1", "4.2", "4.2.1", "4.2.2", "4.2.3", "4.2.4", "4.3", "4.4",
     "4.5", "5", "5.1", "5.1.1", "5.1.2", "5.1.3", "5.2", "5.3", "5.3.1", "5.3.2", "5.4", "5.4.1", "5.4.2",
@@ -33,15 +33,19 @@ pub fn sources(passage: &Passage) -> (usize, Vec<Fault>) {
         }
     };
     for (at, section) in numbers_after(&text, "§") {
-        check(at, format!("section {section} in the paper"), PAPER.contains(&section));
+        check(at, format!("section {section} in the paper"), PAPER_SECTIONS.contains(&section));
     }
     for (at, figure) in numbers_after(&text, "Figure ") {
-        let exists = figure.parse().is_ok_and(|number: u32| (1..=FIGURES).contains(&number));
+        let exists = figure.parse().is_ok_and(|number: u32| (1..=PAPER_FIGURE_COUNT).contains(&number));
         check(at, format!("Figure {figure} in the paper"), exists);
     }
     for before in ["(D ", ", D ", "; D "] {
         for (at, section) in numbers_after(&text, before) {
-            check(at, format!("section {section} in the dissertation"), DISSERTATION.contains(&section));
+            check(
+                at,
+                format!("section {section} in the dissertation"),
+                DISSERTATION_SECTIONS.contains(&section),
+            );
         }
     }
     (count, faults)
@@ -55,7 +59,7 @@ pub fn mark_sources(html: &str) -> String {
         let (before, from) = rest.split_at(open);
         marked += before;
         let inner =
-            from[1..].split_once(')').map(|(inner, _)| inner).filter(|inner| names_only_sources(inner));
+            from[1..].split_once(')').map(|(inner, _)| inner).filter(|inner| contains_only_citations(inner));
         match inner {
             Some(inner) => {
                 let title = describe_sources(inner);
@@ -72,12 +76,12 @@ pub fn mark_sources(html: &str) -> String {
 }
 
 /// Returns the sources of a bracket one by one: `§5.2`, `Figure 8`, `D 6.4`.
-fn parts(bracket: &str) -> impl Iterator<Item = String> {
+fn split_citations(bracket: &str) -> impl Iterator<Item = String> {
     bracket.split([',', ';']).map(|part| part.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
-fn names_only_sources(bracket: &str) -> bool {
-    parts(bracket).all(|part| {
+fn contains_only_citations(bracket: &str) -> bool {
+    split_citations(bracket).all(|part| {
         let number = ["§", "Figure ", "D "].iter().find_map(|mark| part.strip_prefix(mark));
         number.is_some_and(|number| {
             number.starts_with(|c: char| c.is_ascii_digit())
@@ -92,7 +96,7 @@ fn describe_sources(bracket: &str) -> String {
         (None, Some(number)) => format!("section {number} of Diego Ongaro's dissertation"),
         (None, None) => format!("{part} of the Raft paper"),
     };
-    format!("Source: {}", parts(bracket).map(describe).collect::<Vec<_>>().join(", "))
+    format!("Source: {}", split_citations(bracket).map(describe).collect::<Vec<_>>().join(", "))
 }
 
 /// Returns the position of each `mark` that a section number follows, with that number.
@@ -110,7 +114,7 @@ mod tests {
     use super::mark_sources;
 
     #[test]
-    fn a_bracket_of_sources_becomes_a_small_mark_and_any_other_stays() {
+    fn only_brackets_of_citations_are_marked_up() {
         let marked = mark_sources("<p>It leads (really) (§5.2, Figure\n8; D 6.4).</p>");
         let title = "Source: section 5.2 of the Raft paper, Figure 8 of the Raft paper, \
                      section 6.4 of Diego Ongaro's dissertation";

@@ -20,12 +20,12 @@ pub struct Stage {
     /// The script so far. Later blocks are parsed with it, because they may name servers and clients that it creates.
     text: String,
     /// The file and line number of each line of `text`.
-    places: Vec<(Arc<str>, usize)>,
+    line_origins: Vec<(Arc<str>, usize)>,
     session: Session,
     /// The statements executed so far.
-    acts: Vec<Timed>,
+    statements: Vec<Timed>,
     /// When each event happened.
-    events: Vec<Time>,
+    event_times: Vec<Time>,
     /// Digests of what happened.
     trail: DigestTrail,
 }
@@ -37,11 +37,11 @@ impl Stage {
         if begins_new_run(&piece.text) {
             *self = Stage::default();
         }
-        let known = self.places.len();
+        let known = self.line_origins.len();
         for (number, line) in piece.text.lines().enumerate() {
             self.text += line;
             self.text.push('\n');
-            self.places.push((piece.file.clone(), piece.line + number));
+            self.line_origins.push((piece.file.clone(), piece.line + number));
         }
         let script = match Script::parse(&self.text) {
             Ok(script) => script,
@@ -53,9 +53,9 @@ impl Stage {
         let lines: Vec<&Source> =
             script.lines.iter().filter(|source| source.number > known && !is_case(source)).collect();
         let mut faults: Vec<Fault> =
-            (0..lines.len()).flat_map(|place| self.run_source(place, &lines).err()).collect();
+            (0..lines.len()).flat_map(|index| self.run_source(index, &lines).err()).collect();
         // Start the run now, so that a later `set` is recorded instead of changing the set-up.
-        faults.extend(self.begin().err().map(|why| piece.fault(why)));
+        faults.extend(self.ensure_started().err().map(|why| piece.fault(why)));
         faults.extend(self.unexpected_violation().map(|message| piece.fault(message)));
         faults
     }
@@ -67,7 +67,7 @@ impl Stage {
 
     /// Checks a goal. The error says what was found instead.
     pub fn check(&mut self, goal: &Goal) -> Result<(), String> {
-        self.begin()?;
+        self.ensure_started()?;
         self.session.scene().check(&goal.condition)
     }
 
@@ -85,25 +85,25 @@ impl Stage {
 
     /// Returns the statements executed since the run began.
     pub fn acts(&self) -> &[Timed] {
-        &self.acts
+        &self.statements
     }
 
     pub fn recording(&self) -> Recording {
-        Recording { setup: self.session.setup.clone(), acts: self.acts.iter().cloned().collect() }
+        Recording { setup: self.session.setup.clone(), acts: self.statements.iter().cloned().collect() }
     }
 
     /// Returns the version of the core that played this run, which is today's, and digests along the run.
     pub fn origin(&self) -> Origin {
         let mut trail = self.trail.clone();
         if let Some(watched) = &self.session.watched {
-            trail.end_at(EventId(self.events.len() as u64), &watched.cluster);
+            trail.end_at(EventId(self.event_times.len() as u64), &watched.cluster);
         }
         Origin { core: CORE, trail }
     }
 
     /// Returns the time of each event since the run began.
     pub fn events(&self) -> &[Time] {
-        &self.events
+        &self.event_times
     }
 
     /// Advances to a statement's time and executes it.
@@ -111,10 +111,10 @@ impl Stage {
     /// # Errors
     /// If it is refused, names an unknown server or client, or its moment is never reached.
     pub fn act(&mut self, act: &Timed) -> Result<(), String> {
-        self.begin()?;
+        self.ensure_started()?;
         let line = Line::Act(act.statement.clone());
         self.session.names().check(&line, &line.to_string()).map_err(|error| error.message)?;
-        self.reach(act.at, act.nth)?;
+        self.advance_to(act.at, act.nth)?;
         into_result(self.record_line(&line))
     }
 
@@ -122,23 +122,23 @@ impl Stage {
     ///
     /// # Errors
     /// If that moment is past, or never comes.
-    pub fn reach(&mut self, at: Time, nth: u32) -> Result<(), String> {
-        self.begin()?;
+    pub fn advance_to(&mut self, at: Time, nth: u32) -> Result<(), String> {
+        self.ensure_started()?;
         into_result(self.record_line(&Line::At { time: at, nth: Some(nth), line: None }))
     }
 
     /// Runs a line and records its events.
     fn record_line(&mut self, line: &Line) -> LineResult {
-        self.session.record(line, &mut self.acts, &mut |event, watched| {
-            self.events.push(event.at);
+        self.session.record(line, &mut self.statements, &mut |event, watched| {
+            self.event_times.push(event.at);
             self.trail.take(event.id, &watched.cluster);
         })
     }
 
     /// Runs the line at index `place` of a block.
-    fn run_source(&mut self, place: usize, lines: &[&Source]) -> Result<(), Fault> {
-        let source = lines[place];
-        let is_expected = lines.get(place + 1).is_some_and(|next| next.expects_refusal());
+    fn run_source(&mut self, index: usize, lines: &[&Source]) -> Result<(), Fault> {
+        let source = lines[index];
+        let is_expected = lines.get(index + 1).is_some_and(|next| next.expects_refusal());
         let result = match &source.line {
             Ok(line) => self.run_line(line, &source.text, is_expected),
             Err(error) => self.session.refuse(error.message.clone()),
@@ -151,7 +151,7 @@ impl Stage {
 
     fn run_line(&mut self, line: &Line, text: &str, may_be_refused: bool) -> LineResult {
         if self.session.needs_cluster(line)
-            && let Err(why) = self.begin()
+            && let Err(why) = self.ensure_started()
         {
             return LineResult::Failed(why);
         }
@@ -163,7 +163,7 @@ impl Stage {
         self.record_line(line)
     }
 
-    fn begin(&mut self) -> Result<(), String> {
+    fn ensure_started(&mut self) -> Result<(), String> {
         match self.session.begin().into_iter().next() {
             Some((given, refused)) => Err(format!("refused: {given}: {}", refused.0)),
             None => Ok(()),
@@ -179,7 +179,7 @@ impl Stage {
 
     /// Creates a fault for a line number of `text`.
     fn fault(&self, line: usize, message: impl Into<String>) -> Fault {
-        let (file, line) = self.places[line.clamp(1, self.places.len()) - 1].clone();
+        let (file, line) = self.line_origins[line.clamp(1, self.line_origins.len()) - 1].clone();
         Fault { file, line, message: message.into() }
     }
 }
@@ -228,6 +228,10 @@ pub use begins_new_run as begins_anew;
 
 #[doc(hidden)]
 impl Stage {
+    pub fn reach(&mut self, at: Time, nth: u32) -> Result<(), String> {
+        self.advance_to(at, nth)
+    }
+
     pub fn let_break(&mut self) {
         self.allow_violations()
     }

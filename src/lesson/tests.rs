@@ -33,14 +33,14 @@ fn elect_s2() -> Challenge {
 }
 
 /// Plays the lines and returns them as recorded actions.
-fn acts(lines: &[&str]) -> Vec<Timed> {
+fn record_actions(lines: &[&str]) -> Vec<Timed> {
     let mut stage = Stage::default();
     assert_eq!(stage.play(&passage("set timers=off fsync=0ms")), []);
     assert_eq!(stage.play(&passage(&lines.join("\n"))), []);
     stage.acts().to_vec()
 }
 
-fn end(lines: &[&str]) -> (Time, u32) {
+fn end_moment(lines: &[&str]) -> (Time, u32) {
     let mut stage = Stage::default();
     stage.play(&passage("set timers=off fsync=0ms"));
     stage.play(&passage(&lines.join("\n")));
@@ -49,7 +49,7 @@ fn end(lines: &[&str]) -> (Time, u32) {
 
 fn check(lines: &[&str], expected: Result<usize, &str>) {
     let challenge = elect_s2();
-    let graded = challenge.grade(&acts(lines), end(lines));
+    let graded = challenge.grade(&record_actions(lines), end_moment(lines));
     match expected {
         Ok(actions) => assert_eq!(graded.map(|grade| grade.actions), Ok(actions)),
         Err(why) => assert!(graded.as_ref().is_err_and(|found| found.contains(why)), "{graded:?}"),
@@ -71,7 +71,7 @@ fn a_challenge_is_graded_by_playing_it() {
 fn a_code_round_trips() {
     let challenge = elect_s2();
     let lines = ["timeout S2", "settle"];
-    let code = Code::new(&challenge, &acts(&lines), end(&lines));
+    let code = Code::new(&challenge, &record_actions(&lines), end_moment(&lines));
     let read = Code::read(&format!(" {}\n", code.print())).unwrap();
     assert_eq!(read, code);
     assert!(read.is_for(&challenge));
@@ -79,9 +79,9 @@ fn a_code_round_trips() {
 }
 
 #[test]
-fn an_altered_code_is_refused_whatever_letter_it_was() {
+fn changing_any_character_invalidates_a_code() {
     let lines = ["timeout S2", "settle"];
-    let printed = Code::new(&elect_s2(), &acts(&lines), end(&lines)).print();
+    let printed = Code::new(&elect_s2(), &record_actions(&lines), end_moment(&lines)).print();
     let letters: Vec<char> = printed.chars().collect();
     for at in 0..letters.len() {
         let mut other = letters.clone();
@@ -99,11 +99,11 @@ fn a_forged_code_is_played_and_does_not_reach_the_goal() {
     let forged = |acts: &[Timed], end| Code::read(&Code::new(&challenge, acts, end).print()).unwrap();
     let code = forged(&[], (Time(0), 0));
     assert!(challenge.grade(&code.acts, code.end).unwrap_err().contains("the goal is not reached"));
-    let code = forged(&acts(&["timeout S2", "settle"]), (Time(u64::MAX), 0));
+    let code = forged(&record_actions(&["timeout S2", "settle"]), (Time(u64::MAX), 0));
     assert!(challenge.grade(&code.acts, code.end).unwrap_err().contains("are allowed"));
-    let mut later = acts(&["timeout S2", "settle"]);
+    let mut later = record_actions(&["timeout S2", "settle"]);
     later[1].nth += 1;
-    let code = forged(&later, end(&["timeout S2", "settle"]));
+    let code = forged(&later, end_moment(&["timeout S2", "settle"]));
     assert!(challenge.grade(&code.acts, code.end).unwrap_err().contains("cannot be done"));
     let Ok(Some(Line::Act(statement))) = parse_line("timeout S9") else { unreachable!() };
     let code = forged(&[Timed { at: Time(0), nth: 0, statement }], (Time(0), 0));
@@ -111,28 +111,29 @@ fn a_forged_code_is_played_and_does_not_reach_the_goal() {
 }
 
 #[test]
-fn a_code_of_another_version_is_no_failure() {
+fn a_code_from_another_version_is_not_reported_as_failed() {
     let (challenge, lines) = (elect_s2(), ["timeout S1", "settle"]);
     let made = |core, trail| {
-        let mut code = Code::new(&challenge, &acts(&lines), end(&lines));
+        let mut code = Code::new(&challenge, &record_actions(&lines), end_moment(&lines));
         code.origin = Origin { core, trail };
         Code::read(&code.print()).unwrap().confirm(&challenge).unwrap_err()
     };
     let why = "the goal is not reached: S1 leads in term 1, expected S2 (expected: leader S2)".to_string();
-    let same = Code::new(&challenge, &acts(&lines), end(&lines)).origin.trail;
+    let same = Code::new(&challenge, &record_actions(&lines), end_moment(&lines)).origin.trail;
     assert!(!same.is_empty());
     assert_eq!(made(CORE, DigestTrail::default()), Unconfirmed::Failed(why.clone()));
     assert_eq!(made(CORE + 1, DigestTrail::default()), Unconfirmed::OtherVersion(why.clone()));
     assert_eq!(made(CORE + 1, same), Unconfirmed::Failed(why), "it plays as it did there");
-    let mut code = Code::new(&challenge, &acts(&["kill S1", "settle"]), end(&["kill S1", "settle"]));
+    let mut code =
+        Code::new(&challenge, &record_actions(&["kill S1", "settle"]), end_moment(&["kill S1", "settle"]));
     code.origin.core = CORE + 1;
     assert!(matches!(code.confirm(&challenge), Err(Unconfirmed::Failed(_))), "no version allows that");
 }
 
 #[test]
-fn a_code_survives_what_mails_and_chats_do_to_it() {
+fn a_code_survives_mail_and_chat_formatting() {
     let lines = ["timeout S2", "settle"];
-    let code = Code::new(&elect_s2(), &acts(&lines), end(&lines)).print();
+    let code = Code::new(&elect_s2(), &record_actions(&lines), end_moment(&lines)).print();
     let (head, tail) = code.split_at(15);
     let broken =
         [" ", "%20", "\u{200b}", "\u{ad}", "=\r\n", "\n> > "].map(|gap| format!("{head}{gap}{tail}. Bye"));

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use raftarium::cli::lesson::lists;
 use raftarium::cli::verify::challenges;
-use raftarium::lesson::check::{check, loose_goals};
+use raftarium::lesson::check::{check, find_redundant_statements};
 use raftarium::lesson::code::Code;
 use raftarium::lesson::course::{Course, Files};
 use raftarium::lesson::read::Part;
@@ -52,7 +52,7 @@ fn every_script_runs_every_answer_is_right_and_every_goal_is_reached() {
 
 #[test]
 fn no_goal_is_reached_without_a_part_of_its_solution() {
-    let warnings = loose_goals(&Course::read(&files(), &lists()).0);
+    let warnings = find_redundant_statements(&Course::read(&files(), &lists()).0);
     assert!(warnings.is_empty(), "{}", told(&warnings));
 }
 
@@ -235,10 +235,10 @@ fn errors_are_reported_with_their_line() {
 #[test]
 fn a_solution_with_a_needless_statement_is_warned_of() {
     let read = |text: String| Course::read(&Files::from([("a/lesson.md".to_owned(), text)]), &lists()).0;
-    assert_eq!(loose_goals(&read(LESSON.into())), []);
+    assert_eq!(find_redundant_statements(&read(LESSON.into())), []);
     let padded = LESSON.replace("```solution\nstart S1", "```solution\nkill S2\nstart S1");
     assert_ne!(padded, LESSON);
-    let warnings = loose_goals(&read(padded));
+    let warnings = find_redundant_statements(&read(padded));
     assert_eq!(warnings.len(), 1, "{}", told(&warnings));
     assert_eq!(warnings[0].line, 40);
     assert!(warnings[0].message.contains("without `kill S2`"), "{}", warnings[0]);

@@ -7,7 +7,7 @@ use crate::script::{Line, parse_line};
 use crate::sim::statement::Statement;
 
 /// Returns a warning for each statement of a solution without which the goal is still reached.
-pub fn loose_goals(course: &Course) -> Vec<Fault> {
+pub fn find_redundant_statements(course: &Course) -> Vec<Fault> {
     let mut warnings = Vec::new();
     for lesson in &course.lessons {
         let mut stage = Stage::default();
@@ -16,7 +16,7 @@ pub fn loose_goals(course: &Course) -> Vec<Fault> {
             match &step.part {
                 Part::Ask(ask) => drop(stage.play(&ask.reveal)),
                 Part::Do(task) => {
-                    warnings.extend(needless_statements(&stage, task));
+                    warnings.extend(redundant_statements_of_task(&stage, task));
                     stage.allow_violations();
                     stage.play(&task.solution);
                 }
@@ -27,13 +27,13 @@ pub fn loose_goals(course: &Course) -> Vec<Fault> {
     for sheet in &course.challenges {
         let mut stage = Stage::default();
         stage.play(&sheet.challenge.start);
-        warnings.extend(needless_statements(&stage, &sheet.task));
+        warnings.extend(redundant_statements_of_task(&stage, &sheet.task));
     }
     warnings
 }
 
 /// Tries a task's solution without each of its statements, from the moment at which the task begins.
-fn needless_statements(start: &Stage, task: &Task) -> Vec<Fault> {
+fn redundant_statements_of_task(start: &Stage, task: &Task) -> Vec<Fault> {
     let lines: Vec<&str> = task.solution.text.lines().collect();
     let mut warnings = Vec::new();
     for (left_out, line) in lines.iter().enumerate().filter(|(_, line)| affects_cluster(line)) {

@@ -34,42 +34,42 @@ impl Course {
     }
 
     /// Returns faults for dead links, unknown sources and unused entries.
-    pub(super) fn faults_of_links(&self) -> Vec<Fault> {
-        let mut links = Links { course: self, used: BTreeSet::new(), faults: Vec::new() };
-        self.lessons.iter().for_each(|lesson| links.lesson(lesson));
-        self.challenges.iter().for_each(|sheet| links.sheet(sheet));
+    pub(super) fn check_links(&self) -> Vec<Fault> {
+        let mut links = LinkChecker { course: self, used: BTreeSet::new(), faults: Vec::new() };
+        self.lessons.iter().for_each(|lesson| links.check_lesson(lesson));
+        self.challenges.iter().for_each(|sheet| links.check_sheet(sheet));
         if !self.is_fallback("glossary.md") {
-            links.words(&self.glossary);
+            links.check_glossary(&self.glossary);
             links.report_unused("glossary", &self.glossary);
         }
         if !self.is_fallback("misconceptions.md") {
-            links.words(&self.misconceptions);
-            self.misconceptions.iter().for_each(|entry| links.refutation(entry));
+            links.check_glossary(&self.misconceptions);
+            self.misconceptions.iter().for_each(|entry| links.check_misconception(entry));
             links.report_unused("misconception", &self.misconceptions);
         }
         links.faults
     }
 
     fn is_fallback(&self, list: &str) -> bool {
-        self.lent.iter().any(|path| path == list)
+        self.fallback_files.iter().any(|path| path == list)
     }
 }
 
 /// Walks through a course and checks its links.
-struct Links<'a> {
+struct LinkChecker<'a> {
     course: &'a Course,
     /// The targets seen so far.
     used: BTreeSet<String>,
     faults: Vec<Fault>,
 }
 
-impl Links<'_> {
-    fn lesson(&mut self, lesson: &Lesson) {
+impl LinkChecker<'_> {
+    fn check_lesson(&mut self, lesson: &Lesson) {
         self.check_passage(&lesson.intro);
-        lesson.steps.iter().for_each(|step| self.step(step));
+        lesson.steps.iter().for_each(|step| self.check_step(step));
     }
 
-    fn step(&mut self, step: &Step) {
+    fn check_step(&mut self, step: &Step) {
         let mut cited = self.check_passage(&step.prose);
         for passage in texts_of_part(&step.part).into_iter().chain(&step.notes) {
             cited += self.check_passage(passage);
@@ -82,13 +82,13 @@ impl Links<'_> {
                 "a step says where what it claims is written: expected a source, as (§5.2), (Figure 8) or (D 6.4)",
             ));
         } else if let Part::Ask(ask) = &step.part {
-            for said in ask.choices.iter().filter_map(|choice| choice.misconception.as_ref()) {
-                self.resolve(said, &format!("misconception:{}", said.text));
+            for misconception in ask.choices.iter().filter_map(|choice| choice.misconception.as_ref()) {
+                self.resolve(misconception, &format!("misconception:{}", misconception.text));
             }
         }
     }
 
-    fn sheet(&mut self, sheet: &Sheet) {
+    fn check_sheet(&mut self, sheet: &Sheet) {
         let mut cited = self.check_passage(&sheet.prose);
         for passage in texts_of_task(&sheet.task).into_iter().chain(&sheet.notes) {
             cited += self.check_passage(passage);
@@ -98,7 +98,7 @@ impl Links<'_> {
         }
     }
 
-    fn words(&mut self, entries: &[Entry]) {
+    fn check_glossary(&mut self, entries: &[Entry]) {
         for entry in entries {
             if self.check_passage(&entry.prose) == 0 {
                 self.faults.push(entry.title.fault("expected a source, as (§5.2)"));
@@ -106,7 +106,7 @@ impl Links<'_> {
         }
     }
 
-    fn refutation(&mut self, entry: &Entry) {
+    fn check_misconception(&mut self, entry: &Entry) {
         let leads = markdown::links(&entry.prose);
         let to_run = |to: &str| matches!(Target::read(to), Target::Lesson(..) | Target::Challenge(_));
         if !leads.iter().any(|link| to_run(&link.target.text)) {

@@ -47,7 +47,7 @@ pub struct ChallengeKeys {
     level: u8,
     par: usize,
     most: Option<usize>,
-    #[serde(default, serialize_with = "write_span", deserialize_with = "read_span")]
+    #[serde(default, serialize_with = "serialize_duration", deserialize_with = "deserialize_duration")]
     within: Option<Micros>,
     only: Option<Vec<String>>,
     without: Vec<String>,
@@ -71,11 +71,11 @@ impl<'de> Deserialize<'de> for Sheet {
     }
 }
 
-fn write_span<S: Serializer>(span: &Option<Micros>, serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_duration<S: Serializer>(span: &Option<Micros>, serializer: S) -> Result<S::Ok, S::Error> {
     span.map(print_span).serialize(serializer)
 }
 
-fn read_span<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Micros>, D::Error> {
+fn deserialize_duration<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Micros>, D::Error> {
     let Some(text) = Option::<String>::deserialize(deserializer)? else { return Ok(None) };
     let span =
         duration::parse(&text).ok_or_else(|| D::Error::custom(format!("`{text}` is not a duration")))?;

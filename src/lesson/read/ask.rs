@@ -40,7 +40,7 @@ pub fn read(body: &Passage, reveal: Passage, faults: &mut Vec<Fault>) -> Ask {
             line: body.line + below,
             text: text.trim().into(),
         };
-        if let Some((is_right, text)) = option(line) {
+        if let Some((is_right, text)) = parse_option(line) {
             choices.push(Choice {
                 text: passage(text),
                 is_right,
@@ -93,11 +93,11 @@ pub fn read(body: &Passage, reveal: Passage, faults: &mut Vec<Fault>) -> Ask {
             choice.text.fault("expected `  when: CONDITION` below: what holds if this is what happens"),
         );
     }
-    Ask { question, by: by.unwrap_or_else(|| infer_by(&choices)), choices, reveal }
+    Ask { question, by: by.unwrap_or_else(|| infer_answer_method(&choices)), choices, reveal }
 }
 
 /// Returns how a question without `by:` is answered, judging by the form of its options.
-fn infer_by(choices: &[Choice]) -> AnswerMethod {
+fn infer_answer_method(choices: &[Choice]) -> AnswerMethod {
     let right = choices.iter().find(|choice| choice.is_right).map_or("", |choice| &choice.text.text);
     let is_number = |text: &str| text.parse::<u64>().is_ok();
     let can_be_typed = |choice: &Choice| choice.text.text.starts_with(|c: char| c.is_ascii_digit());
@@ -111,7 +111,7 @@ fn infer_by(choices: &[Choice]) -> AnswerMethod {
 }
 
 /// Parses `- [x] text` into whether it is right, and the text.
-fn option(line: &str) -> Option<(bool, &str)> {
+fn parse_option(line: &str) -> Option<(bool, &str)> {
     let (mark, text) =
         line.trim_start().strip_prefix(['-', '*', '+'])?.trim_start().strip_prefix('[')?.split_once(']')?;
     let text = text.strip_prefix(char::is_whitespace)?;

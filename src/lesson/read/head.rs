@@ -6,22 +6,22 @@ use super::super::{Fault, Passage};
 use crate::raft::Micros;
 use crate::store::duration;
 
-pub struct Head<'a> {
+pub struct FrontMatter<'a> {
     file: Arc<str>,
     keys: Vec<(String, Passage)>,
     faults: &'a mut Vec<Fault>,
 }
 
-impl<'a> Head<'a> {
-    pub fn new(file: &Arc<str>, keys: Vec<(String, Passage)>, faults: &'a mut Vec<Fault>) -> Head<'a> {
-        Head { file: file.clone(), keys, faults }
+impl<'a> FrontMatter<'a> {
+    pub fn new(file: &Arc<str>, keys: Vec<(String, Passage)>, faults: &'a mut Vec<Fault>) -> FrontMatter<'a> {
+        FrontMatter { file: file.clone(), keys, faults }
     }
 
     fn find(&self, key: &str) -> Option<Passage> {
         self.keys.iter().find(|(known, _)| known == key).map(|(_, value)| value.clone())
     }
 
-    fn needed(&mut self, key: &str, expected: &str) -> Option<Passage> {
+    fn required(&mut self, key: &str, expected: &str) -> Option<Passage> {
         let found = self.find(key).filter(|value| !value.text.is_empty());
         if found.is_none() {
             let message = format!("the front matter lacks `{key}`: expected {expected}");
@@ -31,11 +31,11 @@ impl<'a> Head<'a> {
     }
 
     pub fn text(&mut self, key: &str) -> String {
-        self.needed(key, "a text").map(|value| value.text).unwrap_or_default()
+        self.required(key, "a text").map(|value| value.text).unwrap_or_default()
     }
 
     pub fn number(&mut self, key: &str, min: u16, max: u16) -> Option<u16> {
-        let value = self.needed(key, &format!("a whole number from {min} to {max}"))?;
+        let value = self.required(key, &format!("a whole number from {min} to {max}"))?;
         self.in_range(key, &value, min, max)
     }
 
@@ -53,7 +53,7 @@ impl<'a> Head<'a> {
         number
     }
 
-    pub fn span(&mut self, key: &str) -> Option<Micros> {
+    pub fn duration(&mut self, key: &str) -> Option<Micros> {
         let value = self.find(key)?;
         let span = duration::parse(&value.text).map(Micros);
         if span.is_none() {
@@ -74,7 +74,7 @@ impl<'a> Head<'a> {
     }
 
     /// Returns a comma-separated list.
-    pub fn words(&self, key: &str) -> Option<Vec<String>> {
+    pub fn comma_list(&self, key: &str) -> Option<Vec<String>> {
         Some(
             self.find(key)?
                 .text
@@ -86,7 +86,7 @@ impl<'a> Head<'a> {
     }
 
     /// Reports every key that is not in `known`.
-    pub fn end(self, known: &[&str]) {
+    pub fn report_unknown_keys(self, known: &[&str]) {
         let unknown = self.keys.iter().filter(|(key, _)| !known.contains(&key.as_str()));
         for (key, value) in unknown {
             self.faults.push(value.fault(format!("unknown key `{key}`: expected {}", known.join(", "))));
