@@ -35,7 +35,7 @@ use crate::sim::statement::{Setup, Statement};
 
 pub use crate::script::session::Timed;
 pub use digest::Digest;
-pub use digest_trail::{DigestTrail, Divergence, Place};
+pub use digest_trail::{DigestTrail, Divergence, EventPosition};
 pub use feed::Feed;
 pub use frame::{Bound, Frame};
 pub use moment::Moment;
@@ -76,14 +76,14 @@ impl Recording {
 
     /// Returns a script that replays the recording up to `end`.
     pub fn to_script(&self, end: Time) -> String {
-        let acts = self.acts.iter().filter(|act| act.at <= end).map(at);
+        let acts = self.acts.iter().filter(|act| act.at <= end).map(timed_line);
         let lines = beginning(&self.setup).into_iter().chain(acts);
         let last = Line::At { time: end, nth: None, line: None };
         lines.chain([last]).map(|line| format!("{line}\n")).collect()
     }
 }
 
-fn at(Timed { at, nth, statement }: &Timed) -> Line {
+fn timed_line(Timed { at, nth, statement }: &Timed) -> Line {
     let line = Some(Box::new(Line::Act(statement.clone())));
     Line::At { time: *at, nth: Some(*nth), line }
 }

@@ -67,7 +67,7 @@ fn script_of_link(link: &str) -> Result<String, String> {
 /// Plays a recording up to `end` and returns its digests. The result is empty if its setup is invalid.
 pub fn compute_origin(recording: &Recording, end: Time) -> Origin {
     let Ok(mut player) = Player::open(recording.clone()) else { return Origin::today() };
-    player.approach(end, MAX_EVENTS);
+    player.seek_towards(end, MAX_EVENTS);
     player.origin()
 }
 
@@ -78,7 +78,7 @@ pub fn replay_warning(recording: &Recording, end: Time, origin: &Origin) -> Opti
     }
     let mut player = Player::open(recording.clone()).ok()?;
     player.set_origin(origin.clone());
-    player.approach(end, MAX_EVENTS);
+    player.seek_towards(end, MAX_EVENTS);
     player.describe_divergence(end)
 }
 

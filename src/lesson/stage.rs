@@ -96,7 +96,7 @@ impl Stage {
     pub fn origin(&self) -> Origin {
         let mut trail = self.trail.clone();
         if let Some(watched) = &self.session.watched {
-            trail.end_at(EventId(self.event_times.len() as u64), &watched.cluster);
+            trail.finish_at(EventId(self.event_times.len() as u64), &watched.cluster);
         }
         Origin { core: CORE, trail }
     }
@@ -131,7 +131,7 @@ impl Stage {
     fn record_line(&mut self, line: &Line) -> LineResult {
         self.session.record(line, &mut self.statements, &mut |event, watched| {
             self.event_times.push(event.at);
-            self.trail.take(event.id, &watched.cluster);
+            self.trail.record(event.id, &watched.cluster);
         })
     }
 

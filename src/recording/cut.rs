@@ -1,22 +1,22 @@
 //! Detects recordings that were truncated by a download, a mail or a chat.
 
 use super::Recording;
-use super::origin::{MARK, Origin, SAVED};
+use super::origin::{COMMENT_PREFIX, Origin, SAVED_FILE_PREFIX};
 use crate::raft::Time;
 
-/// The comment that announces [`END`]. Without these two, `at 9ms/0 kill S1` cut after its time looks like a last line.
-const HAS_END: &str = "# Complete if its last line is: # End";
-const END: &str = "# End";
+/// The comment that announces [`END_MARKER`]. Without these two, `at 9ms/0 kill S1` cut after its time looks like a last line.
+const END_MARKER_NOTICE: &str = "# Complete if its last line is: # End";
+const END_MARKER: &str = "# End";
 
 impl Recording {
     /// Returns the script up to `end`, between comments that give its origin and reveal if it is truncated.
     pub fn to_file(&self, origin: &Origin, end: Time) -> String {
-        format!("{}{HAS_END}\n{}{END}\n", origin.comment(), self.to_script(end))
+        format!("{}{END_MARKER_NOTICE}\n{}{END_MARKER}\n", origin.comment(), self.to_script(end))
     }
 
     /// Returns whether a text is a recording without its last line, which gives the end time: `at 1862ms`.
     pub fn is_cut_short(text: &str) -> bool {
-        let begins = |line: &str| line.starts_with(SAVED) || line.starts_with(MARK);
+        let begins = |line: &str| line.starts_with(SAVED_FILE_PREFIX) || line.starts_with(COMMENT_PREFIX);
         let ends = |line: &str| {
             let time = line.trim_end().strip_prefix("at ");
             time.is_some_and(|time| crate::store::duration::parse(time).is_some())
@@ -24,11 +24,12 @@ impl Recording {
         let mut head = text.lines().take_while(|line| line.starts_with('#')).filter(|line| begins(line));
         let Some(first) = head.next() else { return false };
         let has = |comment: &str| text.lines().any(|line| line.trim() == comment);
-        if has(HAS_END) {
-            return !has(END);
+        if has(END_MARKER_NOTICE) {
+            return !has(END_MARKER);
         }
         // A line cut off after its time looks like the last line, so count the statements too.
-        let count = first.strip_suffix(" statements").and_then(|said| said.rsplit(' ').next()?.parse().ok());
+        let count =
+            first.strip_suffix(" statements").and_then(|prefix| prefix.rsplit(' ').next()?.parse().ok());
         let acts = text.lines().filter(|line| line.starts_with("at ") && line.contains('/')).count();
         !text.lines().any(ends) || !text.ends_with('\n') && count.is_some_and(|count: usize| acts < count)
     }
@@ -40,7 +41,7 @@ mod tests {
     use crate::raft::Time;
 
     #[test]
-    fn a_file_is_cut_wherever_it_ends_early_but_may_be_edited() {
+    fn a_truncated_file_is_detected_and_an_edited_one_is_accepted() {
         let (recording, end) = Recording::from_script("cluster 3\nat 9ms/0 kill S1\nat 9ms\n").unwrap();
         let text = recording.to_file(&Origin::today(), end);
         for length in "# Core 1".len()..text.trim_end().len() {

@@ -34,7 +34,7 @@ pub use pasted::{has_link, is_link};
 pub const VERSION: u8 = 2;
 
 /// The version used for links without locks.
-const WITHOUT_LOCKS: u8 = 1;
+const VERSION_WITHOUT_LOCKS: u8 = 1;
 
 /// The prefix of the fragment.
 pub const MARK: &str = "#run=";
@@ -91,7 +91,8 @@ impl Link {
         // The default origin need not be written.
         let comment = if *origin == Origin::default() { String::new() } else { origin.comment() };
         let text = format!("{first}\n{comment}{}", self.recording.to_script(self.end));
-        let mut writer = Writer::new(if self.options.locks.is_empty() { WITHOUT_LOCKS } else { VERSION });
+        let mut writer =
+            Writer::new(if self.options.locks.is_empty() { VERSION_WITHOUT_LOCKS } else { VERSION });
         writer.bytes(&compress_to_vec_zlib(text.as_bytes(), COMPRESSION_LEVEL));
         format!("{MARK}{}", URL_SAFE_NO_PAD.encode(&writer.bytes))
     }
@@ -119,7 +120,7 @@ impl Link {
         })?;
         let packed = match bytes[..] {
             [] => return Err(if is_marked { LinkError::CutShort } else { LinkError::Foreign }),
-            [version @ WITHOUT_LOCKS..=VERSION, ..] => compressed_payload(&bytes, version)?,
+            [version @ VERSION_WITHOUT_LOCKS..=VERSION, ..] => compressed_payload(&bytes, version)?,
             // A much higher version number means that this is not a link at all.
             [version @ 3..16, ..] => return Err(LinkError::Newer(version)),
             _ => return Err(LinkError::Foreign),

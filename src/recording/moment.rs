@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::forward::MAX_EVENTS_AT_ONCE;
+use super::forward::MAX_EVENTS_PER_MICROSECOND;
 use super::player::Player;
 use crate::raft::Time;
 
@@ -53,7 +53,7 @@ impl Player {
     pub fn moment(&self) -> Moment {
         let at = self.now();
         let more = self.next_at().is_some_and(|next| next <= at);
-        Moment { at, after: more.then(|| self.watched.cluster.events_now()) }
+        Moment { at, after: more.then(|| self.checked.cluster.events_now()) }
     }
 
     /// Goes to this moment, forward or back.
@@ -61,20 +61,19 @@ impl Player {
         let Some(after) = moment.after else {
             return self.seek(moment.at);
         };
-        let events_now = self.watched.cluster.events_now();
-        self.jump(moment, (self.now(), events_now) > (moment.at, after));
-        while self
-            .next_in()
-            .is_some_and(|(next, before)| (next, before) < (moment.at, after) && before <= MAX_EVENTS_AT_ONCE)
-            && self.step()
+        let events_now = self.checked.cluster.events_now();
+        self.jump_to_keyframe(moment, (self.now(), events_now) > (moment.at, after));
+        while self.next_event_position().is_some_and(|(next, before)| {
+            (next, before) < (moment.at, after) && before <= MAX_EVENTS_PER_MICROSECOND
+        }) && self.step()
         {}
-        self.watched.cluster.pass_to(moment.at);
+        self.checked.cluster.pass_to(moment.at);
     }
 
     /// Returns the time of the next event, and the number of events before it at that time.
-    fn next_in(&self) -> Option<(Time, u32)> {
+    fn next_event_position(&self) -> Option<(Time, u32)> {
         let next = self.next_at()?.max(self.now());
-        let before = if next == self.now() { self.watched.cluster.events_now() } else { 0 };
+        let before = if next == self.now() { self.checked.cluster.events_now() } else { 0 };
         Some((next, before))
     }
 }
@@ -86,7 +85,7 @@ mod tests {
     use crate::sim::statement::{Setup, Statement};
 
     /// Returns a run in which many events share a microsecond.
-    fn crowded() -> Player {
+    fn run_with_simultaneous_events() -> Player {
         let mut player = Player::new(Setup { servers: 3, ..Setup::default() }).unwrap();
         player.act(Statement::Timeout(ServerId(1).into())).unwrap();
         player.act(Statement::Settle(Vec::new())).unwrap();
@@ -96,8 +95,8 @@ mod tests {
     }
 
     #[test]
-    fn every_event_has_a_moment_that_can_be_sought() {
-        let mut player = crowded();
+    fn seeking_can_reach_every_event() {
+        let mut player = run_with_simultaneous_events();
         let (recording, last) = (player.recording().clone(), player.now());
         let mut left = Vec::new();
         while player.back() {
@@ -119,7 +118,7 @@ mod tests {
 
     #[test]
     fn seeking_an_impossible_moment_stops_at_the_nearest_one() {
-        let mut player = crowded();
+        let mut player = run_with_simultaneous_events();
         player.go_to(Moment { at: Time(0), after: Some(1_000) });
         assert_eq!(player.moment(), Moment::end_of(Time(0)));
         for none in ["", "7", "x us", "7 us after", "7 us after x events", "7 us playing"] {

@@ -13,13 +13,13 @@ impl Player {
     /// # Errors
     /// If a note cannot be set now; nothing has changed then.
     pub fn note(&mut self, text: &str) -> Result<(), Refused> {
-        let before = self.last();
-        let mut whole = take(&mut self.chronicle);
+        let before = self.last_event_id();
+        let mut whole = take(&mut self.timeline);
         let noted = self.insert_statement(Statement::Note(text.into()));
         if noted.is_ok() {
             whole.renumber_after(before, 1);
         }
-        self.chronicle = whole;
+        self.timeline = whole;
         noted
     }
 
@@ -27,16 +27,16 @@ impl Player {
     pub fn remove_note(&mut self, event: EventId) -> bool {
         let is_note = |act: &Timed| matches!(act.statement, Statement::Note(_));
         self.seek_event(EventId(event.0.saturating_sub(1)));
-        let place = self.acts_done;
-        if self.settling.is_some() || !self.recording.acts.get(place).is_some_and(is_note) {
+        let index = self.executed_statements;
+        if self.settling.is_some() || !self.recording.acts.get(index).is_some_and(is_note) {
             return false;
         }
-        let mut later: Vec<Timed> = self.recording.acts.from(place).cloned().collect();
+        let mut later: Vec<Timed> = self.recording.acts.from(index).cloned().collect();
         let note = later.remove(0);
-        let mut whole = take(&mut self.chronicle);
+        let mut whole = take(&mut self.timeline);
         self.discard_future();
         whole.renumber_after(event, -1);
-        self.chronicle = whole;
+        self.timeline = whole;
         for act in later.iter_mut().filter(|act| act.at == note.at) {
             act.nth = act.nth.saturating_sub(1);
         }

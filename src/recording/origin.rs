@@ -10,7 +10,7 @@
 
 use std::fmt;
 
-use super::digest_trail::{Comparison, DigestTrail, Divergence, Place};
+use super::digest_trail::{Comparison, DigestTrail, Divergence, EventPosition};
 use super::player::Player;
 use crate::raft::Time;
 use crate::sim::event::EventId;
@@ -22,10 +22,10 @@ use crate::words;
 pub const CORE: u32 = 3;
 
 /// The prefix of the comment.
-pub(super) const MARK: &str = "# Core ";
+pub(super) const COMMENT_PREFIX: &str = "# Core ";
 
 /// The prefix of files that the page saves. In release 0.1.0 it is their only marker.
-pub(super) const SAVED: &str = "# A run of Raftarium, ";
+pub(super) const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, ";
 
 /// Which version of the core made a recording, and digests along it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,8 +57,8 @@ impl Origin {
     /// Finds the origin in a script's leading comments. Returns `None` for a handwritten script.
     pub fn of_script(text: &str) -> Option<Origin> {
         let comments = || text.lines().take_while(|line| line.starts_with('#'));
-        let marked = comments().find_map(|line| Origin::read(line.strip_prefix(MARK)?));
-        marked.or_else(|| text.starts_with(SAVED).then(Origin::default))
+        let marked = comments().find_map(|line| Origin::read(line.strip_prefix(COMMENT_PREFIX)?));
+        marked.or_else(|| text.starts_with(SAVED_FILE_PREFIX).then(Origin::default))
     }
 
     /// Parses the [`Display`](fmt::Display) form, or returns `None` if it is invalid.
@@ -72,7 +72,7 @@ impl Origin {
 
     /// Returns the comment line that goes before the script.
     pub fn comment(&self) -> String {
-        format!("{MARK}{self}\n")
+        format!("{COMMENT_PREFIX}{self}\n")
     }
 
     /// Names the recording's version, as the subject of a sentence.
@@ -91,7 +91,7 @@ impl fmt::Display for Origin {
 
 /// The state of comparing a replay with another version's recording.
 #[derive(Clone, Debug)]
-pub(super) struct Foreign {
+pub(super) struct OtherVersionRun {
     origin: Origin,
     pub comparison: Comparison,
 }
@@ -99,48 +99,50 @@ pub(super) struct Foreign {
 impl Player {
     /// Sets the recording's origin. If it is another version, the replay is compared with its digests from now on.
     pub fn set_origin(&mut self, origin: Origin) {
-        let foreign = |origin: Origin| Foreign { comparison: Comparison::new(origin.trail.clone()), origin };
-        self.foreign = Some(origin).filter(|origin| !origin.is_today()).map(foreign);
+        let foreign =
+            |origin: Origin| OtherVersionRun { comparison: Comparison::new(origin.trail.clone()), origin };
+        self.other_version = Some(origin).filter(|origin| !origin.is_today()).map(foreign);
     }
 
     /// Returns whether another version made this recording and it has not been changed since.
     pub fn is_foreign(&self) -> bool {
-        self.foreign.is_some()
+        self.other_version.is_some()
     }
 
     /// Takes the digest after the latest event, if the trail or the comparison needs it.
     pub(super) fn take_digest(&mut self, event: EventId, at: Time) {
-        let compares = self.foreign.as_ref().is_some_and(|foreign| foreign.comparison.wants(event));
-        if !compares && !self.trail.wants(event) {
+        let compares =
+            self.other_version.as_ref().is_some_and(|foreign| foreign.comparison.needs_digest(event));
+        if !compares && !self.trail.needs_digest(event) {
             return;
         }
         let digest = self.digest();
-        if self.trail.wants(event) {
-            self.trail.add(digest);
+        if self.trail.needs_digest(event) {
+            self.trail.add_sample(digest);
         }
-        if let Some(foreign) = self.foreign.as_mut().filter(|_| compares) {
-            foreign.comparison.take(Place { event, at }, digest);
+        if let Some(foreign) = self.other_version.as_mut().filter(|_| compares) {
+            foreign.comparison.record(EventPosition { event, at }, digest);
         }
     }
 
     /// Saves the final digest before the player seeks back from the end.
     pub(super) fn save_final_digest(&mut self) {
-        let last = self.last();
-        if last == self.chronicle.last() && self.trail.end() != Some(last) {
-            self.trail.end_with(last, self.digest());
+        let last = self.last_event_id();
+        if last == self.timeline.last() && self.trail.final_event() != Some(last) {
+            self.trail.set_final_digest(last, self.digest());
         }
     }
 
     /// Returns the origin to save with the recording. An unchanged recording keeps the one it came with.
     pub fn origin(&self) -> Origin {
-        if let Some(foreign) = &self.foreign {
+        if let Some(foreign) = &self.other_version {
             return foreign.origin.clone();
         }
-        let (mut trail, last) = (self.trail.clone(), self.chronicle.last());
-        if self.last() == last {
-            trail.end_with(last, self.digest());
-        } else if trail.end() != Some(last) {
-            trail.forget_end();
+        let (mut trail, last) = (self.trail.clone(), self.timeline.last());
+        if self.last_event_id() == last {
+            trail.set_final_digest(last, self.digest());
+        } else if trail.final_event() != Some(last) {
+            trail.clear_final_digest();
         }
         Origin { core: CORE, trail }
     }
@@ -148,16 +150,16 @@ impl Player {
     /// Returns where this run first differs from the one that another version recorded up to `end`, as far as it was
     /// played; `None` if no difference is known.
     pub fn divergence(&self, end: Time) -> Option<Divergence> {
-        let is_over = self.chronicle.until() >= end;
-        let last = Place { event: self.chronicle.last(), at: end };
-        self.foreign.as_ref()?.comparison.divergence(is_over.then_some(last))
+        let is_over = self.timeline.until() >= end;
+        let last = EventPosition { event: self.timeline.last(), at: end };
+        self.other_version.as_ref()?.comparison.divergence(is_over.then_some(last))
     }
 
     /// Says in a sentence or two how this run differs from the one that another version recorded up to `end`; `None` if
     /// nothing is known to differ.
     pub fn describe_divergence(&self, end: Time) -> Option<String> {
-        let origin = &self.foreign.as_ref()?.origin;
-        let refused = self.chronicle.refused.as_ref().map(|(at, statement, why)| {
+        let origin = &self.other_version.as_ref()?.origin;
+        let refused = self.timeline.refused.as_ref().map(|(at, statement, why)| {
             format!(" `{statement}` at {} can't be done any more: {why}.", words::moment(*at))
         });
         let differs = match self.divergence(end) {
@@ -196,7 +198,7 @@ mod tests {
     }
 
     /// Plays these lines, half a second apart.
-    fn played(lines: &[&str]) -> Player {
+    fn play_lines(lines: &[&str]) -> Player {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in lines {
             player.run_to(Time(player.now().0 + 500_000));
@@ -207,7 +209,7 @@ mod tests {
     }
 
     /// Opens a recording as if another version had made it with these digests.
-    fn opened(recording: &Recording, trail: DigestTrail) -> Player {
+    fn open_as_other_version(recording: &Recording, trail: DigestTrail) -> Player {
         let mut player = Player::open(recording.clone()).unwrap();
         player.set_origin(Origin { core: CORE + 1, trail });
         player.run_to(Time(3_000_000));
@@ -217,8 +219,8 @@ mod tests {
     const LINES: [&str; 3] = ["SET x 1", "kill S1", "SET x 2"];
 
     #[test]
-    fn the_origin_is_the_same_wherever_the_player_stands() {
-        let mut player = played(&LINES);
+    fn seeking_does_not_change_the_origin() {
+        let mut player = play_lines(&LINES);
         let origin = player.origin();
         assert!(!origin.trail.is_empty() && origin.is_today());
         for at in [900_000, 0, 2_000_000, 3_000_000] {
@@ -236,8 +238,8 @@ mod tests {
 
     #[test]
     fn an_identical_replay_of_another_version_gives_no_warning() {
-        let player = played(&LINES);
-        let again = opened(player.recording(), player.origin().trail);
+        let player = play_lines(&LINES);
+        let again = open_as_other_version(player.recording(), player.origin().trail);
         assert!(again.is_foreign());
         assert_eq!(again.describe_divergence(Time(3_000_000)), None);
         assert_eq!(again.origin().core, CORE + 1, "it is still a run of that version");
@@ -245,8 +247,8 @@ mod tests {
 
     #[test]
     fn the_first_difference_is_between_two_moments() {
-        let (theirs, ours) = (played(&LINES), played(&["SET x 1", "pause S1", "SET x 2"]));
-        let mut player = opened(ours.recording(), theirs.origin().trail);
+        let (theirs, ours) = (play_lines(&LINES), play_lines(&["SET x 1", "pause S1", "SET x 2"]));
+        let mut player = open_as_other_version(ours.recording(), theirs.origin().trail);
         let departure = player.divergence(Time(3_000_000)).unwrap();
         assert!(departure.after.at <= Time(1_000_000) && departure.by.at >= Time(1_000_000), "{departure:?}");
         assert!(departure.by.at.0 - departure.after.at.0 < 600_000, "{departure:?}");
@@ -265,26 +267,31 @@ mod tests {
 
     #[test]
     fn without_digests_the_first_statement_that_is_refused_is_named() {
-        let mut recording = played(&LINES).recording().clone();
-        let again = opened(&recording, DigestTrail::default());
+        let mut recording = play_lines(&LINES).recording().clone();
+        let again = open_as_other_version(&recording, DigestTrail::default());
         let text = "A later version of Raftarium made this run and may have played it differently.";
         assert_eq!(again.describe_divergence(Time(3_000_000)).as_deref(), Some(text));
         let mut act = recording.acts.last().unwrap().clone();
         act.statement = statement("start S2");
         recording.acts.push(act);
-        let text = opened(&recording, DigestTrail::default()).describe_divergence(Time(3_000_000)).unwrap();
+        let text = open_as_other_version(&recording, DigestTrail::default())
+            .describe_divergence(Time(3_000_000))
+            .unwrap();
         assert!(text.contains("differently. `start S2` at 1.500 s can't be done any more: "), "{text}");
     }
 
     #[test]
     fn the_origin_is_a_comment_before_the_script() {
-        let player = played(&LINES);
+        let player = play_lines(&LINES);
         let (origin, script) = (player.origin(), player.recording().to_script(player.now()));
         let text = format!("# Something else\n{}{script}", origin.comment());
         assert_eq!(Origin::of_script(&text), Some(origin));
         assert_eq!(Recording::from_script(&text).unwrap().0, *player.recording());
         assert_eq!(Origin::of_script(&script), None);
-        assert_eq!(Origin::of_script(&format!("{SAVED}left at 7 us\n{script}")), Some(Origin::default()));
+        assert_eq!(
+            Origin::of_script(&format!("{SAVED_FILE_PREFIX}left at 7 us\n{script}")),
+            Some(Origin::default())
+        );
         for none in ["", "x", "1 x", "1 3:00", "1 2:0", "1 2:00 x"] {
             assert_eq!(Origin::read(none), None, "{none}");
         }

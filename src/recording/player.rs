@@ -7,9 +7,9 @@ use super::Recording;
 use super::digest_trail::DigestTrail;
 use super::frame::{Bound, Frame};
 use super::keyframes::{Keyframe, Keyframes};
-use super::origin::Foreign;
+use super::origin::OtherVersionRun;
 use super::timeline::Timeline;
-use super::wait_condition::Wanted;
+use super::wait_condition::WaitConditions;
 use crate::check::CheckedCluster;
 use crate::figures::Figures;
 use crate::raft::Time;
@@ -21,36 +21,36 @@ use crate::sim::statement::{Refused, Setup};
 #[derive(Clone, Debug)]
 pub struct Player {
     pub(super) recording: Recording,
-    pub(super) watched: CheckedCluster,
+    pub(super) checked: CheckedCluster,
     /// The statistics up to the current moment.
     pub(super) figures: Figures,
     /// Number of recorded statements already executed.
-    pub(super) acts_done: usize,
+    pub(super) executed_statements: usize,
     /// A recorded `settle` that is still in progress.
-    pub(super) settling: Option<Settling>,
+    pub(super) settling: Option<SettleProgress>,
     /// A contiguous range of events, including those after the current moment. Long runs drop the oldest.
     pub(super) events: Vec<Event>,
     /// Number of `events` up to the current moment.
-    pub(super) happened: usize,
+    pub(super) played_events: usize,
     pub(super) keyframes: Keyframes,
-    pub(super) chronicle: Timeline,
+    pub(super) timeline: Timeline,
     /// Digests up to the farthest moment reached.
     pub(super) trail: DigestTrail,
     /// The comparison with another version's run; `None` if this version made or changed the recording.
-    pub(super) foreign: Option<Foreign>,
+    pub(super) other_version: Option<OtherVersionRun>,
     /// The memory limit, if any.
-    pub(super) bound: Option<Bound>,
+    pub(super) memory_limit: Option<Bound>,
     pub(super) frame: RefCell<Option<Rc<Frame>>>,
     /// Number of times the recording was changed.
     pub(super) edition: u32,
-    pub(super) unchanged: EventId,
+    pub(super) last_unchanged_event: EventId,
     /// The conditions being waited for.
-    pub(super) wanted: Wanted,
+    pub(super) wait_conditions: WaitConditions,
 }
 
 /// The progress of a `settle`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Settling {
+pub(super) struct SettleProgress {
     /// Number of messages delivered.
     pub messages: usize,
     /// The latest event before it.
@@ -71,26 +71,26 @@ impl Player {
     /// # Errors
     /// If the set-up is invalid.
     pub fn open(recording: Recording) -> Result<Player, Refused> {
-        let watched = CheckedCluster::new(&recording.setup)?;
+        let checked = CheckedCluster::new(&recording.setup)?;
         let first =
-            Keyframe { watched: watched.clone(), figures: Figures::default(), acts_done: 0, latest: None };
+            Keyframe { watched: checked.clone(), figures: Figures::default(), acts_done: 0, latest: None };
         Ok(Player {
             recording,
-            chronicle: Timeline::new(&watched.cluster),
+            timeline: Timeline::new(&checked.cluster),
             trail: DigestTrail::default(),
-            foreign: None,
-            bound: None,
-            watched,
+            other_version: None,
+            memory_limit: None,
+            checked,
             figures: Figures::default(),
-            acts_done: 0,
+            executed_statements: 0,
             settling: None,
             events: Vec::new(),
-            happened: 0,
+            played_events: 0,
             keyframes: Keyframes::new(first),
             frame: RefCell::new(None),
             edition: 0,
-            unchanged: EventId(0),
-            wanted: Wanted::default(),
+            last_unchanged_event: EventId(0),
+            wait_conditions: WaitConditions::default(),
         })
     }
 
@@ -101,7 +101,7 @@ impl Player {
 
     /// Returns the current cluster and its invariant checker.
     pub fn checked(&self) -> &CheckedCluster {
-        &self.watched
+        &self.checked
     }
 
     /// Returns the statistics up to the latest event.
@@ -110,17 +110,17 @@ impl Player {
     }
 
     pub fn now(&self) -> Time {
-        self.watched.cluster.now
+        self.checked.cluster.now
     }
 
     /// Returns the kept events up to now, oldest first.
     pub fn events(&self) -> &[Event] {
-        &self.events[..self.happened]
+        &self.events[..self.played_events]
     }
 
     /// Returns the summary of the run up to the farthest moment reached.
     pub fn timeline(&self) -> &Timeline {
-        &self.chronicle
+        &self.timeline
     }
 
     /// Returns a counter that changes whenever the recording does, for invalidating caches.
@@ -129,23 +129,23 @@ impl Player {
     }
 
     /// Returns the latest event that the last change left untouched.
-    pub fn unchanged(&self) -> EventId {
-        self.unchanged
+    pub fn last_unchanged_event(&self) -> EventId {
+        self.last_unchanged_event
     }
 
     /// Sets the memory limit.
-    pub fn keep_within(&mut self, bound: Bound) {
-        self.bound = Some(bound);
-        self.chronicle.reserve_for_an_hour();
+    pub fn set_memory_limit(&mut self, bound: Bound) {
+        self.memory_limit = Some(bound);
+        self.timeline.reserve_for_an_hour();
     }
 
     /// Returns the memory limit, if one is set.
     pub fn bound(&self) -> Option<Bound> {
-        self.bound
+        self.memory_limit
     }
 
     /// Returns whether the run is over its memory limit and no more keyframes can be dropped.
-    pub fn is_large(&self) -> bool {
+    pub fn exceeds_memory_limit(&self) -> bool {
         self.keyframes.is_fully_thinned()
     }
 
@@ -162,9 +162,9 @@ impl Player {
     /// Returns the frame to draw. It is cached until the next event.
     pub fn frame(&self) -> Rc<Frame> {
         let draw = || {
-            let cluster = self.watched.cluster.clone();
-            let violations = self.watched.witness.violations().to_vec();
-            let linearizable = self.watched.witness.history().verdict();
+            let cluster = self.checked.cluster.clone();
+            let violations = self.checked.witness.violations().to_vec();
+            let linearizable = self.checked.witness.history().verdict();
             let figures = self.figures.clone();
             Rc::new(Frame {
                 cluster,
@@ -177,7 +177,7 @@ impl Player {
         self.frame.borrow_mut().get_or_insert_with(draw).clone()
     }
 
-    pub(super) fn last(&self) -> EventId {
+    pub(super) fn last_event_id(&self) -> EventId {
         self.events().last().map_or(EventId(0), |event| event.id)
     }
 }
@@ -185,6 +185,18 @@ impl Player {
 // The names of release 0.1.0.
 #[doc(hidden)]
 impl Player {
+    pub fn is_large(&self) -> bool {
+        self.exceeds_memory_limit()
+    }
+
+    pub fn unchanged(&self) -> EventId {
+        self.last_unchanged_event()
+    }
+
+    pub fn keep_within(&mut self, bound: Bound) {
+        self.set_memory_limit(bound)
+    }
+
     pub fn watched(&self) -> &CheckedCluster {
         self.checked()
     }

@@ -5,9 +5,9 @@ use std::cell::RefCell;
 
 use super::digest_trail::DigestTrail;
 use super::keyframes::{Keyframe, Keyframes};
-use super::player::{Player, Settling};
+use super::player::{Player, SettleProgress};
 use super::timeline::Timeline;
-use super::wait_condition::Wanted;
+use super::wait_condition::WaitConditions;
 use super::{Moment, Recording, Timed};
 use crate::check::MAX_SETTLE_STEPS;
 use crate::raft::Time;
@@ -21,7 +21,7 @@ impl Player {
     /// Goes to just before the latest event; false at the beginning.
     pub fn back(&mut self) -> bool {
         let first = self.keyframes.first().last();
-        let Some(before) = self.last().0.checked_sub(1).filter(|before| *before >= first.0) else {
+        let Some(before) = self.last_event_id().0.checked_sub(1).filter(|before| *before >= first.0) else {
             return false;
         };
         self.go_back_to_event(EventId(before));
@@ -30,13 +30,13 @@ impl Player {
 
     /// Goes to this moment, forward or back.
     pub fn seek(&mut self, to: Time) {
-        self.jump(Moment::end_of(to), to < self.now());
+        self.jump_to_keyframe(Moment::end_of(to), to < self.now());
         self.run_to(to);
     }
 
     /// Moves towards this time by at most `max` events. Returns whether it arrived.
-    pub fn approach(&mut self, to: Time, max: u32) -> bool {
-        self.jump(Moment::end_of(to), to < self.now());
+    pub fn seek_towards(&mut self, to: Time, max: u32) -> bool {
+        self.jump_to_keyframe(Moment::end_of(to), to < self.now());
         for _ in 0..max {
             if self.next_at().is_none_or(|at| at > to) || !self.step() {
                 break;
@@ -52,10 +52,10 @@ impl Player {
     /// Goes to just after this event, forward or back.
     pub fn seek_event(&mut self, event: EventId) {
         let copy = self.keyframes.at_event(event);
-        if event < self.last() || copy.last() > self.last() {
+        if event < self.last_event_id() || copy.last() > self.last_event_id() {
             self.restore_keyframe(copy.clone());
         }
-        while self.last() < event && self.step() {}
+        while self.last_event_id() < event && self.step() {}
     }
 
     /// Returns at most `max` events between two times already reached. Events that are no longer kept are replayed in
@@ -63,7 +63,7 @@ impl Player {
     pub fn events_between(&self, from: Time, to: Time, max: usize) -> Cow<'_, [Event]> {
         let first = self.events.first();
         let from_there = first.is_none_or(|first| first.id == EventId(1) || first.at < from);
-        let reaches = |last: &Event| last.at > to || last.id == self.chronicle.last();
+        let reaches = |last: &Event| last.at > to || last.id == self.timeline.last();
         if from_there && (self.now() >= to || self.events.last().is_none_or(reaches)) {
             let begin = self.events.partition_point(|event| event.at < from);
             let there = &self.events[begin..];
@@ -73,8 +73,8 @@ impl Player {
         // Start from the current state if that saves replaying.
         let here = from_there && from <= self.now() && self.settling.is_none();
         let (copy, mut found) = if here {
-            let behind = self.events().partition_point(|event| event.at < from);
-            (self.copy(), self.events()[behind..].iter().take(max).cloned().collect())
+            let earlier_events = self.events().partition_point(|event| event.at < from);
+            (self.current_keyframe(), self.events()[earlier_events..].iter().take(max).cloned().collect())
         } else {
             (self.keyframes.at(Moment { at: from, after: Some(0) }).clone(), Vec::new())
         };
@@ -89,10 +89,9 @@ impl Player {
     pub fn replay_around(&self, event: EventId) -> Vec<Event> {
         let before = EventId(event.0.saturating_sub(1));
         let copy = self.keyframes.at_event(before);
-        let end =
-            self.keyframes.next_after(before).unwrap_or(self.chronicle.last()).min(self.chronicle.last());
+        let end = self.keyframes.next_after(before).unwrap_or(self.timeline.last()).min(self.timeline.last());
         let mut beside = self.temporary_player(copy.clone());
-        while beside.last().max(copy.last()) < end && beside.step() {}
+        while beside.last_event_id().max(copy.last()) < end && beside.step() {}
         beside.events
     }
 
@@ -100,50 +99,55 @@ impl Player {
     fn temporary_player(&self, copy: Keyframe) -> Player {
         Player {
             recording: self.recording.clone(),
-            chronicle: Timeline::default(),
+            timeline: Timeline::default(),
             trail: DigestTrail::default(),
-            foreign: None,
-            bound: None,
-            acts_done: copy.acts_done,
+            other_version: None,
+            memory_limit: None,
+            executed_statements: copy.acts_done,
             settling: None,
             events: Vec::new(),
-            happened: 0,
-            watched: copy.watched.clone(),
+            played_events: 0,
+            checked: copy.watched.clone(),
             figures: copy.figures.clone(),
             keyframes: Keyframes::only(copy),
             frame: RefCell::new(None),
             edition: 0,
-            unchanged: EventId(0),
-            wanted: Wanted::default(),
+            last_unchanged_event: EventId(0),
+            wait_conditions: WaitConditions::default(),
         }
     }
 
     /// Returns a keyframe of the current moment.
-    pub(super) fn copy(&self) -> Keyframe {
-        let (watched, figures) = (self.watched.clone(), self.figures.clone());
-        Keyframe { watched, figures, acts_done: self.acts_done, latest: self.events().last().cloned() }
+    pub(super) fn current_keyframe(&self) -> Keyframe {
+        let (watched, figures) = (self.checked.clone(), self.figures.clone());
+        Keyframe {
+            watched,
+            figures,
+            acts_done: self.executed_statements,
+            latest: self.events().last().cloned(),
+        }
     }
 
     /// Restores the keyframe before this moment, when seeking back or when that is faster than playing on.
-    pub(super) fn jump(&mut self, to: Moment, back: bool) {
+    pub(super) fn jump_to_keyframe(&mut self, to: Moment, back: bool) {
         let copy = self.keyframes.at(to);
-        if back || copy.last() > self.last() {
+        if back || copy.last() > self.last_event_id() {
             self.restore_keyframe(copy.clone());
         }
     }
 
     fn go_back_to_event(&mut self, last: EventId) {
         self.restore_keyframe(self.keyframes.at_event(last).clone());
-        while self.last() < last && self.step() {}
+        while self.last_event_id() < last && self.step() {}
     }
 
     /// Restores a keyframe.
     fn restore_keyframe(&mut self, keyframe: Keyframe) {
         self.save_final_digest();
         let last = keyframe.last();
-        let place = self.events.binary_search_by_key(&last, |event| event.id);
-        self.happened = match place {
-            Ok(place) => place + 1,
+        let position = self.events.binary_search_by_key(&last, |event| event.id);
+        self.played_events = match position {
+            Ok(position) => position + 1,
             Err(0)
                 if last == EventId(0) && self.events.first().is_none_or(|first| first.id == EventId(1)) =>
             {
@@ -155,7 +159,8 @@ impl Player {
                 self.events.len()
             }
         };
-        (self.watched, self.acts_done, self.settling) = (keyframe.watched, keyframe.acts_done, None);
+        (self.checked, self.executed_statements, self.settling) =
+            (keyframe.watched, keyframe.acts_done, None);
         self.figures = keyframe.figures;
         *self.frame.borrow_mut() = None;
     }
@@ -168,22 +173,22 @@ impl Player {
     /// If it is refused, in which case nothing changes, or if a `settle` does not end, in which case its deliveries
     /// stay.
     pub fn act(&mut self, statement: Statement) -> Result<(), Refused> {
-        let statement = self.watched.cluster.named(&statement)?.into_owned();
+        let statement = self.checked.cluster.named(&statement)?.into_owned();
         if !matches!(statement, Statement::Settle(_)) {
-            self.watched.clone().act(&statement)?;
+            self.checked.clone().act(&statement)?;
         }
         // Real servers didn't do this, so from here on the run is simulated.
-        if self.watched.cluster.is_replay() && !matches!(statement, Statement::Real(_)) {
+        if self.checked.cluster.is_replay() && !matches!(statement, Statement::Real(_)) {
             self.act(RealEvent::Off.into())?;
         }
         self.expand_settle();
         self.discard_future();
-        let (at, nth) = (self.now(), self.watched.cluster.events_now());
+        let (at, nth) = (self.now(), self.checked.cluster.events_now());
         self.recording.acts.push(Timed { at, nth, statement });
-        self.do_next_act();
+        self.execute_next_statement();
         while self.settling.is_some() && self.step() {}
-        match &self.recording.acts[self.acts_done - 1].statement {
-            Statement::Settle(among) if !self.watched.is_settled(among) => {
+        match &self.recording.acts[self.executed_statements - 1].statement {
+            Statement::Settle(among) if !self.checked.is_settled(among) => {
                 Err(Refused(format!("after {MAX_SETTLE_STEPS} messages it has not settled")))
             }
             _ => Ok(()),
@@ -196,33 +201,33 @@ impl Player {
     /// # Errors
     /// If it cannot be done now; nothing has changed then.
     pub fn insert_statement(&mut self, statement: Statement) -> Result<(), Refused> {
-        if self.watched.cluster.is_replay() && !matches!(statement, Statement::Note(_)) {
+        if self.checked.cluster.is_replay() && !matches!(statement, Statement::Note(_)) {
             return self.act(statement);
         }
-        let statement = self.watched.cluster.named(&statement)?.into_owned();
-        self.watched.clone().act(&statement)?;
-        let mut later: Vec<Timed> = self.recording.acts.from(self.acts_done).cloned().collect();
+        let statement = self.checked.cluster.named(&statement)?.into_owned();
+        self.checked.clone().act(&statement)?;
+        let mut later: Vec<Timed> = self.recording.acts.from(self.executed_statements).cloned().collect();
         self.expand_settle();
         self.discard_future();
-        let (at, nth) = (self.now(), self.watched.cluster.events_now());
+        let (at, nth) = (self.now(), self.checked.cluster.events_now());
         for act in later.iter_mut().filter(|act| act.at == at) {
             act.nth = act.nth.max(nth) + 1;
         }
         self.recording.acts.push(Timed { at, nth, statement });
         self.recording.acts.extend(later);
-        self.do_next_act();
+        self.execute_next_statement();
         Ok(())
     }
 
     pub(super) fn discard_future(&mut self) {
-        (self.edition, self.unchanged) = (self.edition + 1, self.last());
-        self.recording.acts.truncate(self.acts_done);
-        self.events.truncate(self.happened);
-        let (last, now) = (self.last(), self.now());
+        (self.edition, self.last_unchanged_event) = (self.edition + 1, self.last_event_id());
+        self.recording.acts.truncate(self.executed_statements);
+        self.events.truncate(self.played_events);
+        let (last, now) = (self.last_event_id(), self.now());
         self.keyframes.forget(|copy| copy.last() <= last);
-        self.chronicle.forget_after(last, now);
-        self.trail.forget_after(last);
-        self.foreign = None;
+        self.timeline.truncate_after(last, now);
+        self.trail.truncate_after(last);
+        self.other_version = None;
     }
 
     /// Switches to another recording, at the last moment that both have in common.
@@ -231,8 +236,8 @@ impl Player {
     /// If the set-up is invalid. Nothing changes then.
     pub fn switch_recording(&mut self, recording: Recording) -> Result<(), Refused> {
         if recording.setup != self.recording.setup {
-            let (bound, edition) = (self.bound, self.edition + 1);
-            *self = Player { bound, edition, ..Player::open(recording)? };
+            let (bound, edition) = (self.memory_limit, self.edition + 1);
+            *self = Player { memory_limit: bound, edition, ..Player::open(recording)? };
             return Ok(());
         }
         let pairs = self.recording.acts.iter().zip(recording.acts.iter());
@@ -244,24 +249,24 @@ impl Player {
         let Some(copy) = Some(self.keyframes.at(Moment::end_of(Time(u64::MAX))))
             .filter(|copy| fits(&recording.acts, copy))
         else {
-            let (bound, edition) = (self.bound, self.edition + 1);
-            *self = Player { bound, edition, ..Player::open(recording)? };
+            let (bound, edition) = (self.memory_limit, self.edition + 1);
+            *self = Player { memory_limit: bound, edition, ..Player::open(recording)? };
             return Ok(());
         };
         self.restore_keyframe(copy.clone());
-        (self.edition, self.unchanged) = (self.edition + 1, self.last());
+        (self.edition, self.last_unchanged_event) = (self.edition + 1, self.last_event_id());
         self.recording = recording;
-        self.events.truncate(self.happened);
-        self.chronicle.forget_after(self.last(), self.now());
-        self.trail.forget_after(self.last());
-        self.foreign = None;
+        self.events.truncate(self.played_events);
+        self.timeline.truncate_after(self.last_event_id(), self.now());
+        self.trail.truncate_after(self.last_event_id());
+        self.other_version = None;
         Ok(())
     }
 
     /// Replaces an unfinished `settle` in the recording by the steps it has taken so far.
     fn expand_settle(&mut self) {
-        let Some(Settling { since, .. }) = self.settling else { return };
-        let (settle, last) = (self.recording.acts[self.acts_done].clone(), self.last());
+        let Some(SettleProgress { since, .. }) = self.settling else { return };
+        let (settle, last) = (self.recording.acts[self.executed_statements].clone(), self.last_event_id());
         let done = self.events().iter().filter(|event| event.id > since);
         let spelt_out = done.zip(settle.nth..).filter_map(|(event, nth)| {
             Some(Timed { at: settle.at, nth, statement: statement_for(&event.trigger)? })
@@ -270,7 +275,7 @@ impl Player {
         self.go_back_to_event(since);
         self.discard_future();
         self.recording.acts.extend(spelt_out);
-        while self.last() < last && self.step() {}
+        while self.last_event_id() < last && self.step() {}
     }
 }
 
@@ -286,6 +291,10 @@ fn statement_for(trigger: &Trigger) -> Option<Statement> {
 // The names of release 0.1.0.
 #[doc(hidden)]
 impl Player {
+    pub fn approach(&mut self, to: Time, max: u32) -> bool {
+        self.seek_towards(to, max)
+    }
+
     pub fn recall(&self, from: Time, to: Time, max: usize) -> Cow<'_, [Event]> {
         self.events_between(from, to, max)
     }

@@ -92,7 +92,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_set_up_is_read_as_it_was_printed(setup in random::setup(), end in 0..9_000_000u64) {
+        fn any_setup_round_trips(setup in random::setup(), end in 0..9_000_000u64) {
             let recording = Recording { setup, ..Recording::default() };
             let text = recording.to_script(Time(end));
             prop_assert_eq!(Recording::from_script(&text), Ok((recording, Time(end))));

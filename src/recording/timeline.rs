@@ -33,7 +33,7 @@ pub struct Timeline {
     /// The first recorded statement that was refused on replay, which means that the recording was altered.
     pub refused: Option<(Time, Statement, Refused)>,
     /// The latest event included.
-    seen: EventId,
+    last_event: EventId,
     /// The farthest time reached.
     until: Time,
 }
@@ -78,32 +78,32 @@ impl Timeline {
 
     /// Adds an event unless it is already included. `broke` says whether it violated an invariant.
     pub(super) fn record(&mut self, event: &Event, after: &Cluster, broke: bool) {
-        if event.id <= self.seen {
+        if event.id <= self.last_event {
             return;
         }
-        self.seen = event.id;
+        self.last_event = event.id;
         self.extend_to(event.at);
         self.turns.extend(turns::of(event, broke));
         if let Trigger::Act(statement) = &event.trigger {
-            cuts::take(&mut self.cuts, statement, event.at);
+            cuts::record_statement(&mut self.cuts, statement, event.at);
         }
-        event.news.iter().for_each(|news| self.add_news(event, after, news));
+        event.news.iter().for_each(|news| self.record_detail(event, after, news));
     }
 
-    fn add_news(&mut self, event: &Event, after: &Cluster, news: &EventDetail) {
+    fn record_detail(&mut self, event: &Event, after: &Cluster, news: &EventDetail) {
         match news {
             EventDetail::Sent(_) => self.traffic_at(event.at).sent += 1,
             EventDetail::Lost(..) => self.traffic_at(event.at).lost += 1,
             EventDetail::Asked { client, attempt, .. } if *attempt > 1 => {
                 self.retries.entry(*client).or_default().push(event.at);
             }
-            EventDetail::Server(id, note) => self.lane(*id).note(event, note),
-            EventDetail::Crashed { server, .. } => self.lane(*server).crash(event),
+            EventDetail::Server(id, note) => self.lane(*id).record_note(event, note),
+            EventDetail::Crashed { server, .. } => self.lane(*server).record_crash(event),
             EventDetail::Started { server } => {
                 let term = after.machines.get(server).map(|machine| machine.disk.durable.current_term);
-                self.lane(*server).start(event, term.unwrap_or_default());
+                self.lane(*server).record_start(event, term.unwrap_or_default());
             }
-            EventDetail::Stalled { server, paused } => self.lane(*server).stall(event, *paused),
+            EventDetail::Stalled { server, paused } => self.lane(*server).set_paused(event, *paused),
             _ => {}
         }
     }
@@ -117,14 +117,14 @@ impl Timeline {
     }
 
     /// Removes everything after the event `last` and the time `now`.
-    pub(super) fn forget_after(&mut self, last: EventId, now: Time) {
+    pub(super) fn truncate_after(&mut self, last: EventId, now: Time) {
         self.until = self.until.min(now);
         self.refused = self.refused.take().filter(|(at, ..)| *at <= now);
-        if last >= self.seen {
+        if last >= self.last_event {
             return;
         }
-        self.seen = last;
-        self.lanes.values_mut().for_each(|lane| lane.forget_after(last));
+        self.last_event = last;
+        self.lanes.values_mut().for_each(|lane| lane.truncate_after(last));
         self.lanes.retain(|_, lane| !lane.spans.is_empty());
         self.retries.values_mut().for_each(|retries| retries.retain(|at| *at <= now));
         self.cuts.retain(|cut| cut.from <= now);
@@ -147,16 +147,16 @@ impl Timeline {
             lane.crowns.iter_mut().for_each(|(won, _)| renumber(won));
         }
         self.turns.iter_mut().for_each(|turn| renumber(&mut turn.event));
-        renumber(&mut self.seen);
+        renumber(&mut self.last_event);
     }
 
     /// Returns the latest event that is known.
     pub fn last(&self) -> EventId {
-        self.seen
+        self.last_event
     }
 
     /// Returns the event in which a server first entered this term.
-    pub fn began(&self, term: Term) -> Option<EventId> {
+    pub fn first_event_of_term(&self, term: Term) -> Option<EventId> {
         let spans = self.lanes.values().flat_map(|lane| &lane.spans);
         spans.filter(|span| span.term == Some(term)).map(|span| span.event).min()
     }
@@ -178,6 +178,10 @@ pub use {Category as Sort, Timeline as Chronicle, Traffic as Busy, TurningPoint 
 
 #[doc(hidden)]
 impl Timeline {
+    pub fn began(&self, term: Term) -> Option<EventId> {
+        self.first_event_of_term(term)
+    }
+
     pub fn turns_behind(&self, event: EventId) -> impl Iterator<Item = &TurningPoint> {
         self.turns_after(event)
     }

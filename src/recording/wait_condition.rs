@@ -8,31 +8,31 @@ use crate::sim::statement::Statement;
 
 /// Conditions that must all hold at once.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Wanted {
-    all: Vec<Condition>,
-    met: Option<(Time, u32)>,
+pub(super) struct WaitConditions {
+    conditions: Vec<Condition>,
+    met_at: Option<(Time, u32)>,
 }
 
 impl Player {
     /// Starts waiting for these conditions. An empty list stops waiting.
-    pub fn wait_for(&mut self, all: Vec<Condition>) {
-        self.wanted = Wanted { all, met: None };
-        self.check_wanted();
+    pub fn wait_for(&mut self, conditions: Vec<Condition>) {
+        self.wait_conditions = WaitConditions { conditions, met_at: None };
+        self.check_wait_conditions();
     }
 
     /// Returns whether anything is waited for.
     pub fn is_waiting(&self) -> bool {
-        !self.wanted.all.is_empty()
+        !self.wait_conditions.conditions.is_empty()
     }
 
     /// Returns the first moment at which all conditions held, as time and number of events at that time.
     pub fn conditions_met_at(&self) -> Option<(Time, u32)> {
-        self.wanted.met
+        self.wait_conditions.met_at
     }
 
     /// Returns the time, and the number of events so far at that time.
-    pub fn place(&self) -> (Time, u32) {
-        (self.now(), self.watched.cluster.events_now())
+    pub fn time_and_event_count(&self) -> (Time, u32) {
+        (self.now(), self.checked.cluster.events_now())
     }
 
     /// Returns whether a condition holds now. `reply` refers to the latest recorded operation.
@@ -42,20 +42,21 @@ impl Player {
             _ => None,
         };
         let scene = Scene {
-            cluster: &self.watched.cluster,
-            violations: self.watched.witness.violations(),
-            history: self.watched.witness.history(),
+            cluster: &self.checked.cluster,
+            violations: self.checked.witness.violations(),
+            history: self.checked.witness.history(),
             deeds: &StatementEffects::default(),
-            asker: (0..self.acts_done).rev().find_map(|place| asker(&self.recording.acts[place])),
+            asker: (0..self.executed_statements).rev().find_map(|place| asker(&self.recording.acts[place])),
         };
         scene.check(condition).is_ok()
     }
 
     /// Checks the conditions again, except during a `settle`, which counts as one step.
-    pub(super) fn check_wanted(&mut self) {
-        let is_done = self.wanted.met.is_some() || self.settling.is_some();
-        if self.is_waiting() && !is_done && self.wanted.all.iter().all(|one| self.holds(one)) {
-            self.wanted.met = Some(self.place());
+    pub(super) fn check_wait_conditions(&mut self) {
+        let is_done = self.wait_conditions.met_at.is_some() || self.settling.is_some();
+        if self.is_waiting() && !is_done && self.wait_conditions.conditions.iter().all(|one| self.holds(one))
+        {
+            self.wait_conditions.met_at = Some(self.time_and_event_count());
         }
     }
 }
@@ -63,8 +64,12 @@ impl Player {
 // The names of release 0.1.0.
 #[doc(hidden)]
 impl Player {
-    pub fn want(&mut self, all: Vec<Condition>) {
-        self.wait_for(all)
+    pub fn place(&self) -> (Time, u32) {
+        self.time_and_event_count()
+    }
+
+    pub fn want(&mut self, conditions: Vec<Condition>) {
+        self.wait_for(conditions)
     }
 
     pub fn waits(&self) -> bool {

@@ -276,7 +276,7 @@ fn seeking_works_in_small_steps_and_by_event() {
     player.seek(Time(3_000_000));
     let (event, there) = (player.events().last().unwrap().id, picture(&player));
     let mut steps = 0;
-    while !player.approach(Time(20_000_000), 5) {
+    while !player.seek_towards(Time(20_000_000), 5) {
         steps += 1;
     }
     assert!(steps > 2 && picture(&player) == end);
@@ -308,15 +308,15 @@ fn the_memory_limit_drops_keyframes_but_seeking_still_works() {
     static TAKEN: AtomicUsize = AtomicUsize::new(2);
     let mut player = five();
     player.run_to(Time(300_000_000));
-    player.keep_within(Bound { taken: || TAKEN.load(Relaxed), most: 1 });
+    player.set_memory_limit(Bound { taken: || TAKEN.load(Relaxed), most: 1 });
     for (taken, until) in [(2, 303_000_000), (3, 306_000_000), (4, 309_000_000)] {
-        assert!(!player.is_large());
+        assert!(!player.exceeds_memory_limit());
         let copies = player.keyframe_count();
         TAKEN.store(taken, Relaxed);
         player.run_to(Time(until));
         assert!(player.keyframe_count() < copies, "{taken}");
     }
-    assert!(player.is_large());
+    assert!(player.exceeds_memory_limit());
     let copies = player.keyframe_count();
     TAKEN.store(5, Relaxed);
     player.run_to(Time(400_000_000));

@@ -62,7 +62,7 @@ impl Locks {
     }
 
     /// Toggles a lock.
-    pub fn switch(&mut self, lock: Lock) {
+    pub fn toggle(&mut self, lock: Lock) {
         self.0 ^= 1 << lock as u8;
     }
 
@@ -90,7 +90,7 @@ impl Locks {
     }
 
     /// Returns the lock that forbids a statement, if any.
-    pub fn against(self, statement: &Statement) -> Option<Lock> {
+    pub fn lock_forbidding(self, statement: &Statement) -> Option<Lock> {
         let text = statement.to_string();
         let word = text.split(' ').next().unwrap_or_default();
         let lock = match statement {
@@ -103,6 +103,18 @@ impl Locks {
 
     fn all(self) -> impl Iterator<Item = Lock> {
         Lock::ALL.into_iter().filter(move |lock| self.has(*lock))
+    }
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Locks {
+    pub fn switch(&mut self, lock: Lock) {
+        self.toggle(lock)
+    }
+
+    pub fn against(self, statement: &Statement) -> Option<Lock> {
+        self.lock_forbidding(statement)
     }
 }
 
@@ -124,7 +136,7 @@ mod tests {
     fn a_lock_forbids_only_its_own_statements() {
         let check = |locks: &str, line: &str, expected: Option<Lock>| {
             let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
-            assert_eq!(Locks::read(locks).against(&statement), expected, "{locks}: {line}");
+            assert_eq!(Locks::read(locks).lock_forbidding(&statement), expected, "{locks}: {line}");
         };
         check("settings", "set latency=5..5ms", Some(Lock::Settings));
         check("settings", "break persist-vote", Some(Lock::Settings));

@@ -36,9 +36,9 @@ pub struct View {
 }
 
 /// The options and their names in a link.
-type Named = (&'static str, fn(&mut Options) -> &mut bool);
+type NamedOption = (&'static str, fn(&mut Options) -> &mut bool);
 
-const OPTIONS: [Named; 4] = [
+const OPTIONS: [NamedOption; 4] = [
     ("playing", |options| &mut options.playing),
     ("embedded", |options| &mut options.embedded),
     ("presenting", |options| &mut options.presenting),
@@ -75,13 +75,13 @@ pub(super) fn read(line: &str) -> Option<(Moment, Options, View)> {
             let (from, span) = seen.split_once('+')?;
             Some((from.parse().ok()?, span.parse().ok()?))
         }),
-        slowed: value_of("slowed").and_then(number),
-        told: value_of("told").and_then(number),
+        slowed: value_of("slowed").and_then(parse_number),
+        told: value_of("told").and_then(parse_number),
         selected: value_of("selected").map(String::from),
     };
-    Some((Moment { at, after: value_of("after").and_then(number) }, options, view))
+    Some((Moment { at, after: value_of("after").and_then(parse_number) }, options, view))
 }
 
-fn number<N: FromStr>(text: &str) -> Option<N> {
+fn parse_number<N: FromStr>(text: &str) -> Option<N> {
     text.parse().ok()
 }

@@ -21,42 +21,46 @@ const ESCAPES: [(&str, &str); 9] = [
 
 /// Returns whether a text contains a link.
 pub fn has_link(text: &str) -> bool {
-    unwrapped(text).contains(MARK)
+    remove_wrapping(text).contains(MARK)
 }
 
 /// Returns whether a text is a link, or a message with one. A script that only mentions a link is neither.
 pub fn is_link(text: &str) -> bool {
-    let first = text.lines().map(unquoted).find(|line| !line.is_empty()).unwrap_or_default();
+    let first = text.lines().map(strip_mail_quotes).find(|line| !line.is_empty()).unwrap_or_default();
     let is_address = ["http://", "https://", "<http", MARK].iter().any(|start| first.starts_with(start));
     (is_address || !text.lines().any(|line| matches!(exact_line(line), Ok(Some(_))))) && has_link(text)
 }
 
 /// Returns the base64 of the first link in a text, or `None` if it has no link.
 pub(super) fn find_base64(text: &str) -> Option<String> {
-    let text = unwrapped(text);
+    let text = remove_wrapping(text);
     let (_, rest) = text.split_once(MARK)?;
     // Quoted-printable mails end a wrapped line with `=`.
-    let mut letters: String = rest.chars().filter(|c| *c != '=').take_while(|c| is_letter(*c)).collect();
+    let mut letters: String = rest.chars().filter(|c| *c != '=').take_while(|c| is_base64_char(*c)).collect();
     letters.truncate(declared_length(&letters).unwrap_or(usize::MAX));
     Some(letters)
 }
 
 /// Removes line breaks, quote marks, spaces, invisible characters and escapes.
-fn unwrapped(text: &str) -> String {
+fn remove_wrapping(text: &str) -> String {
     let is_noise = |c: &char| {
         c.is_whitespace() || matches!(c, '\\' | '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
     };
-    let joined =
-        text.split(['\n', '\r']).map(unquoted).flat_map(str::chars).filter(|c| !is_noise(c)).collect();
+    let joined = text
+        .split(['\n', '\r'])
+        .map(strip_mail_quotes)
+        .flat_map(str::chars)
+        .filter(|c| !is_noise(c))
+        .collect();
     ESCAPES.iter().fold(joined, |text: String, (escape, meant)| text.replace(escape, meant))
 }
 
 /// Strips a mail's quote marks and surrounding spaces from a line.
-fn unquoted(line: &str) -> &str {
+fn strip_mail_quotes(line: &str) -> &str {
     line.trim_start_matches(|c: char| c.is_whitespace() || c == '>').trim_end()
 }
 
-fn is_letter(c: char) -> bool {
+fn is_base64_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '-' || c == '_'
 }
 

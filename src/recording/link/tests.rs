@@ -32,7 +32,7 @@ fn events_text(player: &Player) -> String {
 }
 
 #[test]
-fn a_run_comes_out_of_its_link_as_it_went_in() {
+fn a_run_round_trips_through_a_link() {
     for seed in 0..25 {
         let player = random_run(seed, 400);
         let link = link_of(&player);
@@ -65,7 +65,7 @@ fn links_of_the_first_version_open() {
 const ASSIGNMENT: (&str, &str) = include!("assignment.in");
 
 #[test]
-fn links_of_the_second_version_open_and_lock() {
+fn version_2_links_open_with_their_locks() {
     let link = Link::decode(ASSIGNMENT.0).unwrap();
     assert_eq!(link.recording.to_script(link.end), ASSIGNMENT.1);
     assert_eq!(link.options.locks.print(), "settings,faults,solutions");
@@ -73,7 +73,7 @@ fn links_of_the_second_version_open_and_lock() {
 }
 
 #[test]
-fn without_locks_a_link_is_one_of_the_first_version() {
+fn a_link_without_locks_uses_version_1() {
     let version = |link: &Link| URL_SAFE_NO_PAD.decode(&link.encode()[MARK.len()..]).unwrap()[0];
     assert_eq!(version(&Link::default()), 1);
     let options = Options { locks: Locks::read("console"), ..Options::default() };
@@ -117,7 +117,7 @@ fn options_round_trip() {
 }
 
 #[test]
-fn the_first_line_may_say_nothing_but_the_moment() {
+fn the_first_line_needs_only_the_time() {
     let at = |line: &str| opening::read(line).map(|(moment, ..)| moment.at);
     assert_eq!(at("1862007 us"), Some(Time(1_862_007)));
     assert_eq!(at("1862007 us playing"), Some(Time(1_862_007)));
@@ -162,7 +162,7 @@ fn a_truncated_link_is_reported() {
 
 #[test]
 fn a_link_is_found_in_a_saved_message_but_not_in_a_script() {
-    let link = a_link();
+    let link = sample_link();
     let wrapped =
         |width, gap| link.as_bytes().chunks(width).map(String::from_utf8_lossy).collect::<Vec<_>>().join(gap);
     for text in [
@@ -184,7 +184,7 @@ fn a_link_is_found_in_a_saved_message_but_not_in_a_script() {
 
 #[test]
 fn a_link_survives_mail_and_chat() {
-    let link = a_link();
+    let link = sample_link();
     let read = Link::decode(&link).unwrap();
     let wrapped = |end: &str| {
         let lines: Vec<&str> =
@@ -205,20 +205,20 @@ fn a_link_survives_mail_and_chat() {
 
 #[test]
 fn a_script_that_mentions_a_link_is_not_a_link() {
-    let link = a_link();
+    let link = sample_link();
     assert!(is_link(&format!("\n  {link}\n")) && is_link(&format!("https://raft.example/{link}")));
     assert!(!is_link(&format!("# from https://raft.example/{link}\nkill S1")) && !is_link("kill S1"));
 }
 
-fn a_link() -> String {
+fn sample_link() -> String {
     let recording = Recording { setup: Setup { servers: 5, ..Setup::default() }, ..Recording::default() };
     Link { recording, end: Time(5_000_000), now: Moment::end_of(Time(3)), ..Link::default() }.encode()
 }
 
 proptest! {
     #[test]
-    fn one_letter_altered_is_found(at: prop::sample::Index, letter in "[A-Za-z0-9_-]") {
-        let link = a_link();
+    fn one_changed_character_is_detected(at: prop::sample::Index, letter in "[A-Za-z0-9_-]") {
+        let link = sample_link();
         let at = MARK.len() + at.index(link.len() - MARK.len());
         let mut altered = link.clone();
         altered.replace_range(at..=at, &letter);

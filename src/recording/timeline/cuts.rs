@@ -36,7 +36,7 @@ impl Cut {
 }
 
 /// Updates the periods for a statement executed at this time.
-pub fn take(cuts: &mut Vec<Cut>, statement: &Statement, at: Time) {
+pub fn record_statement(cuts: &mut Vec<Cut>, statement: &Statement, at: Time) {
     let open = cuts.last().filter(|cut| cut.to.is_none()).map_or_else(Vec::new, |cut| cut.parts.clone());
     let parts = match statement {
         Statement::Partition(_) => vec![Part::Partition(statement.to_string())],
@@ -73,6 +73,10 @@ fn remaining_cut(part: &Part, healed: Ends) -> Option<Part> {
     }
 }
 
+// The names of release 0.1.0.
+#[doc(hidden)]
+pub use record_statement as take;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -83,7 +87,7 @@ mod tests {
         let mut cuts = Vec::new();
         for (ms, line) in lines.iter().enumerate() {
             let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
-            take(&mut cuts, &statement, Time(ms as u64));
+            record_statement(&mut cuts, &statement, Time(ms as u64));
         }
         let found: Vec<_> = cuts.iter().map(|cut| (cut.from.0, cut.to.map(|to| to.0), cut.text())).collect();
         let expected: Vec<_> =

@@ -66,13 +66,13 @@ impl Lane {
         self.spans[..self.spans.partition_point(|span| span.from <= time)].last()
     }
 
-    pub(super) fn note(&mut self, event: &Event, note: &Note) {
+    pub(super) fn record_note(&mut self, event: &Event, note: &Note) {
         match note {
             Note::ElectionStarted { term, .. } => self.change_role(event, Some(*term), Part::Stands),
             Note::PreVoteStarted { .. } => self.change_role(event, None, Part::Stands),
             Note::TermAdopted { term, .. } => {
                 // Keep the role: with a rule off, a server can adopt a term without stepping down.
-                let part = self.latest(event).part;
+                let part = self.latest_span(event).part;
                 self.change_role(event, Some(*term), part);
             }
             Note::SteppedDown { .. } => self.change_role(event, None, Part::Follows),
@@ -85,33 +85,33 @@ impl Lane {
         }
     }
 
-    pub(super) fn crash(&mut self, event: &Event) {
-        let before = self.latest(event);
-        self.begin(event, Span { term: None, part: Part::Follows, paused: false, ..before });
+    pub(super) fn record_crash(&mut self, event: &Event) {
+        let before = self.latest_span(event);
+        self.start_span(event, Span { term: None, part: Part::Follows, paused: false, ..before });
     }
 
     /// Records a restart, in the term on the server's disk.
-    pub(super) fn start(&mut self, event: &Event, term: Term) {
+    pub(super) fn record_start(&mut self, event: &Event, term: Term) {
         self.change_role(event, Some(term), Part::Follows);
     }
 
-    pub(super) fn stall(&mut self, event: &Event, paused: bool) {
-        let before = self.latest(event);
-        self.begin(event, Span { paused, ..before });
+    pub(super) fn set_paused(&mut self, event: &Event, paused: bool) {
+        let before = self.latest_span(event);
+        self.start_span(event, Span { paused, ..before });
     }
 
     fn change_role(&mut self, event: &Event, term: Option<Term>, part: Part) {
-        let before = self.latest(event);
-        self.begin(event, Span { term: term.or(before.term), part, ..before });
+        let before = self.latest_span(event);
+        self.start_span(event, Span { term: term.or(before.term), part, ..before });
     }
 
-    fn latest(&self, event: &Event) -> Span {
+    fn latest_span(&self, event: &Event) -> Span {
         let never = Span { event: event.id, from: event.at, term: None, part: Part::Follows, paused: false };
         self.spans.last().copied().unwrap_or(never)
     }
 
     /// Starts a new period, unless nothing changed.
-    fn begin(&mut self, event: &Event, span: Span) {
+    fn start_span(&mut self, event: &Event, span: Span) {
         let span = Span { event: event.id, from: event.at, ..span };
         let is_as = |last: &Span| (last.term, last.part, last.paused) == (span.term, span.part, span.paused);
         match self.spans.last_mut() {
@@ -121,7 +121,7 @@ impl Lane {
         }
     }
 
-    pub(super) fn forget_after(&mut self, event: EventId) {
+    pub(super) fn truncate_after(&mut self, event: EventId) {
         self.spans.truncate(self.spans.partition_point(|span| span.event <= event));
         self.crowns.truncate(self.crowns.partition_point(|(won, _)| *won <= event));
     }
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lane_grows_with_the_events_and_a_changed_past_cuts_it_off() {
+    fn a_lane_grows_with_events_and_is_truncated_when_the_past_changes() {
         let mut player = Player::new(Setup::default()).unwrap();
         let s1 = ServerId(1);
         player.act(Statement::Timeout(s1.into())).unwrap();

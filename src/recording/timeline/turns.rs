@@ -84,7 +84,7 @@ impl Category {
 
 impl Kind {
     /// Returns the kind without its data.
-    pub fn sort(self) -> Category {
+    pub fn category(self) -> Category {
         match self {
             Kind::Violation => Category::Violation,
             Kind::Election(_) => Category::Election,
@@ -102,19 +102,19 @@ impl Kind {
 pub(super) fn of(event: &Event, broke: bool) -> Option<TurningPoint> {
     let kind = match &event.trigger {
         _ if broke => Some(Kind::Violation),
-        Trigger::Act(statement) if cuts(statement) => Some(Kind::Cut),
+        Trigger::Act(statement) if changes_links_or_rules(statement) => Some(Kind::Cut),
         _ => None,
     };
-    let kind = event.news.iter().filter_map(of_news).chain(kind).min()?;
+    let kind = event.news.iter().filter_map(kind_of_detail).chain(kind).min()?;
     Some(TurningPoint { event: event.id, at: event.at, kind })
 }
 
-fn cuts(statement: &Statement) -> bool {
+fn changes_links_or_rules(statement: &Statement) -> bool {
     use Statement::{Break, Cut, Heal, Mend, Partition};
     matches!(statement, Partition(_) | Cut(_) | Heal(_) | Break(_) | Mend(_))
 }
 
-fn of_news(news: &EventDetail) -> Option<Kind> {
+fn kind_of_detail(news: &EventDetail) -> Option<Kind> {
     match news {
         EventDetail::Crashed { .. } => Some(Kind::Crash),
         EventDetail::Started { .. } | EventDetail::Stalled { .. } => Some(Kind::Start),
@@ -131,3 +131,10 @@ fn of_news(news: &EventDetail) -> Option<Kind> {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use {Category as Sort, TurningPoint as Turn};
+
+#[doc(hidden)]
+impl Kind {
+    pub fn sort(self) -> Category {
+        self.category()
+    }
+}
