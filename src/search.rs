@@ -37,7 +37,7 @@ use std::sync::Arc;
 use crate::check::invariants::Invariant;
 use crate::raft::rules::{Rule, Rules};
 use job::SearchState;
-use shrink::Broken;
+use shrink::FailingRun;
 use starting_points::StartingPoints;
 
 pub use found::Found;
@@ -93,56 +93,65 @@ pub struct Search {
     task: Task,
     runs: u64,
     next_job: u64,
-    best: Option<Broken>,
-    points: StartingPoints,
+    best: Option<FailingRun>,
+    starting_points: StartingPoints,
     /// How many jobs in a row brought nothing better.
-    idle: u64,
+    jobs_without_improvement: u64,
 }
 
 /// Jobs per step, and runs per job.
-const JOBS: u64 = 16;
-const RUNS: u64 = 64;
+const JOBS_PER_STEP: u64 = 16;
+const RUNS_PER_JOB: u64 = 64;
 /// The number of jobs without improvement after which the search ends.
 const MAX_IDLE_JOBS: u64 = 160;
 
 impl Search {
     /// Returns a search before its first step.
     pub fn new(task: Task) -> Search {
-        Search { task, runs: 0, next_job: 0, best: None, points: StartingPoints::default(), idle: 0 }
+        Search {
+            task,
+            runs: 0,
+            next_job: 0,
+            best: None,
+            starting_points: StartingPoints::default(),
+            jobs_without_improvement: 0,
+        }
     }
 
     /// Returns the jobs of the next step; empty when the search is over.
     pub fn jobs(&mut self) -> Vec<Job> {
-        if self.runs >= self.task.budget || self.short_enough().is_some() && self.idle >= MAX_IDLE_JOBS {
+        if self.runs >= self.task.budget
+            || self.best_within_limit().is_some() && self.jobs_without_improvement >= MAX_IDLE_JOBS
+        {
             return Vec::new();
         }
         let first = self.next_job;
         let left = self.task.budget - self.runs;
-        self.next_job += JOBS.min(left.div_ceil(RUNS));
+        self.next_job += JOBS_PER_STEP.min(left.div_ceil(RUNS_PER_JOB));
         let now = Arc::new(SearchState {
             task: self.task.clone(),
             best: self.best.clone(),
-            points: self.points.clone(),
+            points: self.starting_points.clone(),
         });
         let job = |number| Job {
-            now: now.clone(),
-            runs: RUNS.min(left - (number - first) * RUNS),
+            state: now.clone(),
+            runs: RUNS_PER_JOB.min(left - (number - first) * RUNS_PER_JOB),
             seed: self.task.seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).wrapping_add(number),
         };
         (first..self.next_job).map(job).collect()
     }
 
     /// Takes the outcomes of a step's jobs, in their order.
-    pub fn learn(&mut self, outcomes: Vec<Outcome>) {
+    pub fn record_outcomes(&mut self, outcomes: Vec<Outcome>) {
         for outcome in outcomes {
             self.runs += outcome.runs;
-            self.idle += 1;
-            outcome.points.into_iter().for_each(|point| self.points.add(point));
+            self.jobs_without_improvement += 1;
+            outcome.points.into_iter().for_each(|point| self.starting_points.add(point));
             if let Some(found) = outcome.found
                 && self.best.as_ref().is_none_or(|best| found.cost() < best.cost())
             {
                 self.best = Some(found);
-                self.idle = 0;
+                self.jobs_without_improvement = 0;
             }
         }
     }
@@ -152,7 +161,7 @@ impl Search {
         let jobs = self.jobs();
         let more = !jobs.is_empty();
         let outcomes = jobs.iter().map(Job::work).collect();
-        self.learn(outcomes);
+        self.record_outcomes(outcomes);
         more
     }
 
@@ -163,16 +172,16 @@ impl Search {
 
     /// Returns the best that was found so far.
     pub fn found(&self) -> Option<Found> {
-        Found::of(self.short_enough()?, self.task.target())
+        Found::of(self.best_within_limit()?, self.task.target())
     }
 
     /// Returns the number of events in the best run so far.
     pub fn events(&self) -> Option<usize> {
-        self.short_enough().map(|best| best.length.events)
+        self.best_within_limit().map(|best| best.length.events)
     }
 
     /// Returns the best run if it is within the length limit. One built on a starting point may exceed it at first.
-    fn short_enough(&self) -> Option<&Broken> {
+    fn best_within_limit(&self) -> Option<&FailingRun> {
         self.best.as_ref().filter(|best| best.length.events <= self.task.actions)
     }
 }
@@ -180,3 +189,10 @@ impl Search {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use SearchStep as Deed;
+
+#[doc(hidden)]
+impl Search {
+    pub fn learn(&mut self, outcomes: Vec<Outcome>) {
+        self.record_outcomes(outcomes)
+    }
+}

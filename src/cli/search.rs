@@ -123,7 +123,7 @@ fn run(task: Task, stop: &AtomicBool) -> FinishedSearch {
         let work = |job: &Job| (!stop.load(Ordering::Relaxed)).then(|| job.work());
         let outcomes: Option<Vec<Outcome>> = jobs.par_iter().map(work).collect();
         let stopped = outcomes.is_none();
-        outcomes.into_iter().for_each(|outcomes| search.learn(outcomes));
+        outcomes.into_iter().for_each(|outcomes| search.record_outcomes(outcomes));
         if stopped || jobs.is_empty() {
             bar.finish();
             return FinishedSearch { search, elapsed: began.elapsed(), stopped };

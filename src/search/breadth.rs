@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use super::run::{SearchRun, Target};
 use super::scenario::Scenario;
-use super::starting_points::visible_state;
+use super::starting_points::visible_state_hash;
 use crate::raft::server::Durable;
 
 /// Returns the first continuation of `start` that reaches the target within the limits.
@@ -13,22 +13,22 @@ pub(super) fn explore(
     start: SearchRun,
     scenario: &Scenario,
     target: Target,
-    most_events: usize,
-    most_states: usize,
+    max_events: usize,
+    max_states: usize,
 ) -> Option<SearchRun> {
-    let mut seen = BTreeSet::from([state(&start)]);
+    let mut seen = BTreeSet::from([state_hash(&start)]);
     let mut next = VecDeque::from([start]);
-    let mut left = most_states;
+    let mut left = max_states;
     while let Some(play) = next.pop_front() {
         for (step, syncs) in scenario.all_steps(&play) {
             let mut after = play.clone();
-            if !after.take(&step, syncs) || after.length.events > most_events {
+            if !after.execute_move(&step, syncs) || after.length.events > max_events {
                 continue;
             }
             if after.violation(target).is_some() {
                 return Some(after);
             }
-            if left > 0 && seen.insert(state(&after)) {
+            if left > 0 && seen.insert(state_hash(&after)) {
                 left -= 1;
                 next.push_back(after);
             }
@@ -38,11 +38,11 @@ pub(super) fn explore(
 }
 
 /// Hashes what determines the future: the visible state, the disks, and the lasting results of the past.
-fn state(play: &SearchRun) -> (u64, u64, u64) {
+fn state_hash(play: &SearchRun) -> (u64, u64, u64) {
     let mut hasher = DefaultHasher::new();
-    for machine in play.watched.cluster.machines.values() {
+    for machine in play.checked.cluster.machines.values() {
         let Durable { current_term, voted_for, log, .. } = &machine.disk.durable;
         (machine.disk.pending.len(), current_term, voted_for, log.last_index()).hash(&mut hasher);
     }
-    (visible_state(&play.watched.cluster), hasher.finish(), play.past)
+    (visible_state_hash(&play.checked.cluster), hasher.finish(), play.history_hash)
 }

@@ -22,10 +22,10 @@ use std::sync::Arc;
 
 use crate::check::invariants::Invariant;
 pub use job::{Job, Outcome};
-use job::{Results, Setting, Task};
+use job::{JobContext, Results, Task};
 use run::Run;
 use scope::{Counts, Scope};
-use trail::{Step, Trail};
+use trail::{Step, StepPath};
 
 /// The maximum number of jobs that are handed out at once.
 const MAX_JOBS: usize = 2048;
@@ -33,46 +33,46 @@ const MAX_JOBS: usize = 2048;
 /// An exploration under way.
 #[derive(Debug)]
 pub struct Exploration {
-    setting: Arc<Setting>,
+    context: Arc<JobContext>,
     /// The number of each state that was reached, by its fingerprint.
-    known: BTreeMap<u64, u32>,
+    state_ids: BTreeMap<u64, u32>,
     states: Vec<State>,
     /// The current and the next level of the breadth-first search.
     level: Level,
     next_level: Level,
     /// How many tasks of this step were handed out.
-    handed_out: usize,
+    dispatched_jobs: usize,
     /// The pairs of state and late message that were reached.
     pairs: BTreeSet<(u32, u64)>,
     steps: usize,
-    broken: Option<Trail>,
+    failing_path: Option<StepPath>,
 }
 
 /// A state that was reached.
 #[derive(Debug)]
 struct State {
-    trail: Trail,
+    path: StepPath,
     used: Counts,
     /// Whether a late copy has arrived.
     had_late: bool,
     /// Where each step leads.
-    next: Vec<(Step, u32)>,
+    transitions: Vec<(Step, u32)>,
 }
 
 /// All that is reached after the same number of steps.
 #[derive(Debug, Default)]
 struct Level {
     states: Vec<u32>,
-    pairs: Vec<Pair>,
+    pairs: Vec<StateWithLateCopy>,
 }
 
 /// A state with a late copy on its way.
 #[derive(Clone, Debug)]
-struct Pair {
+struct StateWithLateCopy {
     state: u32,
     /// The fingerprint of the message.
     message: u64,
-    trail: Trail,
+    path: StepPath,
 }
 
 /// How far an exploration is.
@@ -106,40 +106,40 @@ impl Exploration {
     /// If the beginning can't be played.
     pub fn new(scope: Scope) -> Result<Exploration, String> {
         let first = Run::begin(&scope)?;
-        let begin = State { trail: None, used: Counts::default(), had_late: false, next: Vec::new() };
-        let known = BTreeMap::from([(first.fingerprint(&begin.used, false, &scope), 0)]);
+        let begin = State { path: None, used: Counts::default(), had_late: false, transitions: Vec::new() };
+        let state_ids = BTreeMap::from([(first.fingerprint(&begin.used, false, &scope), 0)]);
         let broken = first.is_broken().then_some(None);
         Ok(Exploration {
-            setting: Arc::new(Setting { first, scope }),
-            known,
+            context: Arc::new(JobContext { initial_run: first, scope }),
+            state_ids,
             states: vec![begin],
             level: Level { states: vec![0], pairs: Vec::new() },
             next_level: Level::default(),
-            handed_out: 0,
+            dispatched_jobs: 0,
             pairs: BTreeSet::new(),
             steps: 1,
-            broken,
+            failing_path: broken,
         })
     }
 
     /// Returns the next jobs. Empty if the exploration is over.
     pub fn jobs(&mut self) -> Vec<Job> {
-        if self.broken.is_some() {
+        if self.failing_path.is_some() {
             return Vec::new();
         }
-        if self.handed_out == self.level.len() {
+        if self.dispatched_jobs == self.level.len() {
             self.begin_next_level();
         }
-        let end = self.level.len().min(self.handed_out + MAX_JOBS);
-        let jobs = (self.handed_out..end).map(|place| self.job(place)).collect();
-        self.handed_out = end;
+        let end = self.level.len().min(self.dispatched_jobs + MAX_JOBS);
+        let jobs = (self.dispatched_jobs..end).map(|index| self.job(index)).collect();
+        self.dispatched_jobs = end;
         jobs
     }
 
     /// Takes the outcomes of the jobs that were handed out last, in their order.
-    pub fn learn(&mut self, outcomes: Vec<Outcome>) {
+    pub fn record_outcomes(&mut self, outcomes: Vec<Outcome>) {
         for outcome in outcomes {
-            if self.broken.is_some() {
+            if self.failing_path.is_some() {
                 return;
             }
             match outcome.0 {
@@ -153,85 +153,86 @@ impl Exploration {
 
     /// Does some jobs, one after the other. False when the exploration is over.
     pub fn step(&mut self) -> bool {
-        let outcomes: Vec<Outcome> = self.jobs().iter().map(Job::work).collect();
+        let outcomes: Vec<Outcome> = self.jobs().iter().map(Job::run).collect();
         let goes_on = !outcomes.is_empty();
-        self.learn(outcomes);
+        self.record_outcomes(outcomes);
         goes_on
     }
 
     /// Returns how far it is.
     pub fn progress(&self) -> Progress {
-        let (done, total) = (self.handed_out, self.level.len());
+        let (done, total) = (self.dispatched_jobs, self.level.len());
         Progress { steps: self.steps, done, total, states: self.states.len() }
     }
 
     /// Returns the shortest run that breaks an invariant, if one was found.
     pub fn counterexample(&self) -> Option<Counterexample> {
-        let trail = self.broken.as_ref()?;
-        let Setting { first, scope } = &*self.setting;
-        let run = first.replay(trail, scope);
+        let path = self.failing_path.as_ref()?;
+        let JobContext { initial_run: first, scope } = &*self.context;
+        let run = first.replay(path, scope);
         Some(Counterexample {
             script: run.to_script(scope),
             broken: run.broken_invariants(),
-            steps: trail::steps(trail).len(),
+            steps: trail::steps(path).len(),
         })
     }
 
-    fn job(&self, place: usize) -> Job {
-        let task = match self.level.states.get(place) {
+    fn job(&self, index: usize) -> Job {
+        let task = match self.level.states.get(index) {
             Some(id) => {
-                let State { trail, used, had_late, .. } = &self.states[*id as usize];
-                Task::Expand { state: *id, trail: trail.clone(), used: *used, had_late: *had_late }
+                let State { path, used, had_late, .. } = &self.states[*id as usize];
+                Task::Expand { state: *id, path: path.clone(), used: *used, had_late: *had_late }
             }
             None => {
-                let Pair { state, trail, .. } = &self.level.pairs[place - self.level.states.len()];
-                Task::Arrive { trail: trail.clone(), used: self.states[*state as usize].used }
+                let StateWithLateCopy { state, path, .. } =
+                    &self.level.pairs[index - self.level.states.len()];
+                Task::DeliverLateCopy { path: path.clone(), used: self.states[*state as usize].used }
             }
         };
-        Job { setting: self.setting.clone(), task }
+        Job { context: self.context.clone(), task }
     }
 
     fn add_successor(&mut self, from: u32, successor: job::Successor) {
-        if self.broken.is_some() {
+        if self.failing_path.is_some() {
             return;
         }
-        let State { trail: before, had_late, .. } = &self.states[from as usize];
+        let State { path: before, had_late, .. } = &self.states[from as usize];
         let (before, had_late) = (before.clone(), *had_late);
-        let trail = trail::extend(&before, successor.step.clone());
+        let path = trail::extend(&before, successor.step.clone());
         if successor.is_broken {
-            self.broken = Some(trail);
+            self.failing_path = Some(path);
             return;
         }
         let to = self.add_state(
             successor.fingerprint,
-            State { trail, used: successor.used, had_late, next: Vec::new() },
+            State { path, used: successor.used, had_late, transitions: Vec::new() },
         );
-        if had_late || self.setting.scope.late.is_none() {
+        if had_late || self.context.scope.late.is_none() {
             return;
         }
         if let Step::Do(action) = &successor.step {
-            for (place, message) in successor.copyable {
-                let trail = trail::extend(&before, Step::DoAndCopy(action.clone(), place));
-                self.add_pair(Pair { state: to, message, trail });
+            for (index, message) in successor.copyable {
+                let path = trail::extend(&before, Step::DoAndCopy(action.clone(), index));
+                self.add_pair(StateWithLateCopy { state: to, message, path });
             }
         }
-        self.states[from as usize].next.push((successor.step, to));
+        self.states[from as usize].transitions.push((successor.step, to));
     }
 
     fn add_arrival(&mut self, arrival: job::Arrival) {
-        let job::Arrival { trail, used, fingerprint, without_copy, is_broken } = arrival;
+        let job::Arrival { path, used, fingerprint, fingerprint_without_copy, is_broken } = arrival;
         if is_broken {
-            self.broken = Some(trail);
-        } else if !self.known.contains_key(&without_copy) {
+            self.failing_path = Some(path);
+        } else if !self.state_ids.contains_key(&fingerprint_without_copy) {
             // Only a state that can't be reached without the copy is new.
-            self.add_state(fingerprint, State { trail, used, had_late: true, next: Vec::new() });
+            self.add_state(fingerprint, State { path, used, had_late: true, transitions: Vec::new() });
         }
     }
 
     /// Adds a state unless it is known, and returns its number.
     fn add_state(&mut self, fingerprint: u64, state: State) -> u32 {
         let next = self.states.len() as u32;
-        let number = *self.known.entry(fingerprint).or_insert(next);
+        let number = *self.state_ids.entry(fingerprint).or_insert(next);
         if number == next {
             self.states.push(state);
             self.next_level.states.push(next);
@@ -239,7 +240,7 @@ impl Exploration {
         number
     }
 
-    fn add_pair(&mut self, pair: Pair) {
+    fn add_pair(&mut self, pair: StateWithLateCopy) {
         if self.pairs.insert((pair.state, pair.message)) {
             self.next_level.pairs.push(pair);
         }
@@ -248,13 +249,13 @@ impl Exploration {
     /// Carries the late copies along all known transitions and starts the next level.
     fn begin_next_level(&mut self) {
         for pair in std::mem::take(&mut self.level).pairs {
-            for (step, to) in self.states[pair.state as usize].next.clone() {
-                let trail = trail::extend(&pair.trail, step);
-                self.add_pair(Pair { state: to, message: pair.message, trail });
+            for (step, to) in self.states[pair.state as usize].transitions.clone() {
+                let path = trail::extend(&pair.path, step);
+                self.add_pair(StateWithLateCopy { state: to, message: pair.message, path });
             }
         }
-        self.handed_out = 0;
-        if self.steps < self.setting.scope.max_steps() {
+        self.dispatched_jobs = 0;
+        if self.steps < self.context.scope.max_steps() {
             self.level = std::mem::take(&mut self.next_level);
             self.steps += usize::from(self.level.len() > 0);
         }

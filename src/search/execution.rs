@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::moves::{Step, Syncs, in_flight, is_fresh};
+use super::moves::{Step, SyncPolicy, in_flight, is_fresh};
 use super::run::{SearchRun, SearchStep, is_request};
 use crate::raft::ServerId;
 use crate::sim::event::{Event, EventDetail};
@@ -11,80 +11,80 @@ use crate::sim::packet::{Body, MessageId, Packet, Pattern};
 use crate::sim::statement::{Party, Statement};
 
 /// Limits an exchange between two servers, which could be endless.
-const MAX_EXCHANGED: usize = 12;
+const MAX_EXCHANGED_MESSAGES: usize = 12;
 
 impl SearchRun {
     /// Runs as much of a move as possible. Returns whether anything was done.
-    pub fn take(&mut self, step: &Step, syncs: Syncs) -> bool {
-        let before = self.deeds.len();
+    pub fn execute_move(&mut self, step: &Step, syncs: SyncPolicy) -> bool {
+        let before = self.steps.len();
         match step {
-            Step::Elect(id) => self.execute(Statement::Timeout((*id).into()), syncs),
+            Step::ElectionTimeout(id) => self.execute(Statement::Timeout((*id).into()), syncs),
             Step::Campaign(id, first) => self.campaign(*id, *first, syncs),
             Step::Exchange(id) => self.exchange(*id, syncs),
-            Step::Talk(a, b) => self.exchange_between(*a, *b, syncs),
+            Step::ExchangeAll(a, b) => self.exchange_between(*a, *b, syncs),
             Step::Deliver(id) => self.execute(Statement::Deliver(Pattern::Number(*id)), syncs),
             Step::Duplicate(id) => self.execute(Statement::Duplicate(Pattern::Number(*id)), syncs),
-            Step::Ask(client, operation) => {
+            Step::ClientRequest(client, operation) => {
                 let sent =
                     self.execute(Statement::Ask { client: *client, operation: operation.clone() }, syncs);
                 self.deliver_requests(&sent, syncs)
             }
-            Step::GiveUp(client) => {
+            Step::ClientTimeout(client) => {
                 let sent = self.execute(Statement::Timeout((*client).into()), syncs);
                 self.deliver_requests(&sent, syncs)
             }
             Step::Restart(id) => {
-                self.execute(Statement::Kill(*id), Syncs::None);
+                self.execute(Statement::Kill(*id), SyncPolicy::None);
                 self.execute(Statement::Start(*id), syncs)
             }
             Step::Wipe(id) => {
-                self.execute(Statement::Kill(*id), Syncs::None);
-                self.execute(Statement::Wipe(*id), Syncs::None);
+                self.execute(Statement::Kill(*id), SyncPolicy::None);
+                self.execute(Statement::Wipe(*id), SyncPolicy::None);
                 self.execute(Statement::Start(*id), syncs)
             }
-            Step::Tell(statement) => self.execute(statement.clone(), syncs),
-            Step::Pass(span) => sent_packets(&self.act(SearchStep::Pass(*span)).unwrap_or_default()),
+            Step::Execute(statement) => self.execute(statement.clone(), syncs),
+            Step::Wait(span) => sent_packets(&self.apply_step(SearchStep::Pass(*span)).unwrap_or_default()),
         };
-        self.deeds.len() > before
+        self.steps.len() > before
     }
 
     /// Delivers all answers to clients.
     pub fn answer_clients(&mut self) {
         let reply = |packet: &&Arc<Packet>| matches!(packet.body, Body::Reply(_));
         loop {
-            let next = in_flight(&self.watched.cluster).find(reply).map(|packet| packet.id);
+            let next = in_flight(&self.checked.cluster).find(reply).map(|packet| packet.id);
             let Some(id) = next else { return };
-            let sent = self.execute(Statement::Deliver(Pattern::Number(id)), Syncs::All);
-            self.deliver_requests(&sent, Syncs::All);
+            let sent = self.execute(Statement::Deliver(Pattern::Number(id)), SyncPolicy::All);
+            self.deliver_requests(&sent, SyncPolicy::All);
         }
     }
 
     /// Runs a statement, finishes its writes as `syncs` says, and returns the messages sent.
-    fn execute(&mut self, statement: Statement, syncs: Syncs) -> Vec<Arc<Packet>> {
-        let mut events = self.act(SearchStep::Do(statement)).unwrap_or_default();
+    fn execute(&mut self, statement: Statement, syncs: SyncPolicy) -> Vec<Arc<Packet>> {
+        let mut events = self.apply_step(SearchStep::Do(statement)).unwrap_or_default();
         let mut at = 0;
-        while syncs != Syncs::None && at < events.len() {
-            for id in began_to_write(&events[at]) {
-                events.extend(self.end_writes(id, syncs));
+        while syncs != SyncPolicy::None && at < events.len() {
+            for id in servers_with_new_writes(&events[at]) {
+                events.extend(self.finish_writes(id, syncs));
             }
             at += 1;
         }
         sent_packets(&events)
     }
 
-    fn end_writes(&mut self, id: ServerId, syncs: Syncs) -> Vec<Event> {
+    fn finish_writes(&mut self, id: ServerId, syncs: SyncPolicy) -> Vec<Event> {
         let mut events = Vec::new();
-        while let Ok(more) = self.act(SearchStep::Do(Statement::Sync(id))) {
+        while let Ok(more) = self.apply_step(SearchStep::Do(Statement::Sync(id))) {
             events.extend(more);
-            if syncs == Syncs::First {
+            if syncs == SyncPolicy::First {
                 break;
             }
         }
         events
     }
 
-    fn exchange(&mut self, id: MessageId, syncs: Syncs) -> Vec<Arc<Packet>> {
-        let Some(flight) = self.watched.cluster.network.in_flight.get(&id) else { return Vec::new() };
+    fn exchange(&mut self, id: MessageId, syncs: SyncPolicy) -> Vec<Arc<Packet>> {
+        let Some(flight) = self.checked.cluster.network.in_flight.get(&id) else { return Vec::new() };
         let (from, to) = (flight.packet.from, flight.packet.to);
         let sent = self.execute(Statement::Deliver(Pattern::Number(id)), syncs);
         let answers = sent.iter().filter(|p| (p.from, p.to) == (to, from) && !is_request(p));
@@ -92,13 +92,13 @@ impl SearchRun {
         sent
     }
 
-    fn campaign(&mut self, id: ServerId, first: ServerId, syncs: Syncs) -> Vec<Arc<Packet>> {
+    fn campaign(&mut self, id: ServerId, first: ServerId, syncs: SyncPolicy) -> Vec<Arc<Packet>> {
         self.execute(Statement::Timeout(id.into()), syncs);
-        let others: Vec<ServerId> = self.watched.cluster.machines.keys().copied().collect();
+        let others: Vec<ServerId> = self.checked.cluster.machines.keys().copied().collect();
         let (before, from) = others.split_at(others.iter().position(|other| *other == first).unwrap_or(0));
         for other in from.iter().chain(before) {
-            for _ in 0..MAX_EXCHANGED {
-                let cluster = &self.watched.cluster;
+            for _ in 0..MAX_EXCHANGED_MESSAGES {
+                let cluster = &self.checked.cluster;
                 let points = cluster.machines[&id].host.as_ref().is_none_or(|host| host.server.is_leader());
                 let ends = (id.into(), (*other).into());
                 let asks = |p: &&Arc<Packet>| (p.from, p.to) == ends && is_request(p) && is_fresh(cluster, p);
@@ -111,10 +111,10 @@ impl SearchRun {
         Vec::new()
     }
 
-    fn exchange_between(&mut self, a: ServerId, b: ServerId, syncs: Syncs) -> Vec<Arc<Packet>> {
+    fn exchange_between(&mut self, a: ServerId, b: ServerId, syncs: SyncPolicy) -> Vec<Arc<Packet>> {
         let (a, b) = (Party::from(a), Party::from(b));
-        for _ in 0..MAX_EXCHANGED {
-            let cluster = &self.watched.cluster;
+        for _ in 0..MAX_EXCHANGED_MESSAGES {
+            let cluster = &self.checked.cluster;
             let theirs =
                 |p: &&Arc<Packet>| [(a, b), (b, a)].contains(&(p.from, p.to)) && is_fresh(cluster, p);
             let Some(id) = in_flight(cluster).find(theirs).map(|packet| packet.id) else { break };
@@ -123,14 +123,14 @@ impl SearchRun {
         Vec::new()
     }
 
-    fn deliver_requests(&mut self, sent: &[Arc<Packet>], syncs: Syncs) -> Vec<Arc<Packet>> {
+    fn deliver_requests(&mut self, sent: &[Arc<Packet>], syncs: SyncPolicy) -> Vec<Arc<Packet>> {
         let requests = sent.iter().filter(|packet| matches!(packet.body, Body::Request(_)));
         requests.flat_map(|p| self.execute(Statement::Deliver(Pattern::Number(p.id)), syncs)).collect()
     }
 }
 
 /// Returns the servers that began a write in this event.
-fn began_to_write(event: &Event) -> BTreeSet<ServerId> {
+fn servers_with_new_writes(event: &Event) -> BTreeSet<ServerId> {
     let began = |news: &EventDetail| match news {
         EventDetail::WriteBegan { server, .. } => Some(*server),
         _ => None,

@@ -1,7 +1,7 @@
 //! What a search found, as a script.
 
 use super::run::{Length, SearchRun, SearchStep, Target};
-use super::shrink::Broken;
+use super::shrink::FailingRun;
 use crate::check::CheckedCluster;
 use crate::check::invariants::{Invariant, Violation};
 use crate::recording::beginning;
@@ -21,12 +21,12 @@ pub struct Found {
 }
 
 impl Found {
-    pub(super) fn of(broken: &Broken, target: Target) -> Option<Found> {
-        let broken = broken.clone().tidy(target);
+    pub(super) fn of(broken: &FailingRun, target: Target) -> Option<Found> {
+        let broken = broken.clone().renumber(target);
         let start = CheckedCluster::new(&broken.setup).ok()?;
-        let play = SearchRun::of(&start, &broken.deeds);
+        let play = SearchRun::replay(&start, &broken.steps);
         let violation = play.violation(target)?.clone();
-        Some(Found { setup: broken.setup, deeds: play.deeds, length: play.length, violation })
+        Some(Found { setup: broken.setup, deeds: play.steps, length: play.length, violation })
     }
 
     /// Returns the run as a script that passes `raftarium run`.

@@ -7,7 +7,7 @@ use super::breadth::explore;
 use super::milestones::MilestoneCounts;
 use super::run::{SearchRun, SearchStep, Target};
 use super::scenario::Scenario;
-use super::shrink::Broken;
+use super::shrink::FailingRun;
 use super::starting_points::{StartingPoint, StartingPoints, Twin};
 use crate::raft::rules::Rules;
 use crate::world::Dice;
@@ -15,7 +15,7 @@ use crate::world::Dice;
 /// A batch of runs.
 #[derive(Clone, Debug)]
 pub struct Job {
-    pub(super) now: Arc<SearchState>,
+    pub(super) state: Arc<SearchState>,
     pub(super) seed: u64,
     pub(super) runs: u64,
 }
@@ -24,7 +24,7 @@ pub struct Job {
 #[derive(Clone, Debug)]
 pub(super) struct SearchState {
     pub task: Task,
-    pub best: Option<Broken>,
+    pub best: Option<FailingRun>,
     pub points: StartingPoints,
 }
 
@@ -32,7 +32,7 @@ pub(super) struct SearchState {
 #[derive(Clone, Debug)]
 pub struct Outcome {
     pub(super) runs: u64,
-    pub(super) found: Option<Broken>,
+    pub(super) found: Option<FailingRun>,
     pub(super) points: Vec<StartingPoint>,
 }
 
@@ -52,30 +52,30 @@ impl Job {
         let mut outcome = Outcome { runs: 0, found: None, points: Vec::new() };
         let broken = if dice.one_in(8) {
             outcome.runs = self.runs;
-            self.breadth(&mut dice)
+            self.search_breadth_first(&mut dice)
         } else {
             self.random_walk(&mut dice, &mut outcome)
         };
-        outcome.found = broken.map(|broken| self.shrunk(broken, self.target()));
+        outcome.found = broken.map(|broken| self.shrink(broken, self.target()));
         outcome
     }
 
     /// Plays random runs until one reaches the target.
-    fn random_walk(&self, dice: &mut Dice, outcome: &mut Outcome) -> Option<Broken> {
+    fn random_walk(&self, dice: &mut Dice, outcome: &mut Outcome) -> Option<FailingRun> {
         (0..self.runs).find_map(|_| {
             outcome.runs += 1;
-            let SearchState { best, points, .. } = &*self.now;
+            let SearchState { best, points, .. } = &*self.state;
             match best {
                 Some(best) if !dice.one_in(4) => self.find_shorter(best, dice),
                 _ => match points.pick(dice) {
                     Some(point) if dice.one_in(4) => self.run_from_scratch(
-                        &point.scenario.varied(&self.now.task, dice),
+                        &point.scenario.mutate(&self.state.task, dice),
                         dice,
                         &mut outcome.points,
                     ),
                     Some(point) => self.run_from_point(&point, dice, &mut outcome.points),
                     None => self.run_from_scratch(
-                        &Scenario::draw(&self.now.task, dice),
+                        &Scenario::random(&self.state.task, dice),
                         dice,
                         &mut outcome.points,
                     ),
@@ -85,25 +85,25 @@ impl Job {
     }
 
     /// Searches breadth first from a prefix of the best run, a starting point, or a new cluster.
-    fn breadth(&self, dice: &mut Dice) -> Option<Broken> {
-        let SearchState { task, best, points } = &*self.now;
+    fn search_breadth_first(&self, dice: &mut Dice) -> Option<FailingRun> {
+        let SearchState { task, best, points } = &*self.state;
         let point = points.pick(dice);
-        let (mut scenario, deeds, max) = match (best, point) {
+        let (mut scenario, steps, max) = match (best, point) {
             (Some(best), _) => {
-                let kept = dice.throw(best.deeds.len() as u64) as usize;
+                let kept = dice.throw(best.steps.len() as u64) as usize;
                 (
-                    Scenario::draw(task, dice).at(&best.setup),
-                    best.deeds[..kept].to_vec(),
+                    Scenario::random(task, dice).with_setup(&best.setup),
+                    best.steps[..kept].to_vec(),
                     best.length.events - 1,
                 )
             }
-            (None, Some(point)) => (point.scenario.clone(), point.deeds.clone(), task.actions),
-            (None, None) => (Scenario::draw(task, dice), Vec::new(), task.actions),
+            (None, Some(point)) => (point.scenario.clone(), point.steps.clone(), task.actions),
+            (None, None) => (Scenario::random(task, dice), Vec::new(), task.actions),
         };
         if dice.one_in(2) {
-            scenario = scenario.varied(task, dice);
+            scenario = scenario.mutate(task, dice);
         }
-        let start = SearchRun::of(&scenario.start()?, &deeds);
+        let start = SearchRun::replay(&scenario.initial_cluster()?, &steps);
         let play = explore(start, &scenario, self.target(), max, self.runs as usize)?;
         self.to_counterexample(&scenario, &play)
     }
@@ -114,8 +114,8 @@ impl Job {
         scenario: &Scenario,
         dice: &mut Dice,
         points: &mut Vec<StartingPoint>,
-    ) -> Option<Broken> {
-        let mut play = SearchRun::new(&scenario.start()?);
+    ) -> Option<FailingRun> {
+        let mut play = SearchRun::new(&scenario.initial_cluster()?);
         let twin = Twin::new(&scenario.setup).filter(|_| self.has_broken_rule());
         self.continue_run(scenario, &mut play, dice, points, twin)
     }
@@ -126,38 +126,38 @@ impl Job {
         point: &StartingPoint,
         dice: &mut Dice,
         points: &mut Vec<StartingPoint>,
-    ) -> Option<Broken> {
-        let task = &self.now.task;
+    ) -> Option<FailingRun> {
+        let task = &self.state.task;
         let scenario = match dice.throw(3) {
             0 => point.scenario.clone(),
-            1 => point.scenario.varied(task, dice),
-            _ => Scenario::draw(task, dice).at(&point.scenario.setup),
+            1 => point.scenario.mutate(task, dice),
+            _ => Scenario::random(task, dice).with_setup(&point.scenario.setup),
         };
         if dice.one_in(2) {
-            let mut play = SearchRun::of(&scenario.start()?, &point.deeds);
+            let mut play = SearchRun::replay(&scenario.initial_cluster()?, &point.steps);
             return self.continue_run(&scenario, &mut play, dice, points, None);
         }
-        let (play, found) = self.detour(&scenario, &point.deeds, dice, task.actions)?;
+        let (play, found) = self.try_detour(&scenario, &point.steps, dice, task.actions)?;
         self.keep_if_advanced(points, &scenario, &play);
         found
     }
 
     /// Replaces a random part of a run with random steps. Returns the new run, and the counterexample if it is one.
-    fn detour(
+    fn try_detour(
         &self,
         scenario: &Scenario,
         steps: &[SearchStep],
         dice: &mut Dice,
         max: usize,
-    ) -> Option<(SearchRun, Option<Broken>)> {
+    ) -> Option<(SearchRun, Option<FailingRun>)> {
         let leaves = dice.throw(steps.len() as u64) as usize;
         let returns =
             if dice.one_in(2) { leaves } else { leaves + dice.throw((steps.len() - leaves) as u64) as usize };
-        let mut play = SearchRun::of(&scenario.start()?, &steps[..leaves]);
-        let far = play.length.events + 1 + dice.throw(12) as usize;
+        let mut play = SearchRun::replay(&scenario.initial_cluster()?, &steps[..leaves]);
+        let detour_end = play.length.events + 1 + dice.throw(12) as usize;
         let broken = |play: &SearchRun| play.violation(self.target()).is_some();
-        if !scenario.random_walk(&mut play, dice, far.min(max), broken) {
-            play.act_all(&steps[returns..]);
+        if !scenario.random_walk(&mut play, dice, detour_end.min(max), broken) {
+            play.apply_steps(&steps[returns..]);
         }
         let found = if play.length.events <= max && broken(&play) {
             self.to_counterexample(scenario, &play)
@@ -175,15 +175,15 @@ impl Job {
         dice: &mut Dice,
         points: &mut Vec<StartingPoint>,
         mut twin: Option<Twin>,
-    ) -> Option<Broken> {
-        let mut was_safe = play.watched.witness.violations().is_empty();
-        let max = play.length.events / 2 + self.now.task.actions;
+    ) -> Option<FailingRun> {
+        let mut was_safe = play.checked.witness.violations().is_empty();
+        let max = play.length.events / 2 + self.state.task.actions;
         let found = scenario.random_walk(play, dice, max, |play| {
             if twin.as_mut().is_some_and(|twin| twin.has_diverged(play)) {
                 twin = None;
-                self.keep_point(points, scenario, play, Target::Diverged(self.counts(play)));
+                self.keep_point(points, scenario, play, Target::Diverged(self.milestone_counts(play)));
             }
-            if let Some(violation) = play.watched.witness.violations().first().filter(|_| was_safe) {
+            if let Some(violation) = play.checked.witness.violations().first().filter(|_| was_safe) {
                 was_safe = false;
                 self.keep_point(points, scenario, play, Target::Broken(Some(violation.invariant)));
             }
@@ -199,14 +199,14 @@ impl Job {
     }
 
     /// Tries to find a shorter variant of the best run.
-    fn find_shorter(&self, best: &Broken, dice: &mut Dice) -> Option<Broken> {
-        let scenario = Scenario::draw(&self.now.task, dice).at(&best.setup);
+    fn find_shorter(&self, best: &FailingRun, dice: &mut Dice) -> Option<FailingRun> {
+        let scenario = Scenario::random(&self.state.task, dice).with_setup(&best.setup);
         let max = best.length.events - 1;
         if dice.one_in(3) {
-            return self.detour(&scenario, &best.deeds, dice, max)?.1;
+            return self.try_detour(&scenario, &best.steps, dice, max)?.1;
         }
-        let kept = dice.throw(best.deeds.len() as u64) as usize;
-        let mut play = SearchRun::of(&scenario.start()?, &best.deeds[..kept]);
+        let kept = dice.throw(best.steps.len() as u64) as usize;
+        let mut play = SearchRun::replay(&scenario.initial_cluster()?, &best.steps[..kept]);
         let found =
             scenario.random_walk(&mut play, dice, max, |play| play.violation(self.target()).is_some());
         found.then(|| self.to_counterexample(&scenario, &play))?
@@ -214,9 +214,9 @@ impl Job {
 
     /// Keeps a run as a starting point if few others have reached its milestones.
     fn keep_if_advanced(&self, points: &mut Vec<StartingPoint>, scenario: &Scenario, play: &SearchRun) {
-        let far = self.counts(play);
-        if self.has_broken_rule() && !self.now.points.are_enough(far) {
-            self.keep_point(points, scenario, play, Target::Diverged(far));
+        let milestones = self.milestone_counts(play);
+        if self.has_broken_rule() && !self.state.points.is_full(milestones) {
+            self.keep_point(points, scenario, play, Target::Diverged(milestones));
         }
     }
 
@@ -226,50 +226,54 @@ impl Job {
         points: &mut Vec<StartingPoint>,
         scenario: &Scenario,
         play: &SearchRun,
-        promise: Target,
+        reached_target: Target,
     ) {
         // Weak starting points are plentiful, and shrinking one costs as much as many runs.
-        let weak = match promise {
-            Target::Diverged(far) => !self.seed.is_multiple_of(8) && self.now.points.are_enough(far),
+        let weak = match reached_target {
+            Target::Diverged(milestones) => {
+                !self.seed.is_multiple_of(8) && self.state.points.is_full(milestones)
+            }
             Target::Broken(_) => false,
         };
-        let kind = std::mem::discriminant(&promise);
+        let kind = std::mem::discriminant(&reached_target);
         let of_this_kind =
-            points.iter().filter(|point| std::mem::discriminant(&point.promise) == kind).count();
+            points.iter().filter(|point| std::mem::discriminant(&point.reached_target) == kind).count();
         if weak || of_this_kind >= MAX_POINTS_PER_JOB {
             return;
         }
-        let shrunk = Broken::of(&scenario.setup, &play.deeds, promise).map(|broken| match promise {
-            Target::Broken(_) => self.shrunk(broken, promise),
-            Target::Diverged(_) => broken.cut(promise),
+        let shrunk = FailingRun::from_steps(&scenario.setup, &play.steps, reached_target).map(|broken| {
+            match reached_target {
+                Target::Broken(_) => self.shrink(broken, reached_target),
+                Target::Diverged(_) => broken.shrink_quickly(reached_target),
+            }
         });
-        let point = |Broken { setup, deeds, .. }| StartingPoint {
-            scenario: scenario.clone().at(&setup),
-            deeds,
-            promise,
+        let point = |FailingRun { setup, steps, .. }| StartingPoint {
+            scenario: scenario.clone().with_setup(&setup),
+            steps,
+            reached_target,
         };
         points.extend(shrunk.map(point));
     }
 
     /// Converts the run to a counterexample, if it is one.
-    fn to_counterexample(&self, scenario: &Scenario, play: &SearchRun) -> Option<Broken> {
-        Broken::of(&scenario.setup, &play.deeds, self.target())
+    fn to_counterexample(&self, scenario: &Scenario, play: &SearchRun) -> Option<FailingRun> {
+        FailingRun::from_steps(&scenario.setup, &play.steps, self.target())
     }
 
-    fn counts(&self, play: &SearchRun) -> MilestoneCounts {
-        play.milestones.counts(self.now.task.clients_matter())
+    fn milestone_counts(&self, play: &SearchRun) -> MilestoneCounts {
+        play.milestones.counts(self.state.task.clients_matter())
     }
 
     /// Whether a rule is broken at all.
     fn has_broken_rule(&self) -> bool {
-        self.now.task.rules() != Rules::default()
+        self.state.task.rules() != Rules::default()
     }
 
-    fn shrunk(&self, broken: Broken, target: Target) -> Broken {
-        broken.shrunk(target, self.now.task.servers.is_none())
+    fn shrink(&self, broken: FailingRun, target: Target) -> FailingRun {
+        broken.shrunk(target, self.state.task.servers.is_none())
     }
 
     fn target(&self) -> Target {
-        self.now.task.target()
+        self.state.task.target()
     }
 }

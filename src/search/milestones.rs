@@ -49,8 +49,10 @@ impl Milestones {
     }
 
     /// Whether all of these counts are reached.
-    pub fn is(self, far: MilestoneCounts) -> bool {
+    pub fn has_reached(self, required: MilestoneCounts) -> bool {
         let here = self.counts(true);
-        here.elections >= far.elections && here.committers >= far.committers && here.answers >= far.answers
+        here.elections >= required.elections
+            && here.committers >= required.committers
+            && here.answers >= required.answers
     }
 }

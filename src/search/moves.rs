@@ -16,77 +16,77 @@ use crate::store::Command;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Step {
     /// A timer fires.
-    Elect(ServerId),
+    ElectionTimeout(ServerId),
     /// The first server times out and asks for votes, starting with the second, until it is elected.
     Campaign(ServerId, ServerId),
     /// A message arrives, and its answer.
     Exchange(MessageId),
     /// Two servers exchange all their pending messages.
-    Talk(ServerId, ServerId),
+    ExchangeAll(ServerId, ServerId),
     /// A message arrives, or is copied.
     Deliver(MessageId),
     Duplicate(MessageId),
     /// A client asks a server, and the request arrives.
-    Ask(ClientId, Operation),
+    ClientRequest(ClientId, Operation),
     /// A server crashes and comes back; with or without its disk.
     Restart(ServerId),
     Wipe(ServerId),
     /// A client times out.
-    GiveUp(ClientId),
+    ClientTimeout(ClientId),
     /// A single statement.
-    Tell(Statement),
+    Execute(Statement),
     /// Time passes.
-    Pass(Micros),
+    Wait(Micros),
 }
 
 /// The number of kinds of step.
-pub(super) const KINDS: usize = 16;
+pub(super) const KIND_COUNT: usize = 16;
 
 /// A kind of step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
-    Elect,
+    ElectionTimeout,
     Campaign,
     Exchange,
-    Talk,
+    ExchangeAll,
     Deliver,
     Duplicate,
     Write,
     Read,
     Restart,
     Wipe,
-    GiveUp,
-    Beat,
-    Change,
+    ClientTimeout,
+    Heartbeat,
+    MembershipChange,
     Snapshot,
     Transfer,
-    Pass,
+    Wait,
 }
 
 impl Kind {
-    pub const ALL: [Kind; KINDS] = [
-        Kind::Elect,
+    pub const ALL: [Kind; KIND_COUNT] = [
+        Kind::ElectionTimeout,
         Kind::Campaign,
         Kind::Exchange,
-        Kind::Talk,
+        Kind::ExchangeAll,
         Kind::Deliver,
         Kind::Duplicate,
         Kind::Write,
         Kind::Read,
         Kind::Restart,
         Kind::Wipe,
-        Kind::GiveUp,
-        Kind::Beat,
-        Kind::Change,
+        Kind::ClientTimeout,
+        Kind::Heartbeat,
+        Kind::MembershipChange,
         Kind::Snapshot,
         Kind::Transfer,
-        Kind::Pass,
+        Kind::Wait,
     ];
 }
 
 /// Which of each server's new writes finish at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Syncs {
+pub(super) enum SyncPolicy {
     None,
     First,
     All,
@@ -100,11 +100,11 @@ pub(super) const MAX_CLIENTS: u32 = 4;
 pub(super) const MAX_SERVERS: u16 = 6;
 
 /// Returns all steps of a kind that make sense now.
-pub(super) fn steps(play: &SearchRun, kind: Kind, workload: Workload) -> Vec<Step> {
-    let cluster = &play.watched.cluster;
+pub(super) fn possible_steps(play: &SearchRun, kind: Kind, workload: Workload) -> Vec<Step> {
+    let cluster = &play.checked.cluster;
     match kind {
-        Kind::Elect => {
-            running_servers(cluster).filter(|s| !s.is_leader()).map(|s| Step::Elect(s.id)).collect()
+        Kind::ElectionTimeout => {
+            running_servers(cluster).filter(|s| !s.is_leader()).map(|s| Step::ElectionTimeout(s.id)).collect()
         }
         Kind::Campaign => {
             let pairs = running_servers(cluster)
@@ -115,7 +115,9 @@ pub(super) fn steps(play: &SearchRun, kind: Kind, workload: Workload) -> Vec<Ste
         Kind::Exchange => {
             in_flight(cluster).filter(|p| is_request(p)).map(|p| Step::Exchange(p.id)).collect()
         }
-        Kind::Talk => pairs(cluster).into_iter().map(|(a, b)| Step::Talk(a, b)).collect(),
+        Kind::ExchangeAll => {
+            communicating_pairs(cluster).into_iter().map(|(a, b)| Step::ExchangeAll(a, b)).collect()
+        }
         Kind::Deliver => in_flight(cluster).map(|p| Step::Deliver(p.id)).collect(),
         Kind::Duplicate => {
             let original = |p: &&Arc<Packet>| p.copy_of.is_none() && matches!(p.body, Body::Server(_));
@@ -133,25 +135,25 @@ pub(super) fn steps(play: &SearchRun, kind: Kind, workload: Workload) -> Vec<Ste
         }
         Kind::Restart => running_servers(cluster).map(|s| Step::Restart(s.id)).collect(),
         Kind::Wipe => running_servers(cluster).map(|s| Step::Wipe(s.id)).collect(),
-        Kind::GiveUp => {
+        Kind::ClientTimeout => {
             let waits = cluster.clients.values().filter(|client| client.open.is_some());
-            waits.map(|client| Step::GiveUp(client.id)).collect()
+            waits.map(|client| Step::ClientTimeout(client.id)).collect()
         }
-        Kind::Beat => leaders(cluster).map(|id| Step::Tell(Statement::Beat(id))).collect(),
-        Kind::Change => leaders(cluster).flat_map(|id| changes(cluster, id)).collect(),
+        Kind::Heartbeat => leaders(cluster).map(|id| Step::Execute(Statement::Beat(id))).collect(),
+        Kind::MembershipChange => leaders(cluster).flat_map(|id| membership_changes(cluster, id)).collect(),
         Kind::Snapshot => {
             let new =
                 |s: &&Server| s.last_applied > s.log.prefix.index || s.log.last_index() > s.log.prefix.index;
-            running_servers(cluster).filter(new).map(|s| Step::Tell(Statement::Snapshot(s.id))).collect()
+            running_servers(cluster).filter(new).map(|s| Step::Execute(Statement::Snapshot(s.id))).collect()
         }
         Kind::Transfer => {
             let pairs = leaders(cluster).flat_map(|at| running_servers(cluster).map(move |s| (at, s.id)));
             let others = pairs.filter(|(at, to)| at != to);
-            others.map(|(at, to)| Step::Tell(Statement::Transfer { to, at: Some(at) })).collect()
+            others.map(|(at, to)| Step::Execute(Statement::Transfer { to, at: Some(at) })).collect()
         }
         // Only if messages aren't delivered automatically in the meantime.
-        Kind::Pass if cluster.settings.link.latency.0 >= NEVER => vec![Step::Pass(Micros::millis(200))],
-        Kind::Pass => Vec::new(),
+        Kind::Wait if cluster.settings.link.latency.0 >= NEVER => vec![Step::Wait(Micros::millis(200))],
+        Kind::Wait => Vec::new(),
     }
 }
 
@@ -163,7 +165,7 @@ pub(super) fn is_fresh(cluster: &Cluster, packet: &Packet) -> bool {
 }
 
 /// Returns the pairs of servers with fresh messages between them.
-fn pairs(cluster: &Cluster) -> BTreeSet<(ServerId, ServerId)> {
+fn communicating_pairs(cluster: &Cluster) -> BTreeSet<(ServerId, ServerId)> {
     let ends = |packet: &Arc<Packet>| match (packet.from, packet.to) {
         (Party::Server(from), Party::Server(to)) => Some((from.min(to), from.max(to))),
         _ => None,
@@ -192,13 +194,14 @@ fn client_requests(
     let idle = |id: &ClientId| cluster.clients.get(id).is_none_or(|client| client.open.is_none());
     let Some(client) = (1..=MAX_CLIENTS).map(ClientId).find(idle) else { return Vec::new() };
     let command = command(client);
-    let ask = |at| Step::Ask(client, Operation { command: command.clone(), at, how, revision: None });
+    let ask =
+        |at| Step::ClientRequest(client, Operation { command: command.clone(), at, how, revision: None });
     let anyone = (how == ReadMode::AsSet).then_some(None);
     servers.map(Some).chain(anyone).map(ask).collect()
 }
 
 /// Changes of membership that this leader may be asked for.
-fn changes(cluster: &Cluster, leader: ServerId) -> Vec<Step> {
+fn membership_changes(cluster: &Cluster, leader: ServerId) -> Vec<Step> {
     let Some(server) = running_servers(cluster).find(|server| server.id == leader) else { return Vec::new() };
     let at = Some(leader);
     let configuration = server.configuration();
@@ -220,5 +223,5 @@ fn changes(cluster: &Cluster, leader: ServerId) -> Vec<Step> {
         all.push(Statement::Reconfigure { voters: rest, at });
     }
     all.retain(|change| !matches!(change, Statement::Reconfigure { voters, .. } if voters.is_empty()));
-    all.into_iter().map(Step::Tell).collect()
+    all.into_iter().map(Step::Execute).collect()
 }

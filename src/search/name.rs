@@ -6,7 +6,7 @@ use crate::sim::packet::{Between, Comparison, FieldTest, Packet, Pattern, all_ki
 use crate::sim::statement::Statement;
 
 /// Rewrites a step with the shortest pattern that identifies its message.
-pub(super) fn named(play: &SearchRun, step: &SearchStep) -> SearchStep {
+pub(super) fn with_stable_pattern(play: &SearchRun, step: &SearchStep) -> SearchStep {
     match step {
         SearchStep::Do(Statement::Deliver(pattern)) => {
             SearchStep::Do(Statement::Deliver(stable_pattern(play, pattern)))
@@ -19,18 +19,18 @@ pub(super) fn named(play: &SearchRun, step: &SearchStep) -> SearchStep {
 }
 
 fn stable_pattern(play: &SearchRun, pattern: &Pattern) -> Pattern {
-    let cluster = &play.watched.cluster;
+    let cluster = &play.checked.cluster;
     let packet = cluster.network.oldest(pattern).map(|flight| &flight.packet);
-    packet.map_or_else(|| pattern.clone(), |packet| shortest(cluster, packet))
+    packet.map_or_else(|| pattern.clone(), |packet| shortest_pattern(cluster, packet))
 }
 
-fn shortest(cluster: &Cluster, packet: &Packet) -> Pattern {
+fn shortest_pattern(cluster: &Cluster, packet: &Packet) -> Pattern {
     let fields = all_kinds().find(|(kind, _)| *kind == packet.kind()).map_or(&[][..], |(_, fields)| fields);
-    let tests: Vec<FieldTest> = fields.iter().filter_map(|(name, _)| is(packet, name)).collect();
+    let tests: Vec<FieldTest> = fields.iter().filter_map(|(name, _)| equality_test(packet, name)).collect();
     let one = tests.iter().map(|test| vec![test.clone()]);
     let two = tests.iter().skip(1).map(|test| vec![tests[0].clone(), test.clone()]);
     let candidates = [Vec::new()].into_iter().chain(one).chain(two).chain([tests.clone()]);
-    let mut patterns = candidates.map(|fields| of(packet, fields));
+    let mut patterns = candidates.map(|fields| pattern_with_fields(packet, fields));
     // A copy equals its original, so either will do.
     let meant = |pattern: &Pattern| {
         let oldest = cluster.network.oldest(pattern).map(|flight| &flight.packet);
@@ -39,11 +39,11 @@ fn shortest(cluster: &Cluster, packet: &Packet) -> Pattern {
     patterns.find(meant).unwrap_or(Pattern::Number(packet.id))
 }
 
-fn of(packet: &Packet, fields: Vec<FieldTest>) -> Pattern {
+fn pattern_with_fields(packet: &Packet, fields: Vec<FieldTest>) -> Pattern {
     let between = Between { from: Some(packet.from), to: Some(packet.to), both: false };
     Pattern::Fits { between: Some(between), kind: Some(packet.kind()), fields }
 }
 
-fn is(packet: &Packet, name: &'static str) -> Option<FieldTest> {
+fn equality_test(packet: &Packet, name: &'static str) -> Option<FieldTest> {
     packet.field(name).map(|value| FieldTest { name, comparison: Comparison::Is, value })
 }

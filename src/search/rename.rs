@@ -14,14 +14,14 @@ pub(super) struct Swap {
 
 impl Swap {
     /// Returns the step with `a` and `b` swapped.
-    pub fn step(self, search_step: &SearchStep) -> SearchStep {
+    pub fn apply_to_step(self, search_step: &SearchStep) -> SearchStep {
         match search_step {
-            SearchStep::Do(statement) => SearchStep::Do(self.statement(statement)),
+            SearchStep::Do(statement) => SearchStep::Do(self.apply_to_statement(statement)),
             SearchStep::Pass(span) => SearchStep::Pass(*span),
         }
     }
 
-    fn party(self, party: Party) -> Party {
+    fn apply_to_party(self, party: Party) -> Party {
         match party {
             party if party == self.a => self.b,
             party if party == self.b => self.a,
@@ -29,24 +29,27 @@ impl Swap {
         }
     }
 
-    fn id(self, id: ServerId) -> ServerId {
-        match self.party(id.into()) {
+    fn apply_to_server(self, id: ServerId) -> ServerId {
+        match self.apply_to_party(id.into()) {
             Party::Server(id) => id,
             Party::Client(_) => id,
         }
     }
 
-    fn client(self, id: ClientId) -> ClientId {
-        match self.party(id.into()) {
+    fn apply_to_client(self, id: ClientId) -> ClientId {
+        match self.apply_to_party(id.into()) {
             Party::Client(id) => id,
             Party::Server(_) => id,
         }
     }
 
-    fn statement(self, statement: &Statement) -> Statement {
+    fn apply_to_statement(self, statement: &Statement) -> Statement {
         let mut swapped = statement.clone();
-        Visitor { server: &mut |id| *id = self.id(*id), client: &mut |id| *id = self.client(*id) }
-            .statement(&mut swapped);
+        Visitor {
+            server: &mut |id| *id = self.apply_to_server(*id),
+            client: &mut |id| *id = self.apply_to_client(*id),
+        }
+        .statement(&mut swapped);
         if let Statement::Reconfigure { voters, .. } = &mut swapped {
             voters.sort();
         }

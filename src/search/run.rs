@@ -35,11 +35,11 @@ pub struct Length {
 /// A run under way.
 #[derive(Clone, Debug)]
 pub(super) struct SearchRun {
-    pub watched: CheckedCluster,
-    pub deeds: Vec<SearchStep>,
+    pub checked: CheckedCluster,
+    pub steps: Vec<SearchStep>,
     pub length: Length,
     /// An order-independent hash of the elections, commits and answers so far.
-    pub past: u64,
+    pub history_hash: u64,
     /// Its progress.
     pub milestones: Milestones,
 }
@@ -47,63 +47,67 @@ pub(super) struct SearchRun {
 impl SearchRun {
     pub fn new(start: &CheckedCluster) -> SearchRun {
         SearchRun {
-            watched: start.clone(),
-            deeds: Vec::new(),
+            checked: start.clone(),
+            steps: Vec::new(),
             length: Length::default(),
-            past: 0,
+            history_hash: 0,
             milestones: Milestones::default(),
         }
     }
 
     /// Plays these steps from the start, skipping refused ones.
-    pub fn of(start: &CheckedCluster, steps: &[SearchStep]) -> SearchRun {
+    pub fn replay(start: &CheckedCluster, steps: &[SearchStep]) -> SearchRun {
         let mut play = SearchRun::new(start);
-        play.act_all(steps);
+        play.apply_steps(steps);
         play
     }
 
     /// Plays these steps, skipping refused ones.
-    pub fn act_all(&mut self, steps: &[SearchStep]) {
-        steps.iter().for_each(|step| drop(self.act(step.clone())));
+    pub fn apply_steps(&mut self, steps: &[SearchStep]) {
+        steps.iter().for_each(|step| drop(self.apply_step(step.clone())));
     }
 
     /// Plays one step and returns its events.
-    pub fn act(&mut self, step: SearchStep) -> Result<Vec<Event>, Refused> {
+    pub fn apply_step(&mut self, step: SearchStep) -> Result<Vec<Event>, Refused> {
         let (price, events) = match &step {
-            SearchStep::Do(statement) => (self.price(statement), self.watched.act(statement)?),
-            SearchStep::Pass(span) => self.pass(*span),
+            SearchStep::Do(statement) => (self.statement_length(statement), self.checked.act(statement)?),
+            SearchStep::Pass(span) => self.advance_time(*span),
         };
         self.length = self.length + price;
-        let marks = events.iter().flat_map(|event| &event.news).map(mark);
-        self.past = marks.fold(self.past, u64::wrapping_add);
+        let marks = events.iter().flat_map(|event| &event.news).map(lasting_effect_hash);
+        self.history_hash = marks.fold(self.history_hash, u64::wrapping_add);
         events.iter().flat_map(|event| &event.news).for_each(|news| self.milestones.record(news));
-        self.deeds.push(step);
+        self.steps.push(step);
         Ok(events)
     }
 
     /// Returns the first violation that matches the target.
     pub fn violation(&self, target: Target) -> Option<&Violation> {
-        self.watched.witness.violations().iter().find(|violation| target.meets(violation.invariant))
+        self.checked
+            .witness
+            .violations()
+            .iter()
+            .find(|violation| target.matches_invariant(violation.invariant))
     }
 
-    fn pass(&mut self, span: Micros) -> (Length, Vec<Event>) {
-        let end = self.watched.cluster.now + span;
-        let (mut length, mut events) = (ONE, Vec::new());
-        while self.watched.cluster.next_at().is_some_and(|at| at <= end) {
-            let event = self.watched.step();
+    fn advance_time(&mut self, span: Micros) -> (Length, Vec<Event>) {
+        let end = self.checked.cluster.now + span;
+        let (mut length, mut events) = (ONE_EVENT, Vec::new());
+        while self.checked.cluster.next_at().is_some_and(|at| at <= end) {
+            let event = self.checked.step();
             if let Some(Trigger::Arrival(packet)) = event.as_ref().map(|event| &event.trigger) {
                 length = length + arrival_length(packet);
             }
             events.extend(event);
         }
-        self.watched.cluster.pass_to(end);
+        self.checked.cluster.pass_to(end);
         (length, events)
     }
 
-    fn price(&self, statement: &Statement) -> Length {
+    fn statement_length(&self, statement: &Statement) -> Length {
         match statement {
             Statement::Deliver(pattern) => {
-                let flight = self.watched.cluster.network.oldest(pattern);
+                let flight = self.checked.cluster.network.oldest(pattern);
                 flight.map_or(Length::default(), |flight| arrival_length(&flight.packet))
             }
             Statement::Start(_)
@@ -111,13 +115,13 @@ impl SearchRun {
             | Statement::Beat(_)
             | Statement::Sync(_)
             | Statement::Duplicate(_) => Length::default(),
-            _ => ONE,
+            _ => ONE_EVENT,
         }
     }
 }
 
 /// Hashes a detail if it has a lasting effect.
-fn mark(news: &EventDetail) -> u64 {
+fn lasting_effect_hash(news: &EventDetail) -> u64 {
     let mut hasher = DefaultHasher::new();
     match news {
         EventDetail::Server(id, note @ (Note::Elected { .. } | Note::Committed { .. })) => {
@@ -131,7 +135,7 @@ fn mark(news: &EventDetail) -> u64 {
     hasher.finish()
 }
 
-const ONE: Length = Length { events: 1, messages: 1 };
+const ONE_EVENT: Length = Length { events: 1, messages: 1 };
 
 /// Returns the length that a message's arrival adds.
 fn arrival_length(packet: &Packet) -> Length {
@@ -162,7 +166,7 @@ pub(super) enum Target {
 }
 
 impl Target {
-    fn meets(self, invariant: Invariant) -> bool {
+    fn matches_invariant(self, invariant: Invariant) -> bool {
         match self {
             Target::Broken(wanted) => wanted.is_none_or(|wanted| wanted == invariant),
             Target::Diverged(_) => false,

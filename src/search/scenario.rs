@@ -3,7 +3,7 @@
 //! Each scenario uses some steps often and others never (*swarm testing*), which finds more than using all of them.
 
 use super::Task;
-use super::moves::{KINDS, Kind, NEVER, Step, Syncs, is_fresh, steps};
+use super::moves::{KIND_COUNT, Kind, NEVER, Step, SyncPolicy, is_fresh, possible_steps};
 use super::run::SearchRun;
 use super::workload::Workload;
 use crate::check::CheckedCluster;
@@ -19,26 +19,26 @@ use crate::world::Dice;
 pub(super) struct Scenario {
     pub setup: Setup,
     /// How often each kind of step is taken.
-    weights: [u64; KINDS],
+    weights: [u64; KIND_COUNT],
     /// Chances in ten that a write ends at once, a fresh message is preferred, and a client gets its answer.
-    syncs: u64,
-    fresh: u64,
-    told: u64,
+    sync_chance: u64,
+    fresh_message_chance: u64,
+    answer_chance: u64,
     workload: Workload,
 }
 
 impl Scenario {
     /// Draws a scenario that suits the task.
-    pub fn draw(task: &Task, dice: &mut Dice) -> Scenario {
-        let weights = weights(task, dice);
+    pub fn random(task: &Task, dice: &mut Dice) -> Scenario {
+        let weights = random_weights(task, dice);
         Scenario::with_weights(weights, task, dice)
     }
 
     /// Returns a variant with one weight drawn again.
-    pub fn varied(&self, task: &Task, dice: &mut Dice) -> Scenario {
+    pub fn mutate(&self, task: &Task, dice: &mut Dice) -> Scenario {
         let mut weights = self.weights;
         let kind = dice.pick(&Kind::ALL) as usize;
-        weights[kind] = self::weights(task, dice)[kind];
+        weights[kind] = self::random_weights(task, dice)[kind];
         let mut scenario = Scenario::with_weights(weights, task, dice);
         if !dice.one_in(4) {
             scenario.setup = self.setup.clone();
@@ -47,19 +47,27 @@ impl Scenario {
     }
 
     /// Replaces the setup.
-    pub fn at(self, setup: &Setup) -> Scenario {
+    pub fn with_setup(self, setup: &Setup) -> Scenario {
         Scenario { setup: setup.clone(), ..self }
     }
 
-    fn with_weights(weights: [u64; KINDS], task: &Task, dice: &mut Dice) -> Scenario {
+    fn with_weights(weights: [u64; KIND_COUNT], task: &Task, dice: &mut Dice) -> Scenario {
         let servers = task.servers.unwrap_or_else(|| dice.pick(&[3, 3, 3, 3, 4, 4, 5, 2]));
         let mut setup = Setup { servers, ..Setup::default() };
         setup.rules = task.rules();
-        for setting in settings(&weights, task, dice) {
+        for setting in random_settings(&weights, task, dice) {
             let _ = setup.settings.set(setting);
         }
-        let (syncs, fresh, told) = (dice.pick(&[3, 6, 9]), dice.pick(&[5, 8, 10]), dice.pick(&[0, 5, 10]));
-        Scenario { setup, weights, syncs, fresh, told, workload: dice.pick(&Workload::ALL) }
+        let (syncs, fresh, answer_chance) =
+            (dice.pick(&[3, 6, 9]), dice.pick(&[5, 8, 10]), dice.pick(&[0, 5, 10]));
+        Scenario {
+            setup,
+            weights,
+            sync_chance: syncs,
+            fresh_message_chance: fresh,
+            answer_chance,
+            workload: dice.pick(&Workload::ALL),
+        }
     }
 
     /// Takes random steps until `stop` holds or the event limit is reached. Returns whether `stop` held.
@@ -74,11 +82,12 @@ impl Scenario {
             if play.length.events >= max {
                 return false;
             }
-            let Some(step) = self.step(play, dice) else { continue };
-            let ends = dice.throw(10) < self.syncs;
-            let syncs = if ends { Syncs::All } else { dice.pick(&[Syncs::None, Syncs::First]) };
-            play.take(&step, syncs);
-            if dice.throw(10) < self.told {
+            let Some(step) = self.random_step(play, dice) else { continue };
+            let ends = dice.throw(10) < self.sync_chance;
+            let syncs =
+                if ends { SyncPolicy::All } else { dice.pick(&[SyncPolicy::None, SyncPolicy::First]) };
+            play.execute_move(&step, syncs);
+            if dice.throw(10) < self.answer_chance {
                 play.answer_clients();
             }
             if stop(play) {
@@ -88,16 +97,16 @@ impl Scenario {
         false
     }
 
-    fn step(&self, play: &SearchRun, dice: &mut Dice) -> Option<Step> {
+    fn random_step(&self, play: &SearchRun, dice: &mut Dice) -> Option<Step> {
         let mut left = dice.throw(self.weights.iter().sum());
         let kind = Kind::ALL.into_iter().zip(self.weights).find(|(_, weight)| {
             let found = left < *weight;
             left = left.saturating_sub(*weight);
             found
         })?;
-        let mut steps = steps(play, kind.0, self.workload);
-        if dice.throw(10) < self.fresh {
-            let cluster = &play.watched.cluster;
+        let mut steps = possible_steps(play, kind.0, self.workload);
+        if dice.throw(10) < self.fresh_message_chance {
+            let cluster = &play.checked.cluster;
             steps.retain(|step| match step {
                 Step::Exchange(id) | Step::Deliver(id) | Step::Duplicate(id) => {
                     cluster.network.in_flight.get(id).is_some_and(|flight| is_fresh(cluster, &flight.packet))
@@ -109,27 +118,31 @@ impl Scenario {
     }
 
     /// Returns all possible next steps of the kinds that this scenario uses.
-    pub fn all_steps(&self, play: &SearchRun) -> Vec<(Step, Syncs)> {
+    pub fn all_steps(&self, play: &SearchRun) -> Vec<(Step, SyncPolicy)> {
         let kinds = Kind::ALL.into_iter().filter(|kind| self.weights[*kind as usize] > 0);
         let slow = self.setup.settings.fsync.1 > Micros(0);
-        let syncs = if slow { &[Syncs::All, Syncs::First, Syncs::None][..] } else { &[Syncs::All] };
-        let steps = kinds.flat_map(|kind| steps(play, kind, self.workload));
+        let syncs = if slow {
+            &[SyncPolicy::All, SyncPolicy::First, SyncPolicy::None][..]
+        } else {
+            &[SyncPolicy::All]
+        };
+        let steps = kinds.flat_map(|kind| possible_steps(play, kind, self.workload));
         steps.flat_map(|step| syncs.iter().map(move |syncs| (step.clone(), *syncs))).collect()
     }
 
     /// Returns the run before its first event.
-    pub fn start(&self) -> Option<CheckedCluster> {
+    pub fn initial_cluster(&self) -> Option<CheckedCluster> {
         CheckedCluster::new(&self.setup).ok()
     }
 }
 
-fn weights(task: &Task, dice: &mut Dice) -> [u64; KINDS] {
-    let mut weights = [0; KINDS];
+fn random_weights(task: &Task, dice: &mut Dice) -> [u64; KIND_COUNT] {
+    let mut weights = [0; KIND_COUNT];
     for kind in Kind::ALL {
         weights[kind as usize] = match kind {
-            Kind::Elect => dice.pick(&[4, 6, 8]),
+            Kind::ElectionTimeout => dice.pick(&[4, 6, 8]),
             Kind::Exchange => dice.pick(&[16, 24, 32]),
-            Kind::Talk => dice.pick(&[0, 0, 8, 16]),
+            Kind::ExchangeAll => dice.pick(&[0, 0, 8, 16]),
             Kind::Campaign => dice.pick(&[0, 0, 4, 8]),
             Kind::Deliver => dice.pick(&[0, 4, 8, 16]),
             // A wiped server can only return if this rule is broken.
@@ -137,19 +150,19 @@ fn weights(task: &Task, dice: &mut Dice) -> [u64; KINDS] {
             Kind::Write | Kind::Read if task.clients_matter() => dice.pick(&[2, 4, 8]),
             Kind::Write => dice.pick(&[0, 2, 4]),
             // Time must pass for a lease to run out.
-            Kind::Pass if task.needs_lease() => dice.pick(&[0, 1, 3]),
+            Kind::Wait if task.needs_lease() => dice.pick(&[0, 1, 3]),
             _ => dice.pick(&[0, 0, 0, 1, 2, 4]),
         };
     }
     weights
 }
 
-fn settings(weights: &[u64; KINDS], task: &Task, dice: &mut Dice) -> Vec<Setting> {
+fn random_settings(weights: &[u64; KIND_COUNT], task: &Task, dice: &mut Dice) -> Vec<Setting> {
     let now = Micros(0);
     let slow = dice.one_in(3);
     let fsync = if slow { NEVER } else { now };
     let mut all = vec![Setting::Timers(false), Setting::Fsync(fsync, fsync)];
-    if weights[Kind::Pass as usize] > 0 {
+    if weights[Kind::Wait as usize] > 0 {
         all.push(Setting::Latency(NEVER, NEVER));
     }
     let mut some = |sides, setting| {

@@ -4,7 +4,7 @@
 //! kept if it is cheaper and still breaks the same invariant.
 
 use super::moves::{MAX_CLIENTS, MAX_SERVERS};
-use super::name::named;
+use super::name::with_stable_pattern;
 use super::rename::Swap;
 use super::run::{Length, SearchRun, SearchStep, Target};
 use super::starting_points::Twin;
@@ -17,9 +17,9 @@ use crate::sim::statement::{ClientId, Party, Setup};
 
 /// A run that reaches the target with its last step.
 #[derive(Clone, Debug)]
-pub(super) struct Broken {
+pub(super) struct FailingRun {
     pub setup: Setup,
-    pub deeds: Vec<SearchStep>,
+    pub steps: Vec<SearchStep>,
     pub length: Length,
 }
 
@@ -29,33 +29,33 @@ type Cost = (usize, usize, u16, usize, usize);
 /// Limits the quadratic search for pairs to this number of statements.
 const MAX_PAIRED_STEPS: usize = 60;
 
-impl Broken {
+impl FailingRun {
     /// Replays a run with messages named by content. Returns `None` if it misses the target.
-    pub fn of(setup: &Setup, steps: &[SearchStep], target: Target) -> Option<Broken> {
-        let play = play_to_target(setup, steps, target, named)?;
+    pub fn from_steps(setup: &Setup, steps: &[SearchStep], target: Target) -> Option<FailingRun> {
+        let play = play_to_target(setup, steps, target, with_stable_pattern)?;
         // Message names must refer to the same messages in a replay.
-        Broken::replay(setup, &play.deeds, target)
+        FailingRun::replay(setup, &play.steps, target)
     }
 
-    fn replay(setup: &Setup, steps: &[SearchStep], target: Target) -> Option<Broken> {
+    fn replay(setup: &Setup, steps: &[SearchStep], target: Target) -> Option<FailingRun> {
         let play = play_to_target(setup, steps, target, |_, step| step.clone())?;
-        Some(Broken { setup: setup.clone(), deeds: play.deeds, length: play.length })
+        Some(FailingRun { setup: setup.clone(), steps: play.steps, length: play.length })
     }
 
     pub fn cost(&self) -> Cost {
         let Length { events, messages } = self.length;
-        (events, messages, self.setup.servers, changed(&self.setup.settings).len(), self.deeds.len())
+        (events, messages, self.setup.servers, changed(&self.setup.settings).len(), self.steps.len())
     }
 
     /// Shrinks the run until nothing helps any more. With `fewer`, servers may be removed too.
-    pub fn shrunk(self, target: Target, fewer: bool) -> Broken {
+    pub fn shrunk(self, target: Target, may_remove_servers: bool) -> FailingRun {
         let mut best = self;
         loop {
             let before = best.cost();
-            if fewer {
-                servers(&mut best, target);
+            if may_remove_servers {
+                remove_servers(&mut best, target);
             }
-            for pass in [remove_ranges, reset_settings, swaps, pairs] {
+            for pass in [remove_ranges, reset_settings, try_swaps, remove_pairs] {
                 pass(&mut best, target);
             }
             if best.cost() >= before {
@@ -65,14 +65,14 @@ impl Broken {
     }
 
     /// Shrinks the run quickly, by removing ranges only.
-    pub fn cut(mut self, target: Target) -> Broken {
+    pub fn shrink_quickly(mut self, target: Target) -> FailingRun {
         remove_ranges(&mut self, target);
         self
     }
 
     /// Adopts a variant if it reaches the target and is cheaper.
-    fn attempt(&mut self, setup: &Setup, steps: &[SearchStep], target: Target) -> bool {
-        let Some(other) = Broken::replay(setup, steps, target) else { return false };
+    fn try_variant(&mut self, setup: &Setup, steps: &[SearchStep], target: Target) -> bool {
+        let Some(other) = FailingRun::replay(setup, steps, target) else { return false };
         let better = other.cost() < self.cost();
         if better {
             *self = other;
@@ -80,8 +80,13 @@ impl Broken {
         better
     }
 
-    fn without(&self, leaves: impl Fn(usize) -> bool) -> Vec<SearchStep> {
-        self.deeds.iter().enumerate().filter(|(at, _)| !leaves(*at)).map(|(_, deed)| deed.clone()).collect()
+    fn steps_without(&self, is_removed: impl Fn(usize) -> bool) -> Vec<SearchStep> {
+        self.steps
+            .iter()
+            .enumerate()
+            .filter(|(at, _)| !is_removed(*at))
+            .map(|(_, step)| step.clone())
+            .collect()
     }
 }
 
@@ -90,19 +95,21 @@ fn play_to_target(
     setup: &Setup,
     steps: &[SearchStep],
     target: Target,
-    say: impl Fn(&SearchRun, &SearchStep) -> SearchStep,
+    rewrite: impl Fn(&SearchRun, &SearchStep) -> SearchStep,
 ) -> Option<SearchRun> {
     let mut play = SearchRun::new(&CheckedCluster::new(setup).ok()?);
     let mut twin = match target {
-        Target::Diverged(far) => Some((Twin::new(setup)?, far)),
+        Target::Diverged(milestones) => Some((Twin::new(setup)?, milestones)),
         Target::Broken(_) => None,
     };
     steps
         .iter()
         .any(|step| {
-            let _ = play.act(say(&play, step));
+            let _ = play.apply_step(rewrite(&play, step));
             match &mut twin {
-                Some((twin, far)) => twin.has_diverged(&play) && play.milestones.is(*far),
+                Some((twin, milestones)) => {
+                    twin.has_diverged(&play) && play.milestones.has_reached(*milestones)
+                }
                 None => play.violation(target).is_some(),
             }
         })
@@ -110,28 +117,28 @@ fn play_to_target(
 }
 
 /// Leaves out stretches of statements, long ones first.
-fn remove_ranges(best: &mut Broken, target: Target) {
-    let mut length = best.deeds.len().div_ceil(2);
+fn remove_ranges(best: &mut FailingRun, target: Target) {
+    let mut length = best.steps.len().div_ceil(2);
     while length > 0 {
-        let mut from = best.deeds.len();
+        let mut from = best.steps.len();
         while from > 0 {
-            from = from.min(best.deeds.len()).saturating_sub(length);
-            let steps = best.without(|at| (from..from + length).contains(&at));
-            best.attempt(&best.setup.clone(), &steps, target);
+            from = from.min(best.steps.len()).saturating_sub(length);
+            let steps = best.steps_without(|at| (from..from + length).contains(&at));
+            best.try_variant(&best.setup.clone(), &steps, target);
         }
         length /= 2;
     }
 }
 
 /// Leaves out two statements that only make sense together.
-fn pairs(best: &mut Broken, target: Target) {
-    let mut first = best.deeds.len().min(MAX_PAIRED_STEPS);
+fn remove_pairs(best: &mut FailingRun, target: Target) {
+    let mut first = best.steps.len().min(MAX_PAIRED_STEPS);
     while first > 0 {
-        first = first.min(best.deeds.len()) - 1;
+        first = first.min(best.steps.len()) - 1;
         let mut second = first + 1;
-        while second < best.deeds.len() {
-            let steps = best.without(|at| at == first || at == second);
-            if !best.attempt(&best.setup.clone(), &steps, target) {
+        while second < best.steps.len() {
+            let steps = best.steps_without(|at| at == first || at == second);
+            if !best.try_variant(&best.setup.clone(), &steps, target) {
                 second += 1;
             }
         }
@@ -139,12 +146,12 @@ fn pairs(best: &mut Broken, target: Target) {
 }
 
 /// Removes one server or two. Removing just one may leave the size of a majority unchanged.
-fn servers(best: &mut Broken, target: Target) {
-    let fewer = |best: &Broken, goes: &[ServerId]| {
+fn remove_servers(best: &mut FailingRun, target: Target) {
+    let may_remove_servers = |best: &FailingRun, goes: &[ServerId]| {
         let mut smaller = best.clone();
         for id in goes.iter().rev() {
             let swap = Swap { a: (*id).into(), b: ServerId(smaller.setup.servers).into() };
-            smaller.deeds = smaller.deeds.iter().map(|step| swap.step(step)).collect();
+            smaller.steps = smaller.steps.iter().map(|step| swap.apply_to_step(step)).collect();
             smaller.setup.servers -= 1;
         }
         smaller
@@ -153,30 +160,33 @@ fn servers(best: &mut Broken, target: Target) {
         let ids = || (1..=best.setup.servers).map(ServerId);
         let pairs = ids().flat_map(|a| ids().filter(move |b| a < *b).map(move |b| vec![a, b]));
         let goings: Vec<Vec<ServerId>> = ids().map(|id| vec![id]).chain(pairs).collect();
-        let smaller = goings.iter().map(|goes| fewer(best, goes)).filter(|smaller| smaller.setup.servers > 0);
-        let smaller: Vec<Broken> = smaller.collect();
-        if !smaller.iter().any(|smaller| best.attempt(&smaller.setup, &smaller.deeds, target)) {
+        let smaller = goings
+            .iter()
+            .map(|goes| may_remove_servers(best, goes))
+            .filter(|smaller| smaller.setup.servers > 0);
+        let smaller: Vec<FailingRun> = smaller.collect();
+        if !smaller.iter().any(|smaller| best.try_variant(&smaller.setup, &smaller.steps, target)) {
             return;
         }
     }
 }
 
 /// Resets settings to those of a hand-driven run.
-fn reset_settings(best: &mut Broken, target: Target) {
+fn reset_settings(best: &mut FailingRun, target: Target) {
     // Where time passes, messages would arrive by themselves.
-    let passes = best.deeds.iter().any(|step| matches!(step, SearchStep::Pass(_)));
+    let passes = best.steps.iter().any(|step| matches!(step, SearchStep::Pass(_)));
     let may_go = |setting: &Setting| !(passes && matches!(setting, Setting::Latency(..)));
     for setting in changed(&best.setup.settings).into_iter().filter(may_go) {
-        let mut settings = by_hand();
+        let mut settings = manual_settings();
         let others = changed(&best.setup.settings).into_iter().filter(|other| *other != setting);
         if settings.set_all(&others.collect::<Vec<_>>()).is_ok() {
             let setup = Setup { settings, ..best.setup.clone() };
-            best.attempt(&setup, &best.deeds.clone(), target);
+            best.try_variant(&setup, &best.steps.clone(), target);
         }
     }
 }
 
-fn by_hand() -> Settings {
+fn manual_settings() -> Settings {
     let mut settings = Settings::default();
     let now = crate::raft::Micros(0);
     let _ = settings.set_all(&[Setting::Timers(false), Setting::Fsync(now, now)]);
@@ -184,23 +194,23 @@ fn by_hand() -> Settings {
 }
 
 /// Swaps two servers in one statement, or in all from there on.
-fn swaps(best: &mut Broken, target: Target) {
-    for from in (0..best.deeds.len()).rev() {
+fn try_swaps(best: &mut FailingRun, target: Target) {
+    for from in (0..best.steps.len()).rev() {
         for swap in pairs_of(best.servers()) {
-            for to in [from + 1, best.deeds.len()] {
+            for to in [from + 1, best.steps.len()] {
                 let step = |(at, step): (usize, &SearchStep)| {
-                    if (from..to).contains(&at) { swap.step(step) } else { step.clone() }
+                    if (from..to).contains(&at) { swap.apply_to_step(step) } else { step.clone() }
                 };
-                let steps: Vec<SearchStep> = best.deeds.iter().enumerate().map(step).collect();
-                best.attempt(&best.setup.clone(), &steps, target);
+                let steps: Vec<SearchStep> = best.steps.iter().enumerate().map(step).collect();
+                best.try_variant(&best.setup.clone(), &steps, target);
             }
         }
     }
 }
 
-impl Broken {
+impl FailingRun {
     /// Renumbers servers and clients in order of appearance, where possible.
-    pub fn tidy(mut self, target: Target) -> Broken {
+    pub fn renumber(mut self, target: Target) -> FailingRun {
         let clients = (1..=MAX_CLIENTS).map(|id| Party::from(ClientId(id)));
         let servers = (1..=MAX_SERVERS.max(self.setup.servers)).map(|id| Party::from(ServerId(id)));
         let swaps: Vec<Swap> = pairs_of(servers).chain(pairs_of(clients)).collect();
@@ -209,15 +219,15 @@ impl Broken {
     }
 
     fn is_more_readable(&mut self, swap: Swap, target: Target) -> bool {
-        let steps: Vec<SearchStep> = self.deeds.iter().map(|step| swap.step(step)).collect();
+        let steps: Vec<SearchStep> = self.steps.iter().map(|step| swap.apply_to_step(step)).collect();
         let text = |steps: &[SearchStep]| -> Vec<String> {
             steps.iter().map(|step| Line::from(step.clone()).to_string()).collect()
         };
-        if text(&steps) >= text(&self.deeds) {
+        if text(&steps) >= text(&self.steps) {
             return false;
         }
-        let Some(other) = Broken::of(&self.setup, &steps, target) else { return false };
-        let better = other.cost() <= self.cost() && text(&other.deeds) < text(&self.deeds);
+        let Some(other) = FailingRun::from_steps(&self.setup, &steps, target) else { return false };
+        let better = other.cost() <= self.cost() && text(&other.steps) < text(&self.steps);
         if better {
             *self = other;
         }
@@ -243,8 +253,8 @@ mod tests {
     use crate::script::parse_line;
 
     /// Shrinks a run of five servers with two leaders in one term.
-    fn shrunk(fewer: bool) -> (Broken, Target) {
-        let mut setup = Setup { servers: 5, settings: by_hand(), ..Setup::default() };
+    fn shrunk(may_remove_servers: bool) -> (FailingRun, Target) {
+        let mut setup = Setup { servers: 5, settings: manual_settings(), ..Setup::default() };
         setup.settings.set(Setting::Noop(false)).unwrap();
         setup.rules.break_rule(Rule::OneVoteATerm);
         let text = "timeout S5|deliver S5 -> S4|deliver S5 -> S3|deliver S3 -> S5|kill S2|start S2|deliver S4 -> S5|beat S5\
@@ -256,19 +266,19 @@ mod tests {
         };
         let target = Target::Broken(Some(Invariant::ElectionSafety));
         let steps: Vec<SearchStep> = text.split('|').map(act).collect();
-        let broken = Broken::of(&setup, &steps, target).unwrap();
+        let broken = FailingRun::from_steps(&setup, &steps, target).unwrap();
         assert_eq!(broken.length, Length { events: 8, messages: 12 });
-        (broken.shrunk(target, fewer), target)
+        (broken.shrunk(target, may_remove_servers), target)
     }
 
     #[test]
     fn a_shrunk_run_is_minimal_and_breaks_the_same_invariant() {
         let (broken, target) = shrunk(true);
         assert_eq!((broken.length, broken.setup.servers), (Length { events: 4, messages: 6 }, 3));
-        assert_eq!(broken.setup.settings, by_hand());
-        let breaks = |steps: &[SearchStep]| Broken::replay(&broken.setup, steps, target).is_some();
-        assert!(breaks(&broken.deeds));
-        assert!((0..broken.deeds.len()).all(|leave| !breaks(&broken.without(|at| at == leave))));
+        assert_eq!(broken.setup.settings, manual_settings());
+        let breaks = |steps: &[SearchStep]| FailingRun::replay(&broken.setup, steps, target).is_some();
+        assert!(breaks(&broken.steps));
+        assert!((0..broken.steps.len()).all(|leave| !breaks(&broken.steps_without(|at| at == leave))));
     }
 
     #[test]
@@ -277,8 +287,8 @@ mod tests {
     }
 
     #[test]
-    fn tidying_names_the_first_acting_server_s1() {
+    fn renumbering_makes_the_first_acting_server_s1() {
         let (broken, target) = shrunk(true);
-        assert_eq!(Line::from(broken.tidy(target).deeds[0].clone()).to_string(), "timeout S1");
+        assert_eq!(Line::from(broken.renumber(target).steps[0].clone()).to_string(), "timeout S1");
     }
 }

@@ -21,34 +21,36 @@ use crate::world::Dice;
 #[derive(Clone, Debug)]
 pub(super) struct StartingPoint {
     pub scenario: Scenario,
-    pub deeds: Vec<SearchStep>,
+    pub steps: Vec<SearchStep>,
     /// Why it is promising: it breaks another invariant, or the rule made a difference.
-    pub promise: Target,
+    pub reached_target: Target,
 }
 
 /// The pool of starting points.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StartingPoints {
     /// Runs that break another invariant.
-    strong: Newest,
+    violating: PointQueue,
     /// Runs in which the rule made a difference. They are grouped by milestones, so rare advanced ones aren't crowded
     /// out.
-    weak: BTreeMap<MilestoneCounts, Newest>,
+    diverged: BTreeMap<MilestoneCounts, PointQueue>,
 }
 
 /// A bounded queue of starting points.
-type Newest = VecDeque<Arc<StartingPoint>>;
+type PointQueue = VecDeque<Arc<StartingPoint>>;
 
 /// The capacity of the strong queue, and of each weak one.
-const MAX_STRONG: usize = 32;
-const MAX_WEAK: usize = 8;
+const MAX_VIOLATING_POINTS: usize = 32;
+const MAX_DIVERGED_POINTS: usize = 8;
 
 impl StartingPoints {
     /// Adds a starting point, dropping the oldest if its queue is full.
     pub fn add(&mut self, point: StartingPoint) {
-        let (points, max) = match point.promise {
-            Target::Broken(_) => (&mut self.strong, MAX_STRONG),
-            Target::Diverged(far) => (self.weak.entry(far).or_default(), MAX_WEAK),
+        let (points, max) = match point.reached_target {
+            Target::Broken(_) => (&mut self.violating, MAX_VIOLATING_POINTS),
+            Target::Diverged(milestones) => {
+                (self.diverged.entry(milestones).or_default(), MAX_DIVERGED_POINTS)
+            }
         };
         points.push_back(Arc::new(point));
         if points.len() > max {
@@ -57,55 +59,55 @@ impl StartingPoints {
     }
 
     /// Whether the queue for these milestones is full.
-    pub fn are_enough(&self, far: MilestoneCounts) -> bool {
-        self.weak.get(&far).is_some_and(|points| points.len() >= MAX_WEAK)
+    pub fn is_full(&self, milestones: MilestoneCounts) -> bool {
+        self.diverged.get(&milestones).is_some_and(|points| points.len() >= MAX_DIVERGED_POINTS)
     }
 
     /// Picks a random starting point, or `None` to start from scratch.
     pub fn pick(&self, dice: &mut Dice) -> Option<Arc<StartingPoint>> {
         let some =
-            |points: &Newest, dice: &mut Dice| points[dice.throw(points.len() as u64) as usize].clone();
+            |points: &PointQueue, dice: &mut Dice| points[dice.throw(points.len() as u64) as usize].clone();
         let strong = dice.one_in(2);
         if dice.one_in(4) {
             return None;
         }
         if strong {
-            return (!self.strong.is_empty()).then(|| some(&self.strong, dice));
+            return (!self.violating.is_empty()).then(|| some(&self.violating, dice));
         }
-        let nth = (!self.weak.is_empty()).then(|| dice.throw(self.weak.len() as u64))?;
-        self.weak.values().nth(nth as usize).map(|points| some(points, dice))
+        let nth = (!self.diverged.is_empty()).then(|| dice.throw(self.diverged.len() as u64))?;
+        self.diverged.values().nth(nth as usize).map(|points| some(points, dice))
     }
 }
 
 /// A copy of a run with all rules on.
 pub(super) struct Twin {
-    play: SearchRun,
-    done: usize,
+    run: SearchRun,
+    replayed_steps: usize,
 }
 
 impl Twin {
     /// Creates the twin of a run that hasn't started.
     pub fn new(setup: &Setup) -> Option<Twin> {
         let setup = Setup { rules: Rules::default(), ..setup.clone() };
-        Some(Twin { play: SearchRun::new(&CheckedCluster::new(&setup).ok()?), done: 0 })
+        Some(Twin { run: SearchRun::new(&CheckedCluster::new(&setup).ok()?), replayed_steps: 0 })
     }
 
     /// Repeats the run's new steps and returns whether the two have diverged.
     pub fn has_diverged(&mut self, play: &SearchRun) -> bool {
-        let new = play.deeds[self.done..].iter();
-        self.done = play.deeds.len();
+        let new = play.steps[self.replayed_steps..].iter();
+        self.replayed_steps = play.steps.len();
         // Refusals are ignored: any difference shows in the state.
-        new.for_each(|step| drop(self.play.act(step.clone())));
-        visible_state(&self.play.watched.cluster) != visible_state(&play.watched.cluster)
+        new.for_each(|step| drop(self.run.apply_step(step.clone())));
+        visible_state_hash(&self.run.checked.cluster) != visible_state_hash(&play.checked.cluster)
     }
 }
 
 /// Hashes servers, messages and clients, without times and pending writes.
-pub(super) fn visible_state(cluster: &Cluster) -> u64 {
+pub(super) fn visible_state_hash(cluster: &Cluster) -> u64 {
     let mut hasher = DefaultHasher::new();
     for (id, machine) in &cluster.machines {
         id.hash(&mut hasher);
-        machine.host.as_ref().map(|host| server(&host.server, &mut hasher)).is_some().hash(&mut hasher);
+        machine.host.as_ref().map(|host| hash_server(&host.server, &mut hasher)).is_some().hash(&mut hasher);
     }
     for flight in cluster.network.in_flight.values() {
         (flight.packet.from, flight.packet.to, &flight.packet.body).hash(&mut hasher);
@@ -118,7 +120,7 @@ pub(super) fn visible_state(cluster: &Cluster) -> u64 {
     hasher.finish()
 }
 
-fn server(server: &Server, hasher: &mut impl Hasher) {
+fn hash_server(server: &Server, hasher: &mut impl Hasher) {
     (server.current_term, server.voted_for, server.commit_index, server.last_applied).hash(hasher);
     (server.log.prefix.index, server.log.last_index(), server.configuration()).hash(hasher);
     server.log.iter().for_each(|(_, entry)| (entry.term, &entry.payload).hash(hasher));

@@ -31,11 +31,11 @@ impl Found {
         let deeds: Vec<SearchStep> = paused.take(2 * self.deeds.len() - 1).collect();
         let target = Target::Broken(Some(self.violation.invariant));
         let start = CheckedCluster::new(&setup).ok()?;
-        let mut play = SearchRun::of(&start, &deeds[..deeds.len() - 1]);
-        if play.violation(target).is_some() || play.deeds.len() != deeds.len() - 1 {
+        let mut play = SearchRun::replay(&start, &deeds[..deeds.len() - 1]);
+        if play.violation(target).is_some() || play.steps.len() != deeds.len() - 1 {
             return None;
         }
-        play.act(deeds.last()?.clone()).ok()?;
+        play.apply_step(deeds.last()?.clone()).ok()?;
         let violation = play.violation(target)?.clone();
         Some(Found { setup, deeds, violation, ..self.clone() })
     }

@@ -97,7 +97,7 @@ fn what_is_found_depends_on_the_task_alone() {
         }
         let mut outcomes: Vec<_> = jobs.iter().rev().map(Job::work).collect();
         outcomes.reverse();
-        other.learn(outcomes);
+        other.record_outcomes(outcomes);
     }
     assert_eq!(one.found().unwrap().script(), other.found().unwrap().script());
     assert_eq!(one.runs(), other.runs());

@@ -62,10 +62,10 @@ fn explore(scope: Scope, stop: &AtomicBool) -> Result<ExplorationResult, String>
     let mut exploration = Exploration::new(scope)?;
     loop {
         let jobs = exploration.jobs();
-        let work = |job: &Job| (!stop.load(Ordering::Relaxed)).then(|| job.work());
+        let work = |job: &Job| (!stop.load(Ordering::Relaxed)).then(|| job.run());
         let outcomes: Option<Vec<Outcome>> = jobs.par_iter().map(work).collect();
         let stopped = outcomes.is_none();
-        outcomes.into_iter().for_each(|outcomes| exploration.learn(outcomes));
+        outcomes.into_iter().for_each(|outcomes| exploration.record_outcomes(outcomes));
         if stopped || jobs.is_empty() {
             bar.finish();
             let stats =

@@ -18,15 +18,15 @@ pub(super) type Choice = (Option<Kind>, Statement);
 pub(super) fn choices(cluster: &Cluster, used: &Counts, scope: &Scope) -> Vec<Choice> {
     let machines = cluster.machines.iter();
     let mut all: Vec<Choice> =
-        machines.flat_map(|(id, machine)| on_server(cluster, *id, machine, used, scope)).collect();
-    all.extend(on_network(cluster));
+        machines.flat_map(|(id, machine)| server_actions(cluster, *id, machine, used, scope)).collect();
+    all.extend(network_actions(cluster));
     all.extend(scope.once.iter().map(|statement| (Some(Kind::Once), statement.clone())));
     all.retain(|(kind, _)| scope.allows(*kind, used));
     all.extend(deliveries(cluster, scope.order));
     all
 }
 
-fn on_server(
+fn server_actions(
     cluster: &Cluster,
     id: ServerId,
     machine: &Machine,
@@ -37,9 +37,9 @@ fn on_server(
     let mut all =
         vec![(Some(Kind::Crash), Statement::Kill(id)), (Some(Kind::Snapshot), Statement::Snapshot(id))];
     if host.server.is_leader() {
-        all.push((Some(Kind::Beat), Statement::Beat(id)));
-        all.extend(calls(id, used));
-        all.extend(changes(cluster, id));
+        all.push((Some(Kind::Heartbeat), Statement::Beat(id)));
+        all.extend(client_requests(id, used));
+        all.extend(leader_actions(cluster, id));
     } else if host.server.current_term.0 < scope.terms {
         all.push((None, Statement::Timeout(id.into())));
     }
@@ -47,7 +47,7 @@ fn on_server(
 }
 
 /// Returns what a new client may ask a leader. Each call has a client of its own, so none waits for another.
-fn calls(leader: ServerId, used: &Counts) -> [Choice; 2] {
+fn client_requests(leader: ServerId, used: &Counts) -> [Choice; 2] {
     let client = ClientId(u32::from(used.get(Kind::Write) + used.get(Kind::Read)) + 1);
     let ask = |command| {
         let operation = Operation { command, at: Some(leader), how: ReadMode::AsSet, revision: None };
@@ -61,18 +61,18 @@ fn calls(leader: ServerId, used: &Counts) -> [Choice; 2] {
 }
 
 /// Returns the handovers and changes of membership that a leader may be asked for.
-fn changes(cluster: &Cluster, leader: ServerId) -> Vec<Choice> {
+fn leader_actions(cluster: &Cluster, leader: ServerId) -> Vec<Choice> {
     let (ids, at) = (cluster.machines.keys().copied(), Some(leader));
     let new = ServerId(cluster.machines.keys().last().map_or(1, |last| last.0 + 1));
     let others = ids.clone().filter(|id| *id != leader);
     let transfers = others.map(|to| (Some(Kind::Transfer), Statement::Transfer { to, at }));
-    let removals = ids.map(|server| (Some(Kind::Change), Statement::Remove { server, at }));
-    let addition = (Some(Kind::Change), Statement::Add { server: new, learner: false, at });
+    let removals = ids.map(|server| (Some(Kind::MembershipChange), Statement::Remove { server, at }));
+    let addition = (Some(Kind::MembershipChange), Statement::Add { server: new, learner: false, at });
     transfers.chain(removals).chain([addition]).collect()
 }
 
 /// Returns the ways to cut one server off from all others, or the end of such a cut.
-fn on_network(cluster: &Cluster) -> Vec<Choice> {
+fn network_actions(cluster: &Cluster) -> Vec<Choice> {
     if cluster.network.any_cut() {
         return vec![(None, Statement::Heal(None))];
     }

@@ -17,7 +17,7 @@ use crate::sim::network::Network;
 use crate::sim::packet::{Body, Packet};
 
 /// Fields of a server that decide nothing while time stands still.
-const LEFT_OUT: [&str; 9] = [
+const IGNORED_FIELDS: [&str; 9] = [
     "election_deadline",
     "election_timeout",
     "options",
@@ -33,7 +33,7 @@ impl Run {
     /// Returns the fingerprint of the state, including the actions used.
     pub fn fingerprint(&self, used: &Counts, had_late: bool, scope: &Scope) -> u64 {
         let cluster = self.cluster();
-        let mut text = Text { hasher: DefaultHasher::new(), depth: None };
+        let mut text = DebugHasher { hasher: DefaultHasher::new(), depth: None };
         for (id, machine) in &cluster.machines {
             let written = match &machine.host {
                 Some(host) => write!(text, "{id} {host:?}"),
@@ -43,29 +43,30 @@ impl Run {
             let is_cut = |from: &&ServerId| cluster.network.is_cut((**from).into(), (*id).into());
             cluster.machines.keys().filter(is_cut).for_each(|from| from.hash(&mut text.hasher));
         }
-        (of_flights(&cluster.network, scope.order), used, had_late, &self.past).hash(&mut text.hasher);
+        (in_flight_fingerprint(&cluster.network, scope.order), used, had_late, &self.summary)
+            .hash(&mut text.hasher);
         text.hasher.finish()
     }
 }
 
 /// Returns the fingerprint of all messages on their way; zero if they arrive by themselves.
-fn of_flights(network: &Network, order: Order) -> u64 {
+fn in_flight_fingerprint(network: &Network, order: Order) -> u64 {
     let packets = network.in_flight.values().map(|flight| &flight.packet);
     match order {
         Order::Settled => 0,
         Order::Links => {
             let mut links = BTreeMap::<_, Vec<u64>>::new();
             packets.for_each(|packet| {
-                links.entry((packet.from, packet.to)).or_default().push(of_packet(packet))
+                links.entry((packet.from, packet.to)).or_default().push(packet_fingerprint(packet))
             });
             digest(&links)
         }
-        Order::Any => packets.map(|packet| of_packet(packet)).fold(0, u64::wrapping_add),
+        Order::Any => packets.map(|packet| packet_fingerprint(packet)).fold(0, u64::wrapping_add),
     }
 }
 
 /// Returns the fingerprint of what a message says and to whom, without its number.
-pub(super) fn of_packet(packet: &Packet) -> u64 {
+pub(super) fn packet_fingerprint(packet: &Packet) -> u64 {
     let mut body = packet.body.clone();
     match &mut body {
         Body::Server(Message::AppendEntries(request)) => request.number = 0,
@@ -76,13 +77,13 @@ pub(super) fn of_packet(packet: &Packet) -> u64 {
 }
 
 /// Hashes the debug text of a server without the fields that are left out.
-struct Text {
+struct DebugHasher {
     hasher: DefaultHasher,
     /// How many brackets are open in a field that is left out; `None` outside of such a field.
     depth: Option<i32>,
 }
 
-impl fmt::Write for Text {
+impl fmt::Write for DebugHasher {
     fn write_str(&mut self, part: &str) -> fmt::Result {
         if let Some(depth) = &mut self.depth {
             if *depth > 0 || !matches!(part, ", " | " }") {
@@ -93,7 +94,7 @@ impl fmt::Write for Text {
             }
             self.depth = None;
         }
-        if LEFT_OUT.contains(&part) {
+        if IGNORED_FIELDS.contains(&part) {
             self.depth = Some(0);
         } else {
             self.hasher.write(part.as_bytes());

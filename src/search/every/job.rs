@@ -5,29 +5,29 @@ use std::sync::Arc;
 use super::choices::choices;
 use super::run::Run;
 use super::scope::{Counts, Order, Scope};
-use super::trail::{self, Step, Trail};
+use super::trail::{self, Step, StepPath};
 use crate::sim::statement::Statement;
 
 /// What all jobs have in common.
 #[derive(Debug)]
-pub(super) struct Setting {
-    pub first: Run,
+pub(super) struct JobContext {
+    pub initial_run: Run,
     pub scope: Scope,
 }
 
 /// A part of the work.
 #[derive(Debug)]
 pub struct Job {
-    pub(super) setting: Arc<Setting>,
+    pub(super) context: Arc<JobContext>,
     pub(super) task: Task,
 }
 
 #[derive(Debug)]
 pub(super) enum Task {
     /// Does everything that can be done in a state.
-    Expand { state: u32, trail: Trail, used: Counts, had_late: bool },
+    Expand { state: u32, path: StepPath, used: Counts, had_late: bool },
     /// Lets the late copy arrive.
-    Arrive { trail: Trail, used: Counts },
+    DeliverLateCopy { path: StepPath, used: Counts },
 }
 
 /// The result of a job.
@@ -54,27 +54,27 @@ pub(super) struct Successor {
 /// A state after a late copy arrived.
 #[derive(Debug)]
 pub(super) struct Arrival {
-    pub trail: Trail,
+    pub path: StepPath,
     pub used: Counts,
     pub fingerprint: u64,
     /// The fingerprint that the same state has where no copy arrived.
-    pub without_copy: u64,
+    pub fingerprint_without_copy: u64,
     pub is_broken: bool,
 }
 
 impl Job {
-    pub fn work(&self) -> Outcome {
+    pub fn run(&self) -> Outcome {
         Outcome(match &self.task {
-            Task::Expand { state, trail, used, had_late } => {
-                Results::Expanded { state: *state, successors: self.expand(trail, used, *had_late) }
+            Task::Expand { state, path, used, had_late } => {
+                Results::Expanded { state: *state, successors: self.expand(path, used, *had_late) }
             }
-            Task::Arrive { trail, used } => Results::Arrived(self.arrive(trail, *used)),
+            Task::DeliverLateCopy { path, used } => Results::Arrived(self.deliver_late_copy(path, *used)),
         })
     }
 
-    fn expand(&self, trail: &Trail, used: &Counts, had_late: bool) -> Vec<Successor> {
-        let Setting { first, scope } = &*self.setting;
-        let run = first.replay(trail, scope);
+    fn expand(&self, path: &StepPath, used: &Counts, had_late: bool) -> Vec<Successor> {
+        let JobContext { initial_run: first, scope } = &*self.context;
+        let run = first.replay(path, scope);
         let successor = |(kind, action): (_, Statement)| {
             let mut after = run.clone();
             let copyable = after.act(&action, None, scope)?;
@@ -88,12 +88,12 @@ impl Job {
         choices(run.cluster(), used, scope).into_iter().filter_map(successor).collect()
     }
 
-    fn arrive(&self, trail: &Trail, used: Counts) -> Arrival {
-        let Setting { first, scope } = &*self.setting;
-        let trail = trail::extend(trail, Step::CopyArrives);
-        let run = first.replay(&trail, scope);
+    fn deliver_late_copy(&self, path: &StepPath, used: Counts) -> Arrival {
+        let JobContext { initial_run: first, scope } = &*self.context;
+        let path = trail::extend(path, Step::CopyArrives);
+        let run = first.replay(&path, scope);
         let fingerprint = run.fingerprint(&used, true, scope);
-        let without_copy = run.fingerprint(&used, false, scope);
-        Arrival { trail, used, fingerprint, without_copy, is_broken: run.is_broken() }
+        let fingerprint_without_copy = run.fingerprint(&used, false, scope);
+        Arrival { path, used, fingerprint, fingerprint_without_copy, is_broken: run.is_broken() }
     }
 }

@@ -8,17 +8,17 @@ use crate::raft::{Index, ServerId, Term};
 use crate::sim::event::{Event, EventDetail};
 
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Past {
+pub(super) struct RunSummary {
     /// The committed entries, the last with the digest of its payload.
     committed: Vec<(Index, Term, u64)>,
     leaders: Vec<(Term, ServerId)>,
     /// The digest of all that clients asked and were told, in order.
-    calls: u64,
+    calls_digest: u64,
 }
 
-impl Past {
+impl RunSummary {
     /// Remembers what happened in an event.
-    pub fn add(&mut self, event: &Event) {
+    pub fn record_event(&mut self, event: &Event) {
         for news in &event.news {
             match news {
                 EventDetail::Applied { index, term, payload, .. }
@@ -31,10 +31,10 @@ impl Past {
                     self.leaders.sort_unstable();
                 }
                 EventDetail::Invoked { client, command, .. } => {
-                    self.calls = digest(&(self.calls, client, command))
+                    self.calls_digest = digest(&(self.calls_digest, client, command))
                 }
                 EventDetail::Closed { client, outcome, .. } => {
-                    self.calls = digest(&(self.calls, client, outcome))
+                    self.calls_digest = digest(&(self.calls_digest, client, outcome))
                 }
                 _ => {}
             }

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::past::Past;
+use super::past::RunSummary;
 use super::scope::{Order, Scope};
-use super::trail::{self, Step, Trail};
+use super::trail::{self, Step, StepPath};
 use crate::check::CheckedCluster;
 use crate::check::invariants::Invariant;
 use crate::script::{Script, Session};
@@ -18,11 +18,11 @@ use crate::words::modified;
 /// A run under way.
 #[derive(Clone, Debug)]
 pub(super) struct Run {
-    watched: CheckedCluster,
-    pub past: Past,
+    checked: CheckedCluster,
+    pub summary: RunSummary,
     next_message: MessageId,
     /// The copy that is on its way.
-    copy: Option<MessageId>,
+    late_copy: Option<MessageId>,
     /// What was done since the beginning, as a script repeats it.
     statements: Vec<Statement>,
 }
@@ -30,35 +30,36 @@ pub(super) struct Run {
 impl Run {
     /// Plays the beginning.
     pub fn begin(scope: &Scope) -> Result<Run, String> {
-        let script = Script::parse(&scope.beginning).map_err(|errors| errors.explain("the beginning"))?;
-        let (mut session, mut past, mut next_message) = (Session::default(), Past::default(), MessageId(1));
+        let script = Script::parse(&scope.setup_script).map_err(|errors| errors.explain("the beginning"))?;
+        let (mut session, mut summary, mut next_message) =
+            (Session::default(), RunSummary::default(), MessageId(1));
         for line in script.lines.iter().filter_map(|source| source.line.as_ref().ok()) {
             if session.needs_cluster(line) {
                 session.begin();
             }
             session.run_line(line, &mut |event, _| {
-                past.add(event);
-                next_message = number_after(next_message, event);
+                summary.record_event(event);
+                next_message = next_message_id(next_message, event);
             });
         }
         session.begin();
-        let watched = session.watched.ok_or("the beginning has no cluster")?;
-        Ok(Run { watched, past, next_message, copy: None, statements: Vec::new() })
+        let checked = session.watched.ok_or("the beginning has no cluster")?;
+        Ok(Run { checked, summary, next_message, late_copy: None, statements: Vec::new() })
     }
 
     /// Returns this run continued by the steps of a trail.
-    pub fn replay(&self, trail: &Trail, scope: &Scope) -> Run {
+    pub fn replay(&self, path: &StepPath, scope: &Scope) -> Run {
         let mut run = self.clone();
-        trail::steps(trail).into_iter().for_each(|step| run.take(step, scope));
+        trail::steps(path).into_iter().for_each(|step| run.apply_step(step, scope));
         run
     }
 
-    fn take(&mut self, step: &Step, scope: &Scope) {
+    fn apply_step(&mut self, step: &Step, scope: &Scope) {
         match step {
             Step::Do(action) => drop(self.act(action, None, scope)),
-            Step::DoAndCopy(action, place) => drop(self.act(action, Some(*place), scope)),
+            Step::DoAndCopy(action, index) => drop(self.act(action, Some(*index), scope)),
             Step::CopyArrives => {
-                let copy = self.copy.take().map(|copy| Statement::Deliver(Pattern::Number(copy)));
+                let copy = self.late_copy.take().map(|copy| Statement::Deliver(Pattern::Number(copy)));
                 copy.into_iter().for_each(|arrives| drop(self.act(&arrives, None, scope)));
             }
         }
@@ -86,22 +87,22 @@ impl Run {
     }
 
     fn settle(&mut self, first: MessageId, copied: Option<usize>, scope: &Scope) -> Vec<(usize, u64)> {
-        let (mut first, mut copyable, mut place, mut arrived) = (first, Vec::new(), 0, Vec::new());
+        let (mut first, mut copyable, mut index, mut arrived) = (first, Vec::new(), 0, Vec::new());
         loop {
             let sent = self.sent_to_servers(first);
             first = self.next_message;
             for packet in sent {
-                if copied == Some(place) {
+                if copied == Some(index) {
                     self.statements.extend(std::mem::take(&mut arrived));
-                    self.copy(packet.id);
+                    self.duplicate_and_hold(packet.id);
                     first = self.next_message;
                 }
                 if scope.late.is_some_and(|late| late.includes(packet.kind())) {
-                    copyable.push((place, super::fingerprint::of_packet(&packet)));
+                    copyable.push((index, super::fingerprint::packet_fingerprint(&packet)));
                 }
-                place += 1;
+                index += 1;
             }
-            let Some(event) = self.watched.settle_once(&[]) else { break };
+            let Some(event) = self.checked.settle_once(&[]) else { break };
             self.record(&event);
             arrived.extend(event.arrival().map(|(id, _)| Statement::Deliver(Pattern::Number(id))));
         }
@@ -112,24 +113,24 @@ impl Run {
     }
 
     fn sent_to_servers(&self, first: MessageId) -> Vec<Arc<Packet>> {
-        let flights = self.watched.cluster.network.in_flight.range(first..);
+        let flights = self.checked.cluster.network.in_flight.range(first..);
         let packets = flights.map(|(_, flight)| &flight.packet);
         packets.filter(|packet| matches!(packet.to, Party::Server(_))).cloned().collect()
     }
 
     /// Copies a message and holds the copy back.
-    fn copy(&mut self, id: MessageId) {
+    fn duplicate_and_hold(&mut self, id: MessageId) {
         let copy = self.next_message;
         self.execute(&Statement::Duplicate(Pattern::Number(id)));
         self.execute(&Statement::Hold(Pattern::Number(copy)));
-        self.copy = Some(copy);
+        self.late_copy = Some(copy);
     }
 
     /// Delivers client messages at once, because their order doesn't affect the servers.
     fn deliver_to_clients(&mut self) {
         let is_client = |party: Party| matches!(party, Party::Client(_));
         loop {
-            let mut packets = self.watched.cluster.network.in_flight.values().map(|flight| &flight.packet);
+            let mut packets = self.checked.cluster.network.in_flight.values().map(|flight| &flight.packet);
             let next = packets.find(|packet| is_client(packet.from) || is_client(packet.to));
             let Some(id) = next.map(|packet| packet.id) else { return };
             if !self.execute(&Statement::Deliver(Pattern::Number(id))) {
@@ -140,42 +141,42 @@ impl Run {
 
     /// Runs a statement. Returns false if it is refused.
     fn execute(&mut self, statement: &Statement) -> bool {
-        let Ok(events) = self.watched.act(statement) else { return false };
+        let Ok(events) = self.checked.act(statement) else { return false };
         events.iter().for_each(|event| self.record(event));
         self.statements.push(statement.clone());
         true
     }
 
     fn record(&mut self, event: &Event) {
-        self.past.add(event);
-        self.next_message = number_after(self.next_message, event);
+        self.summary.record_event(event);
+        self.next_message = next_message_id(self.next_message, event);
     }
 
     pub fn cluster(&self) -> &Cluster {
-        &self.watched.cluster
+        &self.checked.cluster
     }
 
     pub fn is_broken(&self) -> bool {
-        !self.watched.witness.violations().is_empty()
+        !self.checked.witness.violations().is_empty()
     }
 
     pub fn broken_invariants(&self) -> BTreeSet<Invariant> {
-        self.watched.witness.violations().iter().map(|violation| violation.invariant).collect()
+        self.checked.witness.violations().iter().map(|violation| violation.invariant).collect()
     }
 
     /// Returns the run as a script that expects what is broken.
     pub fn to_script(&self, scope: &Scope) -> String {
-        let rules = modified(self.watched.cluster.rules).map_or_else(String::new, |mark| format!("{mark}: "));
-        let violations = self.watched.witness.violations().iter();
+        let rules = modified(self.checked.cluster.rules).map_or_else(String::new, |mark| format!("{mark}: "));
+        let violations = self.checked.witness.violations().iter();
         let texts = violations.map(|violation| format!("# {rules}{}.\n", violation.text));
         let statements = self.statements.iter().map(|statement| format!("{statement}\n"));
         let broken = self.broken_invariants();
         let expected = broken.iter().map(|invariant| format!("expect violated {}\n", invariant.id()));
-        texts.chain([scope.beginning.clone()]).chain(statements).chain(expected).collect()
+        texts.chain([scope.setup_script.clone()]).chain(statements).chain(expected).collect()
     }
 }
 
 /// Returns the number after those of all messages sent so far.
-fn number_after(next: MessageId, event: &Event) -> MessageId {
+fn next_message_id(next: MessageId, event: &Event) -> MessageId {
     event.sent().map(|packet| MessageId(packet.id.0 + 1)).fold(next, MessageId::max)
 }

@@ -8,7 +8,7 @@ use crate::sim::statement::Statement;
 #[derive(Clone, Debug)]
 pub struct Scope {
     /// The script that every run starts with. It sets `timers=off fsync=0ms`, so nothing happens by itself.
-    pub beginning: String,
+    pub setup_script: String,
     /// The maximum number of actions of a run.
     pub actions: u8,
     /// The maximum number of actions of each kind.
@@ -39,9 +39,9 @@ pub enum Kind {
     /// A leader hands over.
     Transfer,
     /// A server is added or removed.
-    Change,
+    MembershipChange,
     /// A leader sends heartbeats.
-    Beat,
+    Heartbeat,
     /// A server makes a snapshot.
     Snapshot,
     /// What the scope allows once.
@@ -52,8 +52,8 @@ pub enum Kind {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Counts {
     /// The total, including kinds without a limit of their own.
-    pub all: u8,
-    of: [u8; 9],
+    pub total: u8,
+    by_kind: [u8; 9],
 }
 
 /// Which messages may be late.
@@ -80,10 +80,17 @@ pub enum Order {
 impl Default for Scope {
     /// Returns a scope that takes seconds.
     fn default() -> Scope {
-        let kinds =
-            [Kind::Write, Kind::Read, Kind::Cut, Kind::Crash, Kind::Transfer, Kind::Change, Kind::Snapshot];
+        let kinds = [
+            Kind::Write,
+            Kind::Read,
+            Kind::Cut,
+            Kind::Crash,
+            Kind::Transfer,
+            Kind::MembershipChange,
+            Kind::Snapshot,
+        ];
         Scope {
-            beginning: beginning(3, "", None),
+            setup_script: setup_script(3, "", None),
             actions: 4,
             limits: kinds.into_iter().fold(Counts::default(), |limits, kind| limits.with(kind, 1)),
             terms: 3,
@@ -96,7 +103,7 @@ impl Default for Scope {
 }
 
 /// Returns the lines after which S1 leads a cluster of this size, with these settings and perhaps without a rule.
-pub fn beginning(servers: u16, settings: &str, broken: Option<Rule>) -> String {
+pub fn setup_script(servers: u16, settings: &str, broken: Option<Rule>) -> String {
     let settings = format!("timers=off fsync=0ms {settings}");
     let broken = broken.map_or_else(String::new, |rule| format!("break {}\n", rule.id()));
     format!("cluster {servers}\nset {}\n{broken}timeout S1\nsettle\n", settings.trim_end())
@@ -113,33 +120,33 @@ impl Scope {
 
     /// Whether one more action of this kind fits; `None` is a kind without a limit of its own.
     pub(super) fn allows(&self, kind: Option<Kind>, used: &Counts) -> bool {
-        used.all < self.actions && kind.is_none_or(|kind| used.get(kind) < self.limits.get(kind))
+        used.total < self.actions && kind.is_none_or(|kind| used.get(kind) < self.limits.get(kind))
     }
 }
 
 impl Counts {
     /// Returns the number of actions of this kind.
     pub fn get(&self, kind: Kind) -> u8 {
-        self.of[kind as usize]
+        self.by_kind[kind as usize]
     }
 
     /// Sets the number of actions of this kind.
     #[must_use]
     pub fn with(mut self, kind: Kind, number: u8) -> Counts {
-        self.of[kind as usize] = number;
+        self.by_kind[kind as usize] = number;
         self
     }
 
     /// Counts one more; `None` is a kind without a limit of its own.
     pub(super) fn add(&mut self, kind: Option<Kind>) {
-        self.all += 1;
-        kind.into_iter().for_each(|kind| self.of[kind as usize] += 1);
+        self.total += 1;
+        kind.into_iter().for_each(|kind| self.by_kind[kind as usize] += 1);
     }
 }
 
 impl Late {
     /// Reads the name of a kind of message between servers, or `any`.
-    pub fn named(name: &str) -> Option<Late> {
+    pub fn from_name(name: &str) -> Option<Late> {
         let kind = KINDS.iter().find(|(kind, _)| *kind == name).map(|(kind, _)| Late::Kind(kind));
         kind.or_else(|| (name == "any").then_some(Late::Any))
     }

@@ -1,4 +1,4 @@
-use super::scope::{Kind, Late, Order, beginning};
+use super::scope::{Kind, Late, Order, setup_script};
 use super::*;
 use crate::raft::rules::Rule;
 use crate::script::run::NoObserver;
@@ -11,17 +11,17 @@ fn explore(scope: Scope) -> Exploration {
 }
 
 /// Returns a world in which only elections and these kinds of action happen.
-fn small(actions: u8, kinds: &[Kind], rule: Option<Rule>) -> Scope {
+fn small_scope(actions: u8, kinds: &[Kind], rule: Option<Rule>) -> Scope {
     let limits = kinds.iter().fold(Counts::default(), |limits, kind| limits.with(*kind, 1));
-    Scope { beginning: beginning(3, "", rule), actions, limits, late: None, ..Scope::default() }
+    Scope { setup_script: setup_script(3, "", rule), actions, limits, late: None, ..Scope::default() }
 }
 
 #[test]
-fn a_counterexample_is_a_shortest_one_and_its_script_holds() {
-    let exploration = explore(small(4, &[Kind::Write, Kind::Cut], Some(Rule::VoteForFreshLog)));
+fn a_counterexample_is_minimal_and_its_script_passes() {
+    let exploration = explore(small_scope(4, &[Kind::Write, Kind::Cut], Some(Rule::VoteForFreshLog)));
     let found = exploration.counterexample().expect("a server without the entry is elected");
     assert!(found.broken.contains(&Invariant::LeaderCompleteness), "{}", found.script);
-    let shorter = Scope { actions: found.steps as u8 - 1, ..exploration.setting.scope.clone() };
+    let shorter = Scope { actions: found.steps as u8 - 1, ..exploration.context.scope.clone() };
     assert_eq!(explore(shorter).counterexample(), None);
     let report = run_script(&Script::parse(&found.script).unwrap(), &mut NoObserver);
     assert!(report.is_fine() && report.passed > 0, "{:?}\n{}", report.failures, found.script);
@@ -29,21 +29,21 @@ fn a_counterexample_is_a_shortest_one_and_its_script_holds() {
 
 #[test]
 fn nothing_breaks_while_every_rule_is_kept() {
-    let exploration = explore(small(4, &[Kind::Write, Kind::Read, Kind::Cut, Kind::Crash], None));
+    let exploration = explore(small_scope(4, &[Kind::Write, Kind::Read, Kind::Cut, Kind::Crash], None));
     assert_eq!(exploration.counterexample(), None);
     assert!(exploration.progress().states > 100, "{:?}", exploration.progress());
 }
 
 #[test]
-fn a_late_copy_leads_to_states_of_its_own() {
-    let states = |late| explore(Scope { late, ..small(3, &[Kind::Write], None) }).progress().states;
+fn a_late_duplicate_reaches_new_states() {
+    let states = |late| explore(Scope { late, ..small_scope(3, &[Kind::Write], None) }).progress().states;
     assert!(states(Some(Late::Any)) > states(None));
 }
 
 #[test]
 fn messages_arrive_in_every_order() {
     let states = |order| {
-        let scope = Scope { order, steps: 5, ..small(2, &[Kind::Write], None) };
+        let scope = Scope { order, steps: 5, ..small_scope(2, &[Kind::Write], None) };
         explore(scope).progress().states
     };
     assert!(states(Order::Any) > states(Order::Links));

@@ -16,23 +16,23 @@ pub(super) enum Step {
 }
 
 /// The last step and those before it; `None` at the beginning.
-pub(super) type Trail = Option<Arc<Link>>;
+pub(super) type StepPath = Option<Arc<PathNode>>;
 
 #[derive(Debug)]
-pub(super) struct Link {
+pub(super) struct PathNode {
     step: Step,
-    before: Trail,
+    previous: StepPath,
 }
 
 /// Returns the trail with one more step.
-pub(super) fn extend(before: &Trail, step: Step) -> Trail {
-    Some(Arc::new(Link { step, before: before.clone() }))
+pub(super) fn extend(before: &StepPath, step: Step) -> StepPath {
+    Some(Arc::new(PathNode { step, previous: before.clone() }))
 }
 
 /// Returns the steps of a trail, the first one first.
-pub(super) fn steps(trail: &Trail) -> Vec<&Step> {
+pub(super) fn steps(path: &StepPath) -> Vec<&Step> {
     let mut steps: Vec<&Step> =
-        std::iter::successors(trail.as_ref(), |link| link.before.as_ref()).map(|link| &link.step).collect();
+        std::iter::successors(path.as_ref(), |link| link.previous.as_ref()).map(|link| &link.step).collect();
     steps.reverse();
     steps
 }

@@ -122,8 +122,8 @@ impl ScopeArguments {
             (Kind::Cut, self.cuts),
             (Kind::Crash, self.crashes),
             (Kind::Transfer, self.transfers),
-            (Kind::Change, self.changes),
-            (Kind::Beat, self.beats),
+            (Kind::MembershipChange, self.changes),
+            (Kind::Heartbeat, self.beats),
             (Kind::Snapshot, self.snapshots),
             (Kind::Once, self.once.as_ref().map(|_| 1)),
         ];
@@ -148,7 +148,7 @@ fn parse_late_choice(text: &str) -> Result<LateChoice, String> {
     if text == "none" {
         Ok(LateChoice(None))
     } else {
-        Late::named(text).map(|late| LateChoice(Some(late))).ok_or_else(known)
+        Late::from_name(text).map(|late| LateChoice(Some(late))).ok_or_else(known)
     }
 }
 
