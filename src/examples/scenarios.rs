@@ -123,7 +123,7 @@ mod tests {
 
     /// In each script, a note's claim is checked by the expectations after it.
     #[test]
-    fn every_scenario_plays_as_its_notes_say() {
+    fn every_scenario_meets_its_expectations() {
         for scenario in SCENARIOS {
             let diary = play(scenario);
             assert!(diary.notes.len() >= 3, "{}: {:?}", scenario.title, diary.notes);
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn leaders_change_where_the_text_says_so() {
+    fn leader_changes_match_the_scenario_text() {
         let elected = |id: &str| play(Scenario::named(id).expect("it is there")).elected;
         assert_eq!(elected("crash"), ["S1", "S3"]);
         assert_eq!(elected("split-brain"), ["S1", "S3"]);

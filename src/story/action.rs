@@ -1,7 +1,7 @@
 //! Chooses the statements for the buttons under the ring, so that each button makes sense in any state of the
 //! cluster.
 
-use super::scene::{Scene, servers};
+use super::scene::{Scene, running_servers};
 use super::writes::{latest_value, uncommitted_commands};
 use crate::raft::ServerId;
 use crate::raft::server::Role;
@@ -44,20 +44,20 @@ pub fn offers(cluster: &Cluster) -> [Offer; 3] {
     let scene = Scene::of(cluster);
     let second = if scene.startable.is_empty() { Action::Crash } else { Action::Start };
     let third = if cluster.network.any_cut() { Action::Heal } else { Action::Split };
-    [Action::Write, second, third].map(|action| offer_in(cluster, &scene, action))
+    [Action::Write, second, third].map(|action| build_offer(cluster, &scene, action))
 }
 
 /// Returns the button for one action.
 pub fn offer(cluster: &Cluster, action: Action) -> Offer {
-    offer_in(cluster, &Scene::of(cluster), action)
+    build_offer(cluster, &Scene::of(cluster), action)
 }
 
-fn offer_in(cluster: &Cluster, scene: &Scene, action: Action) -> Offer {
+fn build_offer(cluster: &Cluster, scene: &Scene, action: Action) -> Offer {
     let (title, hint, statements) = match action {
-        Action::Write => write(cluster, scene),
-        Action::Crash => crash(scene),
-        Action::Split => split(scene),
-        Action::Start => start(scene),
+        Action::Write => write_button(cluster, scene),
+        Action::Crash => crash_button(scene),
+        Action::Split => split_button(scene),
+        Action::Start => start_button(scene),
         Action::Heal => (phrase!("story.heal"), phrase!("story.heal.hint"), vec![Statement::Heal(None)]),
     };
     Offer { action, title: title.to_string(), hint: hint.to_string(), statements }
@@ -67,7 +67,7 @@ type ButtonParts = (Phrase, Phrase, Vec<Statement>);
 
 /// Builds the write button. In a split network the first write goes to the old leader, to show that it cannot
 /// commit. Later writes go to the leader that can.
-fn write(cluster: &Cluster, scene: &Scene) -> ButtonParts {
+fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let value = latest_value(cluster).saturating_add(1);
     let title = phrase!("story.write", value = value);
     let tries = |id: &ServerId| scene.is_split() && uncommitted_commands(cluster, *id).next().is_none();
@@ -101,17 +101,17 @@ fn idle_client(cluster: &Cluster) -> ClientId {
 fn reaches_leader(cluster: &Cluster, client: ClientId, leader: ServerId) -> bool {
     let asks = cluster.clients.get(&client).map_or(ServerId(1), |client| client.believes);
     let knows = |role: &Role| matches!(role, Role::Follower { leader: Some(known) } if *known == leader);
-    asks == leader || servers(cluster).any(|server| server.id == asks && knows(&server.role))
+    asks == leader || running_servers(cluster).any(|server| server.id == asks && knows(&server.role))
 }
 
 /// Builds the crash button. It revives the other servers first if too few would remain to elect a leader.
-fn crash(scene: &Scene) -> ButtonParts {
+fn crash_button(scene: &Scene) -> ButtonParts {
     let title = phrase!("story.crash");
     let Some(leader) = scene.leader else {
         return (title, phrase!("story.crash.nobody"), Vec::new());
     };
     let unavailable = scene.down.len() + scene.paused.len();
-    let enough = scene.voters.len() - unavailable > scene.needed();
+    let enough = scene.voters.len() - unavailable > scene.majority_size();
     let mut statements = if enough { Vec::new() } else { revive(scene) };
     statements.push(Statement::Kill(leader));
     (title, phrase!("story.crash.hint"), statements)
@@ -119,17 +119,17 @@ fn crash(scene: &Scene) -> ButtonParts {
 
 /// Builds the split button. It revives all servers and separates the leader and one neighbour from the
 /// majority.
-fn split(scene: &Scene) -> ButtonParts {
+fn split_button(scene: &Scene) -> ButtonParts {
     let title = phrase!("story.split");
     let voters = &scene.voters;
-    let minority = (voters.len() - scene.needed()).min(2);
+    let minority = (voters.len() - scene.majority_size()).min(2);
     if minority == 0 {
         return (title, phrase!("story.split.two"), Vec::new());
     }
     // Without a leader it is best to cut off one that was down: the others can elect one at once.
     let first = scene.leader.or(scene.down.first().copied());
-    let place = voters.iter().position(|id| Some(*id) == first).unwrap_or(0);
-    let small: Vec<ServerId> = voters.iter().cycle().skip(place).take(minority).copied().collect();
+    let position = voters.iter().position(|id| Some(*id) == first).unwrap_or(0);
+    let small: Vec<ServerId> = voters.iter().cycle().skip(position).take(minority).copied().collect();
     let large: Vec<ServerId> = voters.iter().filter(|id| !small.contains(id)).copied().collect();
     let mut statements = revive(scene);
     statements.push(Statement::Partition(vec![small, large]));
@@ -140,7 +140,7 @@ fn split(scene: &Scene) -> ButtonParts {
     (title, hint, statements)
 }
 
-fn start(scene: &Scene) -> ButtonParts {
+fn start_button(scene: &Scene) -> ButtonParts {
     let servers = &scene.startable;
     if servers.is_empty() {
         return (phrase!("story.start.nobody"), phrase!("story.start.nobody.hint"), Vec::new());

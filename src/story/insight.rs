@@ -44,7 +44,8 @@ impl From<Explanation> for Reason {
 pub fn insight(cluster: &Cluster, latest: Action) -> Insight {
     let scene = Scene::of(cluster);
     let (title, text) = title_and_text(&scene, Some(latest));
-    let writes = [writes::earlier_outcome(cluster, &scene), writes::outcome(cluster, &scene)];
+    let writes =
+        [writes::describe_previous_write(cluster, &scene), writes::describe_latest_write(cluster, &scene)];
     let writes = writes.iter().flatten().map(ToString::to_string).collect();
     Insight { title: title.to_string(), text: text.to_string(), writes }
 }
@@ -70,7 +71,7 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
 
 /// Returns a title and its explanation.
 fn title_and_text(scene: &Scene, latest: Option<Action>) -> (Phrase, Phrase) {
-    let half = phrase!("idea.half", needed = scene.needed(), voters = scene.voters.len());
+    let half = phrase!("idea.half", needed = scene.majority_size(), voters = scene.voters.len());
     if scene.able.is_none() || scene.stuck_leader().is_some() {
         return (phrase!("idea.stuck"), phrase!("idea.stuck.text", half = half));
     }

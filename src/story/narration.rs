@@ -1,6 +1,6 @@
 //! What is happening now, for somebody who has never heard of Raft.
 
-use super::scene::{Scene, servers};
+use super::scene::{Scene, running_servers};
 use super::writes;
 use crate::check::Violation;
 use crate::raft::ServerId;
@@ -31,12 +31,12 @@ pub struct Narration {
 /// Describes this moment.
 pub fn narrate(cluster: &Cluster) -> Narration {
     let scene = Scene::of(cluster);
-    let (verdict, meaning) = health(cluster, &scene);
+    let (verdict, meaning) = describe_health(cluster, &scene);
     Narration {
         headline: headline(cluster, &scene).to_string(),
         verdict: verdict.to_string(),
         meaning: meaning.to_string(),
-        write: writes::outcome(cluster, &scene).map(|write| write.to_string()),
+        write: writes::describe_latest_write(cluster, &scene).map(|write| write.to_string()),
         can_save: scene.working_leader().is_some(),
         is_healthy: verdict == phrase!("story.healthy"),
     }
@@ -75,20 +75,20 @@ fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
             }
             None => phrase!("story.leads", s = leader),
         },
-        (None, true) => election(cluster, scene),
+        (None, true) => election_headline(cluster, scene),
         (None, false) => match scene.voters.len() - scene.down.len() - scene.paused.len() {
             0 => phrase!("story.none_runs"),
-            run if run >= scene.needed() => phrase!("story.too_few.links"),
+            run if run >= scene.majority_size() => phrase!("story.too_few.links"),
             run => phrase!("story.too_few", n = run, voters = scene.voters.len()),
         },
     }
 }
 
 /// Returns the headline for a cluster that has no leader but can elect one.
-fn election(cluster: &Cluster, scene: &Scene) -> Phrase {
+fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     let asks = |role: &Role| matches!(role, Role::Candidate { .. } | Role::PreCandidate { .. });
     let candidates: Vec<ServerId> =
-        servers(cluster).filter(|server| asks(&server.role)).map(|server| server.id).collect();
+        running_servers(cluster).filter(|server| asks(&server.role)).map(|server| server.id).collect();
     let asks = match candidates.first() {
         Some(_) if candidates.len() > 1 => phrase!("story.asks.several", servers = list(&candidates)),
         Some(candidate) => phrase!("story.asks", s = *candidate),
@@ -102,12 +102,12 @@ fn election(cluster: &Cluster, scene: &Scene) -> Phrase {
 }
 
 /// Returns the health verdict and its explanation.
-fn health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
+fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
     // Everything below relies on the rules.
     if cluster.rules.are_modified() {
         return (phrase!("story.no_guarantee"), phrase!("story.modified"));
     }
-    let needed = scene.needed();
+    let needed = scene.majority_size();
     let Some(able) = scene.able.as_ref().filter(|_| scene.stuck_leader().is_none()) else {
         return (
             phrase!("story.stuck"),

@@ -69,7 +69,7 @@ impl Tried {
     }
 
     /// Returns whether all three actions of the first page were tried.
-    pub fn has_all(&self) -> bool {
+    pub fn has_tried_all_actions(&self) -> bool {
         [Action::Write, Action::Crash, Action::Split].iter().all(|action| self.actions.contains(action))
     }
 }
@@ -78,7 +78,7 @@ impl Tried {
 /// side can save.
 pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
     let scene = Scene::of(cluster);
-    let step = step(cluster, &scene, tried);
+    let step = suggest_step(cluster, &scene, tried);
     let text = match step {
         Step::Act(Action::Write)
             if scene.is_split()
@@ -103,7 +103,7 @@ pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
     Next { step, text: text.to_string() }
 }
 
-fn step(cluster: &Cluster, scene: &Scene, tried: &Tried) -> Step {
+fn suggest_step(cluster: &Cluster, scene: &Scene, tried: &Tried) -> Step {
     let has_tried = |old| uncommitted_commands(cluster, old).next().is_some();
     match (scene.working_leader(), &scene.able) {
         (None, Some(_)) if scene.stuck_leader().is_some() => return Step::Act(Action::Heal),

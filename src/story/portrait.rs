@@ -1,7 +1,7 @@
 //! One server in plain words.
 
 use super::insight::Reason;
-use super::scene::{Scene, servers};
+use super::scene::{Scene, running_servers};
 use crate::raft::ServerId;
 use crate::raft::server::Role;
 use crate::sim::cluster::Cluster;
@@ -23,7 +23,7 @@ pub struct Portrait {
 /// Describes a server.
 pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> Portrait {
     let scene = Scene::of(cluster);
-    let running = servers(cluster).find(|server| server.id == id);
+    let running = running_servers(cluster).find(|server| server.id == id);
     let is_stuck = running.is_some_and(|server| server.is_leader()) && scene.working_leader() != Some(id);
     let text = match running.map(|server| &server.role) {
         None if cluster.machines.get(&id).is_some_and(|machine| machine.paused) => phrase!("portrait.paused"),
@@ -31,7 +31,7 @@ pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> Portrait {
         Some(Role::Leader { .. }) if is_stuck => phrase!("portrait.old_leader"),
         Some(Role::Leader { .. }) => phrase!("portrait.leader"),
         Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => {
-            phrase!("portrait.candidate", needed = scene.needed())
+            phrase!("portrait.candidate", needed = scene.majority_size())
         }
         Some(Role::Follower { .. }) if !scene.voters.contains(&id) => phrase!("portrait.no_vote"),
         Some(Role::Follower { leader: Some(leader) }) => phrase!("portrait.follower", s = *leader),

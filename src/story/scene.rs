@@ -28,7 +28,7 @@ pub struct Scene {
     /// The group that has a majority of running servers; `None` if no group has.
     pub able: Option<Vec<ServerId>>,
     /// Number of voters that exchange messages with the leader, itself included; 0 without a leader.
-    reach: usize,
+    reachable_voters: usize,
 }
 
 impl Scene {
@@ -43,7 +43,7 @@ impl Scene {
             };
             voters.iter().filter(is).copied().collect::<Vec<_>>()
         };
-        let sides = sides(cluster, &voters);
+        let sides = connected_components(cluster, &voters);
         let has_majority = |side: &&Vec<ServerId>| {
             let helps = |id: ServerId| side.iter().filter(|other| cluster.can_talk(id, **other)).count();
             side.iter().any(|id| helps(*id) >= majority(voters.len()))
@@ -52,17 +52,27 @@ impl Scene {
         let leader = cluster.leader();
         let is_old = |server: &&Server| Some(server.id) != leader || !is_among(able.as_deref(), server.id);
         let old_leader =
-            servers(cluster).filter(|server| server.is_leader()).find(is_old).map(|server| server.id);
+            running_servers(cluster).filter(|server| server.is_leader()).find(is_old).map(|server| server.id);
         let down = are("crashed");
         let starts = |id: &ServerId| !cluster.machines[id].disk.wiped;
         let startable = down.iter().copied().filter(starts).collect();
         let reach =
             voters.iter().filter(|id| leader.is_some_and(|leader| cluster.can_talk(leader, **id))).count();
-        Scene { reach, leader, old_leader, down, startable, paused: are("paused"), sides, able, voters }
+        Scene {
+            reachable_voters: reach,
+            leader,
+            old_leader,
+            down,
+            startable,
+            paused: are("paused"),
+            sides,
+            able,
+            voters,
+        }
     }
 
     /// Returns the size of a majority.
-    pub fn needed(&self) -> usize {
+    pub fn majority_size(&self) -> usize {
         majority(self.voters.len())
     }
 
@@ -73,12 +83,12 @@ impl Scene {
 
     /// Returns the leader if it can reach a majority.
     pub fn working_leader(&self) -> Option<ServerId> {
-        self.leader.filter(|_| self.reach >= self.needed())
+        self.leader.filter(|_| self.reachable_voters >= self.majority_size())
     }
 
     /// Returns the leader if it is on the side of the majority, but single cut links leave it too few helpers.
     pub(super) fn stuck_leader(&self) -> Option<ServerId> {
-        let is_stuck = (1..self.needed()).contains(&self.reach);
+        let is_stuck = (1..self.majority_size()).contains(&self.reachable_voters);
         self.leader.filter(|leader| is_stuck && is_among(self.able.as_deref(), *leader))
     }
 }
@@ -88,13 +98,13 @@ fn is_among(side: Option<&[ServerId]>, id: ServerId) -> bool {
 }
 
 /// Returns the running servers.
-pub(super) fn servers(cluster: &Cluster) -> impl Iterator<Item = &Server> {
+pub(super) fn running_servers(cluster: &Cluster) -> impl Iterator<Item = &Server> {
     let running = cluster.machines.values().filter(|machine| machine.is_running());
     running.filter_map(|machine| Some(&machine.host.as_ref()?.server))
 }
 
 /// Groups the voters into connected components, largest first.
-fn sides(cluster: &Cluster, voters: &[ServerId]) -> Vec<Vec<ServerId>> {
+fn connected_components(cluster: &Cluster, voters: &[ServerId]) -> Vec<Vec<ServerId>> {
     let cut = |a: ServerId, b: ServerId| cluster.network.is_cut(a.into(), b.into());
     let mut left: BTreeSet<ServerId> = voters.iter().copied().collect();
     let mut sides: Vec<Vec<ServerId>> = Vec::new();
@@ -102,10 +112,10 @@ fn sides(cluster: &Cluster, voters: &[ServerId]) -> Vec<Vec<ServerId>> {
         let mut side = vec![first];
         let mut next = 0;
         while let Some(from) = side.get(next).copied() {
-            let heard: Vec<ServerId> =
+            let reachable: Vec<ServerId> =
                 left.iter().copied().filter(|to| !cut(from, *to) || !cut(*to, from)).collect();
-            left.retain(|id| !heard.contains(id));
-            side.extend(heard);
+            left.retain(|id| !reachable.contains(id));
+            side.extend(reachable);
             next += 1;
         }
         side.sort();

@@ -18,7 +18,7 @@ const ORDERS: [[Action; 3]; 6] = [
 
 /// A run that is driven by the three buttons.
 struct Visit {
-    watched: CheckedCluster,
+    checked: CheckedCluster,
     events: Vec<Event>,
 }
 
@@ -26,18 +26,18 @@ impl Visit {
     /// Creates a run that has elected a leader.
     fn new(servers: u16, seed: u64) -> Visit {
         let setup = Setup { servers, seed, ..Setup::default() };
-        let mut visit = Visit { watched: CheckedCluster::new(&setup).unwrap(), events: Vec::new() };
+        let mut visit = Visit { checked: CheckedCluster::new(&setup).unwrap(), events: Vec::new() };
         visit.wait_for(|cluster| cluster.leader().is_some());
         visit
     }
 
     fn cluster(&self) -> &Cluster {
-        &self.watched.cluster
+        &self.checked.cluster
     }
 
     /// Runs one event, and makes clients that wait for a dead server try another.
     fn step(&mut self) {
-        self.events.extend(self.watched.step());
+        self.events.extend(self.checked.step());
         for _ in 0..10 {
             let Some(statement) = hurry(self.cluster()) else { return };
             self.act(&statement);
@@ -46,7 +46,7 @@ impl Visit {
     }
 
     fn act(&mut self, statement: &Statement) {
-        self.events.extend(self.watched.act(statement).unwrap_or_else(|why| panic!("{statement}: {why}")));
+        self.events.extend(self.checked.act(statement).unwrap_or_else(|why| panic!("{statement}: {why}")));
     }
 
     fn run(&mut self, span: Micros) {
@@ -107,7 +107,7 @@ fn the_three_actions_work_in_any_order() {
             visit
                 .wait_for(|cluster| narrate(cluster).write.is_some_and(|write| write.ends_with("is saved.")));
             assert_eq!(narrate(visit.cluster()).verdict, "Healthy.", "{order:?} of {servers}");
-            assert!(visit.watched.witness.violations().is_empty());
+            assert!(visit.checked.witness.violations().is_empty());
             let next = next(visit.cluster(), &Tried::of(&visit.events));
             assert!(matches!(next.step, Step::Watch(_)), "{next:?}");
         }
@@ -136,7 +136,10 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
         visit.run(Micros::millis(100));
         let write = narrate(visit.cluster()).write.unwrap();
         assert!(
-            write.starts_with(&format!("x = 1 is not saved: only {}", first_of(visit.cluster(), old))),
+            write.starts_with(&format!(
+                "x = 1 is not saved: only {}",
+                first_server_of_minority(visit.cluster(), old)
+            )),
             "{write}"
         );
         assert_eq!(next(visit.cluster(), &Tried::default()).step, Step::Act(Action::Write));
@@ -155,7 +158,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
 }
 
 /// The first server of the small side, as a list names it.
-fn first_of(cluster: &Cluster, old: ServerId) -> ServerId {
+fn first_server_of_minority(cluster: &Cluster, old: ServerId) -> ServerId {
     Scene::of(cluster).sides.into_iter().find(|side| side.contains(&old)).unwrap()[0]
 }
 

@@ -1,6 +1,6 @@
 //! Describes what happened to recent writes, claiming no more than the logs show.
 
-use super::scene::{Scene, servers};
+use super::scene::{Scene, running_servers};
 use crate::raft::log::{Entry, Payload};
 use crate::raft::{Index, ServerId};
 use crate::sim::client::{Call, Client};
@@ -63,14 +63,14 @@ fn recent_writes(cluster: &Cluster) -> Vec<(&Client, &Call)> {
     for client in cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id)) {
         let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call)).take(2);
         for call in calls.filter(|call| matches!(call.operation.command, Command::Set { .. })) {
-            let place = writes.partition_point(|(_, other)| other.invoked_in > call.invoked_in);
-            writes.insert(place, (client, call));
+            let position = writes.partition_point(|(_, other)| other.invoked_in > call.invoked_in);
+            writes.insert(position, (client, call));
         }
     }
     writes
 }
 
-fn latest(cluster: &Cluster) -> Option<(&Client, &Call)> {
+fn latest_write(cluster: &Cluster) -> Option<(&Client, &Call)> {
     recent_writes(cluster).first().copied()
 }
 
@@ -79,18 +79,19 @@ pub(super) fn is_under_way(cluster: &Cluster, leader: ServerId) -> bool {
     let is_sent = |(client, call): (&Client, &Call)| {
         call.applied.is_none() && has_message_in_flight(cluster, client.id)
     };
-    latest(cluster).is_some_and(is_sent) || describe_pending_write(cluster, leader).is_some()
+    latest_write(cluster).is_some_and(is_sent) || describe_pending_write(cluster, leader).is_some()
 }
 
 /// Returns whether the latest write was applied.
 pub(super) fn is_saved(cluster: &Cluster) -> bool {
-    latest(cluster).is_some_and(|(_, call)| call.applied.is_some())
+    latest_write(cluster).is_some_and(|(_, call)| call.applied.is_some())
 }
 
 /// Describes the latest write if this leader is still replicating it.
 pub(super) fn describe_pending_write(cluster: &Cluster, leader: ServerId) -> Option<String> {
-    let (client, call) = latest(cluster)?;
-    let under_way = call.applied.is_none() && holders(cluster, client.id, call).contains(&leader);
+    let (client, call) = latest_write(cluster)?;
+    let under_way =
+        call.applied.is_none() && servers_with_request(cluster, client.id, call).contains(&leader);
     describe(call).filter(|_| under_way)
 }
 
@@ -101,12 +102,12 @@ fn describe(call: &Call) -> Option<String> {
 }
 
 /// Says what became of the latest write; `None` if nothing was written yet.
-pub(super) fn outcome(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
-    describe_outcome(cluster, scene, latest(cluster)?)
+pub(super) fn describe_latest_write(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
+    describe_outcome(cluster, scene, latest_write(cluster)?)
 }
 
 /// Says what became of the write before the latest; `None` if there is none, or if it was saved before the latest began.
-pub(super) fn earlier_outcome(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
+pub(super) fn describe_previous_write(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
     let [(_, latest), (client, call), ..] = recent_writes(cluster)[..] else { return None };
     let is_over = call
         .end
@@ -118,9 +119,9 @@ pub(super) fn earlier_outcome(cluster: &Cluster, scene: &Scene) -> Option<Phrase
 fn describe_outcome(cluster: &Cluster, scene: &Scene, (client, call): (&Client, &Call)) -> Option<Phrase> {
     let written = describe(call)?;
     let what = || written.clone();
-    let holders = holders(cluster, client.id, call);
+    let holders = servers_with_request(cluster, client.id, call);
     let stored = || {
-        let (needed, servers) = (scene.needed(), Slot::list(holders.iter().copied()));
+        let (needed, servers) = (scene.majority_size(), Slot::list(holders.iter().copied()));
         match holders.len() >= needed {
             true => phrase!("story.stored.enough", what = what(), servers = servers),
             false if scene.old_leader.is_some_and(|old| holders.contains(&old)) => phrase!(
@@ -159,7 +160,7 @@ fn describe_outcome(cluster: &Cluster, scene: &Scene, (client, call): (&Client, 
 }
 
 /// Returns the servers that have a request in the uncommitted part of their log.
-fn holders(cluster: &Cluster, client: ClientId, call: &Call) -> Vec<ServerId> {
+fn servers_with_request(cluster: &Cluster, client: ClientId, call: &Call) -> Vec<ServerId> {
     let asked = (client.0, call.sequence);
     let is_it = |entry: &Entry| match &entry.payload {
         Payload::Command(bytes) => asked_by(bytes) == Some(asked),
@@ -180,12 +181,12 @@ pub fn hurry(cluster: &Cluster) -> Option<Statement> {
     Scene::of(cluster).working_leader()?;
     let waits_in_vain = |client: &&Client| {
         let Some(call) = &client.open else { return false };
-        let leads = servers(cluster).any(|server| server.id == call.asked && server.is_leader());
+        let leads = running_servers(cluster).any(|server| server.id == call.asked && server.is_leader());
         let free = call.operation.at.is_none() && call.operation.how == ReadMode::AsSet;
         let may_answer = leads && !is_unresponsive(cluster, call.asked);
         free && !may_answer
             && !has_message_in_flight(cluster, client.id)
-            && holders(cluster, client.id, call).is_empty()
+            && servers_with_request(cluster, client.id, call).is_empty()
     };
     let clients = cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id));
     { clients }.find(waits_in_vain).map(|client| Statement::Timeout(client.id.into()))
@@ -193,11 +194,11 @@ pub fn hurry(cluster: &Cluster) -> Option<Statement> {
 
 /// Returns whether a request of this client, or an answer to it, is in flight.
 fn has_message_in_flight(cluster: &Cluster, client: ClientId) -> bool {
-    cluster.network.in_flight.values().any(|flight| concerns(&flight.packet, client))
+    cluster.network.in_flight.values().any(|flight| involves_client(&flight.packet, client))
 }
 
 /// Returns whether a message is this client's request or an answer to it.
-fn concerns(packet: &Packet, client: ClientId) -> bool {
+fn involves_client(packet: &Packet, client: ClientId) -> bool {
     let is_request = matches!(packet.body, Body::Request(_) | Body::Reply(_));
     is_request && (packet.from == client.into() || packet.to == client.into())
 }
