@@ -107,13 +107,13 @@ pub fn why_among(
         Subject::Event(_) => words::caption(event?).text,
         _ => sentence::sentence(cluster, subject)?.to_string(),
     };
-    let (mut steps, earlier) = event.map_or_else(Default::default, |event| chain::chain(events, event));
-    let news = event.and_then(|event| last_change::relevant_news(event, subject));
+    let (mut steps, earlier) = event.map_or_else(Default::default, |event| chain::cause_chain(events, event));
+    let news = event.and_then(|event| last_change::relevant_detail(event, subject));
     if let (Some(news), Some(last)) = (news, steps.last_mut()) {
         let Sentence { text, section } = words::sentence(news);
         *last = Step { text, section, ..*last };
     }
-    let rules_of = |event| ruling::rules_behind(event, news.or(words::main_news(event)));
+    let rules_of = |event| ruling::rules_for_detail(event, news.or(words::main_news(event)));
     let mut rules = event.map_or_else(Vec::new, rules_of);
     if let Subject::Entry(server, index) = subject {
         let verdict = entry::entry_status(cluster, server, index)?.verdict.rule();

@@ -13,12 +13,12 @@ const MAX_STEPS: usize = 7;
 
 /// Finds an event by id in a sorted list.
 pub fn find(events: &[Event], id: EventId) -> Option<&Event> {
-    events.binary_search_by_key(&id, |event| event.id).ok().map(|place| &events[place])
+    events.binary_search_by_key(&id, |event| event.id).ok().map(|position| &events[position])
 }
 
 /// Returns an event's chain of causes, oldest first and ending with the event, and the number of earlier
 /// causes that are left out. Of a series of routine heartbeats, only the last is listed.
-pub(super) fn chain(events: &[Event], event: &Event) -> (Vec<Step>, usize) {
+pub(super) fn cause_chain(events: &[Event], event: &Event) -> (Vec<Step>, usize) {
     let mut steps = vec![step(event)];
     let (mut earlier, mut last) = (0, event);
     while let Some(cause) = last.cause.and_then(|id| find(events, id)) {
@@ -105,14 +105,14 @@ fn votes(events: &[Event], elected: &Event, server: ServerId, term: Term) -> Vec
 /// Returns each follower's latest acknowledgement that covers the entry, and the leader's own disk write.
 fn acknowledgements(events: &[Event], committed: &Event, leader: ServerId, index: Index) -> Vec<Step> {
     let here = events.partition_point(|event| event.id <= committed.id);
-    let (mut heard, mut copies): (Vec<ServerId>, Vec<Step>) = Default::default();
+    let (mut acknowledgers, mut copies): (Vec<ServerId>, Vec<Step>) = Default::default();
     for event in events[..here].iter().rev() {
         for (id, note) in event.notes().filter(|(id, _)| *id == leader) {
             if let Note::Matched { follower, index: upto } = *note
                 && upto >= index
-                && !heard.contains(&follower)
+                && !acknowledgers.contains(&follower)
             {
-                heard.push(follower);
+                acknowledgers.push(follower);
                 let is_from_follower =
                     |note: &Note| matches!(note, Note::Matched { follower: id, .. } if *id == follower);
                 copies.push(step_for_note(event, is_from_follower, id));

@@ -80,7 +80,7 @@ mod tests {
     use crate::raft::rules::RULES;
 
     /// Returns a function's source, from its name to the next function.
-    fn body<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+    fn function_source<'a>(text: &'a str, name: &str) -> Option<&'a str> {
         let at = text.find(&format!("fn {name}("))?;
         let rest = &text[at + 3..];
         let end = rest.find("fn ").unwrap_or(rest.len());
@@ -96,7 +96,8 @@ mod tests {
             let (name, owner) = (parts.next().unwrap(), parts.next().unwrap());
             let owns = text.lines().any(|line| line.starts_with("impl") && line.contains(owner));
             assert!(owns, "{} has no impl of {owner}", path.display());
-            let body = body(&text, name).unwrap_or_else(|| panic!("{} has no fn {name}", path.display()));
+            let body =
+                function_source(&text, name).unwrap_or_else(|| panic!("{} has no fn {name}", path.display()));
             let asks = format!("Rule::{:?}", info.rule);
             // A rule that cannot be switched off has no check.
             let asked = info.breaks.is_none() || body.contains(&asks);

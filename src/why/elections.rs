@@ -21,17 +21,17 @@ const RECENT_TIMEOUTS: u64 = 10;
 
 /// Why a server did not hear its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Silence {
+enum SilenceCause {
     /// The link from the leader is cut.
-    Cut,
+    LinkCut,
     /// The leader's messages were lost by chance.
-    Lost,
+    MessagesLost,
     /// The leader waited for its disk.
-    Blocked,
+    DiskBlocked,
     /// This server's clock is wrong: a slow leader or a fast follower.
-    Clock(ServerId),
+    ClockSkew(ServerId),
     /// The election timeout is too short for the heartbeats.
-    Late,
+    TimeoutTooShort,
     /// The leader has crashed.
     Crashed,
     /// The leader is paused.
@@ -41,7 +41,7 @@ enum Silence {
 /// A server that heard nothing from its leader until its election timer ran out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct MissedLeader {
-    silence: Silence,
+    silence: SilenceCause,
     leader: ServerId,
     server: ServerId,
 }
@@ -58,19 +58,20 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
     for (event, server) in begun {
         let missed = diagnose(cluster, events, event, server);
         // A crash explains one election, not the next.
-        let lasts = |missed: &MissedLeader| !matches!(missed.silence, Silence::Crashed | Silence::Paused);
+        let lasts =
+            |missed: &MissedLeader| !matches!(missed.silence, SilenceCause::Crashed | SilenceCause::Paused);
         missed.filter(lasts).into_iter().for_each(|missed| *found.entry(missed).or_default() += 1);
     }
     let commonest = found.into_iter().max_by_key(|(_, times)| *times).filter(|(_, times)| *times > 1);
     match commonest {
-        Some((missed, _)) => Some(missed.explain(cluster, has_deposed(recent))),
+        Some((missed, _)) => Some(missed.explain(cluster, was_leader_deposed(recent))),
         None => explain_settings(cluster),
     }
 }
 
 /// Like [`explain`], but only if the elections do harm: a leader had to step down, or there is none.
 pub(super) fn explain_instability(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
-    let does_harm = || cluster.leader().is_none() || has_deposed(recent_events(cluster, events));
+    let does_harm = || cluster.leader().is_none() || was_leader_deposed(recent_events(cluster, events));
     explain(cluster, events).filter(|_| does_harm())
 }
 
@@ -122,7 +123,7 @@ fn recent_events<'a>(cluster: &Cluster, events: &'a [Event]) -> &'a [Event] {
     &events[events.partition_point(|event| event.at + span < cluster.now)..]
 }
 
-fn has_deposed(events: &[Event]) -> bool {
+fn was_leader_deposed(events: &[Event]) -> bool {
     let deposed = |note: &Note| matches!(note, Note::SteppedDown { was: "leader", .. });
     events.iter().any(|event| event.notes().any(|(_, note)| deposed(note)))
 }
@@ -137,8 +138,8 @@ fn started_by_timer(event: &Event) -> Option<ServerId> {
 /// Finds out why a server did not hear its leader before it started this election. `None` if there was no
 /// leader, or the events show no reason.
 fn diagnose(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId) -> Option<MissedLeader> {
-    let place = |id: EventId| events.partition_point(|event| event.id < id);
-    let before = &events[..place(begun.id)];
+    let position = |id: EventId| events.partition_point(|event| event.id < id);
+    let before = &events[..position(begun.id)];
     let leader = leader_before(before).filter(|leader| *leader != server)?;
     // Its timer was set in the event that caused this one.
     let since = begun.cause.map_or(0, |set| events.partition_point(|event| event.id <= set));
@@ -159,12 +160,14 @@ fn diagnose(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId
     let machine = cluster.machines.get(&leader)?;
     let silence = match leader_outage(before, leader) {
         Some(silence) => silence,
-        None if lost(Loss::Cut) => Silence::Cut,
-        None if lost(Loss::Chance) => Silence::Lost,
-        None if !has_sent && matches!(machine.disk.fault, Some(DiskFault::Blocks(..))) => Silence::Blocked,
+        None if lost(Loss::Cut) => SilenceCause::LinkCut,
+        None if lost(Loss::Chance) => SilenceCause::MessagesLost,
+        None if !has_sent && matches!(machine.disk.fault, Some(DiskFault::Blocks(..))) => {
+            SilenceCause::DiskBlocked
+        }
         None => match skewed_clock(cluster, leader, server) {
-            Some(id) => Silence::Clock(id),
-            None if is_timeout_short(cluster, leader, server) => Silence::Late,
+            Some(id) => SilenceCause::ClockSkew(id),
+            None if is_timeout_short(cluster, leader, server) => SilenceCause::TimeoutTooShort,
             None => return None,
         },
     };
@@ -192,11 +195,11 @@ fn leader_before(events: &[Event]) -> Option<ServerId> {
 }
 
 /// Reports whether the leader has crashed since its election, or is paused.
-fn leader_outage(events: &[Event], leader: ServerId) -> Option<Silence> {
+fn leader_outage(events: &[Event], leader: ServerId) -> Option<SilenceCause> {
     let latest = events.iter().rev().flat_map(|event| event.news.iter().rev()).find_map(|news| match news {
-        EventDetail::Crashed { server, .. } if *server == leader => Some(Some(Silence::Crashed)),
+        EventDetail::Crashed { server, .. } if *server == leader => Some(Some(SilenceCause::Crashed)),
         EventDetail::Stalled { server, paused } if *server == leader => {
-            Some(paused.then_some(Silence::Paused))
+            Some(paused.then_some(SilenceCause::Paused))
         }
         EventDetail::Server(server, Note::Elected { .. }) if *server == leader => Some(None),
         _ => None,
@@ -219,14 +222,14 @@ impl MissedLeader {
         let MissedLeader { silence, leader, server: s } = self;
         let settings = &cluster.settings;
         let (cause, root, help, remedy) = match silence {
-            Silence::Cut => {
+            SilenceCause::LinkCut => {
                 let both = cluster.network.is_cut(s.into(), leader.into());
                 let link = Ends { from: leader.into(), to: s.into(), both };
                 let heal = Statement::Heal(Some(link));
                 let cause = phrase!("cause.link", s = s, leader = leader);
                 (cause, Root::Cut, phrase!("helps.heal.link", s = s, leader = leader), vec![heal])
             }
-            Silence::Lost => {
+            SilenceCause::MessagesLost => {
                 let none = Setting::Loss(Share(0));
                 let own = cluster.network.link_settings(leader.into(), s.into()).is_some();
                 let link = Ends { from: leader.into(), to: s.into(), both: false };
@@ -234,18 +237,18 @@ impl MissedLeader {
                 let cause = phrase!("cause.loss", s = s, leader = leader);
                 (cause, Root::Loss, phrase!("helps.loss"), vec![remedy])
             }
-            Silence::Blocked => {
+            SilenceCause::DiskBlocked => {
                 let cause = phrase!("cause.blocked", leader = leader);
                 let help = phrase!("helps.disks", servers = leader);
                 (cause, Root::Disks(vec![leader]), help, vec![Statement::Disk(leader, None)])
             }
-            Silence::Clock(id) => {
+            SilenceCause::ClockSkew(id) => {
                 let percent = cluster.machines.get(&id).map_or(100, |machine| machine.clock.rate.0 / 10_000);
                 let cause = phrase!("cause.clock", s = id, percent = percent);
                 let remedy = vec![Statement::Clock(id, Share(1_000_000))];
                 (cause, Root::Clock(id), phrase!("helps.clock", s = id), remedy)
             }
-            Silence::Late => {
+            SilenceCause::TimeoutTooShort => {
                 let link = cluster.network.link_settings(leader.into(), s.into()).unwrap_or(&settings.link);
                 let cause = phrase!(
                     "cause.timeout",
@@ -257,20 +260,20 @@ impl MissedLeader {
                 let (help, remedy) = longer_timeout(cluster, link.latency.1);
                 (cause, Root::ShortTimeout, help, remedy)
             }
-            Silence::Crashed => {
+            SilenceCause::Crashed => {
                 let cause = phrase!("cause.leader.down", leader = leader);
                 (cause, Root::Down(vec![leader]), phrase!("helps.nothing"), Vec::new())
             }
-            Silence::Paused => {
+            SilenceCause::Paused => {
                 let cause = phrase!("cause.leader.paused", leader = leader);
                 (cause, Root::Paused(vec![leader]), phrase!("helps.nothing"), Vec::new())
             }
         };
-        let follows = match deposes && silence != Silence::Crashed {
+        let follows = match deposes && silence != SilenceCause::Crashed {
             true => phrase!("follows.deposes", s = s, leader = leader),
             false => phrase!("follows.stands", s = s),
         };
-        let prevote = (silence == Silence::Cut && deposes && !settings.server.prevote)
+        let prevote = (silence == SilenceCause::LinkCut && deposes && !settings.server.prevote)
             .then(|| phrase!("helps.prevote", s = s));
         let helps = std::iter::once(help).chain(prevote).collect();
         Sentences { cause: vec![cause], follows: vec![follows], helps }.explain(root, remedy)

@@ -79,7 +79,7 @@ pub fn entry_status(cluster: &Cluster, server: ServerId, index: Index) -> Option
     let machine = cluster.machines.get(&server)?;
     let entry = log(machine).get(index)?;
     let copies: Vec<(ServerId, Copy)> =
-        cluster.machines.iter().map(|(id, machine)| (*id, copy(machine, index, entry))).collect();
+        cluster.machines.iter().map(|(id, machine)| (*id, copy_status(machine, index, entry))).collect();
     let configuration = words::configuration(cluster);
     let voters = configuration.map_or_else(Vec::new, |c| c.voters.iter().copied().collect::<Vec<_>>());
     let on_disk = |copy: Copy| matches!(copy, Copy::Disk | Copy::Snapshot);
@@ -128,7 +128,7 @@ fn verdict(
     }
 }
 
-fn copy(machine: &Machine, index: Index, entry: &Entry) -> Copy {
+fn copy_status(machine: &Machine, index: Index, entry: &Entry) -> Copy {
     let disk = &machine.disk.durable.log;
     match log(machine).get(index) {
         _ if disk.get(index) == Some(entry) => Copy::Disk,

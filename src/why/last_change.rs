@@ -34,7 +34,7 @@ pub(super) fn deciding_event<'a>(
 }
 
 /// Returns the effect of an event that concerns the subject; `None` if the event's caption will do.
-pub(super) fn relevant_news(event: &Event, subject: Subject) -> Option<&EventDetail> {
+pub(super) fn relevant_detail(event: &Event, subject: Subject) -> Option<&EventDetail> {
     let noted = |server: ServerId, wanted: fn(&Note) -> bool| {
         event
             .news

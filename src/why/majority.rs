@@ -13,7 +13,7 @@ use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
 /// The voters, grouped by whether one server can count on them, and if not, why.
-struct Reach {
+struct Reachability {
     server: ServerId,
     voters: usize,
     /// Voters that can store and acknowledge entries, which may include the server itself.
@@ -21,35 +21,37 @@ struct Reach {
     down: Vec<ServerId>,
     paused: Vec<ServerId>,
     /// Voters whose disks are stuck.
-    disks: Vec<ServerId>,
+    disk_stuck: Vec<ServerId>,
     /// Voters that are cut off in both directions.
-    apart: Vec<ServerId>,
+    disconnected: Vec<ServerId>,
     /// Voters that hear the server but cannot answer.
-    unheard: Vec<ServerId>,
+    cannot_reply: Vec<ServerId>,
     /// Voters that the server hears but cannot send to.
-    deaf: Vec<ServerId>,
+    cannot_receive: Vec<ServerId>,
 }
 
-impl Reach {
+impl Reachability {
     /// Groups the voters; `None` if no running server knows them. In a joint configuration, it picks the half
     /// that lacks a majority.
-    fn of(cluster: &Cluster, server: ServerId) -> Option<Reach> {
+    fn of(cluster: &Cluster, server: ServerId) -> Option<Reachability> {
         let configuration = words::configuration(cluster)?;
         let halves = once(&configuration.voters).chain(&configuration.outgoing);
-        halves.map(|voters| Reach::of_voters(cluster, server, voters)).min_by_key(Reach::has_majority)
+        halves
+            .map(|voters| Reachability::of_voters(cluster, server, voters))
+            .min_by_key(Reachability::has_majority)
     }
 
-    fn of_voters(cluster: &Cluster, server: ServerId, voters: &BTreeSet<ServerId>) -> Reach {
-        let mut reach = Reach {
+    fn of_voters(cluster: &Cluster, server: ServerId, voters: &BTreeSet<ServerId>) -> Reachability {
+        let mut reach = Reachability {
             server,
             voters: voters.len(),
             available: Vec::new(),
             down: Vec::new(),
             paused: Vec::new(),
-            disks: Vec::new(),
-            apart: Vec::new(),
-            unheard: Vec::new(),
-            deaf: Vec::new(),
+            disk_stuck: Vec::new(),
+            disconnected: Vec::new(),
+            cannot_reply: Vec::new(),
+            cannot_receive: Vec::new(),
         };
         let cut = |from: ServerId, to: ServerId| from != to && cluster.network.is_cut(from.into(), to.into());
         for id in voters.iter().copied() {
@@ -57,10 +59,10 @@ impl Reach {
             let group = match (cut(server, id), cut(id, server)) {
                 _ if machine.host.is_none() => &mut reach.down,
                 _ if machine.paused => &mut reach.paused,
-                (true, true) => &mut reach.apart,
-                (true, false) => &mut reach.deaf,
-                (false, true) => &mut reach.unheard,
-                (false, false) if is_disk_stuck(cluster, machine) => &mut reach.disks,
+                (true, true) => &mut reach.disconnected,
+                (true, false) => &mut reach.cannot_receive,
+                (false, true) => &mut reach.cannot_reply,
+                (false, false) if is_disk_stuck(cluster, machine) => &mut reach.disk_stuck,
                 (false, false) => &mut reach.available,
             };
             group.push(id);
@@ -74,11 +76,11 @@ impl Reach {
 
     /// Whether the others can't elect another leader, because too many of them hear this one.
     fn blocks_election(&self) -> bool {
-        self.apart.len() + self.deaf.len() < majority(self.voters)
+        self.disconnected.len() + self.cannot_receive.len() < majority(self.voters)
     }
 
     fn is_cut_off(&self) -> bool {
-        !(self.apart.is_empty() && self.unheard.is_empty() && self.deaf.is_empty())
+        !(self.disconnected.is_empty() && self.cannot_reply.is_empty() && self.cannot_receive.is_empty())
     }
 
     /// Returns a phrase for each group of unavailable voters.
@@ -86,22 +88,25 @@ impl Reach {
         let (s, n) = (self.server, Vec::len);
         let list = |servers: &[ServerId]| Slot::list(servers.iter().copied());
         let all = [
-            (&self.apart, phrase!("cause.apart", s = s, others = list(&self.apart))),
-            (&self.unheard, phrase!("cause.unheard", s = s, others = list(&self.unheard))),
-            (&self.deaf, phrase!("cause.deaf", s = s, others = list(&self.deaf))),
+            (&self.disconnected, phrase!("cause.apart", s = s, others = list(&self.disconnected))),
+            (&self.cannot_reply, phrase!("cause.unheard", s = s, others = list(&self.cannot_reply))),
+            (&self.cannot_receive, phrase!("cause.deaf", s = s, others = list(&self.cannot_receive))),
             (&self.down, phrase!("cause.down", others = list(&self.down), n = n(&self.down))),
             (&self.paused, phrase!("cause.paused", others = list(&self.paused), n = n(&self.paused))),
-            (&self.disks, phrase!("cause.disks", others = list(&self.disks), n = n(&self.disks))),
+            (
+                &self.disk_stuck,
+                phrase!("cause.disks", others = list(&self.disk_stuck), n = n(&self.disk_stuck)),
+            ),
         ];
         all.into_iter().filter(|(servers, _)| !servers.is_empty()).map(|(_, cause)| cause).collect()
     }
 
-    fn root(&self) -> Root {
+    fn root_cause(&self) -> Root {
         match self {
             _ if self.is_cut_off() => Root::Cut,
-            Reach { down, .. } if !down.is_empty() => Root::Down(down.clone()),
-            Reach { paused, .. } if !paused.is_empty() => Root::Paused(paused.clone()),
-            Reach { disks, .. } => Root::Disks(disks.clone()),
+            Reachability { down, .. } if !down.is_empty() => Root::Down(down.clone()),
+            Reachability { paused, .. } if !paused.is_empty() => Root::Paused(paused.clone()),
+            Reachability { disk_stuck: disks, .. } => Root::Disks(disks.clone()),
         }
     }
 
@@ -117,7 +122,7 @@ impl Reach {
             (&self.down, |servers| phrase!("helps.start", servers = servers), Statement::Start),
             (&self.paused, |servers| phrase!("helps.resume", servers = servers), Statement::Resume),
             (
-                &self.disks,
+                &self.disk_stuck,
                 |servers| phrase!("helps.disks", servers = servers),
                 |id| Statement::Disk(id, None),
             ),
@@ -139,7 +144,7 @@ pub(super) fn is_disk_stuck(cluster: &Cluster, machine: &Machine) -> bool {
 /// Explains why a leader cannot commit; `None` if the server has a majority or is not a leader.
 pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanation> {
     let server = &cluster.machines.get(&id)?.host.as_ref().filter(|host| host.server.is_leader())?.server;
-    let reach = Reach::of(cluster, id).filter(|reach| !reach.has_majority())?;
+    let reach = Reachability::of(cluster, id).filter(|reach| !reach.has_majority())?;
     let newer = cluster.leader().filter(|other| *other != id);
     let newer = newer.filter(|other| {
         let host = cluster.machines.get(other).and_then(|machine| machine.host.as_ref());
@@ -153,21 +158,21 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
         reached = reach.available.len()
     )];
     follows.extend(newer.map(|leader| phrase!("follows.leader.other", leader = leader)));
-    if !reach.unheard.is_empty() && reach.blocks_election() {
+    if !reach.cannot_reply.is_empty() && reach.blocks_election() {
         follows.push(phrase!("follows.leader.heard", s = id));
     }
     let (mut helps, remedy) = reach.remedy();
     if let Some(leader) = newer.filter(|_| reach.is_cut_off()) {
         helps.push(phrase!("helps.follows", s = id, leader = leader));
     }
-    Some(Sentences { cause: reach.causes(), follows, helps }.explain(reach.root(), remedy))
+    Some(Sentences { cause: reach.causes(), follows, helps }.explain(reach.root_cause(), remedy))
 }
 
 /// Explains why the cluster cannot commit; `None` if some server has a majority and is or can become the
 /// leader.
 pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
     let blocks_election =
-        |id: &ServerId| Reach::of(cluster, *id).is_some_and(|reach| reach.blocks_election());
+        |id: &ServerId| Reachability::of(cluster, *id).is_some_and(|reach| reach.blocks_election());
     if let Some(explanation) =
         cluster.leader().filter(blocks_election).and_then(|id| explain_leader(cluster, id))
     {
@@ -176,10 +181,10 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
     let voters = words::configuration(cluster).map(|configuration| configuration.all_voters());
     let Some(voters) = voters else { return explain_all_down(cluster) };
     let running = |id: &ServerId| cluster.machines.get(id).is_some_and(Machine::is_running);
-    let reaches: Option<Vec<Reach>> = voters
+    let reaches: Option<Vec<Reachability>> = voters
         .into_iter()
         .filter(running)
-        .map(|id| Reach::of(cluster, id).filter(|reach| !reach.has_majority()))
+        .map(|id| Reachability::of(cluster, id).filter(|reach| !reach.has_majority()))
         .collect();
     let leader = cluster.leader();
     let best =
@@ -196,7 +201,7 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
         reached = best.available.len()
     )];
     let (helps, remedy) = best.remedy();
-    Some(Sentences { cause: best.causes(), follows, helps }.explain(best.root(), remedy))
+    Some(Sentences { cause: best.causes(), follows, helps }.explain(best.root_cause(), remedy))
 }
 
 /// Explains a cluster in which every server has crashed.

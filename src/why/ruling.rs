@@ -15,11 +15,11 @@ pub fn ruling(event: &Event) -> Option<Rule> {
 
 /// Returns all rules involved in an event, the deciding one first.
 pub fn rules(event: &Event) -> Vec<Rule> {
-    rules_behind(event, words::main_news(event))
+    rules_for_detail(event, words::main_news(event))
 }
 
 /// Like [`rules`], treating `news` as the main effect.
-pub(super) fn rules_behind(event: &Event, news: Option<&EventDetail>) -> Vec<Rule> {
+pub(super) fn rules_for_detail(event: &Event, news: Option<&EventDetail>) -> Vec<Rule> {
     let mut rules: Vec<Rule> = deciding_rule(event, news).into_iter().collect();
     for (rule, _) in event.news.iter().flat_map(EventDetail::rules) {
         if !rules.contains(&rule) {
@@ -30,11 +30,11 @@ pub(super) fn rules_behind(event: &Event, news: Option<&EventDetail>) -> Vec<Rul
 }
 
 fn deciding_rule(event: &Event, news: Option<&EventDetail>) -> Option<Rule> {
-    let main = news.and_then(|news| rule_of_news(event, news));
-    main.or_else(|| event.news.iter().find_map(|news| rule_of_news(event, news)))
+    let main = news.and_then(|news| rule_of_detail(event, news));
+    main.or_else(|| event.news.iter().find_map(|news| rule_of_detail(event, news)))
 }
 
-fn rule_of_news(event: &Event, news: &EventDetail) -> Option<Rule> {
+fn rule_of_detail(event: &Event, news: &EventDetail) -> Option<Rule> {
     match news {
         EventDetail::Server(_, note) => note.rule().or_else(|| related_rule(note)),
         EventDetail::Applied { repeated: false, .. } => Some(Rule::ApplyInOrder),

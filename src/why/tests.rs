@@ -64,7 +64,7 @@ fn the_answer_picks_the_effect_that_was_asked_about() {
 }
 
 #[test]
-fn an_entry_is_committed_or_not_for_a_reason() {
+fn the_commit_status_of_an_entry_is_explained() {
     let player = play(&format!("{ELECT_S1}\ncut S1 -> S2\ncut S1 -> S3\nSET x 1\nrun 50ms"));
     let cluster = &player.checked().cluster;
     let first = entry_status(cluster, ServerId(1), Index(1)).unwrap();
@@ -82,7 +82,7 @@ fn an_entry_is_committed_or_not_for_a_reason() {
 }
 
 #[test]
-fn an_entry_of_an_older_term_waits_for_one_of_the_leaders_own() {
+fn an_old_term_entry_commits_only_with_a_current_term_entry() {
     let player = play(
         "set timers=off noop=off fsync=0ms
          timeout S1

@@ -17,7 +17,7 @@ use crate::sim::statement::{ClientId, Statement};
 #[derive(Default)]
 struct Run {
     events: Vec<Event>,
-    watched: Option<CheckedCluster>,
+    checked: Option<CheckedCluster>,
 }
 
 impl Observer for Run {
@@ -26,13 +26,13 @@ impl Observer for Run {
     }
 
     fn ended(&mut self, _name: Option<&str>, watched: &CheckedCluster) {
-        self.watched = Some(watched.clone());
+        self.checked = Some(watched.clone());
     }
 }
 
 impl Run {
     #[track_caller]
-    fn of(text: &str) -> Run {
+    fn from_script(text: &str) -> Run {
         let script = Script::parse(text).unwrap_or_else(|error| panic!("{}", error.explain("run")));
         let mut played = Run::default();
         let report = run(&script, &mut played);
@@ -41,22 +41,22 @@ impl Run {
         played
     }
 
-    fn watched(&self) -> &CheckedCluster {
-        self.watched.as_ref().expect("it ended")
+    fn checked(&self) -> &CheckedCluster {
+        self.checked.as_ref().expect("it ended")
     }
 
     fn trouble(&self) -> Option<Explanation> {
-        trouble(&self.watched().cluster, self.watched().witness.violations(), &self.events)
+        trouble(&self.checked().cluster, self.checked().witness.violations(), &self.events)
     }
 
     fn explain(&self, subject: Subject) -> Option<Explanation> {
-        let watched = self.watched();
+        let watched = self.checked();
         why_among(&watched.cluster, watched.witness.violations(), &self.events, subject)?.explanation
     }
 
     /// Applies the statements, then runs for `span`.
     fn apply_and_run(&mut self, statements: &[Statement], span: Micros) {
-        let mut watched = self.watched().clone();
+        let mut watched = self.checked().clone();
         for statement in statements {
             self.events.extend(watched.act(statement).expect("what helps can be done"));
         }
@@ -65,14 +65,14 @@ impl Run {
             self.events.extend(watched.step());
         }
         watched.cluster.pass_to(end);
-        self.watched = Some(watched);
+        self.checked = Some(watched);
     }
 }
 
 /// Checks a problem's root cause, and that the remedy ends the problem.
 #[track_caller]
 fn check(text: &str, root: &Root, cause: &str) {
-    let mut run = Run::of(text);
+    let mut run = Run::from_script(text);
     let explanation = run.trouble().unwrap_or_else(|| panic!("no trouble in:\n{text}"));
     assert_eq!((&explanation.root, explanation.cause.as_str()), (root, cause), "{text}");
     assert!(!explanation.follows.is_empty() && !explanation.helps.is_empty());
@@ -89,15 +89,15 @@ fn ids(ids: &[u16]) -> Vec<ServerId> {
 
 #[test]
 fn a_healthy_cluster_has_no_trouble() {
-    assert_eq!(Run::of(&format!("cluster 5\n{ELECT_S1}SET x 1\nrun 1s")).trouble(), None);
+    assert_eq!(Run::from_script(&format!("cluster 5\n{ELECT_S1}SET x 1\nrun 1s")).trouble(), None);
     assert_eq!(
-        Run::of(&format!("cluster 5\n{ELECT_S1}kill S1\nrun 100ms")).trouble(),
+        Run::from_script(&format!("cluster 5\n{ELECT_S1}kill S1\nrun 100ms")).trouble(),
         None,
         "the others elect one"
     );
-    assert_eq!(Run::of("cluster 5\nrun 3s").trouble(), None);
+    assert_eq!(Run::from_script("cluster 5\nrun 3s").trouble(), None);
     assert_eq!(
-        Run::of(&format!("{ELECT_S1}partition S1 S2 | S3\nrun 3s")).trouble(),
+        Run::from_script(&format!("{ELECT_S1}partition S1 S2 | S3\nrun 3s")).trouble(),
         None,
         "a majority goes on"
     );
@@ -108,14 +108,15 @@ fn a_healthy_cluster_has_no_trouble() {
 fn transient_states_are_not_reported() {
     for seed in 1..25 {
         let servers = [3, 5, 7][seed % 3];
-        let mut run = Run::of(&format!("cluster {servers}\nseed {seed}\nload c1 rate=20/s\nrun 1ms"));
+        let mut run =
+            Run::from_script(&format!("cluster {servers}\nseed {seed}\nload c1 rate=20/s\nrun 1ms"));
         for moment in 0..60 {
             if moment == 30 {
-                let leader = run.watched().cluster.leader().expect("somebody leads after 1.5 s");
+                let leader = run.checked().cluster.leader().expect("somebody leads after 1.5 s");
                 run.apply_and_run(&[Statement::Kill(leader)], Micros(1));
             }
             run.apply_and_run(&[], Micros::millis(50));
-            assert_eq!(run.trouble(), None, "seed {seed}, at {:?}", run.watched().cluster.now);
+            assert_eq!(run.trouble(), None, "seed {seed}, at {:?}", run.checked().cluster.now);
         }
     }
 }
@@ -166,19 +167,19 @@ fn repeated_elections_come_from_a_cut_link_a_short_timeout_or_losses() {
         &Root::Cut,
         "S1 hears nothing from S3, the leader: the link from S3 to S1 is cut.",
     );
-    let short = Run::of("set heartbeat=400ms\nrun 5s").trouble().expect("leaders come and go");
+    let short = Run::from_script("set heartbeat=400ms\nrun 5s").trouble().expect("leaders come and go");
     assert_eq!(short.root, Root::ShortTimeout);
     assert!(short.cause.contains("sends a heartbeat every 400 ms"), "{}", short.cause);
-    let never = Run::of("set latency=200ms\nrun 5s").trouble().expect("nobody is elected");
+    let never = Run::from_script("set latency=200ms\nrun 5s").trouble().expect("nobody is elected");
     assert!(never.cause.starts_with("No election can be won"), "{}", never.cause);
-    let lossy = Run::of("cluster 5\nset loss=60%\nrun 5s").trouble().expect("leaders come and go");
+    let lossy = Run::from_script("cluster 5\nset loss=60%\nrun 5s").trouble().expect("leaders come and go");
     assert_eq!(lossy.root, Root::Loss);
 }
 
 #[test]
 fn the_remedies_end_repeated_elections() {
     for settings in ["heartbeat=400ms", "latency=200ms", "loss=60%", "fsync=150ms"] {
-        let mut run = Run::of(&format!("cluster 5\nset {settings}\nrun 5s"));
+        let mut run = Run::from_script(&format!("cluster 5\nset {settings}\nrun 5s"));
         let remedy = run.trouble().unwrap_or_else(|| panic!("{settings}")).remedy;
         run.apply_and_run(&remedy, Micros::millis(60_000));
         assert_eq!(run.trouble(), None, "{settings}: {remedy:?}");
@@ -186,9 +187,9 @@ fn the_remedies_end_repeated_elections() {
 }
 
 #[test]
-fn an_election_names_what_silenced_the_leader() {
+fn an_election_is_traced_to_the_cause_of_missed_heartbeats() {
     let began = |text: &str| {
-        let run = Run::of(&format!("cluster 5\n{ELECT_S1}{text}"));
+        let run = Run::from_script(&format!("cluster 5\n{ELECT_S1}{text}"));
         let starts = |event: &&Event| {
             event.notes().any(|(_, note)| matches!(note, crate::raft::note::Note::ElectionStarted { .. }))
         };
@@ -214,9 +215,9 @@ fn an_election_names_what_silenced_the_leader() {
 }
 
 #[test]
-fn a_client_waits_for_a_dead_server_a_lonely_leader_or_a_slow_disk() {
+fn a_client_wait_is_blamed_on_a_crash_an_isolated_leader_or_a_slow_disk() {
     let waits = |text: &str| {
-        let explained = Run::of(&format!("{ELECT_S1}{text}")).explain(Subject::Client(ClientId(1)));
+        let explained = Run::from_script(&format!("{ELECT_S1}{text}")).explain(Subject::Client(ClientId(1)));
         explained.map(|explanation| (explanation.root, explanation.cause))
     };
     assert_eq!(waits("SET x 1\nrun 20ms"), None, "it is on its way");
@@ -237,7 +238,7 @@ fn a_client_waits_for_a_dead_server_a_lonely_leader_or_a_slow_disk() {
         waits("disk S1 blocks 3s\nSET x 1\nrun 100ms"),
         Some((Root::Disks(ids(&[1])), "c1 asked S1, which waits for its disk.".into()))
     );
-    let entry = Run::of(&format!("{ELECT_S1}kill S2\nkill S3\nSET x 1\nrun 100ms"));
+    let entry = Run::from_script(&format!("{ELECT_S1}kill S2\nkill S3\nSET x 1\nrun 100ms"));
     let explained = entry.explain(Subject::Entry(ServerId(1), Index(2))).expect("it is not committed");
     assert_eq!(explained.root, Root::Down(ids(&[2, 3])));
     assert_eq!(entry.explain(Subject::Entry(ServerId(1), Index(1))), None, "it is committed");
@@ -245,7 +246,7 @@ fn a_client_waits_for_a_dead_server_a_lonely_leader_or_a_slow_disk() {
 
 #[test]
 fn a_stale_read_is_blamed_on_local_reads() {
-    let stale = Run::of(crate::examples::scenarios::Scenario::named("stale-read").unwrap().script);
+    let stale = Run::from_script(crate::examples::scenarios::Scenario::named("stale-read").unwrap().script);
     let explained = stale.trouble().expect("an invariant is broken");
     assert_eq!(explained.root, Root::LocalReads);
     assert_eq!(
@@ -253,16 +254,18 @@ fn a_stale_read_is_blamed_on_local_reads() {
         "S1 answered c3 from its own state and asked nobody: `reads=local` allows that."
     );
     assert!(explained.follows.starts_with("But S3 has been the leader since "), "{}", explained.follows);
-    let violation = &stale.watched().witness.violations()[0];
+    let violation = &stale.checked().witness.violations()[0];
     assert_eq!(stale.explain(Subject::Event(violation.event)), Some(explained));
 }
 
 #[test]
 fn a_duplicate_write_is_blamed_on_the_setting_or_the_rule() {
     let twice = "timeout S1\nrun until leader S1 within 1s\nhold S1 -> c1\nINCR x\nrun 700ms\nrelease\nrun 2s\nINCR x\nrun 1s\nexpect not linearizable";
-    let by_setting = Run::of(&format!("set sessions=off\n{twice}")).trouble().expect("x counts twice");
+    let by_setting =
+        Run::from_script(&format!("set sessions=off\n{twice}")).trouble().expect("x counts twice");
     assert_eq!(by_setting.root, Root::NoSessions, "{by_setting:?}");
-    let by_rule = Run::of(&format!("break session-once\n{twice}")).trouble().expect("x counts twice");
+    let by_rule =
+        Run::from_script(&format!("break session-once\n{twice}")).trouble().expect("x counts twice");
     assert_eq!(by_rule.root, Root::Rules(vec![Rule::SessionOnce]), "{by_rule:?}");
 }
 
@@ -276,7 +279,7 @@ fn a_violation_is_blamed_on_the_rule_that_is_off() {
         let script = Script::parse(&text).expect("it is read by another test too");
         let mut played = Run::default();
         run(&script, &mut played);
-        if script.cases.len() != 1 || played.watched().witness.violations().is_empty() {
+        if script.cases.len() != 1 || played.checked().witness.violations().is_empty() {
             continue;
         }
         let explanation = played.trouble().unwrap_or_else(|| panic!("{}: no cause is found", rule.id));
@@ -288,8 +291,8 @@ fn a_violation_is_blamed_on_the_rule_that_is_off() {
 }
 
 #[test]
-fn a_disk_that_forgets_is_the_cause_and_not_a_rule() {
-    let run = Run::of(
+fn lost_writes_are_blamed_on_the_disk_instead_of_a_rule() {
+    let run = Run::from_script(
         "set timers=off fsync=0ms\ntimeout S1\nsettle\ndisk S2 forgets\npartition S1 S2 | S3\nSET x 1\nsettle\nkill S2\nstart S2\nexpect violated committed-stays",
     );
     let explained = run.trouble().expect("an entry is lost");

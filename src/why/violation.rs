@@ -101,7 +101,7 @@ fn still_leads(before: &[Event], server: ServerId) -> bool {
 
 /// Explains a wrong answer by a request that was executed twice, if there is one.
 fn explain_repetition(cluster: &Cluster, before: &[Event]) -> Option<Explanation> {
-    let (first, second, command) = applied_twice(before)?;
+    let (first, second, command) = find_request_applied_twice(before)?;
     let rule = cluster.rules.broken().any(|rule| rule == Rule::SessionOnce);
     let (cause, root, remedy) = match rule {
         true => (
@@ -124,7 +124,7 @@ fn explain_repetition(cluster: &Cluster, before: &[Event]) -> Option<Explanation
 }
 
 /// Finds the latest request that a server executed twice. Returns both indexes and the command.
-fn applied_twice(before: &[Event]) -> Option<(Index, Index, String)> {
+fn find_request_applied_twice(before: &[Event]) -> Option<(Index, Index, String)> {
     let mut seen: BTreeMap<(ServerId, (u32, u64)), Index> = BTreeMap::new();
     let mut twice = None;
     for news in before.iter().flat_map(|event| &event.news) {
@@ -145,10 +145,10 @@ fn applied_twice(before: &[Event]) -> Option<(Index, Index, String)> {
 /// Explains lost or diverging data by a forgetful disk, a disabled rule, a hand-made message or a wrong
 /// clock.
 fn explain_fault(cluster: &Cluster, before: &[Event], violation: &Violation) -> Option<Explanation> {
-    let (cause, root, helps, remedy) = forgetful_disk(before)
-        .or_else(|| broken_rules(before, cluster, violation.invariant))
-        .or_else(|| hand_made(before))
-        .or_else(|| wrong_clock(cluster))?;
+    let (cause, root, helps, remedy) = blame_lost_writes(before)
+        .or_else(|| blame_disabled_rules(before, cluster, violation.invariant))
+        .or_else(|| blame_forged_message(before))
+        .or_else(|| blame_clock_drift(cluster))?;
     let follows = vec![phrase!("follows.violation", text = &violation.text)];
     Some(Sentences { cause: vec![cause], follows, helps: vec![helps] }.explain(root, remedy))
 }
@@ -163,7 +163,7 @@ fn statement_of(event: &Event) -> Option<&Statement> {
 }
 
 /// Blames the latest server that crashed while its disk was set to `forgets`.
-fn forgetful_disk(before: &[Event]) -> Option<Fault> {
+fn blame_lost_writes(before: &[Event]) -> Option<Fault> {
     let mut forgetful: Vec<ServerId> = Vec::new();
     let mut found = None;
     for event in before {
@@ -186,7 +186,7 @@ fn forgetful_disk(before: &[Event]) -> Option<Fault> {
 }
 
 /// Blames the rules that are or were off, preferring those that protect this invariant.
-fn broken_rules(before: &[Event], cluster: &Cluster, invariant: Invariant) -> Option<Fault> {
+fn blame_disabled_rules(before: &[Event], cluster: &Cluster, invariant: Invariant) -> Option<Fault> {
     let mut off: Vec<Rule> = cluster.rules.broken().collect();
     for statement in before.iter().filter_map(statement_of) {
         if let Statement::Break(rules) = statement {
@@ -210,7 +210,7 @@ fn broken_rules(before: &[Event], cluster: &Cluster, invariant: Invariant) -> Op
 }
 
 /// Blames the latest hand-made message.
-fn hand_made(before: &[Event]) -> Option<Fault> {
+fn blame_forged_message(before: &[Event]) -> Option<Fault> {
     let made = before.iter().rev().find_map(|event| match statement_of(event)? {
         Statement::Send(made) => Some(made),
         _ => None,
@@ -220,7 +220,7 @@ fn hand_made(before: &[Event]) -> Option<Fault> {
 }
 
 /// Blames a clock that drifts more than leases allow.
-fn wrong_clock(cluster: &Cluster) -> Option<Fault> {
+fn blame_clock_drift(cluster: &Cluster) -> Option<Fault> {
     let drift = cluster.settings.server.clock_drift;
     let is_off = |rate: u32| rate.abs_diff(1_000_000) > drift;
     let (id, machine) = cluster
