@@ -57,27 +57,27 @@ struct CitedPhrase {
 
 /// Describes one effect of an event, in the current language.
 pub fn sentence(news: &EventDetail) -> Sentence {
-    describe_news(news).render()
+    describe_detail(news).render()
 }
 
 /// Like [`sentence`], in the given language.
 #[deprecated(since = "0.2.0", note = "use `sentence`")]
 pub fn sentence_in(language: &Language, news: &EventDetail) -> Sentence {
-    describe_news(news).render_in(language)
+    describe_detail(news).render_in(language)
 }
 
-fn describe_news(news: &EventDetail) -> CitedPhrase {
+fn describe_detail(news: &EventDetail) -> CitedPhrase {
     match news {
         EventDetail::Server(server, note) => note::describe(*server, note),
-        EventDetail::Sent(packet) => message::sent(packet),
+        EventDetail::Sent(packet) => message::describe_send(packet),
         EventDetail::Lost(packet, loss) => describe_loss(packet, *loss).uncited(),
         EventDetail::Queued(packet) => {
             phrase!("queued", message = message::short_name(packet), to = packet.to).uncited()
         }
         EventDetail::Applied { server, index, payload, response, repeated, .. } => {
-            client::applied(*server, *index, payload, response.as_ref(), *repeated)
+            client::describe_applied_entry(*server, *index, payload, response.as_ref(), *repeated)
         }
-        EventDetail::Expired { server, index, keys } => client::expired(*server, *index, keys),
+        EventDetail::Expired { server, index, keys } => client::describe_expired_keys(*server, *index, keys),
         EventDetail::WriteBegan { server, .. } => phrase!("write.began", s = *server).citing("Figure 2"),
         EventDetail::WriteEnded { server } => phrase!("write.ended", s = *server).citing("Figure 2"),
         EventDetail::Crashed { server, writes, held_back } => {
@@ -86,12 +86,14 @@ fn describe_news(news: &EventDetail) -> CitedPhrase {
         EventDetail::Started { server } => phrase!("started", s = *server).citing("§5.1"),
         EventDetail::Stalled { server, paused: true } => phrase!("stalled", s = *server).uncited(),
         EventDetail::Stalled { server, paused: false } => phrase!("goes_on", s = *server).uncited(),
-        EventDetail::Invoked { client, command, .. } => client::invoked(*client, command),
+        EventDetail::Invoked { client, command, .. } => client::describe_invocation(*client, command),
         EventDetail::Asked { client, server, attempt, .. } => {
             client::request_sent(*client, *server, *attempt)
         }
         EventDetail::Told { client, by, answer, .. } => client::reply_received(*client, *by, answer),
-        EventDetail::Fate { client, command, fate, .. } => client::fate(*client, command, *fate),
+        EventDetail::Fate { client, command, fate, .. } => {
+            client::describe_actual_outcome(*client, command, *fate)
+        }
         EventDetail::Heard { client, heard, .. } => client::watch_notified(*client, heard),
         EventDetail::Closed { client, outcome, .. } => client::call_ended(*client, outcome),
     }
@@ -116,7 +118,7 @@ fn describe_crash(s: ServerId, writes: usize, held_back: usize) -> Phrase {
 }
 
 /// Returns a rule's source as it is shown to users, such as `Figure 2` or `§5.2`.
-pub fn cited(rule: Rule) -> &'static str {
+pub fn rule_citation(rule: Rule) -> &'static str {
     match rule.info().source {
         "F2" => "Figure 2",
         "F2 §5.2" => "§5.2",
@@ -152,6 +154,10 @@ impl fmt::Display for Sentence {
         }
     }
 }
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+pub use rule_citation as cited;
 
 #[cfg(test)]
 mod tests;

@@ -22,7 +22,7 @@ pub(super) fn describe(statement: &Statement, handled: Option<&Packet>) -> Cited
 }
 
 fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
-    let message = |which: &Pattern| message(which, handled);
+    let message = |which: &Pattern| describe_message(which, handled);
     match statement {
         Statement::Real(event) => match **event {
             RealEvent::Skip(s, by) => phrase!("act.real.skip", s = s, by = span(by)),
@@ -55,7 +55,7 @@ fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
             phrase!("act.disk.stuck", s = *s)
         }
         Statement::Disk(s, Some((_, longest))) => phrase!("act.disk", s = *s, most = span(*longest)),
-        Statement::Partition(groups) => partition(groups),
+        Statement::Partition(groups) => describe_partition(groups),
         Statement::Cut(ends) => match ends.both {
             true => phrase!("act.cut", between = link_ends(*ends)),
             false => phrase!("act.cut.one_way", between = link_ends(*ends)),
@@ -101,7 +101,7 @@ fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
 }
 
 /// Describes the message if it is known, and otherwise falls back on the pattern.
-fn message(which: &Pattern, handled: Option<&Packet>) -> Slot {
+fn describe_message(which: &Pattern, handled: Option<&Packet>) -> Slot {
     match (which, handled) {
         (_, Some(packet)) => phrase!("act.message.known", message = message::short_name(packet)).into(),
         (Pattern::Number(id), None) => (*id).into(),
@@ -114,7 +114,7 @@ fn rule_list(rules: &[Rule]) -> Slot {
 }
 
 /// Describes a partition. Servers outside all groups are isolated, but the statement doesn't list them.
-fn partition(groups: &[Vec<ServerId>]) -> Phrase {
+fn describe_partition(groups: &[Vec<ServerId>]) -> Phrase {
     match groups {
         [group] if group.len() < 2 => phrase!("act.partition.all"),
         [group] => phrase!("act.partition.one", group = Slot::list(group)),

@@ -7,7 +7,7 @@
 use std::iter::once;
 
 use super::language::{Language, Slot, phrase};
-use super::{CitedPhrase, Sentence, act, client, describe_news, message, note};
+use super::{CitedPhrase, Sentence, act, client, describe_detail, message, note};
 use crate::raft::ServerId;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note, Refusal, SteppedDown};
@@ -31,7 +31,7 @@ pub enum Weight {
 
 /// Rates an event by its most important effect.
 pub fn weight(event: &Event) -> Weight {
-    let highest = event.news.iter().map(weight_of_news).max().unwrap_or(0);
+    let highest = event.news.iter().map(weight_of_detail).max().unwrap_or(0);
     match &event.trigger {
         _ if highest >= 88 => Weight::Turning,
         Trigger::Act(statement) if is_turning_point(statement) => Weight::Turning,
@@ -75,7 +75,7 @@ pub fn caption_after(before: &[Event], event: &Event) -> Sentence {
 
 /// Returns the event's most important effect, the first in a tie; `None` if it had no effects.
 pub fn main_news(event: &Event) -> Option<&EventDetail> {
-    event.news.iter().rev().max_by_key(|news| weight_of_news(news))
+    event.news.iter().rev().max_by_key(|news| weight_of_detail(news))
 }
 
 fn describe(event: &Event) -> CitedPhrase {
@@ -84,18 +84,18 @@ fn describe(event: &Event) -> CitedPhrase {
         (Trigger::Act(act), Some(news @ (EventDetail::Lost(..) | EventDetail::Queued(_))))
             if matches!(**act, Statement::Deliver(_)) =>
         {
-            describe_news(news)
+            describe_detail(news)
         }
-        (Trigger::Act(statement), Some(news)) if weight_of_news(news) < MIN_EFFECT_WEIGHT => {
+        (Trigger::Act(statement), Some(news)) if weight_of_detail(news) < MIN_EFFECT_WEIGHT => {
             describe_action(statement, event)
         }
         (_, None) => describe_trigger(event),
-        (_, Some(news)) => describe_combined(event, news).unwrap_or_else(|| describe_news(news)),
+        (_, Some(news)) => describe_combined(event, news).unwrap_or_else(|| describe_detail(news)),
     }
 }
 
 /// Ranks an effect by importance, up to 100.
-fn weight_of_news(news: &EventDetail) -> u8 {
+fn weight_of_detail(news: &EventDetail) -> u8 {
     match news {
         EventDetail::Server(_, note) => weight_of_note(note),
         EventDetail::Crashed { .. } | EventDetail::Started { .. } | EventDetail::Stalled { .. } => 90,
@@ -217,7 +217,7 @@ fn describe_combined(event: &Event, news: &EventDetail) -> Option<CitedPhrase> {
         EventDetail::Server(server, Note::Refused { leader, prev, prev_term, why })
             if is_heartbeat(event) =>
         {
-            let phrase = note::refused(*server, *leader, true, *prev, *prev_term, *why);
+            let phrase = note::describe_rejected_append(*server, *leader, true, *prev, *prev_term, *why);
             Some(phrase.citing(if *why == Refusal::StaleTerm { "§5.1" } else { "§5.3" }))
         }
         EventDetail::WriteEnded { server } => Some(describe_finished_write(event, *server)),
@@ -253,7 +253,7 @@ fn describe_step_down(event: &Event, server: ServerId, was: &str) -> Option<Cite
         Note::TermAdopted { term, from, .. } if id == server => Some((*term, *from)),
         _ => None,
     })?;
-    Some(phrase!("deposed", s = server, term = term, from = from, was = note::role(was)).citing("§5.1"))
+    Some(phrase!("deposed", s = server, term = term, from = from, was = note::role_name(was)).citing("§5.1"))
 }
 
 fn is_heartbeat(event: &Event) -> bool {
@@ -283,5 +283,6 @@ fn describe_heartbeats(event: &Event, first: &Packet) -> Option<CitedPhrase> {
     let Trigger::Timer(leader) = event.trigger else { return None };
     let packets: Vec<&Packet> = event.sent().map(|packet| &**packet).collect();
     let beats = |packet: &&Packet| matches!(packet.body, Body::Server(Message::AppendEntries(_)));
-    (first.from == leader.into() && packets.iter().all(beats)).then(|| message::heartbeats(leader, &packets))
+    (first.from == leader.into() && packets.iter().all(beats))
+        .then(|| message::describe_heartbeats(leader, &packets))
 }

@@ -30,7 +30,7 @@ fn payload_phrase(payload: &Payload) -> Phrase {
 }
 
 /// Describes a server applying an entry.
-pub(super) fn applied(
+pub(super) fn describe_applied_entry(
     s: ServerId,
     index: Index,
     what: &Payload,
@@ -49,7 +49,7 @@ pub(super) fn applied(
 }
 
 /// Describes the keys that expired at an entry.
-pub(super) fn expired(s: ServerId, index: Index, keys: &[Bytes]) -> CitedPhrase {
+pub(super) fn describe_expired_keys(s: ServerId, index: Index, keys: &[Bytes]) -> CitedPhrase {
     let names: Vec<String> = keys.iter().map(|key| store::text::name(key)).collect();
     phrase!("expired", s = s, index = index, n = names.len(), names = Slot::List(names)).uncited()
 }
@@ -80,7 +80,7 @@ pub(super) fn call_ended(client: ClientId, outcome: &Outcome) -> CitedPhrase {
 }
 
 /// Describes what really happened to a write whose outcome its client never learned.
-pub(super) fn fate(client: ClientId, command: &Command, fate: Fate) -> CitedPhrase {
+pub(super) fn describe_actual_outcome(client: ClientId, command: &Command, fate: Fate) -> CitedPhrase {
     let phrase = match fate {
         Fate::Happened(index) => phrase!("fate.happened", c = client, command = command, index = index),
         Fate::CannotHappen => phrase!("fate.cannot", c = client, command = command),
@@ -89,13 +89,13 @@ pub(super) fn fate(client: ClientId, command: &Command, fate: Fate) -> CitedPhra
 }
 
 /// Describes a notification to a watching client.
-pub(super) fn watch_notified(client: ClientId, heard: &WatchEvent) -> CitedPhrase {
-    let phrase = match heard {
+pub(super) fn watch_notified(client: ClientId, event: &WatchEvent) -> CitedPhrase {
+    let phrase = match event {
         WatchEvent::Change(KeyChange { revision, key, value: None }) => {
             phrase!("heard.gone", c = client, key = store::text::name(key), revision = *revision)
         }
-        WatchEvent::Change(told) => {
-            phrase!("heard.change", c = client, what = told, revision = told.revision)
+        WatchEvent::Change(change) => {
+            phrase!("heard.change", c = client, what = change, revision = change.revision)
         }
         WatchEvent::Missed { upto } => phrase!("heard.missed", c = client, revision = *upto),
     };
@@ -103,14 +103,14 @@ pub(super) fn watch_notified(client: ClientId, heard: &WatchEvent) -> CitedPhras
 }
 
 /// Describes the changes in a watch's report.
-pub(super) fn report(report: &Report) -> Phrase {
-    let told: Vec<String> = report.told.iter().map(KeyChange::to_string).collect();
-    let told = (!told.is_empty()).then(|| told.join(" "));
-    match (report.missed, told) {
+pub(super) fn describe_watch_report(report: &Report) -> Phrase {
+    let changes: Vec<String> = report.told.iter().map(KeyChange::to_string).collect();
+    let changes = (!changes.is_empty()).then(|| changes.join(" "));
+    match (report.missed, changes) {
         (None, None) => phrase!("report.nothing", revision = report.upto),
-        (None, Some(told)) => phrase!("report.told", told = told),
+        (None, Some(changes)) => phrase!("report.told", told = changes),
         (Some(upto), None) => phrase!("report.missed", revision = upto),
-        (Some(upto), Some(told)) => phrase!("report.missed.told", revision = upto, told = told),
+        (Some(upto), Some(changes)) => phrase!("report.missed.told", revision = upto, told = changes),
     }
 }
 
@@ -140,6 +140,6 @@ pub(super) fn new_request(client: ClientId, server: ServerId, command: &Command)
 }
 
 /// Describes a client starting an operation.
-pub(super) fn invoked(client: ClientId, command: &Command) -> CitedPhrase {
+pub(super) fn describe_invocation(client: ClientId, command: &Command) -> CitedPhrase {
     phrase!("invoked", c = client, command = command).uncited()
 }

@@ -11,7 +11,7 @@ pub fn listed<T: Display>(items: impl IntoIterator<Item = T>) -> String {
 }
 
 /// Names a range of entries: `entry 4`, `entries 4 to 6`.
-pub(super) fn entries(from: Index, to: Index) -> Phrase {
+pub(super) fn entry_range(from: Index, to: Index) -> Phrase {
     match from == to {
         true => phrase!("entry", index = from),
         false => phrase!("entries", from = from, to = to),
@@ -31,25 +31,25 @@ pub fn moment(time: Time) -> String {
 pub fn span(span: Micros) -> String {
     match span.0 {
         micros @ 0..1_000 => format!("{micros} µs"),
-        micros @ 1_000..9_950 => format!("{} ms", decimal((micros + 50) / 100)),
+        micros @ 1_000..9_950 => format!("{} ms", format_tenths((micros + 50) / 100)),
         micros @ 9_950..999_500 => format!("{} ms", (micros + 500) / 1_000),
-        micros => format!("{} s", decimal((micros + 50_000) / 100_000)),
+        micros => format!("{} s", format_tenths((micros + 50_000) / 100_000)),
     }
 }
 
 /// Formats parts per million as a rounded percentage: `0.03%`, `2.7%`, `22%`.
-pub(super) fn percent(parts: u64) -> String {
+pub(super) fn format_percent(parts: u64) -> String {
     match parts {
         0..9_950 => {
             format!("{}%", format!("0.{:02}", (parts + 50) / 100).trim_end_matches('0').trim_end_matches('.'))
         }
-        9_950..99_500 => format!("{}%", decimal((parts + 500) / 1_000)),
+        9_950..99_500 => format!("{}%", format_tenths((parts + 500) / 1_000)),
         _ => format!("{}%", (parts + 5_000) / 10_000),
     }
 }
 
 /// Formats a number of tenths, without a trailing `.0`.
-fn decimal(tenths: u64) -> String {
+fn format_tenths(tenths: u64) -> String {
     match tenths % 10 {
         0 => format!("{}", tenths / 10),
         rest => format!("{}.{rest}", tenths / 10),
@@ -77,7 +77,7 @@ mod tests {
 
     #[test]
     fn percentages_are_rounded() {
-        let check = |parts: u64, expected: &str| assert_eq!(percent(parts), expected);
+        let check = |parts: u64, expected: &str| assert_eq!(format_percent(parts), expected);
         check(0, "0%");
         check(300, "0.03%");
         check(5_000, "0.5%");
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn lists_read_as_in_a_sentence() {
+    fn lists_are_joined_with_commas_and_a_conjunction() {
         let check = |items: &[&str], expected: &str| assert_eq!(listed(items), expected);
         check(&[], "nobody");
         check(&["S1"], "S1");

@@ -95,7 +95,7 @@ impl Language {
     pub fn translation(text: &str) -> Result<Language, ParseError> {
         let language = Language::read(text)?;
         let english = Language::english();
-        for (line, name, _) in lines(text) {
+        for (line, name, _) in phrase_lines(text) {
             let name = name.unwrap_or_default();
             let Some(known) = english.phrases.get(name).map(|parts| slot_names(parts)) else {
                 match name.strip_prefix("rule.") {
@@ -113,7 +113,7 @@ impl Language {
 
     fn read(text: &str) -> Result<Language, ParseError> {
         let mut phrases = BTreeMap::new();
-        for (line, name, template) in lines(text) {
+        for (line, name, template) in phrase_lines(text) {
             let Some(name) = name else { return error_at(line, "expected: name = phrase".into()) };
             let parts = parse_template(template).map_err(|message| ParseError { line, message })?;
             if phrases.insert(name.to_string(), parts).is_some() {
@@ -135,7 +135,7 @@ impl Language {
         for part in parts.map_or(&[][..], Vec::as_slice) {
             match part {
                 Part::Text(text) => rendered.push_str(text),
-                Part::Slot(name) => rendered.push_str(&self.fill(phrase.slot(name))),
+                Part::Slot(name) => rendered.push_str(&self.render_slot(phrase.slot(name))),
                 Part::Choice { slot, one, many } => {
                     rendered.push_str(if phrase.slot(slot) == Some(&Slot::Number(1)) { one } else { many });
                 }
@@ -144,7 +144,7 @@ impl Language {
         rendered
     }
 
-    fn fill(&self, slot: Option<&Slot>) -> String {
+    fn render_slot(&self, slot: Option<&Slot>) -> String {
         match slot {
             Some(Slot::Word(word)) => word.clone(),
             Some(Slot::Number(number)) => number.to_string(),
@@ -183,8 +183,8 @@ fn error_at<T>(line: usize, message: String) -> Result<T, ParseError> {
 }
 
 /// Yields the line number, name and template of each phrase. The name is `None` if the line has no `=`.
-fn lines(text: &str) -> impl Iterator<Item = (usize, Option<&str>, &str)> {
-    let lines = text.lines().enumerate().map(|(place, line)| (place + 1, line.trim()));
+fn phrase_lines(text: &str) -> impl Iterator<Item = (usize, Option<&str>, &str)> {
+    let lines = text.lines().enumerate().map(|(index, line)| (index + 1, line.trim()));
     let lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
     lines.map(|(number, line)| match line.split_once(" =") {
         Some((name, template)) => (number, Some(name.trim()), template.trim()),

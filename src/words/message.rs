@@ -9,13 +9,13 @@ use crate::raft::{Index, ServerId};
 use crate::sim::packet::{Body, Packet};
 
 /// Describes a message being sent: `S3 sends S1 a heartbeat.`
-pub(super) fn sent(packet: &Packet) -> CitedPhrase {
+pub(super) fn describe_send(packet: &Packet) -> CitedPhrase {
     let (from, what) = (packet.from, verb_phrase(packet));
     let phrase = match packet.copy_of {
         None => phrase!("sent", from = from, what = what),
         Some(_) => phrase!("sent.copied", from = from, what = what),
     };
-    phrase.citing(section(packet))
+    phrase.citing(paper_section(packet))
 }
 
 /// Describes a message without naming its sender: `sends S1 a heartbeat`.
@@ -27,7 +27,9 @@ pub(super) fn verb_phrase(packet: &Packet) -> Phrase {
         Body::Watch(request) => {
             phrase!("says.watch", to = to, watched = &request.watched, revision = request.after)
         }
-        Body::News(reply) => phrase!("says.news", to = to, report = client::report(&reply.report)),
+        Body::News(reply) => {
+            phrase!("says.news", to = to, report = client::describe_watch_report(&reply.report))
+        }
         Body::Reply(reply) => phrase!("says.reply", to = to, answer = client::answer_phrase(&reply.answer)),
     }
 }
@@ -68,7 +70,7 @@ fn append_reply_phrase(reply: &AppendEntriesReply, to: Slot) -> Phrase {
     }
 }
 
-fn section(packet: &Packet) -> &'static str {
+fn paper_section(packet: &Packet) -> &'static str {
     let Some(message) = packet.message() else { return "§8" };
     match message {
         Message::RequestVote(_) | Message::RequestVoteReply(_) => "§5.2",
@@ -118,7 +120,7 @@ fn contents_phrase(packet: &Packet) -> Phrase {
         Body::Watch(request) => {
             phrase!("contents.watch", watched = &request.watched, revision = request.after)
         }
-        Body::News(reply) => client::report(&reply.report),
+        Body::News(reply) => client::describe_watch_report(&reply.report),
     }
 }
 
@@ -170,7 +172,7 @@ fn snapshot_contents(m: &InstallSnapshot) -> Phrase {
 }
 
 /// Describes a round of heartbeats: `S3 sends heartbeats to S1 and S2: it still leads.`
-pub(super) fn heartbeats(leader: ServerId, packets: &[&Packet]) -> CitedPhrase {
+pub(super) fn describe_heartbeats(leader: ServerId, packets: &[&Packet]) -> CitedPhrase {
     let to = Slot::list(packets.iter().map(|packet| packet.to));
     phrase!("beat", leader = leader, to = to, n = packets.len()).citing("§5.2")
 }

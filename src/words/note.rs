@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use super::grammar::entries;
+use super::grammar::entry_range;
 use super::language::{Phrase, Slot, phrase};
-use super::{CitedPhrase, cited, refusal};
+use super::{CitedPhrase, refusal, rule_citation};
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{CommittedBy, GivenUp, Ignored, Note, Refusal, SteppedDown, Withheld};
 use crate::raft::rules::Rule;
 use crate::raft::{Index, ServerId, Term};
 
 pub(super) fn describe(server: ServerId, note: &Note) -> CitedPhrase {
-    CitedPhrase { phrase: phrase_for(server, note), section: section(note) }
+    CitedPhrase { phrase: phrase_for(server, note), section: paper_section(note) }
 }
 
 fn phrase_for(s: ServerId, note: &Note) -> Phrase {
@@ -29,7 +29,7 @@ fn phrase_for(s: ServerId, note: &Note) -> Phrase {
         }
         Note::SteppedDown { was, why } => stepped_down(s, was, *why),
         Note::VoteGranted { to, term, pre } => vote_granted(s, *to, *term, *pre),
-        Note::VoteDenied { to, term, pre, why } => refusal::vote(s, *to, *term, *pre, *why),
+        Note::VoteDenied { to, term, pre, why } => refusal::describe_vote(s, *to, *term, *pre, *why),
         Note::VoteCounted { from, votes, needed, pre } => vote_counted(s, *from, *votes, *needed, *pre),
         Note::VoteIgnored { from, why: Ignored::OlderTerm } => {
             phrase!("vote.ignored.old", s = s, from = *from)
@@ -43,14 +43,16 @@ fn phrase_for(s: ServerId, note: &Note) -> Phrase {
         Note::Elected { term } => phrase!("elected", s = s, term = *term),
         Note::ElectionHeldBack { why } => phrase!("election.held_back", s = s, rule = *why),
         Note::OwnEntriesKept { from, to } => {
-            phrase!("own_entries.kept", s = s, entries = entries(*from, *to))
+            phrase!("own_entries.kept", s = s, entries = entry_range(*from, *to))
         }
         Note::Follows { leader, term, .. } => phrase!("follows", s = s, leader = *leader, term = *term),
         Note::Appended { index, term } => phrase!("appended", s = s, index = *index, term = *term),
         Note::TermBegun { index } => phrase!("term.begun", s = s, index = *index),
-        Note::Accepted { leader, last, stored, .. } => accepted(s, *leader, *last, *stored),
-        Note::Refused { leader, prev, prev_term, why } => refused(s, *leader, false, *prev, *prev_term, *why),
-        Note::Deleted { from, to } => deleted(s, *from, *to),
+        Note::Accepted { leader, last, stored, .. } => describe_accepted_append(s, *leader, *last, *stored),
+        Note::Refused { leader, prev, prev_term, why } => {
+            describe_rejected_append(s, *leader, false, *prev, *prev_term, *why)
+        }
+        Note::Deleted { from, to } => describe_deleted_entries(s, *from, *to),
         Note::PrefixCovered { prev, index } => {
             phrase!("prefix.covered", s = s, prev = *prev, index = *index)
         }
@@ -67,7 +69,7 @@ fn phrase_for(s: ServerId, note: &Note) -> Phrase {
             phrase!("answer.ignored.round", s = s, from = *from)
         }
         Note::AnswerIgnored { from, why } => phrase!("answer.ignored", s = s, from = *from, rule = *why),
-        Note::Committed { index, by } => committed(s, *index, *by),
+        Note::Committed { index, by } => describe_commit(s, *index, *by),
         Note::CommitHeldBack { index, term, why: Rule::CommitOwnTerm } => {
             phrase!("commit.held_back.term", s = s, index = *index, term = *term)
         }
@@ -78,23 +80,23 @@ fn phrase_for(s: ServerId, note: &Note) -> Phrase {
             phrase!("commit.capped", s = s, index = *index, commit = *leader_commit)
         }
         Note::Configured { index, configuration } => {
-            phrase!("configured", s = s, index = *index, members = members(configuration))
+            phrase!("configured", s = s, index = *index, members = describe_members(configuration))
         }
         Note::ConfigurationBack { configuration, .. } => {
-            phrase!("configuration.back", s = s, members = members(configuration))
+            phrase!("configuration.back", s = s, members = describe_members(configuration))
         }
-        Note::ChangeRefused { why } => refusal::change(s, why),
+        Note::ChangeRefused { why } => refusal::describe_change(s, why),
         Note::CatchUpRound { server, round, target } => {
             phrase!("catch_up.round", s = s, server = *server, round = *round, index = *target)
         }
         Note::CaughtUp { server } => phrase!("catch_up.done", s = s, server = *server),
         Note::CatchUpGivenUp { server } => phrase!("catch_up.given_up", s = s, server = *server),
-        Note::ChangeGivenUp { voters, why } => change_given_up(s, voters, *why),
+        Note::ChangeGivenUp { voters, why } => describe_abandoned_change(s, voters, *why),
         Note::LearnersStay { learners } => {
             phrase!("learners.stay", s = s, learners = Slot::list(learners), n = learners.len())
         }
         Note::ReadWaits { why, index } => phrase!("read.waits", s = s, index = *index, rule = *why),
-        Note::RequestRefused { why } => refusal::request(s, *why),
+        Note::RequestRefused { why } => refusal::describe_request(s, *why),
         Note::TransferStarted { to } => phrase!("transfer.started", s = s, to = *to),
         Note::LeaseGivenUp => phrase!("lease.given_up", s = s),
         Note::TransferOrdered { to } => phrase!("transfer.ordered", s = s, to = *to),
@@ -115,7 +117,7 @@ fn phrase_for(s: ServerId, note: &Note) -> Phrase {
 }
 
 /// Returns the section to cite for a note, usually the source of the rule that decided it.
-fn section(note: &Note) -> Option<&'static str> {
+fn paper_section(note: &Note) -> Option<&'static str> {
     Some(match note {
         Note::ElectionStarted { ordered: true, .. } | Note::TransferStarted { .. } => "D 3.10",
         Note::ElectionStarted { .. } | Note::Elected { .. } | Note::Follows { .. } => "§5.2",
@@ -129,12 +131,12 @@ fn section(note: &Note) -> Option<&'static str> {
         Note::Committed { by: CommittedBy::Snapshot, .. } | Note::SnapshotNeeded { .. } => "§7",
         Note::Committed { .. } => "§5.3",
         Note::RequestRefused { .. } => "§8",
-        _ => return note.rule().map(cited),
+        _ => return note.rule().map(rule_citation),
     })
 }
 
 fn stepped_down(s: ServerId, was: &str, why: SteppedDown) -> Phrase {
-    let was = role(was);
+    let was = role_name(was);
     match why {
         SteppedDown::HigherTerm => phrase!("stepped_down.term", s = s, was = was),
         SteppedDown::LeaderHeard => phrase!("stepped_down.leader", s = s, was = was),
@@ -143,7 +145,7 @@ fn stepped_down(s: ServerId, was: &str, why: SteppedDown) -> Phrase {
     }
 }
 
-fn change_given_up(s: ServerId, voters: &BTreeSet<ServerId>, why: GivenUp) -> Phrase {
+fn describe_abandoned_change(s: ServerId, voters: &BTreeSet<ServerId>, why: GivenUp) -> Phrase {
     let voters = Slot::list(voters);
     match why {
         GivenUp::TooSlow => phrase!("change.given_up", s = s, voters = voters),
@@ -154,7 +156,7 @@ fn change_given_up(s: ServerId, voters: &BTreeSet<ServerId>, why: GivenUp) -> Ph
 }
 
 /// Translates the name of a role.
-pub(super) fn role(name: &str) -> Slot {
+pub(super) fn role_name(name: &str) -> Slot {
     match name {
         "leader" => phrase!("role.leader").into(),
         "candidate" => phrase!("role.candidate").into(),
@@ -182,7 +184,7 @@ fn vote_counted(s: ServerId, from: ServerId, votes: usize, needed: usize, pre: b
     }
 }
 
-fn accepted(s: ServerId, leader: ServerId, last: Index, stored: usize) -> Phrase {
+fn describe_accepted_append(s: ServerId, leader: ServerId, last: Index, stored: usize) -> Phrase {
     match stored {
         0 => phrase!("accepted.nothing", s = s, leader = leader, last = last),
         1 => phrase!("accepted.one", s = s, leader = leader, last = last),
@@ -197,7 +199,7 @@ fn accepted(s: ServerId, leader: ServerId, last: Index, stored: usize) -> Phrase
 }
 
 /// Describes a rejected AppendEntries. `heartbeat` means that it had no entries.
-pub(super) fn refused(
+pub(super) fn describe_rejected_append(
     s: ServerId,
     leader: ServerId,
     heartbeat: bool,
@@ -221,14 +223,14 @@ pub(super) fn refused(
     }
 }
 
-fn deleted(s: ServerId, from: Index, to: Index) -> Phrase {
+fn describe_deleted_entries(s: ServerId, from: Index, to: Index) -> Phrase {
     match from == to {
         true => phrase!("deleted.one", s = s, from = from),
         false => phrase!("deleted", s = s, from = from, to = to),
     }
 }
 
-fn committed(s: ServerId, index: Index, by: CommittedBy) -> Phrase {
+fn describe_commit(s: ServerId, index: Index, by: CommittedBy) -> Phrase {
     match by {
         CommittedBy::Majority => phrase!("committed.majority", s = s, index = index),
         CommittedBy::Leader(leader) => phrase!("committed.leader", s = s, index = index, leader = leader),
@@ -249,7 +251,7 @@ fn snapshot_installed(s: ServerId, index: Index, kept: usize) -> Phrase {
 }
 
 /// Describes a configuration: `S1, S2 and S3 vote`, or `S1 votes, S2 learns`.
-fn members(configuration: &Configuration) -> Phrase {
+fn describe_members(configuration: &Configuration) -> Phrase {
     let (voters, learners) = (&configuration.voters, &configuration.learners);
     let vote = match &configuration.outgoing {
         Some(old) => phrase!("members.joint", old = Slot::list(old), voters = Slot::list(voters)),

@@ -5,7 +5,7 @@ use crate::raft::note::{ChangeRefusal, Denial, Rejection};
 use crate::raft::{ServerId, Term};
 
 /// Describes a refused vote: `S1 refuses S3 its vote for term 5: …`
-pub(super) fn vote(s: ServerId, to: ServerId, term: Term, pre: bool, why: Denial) -> Phrase {
+pub(super) fn describe_vote(s: ServerId, to: ServerId, term: Term, pre: bool, why: Denial) -> Phrase {
     let why = match why {
         Denial::StaleTerm => phrase!("denial.stale"),
         Denial::AlreadyVoted(other) if other == s => phrase!("denial.voted.own"),
@@ -25,7 +25,7 @@ pub(super) fn vote(s: ServerId, to: ServerId, term: Term, pre: bool, why: Denial
 }
 
 /// Describes a refused change, transfer or snapshot: `S3 refuses the change: …`
-pub(super) fn change(s: ServerId, why: &ChangeRefusal) -> Phrase {
+pub(super) fn describe_change(s: ServerId, why: &ChangeRefusal) -> Phrase {
     let why = match why {
         ChangeRefusal::NotLeader => return phrase!("change.not_leader", s = s),
         ChangeRefusal::NoTarget { server } => return phrase!("change.no_target", s = s, server = *server),
@@ -43,7 +43,7 @@ pub(super) fn change(s: ServerId, why: &ChangeRefusal) -> Phrase {
 }
 
 /// Describes a refused request: `S1 turns a client away: …`
-pub(super) fn request(s: ServerId, why: Rejection) -> Phrase {
+pub(super) fn describe_request(s: ServerId, why: Rejection) -> Phrase {
     let why = match why {
         Rejection::NotLeader { leader: Some(leader) } => phrase!("request.not_leader", leader = leader),
         Rejection::NotLeader { leader: None } => phrase!("request.no_leader"),

@@ -2,7 +2,7 @@
 //!
 //! Nothing is simulated: each warning comes from an inequality between settings, and shows both sides of it.
 
-use super::grammar::{percent, span};
+use super::grammar::{format_percent, span};
 use super::language::{Phrase, phrase};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
@@ -59,11 +59,11 @@ struct Timing {
     /// The shortest and the longest election timeout.
     timeout: (u64, u64),
     heartbeat: u64,
-    hop: (u64, u64),
-    write: (u64, u64),
+    latency: (u64, u64),
+    write_time: (u64, u64),
     loss: u64,
     /// The clock that is furthest from normal speed; `None` if all are normal.
-    odd_clock: Option<(ServerId, Share)>,
+    most_skewed_clock: Option<(ServerId, Share)>,
 }
 
 impl Timing {
@@ -77,17 +77,17 @@ impl Timing {
             voters,
             timeout: (low.0 * MILLION / fastest, high.0 * MILLION / slowest),
             heartbeat: settings.server.heartbeat.0 * MILLION / slowest,
-            hop: (settings.link.latency.0.0, settings.link.latency.1.0),
-            write: (settings.fsync.0.0, settings.fsync.1.0),
+            latency: (settings.link.latency.0.0, settings.link.latency.1.0),
+            write_time: (settings.fsync.0.0, settings.fsync.1.0),
             loss: settings.link.loss.0.into(),
-            odd_clock: clocks.iter().max_by_key(off).copied().filter(|clock| rate(clock) != MILLION),
+            most_skewed_clock: clocks.iter().max_by_key(off).copied().filter(|clock| rate(clock) != MILLION),
         }
     }
 
     /// Returns a clause that names the wrong clock, or an empty string.
     fn clock_clause(&self) -> String {
-        self.odd_clock.map_or_else(String::new, |(id, rate)| {
-            phrase!("settings.clock", s = id, rate = percent(rate.0.into())).to_string()
+        self.most_skewed_clock.map_or_else(String::new, |(id, rate)| {
+            phrase!("settings.clock", s = id, rate = format_percent(rate.0.into())).to_string()
         })
     }
 }
@@ -100,28 +100,28 @@ fn minor_concern(text: Phrase) -> Option<Concern> {
     Some(Concern { grave: false, text: text.to_string() })
 }
 
-fn ms(micros: u64) -> String {
+fn format_duration(micros: u64) -> String {
     span(Micros(micros))
 }
 
 /// A heartbeat must come before the shortest election timer runs out.
 fn check_heartbeat(timing: &Timing) -> Option<Concern> {
-    let (low, apart) = (timing.timeout.0, timing.heartbeat + timing.hop.1 - timing.hop.0);
+    let (low, apart) = (timing.timeout.0, timing.heartbeat + timing.latency.1 - timing.latency.0);
     if timing.heartbeat >= low {
         return serious_concern(phrase!(
             "settings.heartbeat",
-            heartbeat = ms(timing.heartbeat),
-            timeout = ms(low),
+            heartbeat = format_duration(timing.heartbeat),
+            timeout = format_duration(low),
             clock = timing.clock_clause()
         ));
     }
     if apart >= low {
         return minor_concern(phrase!(
             "settings.heartbeat.apart",
-            apart = ms(apart),
-            heartbeat = ms(timing.heartbeat),
-            hops = ms(timing.hop.1 - timing.hop.0),
-            timeout = ms(low)
+            apart = format_duration(apart),
+            heartbeat = format_duration(timing.heartbeat),
+            hops = format_duration(timing.latency.1 - timing.latency.0),
+            timeout = format_duration(low)
         ));
     }
     None
@@ -130,19 +130,20 @@ fn check_heartbeat(timing: &Timing) -> Option<Concern> {
 /// Votes must be back before the candidate's own timer runs out.
 fn check_vote_time(timing: &Timing) -> Option<Concern> {
     let round = |hop: u64, write: u64| 2 * (hop + write);
-    let (fastest, slowest) = (round(timing.hop.0, timing.write.0), round(timing.hop.1, timing.write.1));
+    let (fastest, slowest) =
+        (round(timing.latency.0, timing.write_time.0), round(timing.latency.1, timing.write_time.1));
     if fastest >= timing.timeout.1 {
         return serious_concern(phrase!(
             "settings.vote.never",
-            least = ms(fastest),
-            timeout = ms(timing.timeout.1)
+            least = format_duration(fastest),
+            timeout = format_duration(timing.timeout.1)
         ));
     }
     if slowest >= timing.timeout.0 {
         return serious_concern(phrase!(
             "settings.vote.late",
-            most = ms(slowest),
-            timeout = ms(timing.timeout.0)
+            most = format_duration(slowest),
+            timeout = format_duration(timing.timeout.0)
         ));
     }
     None
@@ -154,24 +155,29 @@ fn check_timeout_spread(timing: &Timing) -> Option<Concern> {
     if timing.voters < 3 {
         return None;
     }
-    let (spread, heard) = (timing.timeout.1 - timing.timeout.0, timing.hop.1 + timing.write.1);
+    let (spread, request_time) =
+        (timing.timeout.1 - timing.timeout.0, timing.latency.1 + timing.write_time.1);
     if spread == 0 {
         return serious_concern(phrase!("settings.spread.none"));
     }
-    if spread <= heard {
-        return serious_concern(phrase!("settings.spread", spread = ms(spread), heard = ms(heard)));
+    if spread <= request_time {
+        return serious_concern(phrase!(
+            "settings.spread",
+            spread = format_duration(spread),
+            heard = format_duration(request_time)
+        ));
     }
     // The probability that the second of n random timers fires within h of the first is 1 − (1 − h/range)ⁿ.
-    let apart = power((spread - heard) * BILLION / spread, timing.voters - 1);
+    let apart = power((spread - request_time) * BILLION / spread, timing.voters - 1);
     let chance = MILLION - apart / (BILLION / MILLION);
     (chance >= SPLIT_WARNING_CHANCE).then(|| Concern {
         grave: false,
         text: phrase!(
             "settings.spread.second",
-            chance = percent(chance),
+            chance = format_percent(chance),
             voters = timing.voters,
-            spread = ms(spread),
-            heard = ms(heard)
+            spread = format_duration(spread),
+            heard = format_duration(request_time)
         )
         .to_string(),
     })
@@ -186,20 +192,20 @@ fn check_loss(timing: &Timing) -> Option<Concern> {
     let rows = |timeout: u64| (timeout / timing.heartbeat.max(1)).clamp(1, 64);
     let all_lost = |row: u64| power(timing.loss * (BILLION / MILLION), row);
     // The mean over timeouts from the whole range.
-    const DRAWS: u64 = 16;
-    let drawn = (0..DRAWS).map(|draw| all_lost(rows(low + (high - low) * draw / (DRAWS - 1))));
-    let chance = drawn.sum::<u64>() / DRAWS * (timing.voters - 1);
+    const SAMPLE_COUNT: u64 = 16;
+    let drawn = (0..SAMPLE_COUNT).map(|draw| all_lost(rows(low + (high - low) * draw / (SAMPLE_COUNT - 1))));
+    let chance = drawn.sum::<u64>() / SAMPLE_COUNT * (timing.voters - 1);
     let stays = u128::from(timing.heartbeat) * u128::from(BILLION) / u128::from(chance.max(1));
     let stays = u64::try_from(stays).unwrap_or(u64::MAX);
     (stays < 10 * MIN_STABLE_TIMEOUTS * high).then(|| Concern {
         grave: stays < MIN_STABLE_TIMEOUTS * high,
         text: phrase!(
             "settings.loss",
-            loss = percent(timing.loss),
+            loss = format_percent(timing.loss),
             row = rows(low),
-            chance = percent(all_lost(rows(low)) / (BILLION / MILLION)),
+            chance = format_percent(all_lost(rows(low)) / (BILLION / MILLION)),
             followers = timing.voters - 1,
-            stays = ms(stays)
+            stays = format_duration(stays)
         )
         .to_string(),
     })
@@ -213,8 +219,8 @@ fn check_lease_clocks(settings: &Settings, clocks: &[(ServerId, Share)]) -> Opti
     serious_concern(phrase!(
         "settings.lease.clock",
         s = *id,
-        rate = percent(rate.0.into()),
-        drift = percent(drift)
+        rate = format_percent(rate.0.into()),
+        drift = format_percent(drift)
     ))
 }
 
@@ -222,25 +228,29 @@ fn check_lease_clocks(settings: &Settings, clocks: &[(ServerId, Share)]) -> Opti
 fn check_lease_length(settings: &Settings, timing: &Timing) -> Option<Concern> {
     let drift = u64::from(settings.server.clock_drift).min(MILLION);
     let lease = settings.server.election_timeout.0.0 * (MILLION - drift) / (MILLION + drift);
-    let renewed = timing.heartbeat + 2 * timing.hop.1;
+    let renewed = timing.heartbeat + 2 * timing.latency.1;
     if settings.reads != Reads::Lease || lease > renewed {
         return None;
     }
     minor_concern(phrase!(
         "settings.lease.short",
-        lease = ms(lease),
-        drift = percent(drift),
-        renewed = ms(renewed)
+        lease = format_duration(lease),
+        drift = format_percent(drift),
+        renewed = format_duration(renewed)
     ))
 }
 
 /// A client should wait for as long as its command takes.
 fn check_client_timeout(settings: &Settings, timing: &Timing) -> Option<Concern> {
-    let takes = 4 * timing.hop.1 + 2 * timing.write.1;
+    let takes = 4 * timing.latency.1 + 2 * timing.write_time.1;
     if settings.client_timeout.0 > takes {
         return None;
     }
-    minor_concern(phrase!("settings.clients", again = ms(settings.client_timeout.0), takes = ms(takes)))
+    minor_concern(phrase!(
+        "settings.clients",
+        again = format_duration(settings.client_timeout.0),
+        takes = format_duration(takes)
+    ))
 }
 
 /// Raises a probability, in parts per billion, to the power `times`.
@@ -310,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn timers_must_differ_by_more_than_a_hop() {
+    fn the_timeout_spread_must_exceed_the_latency() {
         check("election-timeout=300ms", true, "All election timeouts are equal");
         check(
             "election-timeout=300..310ms",
@@ -363,12 +373,12 @@ mod tests {
     }
 
     #[test]
-    fn clients_wait_for_a_command_to_come_through() {
+    fn a_short_client_timeout_gives_a_warning() {
         check("client-timeout=50ms", false, "Clients retry after 50 ms, but a command may take 66 ms");
     }
 
     /// Counts the elections in ten seconds, starting one second after the first leader is elected.
-    fn elections(words: &str) -> usize {
+    fn count_elections(words: &str) -> usize {
         let setup = Setup { servers: 5, settings: settings_with(words), ..Setup::default() };
         let mut player = Player::new(setup).unwrap();
         while player.checked().cluster.leader().is_none() && player.now() < Time(10_000_000) {
@@ -387,11 +397,11 @@ mod tests {
     #[test]
     fn grave_warnings_match_the_simulation() {
         for calm in ["loss=0%", "loss=5%", "duplicate=50%", "latency=30..40ms"] {
-            assert_eq!(elections(calm), 0, "{calm}");
+            assert_eq!(count_elections(calm), 0, "{calm}");
         }
         for grave in ["heartbeat=400ms", "latency=200ms", "loss=60%", "election-timeout=40..300ms"] {
             assert!(warnings(grave, &[])[0].0, "{grave}");
-            assert!(elections(grave) > 5, "{grave}: {}", elections(grave));
+            assert!(count_elections(grave) > 5, "{grave}: {}", count_elections(grave));
         }
     }
 }

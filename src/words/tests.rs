@@ -65,7 +65,7 @@ fn set_x() -> Command {
 }
 
 #[test]
-fn elections() {
+fn election_notes_are_described() {
     use Denial::*;
     let (term, to, from) = (Term(3), S2, S2);
     check(
@@ -129,7 +129,7 @@ fn elections() {
 }
 
 #[test]
-fn replication() {
+fn replication_notes_are_described() {
     let (index, term) = (Index(5), Term(2));
     check(Note::Appended { index, term }, "S1 appends entry 5 to its log, in term 2. (§5.3)");
     let accepted = |stored| Note::Accepted { leader: S3, prev: Index(3), last: index, stored, end: index };
@@ -182,7 +182,7 @@ fn replication() {
 }
 
 #[test]
-fn membership() {
+fn membership_notes_are_described() {
     let configuration =
         Arc::new(Configuration { learners: [ServerId(4)].into(), ..Configuration::of_voters(3) });
     check(
@@ -213,7 +213,7 @@ fn membership() {
 }
 
 #[test]
-fn messages_disks_and_clients() {
+fn message_disk_and_client_events_are_described() {
     let check = |news: EventDetail, expected: &str| assert_eq!(sentence(&news).to_string(), expected);
     let vote = RequestVote {
         term: Term(3),
