@@ -15,8 +15,8 @@ pub const EXPECTED: u64 = 12_995_945_468_242_554_357;
 pub fn digest() -> u64 {
     let mut cluster =
         Cluster::new(&Setup { servers: 5, seed: 42, ..Setup::default() }).expect("five servers");
-    cluster.act(&noise()).expect("settings that go together");
-    let mut hash = Hash(0xcbf2_9ce4_8422_2325);
+    cluster.act(&network_faults()).expect("settings that go together");
+    let mut hash = FnvHasher(0xcbf2_9ce4_8422_2325);
     for second in 0..60 {
         for statement in faults(second).into_iter().chain(commands(second)) {
             // Some statements are refused, such as killing a server that is down. That is deterministic too.
@@ -34,7 +34,7 @@ pub fn digest() -> u64 {
     hash.0
 }
 
-fn noise() -> Statement {
+fn network_faults() -> Statement {
     Statement::Set(vec![
         Setting::Loss(Share(30_000)),
         Setting::Duplicate(Share(20_000)),
@@ -75,9 +75,9 @@ fn commands(second: u64) -> impl Iterator<Item = Statement> {
     })
 }
 
-struct Hash(u64);
+struct FnvHasher(u64);
 
-impl Write for Hash {
+impl Write for FnvHasher {
     fn write_str(&mut self, text: &str) -> std::fmt::Result {
         self.0 = text
             .bytes()

@@ -27,13 +27,13 @@ type Answers = Vec<(ClientId, u64, Outcome)>;
 
 /// A cluster in which everything settles after each line.
 struct Run {
-    watched: CheckedCluster,
+    checked: CheckedCluster,
     answers: Answers,
 }
 
 impl Run {
     fn begin(settings: &str) -> Run {
-        let mut run = Run { watched: CheckedCluster::new(&Setup::default()).unwrap(), answers: Vec::new() };
+        let mut run = Run { checked: CheckedCluster::new(&Setup::default()).unwrap(), answers: Vec::new() };
         run.execute("set timers=off fsync=0ms");
         if !settings.is_empty() {
             run.execute(&format!("set {settings}"));
@@ -45,7 +45,7 @@ impl Run {
     fn execute(&mut self, line: &str) {
         let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line} is no statement") };
         for statement in [statement, Statement::Settle(Vec::new())] {
-            for event in self.watched.act(&statement).unwrap_or_else(|why| panic!("{line}: {why}")) {
+            for event in self.checked.act(&statement).unwrap_or_else(|why| panic!("{line}: {why}")) {
                 let answers = event.news.into_iter().filter_map(|news| match news {
                     EventDetail::Closed { client, sequence, outcome, .. } => {
                         Some((client, sequence, outcome))
@@ -59,7 +59,7 @@ impl Run {
 }
 
 /// Plays the commands of a seed. S3 misses some of them, catches up, and leads in the end.
-fn answers(seed: u64, settings: &str, at_quiet_moment: &[&str]) -> Answers {
+fn collect_answers(seed: u64, settings: &str, at_quiet_moment: &[&str]) -> Answers {
     let (mut dice, mut run) = (Dice::new(seed), Run::begin(settings));
     for number in 0..30 {
         match number {
@@ -71,8 +71,8 @@ fn answers(seed: u64, settings: &str, at_quiet_moment: &[&str]) -> Answers {
         }
         run.execute(&format!("c{}: {}", 1 + dice.throw(3), dice.pick(&COMMANDS)));
     }
-    assert_eq!(run.watched.witness.violations(), []);
-    assert!(run.watched.cluster.machines.values().all(|machine| machine.is_running()));
+    assert_eq!(run.checked.witness.violations(), []);
+    assert!(run.checked.cluster.machines.values().all(|machine| machine.is_running()));
     run.answers
 }
 
@@ -86,10 +86,10 @@ fn replication_settings_do_not_change_answers() {
         "snapshot-every=3 snapshot-chunk=5 max-inflight=4",
     ];
     for seed in 0..10 {
-        let baseline = answers(seed, "", &[]);
+        let baseline = collect_answers(seed, "", &[]);
         assert!(baseline.len() >= 30, "{baseline:?}");
         for settings in variants {
-            assert_eq!(answers(seed, settings, &[]), baseline, "seed {seed} with {settings}");
+            assert_eq!(collect_answers(seed, settings, &[]), baseline, "seed {seed} with {settings}");
         }
     }
 }
@@ -97,11 +97,11 @@ fn replication_settings_do_not_change_answers() {
 #[test]
 fn a_restart_at_a_quiet_moment_changes_nothing() {
     for seed in 0..10 {
-        let baseline = answers(seed, "", &[]);
+        let baseline = collect_answers(seed, "", &[]);
         let follower = ["kill S2", "start S2", "beat S1"];
         let leader = ["kill S1", "start S1", "timeout S1"];
         for restart in [follower, leader] {
-            assert_eq!(answers(seed, "", &restart), baseline, "seed {seed} with {restart:?}");
+            assert_eq!(collect_answers(seed, "", &restart), baseline, "seed {seed} with {restart:?}");
         }
     }
 }

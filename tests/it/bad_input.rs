@@ -23,7 +23,7 @@ fn check_run(text: &str, answers: &[&str]) {
 }
 
 #[test]
-fn the_example_of_the_reference() {
+fn the_error_example_in_the_reference_is_accurate() {
     let answer = "test:4:11: unknown server S9 (this cluster has S1…S5)\n  4 | partition S9 | S1 S2\n    |           ^^";
     check_all("# a comment\ncluster 5\n\npartition S9 | S1 S2", answer);
 }

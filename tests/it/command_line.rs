@@ -62,7 +62,7 @@ fn the_exit_status_reflects_the_result() {
 }
 
 /// A script that elects two leaders in one term, because S2 votes twice.
-const BROKEN: &str = "break one-vote-a-term
+const TWO_LEADERS_SCRIPT: &str = "break one-vote-a-term
 set timers=off fsync=0ms
 timeout S1
 deliver S1 -> S2 RequestVote
@@ -74,37 +74,48 @@ deliver S2 -> S3 RequestVoteReply
 
 #[test]
 fn a_broken_invariant_must_be_expected() {
-    let output = check("violated", BROKEN, "0 passed, 0 failed", 1);
+    let output = check("violated", TWO_LEADERS_SCRIPT, "0 passed, 0 failed", 1);
     assert!(text(&output.stdout).contains("election-safety is broken"));
-    check("expected", &format!("{BROKEN}expect violated election-safety"), "1 passed, 0 failed", 0);
+    check(
+        "expected",
+        &format!("{TWO_LEADERS_SCRIPT}expect violated election-safety"),
+        "1 passed, 0 failed",
+        0,
+    );
     // Expecting a violation in one case does not excuse it in another.
-    let cases = format!("case \"a\"\n{BROKEN}expect violated election-safety\ncase \"b\"\n{BROKEN}");
+    let cases = format!(
+        "case \"a\"\n{TWO_LEADERS_SCRIPT}expect violated election-safety\ncase \"b\"\n{TWO_LEADERS_SCRIPT}"
+    );
     check("cases", &cases, "1 passed, 0 failed", 1);
 }
 
 #[test]
 fn modified_raft_is_marked_in_every_output() {
-    const MARK: &str = "Modified Raft without one-vote-a-term";
+    const MODIFIED_LABEL: &str = "Modified Raft without one-vote-a-term";
     let stdout_of = |arguments: &[&str], input: &str| text(&raftarium(arguments, input).stdout);
-    let report = stdout_of(&["run", "-"], &format!("{BROKEN}expect leader S2"));
+    let report = stdout_of(&["run", "-"], &format!("{TWO_LEADERS_SCRIPT}expect leader S2"));
     assert!(
-        report.contains(&format!("expected S2 ({MARK})")) && report.contains(&format!("so does S3 ({MARK})"))
+        report.contains(&format!("expected S2 ({MODIFIED_LABEL})"))
+            && report.contains(&format!("so does S3 ({MODIFIED_LABEL})"))
     );
-    let trace = stdout_of(&["run", "--trace", "-"], BROKEN);
-    assert!(trace.lines().filter(|line| line.contains("#")).all(|line| line.contains(MARK)), "{trace}");
-    let json = stdout_of(&["run", "--json", "-"], BROKEN);
+    let trace = stdout_of(&["run", "--trace", "-"], TWO_LEADERS_SCRIPT);
+    assert!(
+        trace.lines().filter(|line| line.contains("#")).all(|line| line.contains(MODIFIED_LABEL)),
+        "{trace}"
+    );
+    let json = stdout_of(&["run", "--json", "-"], TWO_LEADERS_SCRIPT);
     let events = json.lines().filter(|line| line.contains("\"event\":"));
     assert!(
         events.clone().count() > 5
             && events.clone().all(|line| line.contains("\"modified\":[\"one-vote-a-term\"]"))
     );
-    assert!(stdout_of(&["repl"], "break one-vote-a-term").contains(MARK));
-    let mended = format!("{BROKEN}mend one-vote-a-term\ntimeout S2\n");
+    assert!(stdout_of(&["repl"], "break one-vote-a-term").contains(MODIFIED_LABEL));
+    let mended = format!("{TWO_LEADERS_SCRIPT}mend one-vote-a-term\ntimeout S2\n");
     assert!(!stdout_of(&["run", "--trace", "-"], &mended).lines().any(|line| line.contains("timeout S2  [")));
 }
 
 #[test]
-fn several_files_are_counted_together_and_the_worst_decides() {
+fn results_of_several_files_are_summed_and_the_worst_sets_the_exit_status() {
     let (fine, failed) = (Script::new("one", b"expect safe"), Script::new("two", b"expect leader"));
     let unreadable = Script::new("three", b"\xff\x01");
     let names = [&fine, &failed, &unreadable].map(|script| script.0.to_str().unwrap());
@@ -117,7 +128,7 @@ fn several_files_are_counted_together_and_the_worst_decides() {
 }
 
 #[test]
-fn windows_1252_keeps_its_values_and_is_named() {
+fn windows_1252_input_is_decoded_with_a_warning() {
     for arguments in [&["run", "--trace", "-"][..], &["repl"]] {
         let output = raftarium(arguments, b"SET x caf\xe9\x80\r\nrun 1s\r\n");
         assert!(output.status.success() && text(&output.stdout).contains("café€"));
@@ -158,7 +169,7 @@ fn json_has_one_object_per_line() {
 }
 
 #[test]
-fn the_prompt_answers() {
+fn the_repl_runs_piped_input() {
     let check = |input: &[u8], answers: &[&str], status: i32| {
         let output = raftarium(&["repl", "--servers", "5"], input);
         let text = text(&output.stdout);
@@ -182,7 +193,7 @@ fn the_prompt_answers() {
         &["It does not hold: no running server leads in term 0.", "It holds."],
     );
     answers("help\nhelp kill\nhelp frob\n", &["partition S1 S2 | S3", "Crashes a server", "no help on frob"]);
-    answers(&format!("cluster 3\n{BROKEN}"), &["BROKEN: "]);
+    answers(&format!("cluster 3\n{TWO_LEADERS_SCRIPT}"), &["BROKEN: "]);
     rejects("\u{7}\n", &["unknown statement \"\\u{7}\""]);
     // Copied prompts, Windows line endings and `exit`.
     answers("> SET x 1\n> GET x\r\nexit\nkill S9\n", &["\nOK\n", "\n\"1\"\n"]);
@@ -317,7 +328,7 @@ fn scripts_survive_spreadsheets_and_mail() {
 }
 
 #[test]
-fn a_recording_that_lost_its_end_is_reported_everywhere() {
+fn every_command_reports_a_truncated_recording() {
     let cut =
         "# A run of Raftarium, left at 1500000 us, speed 2, 3 statements\ncluster 5\nat 204044us/1 kill S1\n";
     let script = Script::new("cut", cut.as_bytes());

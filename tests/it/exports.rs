@@ -6,7 +6,7 @@ use raftarium::recording::link::Link;
 
 const RUN: &str = "cluster 3\nseed 4\nat 300001us/0 c1: SET x 1\nat 600001us/0 kill S1\nat 2000001us\n";
 
-fn exported(form: &str, run: &str) -> String {
+fn export_as(form: &str, run: &str) -> String {
     let output = raftarium(&["export", "--as", form, "-"], run);
     assert_eq!((text(&output.stderr).as_str(), output.status.code()), ("", Some(0)), "{form}");
     text(&output.stdout)
@@ -14,7 +14,7 @@ fn exported(form: &str, run: &str) -> String {
 
 #[test]
 fn a_run_exports_in_each_format() {
-    let (events, log, trace) = (exported("jsonl", RUN), exported("shiviz", RUN), exported("tla", RUN));
+    let (events, log, trace) = (export_as("jsonl", RUN), export_as("shiviz", RUN), export_as("tla", RUN));
     assert!(events.lines().count() > 50 && events.lines().all(|line| line.starts_with("{\"")));
     assert!(log.starts_with("(?<host>\\S+) (?<time>\\S+) (?<clock>\\{.*\\})\\n(?<event>.*)\n\n"), "{log}");
     assert!(trace.lines().all(|line| line.ends_with("\"tag\":\"trace\"}")), "{trace}");
@@ -26,7 +26,7 @@ fn a_run_exports_in_each_format() {
         .filter(|line| line.contains("\"event\""))
         .map(|line| format!("{line}\n"))
         .collect();
-    assert_eq!(exported("jsonl", script), printed);
+    assert_eq!(export_as("jsonl", script), printed);
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn a_link_holds_the_whole_run() {
     let link = text(&output.stdout).trim().to_owned();
     assert!(output.status.success() && link.starts_with("https://example.org/#run="), "{link}");
     let through = raftarium(&["export", "--as", "jsonl", &link], "");
-    assert_eq!(text(&through.stdout), exported("jsonl", RUN));
+    assert_eq!(text(&through.stdout), export_as("jsonl", RUN));
     assert!(raftarium(&["run", &link], "").status.success());
     let cut = raftarium(&["run", &link[..link.len() - 9]], "");
     assert!(
@@ -51,7 +51,7 @@ fn a_script_can_be_turned_into_a_link() {
     let script = "cluster 3\ntimeout S1\nsettle\nexpect leader S1\nSET x 1\nrun 1s\n";
     let output = raftarium(&["link", "-"], script);
     let link = text(&output.stdout).trim().to_owned();
-    let (played, expected) = (raftarium(&["export", "--as", "jsonl", &link], ""), exported("jsonl", script));
+    let (played, expected) = (raftarium(&["export", "--as", "jsonl", &link], ""), export_as("jsonl", script));
     assert!(text(&played.stdout) == expected && expected.lines().count() > 50, "{link}");
 }
 
@@ -74,7 +74,7 @@ fn a_run_of_another_version_plays_with_a_warning() {
     let output = raftarium(&["export", "--as", "jsonl", "-"], &run);
     let expected = "-: A later version of Raftarium made this run and may have played it differently.\n";
     assert_eq!((text(&output.stderr).as_str(), output.status.code()), (expected, Some(0)));
-    assert_eq!(text(&output.stdout), exported("jsonl", RUN));
+    assert_eq!(text(&output.stdout), export_as("jsonl", RUN));
     // A link made from it keeps that version.
     let link = text(&raftarium(&["link", "-"], &run).stdout).trim().to_owned();
     assert_eq!(Link::decode_with_origin(&link).map(|(_, origin)| origin.core), Ok(CORE + 1));

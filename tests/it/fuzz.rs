@@ -66,7 +66,7 @@ fn check(rule: &str, seeds: &str, found: &str, shown: &str) {
 }
 
 #[test]
-fn what_breaks_an_invariant_is_found_and_its_script_shows_it() {
+fn a_safety_violation_is_found_and_its_script_reproduces_it() {
     check("one-vote-a-term", "0..30", "monotonic", "monotonic is broken");
     check("vote-for-fresh-log", "0..30", "leader-completeness", "leader-completeness is broken");
     check("delete-the-whole-tail", "0..100", "log-matching", "log-matching is broken");
@@ -74,13 +74,13 @@ fn what_breaks_an_invariant_is_found_and_its_script_shows_it() {
 }
 
 #[test]
-fn what_hinders_progress_is_found_and_its_script_shows_it() {
+fn a_liveness_failure_is_found_and_its_script_reproduces_it() {
     check("random-timeout", "0..60", "stuck: no leader", "1 failed");
     check("candidate-yields", "0..60", "stuck", "1 failed");
 }
 
 #[test]
-fn figures_of_modified_raft_are_marked() {
+fn the_report_names_disabled_rules() {
     let (report, _) = fuzz("--seeds 0..2 --events 50 --break pre-vote");
     let counts = report.lines().find(|line| line.contains(" seeds, ")).unwrap();
     assert!(counts.ends_with("(Modified Raft without pre-vote)"), "{counts}");
@@ -122,14 +122,14 @@ fn bad_arguments_are_explained() {
 }
 
 #[test]
-fn people_use_the_whole_language() {
+fn unrestricted_fuzzing_covers_the_whole_language() {
     let (report, status) = fuzz("--anything --seeds 1500..3500 --events 1000 --keep-going --coverage");
     assert_eq!(status, Some(0), "{report}");
     assert!(report.contains("everything that is possible was exercised"), "{report}");
 }
 
 #[test]
-fn what_was_never_exercised_fails_if_that_is_wanted() {
+fn coverage_gaps_fail_only_with_the_coverage_flag() {
     let (report, status) = fuzz("--seeds 0..2 --events 50 --coverage");
     assert!(report.contains("never exercised: ") && report.contains("\n  break\n"), "{report}");
     assert_eq!(status, Some(1));
@@ -137,7 +137,7 @@ fn what_was_never_exercised_fails_if_that_is_wanted() {
 }
 
 #[test]
-fn nothing_is_wrong_whatever_people_do() {
+fn unrestricted_fuzzing_finds_no_fault() {
     let (report, status) = fuzz("--anything --seeds 0..300 --events 1000");
     assert_eq!(status, Some(0), "{report}");
 }

@@ -11,19 +11,19 @@ use raftarium::sim::statement::{Operation, ReadMode};
 use raftarium::store::{Command, Response};
 
 /// Checks twenty clients that increment a counter without pause. The answers are correct unless `lie` changes one.
-fn without_pause(line: &str, lie: impl Fn(i64) -> i64) -> (Verdict, Vec<String>) {
+fn check_concurrent_increments(line: &str, corrupt: impl Fn(i64) -> i64) -> (Verdict, Vec<String>) {
     let words: Vec<_> = line.split(' ').map(Into::into).collect();
     let command = Command::parse(&words).unwrap();
     let operation = Arc::new(Operation { command, at: None, how: ReadMode::AsSet, revision: None });
     let (mut history, mut broken) = (History::new(&[]), Vec::new());
-    let mut say = |step| broken.extend(history.take(Moment { at: Time(0), step }));
+    let mut record = |step| broken.extend(history.take(Moment { at: Time(0), step }));
     let begins = |client, nth| Step::Begins {
         call: (client as u32, nth),
         operation: operation.clone(),
         reads: Reads::Index,
     };
     let (mut count, mut calls) = (0, [(0u64, None::<i64>); 20]);
-    (0..20).for_each(|client| say(begins(client, 0)));
+    (0..20).for_each(|client| record(begins(client, 0)));
     let mut chance = 12_345u64;
     for _ in 0..680 {
         chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -34,20 +34,21 @@ fn without_pause(line: &str, lie: impl Fn(i64) -> i64) -> (Verdict, Vec<String>)
             *answer = Some(count);
             continue;
         };
-        let outcome = Outcome::Answered(Response::Count(lie(counted)));
-        say(Step::Ends { call: (client as u32, *nth), outcome });
+        let outcome = Outcome::Answered(Response::Count(corrupt(counted)));
+        record(Step::Ends { call: (client as u32, *nth), outcome });
         *nth += 1;
-        say(begins(client, *nth));
+        record(begins(client, *nth));
     }
     (history.verdict_now(), broken)
 }
 
 #[test]
-fn twenty_clients_that_never_pause_are_judged() {
+fn twenty_concurrent_clients_get_a_verdict() {
     for line in ["APPEND x 1", "INCR n"] {
-        assert_eq!(without_pause(line, |answer| answer), (Verdict::Linearizable, vec![]));
+        assert_eq!(check_concurrent_increments(line, |answer| answer), (Verdict::Linearizable, vec![]));
     }
     // Two increments get the same answer.
-    let (verdict, _) = without_pause("INCR n", |answer| if answer == 200 { 170 } else { answer });
+    let (verdict, _) =
+        check_concurrent_increments("INCR n", |answer| if answer == 200 { 170 } else { answer });
     assert_eq!(verdict, Verdict::NotLinearizable);
 }

@@ -10,9 +10,9 @@ use raftarium::examples::scenarios::SCENARIOS;
 use crate::command_line::raftarium;
 
 /// All that `lesson build` writes, by name.
-static FILES: LazyLock<BTreeMap<String, String>> = LazyLock::new(built);
+static FILES: LazyLock<BTreeMap<String, String>> = LazyLock::new(build_pages);
 
-fn built() -> BTreeMap<String, String> {
+fn build_pages() -> BTreeMap<String, String> {
     let out = std::env::temp_dir().join(format!("raftarium-pages-{}", std::process::id()));
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
     let output = raftarium(&["lesson", "build", lessons.to_str().unwrap(), out.to_str().unwrap()], "");
@@ -27,13 +27,13 @@ fn built() -> BTreeMap<String, String> {
 }
 
 /// Returns all values of an attribute.
-fn all<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
+fn attribute_values<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
     let begins = format!(" {attribute}=\"");
     page.split(&*begins).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
 /// Returns the link targets that the app can open.
-fn addresses(files: &BTreeMap<String, String>) -> BTreeSet<String> {
+fn app_link_targets(files: &BTreeMap<String, String>) -> BTreeSet<String> {
     let index: serde_json::Value = serde_json::from_str(&files["index.json"]).unwrap();
     let mut known = BTreeSet::from(["../".to_owned(), "../#lessons".to_owned(), "../favicon.svg".to_owned()]);
     for lesson in index["lessons"].as_array().unwrap() {
@@ -48,28 +48,36 @@ fn addresses(files: &BTreeMap<String, String>) -> BTreeSet<String> {
 }
 
 /// The links of a page that lead nowhere.
-fn dead(files: &BTreeMap<String, String>, known: &BTreeSet<String>, name: &str, page: &str) -> Vec<String> {
+fn dead_links(
+    files: &BTreeMap<String, String>,
+    known: &BTreeSet<String>,
+    name: &str,
+    page: &str,
+) -> Vec<String> {
     let leads = |target: &&str| {
         let (file, part) = target.split_once('#').unwrap_or((target, ""));
         let file = if file.is_empty() { name } else { file };
-        let is_there =
-            || files.get(file).is_some_and(|page| part.is_empty() || all(page, "id").contains(&part));
+        let is_there = || {
+            files
+                .get(file)
+                .is_some_and(|page| part.is_empty() || attribute_values(page, "id").contains(&part))
+        };
         target.starts_with("https://") || known.contains(*target) || is_there()
     };
-    let mut dead = all(page, "href");
+    let mut dead = attribute_values(page, "href");
     dead.retain(|target| !leads(target));
     dead.into_iter().map(|target| format!("{name}: {target}")).collect()
 }
 
 #[test]
-fn every_link_of_the_plain_pages_leads_somewhere() {
+fn the_plain_pages_have_no_dead_links() {
     let files = &*FILES;
-    let known = addresses(files);
+    let known = app_link_targets(files);
     let pages = files.iter().filter(|(name, _)| name.ends_with(".html"));
-    let found: Vec<String> = pages.flat_map(|(name, page)| dead(files, &known, name, page)).collect();
+    let found: Vec<String> = pages.flat_map(|(name, page)| dead_links(files, &known, name, page)).collect();
     assert!(found.is_empty(), "{found:#?}");
     let broken = "<a href=\"glossary.html#no-such-word\"> <a href=\"../#lesson=01-one-server&amp;step=no-such-step\"> <a href=\"no.html\">";
-    assert_eq!(dead(files, &known, "index.html", broken).len(), 3);
+    assert_eq!(dead_links(files, &known, "index.html", broken).len(), 3);
 }
 
 #[test]
@@ -79,18 +87,18 @@ fn every_step_has_a_unique_anchor() {
     for lesson in index["lessons"].as_array().unwrap() {
         let page = &files[&format!("{}.html", lesson["id"].as_str().unwrap())];
         for step in lesson["steps"].as_array().unwrap() {
-            assert!(all(page, "id").contains(&step["id"].as_str().unwrap()), "{step}");
+            assert!(attribute_values(page, "id").contains(&step["id"].as_str().unwrap()), "{step}");
         }
     }
     for (name, page) in files.iter().filter(|(name, _)| name.ends_with(".html")) {
-        let ids = all(page, "id");
+        let ids = attribute_values(page, "id");
         assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "{name}");
         assert!(!page.contains(" style=") && !page.contains("<script"), "{name}");
     }
 }
 
 #[test]
-fn the_list_of_files_is_whole() {
+fn the_manifest_lists_every_file() {
     let listed: Vec<&str> = FILES["files.txt"].lines().filter_map(|line| line.split(' ').next()).collect();
     let others = FILES.keys().map(String::as_str).filter(|name| *name != "files.txt");
     assert_eq!(listed.into_iter().collect::<BTreeSet<_>>(), others.collect());
@@ -105,7 +113,7 @@ fn the_pages_have_the_typefaces_of_the_app() {
 }
 
 #[test]
-fn how_a_lesson_is_written_and_taught_is_told_among_them() {
+fn the_pages_include_the_author_and_lecturer_manuals() {
     assert!(FILES["notes.html"].contains("href=\"teaching.html\""));
     assert!(FILES["teaching.html"].contains("href=\"../#lesson=07-partitions&amp;step=healed\""));
     assert!(FILES["notes.html"].contains("href=\"writing.html\""));

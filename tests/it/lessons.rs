@@ -34,38 +34,38 @@ fn files() -> Files {
     files
 }
 
-fn told(faults: &[Fault]) -> String {
+fn format_faults(faults: &[Fault]) -> String {
     faults.iter().map(|fault| format!("\n{fault}")).collect()
 }
 
 #[test]
 fn every_link_section_and_word_exists() {
     let (_, faults) = Course::read(&files(), &lists());
-    assert!(faults.is_empty(), "{}", told(&faults));
+    assert!(faults.is_empty(), "{}", format_faults(&faults));
 }
 
 #[test]
 fn every_script_runs_every_answer_is_right_and_every_goal_is_reached() {
     let faults = check(&Course::read(&files(), &lists()).0);
-    assert!(faults.is_empty(), "{}", told(&faults));
+    assert!(faults.is_empty(), "{}", format_faults(&faults));
 }
 
 #[test]
-fn no_goal_is_reached_without_a_part_of_its_solution() {
+fn no_solution_has_a_redundant_statement() {
     let warnings = find_redundant_statements(&Course::read(&files(), &lists()).0);
-    assert!(warnings.is_empty(), "{}", told(&warnings));
+    assert!(warnings.is_empty(), "{}", format_faults(&warnings));
 }
 
 /// One crash once solved the challenge to silence five servers, because the others had no time to elect a new leader.
 #[test]
-fn a_moment_without_a_leader_does_not_silence_five_servers() {
+fn one_crash_does_not_solve_the_silence_challenge() {
     let (course, _) = Course::read(&files(), &lists());
     let sheet = course.challenges.iter().find(|sheet| sheet.challenge.id == "stop-the-service").unwrap();
-    let grade = |deeds: &str| {
+    let grade = |actions: &str| {
         let mut stage = Stage::default();
         assert_eq!(stage.play(&sheet.challenge.start), []);
         let before = stage.acts().len();
-        assert_eq!(stage.play(&Passage { text: deeds.into(), ..sheet.task.solution.clone() }), []);
+        assert_eq!(stage.play(&Passage { text: actions.into(), ..sheet.task.solution.clone() }), []);
         sheet.challenge.grade(&stage.acts()[before..], stage.now())
     };
     assert!(grade("kill S1\nSET x 2").is_err());
@@ -179,8 +179,8 @@ fn check_altered(from: &str, to: &str, line: usize, expected: &str) {
     let files = Files::from([("a/lesson.md".to_owned(), LESSON.replacen(from, to, 1))]);
     let (course, mut faults) = Course::read(&files, &lists());
     faults.extend(check(&course));
-    let is_told = faults.iter().any(|fault| fault.line == line && fault.message.contains(expected));
-    assert!(is_told, "{from} -> {to}:{}", told(&faults));
+    let is_reported = faults.iter().any(|fault| fault.line == line && fault.message.contains(expected));
+    assert!(is_reported, "{from} -> {to}:{}", format_faults(&faults));
 }
 
 #[test]
@@ -233,19 +233,19 @@ fn errors_are_reported_with_their_line() {
 }
 
 #[test]
-fn a_solution_with_a_needless_statement_is_warned_of() {
+fn a_redundant_solution_statement_gives_a_warning() {
     let read = |text: String| Course::read(&Files::from([("a/lesson.md".to_owned(), text)]), &lists()).0;
     assert_eq!(find_redundant_statements(&read(LESSON.into())), []);
     let padded = LESSON.replace("```solution\nstart S1", "```solution\nkill S2\nstart S1");
     assert_ne!(padded, LESSON);
     let warnings = find_redundant_statements(&read(padded));
-    assert_eq!(warnings.len(), 1, "{}", told(&warnings));
+    assert_eq!(warnings.len(), 1, "{}", format_faults(&warnings));
     assert_eq!(warnings[0].line, 40);
     assert!(warnings[0].message.contains("without `kill S2`"), "{}", warnings[0]);
 }
 
 #[test]
-fn a_step_keeps_its_address_under_another_title_and_a_lesson_has_a_place() {
+fn step_ids_and_lesson_order_can_be_set_explicitly() {
     let renamed =
         LESSON.replace("## Back", "## Home again {#back}").replace("[x] Yes", "[x] [Yes](lesson:b#back)");
     let files = Files::from([
@@ -297,7 +297,7 @@ fn the_example_in_the_reference_is_a_lesson() {
         &files().into_iter().chain([("first/lesson.md".to_owned(), lesson.to_owned())]).collect(),
         &lists(),
     );
-    assert!(faults.is_empty(), "{}", told(&faults));
+    assert!(faults.is_empty(), "{}", format_faults(&faults));
     let first = course.lessons.iter().find(|lesson| lesson.id == "first").unwrap();
     assert_eq!(raftarium::lesson::check::lesson(first), []);
 }

@@ -3,24 +3,24 @@
 use crate::command_line::{raftarium, text};
 
 /// Judges a history, and returns standard output, standard error and the exit status.
-fn judged(history: &str) -> (String, String, Option<i32>) {
+fn run_linearize(history: &str) -> (String, String, Option<i32>) {
     let output = raftarium(&["linearize", "-"], history);
     (text(&output.stdout), text(&output.stderr), output.status.code())
 }
 
 #[track_caller]
-fn check(history: &str, said: &str) {
-    let status = if said == "-: linearizable\n" { 0 } else { 1 };
-    assert_eq!(judged(history), (said.into(), String::new(), Some(status)), "{history}");
+fn check(history: &str, expected: &str) {
+    let status = if expected == "-: linearizable\n" { 0 } else { 1 };
+    assert_eq!(run_linearize(history), (expected.into(), String::new(), Some(status)), "{history}");
 }
 
 #[track_caller]
-fn check_unreadable(history: &str, said: &str) {
-    assert_eq!(judged(history), (String::new(), format!("-: {said}\n"), Some(2)), "{history}");
+fn check_unreadable(history: &str, expected: &str) {
+    assert_eq!(run_linearize(history), (String::new(), format!("-: {expected}\n"), Some(2)), "{history}");
 }
 
 #[test]
-fn a_register() {
+fn register_histories_are_checked() {
     check(
         "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\tnil\n",
         "-: linearizable\n",
@@ -55,7 +55,7 @@ fn a_register() {
 }
 
 #[test]
-fn keys() {
+fn key_value_histories_are_checked() {
     let put = "{:process 0, :type :invoke, :f :put, :key \"k\", :value \"a\"}\n\
                {:process 0, :type :ok, :f :put, :key \"k\", :value \"a\"}\n";
     let append = "{:f :append :process 1 :time 12 :type :invoke :key \"k\" :value \"b\\n\"}\n\
@@ -75,7 +75,7 @@ fn keys() {
 }
 
 #[test]
-fn maps_as_others_write_them() {
+fn maps_from_other_tools_are_accepted() {
     let read = |value: &str| {
         format!(
             "[#jepsen.history.Op{{:index 0, :time 5, :type :invoke, :process 0, :f :read, :value nil}}\n\
@@ -95,7 +95,7 @@ fn maps_as_others_write_them() {
 }
 
 #[test]
-fn what_failed_did_not_take_place() {
+fn a_failed_operation_has_no_effect() {
     let write = "0 :invoke :write 1\n0 :ok :write 1\n";
     // It would have succeeded if it had taken place.
     check(
@@ -103,8 +103,9 @@ fn what_failed_did_not_take_place() {
         "-: linearizable\n",
     );
     let read = "2 :invoke :read nil\n2 :ok :read 2\n";
-    let (said, _, status) = judged(&format!("{write}1 :invoke :cas [1 2]\n1 :fail :cas [1 2]\n{read}"));
-    assert!(said.starts_with("-: not linearizable") && status == Some(1), "{said}");
+    let (expected, _, status) =
+        run_linearize(&format!("{write}1 :invoke :cas [1 2]\n1 :fail :cas [1 2]\n{read}"));
+    assert!(expected.starts_with("-: not linearizable") && status == Some(1), "{expected}");
 }
 
 #[test]
@@ -129,7 +130,7 @@ fn lists_tags_and_comments() {
 }
 
 #[test]
-fn keys_within_values() {
+fn a_value_may_include_its_key() {
     let history = |found: &str| {
         format!(
             "2021-02-26 23:39:00,100{{GMT}}\tINFO\t[main] jepsen.core: 0 clients\n\
@@ -142,8 +143,8 @@ fn keys_within_values() {
         )
     };
     check(&history("nil"), "-: linearizable\n");
-    let (said, _, _) = judged(&history("2"));
-    assert!(said.contains("key \"7\": no order explains"), "{said}");
+    let (expected, _, _) = run_linearize(&history("2"));
+    assert!(expected.contains("key \"7\": no order explains"), "{expected}");
 }
 
 #[test]
@@ -185,7 +186,7 @@ fn errors_name_their_line() {
 }
 
 #[test]
-fn a_file_that_cannot_be_read_outweighs_all_others() {
+fn an_unreadable_file_determines_the_exit_status() {
     let (fine, broken) = ("0 :invoke :read nil\n0 :ok :read nil\n", "0 :invoke :read nil\n0 :ok :read 7\n");
     let folder = std::env::temp_dir().join(format!("raftarium-histories-{}", std::process::id()));
     std::fs::create_dir_all(&folder).unwrap();
@@ -211,18 +212,18 @@ fn a_file_that_cannot_be_read_outweighs_all_others() {
 }
 
 #[test]
-fn beyond_the_budget_nothing_is_decided() {
+fn an_exhausted_budget_gives_no_verdict() {
     let begins: String = (0..9).map(|n| format!("{n} :invoke :write {n}\n")).collect();
     let ends: String = (0..9).map(|n| format!("{n} :ok :write {n}\n")).collect();
     let read = "9 :invoke :cas [10 11]\n9 :ok :cas [10 11]\n";
     let history = [begins, ends, read.into()].concat();
     let output = raftarium(&["linearize", "--budget", "100", "-"], &history);
-    let said = "-: not decided\n  100 steps did not suffice to find an order, nor to rule it out\n";
-    assert_eq!((text(&output.stdout).as_str(), output.status.code()), (said, Some(1)));
+    let expected = "-: not decided\n  100 steps did not suffice to find an order, nor to rule it out\n";
+    assert_eq!((text(&output.stdout).as_str(), output.status.code()), (expected, Some(1)));
 }
 
 #[test]
-fn a_history_that_run_wrote_is_judged_as_it_was_live() {
+fn an_exported_history_gets_the_same_verdict_as_its_run() {
     let file = std::env::temp_dir().join(format!("raftarium-history-{}.json", std::process::id()));
     let name = file.to_str().unwrap();
     let run = |script: &str| {
@@ -234,8 +235,8 @@ fn a_history_that_run_wrote_is_judged_as_it_was_live() {
     let story = "cluster 3\nc1: WATCH x\nc1: SET x 1\nc2: HISTORY x\nc2: GET x @1\nrun 2s\n";
     assert_eq!(run(story), ("-: linearizable\n".into(), Some(0)));
     let twice = "case \"a\"\nc1: SET x 1\nrun 2s\ncase \"b\"\nset sessions=off\nrun until leader\nc1: INCR n\nrun until S1 holds n\ntimeout c1\nrun 2s\n";
-    let (said, _) = run(twice);
-    assert!(said.starts_with("-: "), "{said}");
+    let (expected, _) = run(twice);
+    assert!(expected.starts_with("-: "), "{expected}");
     std::fs::remove_file(&file).unwrap();
     let output = raftarium(&["run", "--history", "/nowhere/at/all", "-"], "cluster 3\n");
     assert!(text(&output.stderr).contains("cannot be written") && output.status.code() == Some(2));
@@ -262,7 +263,7 @@ fn a_history_written_by_hand_is_judged() {
 #[track_caller]
 fn check_both(history: &str, right: &str, wrong: &str) {
     check(&history.replace('?', right), "-: linearizable\n");
-    let (verdict, error, _) = judged(&history.replace('?', wrong));
+    let (verdict, error, _) = run_linearize(&history.replace('?', wrong));
     assert!(verdict.starts_with("-: not linearizable"), "{verdict}{error}");
 }
 
@@ -288,7 +289,7 @@ fn a_transaction_is_atomic() {
 }
 
 #[test]
-fn a_whole_log_has_stack_traces_and_an_analysis() {
+fn stack_traces_and_analysis_in_a_log_are_ignored() {
     let log = "Picked up options\nINFO [t] worker 0 - jepsen.print 0\t:invoke\t:write\t{:a 1, :b 2}\n\
         WARN [t] worker 0 - jepsen.core crashed\njava.io.IOException: gone\n\tat jepsen.util$retry.invoke(util.clj:1)\n\
         INFO [t] worker 0 - jepsen.util 0\t?\t:write\t:timed-out\n\
@@ -309,12 +310,12 @@ fn maps_may_be_json_or_hold_any_error() {
 #[test]
 fn registers_may_start_at_another_value() {
     let history = "0 :invoke :read nil\n0 :ok :read 0\n";
-    assert!(judged(history).0.ends_with("use `--initial 0`\n"));
+    assert!(run_linearize(history).0.ends_with("use `--initial 0`\n"));
     assert!(raftarium(&["linearize", "--initial", "0", "-"], history).status.success());
 }
 
 /// Returns a history of consecutive calls, such as `add 1; read nil -> [1]`.
-fn in_turn(calls: &str) -> String {
+fn sequential_history(calls: &str) -> String {
     let steps = |call: &str| {
         let (action, values) = call.split_once(' ').unwrap();
         let (argument, answer) = values.split_once(" -> ").unwrap_or((values, values));
@@ -337,7 +338,7 @@ fn other_workloads_explain_their_conflicts_and_promises() {
         ("enqueue 1; dequeue nil -> 1; dequeue nil -> ?", "nil", "1", "dequeued twice", queue),
     ] {
         for (answer, expected, code) in [(right, "-: linearizable", 0), (wrong, reason, 1)] {
-            let (output, error, status) = judged(&in_turn(&calls.replace('?', answer)));
+            let (output, error, status) = run_linearize(&sequential_history(&calls.replace('?', answer)));
             assert!(output.contains(expected) && output.contains(note), "{calls}: {output}{error}");
             assert_eq!(status, Some(code));
         }
@@ -346,9 +347,9 @@ fn other_workloads_explain_their_conflicts_and_promises() {
 
 #[test]
 fn a_drain_without_an_answer_may_have_taken_everything() {
-    let calls = in_turn("enqueue 1; enqueue 2; dequeue nil");
-    assert_eq!(judged(&format!("1 :invoke :drain\n{calls}")).2, Some(0));
-    assert_eq!(judged(&format!("1 :invoke :dequeue\n{calls}")).2, Some(1));
+    let calls = sequential_history("enqueue 1; enqueue 2; dequeue nil");
+    assert_eq!(run_linearize(&format!("1 :invoke :drain\n{calls}")).2, Some(0));
+    assert_eq!(run_linearize(&format!("1 :invoke :dequeue\n{calls}")).2, Some(1));
 }
 
 #[test]
@@ -364,19 +365,19 @@ fn workloads_that_cannot_be_judged_say_why() {
         ("broadcast 1; read nil -> 1", "line 4: \"1\" is not a list"),
         ("enqueue 1; enqueue 1", "distinct values"),
     ] {
-        let (_, error, status) = judged(&in_turn(calls));
+        let (_, error, status) = run_linearize(&sequential_history(calls));
         assert!(error.contains(reason) && status == Some(2), "{calls}: {error}");
     }
 }
 
 #[test]
 fn registers_compare_values_as_clojure_does() {
-    check_both(&in_turn("write [0 4]; read [0 nil] -> [0 ?]"), "4", "\"4\"");
-    check_both(&in_turn("write #{1 2 3}; read nil -> ?"), "#{3 1 2}", "#{1 2}");
+    check_both(&sequential_history("write [0 4]; read [0 nil] -> [0 ?]"), "4", "\"4\"");
+    check_both(&sequential_history("write #{1 2 3}; read nil -> ?"), "#{3 1 2}", "#{1 2}");
 }
 
 #[test]
 fn an_error_message_may_have_several_lines() {
     let history = "0\t:invoke\t:write\t1\n0\t?\t:write\t1\tbad reply:\n\n{:a 1}\nTry again.\n";
-    check_both(&format!("{history}{}", in_turn("read nil -> 1")), ":info", ":fail");
+    check_both(&format!("{history}{}", sequential_history("read nil -> 1")), ":info", ":fail");
 }

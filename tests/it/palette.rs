@@ -21,12 +21,12 @@ const MAX_TINT: i32 = 20;
 type Tokens = BTreeMap<String, [Rgb; 2]>;
 
 #[test]
-fn neighbouring_terms_can_be_told_apart_by_everybody() {
+fn adjacent_term_colours_differ_for_every_kind_of_colour_vision() {
     let tokens = tokens();
     for vision in Vision::ALL {
         for term in 0..6 {
             let of = |term: u32| tokens[&format!("--term-{}", term % 6)][0];
-            let apart = difference(vision.seen(of(term)), vision.seen(of(term + 1)));
+            let apart = difference(vision.simulate(of(term)), vision.simulate(of(term + 1)));
             assert!(
                 apart >= MIN_TERM_DIFFERENCE,
                 "{vision:?}: term {term} and the next differ by {apart:.1}"
@@ -69,11 +69,11 @@ fn text_and_edges_have_contrast_in_both_themes() {
 const TEXT_COLOURS: [&str; 4] = ["--ink", "--ink-2", "--ink-3", "--alarm"];
 
 #[test]
-fn every_pair_that_a_stylesheet_uses_can_be_read() {
+fn every_text_and_background_pair_has_enough_contrast() {
     let tokens = tokens();
     let mut pairs = 0;
     for path in files("styles", "css").into_iter().filter(|path| !path.ends_with("tokens.css")) {
-        let sheet = uncommented(&fs::read_to_string(&path).expect("a stylesheet"));
+        let sheet = strip_comments(&fs::read_to_string(&path).expect("a stylesheet"));
         for rule in sheet.split('}').filter_map(|rule| rule.rsplit_once('{')).map(|(_, rule)| rule) {
             let (front, back) = (token(rule, "color"), token(rule, "background"));
             match (front.and_then(|name| tokens.get(name)), back.and_then(|name| tokens.get(name))) {
@@ -96,7 +96,7 @@ fn every_pair_that_a_stylesheet_uses_can_be_read() {
 }
 
 #[test]
-fn every_term_stands_out_from_the_dark_page() {
+fn term_colours_contrast_with_the_dark_background() {
     let tokens = tokens();
     for (term, back) in (0..6).flat_map(|term| ["--surface", "--raised"].map(|back| (term, back))) {
         let found = contrast(tokens[&format!("--term-{term}")][1], tokens[back][1]);
@@ -122,12 +122,12 @@ fn only_terms_and_the_alarm_have_a_hue() {
 }
 
 #[test]
-fn no_other_stylesheet_and_no_drawing_names_a_colour() {
+fn colours_are_defined_only_as_tokens() {
     let functions = ["hsl", "hwb", "lab(", "lch(", "oklab", "oklch", "color("];
     let names = ["red", "green", "blue", "orange", "purple", "yellow", "teal", "pink", "brown", "gold"];
     let sheets = files("styles", "css").into_iter().filter(|path| !path.ends_with("tokens.css"));
     for path in sheets {
-        let text = uncommented(&fs::read_to_string(&path).expect("a stylesheet"));
+        let text = strip_comments(&fs::read_to_string(&path).expect("a stylesheet"));
         for value in text.split(['{', ';']).filter_map(|line| line.split_once(':')).map(|(_, value)| value) {
             let words: Vec<&str> = value.split(|c: char| !c.is_alphanumeric() && c != '-').collect();
             let function = functions.iter().find(|function| value.contains(**function));
@@ -152,7 +152,7 @@ fn no_other_stylesheet_and_no_drawing_names_a_colour() {
 #[test]
 fn no_text_is_smaller_than_12_pixels() {
     for path in files("styles", "css") {
-        let text = uncommented(&fs::read_to_string(&path).expect("a stylesheet"));
+        let text = strip_comments(&fs::read_to_string(&path).expect("a stylesheet"));
         let declarations = text.split(['{', ';', '}']).filter_map(|line| line.split_once(':'));
         for (name, value) in declarations.map(|(name, value)| (name.trim(), value.trim())) {
             let sizes = matches!(name, "font" | "font-size") || name.starts_with("--text-");
@@ -167,7 +167,7 @@ fn no_text_is_smaller_than_12_pixels() {
 /// Reads the colours of tokens.css.
 fn tokens() -> Tokens {
     let sheet = Path::new(env!("CARGO_MANIFEST_DIR")).join("styles/tokens.css");
-    let text = uncommented(&fs::read_to_string(sheet).expect("the tokens"));
+    let text = strip_comments(&fs::read_to_string(sheet).expect("the tokens"));
     let declared = text.split(['{', ';', '}']).filter_map(|line| line.split_once(':'));
     let coloured = declared.filter_map(|(name, value)| match colours(value)[..] {
         [one] => Some((name.trim().to_string(), [one, one])),
@@ -184,12 +184,12 @@ fn colours(text: &str) -> Vec<Rgb> {
     let hex = |rest: &str| {
         let digits = rest.get(..6)?;
         let ends = !rest[6..].starts_with(|c: char| c.is_ascii_alphanumeric());
-        (ends && digits.bytes().all(|byte| byte.is_ascii_hexdigit())).then(|| Rgb::read(digits))
+        (ends && digits.bytes().all(|byte| byte.is_ascii_hexdigit())).then(|| Rgb::from_hex(digits))
     };
     text.split('#').skip(1).filter_map(hex).collect()
 }
 
-fn uncommented(text: &str) -> String {
+fn strip_comments(text: &str) -> String {
     let mut parts = text.split("/*");
     let first = parts.next().unwrap_or_default().to_string();
     parts.fold(first, |text, part| text + part.split_once("*/").map_or("", |(_, rest)| rest))

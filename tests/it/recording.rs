@@ -16,7 +16,7 @@ use raftarium::sim::statement::{Party, Refused, Setup, Statement};
 use raftarium::world::World;
 
 /// Returns a player after a number of random statements.
-fn played(seed: u64, steps: usize) -> Player {
+fn random_player(seed: u64, steps: usize) -> Player {
     let mut world = World::new(seed);
     let mut player = Player::new(world.setup.clone()).unwrap();
     for _ in 0..steps {
@@ -31,12 +31,12 @@ fn played(seed: u64, steps: usize) -> Player {
 }
 
 /// Dumps the visible state, for comparison.
-fn picture(player: &Player) -> String {
+fn dump_state(player: &Player) -> String {
     let latest = player.events().last();
     format!("{:?} {:?} {:?}", player.checked().cluster, player.checked().witness, latest)
 }
 
-fn five() -> Player {
+fn five_server_player() -> Player {
     let mut player = Player::new(Setup { servers: 5, ..Setup::default() }).unwrap();
     player.run_to(Time(700_000));
     player.act(Statement::Kill(ServerId(2))).unwrap();
@@ -49,7 +49,7 @@ fn five() -> Player {
 
 #[test]
 fn acting_in_the_past_discards_later_statements() {
-    let mut player = five();
+    let mut player = five_server_player();
     player.seek(Time(1_000_000));
     assert_eq!(player.recording().acts.len(), 3);
     player.act(Statement::Kill(ServerId(3))).unwrap();
@@ -59,16 +59,16 @@ fn acting_in_the_past_discards_later_statements() {
 
 #[test]
 fn a_refused_statement_in_the_past_keeps_the_future() {
-    let mut player = five();
+    let mut player = five_server_player();
     player.seek(Time(1_000_000));
-    let before = (picture(&player), player.recording().clone());
+    let before = (dump_state(&player), player.recording().clone());
     assert!(player.act(Statement::Start(ServerId(3))).is_err());
-    assert_eq!((picture(&player), player.recording().clone()), before);
+    assert_eq!((dump_state(&player), player.recording().clone()), before);
 }
 
 #[test]
 fn a_frame_is_the_same_until_something_happens() {
-    let mut player = five();
+    let mut player = five_server_player();
     let frame = player.frame();
     let next = player.next_at().unwrap();
     player.run_to(Time(next.0 - 1));
@@ -78,8 +78,8 @@ fn a_frame_is_the_same_until_something_happens() {
 }
 
 #[test]
-fn the_events_are_those_up_to_now() {
-    let mut player = five();
+fn events_after_the_current_moment_are_hidden() {
+    let mut player = five_server_player();
     let all = player.events().to_vec();
     player.seek(Time(1_000_000));
     let until: Vec<Event> = all.iter().filter(|event| event.at <= Time(1_000_000)).cloned().collect();
@@ -89,7 +89,7 @@ fn the_events_are_those_up_to_now() {
 }
 
 /// Two servers that know nothing of each other; both begin an election.
-fn before_settling() -> Player {
+fn pending_election() -> Player {
     let mut setup = Setup { servers: 2, ..Setup::default() };
     setup.settings.timers = false;
     let mut player = Player::new(setup).unwrap();
@@ -99,9 +99,9 @@ fn before_settling() -> Player {
 
 #[test]
 fn a_settle_can_be_stepped_event_by_event() {
-    let mut player = before_settling();
+    let mut player = pending_election();
     player.act(Statement::Settle(vec![])).unwrap();
-    let end = picture(&player);
+    let end = dump_state(&player);
     let count = player.events().len();
     assert!(count > 5);
     for left in (1..count).rev() {
@@ -111,14 +111,14 @@ fn a_settle_can_be_stepped_event_by_event() {
     while player.events().len() < count {
         assert!(player.step());
     }
-    assert_eq!(picture(&player), end);
+    assert_eq!(dump_state(&player), end);
     assert_eq!(player.next_at(), None);
     assert_eq!(player.recording().acts.len(), 2);
 }
 
 #[test]
-fn in_the_midst_of_a_settle_one_may_do_something_else() {
-    let mut player = before_settling();
+fn a_statement_can_interrupt_a_settle() {
+    let mut player = pending_election();
     player.act(Statement::Settle(vec![])).unwrap();
     for _ in 0..4 {
         player.back();
@@ -127,7 +127,7 @@ fn in_the_midst_of_a_settle_one_may_do_something_else() {
     player.act(Statement::Kill(ServerId(2))).unwrap();
     assert_eq!(player.events().len(), events + 1);
     assert!(!player.recording().acts.iter().any(|act| matches!(act.statement, Statement::Settle(_))));
-    replays(player);
+    assert_replays_identically(player);
 }
 
 #[test]
@@ -138,15 +138,15 @@ fn a_settle_without_end_is_refused_and_recorded() {
     let nothing = player.act(Statement::Settle(vec![Party::Server(ServerId(1))]));
     assert_eq!(nothing, Ok::<(), Refused>(()));
     assert_eq!((player.recording().acts.len(), player.events().len()), (1, 0));
-    replays(player);
+    assert_replays_identically(player);
 }
 
 /// Checks that a replay from the start gives the same run.
-fn replays(mut player: Player) {
+fn assert_replays_identically(mut player: Player) {
     player.run_to(player.now());
     let mut again = Player::open(player.recording().clone()).unwrap();
     again.run_to(player.now());
-    assert_eq!(picture(&again), picture(&player));
+    assert_eq!(dump_state(&again), dump_state(&player));
 }
 
 #[derive(Default)]
@@ -163,10 +163,10 @@ proptest! {
 
     #[test]
     fn stepping_back_and_forward_restores_the_state(seed in any::<u64>(), steps in 1..900usize, back in 1..400usize) {
-        let mut player = played(seed, steps);
+        let mut player = random_player(seed, steps);
         let mut pictures = Vec::new();
         for _ in 0..back {
-            pictures.push(picture(&player));
+            pictures.push(dump_state(&player));
             if !player.back() {
                 pictures.pop();
                 break;
@@ -176,37 +176,37 @@ proptest! {
         let pictures: Vec<String> = pictures.into_iter().skip(1).rev().collect();
         for expected in pictures {
             prop_assert!(player.step());
-            prop_assert_eq!(picture(&player), expected);
+            prop_assert_eq!(dump_state(&player), expected);
         }
     }
 
     #[test]
-    fn any_moment_is_the_same_however_one_gets_there(
+    fn the_state_does_not_depend_on_the_seek_path(
         seed in any::<u64>(),
         steps in 1..2_000usize,
         moments in proptest::collection::vec(0..100u64, 1..6),
     ) {
-        let mut there = played(seed, steps);
+        let mut there = random_player(seed, steps);
         let end = there.now();
         for percent in moments {
             let at = Time(end.0 * percent / 100);
             there.seek(at);
             let mut here = Player::open(there.recording().clone()).unwrap();
             here.run_to(at);
-            prop_assert_eq!(picture(&there), picture(&here));
+            prop_assert_eq!(dump_state(&there), dump_state(&here));
         }
         there.seek(end);
-        replays(there);
+        assert_replays_identically(there);
     }
 
     #[test]
-    fn what_is_done_at_any_moment_is_recorded_so_that_it_replays(
+    fn statements_at_any_moment_replay_identically(
         seed in any::<u64>(),
         steps in 1..600usize,
         back in 0..300usize,
         more in 1..100usize,
     ) {
-        let mut player = played(seed, steps);
+        let mut player = random_player(seed, steps);
         for _ in 0..back {
         player.back();
     }
@@ -219,17 +219,17 @@ proptest! {
             }
             }
         }
-        replays(player);
+        assert_replays_identically(player);
     }
 
     #[test]
     fn a_recording_is_a_script(seed in any::<u64>(), steps in 1..800usize) {
-        is_a_script(played(seed, steps))?;
+        check_script_replay(random_player(seed, steps))?;
     }
 }
 
 /// Checks that the printed script produces the same events.
-fn is_a_script(mut player: Player) -> Result<(), TestCaseError> {
+fn check_script_replay(mut player: Player) -> Result<(), TestCaseError> {
     player.run_to(player.now());
     let text = player.recording().to_script(player.now());
     prop_assert_eq!(Recording::from_script(&text), Ok((player.recording().clone(), player.now())));
@@ -252,37 +252,37 @@ fn a_handwritten_script_is_not_taken_for_a_recording() {
 
 #[test]
 fn switching_recordings_resumes_at_their_common_prefix() {
-    let mut player = five();
+    let mut player = five_server_player();
     let recording = player.recording().clone();
-    let whole = picture(&player);
+    let whole = dump_state(&player);
     player.seek(Time(1_600_000));
     player.act(Statement::Kill(ServerId(4))).unwrap();
     player.run_to(Time(4_000_000));
     player.switch_recording(recording).unwrap();
     assert!(player.now() <= Time(1_600_000));
     player.seek(Time(3_000_000));
-    assert_eq!(picture(&player), whole);
+    assert_eq!(dump_state(&player), whole);
     let other = Recording { setup: Setup { seed: 9, ..Setup::default() }, ..Recording::default() };
     player.switch_recording(other.clone()).unwrap();
     assert_eq!((player.now(), player.recording()), (Time(0), &other));
-    replays(player);
+    assert_replays_identically(player);
 }
 
 #[test]
 fn seeking_works_in_small_steps_and_by_event() {
-    let mut player = five();
+    let mut player = five_server_player();
     player.run_to(Time(20_000_000));
-    let end = picture(&player);
+    let end = dump_state(&player);
     player.seek(Time(3_000_000));
-    let (event, there) = (player.events().last().unwrap().id, picture(&player));
+    let (event, there) = (player.events().last().unwrap().id, dump_state(&player));
     let mut steps = 0;
     while !player.seek_towards(Time(20_000_000), 5) {
         steps += 1;
     }
-    assert!(steps > 2 && picture(&player) == end);
+    assert!(steps > 2 && dump_state(&player) == end);
     player.seek_event(event);
     player.run_to(Time(3_000_000));
-    assert_eq!(picture(&player), there);
+    assert_eq!(dump_state(&player), there);
     let kept = player.events_between(Time(1_000_000), Time(1_200_000), 10_000).into_owned();
     player.seek(Time(19_000_000));
     assert_eq!(player.events_between(Time(1_000_000), Time(1_200_000), 10_000), kept);
@@ -291,7 +291,7 @@ fn seeking_works_in_small_steps_and_by_event() {
 
 #[test]
 fn old_events_are_replayed_exactly() {
-    let mut player = five();
+    let mut player = five_server_player();
     player.run_to(Time(50_100_000));
     let (from, to) = (Time(49_900_000), player.now());
     let recalled = player.events_between(from, to, 10_000).into_owned();
@@ -305,53 +305,53 @@ fn old_events_are_replayed_exactly() {
 
 #[test]
 fn the_memory_limit_drops_keyframes_but_seeking_still_works() {
-    static TAKEN: AtomicUsize = AtomicUsize::new(2);
-    let mut player = five();
+    static BYTES_IN_USE: AtomicUsize = AtomicUsize::new(2);
+    let mut player = five_server_player();
     player.run_to(Time(300_000_000));
-    player.set_memory_limit(Bound { taken: || TAKEN.load(Relaxed), most: 1 });
+    player.set_memory_limit(Bound { taken: || BYTES_IN_USE.load(Relaxed), most: 1 });
     for (taken, until) in [(2, 303_000_000), (3, 306_000_000), (4, 309_000_000)] {
         assert!(!player.exceeds_memory_limit());
         let copies = player.keyframe_count();
-        TAKEN.store(taken, Relaxed);
+        BYTES_IN_USE.store(taken, Relaxed);
         player.run_to(Time(until));
         assert!(player.keyframe_count() < copies, "{taken}");
     }
     assert!(player.exceeds_memory_limit());
     let copies = player.keyframe_count();
-    TAKEN.store(5, Relaxed);
+    BYTES_IN_USE.store(5, Relaxed);
     player.run_to(Time(400_000_000));
     assert!(player.keyframe_count() >= copies, "no more room is made, however much is taken");
     player.seek(Time(0));
     assert_eq!(player.now(), Time(0));
     player.seek(Time(150_000_000));
-    replays(player);
+    assert_replays_identically(player);
 }
 
 #[test]
 fn turning_points_cover_the_whole_run() {
-    let mut player = five();
+    let mut player = five_server_player();
     let turns = player.timeline().turns.clone();
     assert!(turns.iter().any(|turn| matches!(turn.kind, Kind::Election(_))));
     assert!(turns.iter().any(|turn| turn.kind == Kind::Crash && turn.at == Time(700_000)));
     player.seek(Time(800_000));
     assert_eq!(player.timeline().turns, turns);
     let last = player.events().last().unwrap().id;
-    let (before, behind) =
+    let (before, after) =
         (player.timeline().turns_before(last).next(), player.timeline().turns_after(last).next());
-    assert!(before.unwrap().at <= Time(800_000) && behind.unwrap().at > Time(800_000));
+    assert!(before.unwrap().at <= Time(800_000) && after.unwrap().at > Time(800_000));
     player.act(Statement::Kill(ServerId(3))).unwrap();
     assert_eq!(player.timeline().turns.last().map(|turn| turn.at), Some(Time(800_000)));
 }
 
 #[test]
 fn a_long_run_is_bounded_and_goes_back_to_its_beginning() {
-    let mut player = five();
-    let early = (player.now(), picture(&player));
+    let mut player = five_server_player();
+    let early = (player.now(), dump_state(&player));
     for _ in 0..70_000 {
         player.step();
     }
     assert!(player.events().len() <= 60_000);
     player.seek(early.0);
-    assert_eq!(picture(&player), early.1);
+    assert_eq!(dump_state(&player), early.1);
     assert!(player.back());
 }

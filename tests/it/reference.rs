@@ -79,7 +79,7 @@ fn with_tables(text: &str) -> String {
 }
 
 #[test]
-fn its_tables_match_the_parser() {
+fn the_tables_match_the_parser() {
     let text = fs::read_to_string(path()).unwrap();
     let expected = with_tables(&text);
     if std::env::var_os("UPDATE").is_some() {
@@ -95,7 +95,7 @@ fn its_tables_match_the_parser() {
 }
 
 /// Returns the blocks of code of one language, with the line where each begins.
-fn blocks(text: &str, language: &str) -> Vec<(usize, String)> {
+fn code_blocks(text: &str, language: &str) -> Vec<(usize, String)> {
     let mut blocks = Vec::new();
     let mut block: Option<(usize, String)> = None;
     for (number, line) in (1..).zip(text.lines()) {
@@ -110,9 +110,9 @@ fn blocks(text: &str, language: &str) -> Vec<(usize, String)> {
 }
 
 #[test]
-fn its_scripts_hold() {
+fn the_example_scripts_pass() {
     let text = fs::read_to_string(path()).unwrap();
-    let blocks = blocks(&text, "raft");
+    let blocks = code_blocks(&text, "raft");
     assert!(blocks.len() > 5);
     for (number, block) in blocks {
         let name = format!("docs/script.md:{number}");
@@ -124,7 +124,7 @@ fn its_scripts_hold() {
 }
 
 #[test]
-fn every_example_in_its_tables_is_read() {
+fn every_table_example_parses() {
     let text = fs::read_to_string(path()).unwrap();
     let rows = text.lines().filter(|line| line.starts_with("| ") && line.matches(" | ").count() == 2);
     let mut count = 0;
@@ -142,9 +142,9 @@ fn every_example_in_its_tables_is_read() {
 }
 
 #[test]
-fn its_error_examples_match_the_real_output() {
+fn the_error_examples_match_the_real_output() {
     let text = fs::read_to_string(path()).unwrap();
-    for (_, block) in blocks(&text, "text").iter().filter(|(_, block)| block.contains("bug.raft:")) {
+    for (_, block) in code_blocks(&text, "text").iter().filter(|(_, block)| block.contains("bug.raft:")) {
         let source = block.lines().nth(1).unwrap().split_once("| ").unwrap().1;
         let script = format!("# a comment\ncluster 5\n\n{source}\n");
         assert_eq!(Script::parse(&script).unwrap_err().explain("bug.raft"), block.trim_end());

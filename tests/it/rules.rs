@@ -14,15 +14,15 @@ use raftarium::sim::event::Event;
 
 use crate::stories::scripts;
 
-fn switchable() -> impl Iterator<Item = (&'static RuleInfo, &'static str)> {
+fn switchable_rules() -> impl Iterator<Item = (&'static RuleInfo, &'static str)> {
     RULES.iter().filter_map(|info| Some((info, info.breaks?)))
 }
 
 /// The invariants that broke, and in which event each broke first.
 #[derive(Default)]
-struct Broken(BTreeMap<Invariant, u64>);
+struct FirstViolations(BTreeMap<Invariant, u64>);
 
-impl Observer for Broken {
+impl Observer for FirstViolations {
     fn event(&mut self, _: &Event, watched: &CheckedCluster) {
         for violation in watched.witness.violations() {
             self.0.entry(violation.invariant).or_insert(violation.event.0);
@@ -31,20 +31,20 @@ impl Observer for Broken {
 }
 
 /// Runs a script of `tests/scripts/rules/`.
-fn outcome(name: &str) -> (String, Report, Broken) {
+fn run_rule_script(name: &str) -> (String, Report, FirstViolations) {
     let path: PathBuf = [env!("CARGO_MANIFEST_DIR"), "tests/scripts/rules", name].iter().collect();
     let text = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     let script = Script::parse(&text).unwrap_or_else(|unreadable| panic!("{}", unreadable.explain(name)));
-    let mut broken = Broken::default();
+    let mut broken = FirstViolations::default();
     let report = run(&script, &mut broken);
     (text, report, broken)
 }
 
 #[test]
-fn each_rule_breaks_what_it_protects_when_it_is_off_and_nothing_when_it_is_on() {
+fn each_rule_is_needed_for_the_property_it_protects() {
     let mut table = format!("{:<30} {:<24} {:>6}\n", "rule off", "breaks", "events");
-    for (RuleInfo { id, .. }, breaks) in switchable() {
-        let (text, report, broken) = outcome(&format!("{id}.raft"));
+    for (RuleInfo { id, .. }, breaks) in switchable_rules() {
+        let (text, report, broken) = run_rule_script(&format!("{id}.raft"));
         assert!(text.lines().any(|line| line == format!("break {id}")), "{id}.raft does not break it");
         assert!(report.is_fine() && report.passed > 0, "{id}.raft: {:?}", report.failures);
         let protected = Invariant::ALL.into_iter().find(|invariant| invariant.id() == breaks);
@@ -53,7 +53,7 @@ fn each_rule_breaks_what_it_protects_when_it_is_off_and_nothing_when_it_is_on() 
         let events = event.map_or("-".into(), u64::to_string);
         table.push_str(&format!("{id:<30} {breaks:<24} {events:>6}\n"));
 
-        let (text, report, broken) = outcome(&format!("{id}.safe.raft"));
+        let (text, report, broken) = run_rule_script(&format!("{id}.safe.raft"));
         assert!(!text.lines().any(|line| line.starts_with("break ")), "{id}.safe.raft breaks a rule");
         assert!(report.is_fine() && broken.0.is_empty() && text.contains("\nexpect safe"), "{id}.safe.raft");
     }
@@ -62,7 +62,7 @@ fn each_rule_breaks_what_it_protects_when_it_is_off_and_nothing_when_it_is_on() 
 }
 
 #[test]
-fn each_rule_decides_something_in_some_story() {
+fn each_rule_is_exercised_by_some_script() {
     let texts: Vec<String> = scripts().into_iter().map(|(_, text)| text).collect();
     let fires = |id: &str| {
         let expected = format!("expect fired {id} at ");
@@ -73,18 +73,19 @@ fn each_rule_decides_something_in_some_story() {
 }
 
 #[test]
-fn each_rule_decides_at_one_place_of_the_code() {
-    let code = code(Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
-    for (RuleInfo { id, rule, .. }, _) in switchable() {
-        let places = code.matches(&format!(".keep(Rule::{rule:?})")).count();
-        assert_eq!(places, 1, "{id} is asked for at {places} places");
+fn each_rule_is_checked_in_exactly_one_place() {
+    let code = source_code(Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    for (RuleInfo { id, rule, .. }, _) in switchable_rules() {
+        let occurrences = code.matches(&format!(".keep(Rule::{rule:?})")).count();
+        assert_eq!(occurrences, 1, "{id} is asked for at {occurrences} places");
     }
 }
 
 /// Returns all code in a folder, without tests.
-fn code(folder: PathBuf) -> String {
+fn source_code(folder: PathBuf) -> String {
     let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let is_test = |path: &PathBuf| path.file_stem().is_some_and(|stem| stem == "tests");
-    let code = |path: PathBuf| if path.is_dir() { code(path) } else { fs::read_to_string(path).unwrap() };
+    let code =
+        |path: PathBuf| if path.is_dir() { source_code(path) } else { fs::read_to_string(path).unwrap() };
     entries.filter(|path| !is_test(path)).map(code).collect()
 }

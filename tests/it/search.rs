@@ -25,7 +25,7 @@ fn task(rule: &str) -> Task {
 }
 
 /// Returns the first counterexample of at most `events` events.
-fn first(task: Task, events: usize) -> Option<Found> {
+fn first_counterexample(task: Task, events: usize) -> Option<Found> {
     let mut search = Search::new(task);
     while search.step() {
         if let Some(found) = search.found().filter(|found| found.length.events <= events) {
@@ -38,7 +38,8 @@ fn first(task: Task, events: usize) -> Option<Found> {
 /// Checks that a run of at most twice the minimum length is found and that its script passes. The seeds were chosen
 /// for speed.
 fn check(rule: &str, min: usize, seed: u64) {
-    let found = first(Task { seed, ..task(rule) }, 2 * min).unwrap_or_else(|| panic!("{rule} stands"));
+    let found =
+        first_counterexample(Task { seed, ..task(rule) }, 2 * min).unwrap_or_else(|| panic!("{rule} stands"));
     assert!(found.script().starts_with(&format!("# Modified Raft without {rule}: ")), "{}", found.script());
     let script =
         Script::parse(&found.script()).unwrap_or_else(|unreadable| panic!("{}", unreadable.explain(rule)));
@@ -47,7 +48,7 @@ fn check(rule: &str, min: usize, seed: u64) {
 }
 
 #[test]
-fn a_broken_rule_is_found_out_within_twice_the_least_number_of_events() {
+fn counterexamples_are_at_most_twice_the_minimum_length() {
     check("majority-elects", 2, 13);
     check("one-vote-a-term", 4, 17);
     check("vote-for-fresh-log", 6, 17);
@@ -57,9 +58,10 @@ fn a_broken_rule_is_found_out_within_twice_the_least_number_of_events() {
 
 /// As a recording, a counterexample takes time and ends with the same violation.
 #[test]
-fn what_is_found_can_be_watched() {
+fn a_counterexample_replays_as_a_recording() {
     for (rule, seed) in [("majority-elects", 13), ("vote-for-fresh-log", 4), ("session-once", 13)] {
-        let found = first(Task { seed, ..task(rule) }, 40).unwrap_or_else(|| panic!("{rule} stands"));
+        let found =
+            first_counterexample(Task { seed, ..task(rule) }, 40).unwrap_or_else(|| panic!("{rule} stands"));
         let text = found.recording();
         let (recording, end) = Recording::from_script(&text).unwrap_or_else(|why| panic!("{why:?}\n{text}"));
         assert!(end > Time(0), "{rule}: all of it happens at one moment\n{text}");
@@ -77,15 +79,15 @@ fn what_is_found_can_be_watched() {
 }
 
 #[test]
-fn with_the_rules_kept_nothing_is_found() {
+fn nothing_is_found_with_all_rules_on() {
     for rule in ["one-vote-a-term", "commit-own-term", "lease-within-timeout", "new-disk-new-server"] {
-        let found = first(Task { kept: true, target: None, budget: 400, ..task(rule) }, 40);
+        let found = first_counterexample(Task { kept: true, target: None, budget: 400, ..task(rule) }, 40);
         assert!(found.is_none(), "{}", found.unwrap().script());
     }
 }
 
 #[test]
-fn what_is_found_depends_on_the_task_alone() {
+fn the_search_is_deterministic() {
     let mut one = Search::new(Task { budget: 600, ..task("one-vote-a-term") });
     while one.step() {}
     // The jobs of a step in any order, as on many cores.
@@ -104,13 +106,13 @@ fn what_is_found_depends_on_the_task_alone() {
 }
 
 #[test]
-fn a_search_keeps_to_its_budget_its_length_and_its_servers() {
+fn a_search_respects_its_limits() {
     let mut search = Search::new(Task { budget: 100, servers: Some(5), ..task("persist-vote") });
     while search.step() {}
     assert_eq!(search.runs(), 100);
-    let found = first(Task { actions: 4, ..task("one-vote-a-term") }, 40).unwrap();
+    let found = first_counterexample(Task { actions: 4, ..task("one-vote-a-term") }, 40).unwrap();
     assert!(found.length.events <= 4);
-    let found = first(Task { servers: Some(5), ..task("majority-elects") }, 40).unwrap();
+    let found = first_counterexample(Task { servers: Some(5), ..task("majority-elects") }, 40).unwrap();
     assert_eq!(found.setup.servers, 5);
 }
 

@@ -14,7 +14,7 @@ use raftarium::recording::link::{Link, MARK};
 use raftarium::recording::{CORE, Player, Recording};
 
 /// How files begin that the app saves.
-const SAVED: &str = "# A run of Raftarium, left at ";
+const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, left at ";
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens")
@@ -35,7 +35,7 @@ fn files(name: &str) -> Vec<(String, String)> {
 }
 
 /// Returns the runs that the page kept in the browser, by name.
-fn kept() -> Vec<(String, String)> {
+fn browser_saved_runs() -> Vec<(String, String)> {
     let storage = fs::read_to_string(folder().join("browser.json")).expect("a specimen");
     let storage: Value = serde_json::from_str(&storage).expect("JSON");
     let items = storage["localStorage"].as_object().expect("what was kept");
@@ -71,7 +71,7 @@ fn play(name: &str, recording: Recording, end: Time) {
 }
 
 /// Describes a link's options in the format of its specimen file.
-fn opening(link: &Link) -> String {
+fn describe_link_options(link: &Link) -> String {
     let Link { now, options, view, .. } = link;
     let flags = [
         ("playing", options.playing),
@@ -99,7 +99,7 @@ fn links_open() {
         let opens = lines.next().and_then(|line| line.strip_prefix("# Opens at ")).expect("how it opens");
         let link = Link::decode(fragment).unwrap_or_else(|why| panic!("{name}: {why}"));
         assert!(fragment.starts_with(MARK));
-        assert_eq!(opening(&link), opens, "{name}");
+        assert_eq!(describe_link_options(&link), opens, "{name}");
         let recorded = Recording::from_script(&text).unwrap_or_else(|why| panic!("{name}: {why:?}"));
         assert!((&link.recording, link.end) == (&recorded.0, recorded.1), "{name}: it holds another run");
         play(&name, link.recording, link.end);
@@ -108,13 +108,14 @@ fn links_open() {
 
 #[test]
 fn saved_runs_open_with_all_their_branches() {
-    let (files, kept) = (files("runs"), kept());
+    let (files, kept) = (files("runs"), browser_saved_runs());
     assert!(!files.is_empty() && kept.len() >= 3);
     let mut max = 0;
     for (name, text) in files.iter().chain(&kept) {
         let branches = branches(text);
         let first = text.lines().next().expect("a line");
-        let count = first.strip_prefix(SAVED).and_then(|line| line.rsplit(' ').nth(1)).expect("a number");
+        let count =
+            first.strip_prefix(SAVED_FILE_PREFIX).and_then(|line| line.rsplit(' ').nth(1)).expect("a number");
         assert_eq!(branches[0].0.acts.len().to_string(), *count, "{name}");
         let heads = text.lines().filter(|line| line.starts_with("# Branch ")).count();
         assert_eq!(branches.len(), heads.max(1), "{name}");
@@ -125,7 +126,7 @@ fn saved_runs_open_with_all_their_branches() {
 }
 
 #[test]
-fn result_codes_are_confirmed_or_said_to_be_of_another_version() {
+fn old_result_codes_verify_or_report_a_version_mismatch() {
     let codes = fs::read_to_string(folder().join("codes.txt")).expect("a specimen");
     let codes: Vec<&str> = codes.lines().collect();
     let output = raftarium(&[&["verify"], &codes[..]].concat(), "");
@@ -140,7 +141,7 @@ fn result_codes_are_confirmed_or_said_to_be_of_another_version() {
 }
 
 #[test]
-fn histories_are_judged_as_they_were() {
+fn old_histories_keep_their_verdicts() {
     let histories = files("histories");
     assert!(histories.len() >= 2);
     for (name, _) in histories {
@@ -152,7 +153,7 @@ fn histories_are_judged_as_they_were() {
 }
 
 /// Returns a digest of all that happens in a recording: of each moment that differs from the one before, and its time.
-fn digest_of_play(recording: Recording, end: Time) -> u64 {
+fn replay_digest(recording: Recording, end: Time) -> u64 {
     let mut player = Player::open(recording).expect("it opened before");
     let (mut latest, mut hash) = (player.digest(), 0xcbf2_9ce4_8422_2325_u64);
     while player.next_at().is_some_and(|at| at <= end) && player.step() {
@@ -169,18 +170,18 @@ fn digest_of_play(recording: Recording, end: Time) -> u64 {
 }
 
 /// Returns how each specimen plays today: its name and the digest.
-fn played() -> BTreeMap<String, String> {
+fn current_digests() -> BTreeMap<String, String> {
     let mut played = BTreeMap::new();
     let mut play = |name: String, (recording, end): (Recording, Time)| {
-        played.insert(name, format!("{:016x}", digest_of_play(recording, end)));
+        played.insert(name, format!("{:016x}", replay_digest(recording, end)));
     };
     for (name, text) in files("links") {
         play(format!("links/{name}"), Recording::from_script(&text).expect("a recording"));
     }
-    for (folder, runs) in [("runs", files("runs")), ("browser", kept())] {
+    for (folder, runs) in [("runs", files("runs")), ("browser", browser_saved_runs())] {
         for (name, text) in runs {
-            for (place, branch) in branches(&text).into_iter().enumerate() {
-                play(format!("{folder}/{}-{place}", name.replace(' ', "-")), branch);
+            for (index, branch) in branches(&text).into_iter().enumerate() {
+                play(format!("{folder}/{}-{index}", name.replace(' ', "-")), branch);
             }
         }
     }
@@ -188,13 +189,13 @@ fn played() -> BTreeMap<String, String> {
 }
 
 /// What to do when specimens play differently.
-const RAISE: &str =
+const VERSION_BUMP_HINT: &str =
     "Raise CORE in src/recording/origin.rs by one, then run `UPDATE=1 cargo test --test it specimens`.";
 
 /// `played.txt` holds the digests of each version of the core. Those of the present one must be what is played; they are
 /// only ever added to, by `UPDATE=1`.
 #[test]
-fn the_core_has_another_version_if_a_specimen_plays_differently() {
+fn a_changed_replay_requires_a_new_core_version() {
     let path = folder().join("played.txt");
     let text = fs::read_to_string(&path).unwrap_or_default();
     let mut known: BTreeMap<u32, BTreeMap<&str, &str>> = BTreeMap::new();
@@ -205,13 +206,13 @@ fn the_core_has_another_version_if_a_specimen_plays_differently() {
         let twice = known.entry(core.parse().expect("a version")).or_default().insert(name, digest);
         assert_eq!(twice, None, "played.txt has two lines for {name} in core {core}");
     }
-    let (today, played) = (known.remove(&CORE).unwrap_or_default(), played());
+    let (today, played) = (known.remove(&CORE).unwrap_or_default(), current_digests());
     let differ: Vec<&str> = today
         .iter()
         .filter(|(name, digest)| played.get(**name).map(String::as_str) != Some(**digest))
         .map(|(name, _)| *name)
         .collect();
-    assert!(differ.is_empty(), "these play differently than in core {CORE}: {differ:?}. {RAISE}");
+    assert!(differ.is_empty(), "these play differently than in core {CORE}: {differ:?}. {VERSION_BUMP_HINT}");
     let earlier: Vec<u32> = known.into_keys().collect();
     assert_eq!(earlier, (1..CORE).collect::<Vec<_>>(), "every earlier version has lines, and no later one");
 

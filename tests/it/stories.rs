@@ -54,7 +54,7 @@ fn every_script_begins_with_a_summary() {
 }
 
 #[test]
-fn every_line_of_a_story_is_read_again_as_it_is_printed() {
+fn every_script_line_round_trips() {
     for (name, text) in scripts() {
         for line in text.lines().filter_map(|line| parse_line(line).unwrap()) {
             assert_eq!(parse_line(&line.to_string()), Ok(Some(line)), "{name}");

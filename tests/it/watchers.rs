@@ -66,8 +66,8 @@ fn run_with_faults(seed: u64) -> (Vec<Change>, Vec<Change>) {
     assert!(run.0.witness.violations().is_empty());
     let client = run.client(2);
     let from = watch_start(client).expect("it was answered");
-    let heard = client.heard.iter().map(|heard| match &**heard {
-        WatchEvent::Change(told) => (told.revision, told.key.clone(), told.value.clone()),
+    let received = client.heard.iter().map(|received| match &**received {
+        WatchEvent::Change(change) => (change.revision, change.key.clone(), change.value.clone()),
         WatchEvent::Missed { .. } => panic!("nothing was compacted"),
     });
     let leader = run.0.cluster.leader().expect("a leader");
@@ -82,15 +82,15 @@ fn run_with_faults(seed: u64) -> (Vec<Change>, Vec<Change>) {
     let mut all: Vec<Change> = [changes_of("k1"), changes_of("k2")].concat();
     all.retain(|(revision, ..)| *revision > from);
     all.sort_by(|one, other| (one.0, &one.1).cmp(&(other.0, &other.1)));
-    (heard.collect(), all)
+    (received.collect(), all)
 }
 
 #[test]
 fn every_change_arrives_once_and_in_order() {
     for seed in 1..=12 {
-        let (told, all) = run_with_faults(seed);
+        let (change, all) = run_with_faults(seed);
         assert!(all.len() > 20, "seed {seed}: {} changes", all.len());
-        assert_eq!(told, all, "seed {seed}");
+        assert_eq!(change, all, "seed {seed}");
     }
 }
 

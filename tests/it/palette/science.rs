@@ -7,7 +7,7 @@ pub struct Rgb([f64; 3]);
 
 impl Rgb {
     /// Parses `rrggbb`.
-    pub fn read(digits: &str) -> Rgb {
+    pub fn from_hex(digits: &str) -> Rgb {
         Rgb([0, 2, 4].map(|at| {
             let channel = u8::from_str_radix(&digits[at..at + 2], 16).expect("two digits");
             let channel = f64::from(channel) / 255.0;
@@ -63,7 +63,7 @@ impl Vision {
     pub const ALL: [Vision; 4] = [Vision::Normal, Vision::Protan, Vision::Deutan, Vision::Tritan];
 
     /// Simulates how a colour looks with this kind of vision.
-    pub fn seen(self, Rgb(colour): Rgb) -> Rgb {
+    pub fn simulate(self, Rgb(colour): Rgb) -> Rgb {
         let rows: [[f64; 3]; 3] = match self {
             Vision::Normal => return Rgb(colour),
             Vision::Protan => [
