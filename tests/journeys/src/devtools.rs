@@ -16,7 +16,7 @@ impl Page {
     /// Opens a URL with empty caches under Lighthouse's slow 4G profile: 1.6 Mbit/s down, 0.75 up, a 150 ms
     /// round trip and a 4× slower CPU. Each document runs `watch` before its own scripts.
     pub async fn visit_slowly(&self, address: &str, watch: &str) {
-        self.go("about:blank").await;
+        self.navigate("about:blank").await;
         let origin = url::Url::parse(address).expect("an address").origin().ascii_serialization();
         let all = json!({ "origin": origin, "storageTypes": "all" });
         self.devtools("Storage.clearDataForOrigin", all).await;
@@ -27,7 +27,7 @@ impl Page {
         self.devtools("Network.emulateNetworkConditions", slow).await;
         self.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 })).await;
         self.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch })).await;
-        self.go(address).await;
+        self.navigate(address).await;
     }
 }
 

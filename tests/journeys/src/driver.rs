@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 use std::thread;
 
 /// Number of attempts to start a driver or browser. Another process may take the port first.
-pub const TRIES: usize = 5;
+pub const MAX_START_ATTEMPTS: usize = 5;
 
 /// The supported browsers.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,13 +42,16 @@ impl Driver {
     pub fn start() -> Driver {
         let program = Browser::from_environment().driver();
         let mut output = String::new();
-        for _ in 0..TRIES {
+        for _ in 0..MAX_START_ATTEMPTS {
             match Driver::try_start(&program) {
                 Ok(driver) => return driver,
                 Err(text) => output = text,
             }
         }
-        panic!("{} ended {TRIES} times without saying a port; last it said: {output}", program.display());
+        panic!(
+            "{} ended {MAX_START_ATTEMPTS} times without saying a port; last it said: {output}",
+            program.display()
+        );
     }
 
     /// Starts the driver once. If it exits without printing a port, the error is its output.
@@ -65,7 +68,7 @@ impl Driver {
         let mut output = String::new();
         let port = reader.by_ref().lines().map_while(Result::ok).find_map(|line| {
             output += &format!("{line}\n");
-            port_in(&line)
+            parse_port(&line)
         });
         let Some(port) = port else {
             let _ = process.wait();
@@ -79,7 +82,7 @@ impl Driver {
 
 /// Parses the port from "ChromeDriver was started successfully on port 41675." or "Listening on
 /// 127.0.0.1:41675".
-fn port_in(line: &str) -> Option<u16> {
+fn parse_port(line: &str) -> Option<u16> {
     let (_, port) =
         line.split_once("successfully on port ").or_else(|| line.split_once("Listening on 127.0.0.1:"))?;
     port.trim_end_matches('.').parse().ok()
@@ -98,9 +101,9 @@ mod tests {
 
     #[test]
     fn parses_the_port_from_either_drivers_output() {
-        assert_eq!(port_in("ChromeDriver was started successfully on port 41675."), Some(41675));
-        assert_eq!(port_in("1763\tgeckodriver\tINFO\tListening on 127.0.0.1:4444"), Some(4444));
-        assert_eq!(port_in("IPv6 port not available. Exiting..."), None);
+        assert_eq!(parse_port("ChromeDriver was started successfully on port 41675."), Some(41675));
+        assert_eq!(parse_port("1763\tgeckodriver\tINFO\tListening on 127.0.0.1:4444"), Some(4444));
+        assert_eq!(parse_port("IPv6 port not available. Exiting..."), None);
     }
 
     #[cfg(unix)]

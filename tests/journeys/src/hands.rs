@@ -27,7 +27,7 @@ const WAIT_FOR_FRAME: &str =
 
 impl Page {
     /// Presses a key such as `x` or `ArrowLeft`, optionally prefixed with `Shift+` or `Ctrl+`.
-    pub async fn chord(&self, chord: &str) {
+    pub async fn press_key(&self, chord: &str) {
         let (held, key) = chord.rsplit_once('+').unwrap_or(("", chord));
         let key = if key == "Space" { " " } else { key };
         match Browser::from_environment() {
@@ -35,7 +35,7 @@ impl Page {
             Browser::Firefox => self.press_via_webdriver(held, key).await,
         }
         // Wait for a frame, because a dialog's `close` event fires after the dialog has gone.
-        self.ask_and_wait::<()>(WAIT_FOR_FRAME, vec![]).await;
+        self.eval_async::<()>(WAIT_FOR_FRAME, vec![]).await;
     }
 
     /// Presses a key through DevTools, because chromedriver loses keys while the page is busy.
@@ -97,31 +97,32 @@ impl Page {
     }
 
     /// Returns the label of the focused element.
-    pub async fn focus(&self) -> String {
+    pub async fn focused_label(&self) -> String {
         let script = "const e = document.activeElement;
             return e === document.body ? 'the page' : e.ariaLabel ?? (e.innerText || e.id || e.tagName)";
-        self.ask(script, vec![]).await
+        self.eval(script, vec![]).await
     }
 
     /// Emulates a 390 × 844 touch screen.
-    pub async fn become_a_phone(&self) {
+    pub async fn emulate_phone(&self) {
         let screen = json!({ "width": 390, "height": 844, "deviceScaleFactor": 2, "mobile": true });
         self.devtools("Emulation.setDeviceMetricsOverride", screen).await;
         self.devtools("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await;
     }
 
     /// Sends `mousePressed`, `mouseMoved` or `mouseReleased` with the left button.
-    pub async fn mouse(&self, what: &str, [x, y]: [f64; 2]) {
+    pub async fn send_mouse_event(&self, what: &str, [x, y]: [f64; 2]) {
         let buttons = u8::from(what != "mouseReleased");
         let event =
             json!({ "type": what, "x": x, "y": y, "button": "left", "buttons": buttons, "clickCount": 1 });
         self.devtools("Input.dispatchMouseEvent", event).await;
-        self.ask_and_wait::<()>(WAIT_FOR_FRAME, vec![]).await;
+        self.eval_async::<()>(WAIT_FOR_FRAME, vec![]).await;
     }
 
     /// Double-clicks a server in the ring.
     pub async fn double_click(&self, server: &str) {
-        let [x, y] = self.middle(&format!("document.querySelector('.field [data-server={server}]')")).await;
+        let [x, y] =
+            self.centre_of(&format!("document.querySelector('.field [data-server={server}]')")).await;
         for (what, count) in
             [("mousePressed", 1), ("mouseReleased", 1), ("mousePressed", 2), ("mouseReleased", 2)]
         {
@@ -131,19 +132,19 @@ impl Page {
     }
 
     /// Sends `touchStart`, `touchMove` or `touchEnd`.
-    pub async fn finger(&self, what: &str, [x, y]: [f64; 2]) {
+    pub async fn send_touch_event(&self, what: &str, [x, y]: [f64; 2]) {
         let points = if what == "touchEnd" { json!([]) } else { json!([{ "x": x, "y": y }]) };
         self.devtools("Input.dispatchTouchEvent", json!({ "type": what, "touchPoints": points })).await;
-        self.ask_and_wait::<()>(WAIT_FOR_FRAME, vec![]).await;
+        self.eval_async::<()>(WAIT_FOR_FRAME, vec![]).await;
     }
 
     /// Returns the centre of the element that a JavaScript expression evaluates to.
-    pub async fn middle(&self, element: &str) -> [f64; 2] {
+    pub async fn centre_of(&self, element: &str) -> [f64; 2] {
         let script = format!(
             "const e = {element}; if (!e) return null; const b = e.getBoundingClientRect();
              return [b.x + b.width / 2, b.y + b.height / 2]"
         );
-        self.see(element, async |page| page.ask(&script, vec![]).await).await
+        self.wait_for(element, async |page| page.eval(&script, vec![]).await).await
     }
 
     /// Taps the element that a JavaScript expression evaluates to.
@@ -153,7 +154,7 @@ impl Page {
              const b = e.getBoundingClientRect(); return [b.x + b.width / 2, b.y + b.height / 2]"
         );
         let [x, y]: [f64; 2] =
-            self.see(&format!("{element} to tap"), async |page| page.ask(&script, vec![]).await).await;
+            self.wait_for(&format!("{element} to tap"), async |page| page.eval(&script, vec![]).await).await;
         let down = json!({ "type": "touchStart", "touchPoints": [{ "x": x, "y": y }] });
         self.devtools("Input.dispatchTouchEvent", down).await;
         self.devtools("Input.dispatchTouchEvent", json!({ "type": "touchEnd", "touchPoints": [] })).await;

@@ -16,7 +16,7 @@ mod site;
 mod weight;
 
 pub use page::{Entry, Page, Server};
-pub use screen::{SCREENS, Screen, THEMES, recorded};
+pub use screen::{SCREENS, Screen, THEMES, sample_run_path};
 pub use shared::in_one_browser;
 pub use site::Site;
 pub use weight::{File, files};
@@ -30,62 +30,62 @@ const TIMEOUT: Duration = Duration::from_secs(600);
 
 /// Runs a journey in a new window. Any error in the browser's console fails it, including a violation of the
 /// content security policy.
-pub fn journey<F, Walk>(name: &str, walk: F)
+pub fn journey<F, Body>(name: &str, body: F)
 where
-    F: FnOnce(Page) -> Walk + Send + 'static,
-    Walk: Future<Output = ()> + Send + 'static,
+    F: FnOnce(Page) -> Body + Send + 'static,
+    Body: Future<Output = ()> + Send + 'static,
 {
-    run_journey(name, &Options::default(), |page, _| walk(page));
+    run_journey(name, &Options::default(), |page, _| body(page));
 }
 
 /// Like [`journey`], with a longer timeout for benchmarks.
-pub fn long_journey<F, Walk>(name: &str, walk: F)
+pub fn long_journey<F, Body>(name: &str, body: F)
 where
-    F: FnOnce(Page) -> Walk + Send + 'static,
-    Walk: Future<Output = ()> + Send + 'static,
+    F: FnOnce(Page) -> Body + Send + 'static,
+    Body: Future<Output = ()> + Send + 'static,
 {
-    run_journey(name, &Options { limit: 3 * TIMEOUT, ..Options::default() }, |page, _| walk(page));
+    run_journey(name, &Options { timeout: 3 * TIMEOUT, ..Options::default() }, |page, _| body(page));
 }
 
 /// Like [`journey`], with WebAssembly disabled. Console errors are allowed.
-pub fn journey_without_wasm<F, Walk>(name: &str, walk: F)
+pub fn journey_without_wasm<F, Body>(name: &str, body: F)
 where
-    F: FnOnce(Page) -> Walk + Send + 'static,
-    Walk: Future<Output = ()> + Send + 'static,
+    F: FnOnce(Page) -> Body + Send + 'static,
+    Body: Future<Output = ()> + Send + 'static,
 {
     run_journey(
         name,
         &Options { wasm: false, errors: AllowedErrors::Any, ..Options::default() },
-        |page, _| walk(page),
+        |page, _| body(page),
     );
 }
 
 /// Like [`journey`], but console errors are allowed, for tests that break the page on purpose.
-pub fn journey_that_breaks<F, Walk>(name: &str, walk: F)
+pub fn journey_allowing_errors<F, Body>(name: &str, body: F)
 where
-    F: FnOnce(Page) -> Walk + Send + 'static,
-    Walk: Future<Output = ()> + Send + 'static,
+    F: FnOnce(Page) -> Body + Send + 'static,
+    Body: Future<Output = ()> + Send + 'static,
 {
-    run_journey(name, &Options { errors: AllowedErrors::Any, ..Options::default() }, |page, _| walk(page));
+    run_journey(name, &Options { errors: AllowedErrors::Any, ..Options::default() }, |page, _| body(page));
 }
 
 /// Like [`journey`], with control of the web server so that it can be taken offline. Console errors are
 /// allowed.
-pub fn journey_at<F, Walk>(name: &str, walk: F)
+pub fn journey_with_site<F, Body>(name: &str, body: F)
 where
-    F: FnOnce(Page, Site) -> Walk + Send + 'static,
-    Walk: Future<Output = ()> + Send + 'static,
+    F: FnOnce(Page, Site) -> Body + Send + 'static,
+    Body: Future<Output = ()> + Send + 'static,
 {
-    run_journey(name, &Options { errors: AllowedErrors::Any, ..Options::default() }, walk);
+    run_journey(name, &Options { errors: AllowedErrors::Any, ..Options::default() }, body);
 }
 
 /// Like [`journey`], with gzip compression, so that load times match those of a real host.
-pub fn journey_with_gzip<F, Walk>(name: &str, walk: F)
+pub fn journey_with_gzip<F, Body>(name: &str, body: F)
 where
-    F: FnOnce(Page) -> Walk + Send + 'static,
-    Walk: Future<Output = ()> + Send + 'static,
+    F: FnOnce(Page) -> Body + Send + 'static,
+    Body: Future<Output = ()> + Send + 'static,
 {
-    run_journey(name, &Options { gzip: true, ..Options::default() }, |page, _| walk(page));
+    run_journey(name, &Options { gzip: true, ..Options::default() }, |page, _| body(page));
 }
 
 #[derive(PartialEq, Eq)]
@@ -98,28 +98,28 @@ enum AllowedErrors {
 struct Options {
     wasm: bool,
     errors: AllowedErrors,
-    limit: Duration,
+    timeout: Duration,
     gzip: bool,
 }
 
 impl Default for Options {
     fn default() -> Options {
-        Options { wasm: true, errors: AllowedErrors::None, limit: TIMEOUT, gzip: false }
+        Options { wasm: true, errors: AllowedErrors::None, timeout: TIMEOUT, gzip: false }
     }
 }
 
-fn run_journey<F, Walk>(name: &str, options: &Options, walk: F)
+fn run_journey<F, Body>(name: &str, options: &Options, body: F)
 where
-    F: FnOnce(Page, Site) -> Walk + Send + 'static,
-    Walk: Future<Output = ()> + Send + 'static,
+    F: FnOnce(Page, Site) -> Body + Send + 'static,
+    Body: Future<Output = ()> + Send + 'static,
 {
-    let &Options { wasm, limit, .. } = options;
+    let &Options { wasm, timeout: limit, .. } = options;
     let site = Site::start(options.gzip);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.expect("a runtime").block_on(async {
         let (driver, page) = Page::open(&site.address, wasm).await;
-        let end = tokio::spawn(tokio::time::timeout(limit, walk(page.clone(), site))).await;
-        let errors = page.errors().await;
+        let end = tokio::spawn(tokio::time::timeout(limit, body(page.clone(), site))).await;
+        let errors = page.console_errors().await;
         if !matches!(end, Ok(Ok(()))) {
             page.save_failure_screenshot(name).await;
             eprintln!("the browser's console says {errors:#?}");

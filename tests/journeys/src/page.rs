@@ -14,7 +14,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::driver::{Browser, Driver, TRIES};
+use crate::driver::{Browser, Driver, MAX_START_ATTEMPTS};
 use crate::shared;
 
 /// How long to wait for a condition. It is generous, to allow for slow or busy machines.
@@ -32,7 +32,7 @@ pub struct Server {
 }
 
 impl Server {
-    pub fn leads(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         self.role == "leader" && self.state == "running"
     }
 }
@@ -61,7 +61,7 @@ pub struct Page {
 impl Page {
     /// Opens `address` in a new window. Also returns the driver, unless the browser is shared.
     pub(crate) async fn open(address: &str, wasm: bool) -> (Option<Driver>, Page) {
-        let shared = if wasm { shared::window().await } else { None };
+        let shared = if wasm { shared::open_window().await } else { None };
         let (driver, client) = match shared {
             Some(client) => (None, client),
             None => {
@@ -70,13 +70,13 @@ impl Page {
             }
         };
         let page = Page { client };
-        page.size(1440, 900).await;
-        page.go(address).await;
+        page.set_viewport(1440, 900).await;
+        page.navigate(address).await;
         (driver, page)
     }
 
     /// Opens another address in the same window.
-    pub async fn go(&self, address: &str) {
+    pub async fn navigate(&self, address: &str) {
         self.client.goto(address).await.expect("the address opens");
     }
 
@@ -86,9 +86,9 @@ impl Page {
     }
 
     /// Sets the size of the viewport.
-    pub async fn size(&self, width: u32, height: u32) {
+    pub async fn set_viewport(&self, width: u32, height: u32) {
         let script = "return [outerWidth - innerWidth, outerHeight - innerHeight]";
-        let [beside, above]: [u32; 2] = self.ask(script, vec![]).await;
+        let [beside, above]: [u32; 2] = self.eval(script, vec![]).await;
         let sized = self.client.set_window_size(width + beside, height + above);
         sized.await.expect("the window can be sized");
     }
@@ -99,7 +99,7 @@ impl Page {
 
     /// Returns the errors in the browser's console. Always empty in Firefox, whose driver does not report
     /// them.
-    pub(crate) async fn errors(&self) -> Vec<String> {
+    pub(crate) async fn console_errors(&self) -> Vec<String> {
         if Browser::from_environment() == Browser::Firefox {
             return Vec::new();
         }
@@ -123,13 +123,13 @@ impl Page {
 // Queries.
 impl Page {
     /// Polls `look` until it returns a value. Panics on timeout.
-    pub async fn see<T, Look>(&self, what: &str, look: impl Fn(Page) -> Look) -> T
+    pub async fn wait_for<T, Probe>(&self, what: &str, probe: impl Fn(Page) -> Probe) -> T
     where
-        Look: Future<Output = Option<T>>,
+        Probe: Future<Output = Option<T>>,
     {
         let start = Instant::now();
         loop {
-            if let Some(seen) = look(self.clone()).await {
+            if let Some(seen) = probe(self.clone()).await {
                 return seen;
             }
             assert!(
@@ -147,58 +147,58 @@ impl Page {
 
     /// Returns the page's visible text.
     pub async fn text(&self) -> String {
-        self.ask("return document.body.innerText", vec![]).await
+        self.eval("return document.body.innerText", vec![]).await
     }
 
     pub async fn count(&self, selector: &str) -> usize {
-        self.ask("return document.querySelectorAll(arguments[0]).length", vec![json!(selector)]).await
+        self.eval("return document.querySelectorAll(arguments[0]).length", vec![json!(selector)]).await
     }
 
     pub async fn servers(&self) -> Vec<Server> {
         let script = "return [...document.querySelectorAll('[data-server][data-role]')].map(e => e.dataset)
             .map(d => ({ id: d.server, role: d.role, state: d.state, term: Number(d.term) }))";
-        self.ask(script, vec![]).await
+        self.eval(script, vec![]).await
     }
 
     /// Returns the running leader with the highest term.
     pub async fn leader(&self) -> Option<Server> {
         let servers = self.servers().await;
-        servers.into_iter().filter(Server::leads).max_by_key(|server| server.term)
+        servers.into_iter().filter(Server::is_leader).max_by_key(|server| server.term)
     }
 
     pub async fn log_of(&self, server: &str) -> Vec<Entry> {
         let script = "return [...document.querySelectorAll(`[data-entry^=\"${arguments[0]}:\"]`)].map(e => ({
             index: Number(e.dataset.entry.split(':')[1]), term: Number(e.dataset.term),
             status: e.dataset.status, text: e.ariaLabel }))";
-        self.ask(script, vec![json!(server)]).await
+        self.eval(script, vec![json!(server)]).await
     }
 
     /// Returns the page's verdict on the invariants.
     pub async fn verdict(&self) -> String {
-        self.ask("return document.querySelector('[data-verdict]')?.dataset.verdict ?? ''", vec![]).await
+        self.eval("return document.querySelector('[data-verdict]')?.dataset.verdict ?? ''", vec![]).await
     }
 
     /// Returns the console's transcript.
-    pub async fn console(&self) -> String {
-        self.ask("return document.querySelector('[role=log]')?.innerText ?? ''", vec![]).await
+    pub async fn console_text(&self) -> String {
+        self.eval("return document.querySelector('[role=log]')?.innerText ?? ''", vec![]).await
     }
 
     /// Summarizes the page in one line for a failure message.
     async fn summary(&self) -> String {
-        let console = self.console().await;
+        let console = self.console_text().await;
         let end = console.chars().rev().take(300).collect::<Vec<_>>();
         let end: String = end.into_iter().rev().collect();
         format!("servers {:?}, the console's end {end:?}", self.servers().await)
     }
 
     /// Runs a script in the page and returns its result.
-    pub async fn ask<T: DeserializeOwned + Debug>(&self, script: &str, arguments: Vec<Value>) -> T {
+    pub async fn eval<T: DeserializeOwned + Debug>(&self, script: &str, arguments: Vec<Value>) -> T {
         let answer = self.client.execute(script, arguments).await.expect("the page answers");
         serde_json::from_value(answer).expect("the marks are whole")
     }
 
     /// Runs an asynchronous script, which passes its result to the callback in its last argument.
-    pub async fn ask_and_wait<T: DeserializeOwned + Debug>(&self, script: &str, arguments: Vec<Value>) -> T {
+    pub async fn eval_async<T: DeserializeOwned + Debug>(&self, script: &str, arguments: Vec<Value>) -> T {
         let answer = self.client.execute_async(script, arguments).await.expect("the page answers in time");
         serde_json::from_value(answer).expect("the answer is as expected")
     }
@@ -217,9 +217,9 @@ impl Page {
     }
 
     /// Waits for the window with the given index, in opening order, and switches to it.
-    pub async fn to_window(&self, index: usize) {
+    pub async fn switch_to_window(&self, index: usize) {
         let window = self
-            .see("the window", |page| async move {
+            .wait_for("the window", |page| async move {
                 page.client.windows().await.expect("there are windows").get(index).cloned()
             })
             .await;
@@ -230,10 +230,10 @@ impl Page {
 // Actions.
 impl Page {
     /// Waits for a leader and switches to real-time speed, so that answers arrive quickly.
-    pub async fn at_real_time(&self) {
-        self.see("a leader", async |page| page.leader().await).await;
+    pub async fn switch_to_real_time(&self) {
+        self.wait_for("a leader", async |page| page.leader().await).await;
         for _ in 0..3 {
-            self.key("]").await;
+            self.send_shortcut("]").await;
         }
     }
 
@@ -243,40 +243,41 @@ impl Page {
             if (button?.ariaPressed === 'false') button.click();
             return Boolean(button)";
         for name in names {
-            self.see(name, async |page| page.ask::<bool>(open, vec![json!(name)]).await.then_some(())).await;
+            self.wait_for(name, async |page| page.eval::<bool>(open, vec![json!(name)]).await.then_some(()))
+                .await;
             let is_open = format!(".has-{}", name.to_lowercase());
-            self.see(&is_open, async |page| (page.count(&is_open).await == 1).then_some(())).await;
+            self.wait_for(&is_open, async |page| (page.count(&is_open).await == 1).then_some(())).await;
         }
     }
 
     /// Waits until the page shows this text.
-    pub async fn see_text(&self, text: &str) {
-        self.see(text, async |page| page.text().await.contains(text).then_some(())).await;
+    pub async fn wait_for_text(&self, text: &str) {
+        self.wait_for(text, async |page| page.text().await.contains(text).then_some(())).await;
     }
 
     /// Types a line into the console, which is opened if no command line is there.
-    pub async fn say(&self, line: &str) {
+    pub async fn run_command(&self, line: &str) {
         if self.count("#command").await == 0 {
-            self.key("/").await;
-            self.see("the command line", async |page| (page.count("#command").await == 1).then_some(()))
+            self.send_shortcut("/").await;
+            self.wait_for("the command line", async |page| (page.count("#command").await == 1).then_some(()))
                 .await;
         }
         let input = self.client.find(Locator::Css("[aria-label=Command]")).await;
         let typed = input.expect("there is a command line").send_keys(line).await;
         typed.expect("it takes keys");
-        self.see(&format!("{line} in the command line"), async |page| {
-            let value: String = page.ask("return document.activeElement.value ?? ''", vec![]).await;
+        self.wait_for(&format!("{line} in the command line"), async |page| {
+            let value: String = page.eval("return document.activeElement.value ?? ''", vec![]).await;
             (value == line).then_some(())
         })
         .await;
-        self.chord("Enter").await;
+        self.press_key("Enter").await;
     }
 
     /// Types a line and waits until the console has answered with these words.
-    pub async fn say_and_hear(&self, line: &str, answer: &str) {
-        self.say(line).await;
-        self.see(&format!("the answer {answer} to {line}"), |page| async move {
-            let console = page.console().await;
+    pub async fn run_command_expecting(&self, line: &str, answer: &str) {
+        self.run_command(line).await;
+        self.wait_for(&format!("the answer {answer} to {line}"), |page| async move {
+            let console = page.console_text().await;
             let (_, after) = console.rsplit_once(line)?;
             after.contains(answer).then_some(())
         })
@@ -289,21 +290,21 @@ impl Page {
     }
 
     /// Clicks the button of that name.
-    pub async fn press(&self, name: &str) {
+    pub async fn click_button(&self, name: &str) {
         let button =
             format!("//button[normalize-space(.)='{name}' or @aria-label='{name}' or .//b='{name}']");
         self.click(Locator::XPath(&button)).await;
     }
 
     /// Clicks the first link to `target`.
-    pub async fn follow(&self, target: &str) {
+    pub async fn click_link(&self, target: &str) {
         self.click(Locator::Css(&format!("a[href='{target}']"))).await;
     }
 
     /// Clicks the first visible match, skipping those hidden at this screen size. Retries while something
     /// covers it.
     async fn click(&self, what: Locator<'_>) {
-        self.see(&format!("{what:?} to click"), async |page| {
+        self.wait_for(&format!("{what:?} to click"), async |page| {
             for element in page.client.find_all(what).await.ok()? {
                 if element.is_displayed().await.unwrap_or(false) && element.click().await.is_ok() {
                     return Some(());
@@ -318,7 +319,7 @@ impl Page {
 /// Starts a driver and a browser, with retries.
 pub(crate) async fn start(wasm: bool) -> (Driver, Client) {
     let mut refused = None;
-    for _ in 0..TRIES {
+    for _ in 0..MAX_START_ATTEMPTS {
         let driver = Driver::start();
         let mut builder = ClientBuilder::new(HttpConnector::new());
         match builder.capabilities(capabilities(wasm)).connect(&driver.address).await {
@@ -332,14 +333,14 @@ pub(crate) async fn start(wasm: bool) -> (Driver, Client) {
 /// Returns the browser's startup options.
 fn capabilities(wasm: bool) -> Capabilities {
     let mut settings = match Browser::from_environment() {
-        Browser::Firefox => firefox(wasm),
-        Browser::Chromium => chromium(wasm),
+        Browser::Firefox => firefox_capabilities(wasm),
+        Browser::Chromium => chromium_capabilities(wasm),
     };
     settings.insert("timeouts".into(), json!({ "script": WAIT_TIMEOUT.as_millis() as u64 }));
     settings
 }
 
-fn firefox(wasm: bool) -> Capabilities {
+fn firefox_capabilities(wasm: bool) -> Capabilities {
     let preferences = json!({
         "dom.serviceWorkers.testing.enabled": true,
         "javascript.options.wasm": wasm,
@@ -350,7 +351,7 @@ fn firefox(wasm: bool) -> Capabilities {
     Capabilities::from_iter([("moz:firefoxOptions".to_owned(), options)])
 }
 
-fn chromium(wasm: bool) -> Capabilities {
+fn chromium_capabilities(wasm: bool) -> Capabilities {
     let text = include_str!("../../../webdriver.json");
     let mut settings: Capabilities = serde_json::from_str(text).expect("webdriver.json is JSON");
     let chrome = &mut settings["goog:chromeOptions"];

@@ -16,20 +16,20 @@ pub struct Screen {
     /// Whether it is a touch screen.
     pub phone: bool,
     /// Whether to use the presenter view.
-    pub present: bool,
+    pub presenter_view: bool,
 }
 
 pub const SCREENS: [Screen; 3] = [
-    Screen { name: "workbench", size: (1440, 900), phone: false, present: false },
-    Screen { name: "projector", size: (1280, 720), phone: false, present: true },
-    Screen { name: "phone", size: (390, 844), phone: true, present: false },
+    Screen { name: "workbench", size: (1440, 900), phone: false, presenter_view: false },
+    Screen { name: "projector", size: (1280, 720), phone: false, presenter_view: true },
+    Screen { name: "phone", size: (390, 844), phone: true, presenter_view: false },
 ];
 
 /// The values of `prefers-color-scheme`.
 pub const THEMES: [&str; 2] = ["light", "dark"];
 
 /// Returns the path of the run shown in screenshots.
-pub fn recorded() -> PathBuf {
+pub fn sample_run_path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../screens/run.raft")
 }
 
@@ -38,7 +38,7 @@ const OPEN_RUNS: &str = "document.querySelector('.run-name').click()";
 
 impl Page {
     /// Emulates a screen and a system theme.
-    pub async fn stand_on(&self, screen: &Screen, theme: &str) {
+    pub async fn emulate_screen(&self, screen: &Screen, theme: &str) {
         let (width, height) = screen.size;
         let metrics =
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": screen.phone });
@@ -49,21 +49,21 @@ impl Page {
 
     /// Emulates a system theme.
     pub async fn prefer_theme(&self, theme: &str) {
-        let wish = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
-        self.devtools("Emulation.setEmulatedMedia", wish).await;
+        let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
+        self.devtools("Emulation.setEmulatedMedia", feature).await;
     }
 
     /// Reloads the page on the given screen with empty local storage.
-    pub async fn open_on(&self, screen: &Screen, theme: &str) {
-        self.stand_on(screen, theme).await;
+    pub async fn reload_on_screen(&self, screen: &Screen, theme: &str) {
+        self.emulate_screen(screen, theme).await;
         let address = self.address().await;
         // Clear storage from another document of the same origin, because the page saves its run as it
         // unloads.
         let beside = url::Url::parse(&address).and_then(|address| address.join("boot.js"));
-        self.go(beside.expect("an address").as_str()).await;
-        let _: Value = self.ask("localStorage.clear()", vec![]).await;
-        self.go(&address).await;
-        self.see("the page", async |page| (page.count(".run-name").await == 1).then_some(())).await;
+        self.navigate(beside.expect("an address").as_str()).await;
+        let _: Value = self.eval("localStorage.clear()", vec![]).await;
+        self.navigate(&address).await;
+        self.wait_for("the page", async |page| (page.count(".run-name").await == 1).then_some(())).await;
     }
 
     /// Opens the recorded run, and waits until nothing moves any more.
@@ -71,68 +71,71 @@ impl Page {
         if !screen.phone {
             self.open_panes(&["Console", "History", "Inspector", "Legend"]).await;
         }
-        self.open_file(&recorded(), screen).await;
+        self.open_file(&sample_run_path(), screen).await;
     }
 
     /// Imports a run from a file, paused at its saved position.
     pub async fn open_file(&self, file: &Path, screen: &Screen) {
         let file = file.canonicalize().unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        let _: Value = self.ask(OPEN_RUNS, vec![]).await;
+        let _: Value = self.eval(OPEN_RUNS, vec![]).await;
         let field = self.client().find(Locator::Css("#import")).await.expect("runs can be imported");
         field.send_keys(&file.to_string_lossy()).await.expect("it takes a file");
         let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        self.see("the imported run", async |page| {
-            let open: String = page.ask("return document.querySelector('.run-name').innerText", vec![]).await;
+        self.wait_for("the imported run", async |page| {
+            let open: String =
+                page.eval("return document.querySelector('.run-name').innerText", vec![]).await;
             open.contains(&name).then_some(())
         })
         .await;
-        self.key("Escape").await;
-        if screen.present {
-            self.key("p").await;
+        self.send_shortcut("Escape").await;
+        if screen.presenter_view {
+            self.send_shortcut("p").await;
         }
-        self.rest().await;
+        self.wait_until_idle().await;
     }
 
     /// Clears the focus and waits until loading and animations have finished.
-    pub async fn rest(&self) {
+    pub async fn wait_until_idle(&self) {
         let still = "document.activeElement?.blur();
             return 'whole' in document.documentElement.dataset
                 && document.getElementById('fonts').media === 'all' && document.fonts.check('1em Inter')
                 && document.fonts.status === 'loaded' && document.getAnimations().length === 0";
-        self.see("the page at rest", async |page| {
-            let rests: bool = page.ask(still, vec![]).await;
+        self.wait_for("the page at rest", async |page| {
+            let rests: bool = page.eval(still, vec![]).await;
             rests.then_some(())
         })
         .await;
     }
 
     /// Sends a synthetic shortcut as if nothing were focused. Use [`Page::chord`] for a real key press.
-    pub async fn key(&self, key: &str) {
+    pub async fn send_shortcut(&self, key: &str) {
         let press = "const key = arguments[0];
             (document.querySelector('dialog[open]') ?? document.body).dispatchEvent(
                 new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
             if (key === 'Escape') document.querySelector('dialog[open]')?.close()";
-        let _: Value = self.ask(press, vec![json!(key)]).await;
+        let _: Value = self.eval(press, vec![json!(key)]).await;
     }
 
     /// Runs the palette's best match for `words`.
-    pub async fn choose(&self, words: &str) {
-        self.chord("Ctrl+k").await;
-        self.see("the palette", async |page| (page.focus().await == "Search all actions").then_some(()))
-            .await;
+    pub async fn run_palette_command(&self, words: &str) {
+        self.press_key("Ctrl+k").await;
+        self.wait_for("the palette", async |page| {
+            (page.focused_label().await == "Search all actions").then_some(())
+        })
+        .await;
         self.type_text(words).await;
-        self.chord("Enter").await;
+        self.press_key("Enter").await;
     }
 
     /// Emulates a system theme and one other media feature, such as `prefers-contrast`.
-    pub async fn prefer(&self, theme: &str, wish: &str, value: &str) {
+    pub async fn emulate_media_feature(&self, theme: &str, feature: &str, value: &str) {
         let wishes = json!({ "features": [
-            { "name": "prefers-color-scheme", "value": theme }, { "name": wish, "value": value } ] });
+            { "name": "prefers-color-scheme", "value": theme }, { "name": feature, "value": value } ] });
         self.devtools("Emulation.setEmulatedMedia", wishes).await;
     }
 
     /// Returns a screenshot as a PNG.
-    pub async fn picture(&self) -> Vec<u8> {
+    pub async fn screenshot(&self) -> Vec<u8> {
         self.client().screenshot().await.expect("a picture can be taken")
     }
 }

@@ -8,7 +8,7 @@ use hyper_util::client::legacy::connect::HttpConnector;
 use crate::page::start;
 
 /// The environment variable that holds the shared driver's address and session id.
-const SHARED: &str = "RAFTARIUM_BROWSER";
+const SHARED_BROWSER_VARIABLE: &str = "RAFTARIUM_BROWSER";
 
 /// Runs a command whose journeys share a browser.
 pub fn in_one_browser(command: &mut Command) -> ExitStatus {
@@ -16,15 +16,15 @@ pub fn in_one_browser(command: &mut Command) -> ExitStatus {
     runtime.expect("a runtime").block_on(async {
         let (driver, client) = start(true).await;
         let session = client.session_id().await.ok().flatten().expect("a session has a name");
-        let ended = command.env(SHARED, format!("{} {session}", driver.address)).status();
+        let ended = command.env(SHARED_BROWSER_VARIABLE, format!("{} {session}", driver.address)).status();
         let _ = client.close().await;
         ended.unwrap_or_else(|error| panic!("{}: {error}", command.get_program().display()))
     })
 }
 
 /// Opens a new window in the shared browser and closes the others. Returns `None` if no browser is shared.
-pub(crate) async fn window() -> Option<Client> {
-    let shared = std::env::var(SHARED).ok()?;
+pub(crate) async fn open_window() -> Option<Client> {
+    let shared = std::env::var(SHARED_BROWSER_VARIABLE).ok()?;
     let (address, session) = shared.split_once(' ').expect("an address and a session");
     let client = Client::with_existing_session(address, session, HttpConnector::new()).await;
     let client = client.expect("the driver is there");

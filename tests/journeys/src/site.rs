@@ -13,7 +13,7 @@ use std::thread;
 
 use crate::weight::gzipped;
 
-const BASE: &str = "/some/sub/path/";
+const BASE_PATH: &str = "/some/sub/path/";
 
 /// The caching and CORS headers sent with every file.
 const HEADERS: &str = "Cache-Control: max-age=600\r\nAccess-Control-Allow-Origin: *\r\n";
@@ -46,7 +46,7 @@ impl Site {
             folder.display()
         );
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
-        let address = format!("http://{}{BASE}", listener.local_addr().expect("its own address"));
+        let address = format!("http://{}{BASE_PATH}", listener.local_addr().expect("its own address"));
         let state = Arc::new(State {
             folder,
             offline: AtomicBool::new(false),
@@ -128,7 +128,7 @@ fn file_at(folder: &Path, path: &str) -> Option<PathBuf> {
     if path == "/favicon.ico" {
         return Some(folder.join("favicon.svg")); // Browsers ask for it where a document names none.
     }
-    let path = path.strip_prefix(BASE)?.split('?').next()?;
+    let path = path.strip_prefix(BASE_PATH)?.split('?').next()?;
     let path = Path::new(if path.is_empty() { "index.html" } else { path });
     let inside = path.components().all(|part| matches!(part, Component::Normal(_)));
     inside.then(|| folder.join(path))

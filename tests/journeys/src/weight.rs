@@ -20,17 +20,17 @@ pub struct File {
 
 impl File {
     /// Returns the uncompressed size in bytes.
-    pub fn raw(&self) -> usize {
+    pub fn raw_size(&self) -> usize {
         self.bytes.len()
     }
 
     /// Returns the size with maximum gzip compression.
-    pub fn gzip(&self) -> usize {
+    pub fn gzip_size(&self) -> usize {
         gzipped(&folder().join(&self.name), &self.bytes).len()
     }
 
     /// Returns the size with maximum Brotli compression. This takes seconds.
-    pub fn brotli(&self) -> usize {
+    pub fn brotli_size(&self) -> usize {
         let mut packed = Vec::new();
         let best = brotli::enc::BrotliEncoderParams::default();
         brotli::BrotliCompress(&mut &self.bytes[..], &mut packed, &best).expect("memory can be written");
@@ -60,13 +60,13 @@ fn read(path: &Path) -> File {
 
 /// Compresses a file with gzip. The result is cached, because compressing is slow.
 pub(crate) fn gzipped(file: &Path, bytes: &[u8]) -> Vec<u8> {
-    static PACKED: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
-    if let Some(packed) = PACKED.lock().expect("nothing breaks meanwhile").get(file) {
+    static GZIP_CACHE: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
+    if let Some(packed) = GZIP_CACHE.lock().expect("nothing breaks meanwhile").get(file) {
         return packed.clone();
     }
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes).expect("memory can be written");
     let packed = encoder.finish().expect("memory can be written");
-    PACKED.lock().expect("nothing breaks meanwhile").insert(file.to_owned(), packed.clone());
+    GZIP_CACHE.lock().expect("nothing breaks meanwhile").insert(file.to_owned(), packed.clone());
     packed
 }

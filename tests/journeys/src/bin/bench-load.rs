@@ -37,8 +37,10 @@ struct Timings {
 fn main() {
     let all = files();
     println!("{:>9} {:>9} {:>9}", "raw", "gzip", "brotli");
-    let all: Vec<(String, [usize; 3])> =
-        all.iter().map(|file| (file.name.clone(), [file.raw(), file.gzip(), file.brotli()])).collect();
+    let all: Vec<(String, [usize; 3])> = all
+        .iter()
+        .map(|file| (file.name.clone(), [file.raw_size(), file.gzip_size(), file.brotli_size()]))
+        .collect();
     all.iter().for_each(|(name, [raw, gzip, brotli])| println!("{raw:9} {gzip:9} {brotli:9}  {name}"));
     journey_with_gzip("bench-load", async move |page: Page| {
         let url = page.address().await;
@@ -59,9 +61,9 @@ fn main() {
 /// Loads the page with empty caches and returns the timings.
 async fn visit(page: &Page, url: &str) -> Timings {
     page.visit_slowly(url, RECORD_TIMINGS).await;
-    page.see("a leader", async |page| {
-        page.ask::<bool>("return 'leader' in (window.seen ?? {})", vec![]).await.then_some(())
+    page.wait_for("a leader", async |page| {
+        page.eval::<bool>("return 'leader' in (window.seen ?? {})", vec![]).await.then_some(())
     })
     .await;
-    page.ask(READ_TIMINGS, vec![]).await
+    page.eval(READ_TIMINGS, vec![]).await
 }

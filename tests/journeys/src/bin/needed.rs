@@ -16,7 +16,8 @@ const MAX_VISITS_WITHOUT_GAIN: usize = 8;
 const MAX_VISITS: usize = 60;
 
 /// Makes the page start as if it were split, and suppresses what it does once fully loaded.
-const IN_PARTS: &str = "addEventListener('whole', event => event.stopImmediatePropagation(), true);
+const SIMULATE_SPLIT_MODULE: &str =
+    "addEventListener('whole', event => event.stopImmediatePropagation(), true);
     document.addEventListener('readystatechange', () => {
         if (!location.search) document.documentElement.dataset.begins = '';
     }, { once: true });";
@@ -27,11 +28,11 @@ const WITHHOLD_SECOND_PART: &str =
 
 /// Approximate simulated frame intervals in milliseconds. Only a frame's last event gets a caption, so short
 /// frames cover more captions.
-const FRAMES: [u32; 5] = [16, 60, 250, 4, 100];
+const FRAME_INTERVALS_MS: [u32; 5] = [16, 60, 250, 4, 100];
 
 /// How many of ten clock readings report an overrun. Yew yields after 16 ms and then renders in a different
 /// order, which runs code that a fast machine rarely reaches.
-const LATE: [u32; 4] = [0, 10, 2, 5];
+const OVERRUNS_IN_TEN: [u32; 4] = [0, 10, 2, 5];
 
 /// Runs animation frames back to back, makes the clock jump at random, and disables saving so that every
 /// visit is a first one.
@@ -56,7 +57,7 @@ const FAKE_TIMING: &str = "Storage.prototype.setItem = () => {};
 ///
 /// It also sends harmless pointer, focus, resize and unload events, whose handlers cannot wait for the rest
 /// of the code.
-const VISIT: &str = "const [begins, frames, after, done] = arguments;
+const COLLECT_COVERAGE: &str = "const [begins, frames, after, done] = arguments;
 (async () => {
     const time = () => Number(document.querySelector('[data-time]')?.dataset.time ?? 0);
     await until(() => document.querySelector(begins ? '[data-server]' : '[data-server][data-role=leader]'));
@@ -82,7 +83,7 @@ const VISIT: &str = "const [begins, frames, after, done] = arguments;
 fn main() {
     let file = std::env::args().nth(1).expect("a file to write into");
     long_journey("what the page needs", async move |page: Page| {
-        let unasked = json!({ "source": IN_PARTS });
+        let unasked = json!({ "source": SIMULATE_SPLIT_MODULE });
         page.devtools("Page.addScriptToEvaluateOnNewDocument", unasked).await;
         let begin = collect_coverage(&page, true).await;
         let soon: BTreeSet<u32> = begin.union(&collect_coverage(&page, false).await).copied().collect();
@@ -92,12 +93,12 @@ fn main() {
 }
 
 /// Collects coverage over repeated visits until it stops growing.
-async fn collect_coverage(page: &Page, begins: bool) -> BTreeSet<u32> {
+async fn collect_coverage(page: &Page, startup_only: bool) -> BTreeSet<u32> {
     let mut needed = BTreeSet::new();
     let (mut quiet, mut visits) = (0, 0);
     while quiet < MAX_VISITS_WITHOUT_GAIN && visits < MAX_VISITS {
         let before = needed.len();
-        needed.extend(visit(page, begins, visits).await);
+        needed.extend(visit(page, startup_only, visits).await);
         quiet = if needed.len() == before { quiet + 1 } else { 0 };
         visits += 1;
     }
@@ -107,19 +108,23 @@ async fn collect_coverage(page: &Page, begins: bool) -> BTreeSet<u32> {
 
 /// Returns the regions covered by one visit: the first frames if `begins` is set, or else until shortly after
 /// the first leader.
-async fn visit(page: &Page, begins: bool, number: usize) -> Vec<u32> {
-    let (screen, theme) = (&SCREENS[number % SCREENS.len()], THEMES[number / LATE.len() % THEMES.len()]);
-    let (frame, late) = (FRAMES[number % FRAMES.len()], LATE[number % LATE.len()]);
-    let held = if begins { WITHHOLD_SECOND_PART } else { "" };
+async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
+    let (screen, theme) =
+        (&SCREENS[number % SCREENS.len()], THEMES[number / OVERRUNS_IN_TEN.len() % THEMES.len()]);
+    let (frame, late) = (
+        FRAME_INTERVALS_MS[number % FRAME_INTERVALS_MS.len()],
+        OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()],
+    );
+    let held = if startup_only { WITHHOLD_SECOND_PART } else { "" };
     let script =
         json!({ "source": format!("{{ const frame = {frame}, late = {late}; {FAKE_TIMING} {held} }}") });
     let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
-    page.stand_on(screen, theme).await;
+    page.emulate_screen(screen, theme).await;
     // An embed starts with the second part already loaded.
-    let within = if !begins && number % 4 == 3 { "?embed" } else { "" };
-    page.go(&(page.address().await + within)).await;
+    let within = if !startup_only && number % 4 == 3 { "?embed" } else { "" };
+    page.navigate(&(page.address().await + within)).await;
     let after = 45_000.min(6_000 * frame); // before the write that an idle visitor gets
-    let ran = page.ask_and_wait(VISIT, vec![json!(begins), json!(300), json!(after)]).await;
+    let ran = page.eval_async(COLLECT_COVERAGE, vec![json!(startup_only), json!(300), json!(after)]).await;
     page.devtools("Page.removeScriptToEvaluateOnNewDocument", added).await;
     ran
 }

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use journeys::{Page, journey_at};
+use journeys::{Page, journey_with_site};
 use serde_json::{Value, json};
 
 /// Everything that release 0.1.0 kept in a browser.
-const STORED: &str = include_str!("../../../specimens/browser.json");
+const OLD_STORAGE: &str = include_str!("../../../specimens/browser.json");
 
 /// Replaces the page's storage with that release's items and a cache.
-const STORE: &str = "const [items, done] = arguments;
+const INSTALL_OLD_STORAGE: &str = "const [items, done] = arguments;
     localStorage.clear();
     sessionStorage.clear();
     for (const [name, text] of Object.entries(items)) localStorage.setItem(name, text);
@@ -22,39 +22,39 @@ const OLD_ITEMS: &str = "return Object.fromEntries(Object.entries(localStorage).
 const OWN_RUN_NAMES: &str = "const runs = `raftarium:${new URL('./', location.href).pathname}:run.`;
     return Object.keys(localStorage).filter(name => name.startsWith(runs)).map(name => name.slice(runs.length))";
 
-const CACHES: &str = "caches.keys().then(arguments[0])";
+const LIST_CACHES: &str = "caches.keys().then(arguments[0])";
 
 #[test]
 fn runs_of_an_earlier_release_open_and_stay_unchanged() {
     // The page may look for that release, and the console says that it isn't there.
-    journey_at("beside an earlier release", async |page: Page, _| {
-        let stored: Value = serde_json::from_str(STORED).expect("JSON");
+    journey_with_site("beside an earlier release", async |page: Page, _| {
+        let stored: Value = serde_json::from_str(OLD_STORAGE).expect("JSON");
         let items = &stored["localStorage"];
         let here = page.address().await;
-        page.see("a leader", async |page| page.leader().await).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
         // Use a plain file of the same origin, because the page would save its run when it is left.
-        page.go(&format!("{here}boot.js")).await;
-        page.ask_and_wait::<bool>(STORE, vec![items.clone()]).await;
+        page.navigate(&format!("{here}boot.js")).await;
+        page.eval_async::<bool>(INSTALL_OLD_STORAGE, vec![items.clone()]).await;
 
-        page.go(&here).await;
+        page.navigate(&here).await;
         page.open_panes(&["Console"]).await;
-        page.see("the run that was left open", async |page| {
-            page.console().await.contains("start S2").then_some(())
+        page.wait_for("the run that was left open", async |page| {
+            page.console_text().await.contains("start S2").then_some(())
         })
         .await;
-        page.say("SET new 1").await;
-        page.see("its own copy", async |page| {
-            (page.ask::<Vec<String>>(OWN_RUN_NAMES, vec![]).await == ["Run 1"]).then_some(())
+        page.run_command("SET new 1").await;
+        page.wait_for("its own copy", async |page| {
+            (page.eval::<Vec<String>>(OWN_RUN_NAMES, vec![]).await == ["Run 1"]).then_some(())
         })
         .await;
-        page.see("its own cache", async |page| {
-            let names: Vec<String> = page.ask_and_wait(CACHES, vec![]).await;
+        page.wait_for("its own cache", async |page| {
+            let names: Vec<String> = page.eval_async(LIST_CACHES, vec![]).await;
             names.iter().any(|name| name.starts_with("raftarium:/")).then_some(())
         })
         .await;
-        let names: Vec<String> = page.ask_and_wait(CACHES, vec![]).await;
+        let names: Vec<String> = page.eval_async(LIST_CACHES, vec![]).await;
         assert!(names.contains(&"raftarium 1 old".to_owned()), "{names:?}");
-        let old: BTreeMap<String, String> = page.ask(OLD_ITEMS, vec![]).await;
+        let old: BTreeMap<String, String> = page.eval(OLD_ITEMS, vec![]).await;
         assert_eq!(json!(old), *items);
     });
 }

@@ -5,10 +5,10 @@ use journeys::{Entry, Page, Server, journey};
 #[test]
 fn a_cluster_survives_faults_and_membership_changes() {
     journey("a cluster lives", async |page: Page| {
-        let first = page.see("a leader", async |page| page.leader().await).await;
-        page.at_real_time().await;
+        let first = page.wait_for("a leader", async |page| page.leader().await).await;
+        page.switch_to_real_time().await;
         a_value_is_written_and_read_back(&page).await;
-        let second = another_leads_when_the_leader_is_killed(&page, &first).await;
+        let second = a_new_leader_is_elected_after_a_crash(&page, &first).await;
         only_the_majority_commits(&page, &second).await;
         logs_converge_after_healing(&page).await;
         a_sixth_server_catches_up_and_leaves(&page).await;
@@ -17,22 +17,22 @@ fn a_cluster_survives_faults_and_membership_changes() {
 }
 
 async fn a_value_is_written_and_read_back(page: &Page) {
-    page.say_and_hear("SET x 1", "OK").await;
-    page.say_and_hear("GET x", "\"1\"").await;
+    page.run_command_expecting("SET x 1", "OK").await;
+    page.run_command_expecting("GET x", "\"1\"").await;
 }
 
-async fn another_leads_when_the_leader_is_killed(page: &Page, old: &Server) -> Server {
+async fn a_new_leader_is_elected_after_a_crash(page: &Page, old: &Server) -> Server {
     page.select(&old.id).await;
-    page.press("Crash").await;
-    page.see(&format!("{} crashed", old.id), async |page| {
+    page.click_button("Crash").await;
+    page.wait_for(&format!("{} crashed", old.id), async |page| {
         let servers = page.servers().await;
         servers.iter().any(|server| server.id == old.id && server.state == "crashed").then_some(())
     })
     .await;
-    page.say("run until leader").await;
-    let new = page.see("another leader", async |page| page.leader().await).await;
+    page.run_command("run until leader").await;
+    let new = page.wait_for("another leader", async |page| page.leader().await).await;
     assert!(new.id != old.id && new.term > old.term, "{new:?} after {old:?}");
-    page.say(&format!("start {}", old.id)).await;
+    page.run_command(&format!("start {}", old.id)).await;
     new
 }
 
@@ -41,15 +41,15 @@ async fn only_the_majority_commits(page: &Page, old: &Server) {
     let others = page.servers().await.into_iter().map(|server| server.id).filter(|id| *id != old.id);
     let others: Vec<String> = others.collect();
     let (few, many) = (format!("{} {}", old.id, others[0]), others[1..].join(" "));
-    page.say(&format!("partition {few} | {many}")).await;
-    page.say(&format!("c1: SET lonely 1 @{}", old.id)).await;
-    page.say("run 2s").await;
+    page.run_command(&format!("partition {few} | {many}")).await;
+    page.run_command(&format!("c1: SET lonely 1 @{}", old.id)).await;
+    page.run_command("run 2s").await;
     let new = page
-        .see("a leader of the majority", async |page| {
+        .wait_for("a leader of the majority", async |page| {
             page.leader().await.filter(|new| many.contains(&new.id))
         })
         .await;
-    page.say_and_hear(&format!("c2: SET together 2 @{}", new.id), "OK").await;
+    page.run_command_expecting(&format!("c2: SET together 2 @{}", new.id), "OK").await;
 
     let lonely = entry(page, &old.id, "lonely").await.expect("the old leader keeps its entry");
     assert!(!lonely.is_committed(), "a minority committed {lonely:?}");
@@ -58,23 +58,23 @@ async fn only_the_majority_commits(page: &Page, old: &Server) {
 }
 
 async fn logs_converge_after_healing(page: &Page) {
-    page.say("heal").await;
-    page.say("run 1s").await;
-    page.see("all logs equal and committed", async |page| all_logs_are_equal(&page).await.then_some(()))
+    page.run_command("heal").await;
+    page.run_command("run 1s").await;
+    page.wait_for("all logs equal and committed", async |page| all_logs_are_equal(&page).await.then_some(()))
         .await;
     assert_eq!(entry(page, "S1", "lonely").await, None);
 }
 
 async fn a_sixth_server_catches_up_and_leaves(page: &Page) {
-    page.say("add S6").await;
-    page.say("run 2s").await;
-    page.see("S6 with the log of all others", async |page| {
+    page.run_command("add S6").await;
+    page.run_command("run 2s").await;
+    page.wait_for("S6 with the log of all others", async |page| {
         (page.servers().await.len() == 6 && all_logs_are_equal(&page).await).then_some(())
     })
     .await;
-    page.say("remove S6").await;
-    page.say("run 1s").await;
-    page.see("S6 outside the cluster", async |page| {
+    page.run_command("remove S6").await;
+    page.run_command("run 1s").await;
+    page.wait_for("S6 outside the cluster", async |page| {
         (page.count("[data-server=S6][data-member=false]").await == 1).then_some(())
     })
     .await;

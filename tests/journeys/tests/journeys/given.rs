@@ -1,20 +1,20 @@
 //! The release build: its size, loading in parts, and working offline.
 
-use journeys::{File, Page, SCREENS, THEMES, files, journey, journey_at, journey_with_gzip};
+use journeys::{File, Page, SCREENS, THEMES, files, journey, journey_with_gzip, journey_with_site};
 
 /// Maximum gzip bytes of a first visit: until the cluster moves, and until the first screen is complete.
-const BUDGETS: [usize; 2] = [295_000, 490_000];
+const GZIP_BYTE_BUDGETS: [usize; 2] = [295_000, 490_000];
 
 /// Returns the URLs that were fetched.
-const FETCHED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
+const FETCHED_URLS: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
 
 #[test]
-fn a_first_visit_stays_within_its_bytes() {
+fn a_first_visit_downloads_at_most_the_budgeted_bytes() {
     let address = |page: Page| async move { page.address().await };
     journey("bytes", async move |page: Page| {
-        page.see("a leader", async |page| page.leader().await).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
         let here = address(page.clone()).await;
-        let fetched: Vec<String> = page.ask(FETCHED, vec![]).await;
+        let fetched: Vec<String> = page.eval(FETCHED_URLS, vec![]).await;
         let others: Vec<&String> = fetched.iter().filter(|name| !name.starts_with(&here)).collect();
         assert!(others.is_empty(), "another host is asked: {others:?}");
         let is_next = |name: &str| name.starts_with("whole-") || name.ends_with("_more.wasm");
@@ -24,13 +24,13 @@ fn a_first_visit_stays_within_its_bytes() {
         let files = files();
         let seen: Vec<&File> =
             files.iter().filter(|file| file.name == "index.html" || first(&file.name)).collect();
-        let stands: usize = seen.iter().map(|file| file.gzip()).sum();
-        let next: usize = seen.iter().filter(|file| is_next(&file.name)).map(|file| file.gzip()).sum();
-        for (bytes, budget) in [stands - next, stands].into_iter().zip(BUDGETS) {
+        let stands: usize = seen.iter().map(|file| file.gzip_size()).sum();
+        let next: usize = seen.iter().filter(|file| is_next(&file.name)).map(|file| file.gzip_size()).sum();
+        for (bytes, budget) in [stands - next, stands].into_iter().zip(GZIP_BYTE_BUDGETS) {
             assert!(bytes <= budget, "{bytes} bytes, {budget} may be");
             assert!(bytes > budget / 2, "{bytes} bytes: the budget can be lowered, or not all is counted");
         }
-        let cookies: String = page.ask("return document.cookie", vec![]).await;
+        let cookies: String = page.eval("return document.cookie", vec![]).await;
         assert_eq!(cookies, "");
     });
 }
@@ -38,10 +38,10 @@ fn a_first_visit_stays_within_its_bytes() {
 #[test]
 fn the_remaining_code_loads_when_idle() {
     journey("the rest", async |page: Page| {
-        page.see("a leader", async |page| page.leader().await).await;
-        page.see("the rest", async |page| (page.count("[data-whole]").await == 1).then_some(())).await;
-        page.at_real_time().await;
-        page.say_and_hear("SET x 1", "OK").await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.wait_for("the rest", async |page| (page.count("[data-whole]").await == 1).then_some(())).await;
+        page.switch_to_real_time().await;
+        page.run_command_expecting("SET x 1", "OK").await;
     });
 }
 
@@ -64,17 +64,17 @@ const HOVER_AFTER_ELECTION: &str = "const done = arguments[arguments.length - 1]
     look()";
 
 /// A busy machine can spoil one visit, but missing code spoils all of them.
-const VISITS: usize = 3;
+const MAX_VISITS: usize = 3;
 
 #[test]
 fn on_a_slow_network_an_early_press_does_not_freeze_the_page() {
     journey_with_gzip("an early press", async |page: Page| {
         page.visit_slowly(&page.address().await, RECORD_BLOCKING_REQUESTS).await;
-        page.see_text("Healthy.").await;
+        page.wait_for_text("Healthy.").await;
         let press = "const before = waits.length; document.querySelectorAll('.act')[1].click();
             setTimeout(() => arguments[0](waits.length - before))";
-        assert_eq!(page.ask_and_wait::<u32>(press, vec![]).await, 0);
-        page.see_text("Start S1 again").await;
+        assert_eq!(page.eval_async::<u32>(press, vec![]).await, 0);
+        page.wait_for_text("Start S1 again").await;
     });
 }
 
@@ -83,11 +83,11 @@ fn on_slow_devices_a_leader_is_elected_before_all_code_has_loaded() {
     journey_with_gzip("without the rest", async |page: Page| {
         let here = page.address().await;
         for screen in &SCREENS {
-            page.stand_on(screen, THEMES[0]).await;
+            page.emulate_screen(screen, THEMES[0]).await;
             let mut waits = Vec::new();
-            for _ in 0..VISITS {
+            for _ in 0..MAX_VISITS {
                 page.visit_slowly(&here, RECORD_BLOCKING_REQUESTS).await;
-                waits = page.ask_and_wait::<Vec<String>>(HOVER_AFTER_ELECTION, vec![]).await;
+                waits = page.eval_async::<Vec<String>>(HOVER_AFTER_ELECTION, vec![]).await;
                 if waits.is_empty() {
                     break;
                 }
@@ -109,40 +109,40 @@ const IS_CACHED: &str = "const done = arguments[arguments.length - 1];
     })";
 
 #[test]
-fn after_one_visit_it_works_without_a_network_and_says_when_a_new_version_waits() {
-    journey_at("offline", async |page: Page, site| {
-        page.see("a leader", async |page| page.leader().await).await;
-        page.see("that all is kept", async |page| {
-            page.ask_and_wait::<bool>(IS_CACHED, vec![]).await.then_some(())
+fn the_page_works_offline_after_one_visit_and_announces_updates() {
+    journey_with_site("offline", async |page: Page, site| {
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.wait_for("that all is kept", async |page| {
+            page.eval_async::<bool>(IS_CACHED, vec![]).await.then_some(())
         })
         .await;
         site.go_offline();
         let here = page.address().await;
-        page.go("about:blank").await;
-        page.go(&here).await;
-        page.see("a leader, offline", async |page| page.leader().await).await;
-        page.at_real_time().await;
-        page.say_and_hear("SET offline 1", "OK").await;
+        page.navigate("about:blank").await;
+        page.navigate(&here).await;
+        page.wait_for("a leader, offline", async |page| page.leader().await).await;
+        page.switch_to_real_time().await;
+        page.run_command_expecting("SET offline 1", "OK").await;
         assert_eq!(page.count("#new-version:not([hidden])").await, 0, "nothing new waits");
 
         site.resume_with_new_version();
-        page.go("about:blank").await;
-        page.go(&here).await;
-        page.see("a new version", async |page| {
+        page.navigate("about:blank").await;
+        page.navigate(&here).await;
+        page.wait_for("a new version", async |page| {
             (page.count("#new-version:not([hidden])").await == 1).then_some(())
         })
         .await;
         let glossary =
             "const done = arguments[0]; fetch('lessons/glossary.json').then(file => file.text()).then(done)";
-        let old: String = page.ask_and_wait(glossary, vec![]).await;
+        let old: String = page.eval_async(glossary, vec![]).await;
         assert!(!old.ends_with('\n'), "an open page keeps the lessons of its own version");
-        page.press("Reload").await;
-        page.see("the new version", async |page| {
+        page.click_button("Reload").await;
+        page.wait_for("the new version", async |page| {
             (page.count("script[data-js*=later]").await == 1).then_some(())
         })
         .await;
-        page.see("a leader, anew", async |page| page.leader().await).await;
-        let glossary: String = page.ask_and_wait(glossary, vec![]).await;
+        page.wait_for("a leader, anew", async |page| page.leader().await).await;
+        let glossary: String = page.eval_async(glossary, vec![]).await;
         assert!(glossary.ends_with('\n'), "the corrected lesson came with the new version");
     });
 }

@@ -7,7 +7,7 @@ use serde_json::json;
 const MARKUP: &str = "<img src=x onerror=alert(1)><script>alert(2)</script>";
 
 /// Opens a text as a run's file, once the field for it is there.
-const OPEN: &str = "const [name, text] = arguments;
+const OPEN_FILE: &str = "const [name, text] = arguments;
     const field = document.querySelector('#import');
     if (!field) { document.querySelector('.run-name').click(); return false; }
     const files = new DataTransfer();
@@ -17,7 +17,7 @@ const OPEN: &str = "const [name, text] = arguments;
     return true";
 
 async fn wait_until_running(page: &Page) {
-    page.see("a leader", async |page| page.leader().await).await;
+    page.wait_for("a leader", async |page| page.leader().await).await;
     assert_intact(page).await;
 }
 
@@ -30,12 +30,12 @@ async fn assert_intact(page: &Page) {
 fn markup_and_special_names_are_text() {
     journey("hostile keys", async |page: Page| {
         wait_until_running(&page).await;
-        page.at_real_time().await;
+        page.switch_to_real_time().await;
         for key in ["__proto__", "constructor", "hasOwnProperty", "toString"] {
-            page.say_and_hear(&format!("SET {key} {key}"), "OK").await;
+            page.run_command_expecting(&format!("SET {key} {key}"), "OK").await;
         }
-        page.say_and_hear(&format!("SET \"{MARKUP}\" \"{MARKUP}\""), "OK").await;
-        page.say_and_hear("GET __proto__", "\"__proto__\"").await;
+        page.run_command_expecting(&format!("SET \"{MARKUP}\" \"{MARKUP}\""), "OK").await;
+        page.run_command_expecting("GET __proto__", "\"__proto__\"").await;
         assert!(page.text().await.contains("<img"), "it is shown as what it is");
         wait_until_running(&page).await;
     });
@@ -56,9 +56,9 @@ fn invalid_links_are_refused() {
             "#constructor",
             &format!("#run={long}"),
         ] {
-            page.go("about:blank").await;
-            page.go(&format!("{here}{link}")).await;
-            page.see("a cluster", async |page| (page.servers().await.len() == 5).then_some(())).await;
+            page.navigate("about:blank").await;
+            page.navigate(&format!("{here}{link}")).await;
+            page.wait_for("a cluster", async |page| (page.servers().await.len() == 5).then_some(())).await;
             assert_intact(&page).await;
         }
         wait_until_running(&page).await;
@@ -81,15 +81,15 @@ fn invalid_files_are_refused() {
             ("nested.json", &nested),
             ("huge.raft", &huge),
         ] {
-            page.see("the field for a file", async |page| {
-                page.ask::<bool>(OPEN, vec![json!(name), json!(text)]).await.then_some(())
+            page.wait_for("the field for a file", async |page| {
+                page.eval::<bool>(OPEN_FILE, vec![json!(name), json!(text)]).await.then_some(())
             })
             .await;
-            page.key("Escape").await;
+            page.send_shortcut("Escape").await;
         }
-        let polluted: bool = page.ask("return 'polluted' in {}", vec![]).await;
+        let polluted: bool = page.eval("return 'polluted' in {}", vec![]).await;
         assert!(!polluted);
-        page.say_and_hear("help", "SET").await;
+        page.run_command_expecting("help", "SET").await;
         assert_eq!(page.count("#broken:not([hidden])").await, 0, "nothing broke");
         assert_eq!(page.count("#app img, #app script").await, 0, "no markup was taken for markup");
     });

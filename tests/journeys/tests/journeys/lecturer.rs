@@ -28,17 +28,19 @@ const LESSON: &str = "---\ntitle: Mine\nminutes: 5\nquestion: Who leads?\n---\n\
 #[test]
 fn a_dropped_folder_is_previewed_and_reloads_on_changes() {
     journey("a preview", async |page: Page| {
-        page.see("what reads folders", async |page| (page.count("[data-folders]").await == 1).then_some(()))
-            .await;
-        drop_on(&page, DROP_A_FOLDER, vec![json!(LESSON)]).await;
-        shows(&page, "Nothing is wrong").await;
-        shows(&page, "A first step").await;
+        page.wait_for("what reads folders", async |page| {
+            (page.count("[data-folders]").await == 1).then_some(())
+        })
+        .await;
+        run_drop_script(&page, DROP_A_FOLDER, vec![json!(LESSON)]).await;
+        wait_until_shown(&page, "Nothing is wrong").await;
+        wait_until_shown(&page, "A first step").await;
         let other = LESSON.replace("A first", "Another").replace("(§5.2)", "(§5.99)");
-        drop_on(&page, "window.draft = arguments[0]", vec![json!(other)]).await;
-        shows(&page, "there is no section 5.99 in the paper").await;
-        shows(&page, "Another step").await;
-        page.press("Back to the course").await;
-        shows(&page, "Challenges").await;
+        run_drop_script(&page, "window.draft = arguments[0]", vec![json!(other)]).await;
+        wait_until_shown(&page, "there is no section 5.99 in the paper").await;
+        wait_until_shown(&page, "Another step").await;
+        page.click_button("Back to the course").await;
+        wait_until_shown(&page, "Challenges").await;
     });
 }
 
@@ -46,39 +48,41 @@ fn a_dropped_folder_is_previewed_and_reloads_on_changes() {
 fn an_assignment_locks_settings_and_solutions() {
     journey("an assignment", async |page: Page| {
         let address = page.address().await;
-        page.go(&format!("{address}#challenge=elect-s3&locks=settings,hints,solutions")).await;
-        shows(&page, "Elect S3").await;
-        page.see("what is not locked", async |page| {
+        page.navigate(&format!("{address}#challenge=elect-s3&locks=settings,hints,solutions")).await;
+        wait_until_shown(&page, "Elect S3").await;
+        page.wait_for("what is not locked", async |page| {
             (page.count(".card .task-line").await == 1).then_some(())
         })
         .await;
         let script = "return [...document.querySelectorAll('.card button')].map(b => b.innerText).join()";
-        let words: String = page.ask(script, vec![]).await;
+        let words: String = page.eval(script, vec![]).await;
         assert!(!words.contains("Hint") && !words.contains("Solution"), "{words}");
-        page.say("set loss=100%").await;
-        shows(&page, "Locked by this assignment").await;
+        page.run_command("set loss=100%").await;
+        wait_until_shown(&page, "Locked by this assignment").await;
         let locks = "locks=settings,hints,solutions";
-        page.see("that a reload keeps them", async |page| page.address().await.contains(locks).then_some(()))
-            .await;
+        page.wait_for("that a reload keeps them", async |page| {
+            page.address().await.contains(locks).then_some(())
+        })
+        .await;
     });
 }
 
 #[test]
 fn a_dropped_progress_file_is_imported() {
     journey("progress", async |page: Page| {
-        page.see("a leader", async |page| page.leader().await).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
         let text = "# Progress in the lessons of Raftarium\nstep 02-leader-election why-a-majority right\n";
-        drop_on(&page, DROP_A_FILE, vec![json!("raftarium progress.txt"), json!(text)]).await;
-        shows(&page, "Imported.").await;
-        page.key("n").await;
-        shows(&page, "1 of 8 steps").await;
+        run_drop_script(&page, DROP_A_FILE, vec![json!("raftarium progress.txt"), json!(text)]).await;
+        wait_until_shown(&page, "Imported.").await;
+        page.send_shortcut("n").await;
+        wait_until_shown(&page, "1 of 8 steps").await;
     });
 }
 
-async fn drop_on(page: &Page, script: &str, arguments: Vec<serde_json::Value>) {
-    let _: Option<bool> = page.ask(script, arguments).await;
+async fn run_drop_script(page: &Page, script: &str, arguments: Vec<serde_json::Value>) {
+    let _: Option<bool> = page.eval(script, arguments).await;
 }
 
-async fn shows(page: &Page, text: &str) {
-    page.see(text, |page| async move { page.text().await.contains(text).then_some(()) }).await;
+async fn wait_until_shown(page: &Page, text: &str) {
+    page.wait_for(text, |page| async move { page.text().await.contains(text).then_some(()) }).await;
 }

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::{env, fs, process, thread};
 
-use journeys::{Page, journey_that_breaks};
+use journeys::{Page, journey_allowing_errors};
 
 const SERVERS: u16 = 3;
 
@@ -44,17 +44,17 @@ impl Drop for RealCluster {
     }
 }
 
-fn are_free(first: u16) -> bool {
+fn are_ports_free(first: u16) -> bool {
     (first..=first + SERVERS).all(|port| TcpListener::bind(("127.0.0.1", port)).is_ok())
 }
 
-async fn see_bar(page: &Page, showing: &str) {
+async fn wait_for_bar(page: &Page, showing: &str) {
     let bar = &format!("[data-showing={showing}]");
-    page.see(bar, async |page| (page.count(bar).await == 1).then_some(())).await;
+    page.wait_for(bar, async |page| (page.count(bar).await == 1).then_some(())).await;
 }
 
-async fn see_running(page: &Page, count: usize) {
-    page.see("the running servers", async |page| {
+async fn wait_for_running_servers(page: &Page, count: usize) {
+    page.wait_for("the running servers", async |page| {
         (page.servers().await.iter().filter(|server| server.state == "running").count() == count)
             .then_some(())
     })
@@ -63,42 +63,44 @@ async fn see_running(page: &Page, count: usize) {
 
 #[test]
 #[ignore = "`cargo xtask test` installs the program first"]
-fn a_double_click_kills_the_real_leader_and_a_branch_kills_nobody() {
-    journey_that_breaks("real servers", async |page: Page| {
-        let port = (21_000..22_000).step_by(10).find(|port| are_free(*port)).expect("some ports are free");
+fn a_double_click_kills_the_real_leader_except_in_a_simulated_branch() {
+    journey_allowing_errors("real servers", async |page: Page| {
+        let port =
+            (21_000..22_000).step_by(10).find(|port| are_ports_free(*port)).expect("some ports are free");
         let cluster = RealCluster::start(port, "first");
-        page.go(&format!("http://127.0.0.1:{port}/")).await;
-        see_bar(&page, "live").await;
-        let old = page.see("a leader", async |page| page.leader().await).await;
+        page.navigate(&format!("http://127.0.0.1:{port}/")).await;
+        wait_for_bar(&page, "live").await;
+        let old = page.wait_for("a leader", async |page| page.leader().await).await;
         page.double_click(&old.id).await;
-        page.see_text(&format!("{} (process ", old.id)).await;
-        page.see("a new leader", async |page| page.leader().await.filter(|new| new.term > old.term)).await;
-        see_running(&page, 2).await;
+        page.wait_for_text(&format!("{} (process ", old.id)).await;
+        page.wait_for("a new leader", async |page| page.leader().await.filter(|new| new.term > old.term))
+            .await;
+        wait_for_running_servers(&page, 2).await;
         page.double_click(&old.id).await;
-        see_running(&page, 3).await;
-        page.say_and_hear("SET color blue", "→ OK").await;
+        wait_for_running_servers(&page, 3).await;
+        page.run_command_expecting("SET color blue", "→ OK").await;
 
-        page.say("set loss=10%").await;
-        see_bar(&page, "simulated").await;
-        page.say("kill S2").await;
-        page.press("Back to live").await;
-        see_bar(&page, "live").await;
-        page.say_and_hear("GET color", "blue").await;
-        see_running(&page, 3).await;
+        page.run_command("set loss=10%").await;
+        wait_for_bar(&page, "simulated").await;
+        page.run_command("kill S2").await;
+        page.click_button("Back to live").await;
+        wait_for_bar(&page, "live").await;
+        page.run_command_expecting("GET color", "blue").await;
+        wait_for_running_servers(&page, 3).await;
 
         drop(cluster);
-        see_bar(&page, "disconnected").await;
-        page.see("that the servers have ended", async |_| are_free(port).then_some(())).await;
+        wait_for_bar(&page, "disconnected").await;
+        page.wait_for("that the servers have ended", async |_| are_ports_free(port).then_some(())).await;
         let _cluster = RealCluster::start(port, "second");
-        see_bar(&page, "live").await;
+        wait_for_bar(&page, "live").await;
     });
 }
 
 #[test]
 fn a_static_host_has_no_real_servers() {
-    journey_that_breaks("no real servers", async |page: Page| {
-        page.go(&format!("{}#live", page.address().await)).await;
-        page.see_text("no real servers at this address").await;
-        page.see_text("Healthy.").await;
+    journey_allowing_errors("no real servers", async |page: Page| {
+        page.navigate(&format!("{}#live", page.address().await)).await;
+        page.wait_for_text("no real servers at this address").await;
+        page.wait_for_text("Healthy.").await;
     });
 }

@@ -6,9 +6,9 @@ use journeys::{Page, journey};
 fn each_mark_is_drawn_in_each_state() {
     journey("all marks", async |page: Page| {
         let address = page.address().await;
-        page.go(&format!("{address}?marks#marks")).await;
+        page.navigate(&format!("{address}?marks#marks")).await;
         let seen = async |page: Page| (page.count(".marks-page").await == 1).then_some(());
-        page.see("the page of marks", seen).await;
+        page.wait_for("the page of marks", seen).await;
         let check = async |selector: &str, min: usize| {
             let found = page.count(selector).await;
             assert!(found >= min, "{found} of {min} {selector}");
@@ -25,7 +25,7 @@ fn each_mark_is_drawn_in_each_state() {
         check("[data-mark=writing] .disk", 1).await;
         check("[data-mark=candidate] .vote", 5).await;
         check(".entry.compacted", 1).await;
-        page.see("the history", async |page| {
+        page.wait_for("the history", async |page| {
             (page.count("[data-mark=history] .lane-name").await >= 5).then_some(())
         })
         .await;
@@ -51,28 +51,30 @@ const WATCH_FRAMES: &str = "let time = Date.now(); window.Date.now = () => time 
 #[test]
 fn no_frame_shows_a_message_in_the_corner() {
     journey("no flash", async |page: Page| {
-        page.see("a leader", async |page| page.leader().await).await;
-        let _: bool = page.ask(WATCH_FRAMES, vec![]).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        let _: bool = page.eval(WATCH_FRAMES, vec![]).await;
         let counted = async |page: Page| {
-            let (unplaced, flashed): (u32, u32) = page.ask("return window.seen", vec![]).await;
+            let (unplaced, flashed): (u32, u32) = page.eval("return window.seen", vec![]).await;
             (unplaced >= 2).then_some(flashed)
         };
-        assert_eq!(page.see("frames between drawing a message and placing it", counted).await, 0);
+        assert_eq!(page.wait_for("frames between drawing a message and placing it", counted).await, 0);
     });
 }
 
 #[test]
-fn a_split_is_a_wall_in_the_ring_and_in_the_logs() {
+fn a_partition_is_drawn_in_the_ring_and_in_the_logs() {
     journey("the wall", async |page: Page| {
-        page.see("a leader", async |page| page.leader().await).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
         let marks = ".walls .wall, .log-wall, .sign";
-        page.say("partition S1 S3 | S2 S4 S5").await;
-        page.see("two walls and two verdicts", async |page| (page.count(marks).await == 4).then_some(()))
-            .await;
+        page.run_command("partition S1 S3 | S2 S4 S5").await;
+        page.wait_for("two walls and two verdicts", async |page| {
+            (page.count(marks).await == 4).then_some(())
+        })
+        .await;
         let rows = "return [...document.querySelectorAll('.row-head, .log-wall')].map(row => row.dataset.of ?? '|').join(' ')";
-        assert_eq!(page.ask::<String>(rows, vec![]).await, "S1 S3 | S2 S4 S5");
+        assert_eq!(page.eval::<String>(rows, vec![]).await, "S1 S3 | S2 S4 S5");
         assert_eq!(page.count(".picture[aria-label*='S2, S4, S5. Can save: 3 of 5']").await, 1);
-        page.say("heal").await;
-        page.see("no wall", async |page| (page.count(marks).await == 0).then_some(())).await;
+        page.run_command("heal").await;
+        page.wait_for("no wall", async |page| (page.count(marks).await == 0).then_some(())).await;
     });
 }

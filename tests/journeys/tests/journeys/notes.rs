@@ -2,19 +2,19 @@
 
 use journeys::{Page, journey};
 
-async fn title(page: &Page, expected: &'static str) {
-    page.see(expected, move |page| async move {
+async fn wait_for_title(page: &Page, expected: &'static str) {
+    page.wait_for(expected, move |page| async move {
         let title: String =
-            page.ask("return document.querySelector('.desk h1')?.innerText ?? ''", vec![]).await;
+            page.eval("return document.querySelector('.desk h1')?.innerText ?? ''", vec![]).await;
         (title == expected).then_some(())
     })
     .await;
 }
 
-async fn step(page: &Page, expected: &'static str) {
-    page.see(expected, move |page| async move {
+async fn wait_for_step(page: &Page, expected: &'static str) {
+    page.wait_for(expected, move |page| async move {
         let step: String =
-            page.ask("return document.querySelector('.lesson-text h2')?.innerText ?? ''", vec![]).await;
+            page.eval("return document.querySelector('.lesson-text h2')?.innerText ?? ''", vec![]).await;
         (step == expected).then_some(())
     })
     .await;
@@ -24,25 +24,25 @@ async fn step(page: &Page, expected: &'static str) {
 fn the_notes_stay_in_step_with_the_lesson() {
     journey("the notes stay in step", async |page: Page| {
         let home = page.address().await;
-        page.go(&format!("{home}?x#lesson=02-leader-election")).await;
-        step(&page, "Nobody leads yet").await;
-        page.press("Notes").await;
-        page.to_window(1).await;
-        title(&page, "Nobody leads yet").await;
+        page.navigate(&format!("{home}?x#lesson=02-leader-election")).await;
+        wait_for_step(&page, "Nobody leads yet").await;
+        page.click_button("Notes").await;
+        page.switch_to_window(1).await;
+        wait_for_title(&page, "Nobody leads yet").await;
         let notes = page.text().await;
         assert!(
             notes.contains("Step 1 of 8") && notes.contains("There is no order among servers."),
             "{notes}"
         );
-        page.press("Next").await;
-        title(&page, "A candidate asks for votes").await;
-        page.chord("PageDown").await;
-        title(&page, "Why a majority").await;
-        page.to_window(0).await;
-        step(&page, "Why a majority").await;
-        page.chord("b").await;
-        step(&page, "A candidate asks for votes").await;
-        page.to_window(1).await;
-        title(&page, "A candidate asks for votes").await;
+        page.click_button("Next").await;
+        wait_for_title(&page, "A candidate asks for votes").await;
+        page.press_key("PageDown").await;
+        wait_for_title(&page, "Why a majority").await;
+        page.switch_to_window(0).await;
+        wait_for_step(&page, "Why a majority").await;
+        page.press_key("b").await;
+        wait_for_step(&page, "A candidate asks for votes").await;
+        page.switch_to_window(1).await;
+        wait_for_title(&page, "A candidate asks for votes").await;
     });
 }

@@ -6,12 +6,13 @@ use journeys::{Page, journey, journey_without_wasm};
 fn the_page_opens() {
     journey("the page opens", async |page: Page| {
         assert_eq!(page.title().await, "Raftarium");
-        page.see("the app", async |page| (page.count("#app > :not(.boot)").await > 0).then_some(())).await;
+        page.wait_for("the app", async |page| (page.count("#app > :not(.boot)").await > 0).then_some(()))
+            .await;
     });
 }
 
 #[test]
-fn nothing_is_inline() {
+fn the_page_has_no_inline_code() {
     journey("nothing is inline", async |page: Page| {
         assert_eq!(page.count("meta[http-equiv=Content-Security-Policy]").await, 1);
         // Scripts may set styles. A style in the markup would violate the policy, which the console reports.
@@ -31,19 +32,20 @@ const MEETS_AT_PLAYHEAD: &str = "const box = element => element.getBoundingClien
 #[test]
 fn a_run_resumes_where_it_was_left() {
     journey("a run goes on", async |page: Page| {
-        page.see("a leader", async |page| page.leader().await).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
         page.open_panes(&["History"]).await;
-        page.say("SET x 1").await;
+        page.run_command("SET x 1").await;
         // This keeps the page busy for seconds.
-        page.say("run 3600s").await;
-        let far = async |page: Page| (page.ask::<u64>(TIME, vec![]).await > 3_000_000).then_some(());
-        page.see("that it is on its way", far).await;
+        page.run_command("run 3600s").await;
+        let has_advanced =
+            async |page: Page| (page.eval::<u64>(TIME, vec![]).await > 3_000_000).then_some(());
+        page.wait_for("that it is on its way", has_advanced).await;
         let address = page.address().await;
-        page.go("about:blank").await;
-        page.go(&address).await;
-        page.see("the same moment", far).await;
-        page.see("lanes that end at the playhead", async |page| {
-            page.ask::<bool>(MEETS_AT_PLAYHEAD, vec![]).await.then_some(())
+        page.navigate("about:blank").await;
+        page.navigate(&address).await;
+        page.wait_for("the same moment", has_advanced).await;
+        page.wait_for("lanes that end at the playhead", async |page| {
+            page.eval::<bool>(MEETS_AT_PLAYHEAD, vec![]).await.then_some(())
         })
         .await;
     });
@@ -52,7 +54,7 @@ fn a_run_resumes_where_it_was_left() {
 #[test]
 fn without_webassembly_the_page_says_so() {
     journey_without_wasm("without WebAssembly", async |page: Page| {
-        page.see("the reason", async |page| {
+        page.wait_for("the reason", async |page| {
             let reason = [
                 "This page needs WebAssembly, which this browser has turned off.",
                 "The lessons can be read without.",
@@ -62,7 +64,7 @@ fn without_webassembly_the_page_says_so() {
         })
         .await;
         let lessons = page.address().await + "lessons/index.html";
-        page.go(&lessons).await;
+        page.navigate(&lessons).await;
         assert!(page.count(".contents a").await >= 16, "all lessons are there");
     });
 }

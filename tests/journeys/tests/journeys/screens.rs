@@ -15,12 +15,12 @@ fn screenshots_match_their_references() {
     journey("screens", async |page: Page| {
         let mut differ = Vec::new();
         for screen in &SCREENS {
-            page.open_on(screen, THEMES[0]).await;
+            page.reload_on_screen(screen, THEMES[0]).await;
             page.open_run(screen).await;
             for theme in THEMES {
                 page.prefer_theme(theme).await;
-                page.rest().await;
-                differ.extend(compare(&format!("{}-{theme}", screen.name), &page.picture().await));
+                page.wait_until_idle().await;
+                differ.extend(compare(&format!("{}-{theme}", screen.name), &page.screenshot().await));
             }
         }
         assert!(differ.is_empty(), "{}", differ.join("\n"));
@@ -124,7 +124,8 @@ fn a_difference_is_found_and_drawn() {
     is.pixels[42] = [250; 3];
     assert!(was.differs_from(&is).is_none(), "a rounded edge is no difference");
     is.pixels[42] = [0; 3];
-    let (said, drawn) = was.differs_from(&is).expect("one pixel of a hundred is more than a thousandth");
-    assert_eq!((said.as_str(), drawn.pixels[42]), ("1 pixels differ, 1.00 %", [220, 0, 0]));
+    let (description, drawn) =
+        was.differs_from(&is).expect("one pixel of a hundred is more than a thousandth");
+    assert_eq!((description.as_str(), drawn.pixels[42]), ("1 pixels differ, 1.00 %", [220, 0, 0]));
     assert_eq!(Picture::read(&is.png()).pixels, is.pixels);
 }

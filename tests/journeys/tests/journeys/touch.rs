@@ -5,17 +5,18 @@ use journeys::{Page, journey};
 #[test]
 fn a_session_by_touch_on_a_phone() {
     journey("a session by touch on a phone", async |page: Page| {
-        page.become_a_phone().await;
-        let leader = page.see("a leader", async |page| page.leader().await).await;
+        page.emulate_phone().await;
+        let leader = page.wait_for("a leader", async |page| page.leader().await).await;
         nothing_is_wider_than_the_phone(&page).await;
 
         page.tap_button("Write x = 1").await;
         page.tap(&format!("document.querySelector('button[data-server={0}], [data-server={0}]')", leader.id))
             .await;
         page.tap_button("All values").await;
-        page.see("the inspector", async |page| page.text().await.contains("currentTerm").then_some(())).await;
+        page.wait_for("the inspector", async |page| page.text().await.contains("currentTerm").then_some(()))
+            .await;
         page.tap_button("Crash").await;
-        page.see("the leader crashed", async |page| {
+        page.wait_for("the leader crashed", async |page| {
             page.servers()
                 .await
                 .iter()
@@ -27,60 +28,68 @@ fn a_session_by_touch_on_a_phone() {
         page.tap_button("Console").await;
         a_command_is_built_from_completions(&page).await;
         a_rule_is_switched_off(&page).await;
-        anything_is_found(&page).await;
+        the_palette_finds_actions(&page).await;
         nothing_is_wider_than_the_phone(&page).await;
     });
 }
 
 async fn nothing_is_wider_than_the_phone(page: &Page) {
-    assert_eq!(page.ask::<u32>("return document.scrollingElement.scrollWidth", vec![]).await, 390);
+    assert_eq!(page.eval::<u32>("return document.scrollingElement.scrollWidth", vec![]).await, 390);
 }
 
 /// Taps a completion, because an on-screen keyboard has no Tab key.
 async fn a_command_is_built_from_completions(page: &Page) {
     page.tap("document.querySelector('#command')").await;
-    page.see("the command line with the focus", async |page| (page.focus().await == "Command").then_some(()))
-        .await;
+    page.wait_for("the command line with the focus", async |page| {
+        (page.focused_label().await == "Command").then_some(())
+    })
+    .await;
     page.type_text("star").await;
-    page.see("what could be meant", async |page| {
+    page.wait_for("what could be meant", async |page| {
         (page.count("#offers [role=option]").await > 0).then_some(())
     })
     .await;
     page.tap_button("start").await;
-    page.see("whom to start", async |page| (page.count("#offers [role=option]").await >= 5).then_some(()))
-        .await;
-    let line: String = page.ask("return document.querySelector('#command').value", vec![]).await;
+    page.wait_for("whom to start", async |page| {
+        (page.count("#offers [role=option]").await >= 5).then_some(())
+    })
+    .await;
+    let line: String = page.eval("return document.querySelector('#command').value", vec![]).await;
     assert_eq!(line, "start ");
-    page.chord("Escape").await;
-    page.ask::<()>("document.querySelector('#command').select()", vec![]).await;
+    page.press_key("Escape").await;
+    page.eval::<()>("document.querySelector('#command').select()", vec![]).await;
     page.type_text("run until leader").await;
-    page.chord("Enter").await;
-    page.see("a leader", async |page| page.leader().await).await;
+    page.press_key("Enter").await;
+    page.wait_for("a leader", async |page| page.leader().await).await;
 }
 
 /// Checks that Modified Raft is shown, and that the ring doesn't move for it.
 async fn a_rule_is_switched_off(page: &Page) {
-    const TOP: &str = "return document.querySelector('[data-server]').getBoundingClientRect().top";
+    const SERVER_TOP: &str = "return document.querySelector('[data-server]').getBoundingClientRect().top";
     page.tap_button("Change").await;
     page.tap_button("Rules").await;
-    let before: f64 = page.ask(TOP, vec![]).await;
+    let before: f64 = page.eval(SERVER_TOP, vec![]).await;
     page.tap("document.querySelector('#rule-one-vote-a-term')").await;
-    page.see("the mark", async |page| {
+    page.wait_for("the mark", async |page| {
         page.text().await.contains("Modified Raft without one-vote-a-term").then_some(())
     })
     .await;
-    assert_eq!(page.ask::<f64>(TOP, vec![]).await, before);
+    assert_eq!(page.eval::<f64>(SERVER_TOP, vec![]).await, before);
     page.tap_button("Switch all on").await;
-    page.see("no mark", async |page| (!page.title().await.contains("Modified Raft")).then_some(())).await;
+    page.wait_for("no mark", async |page| (!page.title().await.contains("Modified Raft")).then_some(()))
+        .await;
 }
 
-async fn anything_is_found(page: &Page) {
+async fn the_palette_finds_actions(page: &Page) {
     page.tap_button("Menu").await;
     page.tap_button("Search").await;
-    page.see("the palette", async |page| (page.focus().await == "Search all actions").then_some(())).await;
+    page.wait_for("the palette", async |page| {
+        (page.focused_label().await == "Search all actions").then_some(())
+    })
+    .await;
     page.type_text("isolate s2").await;
     page.tap_button("Isolate S2").await;
-    page.see("S2 isolated", async |page| {
+    page.wait_for("S2 isolated", async |page| {
         (page.count("dialog[open]").await == 0 && page.text().await.contains("S2")).then_some(())
     })
     .await;
@@ -89,22 +98,23 @@ async fn anything_is_found(page: &Page) {
 #[test]
 fn servers_are_picked_by_dragging_across_them() {
     journey("dragging across servers", async |page: Page| {
-        page.become_a_phone().await;
-        page.go(&format!("{}#lesson=02-leader-election&step=question-1", page.address().await)).await;
-        page.see_text("A dead candidate").await;
-        page.see("a still picture", async |page| (page.count(".paused").await == 1).then_some(())).await;
-        let server =
-            async |id: &str| page.middle(&format!("document.querySelector('.hit[data-server={id}]')")).await;
+        page.emulate_phone().await;
+        page.navigate(&format!("{}#lesson=02-leader-election&step=question-1", page.address().await)).await;
+        page.wait_for_text("A dead candidate").await;
+        page.wait_for("a still picture", async |page| (page.count(".paused").await == 1).then_some(())).await;
+        let server = async |id: &str| {
+            page.centre_of(&format!("document.querySelector('.hit[data-server={id}]')")).await
+        };
         for (event, id) in
             [("touchStart", "S4"), ("touchMove", "S5"), ("touchMove", "S4"), ("touchEnd", "S4")]
         {
-            page.finger(event, server(id).await).await;
+            page.send_touch_event(event, server(id).await).await;
         }
-        page.see("two picked servers", async |page| {
+        page.wait_for("two picked servers", async |page| {
             (page.count(".hit[aria-pressed=true]").await == 2).then_some(())
         })
         .await;
-        page.press("Answer").await;
-        page.see_text("Yes! That's what happened.").await;
+        page.click_button("Answer").await;
+        page.wait_for_text("Yes! That's what happened.").await;
     });
 }

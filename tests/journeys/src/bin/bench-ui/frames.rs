@@ -31,7 +31,7 @@ const MEASURING_TIME: Duration = Duration::from_secs(4);
 /// Time for the page to settle and for the browser to optimize its code.
 const WARM_UP: Duration = Duration::from_secs(2);
 /// A frame that takes longer than this many milliseconds has missed 60 Hz.
-const BUDGET: f64 = 1_000.0 / 60.0 * 1.5;
+const FRAME_BUDGET_MS: f64 = 1_000.0 / 60.0 * 1.5;
 
 pub const HEADING: &str = "\
 | what | CPU | script ms | task ms | layouts | styles | frames/s | over budget | drawn/s | messages |
@@ -42,23 +42,23 @@ const OPEN_WORKBENCH: &str = "for (const button of document.querySelectorAll('.d
     if (button.checkVisibility()) button.click()";
 
 /// Records the time of each frame.
-const RECORDER: &str = "const at = window.framesAt = []; let last = 0;
+const RECORD_FRAME_TIMES: &str = "const at = window.framesAt = []; let last = 0;
     const note = now => { at.push(now); last = requestAnimationFrame(note) };
     requestAnimationFrame(note); window.noteNoMore = () => cancelAnimationFrame(last)";
 
 /// Prints a row of our page.
 pub fn measure(row: &'static Row, throttle: u32) {
     long_journey(row.title, move |page| async move {
-        page.see("a leader", async |page| page.leader().await).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
         prepare(&page, row).await;
         print_frames(&page, row.title, throttle).await;
     });
 }
 
 /// Prints a row of another page, as it opens.
-pub fn measure_other(address: String, throttle: u32) {
+pub fn measure_other_page(address: String, throttle: u32) {
     long_journey("another page", move |page| async move {
-        page.go(&address).await;
+        page.navigate(&address).await;
         print_frames(&page, &address, throttle).await;
     });
 }
@@ -66,14 +66,14 @@ pub fn measure_other(address: String, throttle: u32) {
 /// Prints the work that our page does in one second while paused.
 pub fn measure_paused() {
     long_journey("paused", |page| async move {
-        page.see("a leader", async |page| page.leader().await).await;
-        page.press("Pause").await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.click_button("Pause").await;
         page.devtools("Performance.enable", json!({ "timeDomain": "threadTicks" })).await;
         tokio::time::sleep(WARM_UP).await;
-        let before = Metrics::by(&page).await;
+        let before = Metrics::read_from(&page).await;
         tokio::time::sleep(MEASURING_TIME).await;
-        let spent = Metrics::by(&page).await.since(&before);
-        let Metrics { script, task, layouts, styles } = spent.per(MEASURING_TIME.as_secs_f64());
+        let spent = Metrics::read_from(&page).await.since(&before);
+        let Metrics { script, task, layouts, styles } = spent.per_frame(MEASURING_TIME.as_secs_f64());
         println!(
             "| 5 servers, paused (in a second) | ÷1 | {script:.2} | {task:.2} | {layouts:.2} | {styles:.2} | – | – | – | – |"
         );
@@ -82,14 +82,14 @@ pub fn measure_paused() {
 
 async fn prepare(page: &Page, row: &Row) {
     for line in row.setup {
-        page.say(line).await;
+        page.run_command(line).await;
     }
     if !row.setup.is_empty() {
-        page.say("run until leader").await;
+        page.run_command("run until leader").await;
         // Reach the steady number of messages in flight.
-        page.say("run 300ms").await;
-        page.see("a leader", async |page| page.leader().await).await;
-        let _: Value = page.ask(OPEN_WORKBENCH, vec![]).await;
+        page.run_command("run 300ms").await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        let _: Value = page.eval(OPEN_WORKBENCH, vec![]).await;
     }
     choose_speed(page, row.speed).await;
 }
@@ -98,29 +98,29 @@ async fn prepare(page: &Page, row: &Row) {
 pub async fn choose_speed(page: &Page, stop: usize) {
     let set = "const slider = document.querySelector('.speed input'); slider.value = arguments[0];
         slider.dispatchEvent(new InputEvent('input', { bubbles: true }))";
-    let _: Value = page.ask(set, vec![json!(stop)]).await;
+    let _: Value = page.eval(set, vec![json!(stop)]).await;
 }
 
 async fn print_frames(page: &Page, title: &str, throttle: u32) {
     page.devtools("Performance.enable", json!({ "timeDomain": "threadTicks" })).await;
     page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": throttle })).await;
     tokio::time::sleep(WARM_UP).await;
-    let before = Metrics::by(page).await;
+    let before = Metrics::read_from(page).await;
     let mut crowds = Vec::new();
     for _ in 0..4 {
         tokio::time::sleep(MEASURING_TIME / 4).await;
-        crowds.push(in_flight(page).await);
+        crowds.push(messages_in_flight(page).await);
     }
-    let spent = Metrics::by(page).await.since(&before);
-    let _: Value = page.ask(RECORDER, vec![]).await;
+    let spent = Metrics::read_from(page).await.since(&before);
+    let _: Value = page.eval(RECORD_FRAME_TIMES, vec![]).await;
     tokio::time::sleep(MEASURING_TIME).await;
-    let at: Vec<f64> = page.ask("window.noteNoMore(); return window.framesAt", vec![]).await;
+    let at: Vec<f64> = page.eval("window.noteNoMore(); return window.framesAt", vec![]).await;
     let frames = at.len().max(2) - 1;
     let seconds = (at.last().unwrap_or(&0.0) - at.first().unwrap_or(&0.0)) / 1_000.0;
     let rate = frames as f64 / seconds;
-    let over = at.windows(2).filter(|pair| pair[1] - pair[0] > BUDGET).count();
-    let Metrics { script, task, layouts, styles } = spent.per(rate * MEASURING_TIME.as_secs_f64());
-    let drawn = drawn(page).await as f64 / MEASURING_TIME.as_secs_f64();
+    let over = at.windows(2).filter(|pair| pair[1] - pair[0] > FRAME_BUDGET_MS).count();
+    let Metrics { script, task, layouts, styles } = spent.per_frame(rate * MEASURING_TIME.as_secs_f64());
+    let drawn = count_screen_updates(page).await as f64 / MEASURING_TIME.as_secs_f64();
     let messages = crowds.iter().sum::<u64>() / crowds.len() as u64;
     println!(
         "| {title} | ÷{throttle} | {script:.2} | {task:.2} | {layouts:.2} | {styles:.2} | {rate:.0} | {over} of {frames} | {drawn:.0} | {messages} |"
@@ -128,7 +128,7 @@ async fn print_frames(page: &Page, title: &str, throttle: u32) {
 }
 
 /// Counts the screen updates in the browser's trace.
-async fn drawn(page: &Page) -> usize {
+async fn count_screen_updates(page: &Page) -> usize {
     let of_what =
         json!({ "transferMode": "ReturnAsStream", "traceConfig": { "includedCategories": ["viz"] } });
     page.devtools("Tracing.start", of_what).await;
@@ -147,12 +147,12 @@ async fn drawn(page: &Page) -> usize {
 }
 
 /// Returns the number of messages in flight; zero on other pages.
-async fn in_flight(page: &Page) -> u64 {
-    page.ask("return Number(document.querySelector('[data-flights]')?.dataset.flights ?? 0)", vec![]).await
+async fn messages_in_flight(page: &Page) -> u64 {
+    page.eval("return Number(document.querySelector('[data-flights]')?.dataset.flights ?? 0)", vec![]).await
 }
 
 impl Metrics {
-    async fn by(page: &Page) -> Metrics {
+    async fn read_from(page: &Page) -> Metrics {
         let counted = page.devtools("Performance.getMetrics", json!({})).await;
         let metrics = counted["metrics"].as_array().cloned().unwrap_or_default();
         let value = |name: &str| {
@@ -176,7 +176,7 @@ impl Metrics {
         }
     }
 
-    fn per(self, frames: f64) -> Metrics {
+    fn per_frame(self, frames: f64) -> Metrics {
         Metrics {
             script: self.script / frames,
             task: self.task / frames,

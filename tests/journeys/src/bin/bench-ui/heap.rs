@@ -34,9 +34,9 @@ pub fn measure() {
     long_journey("half an hour", async |page: Page| {
         page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": FAST_FRAMES })).await;
         let address = page.address().await;
-        page.go(&address).await;
-        page.see("a leader", async |page| page.leader().await).await;
-        page.say("load c1 rate=20/s").await;
+        page.navigate(&address).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.run_command("load c1 rate=20/s").await;
         // Speed 1/30. At slower speeds the page requests fewer frames and waits in real time.
         choose_speed(&page, 3).await;
         page.devtools("Performance.enable", json!({})).await;
@@ -49,10 +49,10 @@ pub fn measure() {
 }
 
 async fn play_until(page: &Page, frames: u64) {
-    let _: Value = page.ask("window.hasten(arguments[0])", vec![json!(frames)]).await;
+    let _: Value = page.eval("window.hasten(arguments[0])", vec![json!(frames)]).await;
     loop {
         tokio::time::sleep(std::time::Duration::from_millis(200)).await;
-        let done: u64 = page.ask("return window.framesDone", vec![]).await;
+        let done: u64 = page.eval("return window.framesDone", vec![]).await;
         if done >= frames {
             return;
         }
@@ -66,7 +66,7 @@ async fn print_memory(page: &Page, minutes: u64) {
     let value = |name: &str| {
         metrics.iter().find(|m| m["name"] == name).and_then(|m| m["value"].as_f64()).unwrap_or(f64::NAN)
     };
-    let compiled: u64 = page.ask("return window.compiled?.buffer.byteLength ?? 0", vec![]).await;
+    let compiled: u64 = page.eval("return window.compiled?.buffer.byteLength ?? 0", vec![]).await;
     let mega = |bytes: f64| bytes / 1e6;
     println!(
         "| {minutes} | {:.1} | {:.1} | {} | {} |",

@@ -9,21 +9,22 @@ mod heap;
 use frames::Row;
 
 /// Positions of the speed slider: the default, and real time.
-const DEFAULT: usize = 2;
-const REAL_TIME: usize = 5;
+const DEFAULT_SPEED: usize = 2;
+const REAL_TIME_SPEED: usize = 5;
 
 /// Latencies so long that about five hundred messages are in flight.
-const CROWD: &[&str] = &["cluster 25", "set latency=90..130ms heartbeat=10ms election-timeout=2..4s", LOAD];
+const MANY_MESSAGES_SETUP: &[&str] =
+    &["cluster 25", "set latency=90..130ms heartbeat=10ms election-timeout=2..4s", LOAD];
 const LOAD: &str = "load c1 rate=50/s";
 
 const ROWS: &[Row] = &[
-    Row { title: "5 servers", speed: DEFAULT, setup: &[] },
-    Row { title: "5 servers, real time", speed: REAL_TIME, setup: &[] },
-    Row { title: "9 servers, load", speed: DEFAULT, setup: &["cluster 9", LOAD] },
-    Row { title: "9 servers, load, real time", speed: REAL_TIME, setup: &["cluster 9", LOAD] },
-    Row { title: "25 servers, load", speed: DEFAULT, setup: &["cluster 25", LOAD] },
-    Row { title: "25 servers, load, real time", speed: REAL_TIME, setup: &["cluster 25", LOAD] },
-    Row { title: "25 servers, a crowd", speed: DEFAULT, setup: CROWD },
+    Row { title: "5 servers", speed: DEFAULT_SPEED, setup: &[] },
+    Row { title: "5 servers, real time", speed: REAL_TIME_SPEED, setup: &[] },
+    Row { title: "9 servers, load", speed: DEFAULT_SPEED, setup: &["cluster 9", LOAD] },
+    Row { title: "9 servers, load, real time", speed: REAL_TIME_SPEED, setup: &["cluster 9", LOAD] },
+    Row { title: "25 servers, load", speed: DEFAULT_SPEED, setup: &["cluster 25", LOAD] },
+    Row { title: "25 servers, load, real time", speed: REAL_TIME_SPEED, setup: &["cluster 25", LOAD] },
+    Row { title: "25 servers, a crowd", speed: DEFAULT_SPEED, setup: MANY_MESSAGES_SETUP },
 ];
 
 fn main() {
@@ -34,7 +35,7 @@ fn main() {
     println!("{}", frames::HEADING);
     for throttle in [1, 4] {
         ROWS.iter().filter(|row| wanted(row.title)).for_each(|row| frames::measure(row, throttle));
-        others.iter().for_each(|address| frames::measure_other(address.clone(), throttle));
+        others.iter().for_each(|address| frames::measure_other_page(address.clone(), throttle));
     }
     if wanted("paused") {
         frames::measure_paused();

@@ -8,12 +8,12 @@ const LAST_FRAME_DELAY: u16 = 200;
 
 /// RGBA frames of equal size.
 #[derive(Default)]
-pub struct Film {
+pub struct Animation {
     size: (u32, u32),
     frames: Vec<Vec<u8>>,
 }
 
-impl Film {
+impl Animation {
     /// Adds a PNG as the next frame.
     pub fn add(&mut self, picture: &[u8]) {
         let mut decoder = png::Decoder::new(std::io::Cursor::new(picture));

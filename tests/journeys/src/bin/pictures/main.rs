@@ -7,8 +7,8 @@ use std::path::Path;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use film::Film;
-use journeys::{Page, SCREENS, Screen, long_journey, recorded};
+use film::Animation;
+use journeys::{Page, SCREENS, Screen, long_journey, sample_run_path};
 use serde_json::{Value, json};
 
 /// The start, end and frame interval of each scene, in milliseconds of the run.
@@ -16,7 +16,8 @@ const SCENES: [(u32, u32, u32); 5] =
     [(151, 214, 3), (239, 312, 3), (320, 480, 20), (481, 572, 4), (580, 650, 5)];
 
 /// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
-const STAGE: Screen = Screen { name: "stage", size: (1100, 800), phone: false, present: false };
+const ANIMATION_SCREEN: Screen =
+    Screen { name: "stage", size: (1100, 800), phone: false, presenter_view: false };
 const SCALE: f64 = 0.64;
 
 /// Closes the script bar, which would only clutter the picture.
@@ -33,27 +34,27 @@ fn main() {
     long_journey("pictures", async |page: Page| {
         let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs");
         for screen in &SCREENS {
-            page.open_on(screen, "light").await;
+            page.reload_on_screen(screen, "light").await;
             page.open_run(screen).await;
-            let _: Value = page.ask(CLOSE_SCRIPT, vec![]).await;
-            page.rest().await;
+            let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
+            page.wait_until_idle().await;
             let file = docs.join(format!("{}.png", screen.name));
-            std::fs::write(file, page.picture().await).expect("docs/ can be written");
+            std::fs::write(file, page.screenshot().await).expect("docs/ can be written");
         }
-        page.open_on(&SCREENS[0], "light").await;
-        page.open_file(&recorded(), &SCREENS[0]).await;
-        let _: Value = page.ask(CLOSE_SCRIPT, vec![]).await;
-        page.rest().await;
-        std::fs::write(docs.join("stage.png"), page.picture().await).expect("docs/ can be written");
-        page.open_on(&STAGE, "light").await;
-        page.open_file(&docs.join("election.raft"), &STAGE).await;
-        let _: Value = page.ask(CLOSE_SCRIPT, vec![]).await;
+        page.reload_on_screen(&SCREENS[0], "light").await;
+        page.open_file(&sample_run_path(), &SCREENS[0]).await;
+        let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
+        page.wait_until_idle().await;
+        std::fs::write(docs.join("stage.png"), page.screenshot().await).expect("docs/ can be written");
+        page.reload_on_screen(&ANIMATION_SCREEN, "light").await;
+        page.open_file(&docs.join("election.raft"), &ANIMATION_SCREEN).await;
+        let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
         page.open_panes(&["History"]).await;
-        page.rest().await;
-        let mut film = Film::default();
+        page.wait_until_idle().await;
+        let mut film = Animation::default();
         for (from, to, step) in SCENES {
             for moment in (from..=to).step_by(step as usize) {
-                let _: Value = page.ask_and_wait(SEEK, vec![json!(moment)]).await;
+                let _: Value = page.eval_async(SEEK, vec![json!(moment)]).await;
                 film.add(&scaled_screenshot(&page).await);
             }
         }
@@ -64,7 +65,7 @@ fn main() {
 }
 
 async fn scaled_screenshot(page: &Page) -> Vec<u8> {
-    let (width, height) = STAGE.size;
+    let (width, height) = ANIMATION_SCREEN.size;
     let clip = json!({ "x": 0, "y": 0, "width": width, "height": height, "scale": SCALE });
     let answer = page.devtools("Page.captureScreenshot", json!({ "format": "png", "clip": clip })).await;
     STANDARD.decode(answer["data"].as_str().unwrap_or_default()).expect("a picture in base64")
