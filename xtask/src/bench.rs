@@ -11,10 +11,10 @@ use crate::page;
 const MANIFEST: [&str; 3] = ["--locked", "--manifest-path", "benches/Cargo.toml"];
 
 /// A separate target folder, because the benchmarks have their own profiles and lock file.
-const TARGET: &str = "target/benches";
+const TARGET_FOLDER: &str = "target/benches";
 
 /// Measures the rows whose title contains all of these words.
-pub fn rows(words: &[&str]) -> Outcome {
+pub fn measure_core(words: &[&str]) -> Outcome {
     let protoc = protoc()?;
     run(build(&["--bins"]).env("PROTOC", protoc))?;
     let mut bench = command(&artifact_path("release/raftarium-benches"));
@@ -29,7 +29,7 @@ pub fn rows(words: &[&str]) -> Outcome {
 }
 
 /// Measures real servers beside etcd.
-pub fn servers() -> Outcome {
+pub fn measure_servers() -> Outcome {
     run(&mut cargo(&["build", "--locked", "--release"]))?;
     let mut bench = cargo(&["run", "--locked", "--release", "--target-dir", "target"]);
     bench.args(["--manifest-path", "benches/servers/Cargo.toml", "--"]);
@@ -37,7 +37,7 @@ pub fn servers() -> Outcome {
 }
 
 /// Measures the frames of the release page, and of other pages given by address.
-pub fn page(others: &[&str]) -> Outcome {
+pub fn measure_page(others: &[&str]) -> Outcome {
     let browser = Browser::find()?;
     let folder = root().join("target/given");
     page::build_release_into(&folder)?;
@@ -47,7 +47,7 @@ pub fn page(others: &[&str]) -> Outcome {
 }
 
 /// Measures the size and duration of a first visit to the release page.
-pub fn load() -> Outcome {
+pub fn measure_page_load() -> Outcome {
     let browser = Browser::find()?;
     let folder = root().join("target/given");
     page::build_release_into(&folder)?;
@@ -57,7 +57,7 @@ pub fn load() -> Outcome {
 }
 
 /// Records a long run in WebAssembly, and measures memory use and seek times.
-pub fn seek(seconds: &str) -> Outcome {
+pub fn measure_seeking(seconds: &str) -> Outcome {
     run(&mut build(&["--lib", "--target", "wasm32-unknown-unknown"]))?;
     let mut node = command("node");
     node.arg(root().join("benches/seek.mjs"));
@@ -66,13 +66,13 @@ pub fn seek(seconds: &str) -> Outcome {
 }
 
 fn build(what: &[&str]) -> std::process::Command {
-    let mut build = cargo(&["build", "--release", "--target-dir", TARGET]);
+    let mut build = cargo(&["build", "--release", "--target-dir", TARGET_FOLDER]);
     build.args(MANIFEST).args(what);
     build
 }
 
 fn artifact_path(file: &str) -> String {
-    root().join(TARGET).join(file).display().to_string()
+    root().join(TARGET_FOLDER).join(file).display().to_string()
 }
 
 /// Finds protoc, which raft-rs needs: from `PROTOC`, or the copy in the crate protobuf-build.

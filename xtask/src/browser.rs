@@ -20,7 +20,7 @@ pub struct Browser {
 /// could not end the browser.
 const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
-const NAMES: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+const EXECUTABLE_NAMES: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
 const INSTALL_HINT: &str = "install Chromium and chromedriver (Debian: `apt-get install chromium chromium-driver`; \
     elsewhere: Chrome and the chromedriver of the same version on the path), or name them in CHROME and CHROMEDRIVER";
@@ -30,7 +30,9 @@ impl Browser {
         let program = env::var_os("CHROME").map(PathBuf::from);
         let driver = env::var_os("CHROMEDRIVER").map(PathBuf::from).or_else(|| find("chromedriver"));
         match driver {
-            Some(driver) if driver.is_file() && is_there(program.as_ref()) => Ok(Browser { driver, program }),
+            Some(driver) if driver.is_file() && is_installed(program.as_ref()) => {
+                Ok(Browser { driver, program })
+            }
             _ => Err(format!("no browser to test in: {INSTALL_HINT}")),
         }
     }
@@ -66,15 +68,15 @@ pub fn has_firefox() -> bool {
     ["firefox", "firefox-esr"].iter().any(|name| find(name).is_some())
 }
 
-fn is_there(named: Option<&PathBuf>) -> bool {
+fn is_installed(named: Option<&PathBuf>) -> bool {
     match named {
         Some(program) => program.is_file(),
-        None => NAMES.iter().any(|name| find(name).is_some()) || in_its_usual_place(),
+        None => EXECUTABLE_NAMES.iter().any(|name| find(name).is_some()) || may_be_installed_outside_path(),
     }
 }
 
 /// Returns whether Chrome can be expected outside the path, as on Windows and macOS.
-fn in_its_usual_place() -> bool {
+fn may_be_installed_outside_path() -> bool {
     cfg!(windows) || PathBuf::from("/Applications/Google Chrome.app").is_dir()
 }
 

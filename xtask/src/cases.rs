@@ -13,12 +13,12 @@ use crate::Outcome;
 use crate::command::{cargo, command, root, run};
 
 /// The timeout for one script. Normally a script takes less than a second.
-const LIMIT: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
-pub fn all_below(folder: &Path) -> Outcome {
+pub fn run_folder(folder: &Path) -> Outcome {
     run(&mut cargo(&["build", "--locked", "--bin", "raftarium"]))?;
     let listed = required_cases()?;
-    let found = scripts_below(folder)?;
+    let found = find_scripts(folder)?;
     let (ours, others): (Vec<_>, Vec<_>) = found.iter().partition(|name| listed.contains(*name));
     let fails = |name: &&&String| !passes(&folder.join(name.as_str()), Stdio::inherit);
     let failed: Vec<_> = ours.iter().filter(fails).collect();
@@ -45,7 +45,7 @@ fn required_cases() -> Outcome<BTreeSet<String>> {
 }
 
 /// Returns the names of all `.raft` files below a folder, with `/` between their parts.
-fn scripts_below(folder: &Path) -> Outcome<BTreeSet<String>> {
+fn find_scripts(folder: &Path) -> Outcome<BTreeSet<String>> {
     let mut found = BTreeSet::new();
     let mut folders = vec![folder.to_owned()];
     while let Some(current) = folders.pop() {
@@ -54,14 +54,14 @@ fn scripts_below(folder: &Path) -> Outcome<BTreeSet<String>> {
             if path.is_dir() {
                 folders.push(path);
             } else if path.extension().is_some_and(|end| end == "raft") {
-                found.insert(name_below(folder, &path));
+                found.insert(relative_name(folder, &path));
             }
         }
     }
     Ok(found)
 }
 
-fn name_below(folder: &Path, path: &Path) -> String {
+fn relative_name(folder: &Path, path: &Path) -> String {
     let rest = path.strip_prefix(folder).unwrap_or(path);
     let parts = rest.components().map(|part| part.as_os_str().to_string_lossy());
     parts.collect::<Vec<_>>().join("/")
@@ -70,12 +70,12 @@ fn name_below(folder: &Path, path: &Path) -> String {
 /// Runs a script and returns whether it passes. Its output goes to `print`.
 fn passes(script: &Path, print: fn() -> Stdio) -> bool {
     let script = script.canonicalize().unwrap_or_else(|_| script.to_owned());
-    let mut raftarium = command(&program().to_string_lossy());
+    let mut raftarium = command(&binary_path().to_string_lossy());
     raftarium.arg("run").arg(script).stdin(Stdio::null()).stdout(print()).stderr(print());
     raftarium.spawn().is_ok_and(succeeds_in_time)
 }
 
-pub fn program() -> PathBuf {
+pub fn binary_path() -> PathBuf {
     let own = std::env::current_exe().expect("a program knows where it is");
     own.with_file_name(format!("raftarium{}", std::env::consts::EXE_SUFFIX))
 }
@@ -85,7 +85,7 @@ fn succeeds_in_time(mut child: Child) -> bool {
     loop {
         match child.try_wait() {
             Ok(Some(status)) => return status.success(),
-            Ok(None) if start.elapsed() < LIMIT => std::thread::sleep(Duration::from_millis(5)),
+            Ok(None) if start.elapsed() < TIMEOUT => std::thread::sleep(Duration::from_millis(5)),
             _ => {
                 let _ = child.kill();
                 let _ = child.wait();

@@ -62,7 +62,7 @@ pub fn replace_process(command: &mut Command) -> Outcome {
 
 /// A background job. Its output goes to a file and is shown when it ends.
 pub struct BackgroundJob {
-    ended: JoinHandle<Outcome>,
+    thread: JoinHandle<Outcome>,
     log_path: PathBuf,
 }
 
@@ -73,14 +73,14 @@ pub fn run_in_background(commands: Vec<Command>, log_path: &str) -> Outcome<Back
     let file = folder.and_then(|()| File::create(&log_path));
     let file = file.map_err(|error| format!("{}: {error}", log_path.display()))?;
     let ended = thread::spawn(move || {
-        let fails = |mut command: Command| run_into(&file, &mut command).err();
+        let fails = |mut command: Command| run_logging_to(&file, &mut command).err();
         let failed: Vec<String> = commands.into_iter().filter_map(fails).collect();
         if failed.is_empty() { Ok(()) } else { Err(failed.join("\n       ")) }
     });
-    Ok(BackgroundJob { ended, log_path })
+    Ok(BackgroundJob { thread: ended, log_path })
 }
 
-fn run_into(file: &File, command: &mut Command) -> Outcome {
+fn run_logging_to(file: &File, command: &mut Command) -> Outcome {
     let name = describe_command(command);
     let both = file.try_clone().and_then(|out| Ok((out, file.try_clone()?)));
     let ended = both.and_then(|(out, err)| command.stdin(Stdio::null()).stdout(out).stderr(err).status());
@@ -92,8 +92,8 @@ fn run_into(file: &File, command: &mut Command) -> Outcome {
 
 impl BackgroundJob {
     /// Waits for the job and prints its output.
-    pub fn end(self) -> Outcome {
-        let ended = self.ended.join();
+    pub fn wait(self) -> Outcome {
+        let ended = self.thread.join();
         print!("{}", fs::read_to_string(&self.log_path).unwrap_or_default());
         ended.unwrap_or_else(|_| Err("a background job panicked".into()))
     }

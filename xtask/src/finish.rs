@@ -14,22 +14,22 @@ use crate::page::copy;
 
 /// Makes the linker emit relocations, which splitting the data needs. wasm-opt's warning about them is harmless: they
 /// are read from the linker's output and not shipped.
-pub const LINKED: &str = "-C link-arg=--emit-relocs";
+pub const EMIT_RELOCATIONS_FLAG: &str = "-C link-arg=--emit-relocs";
 
 /// Builds the splitting tools one at a time. Built together, their features would unify and recompile dependencies.
-pub fn prepare() -> Outcome {
+pub fn build_tools() -> Outcome {
     let build = |what: [&str; 2]| run(cargo(&["build", "--locked", "--quiet", "--package"]).args(what));
     build(["split", "--bins"])?;
     build(["journeys", "--bin=needed"])
 }
 
-pub fn finish(page: &Path, browser: Outcome<Browser>) -> Outcome {
+pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
     join_styles(page)?;
     for script in ["boot.js", "start.js", "offline.js"].map(|name| page.join(name)) {
         write(&script, &strip_script(&read(&script)?))?;
     }
     match browser {
-        Ok(browser) => divide(page, &browser),
+        Ok(browser) => split_wasm(page, &browser),
         Err(why) => {
             println!("xtask: The WebAssembly stays in one part, five times as large to begin with: {why}");
             Ok(())
@@ -46,7 +46,7 @@ fn write(file: &Path, text: &str) -> Outcome {
 }
 
 /// Stylesheets that are not needed until the cluster moves.
-const LATER: [&str; 22] = [
+const DEFERRED_STYLESHEETS: [&str; 22] = [
     "logs", "frame", "phone", "story", "touch", "console", "dialogs", "dials", "embed", "events", "faults",
     "figures", "history", "lesson", "live", "marks", "new-run", "palette", "panels", "present", "rules",
     "why",
@@ -57,12 +57,13 @@ const LATER: [&str; 22] = [
 fn join_styles(page: &Path) -> Outcome {
     let index = page.join("index.html");
     let html = read(&index)?;
-    let (links, others): (Vec<&str>, Vec<&str>) = html.lines().partition(|line| sheet(line).is_some());
+    let (links, others): (Vec<&str>, Vec<&str>) =
+        html.lines().partition(|line| linked_stylesheet(line).is_some());
     let (mut first, mut whole) = (String::new(), String::new());
-    for name in links.iter().filter_map(|line| sheet(line)) {
+    for name in links.iter().filter_map(|line| linked_stylesheet(line)) {
         let style = without_comments(&read(&page.join(name))?);
         whole += &style;
-        if !LATER.iter().any(|later| name.starts_with(&format!("{later}-"))) {
+        if !DEFERRED_STYLESHEETS.iter().any(|later| name.starts_with(&format!("{later}-"))) {
             first += &style;
         }
         fs::remove_file(page.join(name)).map_err(|error| format!("{name}: {error}"))?;
@@ -96,13 +97,13 @@ fn strip_script(script: &str) -> String {
 }
 
 /// Returns the file that a line of the page links as a stylesheet.
-fn sheet(line: &str) -> Option<&str> {
+fn linked_stylesheet(line: &str) -> Option<&str> {
     let rest = line.trim().strip_prefix("<link rel=\"stylesheet\" href=\"./")?;
     rest.split('"').next()
 }
 
 /// Splits the WebAssembly, and adds the later parts to `index.html`.
-fn divide(page: &Path, browser: &Browser) -> Outcome {
+fn split_wasm(page: &Path, browser: &Browser) -> Outcome {
     let html = read(&page.join("index.html"))?;
     let built =
         attribute(&html, "data-js").and_then(|js| js.strip_suffix(".js")).ok_or("no data-js in the page")?;
@@ -114,8 +115,8 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
     fs::rename(&wasm, &whole).map_err(|error| format!("{}: {error}", wasm.display()))?;
 
     println!("xtask: Profiling the page's start, to split its WebAssembly");
-    run(split("trace")?.arg(&whole).arg(work.join("page").join(format!("{built}_bg.wasm"))))?;
-    let mut look = program("needed")?;
+    run(split_command("trace")?.arg(&whole).arg(work.join("page").join(format!("{built}_bg.wasm"))))?;
+    let mut look = tool_command("needed")?;
     browser.configure(look.env("RAFTARIUM_PAGE", work.join("page")))?;
     run(look.arg(&needed))?;
 
@@ -123,8 +124,12 @@ fn divide(page: &Path, browser: &Browser) -> Outcome {
     let name = format!("app-{}", digest(&format!("{built} {}", read(&needed)?)));
     let part = |end: &str| page.join(format!("{name}_{end}.wasm"));
     let linked = root().join("target/wasm32-unknown-unknown/web/app.wasm");
-    run(split("divide")?.arg(&whole).arg(linked).arg(&needed).args(["bg", "more", "rest"].map(part)))?;
-    let imports = output_of(split("imports")?.arg(&whole)).ok_or("`split imports` failed")?;
+    run(split_command("divide")?
+        .arg(&whole)
+        .arg(linked)
+        .arg(&needed)
+        .args(["bg", "more", "rest"].map(part)))?;
+    let imports = output_of(split_command("imports")?.arg(&whole)).ok_or("`split imports` failed")?;
     let js = page.join(format!("{built}.js"));
     write(&page.join(format!("{name}.js")), &adapt_bindings(&read(&js)?, &imports)?)?;
     fs::remove_file(&js).map_err(|error| format!("{built}.js: {error}"))?;
@@ -151,14 +156,14 @@ fn adapt_bindings(script: &str, imports: &str) -> Outcome<String> {
 }
 
 /// Creates a command for `xtask/split`.
-fn split(what: &str) -> Outcome<Command> {
-    let mut split = program("split")?;
+fn split_command(what: &str) -> Outcome<Command> {
+    let mut split = tool_command("split")?;
     split.arg(what);
     Ok(split)
 }
 
-/// Creates a command for a tool that [`prepare`] built next to this program.
-fn program(name: &str) -> Outcome<Command> {
+/// Creates a command for a tool that [`build_tools`] built next to this program.
+fn tool_command(name: &str) -> Outcome<Command> {
     let this = env::current_exe().map_err(|error| format!("where xtask is: {error}"))?;
     Ok(command(&this.with_file_name(name).to_string_lossy()))
 }
@@ -181,8 +186,8 @@ mod tests {
     #[test]
     fn file_names_are_read_from_the_html() {
         let line = "  <link rel=\"stylesheet\" href=\"./base-1f.css\"/>";
-        assert_eq!(sheet(line), Some("base-1f.css"));
-        assert_eq!(sheet("<link rel=\"icon\" href=\"./base-1f.css\"/>"), None);
+        assert_eq!(linked_stylesheet(line), Some("base-1f.css"));
+        assert_eq!(linked_stylesheet("<link rel=\"icon\" href=\"./base-1f.css\"/>"), None);
         assert_eq!(attribute("<script data-js=\"./app-1f.js\">", "data-js"), Some("app-1f.js"));
     }
 
@@ -194,13 +199,13 @@ mod tests {
     }
 
     #[test]
-    fn stylesheets_that_come_later_are_there() {
+    fn all_deferred_stylesheets_exist() {
         let is_there = |name: &str| root().join(format!("styles/{name}.css")).is_file();
-        assert_eq!(LATER.iter().find(|name| !is_there(name)), None);
+        assert_eq!(DEFERRED_STYLESHEETS.iter().find(|name| !is_there(name)), None);
     }
 
     #[test]
-    fn imports_go_by_their_numbers() {
+    fn import_names_are_replaced_by_numbers() {
         let script = "const import0 = {\n  say_1f: function() {},\n  hear_2f: h,\n};\nreturn { \"./app_bg.js\": import0, };\n";
         let joined = adapt_bindings(script, "hear_2f\nsay_1f").unwrap();
         assert!(joined.contains("i1: function() {},\ni0: h,"), "{joined}");

@@ -11,7 +11,7 @@ use crate::page;
 use crate::tools;
 
 /// Where cargo builds what is installed: deleted with `target/`.
-const TARGET: &str = "target/installed";
+const TARGET_FOLDER: &str = "target/installed";
 
 /// Builds the page and packs it with the command line. Returns the packed crate.
 pub fn package() -> Outcome<PathBuf> {
@@ -22,10 +22,10 @@ pub fn package() -> Outcome<PathBuf> {
 /// Packages the crate with `dist/`. It is not compiled until `cargo install`.
 fn pack() -> Outcome<PathBuf> {
     let mut pack = cargo(&["package", "--locked", "--package", "raftarium", "--no-verify", "--allow-dirty"]);
-    run(pack.args(["--target-dir", TARGET]))?;
-    let folder = root().join(TARGET).join("package");
+    run(pack.args(["--target-dir", TARGET_FOLDER]))?;
+    let folder = root().join(TARGET_FOLDER).join("package");
     let name = format!("raftarium-{}.crate", version()?);
-    println!("xtask: Packed {TARGET}/package/{name}");
+    println!("xtask: Packed {TARGET_FOLDER}/package/{name}");
     Ok(folder.join(name))
 }
 
@@ -66,7 +66,7 @@ fn install_and_open(browser: &Browser, packed: &Path, empty: &Path) -> Outcome {
 /// Installs the command line into a folder. Returns the program.
 fn install(folder: &Path, from: &[&str]) -> Outcome<PathBuf> {
     let mut install = cargo(&["install", "--locked", "--debug", "--target-dir"]);
-    install.arg(root().join(TARGET)).arg("--root").arg(folder).args(from);
+    install.arg(root().join(TARGET_FOLDER)).arg("--root").arg(folder).args(from);
     install.env("RAFTARIUM_PAGE_TARGET", root().join("target"));
     run(&mut install)?;
     Ok(folder.join("bin").join(format!("raftarium{}", env::consts::EXE_SUFFIX)))

@@ -66,33 +66,33 @@ fn run(words: &[&str]) -> Outcome {
             println!("{USAGE}");
             Ok(())
         }
-        ["serve", flags @ ..] => page::serve(&page::Serve::parse(flags)?),
+        ["serve", flags @ ..] => page::serve(&page::ServeOptions::parse(flags)?),
         ["build"] => page::build(Profile::Dev),
         ["build", "--release"] => page::build(Profile::Release),
         ["build", "--release", "--dist", folder] => page::build_release_into(&root().join(folder)),
-        ["test"] => test::all(test::Browser::Needed),
-        ["test", "--no-browser"] => test::all(test::Browser::Skipped),
+        ["test"] => test::run_all(test::Browser::Needed),
+        ["test", "--no-browser"] => test::run_all(test::Browser::Skipped),
         ["firefox"] => test::all_in_firefox(),
-        ["screens"] => test::screens(false),
-        ["screens", "--update"] => test::screens(true),
-        ["lessons"] => page::lessons(),
-        ["pictures"] => test::pictures(),
+        ["screens"] => test::compare_screenshots(false),
+        ["screens", "--update"] => test::compare_screenshots(true),
+        ["lessons"] => page::render_lessons(),
+        ["pictures"] => test::take_readme_pictures(),
         ["package"] => installed::package().map(drop),
-        ["installed"] => test::installed(),
-        ["trunk"] => test::trunk(),
+        ["installed"] => test::test_installation(),
+        ["trunk"] => test::test_trunk_build(),
         ["setup"] => {
             tools::set_up()?;
             tools::print_path_hint();
             Ok(())
         }
-        ["bench", "servers"] => bench::servers(),
-        ["bench", "seek"] => bench::seek("3600"),
-        ["bench", "seek", seconds] => bench::seek(seconds),
-        ["bench", words @ ..] => bench::rows(words),
-        ["bench-load"] => bench::load(),
-        ["bench-ui", others @ ..] => bench::page(others),
-        ["cases", folder] => cases::all_below(folder.as_ref()),
-        ["histories", folder] => histories::all_below(folder.as_ref()),
+        ["bench", "servers"] => bench::measure_servers(),
+        ["bench", "seek"] => bench::measure_seeking("3600"),
+        ["bench", "seek", seconds] => bench::measure_seeking(seconds),
+        ["bench", words @ ..] => bench::measure_core(words),
+        ["bench-load"] => bench::measure_page_load(),
+        ["bench-ui", others @ ..] => bench::measure_page(others),
+        ["cases", folder] => cases::run_folder(folder.as_ref()),
+        ["histories", folder] => histories::check_folder(folder.as_ref()),
         _ => Err(format!("`{}` is not among\n{USAGE}", ["cargo xtask", &words.join(" ")].join(" "))),
     }
 }

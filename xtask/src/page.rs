@@ -14,23 +14,23 @@ use crate::pins;
 use crate::tools::{self, Profile};
 
 /// The options of `cargo xtask serve`.
-pub struct Serve {
+pub struct ServeOptions {
     profile: Profile,
     port: Option<u16>,
     open: bool,
 }
 
-impl Serve {
-    pub fn parse(words: &[&str]) -> Outcome<Serve> {
-        let mut serve = Serve { profile: Profile::Dev, port: None, open: false };
+impl ServeOptions {
+    pub fn parse(words: &[&str]) -> Outcome<ServeOptions> {
+        let mut serve = ServeOptions { profile: Profile::Dev, port: None, open: false };
         let mut words = words.iter();
         while let Some(word) = words.next() {
             match *word {
                 "--release" => serve.profile = Profile::Release,
                 "--open" => serve.open = true,
-                "--port" => serve.port = Some(port(words.next().copied())?),
+                "--port" => serve.port = Some(parse_port(words.next().copied())?),
                 _ => match word.strip_prefix("--port=") {
-                    Some(number) => serve.port = Some(port(Some(number))?),
+                    Some(number) => serve.port = Some(parse_port(Some(number))?),
                     None => return Err(format!("serve takes --release, --port N and --open, not `{word}`")),
                 },
             }
@@ -39,7 +39,7 @@ impl Serve {
     }
 }
 
-fn port(word: Option<&str>) -> Outcome<u16> {
+fn parse_port(word: Option<&str>) -> Outcome<u16> {
     word.and_then(|word| word.parse().ok())
         .filter(|port| *port != 0)
         .ok_or_else(|| "--port needs a number from 1 to 65535".to_owned())
@@ -53,18 +53,18 @@ pub fn build(profile: Profile) -> Outcome {
     }
     tools::add_target()?;
     println!("xtask: Building the page into dist/ (about three minutes the first time, on two cores)");
-    run(page(&["make", "--to"]).arg(&dist))?;
-    lessons_into(&dist, true)
+    run(page_command(&["make", "--to"]).arg(&dist))?;
+    render_lessons_into(&dist, true)
 }
 
 /// Renders the lessons into Trunk's staging folder, or else into `dist/`. Debug builds reuse the output until a lesson
 /// changes, which avoids a native build after each edit.
-pub fn lessons() -> Outcome {
+pub fn render_lessons() -> Outcome {
     let page = env::var_os("TRUNK_STAGING_DIR").map_or_else(|| root().join("dist"), PathBuf::from);
-    lessons_into(&page, env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug"))
+    render_lessons_into(&page, env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug"))
 }
 
-fn lessons_into(page: &Path, working: bool) -> Outcome {
+fn render_lessons_into(page: &Path, working: bool) -> Outcome {
     let rendered = root().join("target/lessons");
     let changed =
         ["lessons", "src/lesson", "src/cli/lesson"].map(|folder| latest_change(&root().join(folder)));
@@ -103,8 +103,8 @@ pub fn copy(from: &Path, to: &Path) -> Outcome {
 /// Builds the page with release settings but the debug profile, for the journeys of `cargo xtask test`.
 pub fn build_for_journeys(folder: &Path) -> Outcome {
     tools::add_target()?;
-    run(page(&["make", "--given", "--to"]).arg(folder))?;
-    lessons_into(folder, true)
+    run(page_command(&["make", "--given", "--to"]).arg(folder))?;
+    render_lessons_into(folder, true)
 }
 
 /// Builds the release page.
@@ -112,36 +112,36 @@ pub fn build_release_into(folder: &Path) -> Outcome {
     tools::add_target()?;
     println!("xtask: Building the release page (about five minutes the first time, on two cores)");
     let browser = Browser::find_for_tests();
-    let mut make = page(&["make", "--release"]);
-    optimize(&mut make)?.arg("--to").arg(folder);
+    let mut make = page_command(&["make", "--release"]);
+    add_wasm_opt_argument(&mut make)?.arg("--to").arg(folder);
     if browser.is_ok() {
-        make.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", finish::LINKED);
+        make.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", finish::EMIT_RELOCATIONS_FLAG);
     }
     run(&mut make)?;
-    lessons_into(folder, false)?;
+    render_lessons_into(folder, false)?;
     if browser.is_ok() {
-        finish::prepare()?;
+        finish::build_tools()?;
     }
-    finish::finish(folder, browser)
+    finish::post_process(folder, browser)
 }
 
 /// Builds the page, serves it and builds it again at every change, until interrupted.
-pub fn serve(asked: &Serve) -> Outcome {
+pub fn serve(options: &ServeOptions) -> Outcome {
     tools::add_target()?;
-    let port = asked.port.map_or_else(|| pins::read().map(|pins| pins.port), Ok)?;
+    let port = options.port.map_or_else(|| pins::read().map(|pins| pins.port), Ok)?;
     println!(
         "xtask: Compiling the page builder (about a minute, once), then the page (about two, the first time)"
     );
-    let mut serve = page(&["serve", "--to", "dist", "--port", &port.to_string()]);
-    serve.args(asked.open.then_some("--open"));
-    if asked.profile == Profile::Release {
-        optimize(serve.arg("--release"))?;
+    let mut serve = page_command(&["serve", "--to", "dist", "--port", &port.to_string()]);
+    serve.args(options.open.then_some("--open"));
+    if options.profile == Profile::Release {
+        add_wasm_opt_argument(serve.arg("--release"))?;
     }
     replace_process(&mut serve)
 }
 
 /// Passes the path of wasm-opt, if it is available.
-fn optimize(page: &mut Command) -> Outcome<&mut Command> {
+fn add_wasm_opt_argument(page: &mut Command) -> Outcome<&mut Command> {
     if let Some(wasm_opt) = tools::add_wasm_opt()? {
         page.arg("--optimize").arg(wasm_opt);
     }
@@ -149,7 +149,7 @@ fn optimize(page: &mut Command) -> Outcome<&mut Command> {
 }
 
 /// Creates a command for `xtask/page`.
-fn page(arguments: &[&str]) -> Command {
+fn page_command(arguments: &[&str]) -> Command {
     let mut page = cargo(&["run", "--locked", "--package", "page", "--"]);
     page.args(arguments);
     page

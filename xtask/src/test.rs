@@ -19,65 +19,66 @@ pub enum Browser {
 }
 
 /// The seeds of `raftarium fuzz` that every change goes through.
-const WORLDS: &str = "0..2000";
+const FUZZ_SEEDS: &str = "0..2000";
 
-const IN_A_BROWSER: [&str; 2] = [
+const BROWSER_SECTIONS: [&str; 2] = [
     "the WebAssembly build's tests (tests/web.rs)",
     "the journeys over the page, its looks and axe (tests/journeys)",
 ];
 
-pub fn all(browser: Browser) -> Outcome {
+pub fn run_all(browser: Browser) -> Outcome {
     let mut sections = Sections::default();
     match browser {
         Browser::Skipped => {
-            scripts(&mut sections);
+            test_scripts(&mut sections);
             unit_tests(&mut sections);
-            IN_A_BROWSER.iter().for_each(|what| println!("\n== Skipped: {what}"));
+            BROWSER_SECTIONS.iter().for_each(|what| println!("\n== Skipped: {what}"));
         }
         Browser::Needed => {
             let found = browser::Browser::find_for_tests().map_err(|why| {
-                let [tests, journeys] = IN_A_BROWSER;
+                let [tests, journeys] = BROWSER_SECTIONS;
                 format!("{why}. `--no-browser` tests without it and skips {tests} and {journeys}")
             })?;
             tools::add_target()?;
             let is_optimized = tools::add_wasm_opt()?.is_some();
             // The linker and wasm-opt use one core, so tests can run meanwhile.
             let page = start_release_build();
-            scripts(&mut sections);
-            sections.add("Chromium: the WebAssembly build", || run(&mut web_tests(&found)?));
+            test_scripts(&mut sections);
+            sections.run_section("Chromium: the WebAssembly build", || run(&mut web_tests(&found)?));
             // Unit tests come last, when the page build frees its core.
             unit_tests(&mut sections);
-            sections.add("The release page, built in the background", || page?.end());
+            sections.run_section("The release page, built in the background", || page?.wait());
             // A browser waits for its page most of the time: two of them keep two cores busy.
             let beside = start_parallel_tests(&found);
-            sections.add("Chromium: journeys on the release page", || test_release(&found, is_optimized));
-            sections.add("Beside them: the same in Firefox, then axe in Chromium", || beside?.end());
-            sections.add("Installed from the packed crate, and from a git URL", || {
+            sections
+                .run_section("Chromium: journeys on the release page", || test_release(&found, is_optimized));
+            sections.run_section("Beside them: the same in Firefox, then axe in Chromium", || beside?.wait());
+            sections.run_section("Installed from the packed crate, and from a git URL", || {
                 installed::test(&found, RELEASE_FOLDER)
             });
         }
     }
-    sections.end()
+    sections.print_summary()
 }
 
-fn scripts(sections: &mut Sections) {
+fn test_scripts(sections: &mut Sections) {
     // First, because the page build needs the command line too. The UI is left out, because it takes longest to
     // compile.
-    sections.add("Native: scripts, properties, the command line", || {
+    sections.run_section("Native: scripts, properties, the command line", || {
         run(&mut cargo(&["test", "--locked", "--bins", "--test", "*"]))?;
         run(&mut cargo(&["test", "--locked", "--doc"]))
     });
-    sections.add("Native: random worlds", || {
-        run(&mut cargo(&["run", "--locked", "--", "fuzz", "--seeds", WORLDS]))
+    sections.run_section("Native: random worlds", || {
+        run(&mut cargo(&["run", "--locked", "--", "fuzz", "--seeds", FUZZ_SEEDS]))
     });
 }
 
 fn unit_tests(sections: &mut Sections) {
-    sections.add("xtask", || {
+    sections.run_section("xtask", || {
         let packages = ["--package", "xtask", "--package", "page", "--package", "split"];
         run(cargo(&["test", "--locked"]).args(packages))
     });
-    sections.add("Native: core, store, simulator, script, the interface's logic", || {
+    sections.run_section("Native: core, store, simulator, script, the interface's logic", || {
         run(unoptimised(&mut cargo(&["test", "--locked", "--features", "app", "--lib"])))
     });
 }
@@ -103,7 +104,7 @@ fn start_release_build() -> Outcome<BackgroundJob> {
 fn test_release(browser: &browser::Browser, is_optimized: bool) -> Outcome {
     let mut journeys = journeys(browser, RELEASE_FOLDER)?;
     journeys.args(AXE_IN_BACKGROUND.iter().flat_map(|journey| ["--skip", journey]));
-    match tools::axe()? {
+    match tools::install_axe()? {
         Some(axe) => drop(journeys.env("RAFTARIUM_AXE", axe)),
         None => {
             println!("\nxtask: Skipped: axe, which npm would fetch, and there is no npm on the path");
@@ -125,10 +126,10 @@ const AXE_IN_BACKGROUND: [&str; 2] = ["axe::the_desktop_layout", "axe::the_prese
 fn start_parallel_tests(browser: &browser::Browser) -> Outcome<BackgroundJob> {
     let mut commands = Vec::new();
     match browser::has_firefox() {
-        true => commands.push(firefox()?),
+        true => commands.push(firefox_command()?),
         false => println!("\n== Skipped: the journeys in Firefox, which is not on the path"),
     }
-    if let Some(axe) = tools::axe()? {
+    if let Some(axe) = tools::install_axe()? {
         let mut journeys = journeys(browser, RELEASE_FOLDER)?;
         journeys.args(AXE_IN_BACKGROUND).env("RAFTARIUM_AXE", axe);
         commands.push(in_one_browser(&journeys));
@@ -141,10 +142,10 @@ const NOT_IN_FIREFOX: [&str; 7] =
     [AXE, "screens::", "touch::", "hands::touch_", "hands::mouse_", "slow", "bytes"];
 
 /// Creates the command that runs the journeys in Firefox.
-fn firefox() -> Outcome<Command> {
-    let mut journeys = journeys_over(RELEASE_FOLDER);
+fn firefox_command() -> Outcome<Command> {
+    let mut journeys = journeys_command(RELEASE_FOLDER);
     journeys.args(NOT_IN_FIREFOX.iter().flat_map(|journey| ["--skip", journey]));
-    journeys.env("GECKODRIVER", tools::geckodriver()?);
+    journeys.env("GECKODRIVER", tools::install_geckodriver()?);
     Ok(in_one_browser(&journeys))
 }
 
@@ -160,11 +161,11 @@ fn in_one_browser(journeys: &Command) -> Command {
 /// Runs all journeys that work in Firefox.
 pub fn all_in_firefox() -> Outcome {
     page::build_release_into(&root().join(RELEASE_FOLDER))?;
-    run(&mut firefox()?)
+    run(&mut firefox_command()?)
 }
 
 /// Tests installing the command line, with the last release page.
-pub fn installed() -> Outcome {
+pub fn test_installation() -> Outcome {
     if !root().join(RELEASE_FOLDER).join("index.html").is_file() {
         page::build_release_into(&root().join(RELEASE_FOLDER))?;
     }
@@ -172,7 +173,7 @@ pub fn installed() -> Outcome {
 }
 
 /// Checks that Trunk can build the page from `Trunk.toml`.
-pub fn trunk() -> Outcome {
+pub fn test_trunk_build() -> Outcome {
     tools::set_up()?;
     let mut trunk = command("trunk");
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env_remove("NO_COLOR"); // trunk 0.21 refuses NO_COLOR=1
@@ -182,7 +183,7 @@ pub fn trunk() -> Outcome {
 }
 
 /// Compares screenshots with those in `tests/screens`, or updates them.
-pub fn screens(update: bool) -> Outcome {
+pub fn compare_screenshots(update: bool) -> Outcome {
     let browser = browser::Browser::find_for_tests()?;
     page::build_for_journeys(&root().join("target/journeys"))?;
     let mut journeys = journeys(&browser, "target/journeys")?;
@@ -193,7 +194,7 @@ pub fn screens(update: bool) -> Outcome {
 }
 
 /// Takes the README's pictures.
-pub fn pictures() -> Outcome {
+pub fn take_readme_pictures() -> Outcome {
     let browser = browser::Browser::find()?;
     let folder = root().join("target/journeys");
     page::build_for_journeys(&folder)?;
@@ -211,14 +212,14 @@ fn web_tests(browser: &browser::Browser) -> Outcome<Command> {
 }
 
 /// Creates the command for the journeys. They run in sequence, because parallel browsers cause timeouts.
-fn journeys_over(page: &str) -> Command {
+fn journeys_command(page: &str) -> Command {
     let mut cargo = cargo(&["test", "--locked", "--package", "journeys", "--", "--test-threads", "1"]);
     cargo.env("RAFTARIUM_PAGE", root().join(page));
     cargo
 }
 
 fn journeys(browser: &browser::Browser, page: &str) -> Outcome<Command> {
-    let mut journeys = journeys_over(page);
+    let mut journeys = journeys_command(page);
     browser.configure(&mut journeys).map(|()| journeys)
 }
 
@@ -231,7 +232,7 @@ struct Sections {
 }
 
 impl Sections {
-    fn add(&mut self, title: &str, section: impl FnOnce() -> Outcome) {
+    fn run_section(&mut self, title: &str, section: impl FnOnce() -> Outcome) {
         println!("\n== {title}");
         let start = Instant::now();
         let outcome = section();
@@ -245,7 +246,7 @@ impl Sections {
         }
     }
 
-    fn end(self) -> Outcome {
+    fn print_summary(self) -> Outcome {
         println!("\n== All sections\n{}", self.times.join("\n"));
         println!("sections: {} passed, {} failed", self.passed, self.failed.len());
         match self.failed.is_empty() {

@@ -14,7 +14,7 @@ use crate::pins;
 const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The version of Firefox's WebDriver.
-const GECKODRIVER: &str = "0.37.1";
+const GECKODRIVER_VERSION: &str = "0.37.1";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Profile {
@@ -46,45 +46,45 @@ pub fn add_target() -> Outcome {
 
 /// Installs a crate's programs, if `program` is not there in this version.
 fn install(package: &str, program: &str, version: &str, time: &str) -> Outcome {
-    if has(program, version) {
+    if is_installed(program, version) {
         return Ok(());
     }
     let wanted = format!("{package}@{version}");
-    let place = if find(program).is_some() { Some(tools_folder()) } else { None };
-    if fetch_built(&wanted, place.as_deref()).is_none() {
+    let install_root = if find(program).is_some() { Some(tools_folder()) } else { None };
+    if fetch_prebuilt(&wanted, install_root.as_deref()).is_none() {
         report(&format!("Compiling {wanted}, once; takes {time} on two cores"));
-        compile(&wanted, place.as_deref())?;
+        compile(&wanted, install_root.as_deref())?;
     }
-    match has(program, version) {
+    match is_installed(program, version) {
         true => Ok(()),
         false => Err(format!("{wanted} was installed, yet `{program} --version` does not say {version}")),
     }
 }
 
 /// Returns whether this version of a program is installed.
-fn has(program: &str, version: &str) -> bool {
+fn is_installed(program: &str, version: &str) -> bool {
     let text = output_of(command(program).arg("--version")).unwrap_or_default();
     text.lines().next().unwrap_or_default().split_whitespace().any(|word| word == version)
 }
 
 /// Downloads prebuilt binaries, if `cargo binstall` is available.
-fn fetch_built(wanted: &str, place: Option<&Path>) -> Option<()> {
+fn fetch_prebuilt(wanted: &str, install_root: Option<&Path>) -> Option<()> {
     find("cargo-binstall")?;
     report(&format!("Downloading {wanted} with cargo binstall"));
     let mut binstall = cargo(&["binstall", "--no-confirm", "--disable-strategies", "compile"]);
-    run(binstall.args(root_option(place)).arg(wanted)).ok()
+    run(binstall.args(root_option(install_root)).arg(wanted)).ok()
 }
 
 /// Returns the `--root` option for an install folder, if one is given.
-fn root_option(place: Option<&Path>) -> Vec<&OsStr> {
-    place.map_or_else(Vec::new, |place| vec![OsStr::new("--root"), place.as_os_str()])
+fn root_option(install_root: Option<&Path>) -> Vec<&OsStr> {
+    install_root.map_or_else(Vec::new, |install_root| vec![OsStr::new("--root"), install_root.as_os_str()])
 }
 
 /// Compiles it in a cheap profile: these tools run for milliseconds, and their own profile, with
 /// link-time optimization, would more than double the wait.
-fn compile(wanted: &str, place: Option<&Path>) -> Outcome {
+fn compile(wanted: &str, install_root: Option<&Path>) -> Outcome {
     run(cargo(&["install", "--locked"])
-        .args(root_option(place))
+        .args(root_option(install_root))
         .arg(wanted)
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
@@ -95,7 +95,8 @@ fn compile(wanted: &str, place: Option<&Path>) -> Outcome {
 /// do without it.
 pub fn add_wasm_opt() -> Outcome<Option<PathBuf>> {
     let version = &pins::read()?.binaryen;
-    let there = has("wasm-opt", version) || (npm_installs(version).is_some() && has("wasm-opt", version));
+    let there = is_installed("wasm-opt", version)
+        || (install_binaryen(version).is_some() && is_installed("wasm-opt", version));
     if !there {
         report(&format!(
             "No wasm-opt: the release goes on without it, and its WebAssembly is half as large again \
@@ -107,13 +108,13 @@ pub fn add_wasm_opt() -> Outcome<Option<PathBuf>> {
 }
 
 /// Installs geckodriver if necessary, and returns its path.
-pub fn geckodriver() -> Outcome<PathBuf> {
-    install("geckodriver", "geckodriver", GECKODRIVER, "2 to 4 minutes")?;
+pub fn install_geckodriver() -> Outcome<PathBuf> {
+    install("geckodriver", "geckodriver", GECKODRIVER_VERSION, "2 to 4 minutes")?;
     find("geckodriver").ok_or_else(|| "geckodriver was installed, yet is not found".to_owned())
 }
 
 /// Installs the accessibility checker axe-core and returns its path, or `None` without npm.
-pub fn axe() -> Outcome<Option<PathBuf>> {
+pub fn install_axe() -> Outcome<Option<PathBuf>> {
     let version = pins::read()?.axe;
     let package = tools_folder().join("npm/node_modules/axe-core");
     let is_there = || {
@@ -126,7 +127,7 @@ pub fn axe() -> Outcome<Option<PathBuf>> {
     Ok(is_there().then(|| package.join("axe.min.js")))
 }
 
-fn npm_installs(version: &str) -> Option<()> {
+fn install_binaryen(version: &str) -> Option<()> {
     npm_install(&format!("binaryen@{version}"), "wasm-opt from npm into .tools/ (105 MB), a few seconds")
 }
 

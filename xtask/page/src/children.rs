@@ -15,11 +15,11 @@ pub struct Children {
 
 impl Children {
     /// Makes Ctrl-C and termination signals also end the running child and its descendants.
-    pub fn end_with_us(&self) -> Outcome {
+    pub fn kill_on_signal(&self) -> Outcome {
         let children = self.clone();
         let end = move || {
             if let Some(process) = *children.running() {
-                end_group(process);
+                kill_process_group(process);
             }
             exit(130); // what a shell reports after Ctrl-C
         };
@@ -32,7 +32,7 @@ impl Children {
         let failed = |error: io::Error| format!("{name}: {error}");
         let mut child = {
             let mut running = self.running();
-            let child = in_own_group(command).spawn().map_err(failed)?;
+            let child = in_new_process_group(command).spawn().map_err(failed)?;
             *running = Some(child.id());
             child
         };
@@ -51,22 +51,22 @@ impl Children {
 
 /// Puts the program and all that it starts into a group of processes that can be ended at once.
 #[cfg(unix)]
-fn in_own_group(command: &mut Command) -> &mut Command {
+fn in_new_process_group(command: &mut Command) -> &mut Command {
     std::os::unix::process::CommandExt::process_group(command, 0)
 }
 
 #[cfg(unix)]
-fn end_group(process: u32) {
+fn kill_process_group(process: u32) {
     let _ = Command::new("kill").args(["-TERM", "--", &format!("-{process}")]).status();
 }
 
 /// On Windows, Ctrl-C reaches every program of the same console.
 #[cfg(not(unix))]
-fn in_own_group(command: &mut Command) -> &mut Command {
+fn in_new_process_group(command: &mut Command) -> &mut Command {
     command
 }
 
 #[cfg(not(unix))]
-fn end_group(process: u32) {
+fn kill_process_group(process: u32) {
     let _ = Command::new("taskkill").args(["/T", "/F", "/PID", &process.to_string()]).status();
 }

@@ -33,10 +33,10 @@ page serve --to FOLDER --port N [--release] [--optimize WASM-OPT] [--open]
 /// The command-line arguments.
 #[derive(Default)]
 struct Arguments {
-    to: PathBuf,
+    output_folder: PathBuf,
     port: u16,
     release: bool,
-    given: bool,
+    release_settings: bool,
     optimize: Option<PathBuf>,
     open: bool,
 }
@@ -57,13 +57,14 @@ fn run(words: &[&str]) -> Outcome {
     let [action, flags @ ..] = words else { return Err(USAGE.to_owned()) };
     let asked = parse(flags)?;
     let profile = if asked.release { Profile::Release } else { Profile::Dev };
-    let mut settings = Settings::read(root(), profile, asked.given || asked.release, asked.optimize)?;
+    let mut settings =
+        Settings::read(root(), profile, asked.release_settings || asked.release, asked.optimize)?;
     match *action {
-        "make" => make::make(&settings, &asked.to, &Children::default()),
+        "make" => make::build_page(&settings, &asked.output_folder, &Children::default()),
         "serve" => {
             // A release is served from the service worker's cache, so reloading would not show the change.
-            settings.reloads = !asked.release;
-            serve::serve(&settings, &asked.to, asked.port, asked.open)
+            settings.auto_reload = !asked.release;
+            serve::serve(&settings, &asked.output_folder, asked.port, asked.open)
         }
         _ => Err(USAGE.to_owned()),
     }
@@ -74,16 +75,16 @@ fn parse(flags: &[&str]) -> Outcome<Arguments> {
     let mut flags = flags.iter();
     while let Some(flag) = flags.next() {
         match *flag {
-            "--to" => asked.to = flags.next().ok_or(USAGE)?.into(),
+            "--to" => asked.output_folder = flags.next().ok_or(USAGE)?.into(),
             "--port" => asked.port = flags.next().and_then(|port| port.parse().ok()).ok_or(USAGE)?,
             "--release" => asked.release = true,
-            "--given" => asked.given = true,
+            "--given" => asked.release_settings = true,
             "--optimize" => asked.optimize = Some(flags.next().ok_or(USAGE)?.into()),
             "--open" => asked.open = true,
             _ => return Err(USAGE.to_owned()),
         }
     }
-    if asked.to.as_os_str().is_empty() { Err(USAGE.to_owned()) } else { Ok(asked) }
+    if asked.output_folder.as_os_str().is_empty() { Err(USAGE.to_owned()) } else { Ok(asked) }
 }
 
 fn root() -> &'static Path {

@@ -16,22 +16,24 @@ use crate::markup::{Link, links};
 use crate::settings::{Profile, Settings};
 
 /// The target triple.
-const WASM: &str = "wasm32-unknown-unknown";
+const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Makes the page in the folder `to`. Files that an earlier build left there are removed, other folders stay.
-pub fn make(settings: &Settings, to: &Path, children: &Children) -> Outcome {
+pub fn build_page(settings: &Settings, to: &Path, children: &Children) -> Outcome {
     let to = &settings.root.join(to);
     let html = read_text(&settings.root.join("index.html"))?;
     let start = Instant::now();
     fs::create_dir_all(to).map_err(|error| format!("{}: {error}", to.display()))?;
-    let mut made = Made { folder: to, files: BTreeSet::new(), end_of_head: String::new() };
+    let mut made = BuildOutput { folder: to, files: BTreeSet::new(), end_of_head: String::new() };
     let mut page = html.clone();
     for link in links(&html) {
         let instead = match link.attribute("rel")? {
-            "rust" => program(settings, &link, &mut made, children)?,
-            "css" => format!("<link rel=\"stylesheet\" href=\"./{}\"/>", made.hashed(settings, &link)?),
+            "rust" => build_program(settings, &link, &mut made, children)?,
+            "css" => {
+                format!("<link rel=\"stylesheet\" href=\"./{}\"/>", made.copy_with_hash(settings, &link)?)
+            }
             "icon" => {
-                let (icon, kind) = (made.hashed(settings, &link)?, link.attribute("type")?);
+                let (icon, kind) = (made.copy_with_hash(settings, &link)?, link.attribute("type")?);
                 format!("<link rel=\"icon\" href=\"./{icon}\" type=\"{kind}\"/>")
             }
             "copy-file" => made.copy(settings, &link)?,
@@ -40,20 +42,20 @@ pub fn make(settings: &Settings, to: &Path, children: &Children) -> Outcome {
         };
         page = page.replacen(link.element, &instead, 1);
     }
-    if settings.reloads {
+    if settings.auto_reload {
         made.write("reload.js", include_bytes!("reload.js"))?;
         made.end_of_head += "<script type=\"module\" src=\"./reload.js\"></script>";
     }
     page = page.replacen("</head>", &format!("{}</head>", made.end_of_head), 1);
     // Last, so that it never names a file that is not there yet.
     made.write("index.html", page.as_bytes())?;
-    made.remove_others()?;
+    made.remove_stale_files()?;
     println!("page: Made in {} s", start.elapsed().as_secs());
     Ok(())
 }
 
 /// Renders the lessons into the page's folder, with the environment variables that Trunk gives its hook.
-pub fn lessons(settings: &Settings, to: &Path, children: &Children) -> Outcome {
+pub fn render_lessons(settings: &Settings, to: &Path, children: &Children) -> Outcome {
     let profile = if settings.profile == Profile::Dev { "debug" } else { "release" };
     let mut render = cargo(settings);
     render.args(["xtask", "lessons"]).env("TRUNK_PROFILE", profile);
@@ -67,7 +69,7 @@ fn cargo(settings: &Settings) -> Command {
 }
 
 /// The output of the build so far.
-struct Made<'a> {
+struct BuildOutput<'a> {
     folder: &'a Path,
     /// The names of the files written.
     files: BTreeSet<String>,
@@ -75,7 +77,7 @@ struct Made<'a> {
     end_of_head: String,
 }
 
-impl Made<'_> {
+impl BuildOutput<'_> {
     fn write(&mut self, name: &str, content: &[u8]) -> Outcome {
         let path = self.folder.join(name);
         self.files.insert(name.to_owned());
@@ -83,7 +85,7 @@ impl Made<'_> {
     }
 
     /// Copies the file that a link names, and puts a hash of its content into its name.
-    fn hashed(&mut self, settings: &Settings, link: &Link) -> Outcome<String> {
+    fn copy_with_hash(&mut self, settings: &Settings, link: &Link) -> Outcome<String> {
         let path = settings.root.join(link.attribute("href")?);
         let content = read(&path)?;
         let part = |part: Option<&std::ffi::OsStr>| part.unwrap_or_default().to_string_lossy().into_owned();
@@ -110,7 +112,7 @@ impl Made<'_> {
         Ok(String::new())
     }
 
-    fn remove_others(&self) -> Outcome {
+    fn remove_stale_files(&self) -> Outcome {
         let failed = |error: std::io::Error| format!("{}: {error}", self.folder.display());
         for entry in fs::read_dir(self.folder).map_err(failed)? {
             let entry = entry.map_err(failed)?;
@@ -124,7 +126,12 @@ impl Made<'_> {
 }
 
 /// Compiles the program that a link names. Returns the HTML that replaces the link.
-fn program(settings: &Settings, link: &Link, made: &mut Made, children: &Children) -> Outcome<String> {
+fn build_program(
+    settings: &Settings,
+    link: &Link,
+    made: &mut BuildOutput,
+    children: &Children,
+) -> Outcome<String> {
     let name = link.attribute("data-bin")?;
     let compiled = compile(settings, link, name, children)?;
     let work = target_folder(&settings.root).join("page-parts");
@@ -136,8 +143,8 @@ fn program(settings: &Settings, link: &Link, made: &mut Made, children: &Childre
         .and_then(|bindgen| bindgen.generate(&work))
         .map_err(|why| format!("wasm-bindgen: {why:#}"))?;
     let mut wasm = work.join(format!("{name}_bg.wasm"));
-    if let Some(wasm_opt) = &settings.optimize {
-        wasm = optimized(wasm_opt, link, &wasm, children)?;
+    if let Some(wasm_opt) = &settings.wasm_opt {
+        wasm = run_wasm_opt(wasm_opt, link, &wasm, children)?;
     }
     let (script, wasm) = (read(&work.join(format!("{name}.js")))?, read(&wasm)?);
     let name = format!("{name}-{}", hash(&[&script, &wasm]));
@@ -157,13 +164,13 @@ fn compile(settings: &Settings, link: &Link, name: &str, children: &Children) ->
     })?;
     let target = target_folder(&settings.root);
     let mut cargo = cargo(settings);
-    cargo.args(["build", "--locked", "--target", WASM]);
+    cargo.args(["build", "--locked", "--target", WASM_TARGET]);
     cargo.args(["--bin", name, "--profile", profile, "--features", link.attribute("data-cargo-features")?]);
     if link.has("data-cargo-no-default-features") {
         cargo.arg("--no-default-features");
     }
     children.run(cargo.arg("--target-dir").arg(&target))?;
-    Ok(target.join(WASM).join(profile).join(format!("{name}.wasm")))
+    Ok(target.join(WASM_TARGET).join(profile).join(format!("{name}.wasm")))
 }
 
 /// Returns where cargo puts what it builds.
@@ -172,7 +179,7 @@ fn target_folder(root: &Path) -> PathBuf {
 }
 
 /// Shrinks the module with wasm-opt.
-fn optimized(wasm_opt: &Path, link: &Link, wasm: &Path, children: &Children) -> Outcome<PathBuf> {
+fn run_wasm_opt(wasm_opt: &Path, link: &Link, wasm: &Path, children: &Children) -> Outcome<PathBuf> {
     let smaller = wasm.with_extension("opt.wasm");
     let mut wasm_opt = Command::new(wasm_opt);
     wasm_opt.arg(format!("-O{}", link.attribute("data-wasm-opt")?));

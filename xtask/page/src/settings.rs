@@ -19,21 +19,26 @@ pub struct Settings {
     pub root: PathBuf,
     pub profile: Profile,
     /// The path of wasm-opt, or `None` to skip it.
-    pub optimize: Option<PathBuf>,
+    pub wasm_opt: Option<PathBuf>,
     /// Whether the page reloads itself after a rebuild.
-    pub reloads: bool,
+    pub auto_reload: bool,
     /// The HTML template that loads the script.
     pub script: String,
     /// The HTML template for preload links.
     pub preload: String,
     /// Files and folders whose changes trigger a rebuild.
-    pub watched: Vec<PathBuf>,
+    pub watched_paths: Vec<PathBuf>,
 }
 
 impl Settings {
     /// Reads `Trunk.release.toml` if `given`, and otherwise `Trunk.toml`.
-    pub fn read(root: &Path, profile: Profile, given: bool, optimize: Option<PathBuf>) -> Outcome<Settings> {
-        let name = if given { "Trunk.release.toml" } else { "Trunk.toml" };
+    pub fn read(
+        root: &Path,
+        profile: Profile,
+        release_settings: bool,
+        optimize: Option<PathBuf>,
+    ) -> Outcome<Settings> {
+        let name = if release_settings { "Trunk.release.toml" } else { "Trunk.toml" };
         let text = fs::read_to_string(root.join(name)).map_err(|error| format!("{name}: {error}"))?;
         let table: Table = text.parse().map_err(|error| format!("{name}: {error}"))?;
         let missing = |key: &str| format!("{name}: no `{key}`");
@@ -47,11 +52,11 @@ impl Settings {
         Ok(Settings {
             root: root.to_owned(),
             profile,
-            optimize,
-            reloads: false,
+            wasm_opt: optimize,
+            auto_reload: false,
             script: pattern("pattern_script")?,
             preload: pattern("pattern_preload")?,
-            watched: watched.iter().filter_map(Value::as_str).map(|path| root.join(path)).collect(),
+            watched_paths: watched.iter().filter_map(Value::as_str).map(|path| root.join(path)).collect(),
         })
     }
 }
@@ -71,15 +76,17 @@ mod tests {
 
     #[test]
     fn only_a_release_has_a_security_policy() {
-        let script = |given| Settings::read(crate::root(), Profile::Dev, given, None).unwrap().script;
+        let script = |release_settings| {
+            Settings::read(crate::root(), Profile::Dev, release_settings, None).unwrap().script
+        };
         assert!(script(true).contains("default-src 'none'"), "{}", script(true));
         assert!(!script(false).contains("Content-Security-Policy"), "{}", script(false));
     }
 
     #[test]
-    fn what_is_watched_exists() {
+    fn all_watched_paths_exist() {
         let settings = Settings::read(crate::root(), Profile::Dev, false, None).unwrap();
-        assert!(settings.watched.len() > 3);
-        assert_eq!(settings.watched.iter().find(|path| !path.exists()), None);
+        assert!(settings.watched_paths.len() > 3);
+        assert_eq!(settings.watched_paths.iter().find(|path| !path.exists()), None);
     }
 }

@@ -9,11 +9,11 @@ use wasm_encoder::{ConstExpr, DataSection, MemArg};
 use wasmparser::{DataKind, Operator, Parser, Payload};
 
 use crate::Outcome;
-use crate::linked::{Linked, Object};
-use crate::whole::Whole;
+use crate::linked::{LinkerInfo, Object};
+use crate::whole::SourceModule;
 
 /// The values that Rust uses for `None` in an `Option<char>` and similar types. They are hardly ever addresses.
-const NO_CHAR: std::ops::Range<u32> = 0x11_0000..0x11_0008;
+const CHAR_NICHE_VALUES: std::ops::Range<u32> = 0x11_0000..0x11_0008;
 
 /// An upper bound on data addresses and lengths. A 64-bit constant with a larger half is something else, such as a type
 /// id.
@@ -30,19 +30,19 @@ const MAX_GAP: u32 = 8;
 
 /// Divides the data, given each part's functions. Bytes outside any object go to the first part, and unreachable
 /// objects to the last.
-pub fn divide(whole: &Whole, parts: &[&[u32]], linked: &Linked) -> Outcome<Vec<Vec<Chunk>>> {
-    let mut reach = Reach { linked, objects: BTreeSet::new() };
-    linked.loose.iter().for_each(|object| reach.object(object.clone()));
+pub fn divide(whole: &SourceModule, parts: &[&[u32]], linked: &LinkerInfo) -> Outcome<Vec<Vec<Chunk>>> {
+    let mut reach = ReachableObjects { linked, objects: BTreeSet::new() };
+    linked.root_objects.iter().for_each(|object| reach.mark_reachable(object.clone()));
     let last = parts.len() - 1;
     // The objects reachable once each part has loaded.
     let mut reached = Vec::new();
     for functions in &parts[..last] {
         for &function in *functions {
-            for number in numbers(whole, function)? {
-                reach.number(number);
+            for number in possible_addresses(whole, function)? {
+                reach.mark_from_constant(number);
             }
         }
-        reached.push(joined(&reach.objects));
+        reached.push(merge_adjacent(&reach.objects));
     }
     let home = |address: u32| {
         let has = |objects: &Vec<Object>| {
@@ -67,7 +67,7 @@ pub fn divide(whole: &Whole, parts: &[&[u32]], linked: &Linked) -> Outcome<Vec<V
 }
 
 /// Merges objects that overlap or nearly touch.
-fn joined(objects: &BTreeSet<(u32, u32)>) -> Vec<Object> {
+fn merge_adjacent(objects: &BTreeSet<(u32, u32)>) -> Vec<Object> {
     let mut joined: Vec<Object> = Vec::new();
     for &(begin, end) in objects {
         match joined.last_mut() {
@@ -79,35 +79,35 @@ fn joined(objects: &BTreeSet<(u32, u32)>) -> Vec<Object> {
 }
 
 /// The objects that can be reached.
-struct Reach<'a> {
-    linked: &'a Linked,
+struct ReachableObjects<'a> {
+    linked: &'a LinkerInfo,
     objects: BTreeSet<(u32, u32)>,
 }
 
-impl Reach<'_> {
+impl ReachableObjects<'_> {
     /// Marks the objects that a constant may point to, whether the linker wrote it or wasm-opt derived it.
-    fn number(&mut self, number: u32) {
-        let known = self.linked.pointers.get(&number).into_iter().flatten().cloned();
-        let likely = self.linked.object_at(number).filter(|_| !NO_CHAR.contains(&number));
+    fn mark_from_constant(&mut self, number: u32) {
+        let known = self.linked.code_pointers.get(&number).into_iter().flatten().cloned();
+        let likely = self.linked.object_at(number).filter(|_| !CHAR_NICHE_VALUES.contains(&number));
         let objects: Vec<Object> = known.chain(likely).collect();
-        objects.into_iter().for_each(|object| self.object(object));
+        objects.into_iter().for_each(|object| self.mark_reachable(object));
     }
 
-    fn object(&mut self, object: Object) {
+    fn mark_reachable(&mut self, object: Object) {
         let mut waiting = vec![object];
         while let Some(object) = waiting.pop() {
             // Include the objects that it overlaps.
             let whole = self.linked.object_at(object.start).unwrap_or(object);
             if self.objects.insert((whole.start, whole.end)) {
-                waiting.extend(self.linked.within.get(&whole.start).into_iter().flatten().cloned());
+                waiting.extend(self.linked.data_pointers.get(&whole.start).into_iter().flatten().cloned());
             }
         }
     }
 }
 
 /// Returns all numbers in a function that may be addresses.
-fn numbers(whole: &Whole, function: u32) -> Outcome<BTreeSet<u32>> {
-    let mut numbers = Numbers(BTreeSet::new());
+fn possible_addresses(whole: &SourceModule, function: u32) -> Outcome<BTreeSet<u32>> {
+    let mut numbers = AddressCollector(BTreeSet::new());
     for operator in whole.body(function).get_operators_reader()? {
         let operator = operator?;
         match operator {
@@ -126,9 +126,9 @@ fn numbers(whole: &Whole, function: u32) -> Outcome<BTreeSet<u32>> {
     Ok(numbers.0)
 }
 
-struct Numbers(BTreeSet<u32>);
+struct AddressCollector(BTreeSet<u32>);
 
-impl Reencode for Numbers {
+impl Reencode for AddressCollector {
     type Error = Infallible;
 
     fn mem_arg(&mut self, argument: wasmparser::MemArg) -> Result<MemArg, Error> {
@@ -137,17 +137,17 @@ impl Reencode for Numbers {
     }
 }
 
-fn chunks(whole: &Whole) -> Outcome<Vec<Chunk>> {
+fn chunks(whole: &SourceModule) -> Outcome<Vec<Chunk>> {
     let mut chunks = Vec::new();
     for payload in Parser::new(0).parse_all(whole.bytes) {
         let Payload::DataSection(parts) = payload? else { continue };
         for part in parts {
             let part = part?;
-            let place = match &part.kind {
+            let location = match &part.kind {
                 DataKind::Active { offset_expr, .. } => offset_expr.get_operators_reader().read()?,
                 DataKind::Passive => Operator::Nop,
             };
-            let Operator::I32Const { value } = place else {
+            let Operator::I32Const { value } = location else {
                 return Err("a data segment without a constant offset".into());
             };
             chunks.push(Chunk { at: value as u32, bytes: part.data.to_vec() });

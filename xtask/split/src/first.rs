@@ -9,25 +9,29 @@ use wasm_encoder::{
 use crate::Outcome;
 use crate::data::{Chunk, section};
 use crate::stub::{loaded_flag, stubs};
-use crate::whole::{Part, Plan, Whole};
+use crate::whole::{Part, Plan, SourceModule};
 
-struct First<'a> {
-    whole: &'a Whole<'a>,
+struct FirstPartEncoder<'a> {
+    whole: &'a SourceModule<'a>,
     plan: &'a Plan,
     data: &'a [Chunk],
 }
 
-pub fn part(whole: &Whole, plan: &Plan, data: &[Chunk]) -> Outcome<Vec<u8>> {
+pub fn part(whole: &SourceModule, plan: &Plan, data: &[Chunk]) -> Outcome<Vec<u8>> {
     let mut module = Module::new();
-    First { whole, plan, data }.parse_core_module(&mut module, wasmparser::Parser::new(0), whole.bytes)?;
+    FirstPartEncoder { whole, plan, data }.parse_core_module(
+        &mut module,
+        wasmparser::Parser::new(0),
+        whole.bytes,
+    )?;
     Ok(module.finish())
 }
 
-type Written = Result<(), Error>;
+type WriteResult = Result<(), Error>;
 
-impl First<'_> {
+impl FirstPartEncoder<'_> {
     /// Returns the type index of the loaders `rest.loadN`, which is the last one.
-    fn load_type(&self) -> u32 {
+    fn loader_type_index(&self) -> u32 {
         self.whole.types.len() as u32
     }
 
@@ -36,23 +40,23 @@ impl First<'_> {
     }
 
     /// Returns the numbers of the later parts.
-    fn later(&self) -> std::ops::Range<usize> {
+    fn later_parts(&self) -> std::ops::Range<usize> {
         1..self.plan.parts.len()
     }
 }
 
-impl Reencode for First<'_> {
+impl Reencode for FirstPartEncoder<'_> {
     type Error = std::convert::Infallible;
 
     fn function_index(&mut self, function: u32) -> Result<u32, Error> {
-        Ok(self.part().numbers[&function])
+        Ok(self.part().local_indexes[&function])
     }
 
     fn parse_type_section(
         &mut self,
         types: &mut TypeSection,
         section: wasmparser::TypeSectionReader<'_>,
-    ) -> Written {
+    ) -> WriteResult {
         utils::parse_type_section(self, types, section)?;
         types.ty().function([], []);
         Ok(())
@@ -62,13 +66,13 @@ impl Reencode for First<'_> {
         &mut self,
         imports: &mut ImportSection,
         section: wasmparser::ImportSectionReader<'_>,
-    ) -> Written {
+    ) -> WriteResult {
         for (number, import) in section.into_imports().enumerate() {
             let import = import?;
             imports.import(import.module, &format!("i{number}"), self.entity_type(import.ty)?);
         }
-        for part in self.later() {
-            imports.import("rest", &format!("load{part}"), EntityType::Function(self.load_type()));
+        for part in self.later_parts() {
+            imports.import("rest", &format!("load{part}"), EntityType::Function(self.loader_type_index()));
         }
         Ok(())
     }
@@ -77,8 +81,8 @@ impl Reencode for First<'_> {
         &mut self,
         functions: &mut FunctionSection,
         _: wasmparser::FunctionSectionReader<'_>,
-    ) -> Written {
-        for function in self.part().own.iter().chain(&self.part().stubs) {
+    ) -> WriteResult {
+        for function in self.part().defined.iter().chain(&self.part().stubs) {
             functions.function(self.whole.functions[*function as usize]);
         }
         Ok(())
@@ -89,11 +93,11 @@ impl Reencode for First<'_> {
         &mut self,
         tables: &mut TableSection,
         section: wasmparser::TableSectionReader<'_>,
-    ) -> Written {
+    ) -> WriteResult {
         for (number, table) in section.into_iter().enumerate() {
             let mut table = table?;
             if number == 0 {
-                let more = self.plan.places.len() as u64;
+                let more = self.plan.table_slots.len() as u64;
                 table.ty.initial += more;
                 table.ty.maximum = table.ty.maximum.map(|max| max + more);
             }
@@ -106,10 +110,10 @@ impl Reencode for First<'_> {
         &mut self,
         globals: &mut GlobalSection,
         section: wasmparser::GlobalSectionReader<'_>,
-    ) -> Written {
+    ) -> WriteResult {
         utils::parse_global_section(self, globals, section)?;
         let here = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
-        for _ in self.later() {
+        for _ in self.later_parts() {
             globals.global(here, &ConstExpr::i32_const(0));
         }
         Ok(())
@@ -119,9 +123,9 @@ impl Reencode for First<'_> {
         &mut self,
         exports: &mut ExportSection,
         section: wasmparser::ExportSectionReader<'_>,
-    ) -> Written {
+    ) -> WriteResult {
         utils::parse_export_section(self, exports, section)?;
-        for part in self.later() {
+        for part in self.later_parts() {
             exports.export(&format!("here{part}"), ExportKind::Global, loaded_flag(self.whole, part));
         }
         let mut all = |letter: &str, kind, count: usize| {
@@ -139,9 +143,9 @@ impl Reencode for First<'_> {
         &mut self,
         elements: &mut ElementSection,
         section: wasmparser::ElementSectionReader<'_>,
-    ) -> Written {
+    ) -> WriteResult {
         utils::parse_element_section(self, elements, section)?;
-        let (from, called) = self.plan.called(0);
+        let (from, called) = self.plan.table_entries(0);
         elements.active(None, &ConstExpr::i32_const(from as i32), Elements::Functions(called.into()));
         Ok(())
     }
@@ -150,9 +154,9 @@ impl Reencode for First<'_> {
         &mut self,
         code: &mut CodeSection,
         _: wasmparser::CodeSectionReader<'_>,
-    ) -> Written {
+    ) -> WriteResult {
         let plan = self.plan;
-        for &function in &plan.parts[0].own {
+        for &function in &plan.parts[0].defined {
             self.parse_function_body(code, self.whole.body(function).clone())?;
         }
         for stub in stubs(self.whole, self.plan, 0) {
@@ -169,13 +173,17 @@ impl Reencode for First<'_> {
         &mut self,
         data: &mut DataSection,
         _: wasmparser::DataSectionReader<'_>,
-    ) -> Written {
+    ) -> WriteResult {
         *data = section(self.data);
         Ok(())
     }
 
     /// Drops custom sections, such as debug names.
-    fn parse_custom_section(&mut self, _: &mut Module, _: wasmparser::CustomSectionReader<'_>) -> Written {
+    fn parse_custom_section(
+        &mut self,
+        _: &mut Module,
+        _: wasmparser::CustomSectionReader<'_>,
+    ) -> WriteResult {
         Ok(())
     }
 }

@@ -14,20 +14,20 @@ use crate::Outcome;
 pub type Object = Range<u32>;
 
 #[derive(Default)]
-pub struct Linked {
+pub struct LinkerInfo {
     /// All objects, by where they begin.
     pub objects: BTreeMap<u32, Object>,
     /// The objects that each constant in the code points to. It is usually the start address, but may be near it.
-    pub pointers: BTreeMap<u32, Vec<Object>>,
+    pub code_pointers: BTreeMap<u32, Vec<Object>>,
     /// The objects that each object points to, by its start address.
-    pub within: BTreeMap<u32, Vec<Object>>,
+    pub data_pointers: BTreeMap<u32, Vec<Object>>,
     /// The objects pointed to from outside any object.
-    pub loose: Vec<Object>,
+    pub root_objects: Vec<Object>,
 }
 
 /// The raw contents of the relevant sections.
 #[derive(Default)]
-struct Read {
+struct RawSections {
     /// The index of the data section.
     section: u32,
     parts: Vec<(Range<usize>, u32)>,
@@ -36,9 +36,9 @@ struct Read {
     relocations: Vec<(u32, RelocationEntry)>,
 }
 
-impl Linked {
-    pub fn read(bytes: &[u8]) -> Outcome<Linked> {
-        let mut read = Read::default();
+impl LinkerInfo {
+    pub fn read(bytes: &[u8]) -> Outcome<LinkerInfo> {
+        let mut read = RawSections::default();
         let mut sections = 0;
         for payload in Parser::new(0).parse_all(bytes) {
             let payload = payload?;
@@ -46,12 +46,12 @@ impl Linked {
                 read.section = sections;
             }
             sections += u32::from(payload.as_section().is_some());
-            read.take(payload)?;
+            read.read_payload(payload)?;
         }
         if read.symbols.is_empty() {
             return Err("the linker was not asked for relocations".into());
         }
-        let mut linked = Linked::default();
+        let mut linked = LinkerInfo::default();
         let mut objects: Vec<Object> =
             read.symbols.values().filter(|object| !object.is_empty()).cloned().collect();
         objects.sort_by_key(|object| object.start);
@@ -74,21 +74,21 @@ impl Linked {
         }
     }
 
-    fn relocate(&mut self, read: &Read, section: u32, relocation: &RelocationEntry) {
+    fn relocate(&mut self, read: &RawSections, section: u32, relocation: &RelocationEntry) {
         use RelocationType::{MemoryAddrI32, MemoryAddrLeb, MemoryAddrSleb};
         let Some(object) = read.symbols.get(&relocation.index) else { return };
         match relocation.ty {
             MemoryAddrLeb | MemoryAddrSleb => {
                 let pointer = (i64::from(object.start) + relocation.addend) as u32;
-                self.pointers.entry(pointer).or_default().push(object.clone());
+                self.code_pointers.entry(pointer).or_default().push(object.clone());
             }
             MemoryAddrI32 if section == read.section => {
-                let place = relocation.offset as usize;
-                let part = read.parts.iter().find(|(part, _)| part.contains(&place));
-                let address = part.map(|(part, address)| address + (place - part.start) as u32);
+                let position = relocation.offset as usize;
+                let part = read.parts.iter().find(|(part, _)| part.contains(&position));
+                let address = part.map(|(part, address)| address + (position - part.start) as u32);
                 match address.and_then(|address| self.object_at(address)) {
-                    Some(holder) => self.within.entry(holder.start).or_default().push(object.clone()),
-                    None => self.loose.push(object.clone()),
+                    Some(holder) => self.data_pointers.entry(holder.start).or_default().push(object.clone()),
+                    None => self.root_objects.push(object.clone()),
                 }
             }
             _ => {}
@@ -102,8 +102,8 @@ impl Linked {
     }
 }
 
-impl Read {
-    fn take(&mut self, payload: Payload) -> Outcome {
+impl RawSections {
+    fn read_payload(&mut self, payload: Payload) -> Outcome {
         match payload {
             Payload::DataSection(parts) => {
                 let section = parts.range().start;
@@ -123,7 +123,7 @@ impl Read {
                 KnownCustom::Linking(linking) => {
                     for part in linking.subsections() {
                         if let Linking::SymbolTable(symbols) = part? {
-                            self.symbols(symbols)?;
+                            self.read_symbols(symbols)?;
                         }
                     }
                 }
@@ -139,12 +139,12 @@ impl Read {
         Ok(())
     }
 
-    fn symbols(&mut self, symbols: wasmparser::SymbolInfoMap) -> Outcome {
+    fn read_symbols(&mut self, symbols: wasmparser::SymbolInfoMap) -> Outcome {
         for (number, symbol) in (0..).zip(symbols) {
-            let SymbolInfo::Data { symbol: Some(place), .. } = symbol? else { continue };
-            let Some((_, part)) = self.parts.get(place.index as usize) else { continue };
-            let begin = part + place.offset;
-            self.symbols.insert(number, begin..begin + place.size);
+            let SymbolInfo::Data { symbol: Some(position), .. } = symbol? else { continue };
+            let Some((_, part)) = self.parts.get(position.index as usize) else { continue };
+            let begin = part + position.offset;
+            self.symbols.insert(number, begin..begin + position.size);
         }
         Ok(())
     }

@@ -29,8 +29,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::process::ExitCode;
 
-use linked::Linked;
-use whole::Whole;
+use linked::LinkerInfo;
+use whole::SourceModule;
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -52,15 +52,15 @@ fn run(words: &[&str]) -> Outcome {
     match words {
         ["trace", from, to] => {
             let bytes = fs::read(from)?;
-            write(to, &trace::traced(&Whole::read(&bytes)?)?)
+            write(to, &trace::instrument(&SourceModule::read(&bytes)?)?)
         }
         ["imports", from] => {
             let bytes = fs::read(from)?;
-            Whole::read(&bytes)?.imports.iter().for_each(|name| println!("{name}"));
+            SourceModule::read(&bytes)?.imports.iter().for_each(|name| println!("{name}"));
             Ok(())
         }
         ["divide", from, linked, ran, to @ ..] => {
-            let linked = Linked::read(&fs::read(linked)?)?;
+            let linked = LinkerInfo::read(&fs::read(linked)?)?;
             let parts = divide(&fs::read(from)?, &linked, &fs::read_to_string(ran)?)?;
             if parts.len() != to.len() {
                 return Err(format!("{} parts, and names for {}", parts.len(), to.len()).into());
@@ -72,8 +72,8 @@ fn run(words: &[&str]) -> Outcome {
 }
 
 /// Returns the parts. Each line of `ran` lists the functions that one part needs; the last part gets the rest.
-fn divide(bytes: &[u8], linked: &Linked, ran: &str) -> Outcome<Vec<Vec<u8>>> {
-    let whole = Whole::read(bytes)?;
+fn divide(bytes: &[u8], linked: &LinkerInfo, ran: &str) -> Outcome<Vec<Vec<u8>>> {
+    let whole = SourceModule::read(bytes)?;
     let mut homes = BTreeMap::new();
     for (part, line) in ran.lines().enumerate() {
         for body in line.split_whitespace() {
@@ -84,11 +84,11 @@ fn divide(bytes: &[u8], linked: &Linked, ran: &str) -> Outcome<Vec<Vec<u8>>> {
     let homes: Vec<usize> =
         (0..whole.bodies.len()).map(|body| homes.get(&body).copied().unwrap_or(last)).collect();
     let plan = whole.plan(last + 1, &whole.keep_small_with_callers(&homes)?)?;
-    let own: Vec<&[u32]> = plan.parts.iter().map(|part| &part.own[..]).collect();
+    let own: Vec<&[u32]> = plan.parts.iter().map(|part| &part.defined[..]).collect();
     let data = data::divide(&whole, &own, linked)?;
     let part = |(number, data): (usize, &Vec<data::Chunk>)| match number {
         0 => first::part(&whole, &plan, data),
-        _ => rest::part(&whole, &plan, number, data),
+        _ => rest::encode_part(&whole, &plan, number, data),
     };
     data.iter().enumerate().map(part).collect()
 }

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
 /// Length of the byte sequences ("words") that are compared.
-const WORD: usize = 6;
+const WORD_BYTES: usize = 6;
 /// Words that occur in more functions than this are ignored.
 const MAX_WORD_FREQUENCY: usize = 100;
 /// Roughly the size of gzip's window.
@@ -13,7 +13,7 @@ const GZIP_WINDOW: usize = 30_000;
 
 /// Returns the indexes of the bodies in an order that compresses better.
 pub fn order_by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
-    let (words, holders) = words(bodies);
+    let (words, holders) = index_words(bodies);
     // How often each word occurs in the window, and how many of each body's words are in it.
     let (mut near, mut found) = (vec![0; holders.len()], vec![0; bodies.len()]);
     let (mut before, mut length) = (VecDeque::new(), 0);
@@ -46,18 +46,18 @@ pub fn order_by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
 }
 
 /// Returns the word ids of each body, and the bodies that contain each word. Common and unique words are left out.
-fn words(bodies: &[&[u8]]) -> (Vec<Vec<usize>>, Vec<Vec<usize>>) {
+fn index_words(bodies: &[&[u8]]) -> (Vec<Vec<usize>>, Vec<Vec<usize>>) {
     let mut numbers = HashMap::new();
     let mut holders: Vec<Vec<usize>> = Vec::new();
     let mut words = Vec::new();
-    for (place, body) in bodies.iter().enumerate() {
-        let own: BTreeSet<&[u8]> = body.windows(WORD).collect();
+    for (index, body) in bodies.iter().enumerate() {
+        let own: BTreeSet<&[u8]> = body.windows(WORD_BYTES).collect();
         let number = |word| {
             let number = *numbers.entry(word).or_insert(holders.len());
             if number == holders.len() {
                 holders.push(Vec::new());
             }
-            holders[number].push(place);
+            holders[number].push(index);
             number
         };
         words.push(own.into_iter().map(number).collect::<Vec<usize>>());

@@ -9,35 +9,35 @@ use wasm_encoder::{
 use crate::Outcome;
 use crate::data::{Chunk, section};
 use crate::stub::stubs;
-use crate::whole::{Part, Plan, Whole};
+use crate::whole::{Part, Plan, SourceModule};
 
-struct Rest<'a>(&'a Part);
+struct LaterPartEncoder<'a>(&'a Part);
 
-impl Reencode for Rest<'_> {
+impl Reencode for LaterPartEncoder<'_> {
     type Error = std::convert::Infallible;
 
     fn function_index(&mut self, function: u32) -> Result<u32, Error> {
-        Ok(self.0.numbers[&function])
+        Ok(self.0.local_indexes[&function])
     }
 }
 
-pub fn part(whole: &Whole, plan: &Plan, number: usize, data: &[Chunk]) -> Outcome<Vec<u8>> {
+pub fn encode_part(whole: &SourceModule, plan: &Plan, number: usize, data: &[Chunk]) -> Outcome<Vec<u8>> {
     let part = &plan.parts[number];
-    let mut rest = Rest(part);
+    let mut rest = LaterPartEncoder(part);
     let mut module = Module::new();
     module.section(&types(whole)?);
     module.section(&imports(whole, plan, number)?);
     let mut functions = FunctionSection::new();
-    for function in part.own.iter().chain(&part.stubs) {
+    for function in part.defined.iter().chain(&part.stubs) {
         functions.function(whole.functions[*function as usize]);
     }
     module.section(&functions);
-    let (from, called) = plan.called(number);
+    let (from, called) = plan.table_entries(number);
     let mut elements = ElementSection::new();
     elements.active(None, &ConstExpr::i32_const(from as i32), Elements::Functions(called.into()));
     module.section(&elements);
     let mut code = CodeSection::new();
-    for function in &part.own {
+    for function in &part.defined {
         rest.parse_function_body(&mut code, whole.body(*function).clone())?;
     }
     for stub in stubs(whole, plan, number) {
@@ -49,7 +49,7 @@ pub fn part(whole: &Whole, plan: &Plan, number: usize, data: &[Chunk]) -> Outcom
 }
 
 /// Returns the original types, plus that of the loaders.
-fn types(whole: &Whole) -> Outcome<TypeSection> {
+fn types(whole: &SourceModule) -> Outcome<TypeSection> {
     let mut types = TypeSection::new();
     for ty in &whole.types {
         types.ty().func_type(&RoundtripReencoder.func_type(ty.clone())?);
@@ -59,7 +59,7 @@ fn types(whole: &Whole) -> Outcome<TypeSection> {
 }
 
 /// Imports the needed functions, and all memories, tables and globals so that they keep their indexes.
-fn imports(whole: &Whole, plan: &Plan, number: usize) -> Outcome<ImportSection> {
+fn imports(whole: &SourceModule, plan: &Plan, number: usize) -> Outcome<ImportSection> {
     let mut imports = ImportSection::new();
     let mut import = |letter: &str, number: usize, what: EntityType| {
         imports.import("first", &format!("{letter}{number}"), what);
@@ -82,7 +82,7 @@ fn imports(whole: &Whole, plan: &Plan, number: usize) -> Outcome<ImportSection> 
     }
     for function in &plan.parts[number].imported {
         let ty = whole.functions[*function as usize];
-        import("f", plan.places[function] as usize, EntityType::Function(ty));
+        import("f", plan.table_slots[function] as usize, EntityType::Function(ty));
     }
     for later in number + 1..plan.parts.len() {
         imports.import("rest", &format!("load{later}"), EntityType::Function(whole.types.len() as u32));

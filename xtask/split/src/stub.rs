@@ -2,17 +2,17 @@
 
 use wasm_encoder::{BlockType, Function, Instruction};
 
-use crate::whole::{Plan, Whole};
+use crate::whole::{Plan, SourceModule};
 
 /// Returns the index of the global that becomes 1 once this part has loaded.
-pub fn loaded_flag(whole: &Whole, part: usize) -> u32 {
+pub fn loaded_flag(whole: &SourceModule, part: usize) -> u32 {
     (whole.globals.len() + part - 1) as u32
 }
 
 /// Returns a part's stubs. Each loads the target's part if necessary, and then calls through the table.
-pub fn stubs(whole: &Whole, plan: &Plan, part: usize) -> Vec<Function> {
+pub fn stubs(whole: &SourceModule, plan: &Plan, part: usize) -> Vec<Function> {
     let write = |function: &u32| {
-        let (home, ty) = (plan.home(*function), whole.functions[*function as usize]);
+        let (home, ty) = (plan.part_of(*function), whole.functions[*function as usize]);
         let mut stub = Function::new([]);
         stub.instruction(&Instruction::GlobalGet(loaded_flag(whole, home)));
         stub.instruction(&Instruction::I32Eqz);
@@ -22,7 +22,7 @@ pub fn stubs(whole: &Whole, plan: &Plan, part: usize) -> Vec<Function> {
         for parameter in 0..whole.types[ty as usize].params().len() as u32 {
             stub.instruction(&Instruction::LocalGet(parameter));
         }
-        stub.instruction(&Instruction::I32Const(plan.places[function] as i32));
+        stub.instruction(&Instruction::I32Const(plan.table_slots[function] as i32));
         stub.instruction(&Instruction::CallIndirect { type_index: ty, table_index: 0 });
         stub.instruction(&Instruction::End);
         stub

@@ -8,9 +8,9 @@ use wasm_encoder::{
 };
 
 use crate::data::{Chunk, divide};
-use crate::linked::Linked;
+use crate::linked::LinkerInfo;
 use crate::order::order_by_similarity;
-use crate::whole::Whole;
+use crate::whole::SourceModule;
 
 /// Builds a module with one function, and a memory that holds `0123456789`.
 fn module(body: &[I]) -> Vec<u8> {
@@ -50,20 +50,20 @@ fn small_functions_stay_with_their_callers() {
         ([I::LocalGet(0), I::End], [vec![I::Nop; 100], vec![I::LocalGet(0), I::End]].concat());
     let calls = [I::LocalGet(0), I::Call(1), I::Call(2), I::End];
     let bytes = module_of(&[&calls, &small, &large, &small]);
-    let homes = Whole::read(&bytes).unwrap().keep_small_with_callers(&[0, 1, 2, 2]).unwrap();
+    let homes = SourceModule::read(&bytes).unwrap().keep_small_with_callers(&[0, 1, 2, 2]).unwrap();
     assert_eq!(homes, [0, 0, 2, 2], "not the large one, and not what nobody calls");
 }
 
 #[test]
-fn a_part_has_the_data_that_its_functions_reach_unless_an_earlier_one_has_it() {
-    let linked = |objects: &[std::ops::Range<u32>]| Linked {
+fn data_goes_to_the_first_part_that_reaches_it() {
+    let linked = |objects: &[std::ops::Range<u32>]| LinkerInfo {
         objects: objects.iter().map(|object| (object.start, object.clone())).collect(),
-        ..Linked::default()
+        ..LinkerInfo::default()
     };
     let objects = linked(&[100..102, 102..106, 106..108]);
     let parts = |number, parts: &[&[u32]]| {
         let bytes = module(&[I::I32Const(number), I::End]);
-        let data = divide(&Whole::read(&bytes).unwrap(), parts, &objects).unwrap();
+        let data = divide(&SourceModule::read(&bytes).unwrap(), parts, &objects).unwrap();
         let text = |chunks: Vec<Chunk>| chunks.into_iter().flat_map(|chunk| chunk.bytes).collect();
         data.into_iter().map(|chunks| String::from_utf8(text(chunks)).unwrap()).collect::<Vec<_>>()
     };
@@ -73,17 +73,17 @@ fn a_part_has_the_data_that_its_functions_reach_unless_an_earlier_one_has_it() {
 }
 
 #[test]
-fn what_data_points_to_is_reached_too() {
+fn pointers_within_data_are_followed() {
     let bytes = module(&[I::I32Const(100), I::End]);
-    let whole = Whole::read(&bytes).unwrap();
-    let linked = Linked {
+    let whole = SourceModule::read(&bytes).unwrap();
+    let linked = LinkerInfo {
         objects: [(100, 100..101), (101, 101..140), (140, 140..150)].into(),
-        within: [(100, std::iter::once(140..150).collect())].into(),
-        ..Linked::default()
+        data_pointers: [(100, std::iter::once(140..150).collect())].into(),
+        ..LinkerInfo::default()
     };
     let data = divide(&whole, &[&[0], &[]], &linked).unwrap();
-    let places: BTreeSet<u32> = data[0].iter().map(|chunk| chunk.at).collect();
-    assert_eq!(places, BTreeSet::from([100]));
+    let addresses: BTreeSet<u32> = data[0].iter().map(|chunk| chunk.at).collect();
+    assert_eq!(addresses, BTreeSet::from([100]));
     assert_eq!(data[1][0].bytes, b"123456789");
 }
 

@@ -9,7 +9,7 @@ use crate::order;
 
 /// The parsed module. Function indexes count the imports first.
 #[derive(Default)]
-pub struct Whole<'a> {
+pub struct SourceModule<'a> {
     pub bytes: &'a [u8],
     pub types: Vec<FuncType>,
     /// Each function's type, by its number among `types`.
@@ -32,9 +32,9 @@ const MAX_SMALL_BODY: usize = 60;
 /// Which function goes where.
 pub struct Plan {
     /// The part of each function. Imports belong to part 0.
-    homes: Vec<usize>,
+    function_parts: Vec<usize>,
     /// The table slot of each function that another part calls. These follow the original slots.
-    pub places: BTreeMap<u32, u32>,
+    pub table_slots: BTreeMap<u32, u32>,
     pub parts: Vec<Part>,
 }
 
@@ -44,38 +44,37 @@ pub struct Part {
     /// The original imports for the first part; for later parts, the earlier functions that they call.
     pub imported: Vec<u32>,
     /// The functions that it defines.
-    pub own: Vec<u32>,
+    pub defined: Vec<u32>,
     /// The functions of later parts that it calls.
     pub stubs: Vec<u32>,
     /// Maps original function indexes to indexes in this part.
-    pub numbers: BTreeMap<u32, u32>,
+    pub local_indexes: BTreeMap<u32, u32>,
 }
 
 impl Plan {
-    pub fn home(&self, function: u32) -> usize {
-        self.homes[function as usize]
+    pub fn part_of(&self, function: u32) -> usize {
+        self.function_parts[function as usize]
     }
 
     /// Returns the first table slot and the local indexes of the functions that other parts call.
-    pub fn called(&self, part: usize) -> (u32, Vec<u32>) {
-        let of_part = self.places.iter().filter(|(function, _)| self.home(**function) == part);
-        let numbers = &self.parts[part].numbers;
-        let called: BTreeMap<u32, u32> =
-            of_part.map(|(function, place)| (*place, numbers[function])).collect();
+    pub fn table_entries(&self, part: usize) -> (u32, Vec<u32>) {
+        let of_part = self.table_slots.iter().filter(|(function, _)| self.part_of(**function) == part);
+        let numbers = &self.parts[part].local_indexes;
+        let called: BTreeMap<u32, u32> = of_part.map(|(function, slot)| (*slot, numbers[function])).collect();
         (called.keys().next().copied().unwrap_or_default(), called.into_values().collect())
     }
 }
 
-impl<'a> Whole<'a> {
-    pub fn read(bytes: &'a [u8]) -> Outcome<Whole<'a>> {
-        let mut whole = Whole { bytes, ..Whole::default() };
+impl<'a> SourceModule<'a> {
+    pub fn read(bytes: &'a [u8]) -> Outcome<SourceModule<'a>> {
+        let mut whole = SourceModule { bytes, ..SourceModule::default() };
         for payload in Parser::new(0).parse_all(bytes) {
-            whole.take(payload?)?;
+            whole.read_payload(payload?)?;
         }
         Ok(whole)
     }
 
-    fn take(&mut self, payload: Payload<'a>) -> Outcome {
+    fn read_payload(&mut self, payload: Payload<'a>) -> Outcome {
         match payload {
             Payload::TypeSection(types) => {
                 for group in types {
@@ -143,7 +142,7 @@ impl<'a> Whole<'a> {
     }
 
     /// Returns the functions that it calls directly.
-    fn called_by(&self, function: u32) -> Outcome<Vec<u32>> {
+    fn callees(&self, function: u32) -> Outcome<Vec<u32>> {
         let mut called = Vec::new();
         for operator in self.body(function).get_operators_reader()? {
             match operator? {
@@ -162,10 +161,12 @@ impl<'a> Whole<'a> {
     pub fn keep_small_with_callers(&self, homes: &[usize]) -> Outcome<Vec<usize>> {
         let mut adjusted = homes.to_vec();
         for (function, home) in (self.imported..).zip(homes) {
-            for called in self.called_by(function)? {
-                let Some(own) = called.checked_sub(self.imported).map(|own| own as usize) else { continue };
-                if self.bodies[own].range().len() <= MAX_SMALL_BODY {
-                    adjusted[own] = adjusted[own].min(*home);
+            for called in self.callees(function)? {
+                let Some(defined) = called.checked_sub(self.imported).map(|defined| defined as usize) else {
+                    continue;
+                };
+                if self.bodies[defined].range().len() <= MAX_SMALL_BODY {
+                    adjusted[defined] = adjusted[defined].min(*home);
                 }
             }
         }
@@ -174,7 +175,7 @@ impl<'a> Whole<'a> {
 
     fn sort_by_similarity(&self, functions: &[u32]) -> Vec<u32> {
         let bodies: Vec<&[u8]> = functions.iter().map(|&function| self.body(function).as_bytes()).collect();
-        order::order_by_similarity(&bodies).into_iter().map(|place| functions[place]).collect()
+        order::order_by_similarity(&bodies).into_iter().map(|slot| functions[slot]).collect()
     }
 
     /// Plans the parts, given the part of each defined function.
@@ -183,15 +184,16 @@ impl<'a> Whole<'a> {
             std::iter::repeat_n(0, self.imported as usize).chain(own_homes.iter().copied()).collect();
         let home = |function: &u32| homes[*function as usize];
         let ty = |function: &u32| self.functions[*function as usize];
-        let mut plan = Plan { homes: homes.clone(), places: BTreeMap::new(), parts: Vec::new() };
+        let mut plan =
+            Plan { function_parts: homes.clone(), table_slots: BTreeMap::new(), parts: Vec::new() };
         let mut called_elsewhere = BTreeSet::new();
         for number in 0..parts {
-            let own: Vec<u32> =
-                (self.imported..homes.len() as u32).filter(|own| home(own) == number).collect();
-            let own = self.sort_by_similarity(&own);
+            let defined: Vec<u32> =
+                (self.imported..homes.len() as u32).filter(|function| home(function) == number).collect();
+            let defined = self.sort_by_similarity(&defined);
             let mut called = if number == 0 { self.roots.clone() } else { BTreeSet::new() };
-            for &function in &own {
-                called.extend(self.called_by(function)?);
+            for &function in &defined {
+                called.extend(self.callees(function)?);
             }
             let mut stubs: Vec<u32> = called.iter().copied().filter(|called| home(called) > number).collect();
             // Stubs of one type are almost identical, so they compress well together.
@@ -203,18 +205,18 @@ impl<'a> Whole<'a> {
             called_elsewhere.extend(imported.iter().filter(|_| number > 0));
             let loads = (parts - number - 1) as u32;
             let numbers = imported.iter().copied().zip(0..);
-            let behind = own.iter().chain(&stubs).copied().zip(imported.len() as u32 + loads..);
-            let numbers = numbers.chain(behind).collect();
-            plan.parts.push(Part { imported, own, stubs, numbers });
+            let after_imports = defined.iter().chain(&stubs).copied().zip(imported.len() as u32 + loads..);
+            let numbers = numbers.chain(after_imports).collect();
+            plan.parts.push(Part { imported, defined, stubs, local_indexes: numbers });
         }
         // Assign slots in the order of the first part's stubs and functions.
         let first = &plan.parts[0];
         let mut called: Vec<u32> = called_elsewhere.into_iter().collect();
         called.sort_by_key(|function| match home(function) {
-            0 => (0, false, first.numbers[function], 0),
-            later => (later, !first.numbers.contains_key(function), ty(function), *function),
+            0 => (0, false, first.local_indexes[function], 0),
+            later => (later, !first.local_indexes.contains_key(function), ty(function), *function),
         });
-        plan.places = called.into_iter().zip(self.tables[0].initial as u32..).collect();
+        plan.table_slots = called.into_iter().zip(self.tables[0].initial as u32..).collect();
         Ok(plan)
     }
 }
