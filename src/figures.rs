@@ -134,7 +134,7 @@ impl Figures {
         self.bucket(event.at).term = term;
     }
 
-    /// Adopts the state of real servers, which have a past before their recording.
+    /// Takes the initial state from the cluster, because real servers may have been running before the recording began.
     fn adopt_initial_state(&mut self, cluster: &Cluster) {
         self.availability = Availability::of(cluster);
         for host in cluster.machines.values().filter_map(|machine| machine.host.as_ref()) {

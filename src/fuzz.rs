@@ -44,7 +44,7 @@ pub enum Fault {
     Stuck {
         /// What failed to happen.
         text: String,
-        /// A script line that expects it.
+        /// An `expect` line that fails for the same reason.
         expectation: String,
     },
 }
@@ -117,12 +117,12 @@ impl FuzzRun {
         &self.counts
     }
 
-    /// Returns what was exercised in it.
+    /// Returns the run's coverage.
     pub fn coverage(&self) -> &Coverage {
         &self.coverage
     }
 
-    /// Returns the run as a script. For a stuck run, the last line expects what failed to happen.
+    /// Returns the run as a script. If the run got stuck, the script ends with the failing expectation.
     pub fn to_script(&self, fault: Option<&Fault>) -> String {
         let script = self.recording.to_script(self.now());
         match fault {

@@ -52,7 +52,7 @@ pub struct Recording {
 }
 
 impl Recording {
-    /// Returns whether it begins as the run of real servers.
+    /// Returns whether the recording starts with events from real servers.
     pub fn is_real(&self) -> bool {
         !self.setup.saved.is_empty()
     }
@@ -63,7 +63,7 @@ impl Recording {
         (last_real.statement == RealEvent::Off.into()).then_some(last_real.at)
     }
 
-    /// Returns the rules, with each one off that is off at any time in the run.
+    /// Returns the rule set in which a rule is off if the run ever switches it off.
     pub fn ever_broken(&self) -> Rules {
         let mut rules = self.setup.rules;
         for act in self.acts.iter() {

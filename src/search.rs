@@ -50,7 +50,7 @@ pub use run::{Length, SearchStep};
 pub struct Task {
     /// The rule that the search is about.
     pub rule: Option<Rule>,
-    /// Whether that rule stays on, as a control.
+    /// Whether the rule stays on, as a control experiment.
     pub kept: bool,
     /// The invariant to break, or `None` for any.
     pub target: Option<Invariant>,
@@ -95,7 +95,7 @@ pub struct Search {
     next_job: u64,
     best: Option<FailingRun>,
     starting_points: StartingPoints,
-    /// How many jobs in a row brought nothing better.
+    /// The number of consecutive jobs that found no shorter run.
     jobs_without_improvement: u64,
 }
 
@@ -170,7 +170,7 @@ impl Search {
         self.runs
     }
 
-    /// Returns the best that was found so far.
+    /// Returns the shortest counterexample found so far.
     pub fn found(&self) -> Option<Found> {
         Found::of(self.best_within_limit()?, self.task.target())
     }
@@ -180,7 +180,8 @@ impl Search {
         self.best_within_limit().map(|best| best.length.events)
     }
 
-    /// Returns the best run if it is within the length limit. One built on a starting point may exceed it at first.
+    /// Returns the best run if it is within the length limit. A run that extends a starting point may be too long until
+    /// it is shrunk.
     fn best_within_limit(&self) -> Option<&FailingRun> {
         self.best.as_ref().filter(|best| best.length.events <= self.task.actions)
     }

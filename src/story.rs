@@ -1,10 +1,10 @@
-//! The first minutes with a cluster: what three buttons mean now, what is happening in plain words, and what to try next.
+//! Guides a new visitor: provides the three action buttons, a plain-language narration, and suggestions for what to try
+//! next.
 //!
-//! The three actions, *Write x = 1*, *Crash the leader* and *Split the network*, work in any order, because each of them
-//! becomes statements that fit the moment: a crashed server starts again before the network is split, so that one side
-//! keeps a majority, and a write goes to the side about which it says something. A view of the story calls, for each
-//! moment: [`offers`] for the buttons, [`narrate`] for the sentences, [`next()`] for a suggestion; and after each event
-//! [`hurry`], whose statement lets nobody wait for a dead server.
+//! The actions *Write x = 1*, *Crash the leader* and *Split the network* work in any order, because their statements
+//! depend on the cluster's state. For example, crashed servers are restarted before a split, so that one side keeps a
+//! majority. The UI calls [`offers`] for the buttons, [`narrate`] for the text and [`next()`] for a suggestion. After
+//! each event it calls [`hurry`], which times out clients that are waiting for a dead server.
 
 mod action;
 mod insight;

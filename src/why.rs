@@ -73,7 +73,7 @@ pub struct Why {
     pub parts: Vec<Step>,
     /// The deciding rule; `None` if no rule of Raft decided.
     pub rule: Option<Rule>,
-    /// A sentence to show if `rule` is `None`: it names the user, the network or the client instead.
+    /// The sentence to show if `rule` is `None`. It attributes the event to the user, the network or a client.
     pub unruled: String,
     /// Other rules that were involved.
     pub beside: Vec<Rule>,

@@ -36,7 +36,7 @@ pub struct World {
     events_per_statement: u64,
 }
 
-/// Initial values for some worlds. Otherwise they would hardly ever meet every statement.
+/// Settings that some worlds start with. Otherwise they would rarely be tested together with every statement.
 const RARE_SETTINGS: [Setting; 2] = [Setting::Timers(false), Setting::Sessions(false)];
 
 /// The actions of a world.
@@ -44,7 +44,7 @@ const RARE_SETTINGS: [Setting; 2] = [Setting::Timers(false), Setting::Sessions(f
 enum ActionMix {
     /// Only actions that keep Raft's guarantees.
     Safe(Vec<Action>),
-    /// Anything, with any setting changed at any moment.
+    /// Any statement, including changes to any setting.
     Unrestricted(Vec<StatementKind>),
 }
 

@@ -37,8 +37,8 @@ pub fn read_input(path: &Path, max_bytes: usize) -> Result<Input, String> {
     }
 }
 
-/// Reads a file or a link as a script. Warns on the standard error if another version recorded it and this
-/// version plays it differently.
+/// Reads a file or a link as a script. Prints a warning if another version recorded the run and it replays differently
+/// in this one.
 ///
 /// # Errors
 /// If [`read_input`] fails, or the link is invalid.

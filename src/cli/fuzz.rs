@@ -55,11 +55,11 @@ pub struct Fuzz {
     coverage: bool,
 }
 
-/// Settings that are valid together.
+/// The settings from `--settings`, already checked to be valid together.
 #[derive(Clone, Debug)]
 struct FixedSettings(Vec<Setting>);
 
-/// The `number`-th of `of` parts, from 1.
+/// One part of the seed range: part `number` (counted from 1) of `total`.
 #[derive(Clone, Copy, Debug)]
 struct Shard {
     number: u64,
@@ -162,7 +162,7 @@ fn run_seed(plan: &Plan, seed: u64, anything: bool, bar: &Bar) -> Results {
     results
 }
 
-// Arguments.
+// Argument parsers.
 
 fn parse_seeds(text: &str) -> Result<Range<u64>, String> {
     let expected = || "expected A..B with A below B, such as 0..1000".to_owned();

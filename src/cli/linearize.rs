@@ -34,7 +34,7 @@ use workload::Workload;
 
 const MAX_FILE_BYTES: usize = 64 << 20;
 
-/// Maximum number of search steps spent on finding the calls to blame.
+/// Maximum number of search steps spent on narrowing a violation down to a few calls.
 const MAX_BLAME_STEPS: usize = 2_000_000;
 
 /// Maximum number of calls that are listed for one conflict.
@@ -123,7 +123,7 @@ fn judge_text(text: &str, arguments: &Linearize) -> Result<Judgement, String> {
     Ok(judgement)
 }
 
-/// Returns a reason why another checker may accept registers that are not linearizable.
+/// Returns a hint if another checker might accept this non-linearizable history because it makes different assumptions.
 fn register_hint(objects: &[Object], initial: &Value, budget: usize) -> Option<&'static str> {
     // Knossos' models often start at 0, and a history does not record that.
     let zero = Some("0".into());
@@ -138,7 +138,7 @@ fn register_hint(objects: &[Object], initial: &Value, budget: usize) -> Option<&
     objects.iter().any(Object::has_transactions).then_some(hint)
 }
 
-/// Returns `nil`, except for a key-value history such as porcupine's, in which a missing key reads as the empty string.
+/// Returns the default initial value: the empty string for a key-value history such as porcupine's, otherwise `nil`.
 fn default_initial<'a>(mut steps: impl Iterator<Item = &'a Step>) -> Value {
     let reads_nil = |step: &Step| {
         (step.kind, step.action) == (Kind::Ok, Action::Get) && steps::value_of(&step.value).is_none()

@@ -37,7 +37,8 @@ enum Page {
 
 const PAGE: Page = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
-/// RAFT on a telephone keypad. The port is fixed because the browser stores runs and progress per origin.
+/// The default port, which spells RAFT on a phone keypad. It is fixed because the browser stores runs and progress per
+/// origin.
 const PORT: u16 = 7238;
 
 /// How many ports after [`PORT`] are tried when it is taken.

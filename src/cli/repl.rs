@@ -43,7 +43,7 @@ const PROMPT_HELP: &str = "At this prompt
   link [URL] Prints the run as a link to the page at URL.
   exit       Exits, like quit and Ctrl-D.";
 
-/// Reads lines until there are no more.
+/// Runs the prompt until the input ends or the user exits.
 pub fn repl(arguments: &Repl) -> ExitCode {
     #[cfg(feature = "servers")]
     if let Some(address) = &arguments.connect {
@@ -55,13 +55,13 @@ pub fn repl(arguments: &Repl) -> ExitCode {
     read_input(&mut Prompt::new(arguments))
 }
 
-/// What answers the lines: a simulated cluster or a real one.
+/// The backend that executes input lines: a simulated cluster or a real one.
 trait Interpreter {
     /// Runs a line and prints the result.
     fn answer(&mut self, text: &str) -> Flow;
     /// Returns the first line that a terminal shows.
     fn greeting(&self) -> &'static str;
-    /// Returns the text before the cursor.
+    /// Returns the prompt string, such as `> `.
     fn sign(&self) -> &'static str;
     /// Returns the names that completion can offer.
     fn known(&self) -> KnownNames;
@@ -97,7 +97,7 @@ fn read_pipe(prompt: &mut dyn Interpreter) -> ExitCode {
     if prompt.had_error() || !is_all_text { ExitCode::from(2) } else { ExitCode::SUCCESS }
 }
 
-/// Returns the standard input line by line as it arrives, or in one piece if it is UTF-16. `None` is a piece that is not text.
+/// Yields the standard input line by line, or all at once if it is UTF-16. An item is `None` if it is not valid text.
 fn piped_texts() -> Box<dyn Iterator<Item = Option<String>>> {
     let mut input = stdin().lock();
     if matches!(input.fill_buf(), Ok([0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [_, 0, _, 0, ..] | [0, _, 0, ..]))
@@ -154,7 +154,7 @@ fn read_lines(editor: &mut LineEditor, prompt: &mut dyn Interpreter) -> ExitCode
             helper.known = prompt.known();
         }
         match editor.readline(prompt.sign()) {
-            // Several lines that were pasted are several statements.
+            // Pasted input may contain several lines; run each separately.
             Ok(lines) => {
                 if lines.split(['\n', '\r']).any(|line| prompt.answer(line) == Flow::Exit) {
                     return ExitCode::SUCCESS;

@@ -69,7 +69,8 @@ pub fn verify(arguments: &Verify) -> ExitCode {
     })
 }
 
-/// Returns the codes in an argument, or in the file that it names. What holds none counts as one, so that it is refused.
+/// Returns the codes in an argument, or in the file that it names. Input without a code is treated as one invalid code,
+/// so that it is reported.
 fn codes_in(argument: &str) -> Result<Vec<String>, String> {
     let path = Path::new(argument);
     let text = match argument == "-" || path.is_file() {

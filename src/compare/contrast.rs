@@ -5,7 +5,7 @@ use crate::sim::event::{Event, EventDetail};
 use crate::sim::packet::Packet;
 use crate::words::{caption, moment, sentence};
 
-/// Describes the event or, if both events read the same, the first effect in which they differ.
+/// Describes an event. If `other` has the same description, describes the first effect that differs instead.
 pub(super) fn describe(event: &Event, other: Option<&Event>) -> String {
     let whole = caption(event).text;
     let Some(other) = other.filter(|other| caption(other).text == whole && other.at == event.at) else {
@@ -19,7 +19,7 @@ pub(super) fn describe(event: &Event, other: Option<&Event>) -> String {
     }
 }
 
-/// Describes an effect, adding details if the other one reads the same.
+/// Describes an effect, adding details if `other` would get the same description.
 fn describe_effect(news: &EventDetail, other: Option<&EventDetail>) -> String {
     let text = sentence(news).text;
     let Some(other) = other.filter(|other| sentence(other).text == text) else { return text };

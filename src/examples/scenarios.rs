@@ -1,5 +1,5 @@
-//! Scenarios: short stories that play from their beginning. Each is a script, and its notes are its turning points: the
-//! page can stop at them, and a presenter can go from one to the next.
+//! Scenarios: short scripted demonstrations. The notes in a script mark its key moments, where playback can pause and
+//! between which a presenter can jump.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Scenario {
@@ -10,7 +10,7 @@ pub struct Scenario {
     pub text: &'static str,
     /// What to look for, in a sentence.
     pub watch: &'static str,
-    /// How many times slower than real time it plays, so that it takes about a minute at most.
+    /// The slow-motion factor, chosen so that playback takes about a minute at most.
     pub slowed: u32,
     /// The run, with a note at each turning point.
     pub script: &'static str,

@@ -48,7 +48,7 @@ fn detail_to_json(news: &EventDetail) -> Value {
     Value::Object(object)
 }
 
-/// Returns the JSON fields that give the kind and subject of a piece of news.
+/// Returns the JSON fields that give the kind and subject of an event detail.
 fn detail_fields(news: &EventDetail) -> Map<String, Value> {
     let value = match news {
         EventDetail::Server(server, note) => {

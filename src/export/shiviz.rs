@@ -28,8 +28,8 @@ pub struct Clocks {
 impl Clocks {
     /// Returns two lines for each host involved in an event.
     pub fn lines(&mut self, event: &Event) -> Vec<String> {
-        // A message lost on arrival does not advance the receiver's clock. Losing only the reply does not change that
-        // it arrived.
+        // A message that is lost on arrival does not advance the receiver's clock. It still counts as received if only
+        // its reply is lost.
         let is_lost = |message: MessageId| {
             event.news.iter().any(|news| matches!(news, EventDetail::Lost(packet, _) if packet.id == message))
         };
@@ -90,7 +90,7 @@ fn involved_hosts(event: &Event) -> Vec<Party> {
     }
 }
 
-/// Returns the host that a piece of news is about, if any.
+/// Returns the host that an event detail concerns, if any.
 fn host_of_detail(news: &EventDetail) -> Option<Party> {
     let server = |server: &ServerId| Some(Party::Server(*server));
     let client = |client: &ClientId| Some(Party::Client(*client));

@@ -243,8 +243,7 @@ fn the_traced_commit_index_survives_a_crash() {
     }
 }
 
-/// Returns the last log line of a run in which S1 asks S2 for a vote, `fault` is applied, and `arrives` delivers the
-/// request.
+/// Has S1 request a vote from S2, then runs `fault` and `arrives`. Returns the last line of the ShiViz log.
 fn last_line_of_vote_request(fault: &str, arrives: &str) -> String {
     let mut player = Player::new(Setup { servers: 2, ..Setup::default() }).unwrap();
     for line in ["set timers=off fsync=0ms", "timeout S1", fault, arrives] {

@@ -20,11 +20,11 @@ pub struct Counts {
     pub events: u64,
     /// The number of runs whose linearizability wasn't decided.
     pub not_decided: u64,
-    /// In how many worlds a setting or feature was on.
+    /// The number of runs in which each setting or feature was on.
     pub features: Tally,
     /// How often a statement was carried out.
     pub statements: Tally,
-    /// How often a rule decided something, by its number in [`RULES`].
+    /// How often each rule was applied, indexed like [`RULES`].
     pub rules: Vec<u64>,
     /// How often messages were lost, calls were answered, and so on.
     pub outcomes: Tally,
@@ -79,7 +79,7 @@ impl Counts {
     }
 }
 
-/// Returns the name under which a detail is counted, if it is.
+/// Returns the report label for an event detail, or `None` if it isn't counted.
 fn outcome_label(news: &EventDetail) -> Option<&'static str> {
     Some(match news {
         EventDetail::Sent(packet) if packet.copy_of.is_some() => "message duplicated",

@@ -13,14 +13,14 @@ use crate::sim::settings::Settings;
 use crate::sim::statement::Statement;
 use crate::world::kinds::{SettingKind, StatementKind};
 
-/// How often each part of the language and each invariant was exercised, in one world or in many.
+/// How often each part of the language and each invariant was exercised in one or more runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Coverage {
     /// How often each statement was carried out.
     pub statements: BTreeMap<StatementKind, u64>,
-    /// How many statements were carried out while a setting had another value than its default.
+    /// For each setting, the number of statements executed while it had a non-default value.
     pub settings: BTreeMap<SettingKind, u64>,
-    /// The same for each statement.
+    /// Like `settings`, broken down by kind of statement.
     pub pairs: BTreeMap<(StatementKind, SettingKind), u64>,
     /// How often messages of each kind arrived.
     pub messages: BTreeMap<&'static str, u64>,
@@ -70,7 +70,7 @@ impl Coverage {
         }
     }
 
-    /// Returns all that was never exercised; `rules` says how often each rule decided something.
+    /// Returns everything that was never exercised. `rules` holds how often each rule was applied.
     pub fn gaps(&self, rules: &[u64]) -> Vec<Gap> {
         let gap = |name: String| Gap { name, reason: None };
         let statements = StatementKind::ALL.iter().filter(|kind| !self.statements.contains_key(kind));
@@ -103,16 +103,16 @@ impl Coverage {
     }
 }
 
-/// What can't happen, with the reason.
+/// Combinations of statement and setting that cannot occur, each with the reason.
 const IMPOSSIBLE_PAIRS: &[(StatementKind, SettingKind, &str)] = &[];
 
-/// Says why a statement can't be carried out while a setting has another value than its default; `None` if it can.
+/// Returns why a statement cannot run while this setting has a non-default value, or `None` if it can.
 fn why_impossible(statement: StatementKind, setting: SettingKind) -> Option<&'static str> {
     let is_meant = |(one, other, _): &&(_, _, _)| (*one, *other) == (statement, setting);
     IMPOSSIBLE_PAIRS.iter().find(is_meant).map(|(_, _, reason)| *reason)
 }
 
-/// Whether this could have broken the invariant.
+/// Returns whether this kind of event detail could violate the invariant.
 fn exercises_invariant(invariant: Invariant, news: &EventDetail, settings: &Settings) -> bool {
     let note = if let EventDetail::Server(_, note) = news { Some(note) } else { None };
     match invariant {

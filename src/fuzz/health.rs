@@ -15,19 +15,19 @@ use crate::sim::load::{Kind, Load};
 use crate::sim::statement::{ClientId, Statement};
 use crate::sim::watch::Watch;
 
-/// The time limit for each requirement, in longest election timeouts.
+/// The time limit for each requirement, as a multiple of the longest election timeout.
 const MAX_TIMEOUTS: u64 = 200;
 
 /// The maximum number of times a change is requested.
 const MAX_REQUESTS: usize = 20;
 
-/// The writer's operations per second: as many as a slow network carries without batching or pipelining.
+/// The writer's request rate. A slow network can sustain it without batching or pipelining.
 const OPERATIONS_PER_SECOND: u32 = 5;
 
-/// How long a healthy leader must stay, in longest election timeouts.
+/// How long a leader must last to count as stable, as a multiple of the longest election timeout.
 const STABLE_TIMEOUTS: u64 = 2;
 
-/// The number of leaders that may be deposed before one stays.
+/// Maximum number of leaders that may be deposed before one is stable.
 const MAX_DEPOSED_LEADERS: usize = 2;
 
 /// The client that keeps writing.
@@ -36,13 +36,13 @@ const WRITER: ClientId = ClientId(8);
 /// Heals these servers and returns the first requirement that they fail.
 pub(super) fn check(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<Fault> {
     if !is_majority(members, &active_configurations(&run.checked.cluster)) {
-        // A change was taken back meanwhile, and the restored voters have no healthy majority.
+        // A membership change was rolled back, and the restored configuration has no healthy majority.
         return None;
     }
     heal_servers(run, members);
     stop_removed_servers(run, members);
     let calls = open_calls(&run.checked.cluster);
-    // Without a no-op a new leader answers no read before somebody writes, and this client would wait for its read.
+    // Without a no-op, a new leader serves no reads until a write commits, so a read would block this client.
     let reads = run.checked.cluster.settings.server.noop.then_some((Kind::Get, 1));
     let mix = [(Kind::Set, 2)].into_iter().chain(reads).collect();
     run.execute(Statement::Load {
@@ -105,7 +105,7 @@ fn check_watches(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<Faul
     )
 }
 
-/// Requires that a leader stays for a while. Delayed messages may still depose some, but not one after the other.
+/// Checks that leadership becomes stable. Delayed messages may depose a few leaders first.
 fn check_stable_leader(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<Fault> {
     let current = |cluster: &Cluster| leader(cluster, members).map(|leader| (leader.id, leader.current_term));
     let mut expectation = String::from("expect leader");
@@ -146,7 +146,7 @@ fn settled_leader<'a>(cluster: &'a Cluster, members: &BTreeSet<ServerId>) -> Opt
     })
 }
 
-/// Asks for a new voter, again after a while if that is refused. Returns it, or `None` if it is refused every time.
+/// Asks the leader to add a voter, with retries. Returns the new server, or `None` if every attempt is refused.
 fn add_server(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<ServerId> {
     let server = ServerId(run.checked.cluster.machines.keys().last().map_or(1, |last| last.0 + 1));
     for _ in 0..MAX_REQUESTS {
@@ -161,8 +161,8 @@ fn add_server(run: &mut FuzzRun, members: &BTreeSet<ServerId>) -> Option<ServerI
     None
 }
 
-/// Lets a new server become a voter; false if it never does. If the leader changes meanwhile, the next one knows the new
-/// server as a learner or not at all, and is asked again.
+/// Waits for a new server to become a voter, and returns whether it does. Repeats the request after a leader change,
+/// because the new leader doesn't know about it.
 fn becomes_voter(run: &mut FuzzRun, members: &BTreeSet<ServerId>, new: ServerId) -> bool {
     for _ in 0..MAX_REQUESTS {
         if !eventually(run, |cluster| settled_leader(cluster, members).is_some()) {

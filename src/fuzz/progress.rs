@@ -19,10 +19,11 @@ use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{ClientId, Ends, Operation, Party, ReadMode, Statement};
 use crate::store::Command;
 
-/// The time limit for electing a leader, in longest election timeouts.
+/// The time limit for electing a leader, as a multiple of the longest election timeout.
 const MAX_ELECTION_TIMEOUTS: u64 = 40;
 
-/// The time limit for the rest. It is generous because a long log may be sent entry by entry.
+/// The time limit for the logs to converge and a write to be answered. It is generous because a long log may be sent
+/// entry by entry.
 const MAX_AGREEMENT_TIMEOUTS: u64 = 400;
 
 /// The number of events after which a wait counts as an endless message storm.
@@ -69,7 +70,8 @@ pub(super) fn check(run: &mut FuzzRun) -> Option<Fault> {
     let agree = |cluster: &Cluster| is_answered(cluster) && find_differing_log(cluster, &healthy).is_none();
     let mut done = run.run_until(to_agree, agree);
     if !done && !run.checked.cluster.settings.server.noop && is_answered(&run.checked.cluster) {
-        // The answer may have been a deposed leader's BUSY. Without a no-op, only a write replaces its stale entries.
+        // The answer may have been BUSY from a deposed leader. Without a no-op, that server's stale entries are only
+        // replaced by a new write.
         run.execute(new_write());
         let end = run.now() + (to_agree - to_elect);
         done = run.run_until(end, agree);

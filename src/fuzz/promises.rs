@@ -1,7 +1,7 @@
 //! Tracks which of Raft's guarantees still apply in a run.
 //!
-//! Most statements change none. After a broken rule, a hand-made message or a lying disk, Raft may rightly lose data.
-//! The unaffected invariants are still checked.
+//! Most statements keep all guarantees. After a disabled rule, a forged message or a disk that loses confirmed writes,
+//! Raft is allowed to lose data. The unaffected invariants are still checked.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Reads, Settings};
 use crate::sim::statement::{DiskFault, Statement};
 
-/// The promises that have ended in a run.
+/// The guarantees that no longer apply in a run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WaivedGuarantees {
     invariants: BTreeSet<Invariant>,
@@ -24,15 +24,15 @@ pub(super) struct WaivedGuarantees {
 /// The invariants that still hold after a hand-made message.
 const KEPT_AFTER_FORGERY: [Invariant; 1] = [Invariant::Monotonic];
 
-/// The invariants that still hold after a disk lied. Even `healthy-formed` doesn't: a follower may have to delete
-/// committed entries that the leader's disk lost.
+/// The invariants that still hold after a disk lost confirmed writes. `well-formed` is not one of them: a follower may
+/// have to delete committed entries that the leader's disk lost.
 const KEPT_AFTER_LOST_WRITES: [Invariant; 1] = [Invariant::LeaderAppendOnly];
 
 /// The invariants that depend on clocks when reads use leases.
 const CLOCK_DEPENDENT_INVARIANTS: [Invariant; 2] = [Invariant::LoneLease, Invariant::Linearizability];
 
 impl WaivedGuarantees {
-    /// Records the guarantees that an accepted statement ends.
+    /// Waives the guarantees that no longer hold after this statement.
     pub fn record_statement(&mut self, statement: &Statement, cluster: &Cluster) {
         match statement {
             Statement::Break(_) => self.waive_all_except(&[]),
@@ -85,12 +85,12 @@ impl WaivedGuarantees {
         }
     }
 
-    /// Returns the first violation of what is still promised.
+    /// Returns the first violation of a guarantee that still applies.
     pub fn first_unwaived_violation<'a>(&self, violations: &'a [Violation]) -> Option<&'a Violation> {
         violations.iter().find(|violation| !self.invariants.contains(&violation.invariant))
     }
 
-    /// Ends the guarantees of leases if a clock has jumped or drifts more than `clock-drift`.
+    /// Waives the lease guarantees if a clock has jumped or drifts more than `clock-drift`.
     fn waive_for_clocks(&mut self, cluster: &Cluster) {
         let server = &cluster.settings.server;
         let mut rates = cluster.machines.values().map(|machine| machine.clock.rate.0);
@@ -100,7 +100,7 @@ impl WaivedGuarantees {
         }
     }
 
-    /// Ends linearizability if the settings allow stale reads or repeated writes.
+    /// Waives linearizability if the settings allow stale reads or repeated writes.
     pub fn waive_for_settings(&mut self, settings: &Settings) {
         if settings.reads == Reads::Local || !settings.sessions {
             self.invariants.insert(Invariant::Linearizability);

@@ -6,7 +6,7 @@ use crate::recording::Timed;
 use crate::script::print_span;
 use crate::sim::statement::Statement;
 
-/// Statements that would change the problem. They are forbidden unless `only` names them.
+/// Statements that would alter the challenge itself. They are forbidden unless `only` lists them.
 const FORBIDDEN_STATEMENTS: [&str; 5] = ["set", "break", "mend", "send", "load"];
 /// The default time limit. It bounds the work of verifying a code.
 const MAX_TIME: Micros = Micros::millis(600_000);
@@ -25,7 +25,8 @@ pub struct Challenge {
     pub most: Option<usize>,
     /// The time limit, or `None` for ten simulated minutes.
     pub within: Option<Micros>,
-    /// The allowed statements, by their first words. `None` allows all that don't change the problem.
+    /// The allowed statements, by their first words. `None` allows all but those that alter the challenge itself, such
+    /// as `set`.
     pub only: Option<Vec<String>>,
     /// The forbidden statements, by their first words.
     pub without: Vec<String>,

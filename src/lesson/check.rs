@@ -1,5 +1,5 @@
-//! Plays a course: every script runs, every right answer is what happens and no wrong one is, every goal is reached by its
-//! solution and not before.
+//! Validates a course by running it. Every script must pass, exactly the answers marked as right must come true, and
+//! each goal must hold after its solution but not before.
 
 mod loose;
 

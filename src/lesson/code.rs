@@ -16,7 +16,7 @@ use crate::script::{Line, parse_line};
 
 /// The current format version.
 const VERSION: u8 = 2;
-/// The version that has no origin.
+/// The old format version, which doesn't include an [`Origin`].
 const VERSION_WITHOUT_ORIGIN: u8 = 1;
 /// The maximum length of a code, in bytes.
 pub const MAX_CODE_BYTES: usize = 64 << 10;
@@ -41,7 +41,7 @@ pub struct Code {
 pub enum Unconfirmed {
     /// The attempt misses the goal or breaks a limit. Holds the reason.
     Failed(String),
-    /// Another version made the code and played it differently. Holds the reason why it fails in this one.
+    /// The code comes from another version, in which the run plays differently. Holds the reason why it fails here.
     OtherVersion(String),
 }
 
@@ -74,7 +74,7 @@ impl Code {
         format!("{}.{}", self.challenge, URL_SAFE_NO_PAD.encode(bytes))
     }
 
-    /// Reads the first code in a text, as it came out of a mail or a chat.
+    /// Parses the first code in a text, which may have been pasted from a mail or a chat.
     ///
     /// # Errors
     /// If the text holds no intact code.
@@ -86,7 +86,7 @@ impl Code {
         Code::read_bare(pasted::codes(text).first().map_or(text, String::as_str))
     }
 
-    /// Reads a code that has nothing around it.
+    /// Parses a code without surrounding text.
     pub(super) fn read_bare(text: &str) -> Result<Code, String> {
         let (name, rest) =
             text.split_once('.').filter(|(name, rest)| !name.is_empty() && !rest.is_empty()).ok_or(
@@ -115,7 +115,7 @@ impl Code {
         Ok(Code { challenge: name.into(), challenge_checksum: number(1), acts, end, origin })
     }
 
-    /// Plays it once more, and returns its grade if it reaches the goal.
+    /// Replays the attempt, and returns its grade if it reaches the goal.
     ///
     /// # Errors
     /// If the attempt fails, or plays differently in the version that made it.

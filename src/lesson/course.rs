@@ -1,4 +1,4 @@
-//! A folder of lessons, put together: lessons, challenges, words and misconceptions, and what links them.
+//! Assembles a course from a folder: lessons, challenges, glossary and misconceptions.
 
 mod links;
 
@@ -28,7 +28,7 @@ pub struct Course {
     pub earlier: Vec<Sheet>,
     pub glossary: Vec<Entry>,
     pub misconceptions: Vec<Entry>,
-    /// The files among glossary and misconceptions that the folder lacks and borrows from the built-in course.
+    /// The glossary and misconception files that were missing from the folder and came from the built-in course.
     fallback_files: Vec<String>,
 }
 
@@ -42,8 +42,8 @@ pub struct Entry {
 }
 
 impl Course {
-    /// Reads a folder, and returns the faults of its texts and links without playing anything. A missing glossary
-    /// or list of misconceptions is taken from `lent`.
+    /// Parses a folder's files and reports errors in texts and links, without running any script. A missing glossary or
+    /// list of misconceptions is taken from `fallback`.
     pub fn read(files: &Files, fallback: &Files) -> (Course, Vec<Fault>) {
         let (mut course, mut faults) = (Course::default(), Vec::new());
         for (path, text) in files {

@@ -19,7 +19,8 @@ use super::{Challenge, Goal};
 
 pub use question::{AnswerMethod, Ask, Choice};
 
-/// The file with every edition of every challenge, without its extension. The dot keeps it apart from any lesson.
+/// The name, without extension, of the file that holds every edition of every challenge. The dot prevents a clash with
+/// a lesson's name.
 pub const ALL_CHALLENGES: &str = "challenges.all";
 
 /// The table of contents of a course.
@@ -68,10 +69,10 @@ pub struct Lesson {
     pub id: String,
     pub title: String,
     pub minutes: u64,
-    /// Whether it is for people who build Raft.
+    /// Whether the lesson is aimed at people who implement Raft.
     #[serde(default, rename = "builders")]
     pub for_builders: bool,
-    /// Whether the picture and the sentence above it use everyday words.
+    /// Whether the cluster view and its caption avoid Raft jargon.
     #[serde(default, rename = "beginners", skip_serializing_if = "is_default")]
     pub for_beginners: bool,
     /// The question that the lesson answers.
@@ -108,13 +109,13 @@ pub struct Step {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(from = "fields::PartKeys", into = "fields::PartKeys")]
 pub enum Part {
-    /// Only reads.
+    /// The learner only reads the text.
     Read,
-    /// Predicts what happens.
+    /// The learner predicts what will happen.
     Ask(Ask),
-    /// Reaches a goal.
+    /// The learner must reach a goal.
     Do(Task),
-    /// Solves the challenge with this id.
+    /// The learner solves the challenge with this id.
     Challenge(String),
 }
 
@@ -124,7 +125,7 @@ pub struct Task {
     pub html: String,
     /// Conditions that must all hold at the same moment.
     pub goals: Vec<Goal>,
-    /// From vague to explicit, as HTML.
+    /// The hints as HTML, ordered from vague to explicit.
     pub hints: Vec<String>,
     /// What just happened and what to notice, as HTML. Shown once the goal is reached.
     pub then: Option<String>,

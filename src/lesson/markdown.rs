@@ -29,7 +29,7 @@ pub struct Page {
 pub struct Section {
     /// The heading, without any `{#name}`.
     pub title: Passage,
-    /// Its name in links: the one that the heading gives as `{#name}`, or else made from its words.
+    /// The section's anchor: the heading's `{#name}`, or else a slug of its title.
     pub id: String,
     /// Its prose, directives left out.
     pub prose: Passage,
@@ -50,7 +50,7 @@ pub struct Block {
 /// A link in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// The link's destination, at the link's line.
+    /// The link's destination and line number.
     pub target: Passage,
 }
 
@@ -274,7 +274,7 @@ pub fn html(text: &str, to: &dyn Fn(&str) -> String) -> String {
             let dest_url = to(&dest_url).into();
             Event::Start(Tag::Link { link_type, dest_url, title, id })
         }
-        // It is reported as a fault, but a draft is shown despite its faults.
+        // Raw HTML is reported as an error, but drafts are rendered anyway, so escape it.
         Event::Html(raw) | Event::InlineHtml(raw) => Event::Text(raw),
         event => event,
     });

@@ -2,11 +2,11 @@
 
 use super::code::{Code, MAX_CODE_BYTES};
 
-/// A code has at least this many letters after its dot.
+/// Minimum number of characters after the dot in a code.
 const MIN_PAYLOAD_CHARS: usize = 12;
 /// The maximum number of pieces into which line breaks may have cut a code.
 const MAX_PIECES: usize = 1_000;
-/// A longer word is the rest of a damaged code, and no name.
+/// Maximum length of a word in a label. Longer words are taken to be fragments of a damaged code.
 const MAX_WORD_CHARS: usize = 40;
 const MAX_LABEL_CHARS: usize = 80;
 
@@ -87,7 +87,7 @@ fn leading_code(words: &[Word]) -> Option<(String, usize)> {
     is_code(first).then(|| (first.to_owned(), 1))
 }
 
-/// Returns whether this looks like the name of a challenge, a dot, and the letters of a recording.
+/// Returns whether a word looks like a code: a challenge name, a dot and base64 data.
 fn is_code(word: &str) -> bool {
     let is_name = |name: &str| {
         !name.is_empty() && name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-')

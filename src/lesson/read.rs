@@ -29,11 +29,11 @@ pub struct Lesson {
     pub minutes: u8,
     /// The question that it answers.
     pub question: String,
-    /// Its place in the course: lessons are taught in this order.
+    /// The lesson's position in the course.
     pub place: u16,
-    /// Whether it is for people who build Raft, and others may skip it.
+    /// Whether the lesson is aimed at people who implement Raft. Others may skip it.
     pub for_builders: bool,
-    /// Whether the picture and the sentence above it use everyday words.
+    /// Whether the cluster view and its caption avoid Raft jargon.
     pub for_beginners: bool,
     /// The text before the first step.
     pub intro: Passage,
@@ -59,13 +59,13 @@ pub struct Step {
 /// What the learner does in a step.
 #[derive(Clone, Debug)]
 pub enum Part {
-    /// Only reads.
+    /// The learner only reads the text.
     Read,
-    /// Predicts what happens.
+    /// The learner predicts what will happen.
     Ask(Ask),
-    /// Reaches a goal.
+    /// The learner must reach a goal.
     Do(Task),
-    /// Solves the challenge with this name.
+    /// The learner solves the challenge with this name.
     Challenge(Passage),
 }
 
@@ -75,9 +75,9 @@ pub struct Task {
     pub text: Passage,
     /// Conditions that must all hold at the same moment.
     pub goals: Vec<Goal>,
-    /// From vague to explicit.
+    /// The hints, ordered from vague to explicit.
     pub hints: Vec<Passage>,
-    /// What just happened and what to notice, said once the goal is reached.
+    /// The explanation that is shown once the goal is reached.
     pub then: Option<Passage>,
     /// A slider for the setting that the task is about.
     pub dial: Option<Dial>,
@@ -88,7 +88,7 @@ pub struct Task {
 /// A challenge with its text.
 #[derive(Clone, Debug)]
 pub struct Sheet {
-    /// What the engine grades.
+    /// The start, goals and limits used for grading.
     pub challenge: Challenge,
     pub prose: Passage,
     pub task: Task,
@@ -135,7 +135,7 @@ pub fn lesson(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (Less
     (lesson, reader.faults)
 }
 
-/// Returns the number with which a folder's name begins, as in `02-leader-election`. Others come last.
+/// Returns the numeric prefix of a folder name such as `02-leader-election`. Folders without one sort last.
 fn position_from_name(id: &str) -> u16 {
     id.split('-').next().and_then(|number| number.parse().ok()).unwrap_or(u16::MAX)
 }
@@ -170,7 +170,7 @@ pub fn challenge(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (O
 /// Parses a goal.
 ///
 /// # Errors
-/// If the text is not a condition, or one about a single statement.
+/// If the text is not a condition, or is a condition on the result of a single statement.
 pub fn goal(value: Passage) -> Result<Goal, Fault> {
     Goal::try_from(value)
 }

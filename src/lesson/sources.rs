@@ -51,7 +51,7 @@ pub fn sources(passage: &Passage) -> (usize, Vec<Fault>) {
     (count, faults)
 }
 
-/// Makes each bracket that names only sources a small mark that says what it refers to.
+/// Wraps each parenthesized list of citations in markup that explains what it refers to.
 pub fn mark_sources(html: &str) -> String {
     let mut marked = String::with_capacity(html.len());
     let mut rest = html;
@@ -75,7 +75,7 @@ pub fn mark_sources(html: &str) -> String {
     marked + rest
 }
 
-/// Returns the sources of a bracket one by one: `§5.2`, `Figure 8`, `D 6.4`.
+/// Splits a list of citations into its items, such as `§5.2`, `Figure 8` and `D 6.4`.
 fn split_citations(bracket: &str) -> impl Iterator<Item = String> {
     bracket.split([',', ';']).map(|part| part.split_whitespace().collect::<Vec<_>>().join(" "))
 }
@@ -99,7 +99,7 @@ fn describe_sources(bracket: &str) -> String {
     format!("Source: {}", split_citations(bracket).map(describe).collect::<Vec<_>>().join(", "))
 }
 
-/// Returns the position of each `mark` that a section number follows, with that number.
+/// Finds each occurrence of `mark` followed by a section number. Yields its position and the number.
 fn numbers_after<'a>(text: &'a str, mark: &'a str) -> impl Iterator<Item = (usize, &'a str)> {
     text.match_indices(mark).filter_map(move |(at, _)| {
         let rest = &text[at + mark.len()..];

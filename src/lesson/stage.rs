@@ -14,7 +14,7 @@ use crate::script::file::Source;
 use crate::script::{Line, LineResult, Script, Session};
 use crate::sim::event::EventId;
 
-/// A run of a lesson as far as it has been played.
+/// The state of a lesson's run after the script blocks played so far.
 #[derive(Clone, Debug, Default)]
 pub struct Stage {
     /// The script so far. Later blocks are parsed with it, because they may name servers and clients that it creates.
@@ -92,7 +92,7 @@ impl Stage {
         Recording { setup: self.session.setup.clone(), acts: self.statements.iter().cloned().collect() }
     }
 
-    /// Returns the version of the core that played this run, which is today's, and digests along the run.
+    /// Returns the current core version and the digests taken during this run.
     pub fn origin(&self) -> Origin {
         let mut trail = self.trail.clone();
         if let Some(watched) = &self.session.watched {
@@ -135,7 +135,7 @@ impl Stage {
         })
     }
 
-    /// Runs the line at index `place` of a block.
+    /// Runs the line at `index` in a block.
     fn run_source(&mut self, index: usize, lines: &[&Source]) -> Result<(), Fault> {
         let source = lines[index];
         let is_expected = lines.get(index + 1).is_some_and(|next| next.expects_refusal());
@@ -196,7 +196,7 @@ fn must_be_expected(invariant: Invariant) -> bool {
         | Invariant::Monotonic
         | Invariant::WellFormed
         | Invariant::Linearizability => true,
-        // Lessons written for release 0.1.0 don't know these, and can break them while setting up a question.
+        // These invariants are newer than release 0.1.0, whose lessons may violate them while setting up a question.
         Invariant::TrueRefusals
         | Invariant::TrueMatches
         | Invariant::LoneLease

@@ -4,7 +4,8 @@ use super::Recording;
 use super::origin::{COMMENT_PREFIX, Origin, SAVED_FILE_PREFIX};
 use crate::raft::Time;
 
-/// The comment that announces [`END_MARKER`]. Without these two, `at 9ms/0 kill S1` cut after its time looks like a last line.
+/// A header comment that declares that the file ends with [`END_MARKER`]. The marker is needed because a truncated
+/// statement can look like a valid last line.
 const END_MARKER_NOTICE: &str = "# Complete if its last line is: # End";
 const END_MARKER: &str = "# End";
 

@@ -1,7 +1,7 @@
-//! Digests taken along a run. They show from which moment on another version plays it differently.
+//! State digests sampled during a run. They locate the point at which another version's replay diverges.
 //!
-//! A trail has one-byte marks at regular intervals, and four bytes after the last event. The interval grows with the
-//! run, so a trail stays within a few dozen bytes.
+//! A trail has one-byte samples at regular intervals, and a four-byte digest after the last event. The interval grows
+//! with the run, so a trail stays within a few dozen bytes.
 
 use std::fmt;
 
@@ -10,17 +10,17 @@ use crate::raft::Time;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 
-/// With more marks than this, every second one is dropped.
+/// Maximum number of samples. When it is exceeded, every other sample is dropped.
 const MAX_SAMPLES: usize = 16;
 
-/// Digests along a run, as far as it was played.
+/// State digests sampled during a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DigestTrail {
-    /// The number of events from one mark to the next: a power of two.
+    /// The number of events between samples; a power of two.
     interval: u64,
-    /// A byte of the digest after each `every` events.
+    /// A one-byte digest for every `interval` events.
     samples: Vec<u8>,
-    /// The latest event and four bytes of the digest after it; `None` if it was not taken.
+    /// The last event and a four-byte digest of the state after it, if recorded.
     final_digest: Option<(EventId, u32)>,
 }
 
@@ -36,7 +36,7 @@ impl DigestTrail {
         self.samples.is_empty() && self.final_digest.is_none()
     }
 
-    /// Adds a mark if one is due. Call it after every event from the start of the run.
+    /// Takes a sample if one is due. Call it after every event from the start of the run.
     pub fn record(&mut self, event: EventId, cluster: &Cluster) {
         if self.needs_digest(event) {
             self.add_sample(Digest::of(cluster));
@@ -48,12 +48,12 @@ impl DigestTrail {
         self.set_final_digest(event, Digest::of(cluster));
     }
 
-    /// Returns whether the digest after this event is the next mark.
+    /// Returns whether a sample is due after this event.
     pub(super) fn needs_digest(&self, event: EventId) -> bool {
         event.0 == (self.samples.len() as u64 + 1) * self.interval
     }
 
-    /// Adds the next mark.
+    /// Appends a sample.
     pub(super) fn add_sample(&mut self, digest: Digest) {
         self.samples.push(fold_to_u8(digest));
         if self.samples.len() > MAX_SAMPLES {
@@ -109,7 +109,7 @@ fn fold_to_u32(digest: Digest) -> u32 {
     (digest.number() >> 32) as u32 ^ digest.number() as u32
 }
 
-/// Written as `8:3fa27b 30:9abcdef0`: a mark after every 8 events, and the digest after 30.
+/// The format is `8:3fa27b 30:9abcdef0`: a sample every 8 events, then the final digest after event 30.
 impl fmt::Display for DigestTrail {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:", self.interval)?;
@@ -143,17 +143,17 @@ impl DigestTrail {
     }
 }
 
-/// Compares a run with the trail that another version left, while it plays.
+/// Compares a replay with the digests that another version recorded.
 #[derive(Clone, Debug)]
 pub(super) struct Comparison {
     trail: DigestTrail,
-    /// The latest place at which both were the same; at first the beginning.
+    /// The last position at which the digests matched. Initially the start of the run.
     last_match: EventPosition,
-    /// The first place at which they differ; `None` if none is known.
+    /// The first position at which the digests differed, if any.
     first_mismatch: Option<EventPosition>,
 }
 
-/// A place in a run: an event and its time.
+/// A position in a run: an event and its time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EventPosition {
     /// The event, from 1; 0 is the beginning of the run.
@@ -164,9 +164,9 @@ pub struct EventPosition {
 /// Where a run first differs from the run that another version played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Divergence {
-    /// The latest place known to be the same.
+    /// The last position at which the runs are known to match.
     pub after: EventPosition,
-    /// The first place known to differ.
+    /// The first position at which the runs are known to differ.
     pub by: EventPosition,
 }
 

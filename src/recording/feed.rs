@@ -21,7 +21,7 @@ pub struct Feed {
 }
 
 impl Feed {
-    /// Begins with a text that has the whole set-up.
+    /// Creates a feed from the first piece of text, which must contain the whole set-up.
     ///
     /// # Errors
     /// If the text is not a recording of real servers.
@@ -38,12 +38,12 @@ impl Feed {
         Ok(feed)
     }
 
-    /// Adds whole lines, of which the last gives the time reached.
+    /// Appends complete lines. The last line gives the time that the servers have reached.
     pub fn push(&mut self, text: &str) {
         if let Some(Ok(Some(Line::At { time, .. }))) = text.lines().next_back().map(parse_line) {
             self.received_until = self.received_until.max(time);
         }
-        // Time passes even if all servers are silent. Only the latest line that says so is needed.
+        // Idle servers send lines that only advance the time. Replace such a line when newer text arrives.
         let is_only_time = |(text, offset): &mut (Rc<str>, usize)| *offset == 0 && !text.contains('/');
         self.unread_bytes -= self.unread.pop_back_if(is_only_time).map_or(0, |(text, _)| text.len());
         self.unread_bytes += text.len();
@@ -89,7 +89,7 @@ impl Feed {
         self.unread_bytes
     }
 
-    /// Returns whether a recording is the beginning of this one, apart from notes.
+    /// Returns whether `recording` is a prefix of this feed, ignoring notes.
     pub fn continues(&self, recording: &Recording) -> bool {
         recording.setup == self.recording.setup && self.position_after(recording).is_some()
     }

@@ -67,7 +67,7 @@ pub enum LinkError {
     Foreign,
     /// Its end is missing.
     CutShort,
-    /// It was changed on its way.
+    /// The link was corrupted or edited.
     Altered,
     /// It was made by a later version of this program.
     Newer(u8),
@@ -78,14 +78,14 @@ pub enum LinkError {
 }
 
 impl Link {
-    /// Returns the link as the fragment of an address, from its `#` on, without digests of the run.
+    /// Encodes the link as a URL fragment, including the `#`. The run's digests are omitted.
     ///
     /// The result may be longer than [`MAX_LINK_LENGTH`]; the caller decides what to do then.
     pub fn encode(&self) -> String {
         self.encode_with(&Origin::today())
     }
 
-    /// Returns the link as the fragment of an address, with the version that made the run and digests along it.
+    /// Encodes the link as a URL fragment that includes the core version and the run's digests.
     pub fn encode_with(&self, origin: &Origin) -> String {
         let first = opening::write(self.now, self.options, &self.view);
         // The default origin need not be written.

@@ -1,4 +1,4 @@
-//! Which version of the core made a recording, and digests along it.
+//! The origin of a recording: the core version that made it, and digests of the run.
 //!
 //! A change to the core can change how a recording replays. The digests show whether it does, and from which moment on.
 //!
@@ -27,7 +27,7 @@ pub(super) const COMMENT_PREFIX: &str = "# Core ";
 /// The prefix of files that the page saves. In release 0.1.0 it is their only marker.
 pub(super) const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, ";
 
-/// Which version of the core made a recording, and digests along it.
+/// The core version that made a recording, and digests of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Origin {
     /// The version of the core.
@@ -49,7 +49,7 @@ impl Origin {
         Origin { core: CORE, ..Origin::default() }
     }
 
-    /// Returns whether today's core made it.
+    /// Returns whether the current core version made the recording.
     pub fn is_today(&self) -> bool {
         self.core == CORE
     }
@@ -147,16 +147,16 @@ impl Player {
         Origin { core: CORE, trail }
     }
 
-    /// Returns where this run first differs from the one that another version recorded up to `end`, as far as it was
-    /// played; `None` if no difference is known.
+    /// Returns where the replay so far diverges from another version's recording, which ends at `end`. Returns `None`
+    /// if no difference was found.
     pub fn divergence(&self, end: Time) -> Option<Divergence> {
         let is_over = self.timeline.until() >= end;
         let last = EventPosition { event: self.timeline.last(), at: end };
         self.other_version.as_ref()?.comparison.divergence(is_over.then_some(last))
     }
 
-    /// Says in a sentence or two how this run differs from the one that another version recorded up to `end`; `None` if
-    /// nothing is known to differ.
+    /// Describes for the user how the replay differs from another version's recording, which ends at `end`. Returns
+    /// `None` if no difference was found.
     pub fn describe_divergence(&self, end: Time) -> Option<String> {
         let origin = &self.other_version.as_ref()?.origin;
         let refused = self.timeline.refused.as_ref().map(|(at, statement, why)| {

@@ -177,7 +177,7 @@ impl Player {
         if !matches!(statement, Statement::Settle(_)) {
             self.checked.clone().act(&statement)?;
         }
-        // Real servers didn't do this, so from here on the run is simulated.
+        // The real servers never executed this statement, so the rest of the run is simulated.
         if self.checked.cluster.is_replay() && !matches!(statement, Statement::Real(_)) {
             self.act(RealEvent::Off.into())?;
         }
@@ -195,8 +195,8 @@ impl Player {
         }
     }
 
-    /// Executes and records a statement. Unlike [`Player::act`], it keeps the later ones, except what real servers
-    /// did: that can only follow a note.
+    /// Executes and records a statement, keeping the later ones (unlike [`Player::act`]). In a replay of real servers,
+    /// only a note keeps them; any other statement discards them.
     ///
     /// # Errors
     /// If it cannot be done now; nothing has changed then.

@@ -28,7 +28,7 @@ impl Recording {
     /// If the set-up is invalid, or the replay differs.
     pub fn of_script(script: &Script) -> Result<(Recording, Time), String> {
         let Some(case) = script.cases.last() else { return Ok(Default::default()) };
-        // A session drops an impossible `given` and carries on. A recording must not.
+        // A session ignores an impossible `given`, but for a recording it is an error.
         let mut start = Recording::default();
         let lines = case.lines.iter().filter_map(|at| script.lines[*at].line.as_ref().ok());
         for line in lines.take_while(|line| !Session::default().needs_cluster(line)) {

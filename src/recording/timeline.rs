@@ -60,8 +60,8 @@ impl Timeline {
         timeline
     }
 
-    /// Reserves space for a busy hour's turning points. Untouched pages cost no memory, while growing the list later
-    /// would copy it.
+    /// Reserves space for an hour of turning points, to avoid copying the list as it grows. Unused capacity costs no
+    /// physical memory.
     pub(super) fn reserve_for_an_hour(&mut self) {
         self.turns.reserve(1 << 17);
     }

@@ -37,7 +37,7 @@ pub(super) fn explore(
     None
 }
 
-/// Hashes what determines the future: the visible state, the disks, and the lasting results of the past.
+/// Hashes the state for deduplication: the visible state, the disks, and past elections, commits and answers.
 fn state_hash(play: &SearchRun) -> (u64, u64, u64) {
     let mut hasher = DefaultHasher::new();
     for machine in play.checked.cluster.machines.values() {

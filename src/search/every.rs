@@ -34,13 +34,13 @@ const MAX_JOBS: usize = 2048;
 #[derive(Debug)]
 pub struct Exploration {
     context: Arc<JobContext>,
-    /// The number of each state that was reached, by its fingerprint.
+    /// Maps the fingerprint of each visited state to its index in `states`.
     state_ids: BTreeMap<u64, u32>,
     states: Vec<State>,
     /// The current and the next level of the breadth-first search.
     level: Level,
     next_level: Level,
-    /// How many tasks of this step were handed out.
+    /// The number of jobs already dispatched for the current level.
     dispatched_jobs: usize,
     /// The pairs of state and late message that were reached.
     pairs: BTreeSet<(u32, u64)>,
@@ -55,18 +55,18 @@ struct State {
     used: Counts,
     /// Whether a late copy has arrived.
     had_late: bool,
-    /// Where each step leads.
+    /// Each possible step, with the index of the resulting state.
     transitions: Vec<(Step, u32)>,
 }
 
-/// All that is reached after the same number of steps.
+/// The states at one depth of the breadth-first search.
 #[derive(Debug, Default)]
 struct Level {
     states: Vec<u32>,
     pairs: Vec<StateWithLateCopy>,
 }
 
-/// A state with a late copy on its way.
+/// A state together with a delayed duplicate message that is still in flight.
 #[derive(Clone, Debug)]
 struct StateWithLateCopy {
     state: u32,
@@ -78,11 +78,11 @@ struct StateWithLateCopy {
 /// How far an exploration is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// The length of the runs that are looked at now, in steps.
+    /// The current search depth, in steps.
     pub steps: usize,
-    /// How many states and late messages of that length were looked at.
+    /// The number of states and late messages processed at this depth.
     pub done: usize,
-    /// The total number of those.
+    /// The total number of states and late messages at this depth.
     pub total: usize,
     /// How many states were found in all.
     pub states: usize,
@@ -93,9 +93,9 @@ pub struct Progress {
 pub struct Counterexample {
     /// The run as a script that passes `raftarium run`.
     pub script: String,
-    /// What it breaks.
+    /// The invariants that the run violates.
     pub broken: BTreeSet<Invariant>,
-    /// How many steps it has after the beginning.
+    /// The number of steps after the setup script.
     pub steps: usize,
 }
 
@@ -103,7 +103,7 @@ impl Exploration {
     /// Returns an exploration before its first step.
     ///
     /// # Errors
-    /// If the beginning can't be played.
+    /// If the setup script fails.
     pub fn new(scope: Scope) -> Result<Exploration, String> {
         let first = Run::begin(&scope)?;
         let begin = State { path: None, used: Counts::default(), had_late: false, transitions: Vec::new() };
@@ -151,7 +151,7 @@ impl Exploration {
         }
     }
 
-    /// Does some jobs, one after the other. False when the exploration is over.
+    /// Runs one batch of jobs on this thread. Returns false when the exploration is over.
     pub fn step(&mut self) -> bool {
         let outcomes: Vec<Outcome> = self.jobs().iter().map(Job::run).collect();
         let goes_on = !outcomes.is_empty();
@@ -159,7 +159,7 @@ impl Exploration {
         goes_on
     }
 
-    /// Returns how far it is.
+    /// Returns the progress so far.
     pub fn progress(&self) -> Progress {
         let (done, total) = (self.dispatched_jobs, self.level.len());
         Progress { steps: self.steps, done, total, states: self.states.len() }
@@ -224,7 +224,7 @@ impl Exploration {
         if is_broken {
             self.failing_path = Some(path);
         } else if !self.state_ids.contains_key(&fingerprint_without_copy) {
-            // Only a state that can't be reached without the copy is new.
+            // The state only counts as new if it wasn't also reached without the duplicate message.
             self.add_state(fingerprint, State { path, used, had_late: true, transitions: Vec::new() });
         }
     }

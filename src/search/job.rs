@@ -212,7 +212,7 @@ impl Job {
         found.then(|| self.to_counterexample(&scenario, &play))?
     }
 
-    /// Keeps a run as a starting point if few others have reached its milestones.
+    /// Keeps a run as a starting point, unless the pool already has enough runs with the same milestones.
     fn keep_if_advanced(&self, points: &mut Vec<StartingPoint>, scenario: &Scenario, play: &SearchRun) {
         let milestones = self.milestone_counts(play);
         if self.has_broken_rule() && !self.state.points.is_full(milestones) {
@@ -228,7 +228,7 @@ impl Job {
         play: &SearchRun,
         reached_target: Target,
     ) {
-        // Weak starting points are plentiful, and shrinking one costs as much as many runs.
+        // Runs that merely diverge are common and expensive to shrink, so most are skipped once their queue is full.
         let weak = match reached_target {
             Target::Diverged(milestones) => {
                 !self.seed.is_multiple_of(8) && self.state.points.is_full(milestones)

@@ -8,7 +8,7 @@ use crate::sim::event::{EventDetail, Outcome};
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Milestones {
     elections: u8,
-    /// The servers that committed as leaders, a bit each.
+    /// A bit set of the servers that committed entries as leader.
     committers: u64,
     answers: u8,
 }
@@ -21,7 +21,7 @@ pub(super) struct MilestoneCounts {
     answers: u8,
 }
 
-/// Counts above these make no difference.
+/// The values at which the counts are capped.
 const MAX_COUNTS: MilestoneCounts = MilestoneCounts { elections: 3, committers: 2, answers: 2 };
 
 impl Milestones {

@@ -15,20 +15,20 @@ use crate::store::Command;
 /// A step of a run: one statement, or some that belong together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Step {
-    /// A timer fires.
+    /// A server's election timer fires.
     ElectionTimeout(ServerId),
     /// The first server times out and asks for votes, starting with the second, until it is elected.
     Campaign(ServerId, ServerId),
-    /// A message arrives, and its answer.
+    /// A message and its reply are delivered.
     Exchange(MessageId),
     /// Two servers exchange all their pending messages.
     ExchangeAll(ServerId, ServerId),
-    /// A message arrives, or is copied.
+    /// A message is delivered.
     Deliver(MessageId),
     Duplicate(MessageId),
     /// A client asks a server, and the request arrives.
     ClientRequest(ClientId, Operation),
-    /// A server crashes and comes back; with or without its disk.
+    /// A server crashes and restarts with its disk intact.
     Restart(ServerId),
     Wipe(ServerId),
     /// A client times out.
@@ -92,7 +92,7 @@ pub(super) enum SyncPolicy {
     All,
 }
 
-/// A delay so long that writes and messages only finish by hand.
+/// A delay so long that writes and messages never complete unless a step forces them.
 pub(super) const NEVER: Micros = Micros::millis(3_600_000);
 /// The maximum number of clients of a run.
 pub(super) const MAX_CLIENTS: u32 = 4;
@@ -151,7 +151,7 @@ pub(super) fn possible_steps(play: &SearchRun, kind: Kind, workload: Workload) -
             let others = pairs.filter(|(at, to)| at != to);
             others.map(|(at, to)| Step::Execute(Statement::Transfer { to, at: Some(at) })).collect()
         }
-        // Only if messages aren't delivered automatically in the meantime.
+        // Waiting is only allowed if it would not deliver messages automatically.
         Kind::Wait if cluster.settings.link.latency.0 >= NEVER => vec![Step::Wait(Micros::millis(200))],
         Kind::Wait => Vec::new(),
     }

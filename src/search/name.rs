@@ -31,7 +31,7 @@ fn shortest_pattern(cluster: &Cluster, packet: &Packet) -> Pattern {
     let two = tests.iter().skip(1).map(|test| vec![tests[0].clone(), test.clone()]);
     let candidates = [Vec::new()].into_iter().chain(one).chain(two).chain([tests.clone()]);
     let mut patterns = candidates.map(|fields| pattern_with_fields(packet, fields));
-    // A copy equals its original, so either will do.
+    // A duplicate is identical to its original, so the pattern may match either.
     let meant = |pattern: &Pattern| {
         let oldest = cluster.network.oldest(pattern).map(|flight| &flight.packet);
         oldest.is_some_and(|oldest| oldest.id == packet.id || oldest.body == packet.body)

@@ -17,7 +17,7 @@ use crate::sim::statement::{Refused, Statement};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SearchStep {
     Do(Statement),
-    /// `run 200ms`: time passes, and what is due happens.
+    /// Advances time and runs the events that become due, like `run 200ms`.
     Pass(Micros),
 }
 
@@ -40,7 +40,7 @@ pub(super) struct SearchRun {
     pub length: Length,
     /// An order-independent hash of the elections, commits and answers so far.
     pub history_hash: u64,
-    /// Its progress.
+    /// The elections, commits and answers reached so far.
     pub milestones: Milestones,
 }
 
@@ -161,7 +161,7 @@ impl Add for Length {
 pub(super) enum Target {
     /// This invariant is broken; `None` for any.
     Broken(Option<Invariant>),
-    /// The run has diverged from its twin and reached these milestones.
+    /// The run has reached these milestones, and differs from the same run with all rules on.
     Diverged(MilestoneCounts),
 }
 

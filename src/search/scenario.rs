@@ -20,7 +20,8 @@ pub(super) struct Scenario {
     pub setup: Setup,
     /// How often each kind of step is taken.
     weights: [u64; KIND_COUNT],
-    /// Chances in ten that a write ends at once, a fresh message is preferred, and a client gets its answer.
+    /// Probabilities in tenths: that a write finishes at once, that a fresh message is preferred, and that a client
+    /// gets its answer.
     sync_chance: u64,
     fresh_message_chance: u64,
     answer_chance: u64,

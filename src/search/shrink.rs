@@ -47,7 +47,7 @@ impl FailingRun {
         (events, messages, self.setup.servers, changed(&self.setup.settings).len(), self.steps.len())
     }
 
-    /// Shrinks the run until nothing helps any more. With `fewer`, servers may be removed too.
+    /// Shrinks the run until no further reduction is found.
     pub fn shrunk(self, target: Target, may_remove_servers: bool) -> FailingRun {
         let mut best = self;
         loop {
@@ -116,7 +116,7 @@ fn play_to_target(
         .then_some(play)
 }
 
-/// Leaves out stretches of statements, long ones first.
+/// Tries removing ranges of statements, longest first.
 fn remove_ranges(best: &mut FailingRun, target: Target) {
     let mut length = best.steps.len().div_ceil(2);
     while length > 0 {
@@ -130,7 +130,7 @@ fn remove_ranges(best: &mut FailingRun, target: Target) {
     }
 }
 
-/// Leaves out two statements that only make sense together.
+/// Tries removing two statements at a time, because some can only be removed together.
 fn remove_pairs(best: &mut FailingRun, target: Target) {
     let mut first = best.steps.len().min(MAX_PAIRED_STEPS);
     while first > 0 {
@@ -171,9 +171,9 @@ fn remove_servers(best: &mut FailingRun, target: Target) {
     }
 }
 
-/// Resets settings to those of a hand-driven run.
+/// Tries resetting each setting to its value in [`manual_settings`].
 fn reset_settings(best: &mut FailingRun, target: Target) {
-    // Where time passes, messages would arrive by themselves.
+    // Keep the latency if the run waits, or messages would be delivered automatically.
     let passes = best.steps.iter().any(|step| matches!(step, SearchStep::Pass(_)));
     let may_go = |setting: &Setting| !(passes && matches!(setting, Setting::Latency(..)));
     for setting in changed(&best.setup.settings).into_iter().filter(may_go) {
@@ -234,7 +234,7 @@ impl FailingRun {
         better
     }
 
-    /// Returns its servers, and one that may be added.
+    /// Returns the run's initial servers, plus one that it may add.
     fn servers(&self) -> impl Iterator<Item = Party> + Clone + use<> {
         (1..=self.setup.servers + 1).map(|id| ServerId(id).into())
     }

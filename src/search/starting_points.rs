@@ -39,7 +39,7 @@ pub(super) struct StartingPoints {
 /// A bounded queue of starting points.
 type PointQueue = VecDeque<Arc<StartingPoint>>;
 
-/// The capacity of the strong queue, and of each weak one.
+/// The capacity of the `violating` queue, and of each `diverged` queue.
 const MAX_VIOLATING_POINTS: usize = 32;
 const MAX_DIVERGED_POINTS: usize = 8;
 

@@ -126,7 +126,7 @@ fn split_button(scene: &Scene) -> ButtonParts {
     if minority == 0 {
         return (title, phrase!("story.split.two"), Vec::new());
     }
-    // Without a leader it is best to cut off one that was down: the others can elect one at once.
+    // Without a leader, prefer to isolate a server that was down, so that the others can elect a leader at once.
     let first = scene.leader.or(scene.down.first().copied());
     let position = voters.iter().position(|id| Some(*id) == first).unwrap_or(0);
     let small: Vec<ServerId> = voters.iter().cycle().skip(position).take(minority).copied().collect();

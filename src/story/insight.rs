@@ -1,4 +1,4 @@
-//! The idea behind what is happening: what to notice after an action, and the short answer to *Why?*.
+//! Explains the current situation: what to notice after an action, and the short answer to *Why?*.
 
 use super::action::Action;
 use super::scene::Scene;
@@ -10,7 +10,7 @@ use crate::sim::statement::Statement;
 use crate::why::{self, Explanation, Subject};
 use crate::words::language::{Phrase, phrase};
 
-/// What there is to learn from this moment.
+/// The concept that the current situation illustrates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Insight {
     /// The idea in a few words.
@@ -21,16 +21,16 @@ pub struct Insight {
     pub writes: Vec<String>,
 }
 
-/// Why things are as they are, cause first.
+/// An explanation of the cluster's state: cause, consequence and remedy.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reason {
     /// The cause.
     pub cause: String,
-    /// What follows from it.
+    /// The consequence.
     pub follows: String,
-    /// What helps; empty if nothing is wrong.
+    /// The remedy in words; empty if nothing is wrong.
     pub helps: String,
-    /// The statements that carry out what helps.
+    /// The statements that carry out the remedy.
     pub remedy: Vec<Statement>,
 }
 
@@ -50,7 +50,7 @@ pub fn insight(cluster: &Cluster, latest: Action) -> Insight {
     Insight { title: title.to_string(), text: text.to_string(), writes }
 }
 
-/// Answers *Why?* for the whole cluster: the gravest trouble if there is one, else the idea behind this moment.
+/// Answers *Why?* for the whole cluster. Explains its most serious problem or, if it has none, the current situation.
 pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Reason {
     let scene = Scene::of(cluster);
     let waiting = cluster.clients.values().filter(|client| client.open.is_some());

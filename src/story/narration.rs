@@ -11,18 +11,18 @@ use crate::sim::settings::Reads;
 use crate::why;
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// A moment in plain words.
+/// A plain-language description of the cluster's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Narration {
-    /// Who does what: the sentence on top.
+    /// The main sentence, which says what the servers are doing.
     pub headline: String,
-    /// How the cluster is, in a few words: `Healthy.`
+    /// The cluster's health in a few words, such as `Healthy.`
     pub verdict: String,
-    /// What that means for somebody who writes.
+    /// What the verdict means for a client that wants to write.
     pub meaning: String,
     /// What became of the latest write; `None` if nothing was written yet.
     pub write: Option<String>,
-    /// Whether anything that is written now can be saved.
+    /// Whether a new write could be committed.
     pub can_save: bool,
     /// Whether nothing at all is wrong.
     pub is_healthy: bool,
@@ -42,7 +42,7 @@ pub fn narrate(cluster: &Cluster) -> Narration {
     }
 }
 
-/// Describes this moment together with what only the run shows: a broken guarantee, or leaders that come and go.
+/// Like [`narrate`], but also reports violated invariants and repeated elections.
 pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Narration {
     let narration = narrate(cluster);
     let cause = || why::trouble(cluster, violations, events).map(|trouble| trouble.cause);
@@ -103,7 +103,7 @@ fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
 
 /// Returns the health verdict and its explanation.
 fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
-    // Everything below relies on the rules.
+    // The verdicts below assume that all of Raft's rules are on.
     if cluster.rules.are_modified() {
         return (phrase!("story.no_guarantee"), phrase!("story.modified"));
     }

@@ -38,7 +38,7 @@ pub enum Step {
     Watch(&'static Scenario),
     /// The course of lessons.
     Learn,
-    /// Nothing yet: something is happening that is worth watching.
+    /// No suggestion, because the visitor should watch what is happening.
     Wait,
 }
 
@@ -74,8 +74,8 @@ impl Tried {
     }
 }
 
-/// Suggests what to try next. In a split network two writes come first, one for each leader, because only they show which
-/// side can save.
+/// Suggests what to try next. During a partition it first suggests one write to each leader, to show which side can
+/// commit.
 pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
     let scene = Scene::of(cluster);
     let step = suggest_step(cluster, &scene, tried);

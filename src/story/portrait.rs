@@ -1,4 +1,4 @@
-//! One server in plain words.
+//! Describes one server in plain language.
 
 use super::insight::Reason;
 use super::scene::{Scene, running_servers};
@@ -16,7 +16,7 @@ pub struct Portrait {
     pub server: ServerId,
     /// What it is doing.
     pub text: String,
-    /// Why it leads and still can't save; `None` for any other server.
+    /// Why the server cannot commit although it is a leader; otherwise `None`.
     pub trouble: Option<Reason>,
 }
 

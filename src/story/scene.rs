@@ -15,7 +15,7 @@ pub struct Scene {
     pub voters: Vec<ServerId>,
     /// The leader of the highest term.
     pub leader: Option<ServerId>,
-    /// A server that still takes itself for the leader, but can save nothing: it is cut off, or was replaced.
+    /// A server that still believes it is the leader, but cannot commit because it is cut off or was replaced.
     pub old_leader: Option<ServerId>,
     /// The crashed voters.
     pub down: Vec<ServerId>,
@@ -23,7 +23,7 @@ pub struct Scene {
     pub startable: Vec<ServerId>,
     /// The paused voters.
     pub paused: Vec<ServerId>,
-    /// The groups into which cut links divide the voters, the largest first; one if the network is whole.
+    /// The voters in each network partition, largest first. There is one group if the network is connected.
     pub sides: Vec<Vec<ServerId>>,
     /// The group that has a majority of running servers; `None` if no group has.
     pub able: Option<Vec<ServerId>>,
@@ -86,7 +86,7 @@ impl Scene {
         self.leader.filter(|_| self.reachable_voters >= self.majority_size())
     }
 
-    /// Returns the leader if it is on the side of the majority, but single cut links leave it too few helpers.
+    /// Returns the leader if it is on the majority side, but cut links keep it from reaching a majority directly.
     pub(super) fn stuck_leader(&self) -> Option<ServerId> {
         let is_stuck = (1..self.majority_size()).contains(&self.reachable_voters);
         self.leader.filter(|leader| is_stuck && is_among(self.able.as_deref(), *leader))

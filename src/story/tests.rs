@@ -1,4 +1,4 @@
-//! The three actions in every order, played on real clusters.
+//! Tests the three actions in every order on simulated clusters.
 
 use super::*;
 use crate::check::CheckedCluster;
@@ -94,7 +94,7 @@ fn the_three_actions_work_in_any_order() {
                 }
                 visit.run(Micros::millis(1_500));
             }
-            // However it came, healing and starting everybody ends well, and the next write is saved.
+            // In every order, the next write commits once all links are healed and all servers restarted.
             if visit.cluster().network.any_cut() {
                 visit.press(Action::Heal);
             }
@@ -157,7 +157,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
     }
 }
 
-/// The first server of the small side, as a list names it.
+/// Returns the first server on the minority side.
 fn first_server_of_minority(cluster: &Cluster, old: ServerId) -> ServerId {
     Scene::of(cluster).sides.into_iter().find(|side| side.contains(&old)).unwrap()[0]
 }
@@ -175,7 +175,7 @@ fn a_write_after_a_crash_does_not_wait_for_the_dead_server() {
         while !visit.is_saved() {
             visit.step();
         }
-        // Six messages at most travel for 15 ms each, and some writes take 3 ms.
+        // The bound allows for six messages of 15 ms each, plus a few disk writes of 3 ms.
         let took = visit.cluster().now - led;
         assert!(took < Micros::millis(250), "seed {seed}: {took:?}");
     }
@@ -238,7 +238,7 @@ fn every_situation_is_narrated() {
     assert_eq!(titles, ["Write x = 1", &format!("Start {leader} again"), "Split the network"]);
 }
 
-/// Whatever has happened: each button does what it says, or is off.
+/// In any state, each button either works or is disabled.
 #[test]
 fn offered_actions_work_in_random_worlds() {
     for seed in 0..30 {

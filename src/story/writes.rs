@@ -13,10 +13,10 @@ use crate::store::wire::asked_by;
 use crate::store::{Command, Value};
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// Number of each client's latest calls that are looked at, so that a long run costs no more than a short one.
+/// Maximum number of recent calls examined per client. It bounds the cost in long runs.
 const MAX_CALLS: usize = 64;
 
-/// Returns the write that shows a visitor who only watches what the cluster is for.
+/// Returns the demonstration write for a visitor who hasn't pressed anything.
 pub fn first_write(leader: ServerId) -> Statement {
     let command = Command::Set { key: b"a".to_vec(), value: b"5".to_vec(), ttl: None };
     let operation = Operation { command, at: Some(leader), how: ReadMode::AsSet, revision: None };
@@ -37,7 +37,7 @@ pub(super) fn latest_value(cluster: &Cluster) -> u64 {
     closed.chain(open).chain(cluster.is_replay().then(|| stored_value(cluster))).max().unwrap_or(0)
 }
 
-/// Returns the highest number that a server stores as x, which may be older than a real run's recording.
+/// Returns the highest value of x in any server's store. On real servers it may predate the recording.
 #[inline(never)]
 fn stored_value(cluster: &Cluster) -> u64 {
     let numbers = cluster.machines.values().filter_map(|machine| {
@@ -106,7 +106,8 @@ pub(super) fn describe_latest_write(cluster: &Cluster, scene: &Scene) -> Option<
     describe_outcome(cluster, scene, latest_write(cluster)?)
 }
 
-/// Says what became of the write before the latest; `None` if there is none, or if it was saved before the latest began.
+/// Describes the outcome of the second-latest write. Returns `None` if there is none, or if it completed before the
+/// latest began.
 pub(super) fn describe_previous_write(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
     let [(_, latest), (client, call), ..] = recent_writes(cluster)[..] else { return None };
     let is_over = call

@@ -57,7 +57,7 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
     let mut found: BTreeMap<MissedLeader, usize> = BTreeMap::new();
     for (event, server) in begun {
         let missed = diagnose(cluster, events, event, server);
-        // A crash explains one election, not the next.
+        // A crash explains a single election, but not repeated ones.
         let lasts =
             |missed: &MissedLeader| !matches!(missed.silence, SilenceCause::Crashed | SilenceCause::Paused);
         missed.filter(lasts).into_iter().for_each(|missed| *found.entry(missed).or_default() += 1);
@@ -90,7 +90,7 @@ pub(super) fn explain_event(cluster: &Cluster, events: &[Event], event: &Event) 
     Some(missed.explain(cluster, deposed_by.is_some()))
 }
 
-/// Explains why the winner of an election stood, and why it got the votes. That holds only with all rules on.
+/// Explains why the winner of an election became a candidate and got its votes. Requires all rules to be on.
 fn explain_victory(cluster: &Cluster, events: &[Event], won: &Event) -> Option<Explanation> {
     let mut causes = std::iter::successors(Some(won), |event| super::find(events, event.cause?));
     let begun = causes.find(|event| matches!(event.trigger, Trigger::Timer(_) | Trigger::Act(_)))?;
@@ -181,7 +181,7 @@ fn is_timeout_short(cluster: &Cluster, leader: ServerId, server: ServerId) -> bo
     settings.server.heartbeat.0 + link.latency.1.0 >= settings.server.election_timeout.0.0
 }
 
-/// Returns the most recently elected server. If that was before these events, its heartbeats show who it is.
+/// Returns the most recently elected server. If the events contain no election, infers the leader from heartbeats.
 fn leader_before(events: &[Event]) -> Option<ServerId> {
     let elected = events.iter().rev().find_map(|event| {
         event.notes().find_map(|(server, note)| matches!(note, Note::Elected { .. }).then_some(server))

@@ -31,7 +31,7 @@ pub struct Explanation {
 pub enum Root {
     /// These rules are switched off.
     Rules(Vec<Rule>),
-    /// Reads are answered without asking anybody: `reads=local`, or `GET x local`.
+    /// Reads are served from local state without confirming leadership: `reads=local`, or `GET x local`.
     LocalReads,
     /// Repeated requests are carried out again: `sessions=off`.
     NoSessions,

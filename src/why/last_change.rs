@@ -127,8 +127,8 @@ fn latest_role_change<'a>(cluster: &Cluster, events: &'a [Event], server: Server
     })
 }
 
-/// Returns the event in which the server learned that the entry is committed or, if it hasn't, the entry's
-/// latest event there.
+/// Returns the event in which the server learned that the entry is committed. Falls back on the latest event that
+/// involved the entry on that server.
 fn entry_event<'a>(
     cluster: &Cluster,
     events: &'a [Event],

@@ -12,7 +12,7 @@ use crate::sim::statement::Statement;
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// The voters, grouped by whether one server can count on them, and if not, why.
+/// The voters as seen from one server: those that are available, and the others grouped by reason.
 struct Reachability {
     server: ServerId,
     voters: usize,

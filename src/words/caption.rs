@@ -122,7 +122,7 @@ fn weight_of_note(note: &Note) -> u8 {
         Note::SteppedDown { was: "leader", .. } | Note::Deleted { .. } | Note::CommitHeldBack { .. } => 92,
         Note::ElectionHeldBack { .. } => 90,
         Note::Refused { .. } | Note::SnapshotInstalled { .. } | Note::ConfigurationBack { .. } => 88,
-        // A user who has just crashed the leader is waiting for this.
+        // Ranked high, because a user who has just crashed the leader is waiting to see it.
         Note::ElectionStarted { .. } | Note::PreVoteStarted { .. } => 88,
         Note::ElectionWithheld { .. } => 86,
         Note::CaughtUp { .. }

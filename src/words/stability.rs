@@ -151,7 +151,7 @@ fn check_vote_time(timing: &Timing) -> Option<Concern> {
 
 /// Election timeouts must vary by more than the time a request for votes takes to arrive.
 fn check_timeout_spread(timing: &Timing) -> Option<Concern> {
-    // With two voters, the one that remains has nobody to split the vote with.
+    // With two voters, only one is left after the leader fails, so the vote cannot be split.
     if timing.voters < 3 {
         return None;
     }
@@ -191,7 +191,7 @@ fn check_loss(timing: &Timing) -> Option<Concern> {
     let (low, high) = timing.timeout;
     let rows = |timeout: u64| (timeout / timing.heartbeat.max(1)).clamp(1, 64);
     let all_lost = |row: u64| power(timing.loss * (BILLION / MILLION), row);
-    // The mean over timeouts from the whole range.
+    // The number of timeouts, spread over the configured range, that are averaged.
     const SAMPLE_COUNT: u64 = 16;
     let drawn = (0..SAMPLE_COUNT).map(|draw| all_lost(rows(low + (high - low) * draw / (SAMPLE_COUNT - 1))));
     let chance = drawn.sum::<u64>() / SAMPLE_COUNT * (timing.voters - 1);
@@ -240,7 +240,7 @@ fn check_lease_length(settings: &Settings, timing: &Timing) -> Option<Concern> {
     ))
 }
 
-/// A client should wait for as long as its command takes.
+/// The client timeout should be longer than a command takes.
 fn check_client_timeout(settings: &Settings, timing: &Timing) -> Option<Concern> {
     let takes = 4 * timing.latency.1 + 2 * timing.write_time.1;
     if settings.client_timeout.0 > takes {

@@ -81,7 +81,7 @@ pub(super) const ACTION_GROUPS: [&[Action]; 22] = [
 pub(super) const RARE_ACTIONS: [&[Action]; 3] =
     [&[DiskFault, RepairDisk, Start], &[ClockJump], &[Demote, Promote]];
 
-/// A disk for which its server waits, sometimes for longer than an election timeout.
+/// A disk fault that blocks the server, sometimes for longer than an election timeout.
 const BLOCKING_DISK: Fault = Fault::Blocks(Micros(0), Micros(500_000));
 
 /// The maximum number of servers, including removed ones.
@@ -105,7 +105,7 @@ pub(super) fn random_statement(dice: &mut Dice, cluster: &Cluster, action: Actio
         Heal => Statement::Heal(None),
         SlowLink => Statement::Link(pick_link(dice, cluster)?, vec![random_latency(dice, 300_000)]),
         SlowDisk => Statement::Set(vec![Setting::Fsync(Micros(0), Micros(dice.throw(20_000)))]),
-        // A disk that forgets would end Raft's guarantees.
+        // Leave out disks that lose confirmed writes, because Raft doesn't tolerate them.
         DiskFault => Statement::DiskFault(id, dice.pick(&[Fault::Fails, Fault::Full, BLOCKING_DISK])),
         RepairDisk => {
             Statement::Disk(pick_server(dice, cluster, |machine| machine.disk.fault.is_some())?, None)

@@ -9,11 +9,11 @@ use crate::sim::cluster::Cluster;
 use crate::sim::settings::Share;
 use crate::sim::statement::{DiskFault, Party, Statement};
 
-/// What happens in every world: settings change, and faults end.
+/// The kinds of statement that every world uses: setting changes and repairs.
 const COMMON_KINDS: [Kind; 7] =
     [Kind::Set, Kind::Start, Kind::Resume, Kind::Heal, Kind::Release, Kind::Disk, Kind::Mend];
 
-/// After these Raft can't promise much any more, so they happen in few worlds.
+/// The kinds of statement that void most of Raft's guarantees. Few worlds use them.
 const UNSAFE_KINDS: [Kind; 3] = [Kind::Break, Kind::Send, Kind::DiskForgets];
 
 /// Draws the kinds of statement for a world. Using only a few makes each of them frequent.
@@ -32,7 +32,7 @@ pub(super) fn action_mix(dice: &mut Dice) -> Vec<Kind> {
     kinds
 }
 
-/// Draws a statement of this kind; `None` if there is no occasion for it. It may be refused.
+/// Generates a statement of this kind, or `None` if none applies now. The cluster may still refuse it.
 pub(super) fn random_statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -> Option<Statement> {
     let id = pick_server(dice, cluster, |_| true)?;
     if !cluster.settings.timers && cluster.leader().is_none() && dice.one_in(2) {
@@ -109,7 +109,7 @@ pub(super) fn random_statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -
     }
 }
 
-/// Promotes a learner; makes this server one if there is none.
+/// Promotes a learner. If there is none, makes the server `id` a learner instead.
 fn promote(dice: &mut Dice, cluster: &Cluster, id: ServerId) -> Statement {
     let leader = cluster.leader().and_then(|leader| cluster.machines[&leader].host.as_ref());
     let learners = leader.map(|host| host.server.configuration().learners.clone()).unwrap_or_default();

@@ -5,7 +5,7 @@ use crate::raft::{Index, ServerId, Term};
 use crate::sim::statement::{Given, GivenEntries};
 use crate::store::Command;
 
-/// Draws what each server of a cluster holds. What is committed is held by a majority.
+/// Generates each server's initial state. Committed entries are stored on a majority.
 pub(super) fn random_initial_states(dice: &mut Dice, servers: u16) -> Vec<Given> {
     let log = random_log(dice);
     let lengths: Vec<usize> = (0..servers).map(|_| dice.throw(log.len() as u64 + 1) as usize).collect();
@@ -25,7 +25,7 @@ pub(super) fn random_initial_states(dice: &mut Dice, servers: u16) -> Vec<Given>
     all
 }
 
-/// Draws some entries whose terms never fall.
+/// Generates log entries with non-decreasing terms.
 fn random_log(dice: &mut Dice) -> Vec<GivenEntries> {
     let mut term = Term(1);
     let mut entry = |_| {

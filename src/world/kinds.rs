@@ -1,7 +1,7 @@
 //! The kinds of statement and setting, one for each variant of the language's own types.
 //!
-//! A new variant doesn't compile until it has a kind here, and a new kind not until the generator knows how to draw it
-//! (`anything.rs`, `settings.rs`).
+//! Exhaustive matches keep the generator complete: a new variant needs a kind here, and a new kind needs a case in
+//! `anything.rs` or `settings.rs`.
 
 use crate::sim::settings::Setting;
 use crate::sim::statement::{DiskFault, Statement};

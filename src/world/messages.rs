@@ -7,7 +7,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::packet::{Between, Comparison, FieldTest, MessageId, Packet, Pattern, all_kinds};
 use crate::sim::statement::{HandMade, Party};
 
-/// Draws a pattern that fits a message on its way; `None` if there is no message.
+/// Generates a pattern that matches a message in flight; `None` if there is none.
 pub(super) fn pattern_in_flight(dice: &mut Dice, cluster: &Cluster) -> Option<Pattern> {
     let numbers: Vec<MessageId> = cluster.network.in_flight.keys().copied().collect();
     let number = (!numbers.is_empty()).then(|| dice.pick(&numbers))?;
@@ -16,7 +16,7 @@ pub(super) fn pattern_in_flight(dice: &mut Dice, cluster: &Cluster) -> Option<Pa
     Some(if by_number { Pattern::Number(number) } else { pattern_for(dice, packet) })
 }
 
-/// Draws a pattern for messages to come.
+/// Generates a pattern that may match future messages.
 pub(super) fn random_pattern(dice: &mut Dice, cluster: &Cluster) -> Pattern {
     let kinds: Vec<&str> = all_kinds().map(|(kind, _)| *kind).collect();
     let kind = Some(dice.pick(&kinds));
@@ -26,7 +26,7 @@ pub(super) fn random_pattern(dice: &mut Dice, cluster: &Cluster) -> Pattern {
     Pattern::Fits { between: dice.one_in(2).then_some(between), kind, fields: Vec::new() }
 }
 
-/// Describes a message by its ends, its kind and some of its fields.
+/// Builds a pattern from a message's sender, receiver, kind and some of its fields.
 fn pattern_for(dice: &mut Dice, packet: &Packet) -> Pattern {
     let (from, to) = (Some(packet.from), Some(packet.to));
     let between = match dice.throw(4) {
@@ -45,7 +45,7 @@ fn pattern_for(dice: &mut Dice, packet: &Packet) -> Pattern {
     Pattern::Fits { between, kind: Some(packet.kind()), fields }
 }
 
-/// Draws a comparison that holds between equal values.
+/// Picks a comparison operator that is true for equal values.
 fn random_comparison(dice: &mut Dice, kind: FieldKind) -> Comparison {
     match kind {
         FieldKind::Number => dice.pick(&[Comparison::Is, Comparison::AtLeast, Comparison::AtMost]),
@@ -53,7 +53,7 @@ fn random_comparison(dice: &mut Dice, kind: FieldKind) -> Comparison {
     }
 }
 
-/// Draws a message made by hand, with some fields given; `None` if there is only one server.
+/// Generates a forged message with some fields set; `None` if there is only one server.
 pub(super) fn random_forged_message(dice: &mut Dice, cluster: &Cluster) -> Option<HandMade> {
     let ids: Vec<ServerId> = cluster.machines.keys().copied().collect();
     let from = dice.pick(&ids);

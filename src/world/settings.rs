@@ -48,7 +48,7 @@ fn random_setting(dice: &mut Dice, kind: SettingKind) -> Setting {
     }
 }
 
-/// Draws a setting that a link can have of its own.
+/// Generates a setting that can be overridden per link.
 pub(super) fn link_setting(dice: &mut Dice) -> Setting {
     let kind = dice.pick(&[SettingKind::Latency, SettingKind::Loss, SettingKind::Duplicate]);
     random_setting(dice, kind)

@@ -1,4 +1,4 @@
-//! Sixty virtual seconds with faults, and a digest of every event: the same on every machine.
+//! A 60-second simulation with faults, whose digest must be the same on every machine.
 
 use std::fmt::Write;
 
@@ -11,7 +11,7 @@ use raftarium::store::Command;
 /// The expected result of [`digest`]. It changes with the cluster's behaviour; a failing test prints the new one.
 pub const EXPECTED: u64 = 12_995_945_468_242_554_357;
 
-/// Runs it and hashes each event as it is printed (FNV-1a).
+/// Runs the simulation and returns the FNV-1a hash of its printed events.
 pub fn digest() -> u64 {
     let mut cluster =
         Cluster::new(&Setup { servers: 5, seed: 42, ..Setup::default() }).expect("five servers");

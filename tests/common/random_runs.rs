@@ -5,7 +5,7 @@ use raftarium::fuzz::{FuzzRun, Plan};
 /// The result of [`digest`]. It changes with the core and the generator; a failing test prints the new value.
 pub const EXPECTED: u64 = 11_709_079_850_266_159_784;
 
-/// Plays 100 seeds and hashes what was done when, how often each rule decided, and the verdicts.
+/// Plays 100 seeds and hashes their timed statements, rule counts and verdicts.
 pub fn digest() -> u64 {
     let plan = Plan { events: 500, settings: Vec::new(), broken: Vec::new() };
     let describe = |seed| {

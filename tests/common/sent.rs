@@ -3,7 +3,7 @@
 use raftarium::recording::Player;
 use raftarium::recording::link::Link;
 
-/// Five servers, a lossy network, a command, a crash.
+/// A link to a run with five servers, a lossy network, one command and one crash.
 pub const LINK: &str = "#run=AVd42jM0NQABhdJiBa7knNLiktQiBVOu4tTUFAVDrsQSBSMDEwMTk9JifUOF4tQShZz84mJbU1UUGSOFYNcQhQqIelOE-uzMnByFYKgpIGBYWswFALEiHcw";
 
 /// What [`digest`] gives. It changes when the core plays this run differently; a failing test prints the new one.

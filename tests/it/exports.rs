@@ -1,4 +1,4 @@
-//! `raftarium export` and `raftarium link`, as a shell sees them.
+//! End-to-end tests of `raftarium export` and `raftarium link`.
 
 use crate::command_line::{raftarium, text};
 use raftarium::recording::CORE;

@@ -10,7 +10,7 @@ use raftarium::sim::settings::Reads;
 use raftarium::sim::statement::{Operation, ReadMode};
 use raftarium::store::{Command, Response};
 
-/// Checks twenty clients that increment a counter without pause. The answers are correct unless `lie` changes one.
+/// Checks twenty clients that continuously increment a counter. `corrupt` may alter their answers.
 fn check_concurrent_increments(line: &str, corrupt: impl Fn(i64) -> i64) -> (Verdict, Vec<String>) {
     let words: Vec<_> = line.split(' ').map(Into::into).collect();
     let command = Command::parse(&words).unwrap();

@@ -56,7 +56,8 @@ fn no_solution_has_a_redundant_statement() {
     assert!(warnings.is_empty(), "{}", format_faults(&warnings));
 }
 
-/// One crash once solved the challenge to silence five servers, because the others had no time to elect a new leader.
+/// Regression test: one crash used to solve this challenge, because the goal was checked before a new leader could be
+/// elected.
 #[test]
 fn one_crash_does_not_solve_the_silence_challenge() {
     let (course, _) = Course::read(&files(), &lists());
@@ -130,7 +131,7 @@ fn the_code_of_every_solution_is_verified() {
     assert_eq!(output.status.code(), Some(1));
 }
 
-/// A lesson without a fault, in which one thing is replaced.
+/// A valid lesson. Tests alter parts of it to provoke errors.
 const LESSON: &str = "---
 title: A lesson
 minutes: 5
@@ -272,7 +273,7 @@ fn at_least_twenty_questions_can_be_answered_by_pointing_or_typing() {
     assert!(count("server") >= 5 && count("server") + count("number") >= 20);
 }
 
-/// What earlier releases gave out for a challenge is judged by what that challenge asked for then.
+/// A code from an earlier release is graded against that release's edition of the challenge.
 #[test]
 fn codes_are_judged_by_the_edition_for_which_they_were_made() {
     let (course, _) = Course::read(&files(), &lists());

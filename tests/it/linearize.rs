@@ -1,4 +1,4 @@
-//! `raftarium linearize`, as a shell sees it.
+//! End-to-end tests of `raftarium linearize`.
 
 use crate::command_line::{raftarium, text};
 
@@ -97,7 +97,7 @@ fn maps_from_other_tools_are_accepted() {
 #[test]
 fn a_failed_operation_has_no_effect() {
     let write = "0 :invoke :write 1\n0 :ok :write 1\n";
-    // It would have succeeded if it had taken place.
+    // The failed operation would have succeeded if it had been applied.
     check(
         &format!("{write}1 :invoke :cas [1 2]\n1 :fail :cas [1 2] :connection-refused\n"),
         "-: linearizable\n",
@@ -259,7 +259,7 @@ fn a_history_written_by_hand_is_judged() {
     check_unreadable(&steps("{}"), "run 1: step 1: expected \"client\"");
 }
 
-/// Checks that a history is linearizable with `right` in place of its `?`, and is not with `wrong`.
+/// Substitutes `right` and `wrong` for the `?` in a history, and checks that only the first is linearizable.
 #[track_caller]
 fn check_both(history: &str, right: &str, wrong: &str) {
     check(&history.replace('?', right), "-: linearizable\n");

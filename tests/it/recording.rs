@@ -88,7 +88,7 @@ fn events_after_the_current_moment_are_hidden() {
     assert_eq!(player.events(), all);
 }
 
-/// Two servers that know nothing of each other; both begin an election.
+/// Returns a run of two servers in which S1 has just started an election.
 fn pending_election() -> Player {
     let mut setup = Setup { servers: 2, ..Setup::default() };
     setup.settings.timers = false;

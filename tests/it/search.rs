@@ -90,7 +90,7 @@ fn nothing_is_found_with_all_rules_on() {
 fn the_search_is_deterministic() {
     let mut one = Search::new(Task { budget: 600, ..task("one-vote-a-term") });
     while one.step() {}
-    // The jobs of a step in any order, as on many cores.
+    // Run each step's jobs out of order, as parallel execution would.
     let mut other = Search::new(Task { budget: 600, ..task("one-vote-a-term") });
     loop {
         let jobs = other.jobs();

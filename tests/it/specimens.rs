@@ -13,14 +13,14 @@ use raftarium::raft::Time;
 use raftarium::recording::link::{Link, MARK};
 use raftarium::recording::{CORE, Player, Recording};
 
-/// How files begin that the app saves.
+/// The prefix of files that the app saves.
 const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, left at ";
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens")
 }
 
-/// Returns the files of a folder of specimens: their names without the ending, and what they hold, in order.
+/// Returns the name (without extension) and content of each file in a specimen folder, sorted by name.
 fn files(name: &str) -> Vec<(String, String)> {
     let entries = fs::read_dir(folder().join(name)).expect("there are specimens");
     let mut files: Vec<(String, String)> = entries
@@ -62,7 +62,7 @@ fn branches(text: &str) -> Vec<(Recording, Time)> {
     scripts.iter().map(|script| Recording::from_script(script).expect("a recording")).collect()
 }
 
-/// Plays a recording to its end, whatever today's core refuses of it.
+/// Plays a recording to its end, ignoring statements that the current core refuses.
 fn play(name: &str, recording: Recording, end: Time) {
     let mut player = Player::open(recording).unwrap_or_else(|refused| panic!("{name}: {refused}"));
     player.run_to(end);
@@ -152,7 +152,7 @@ fn old_histories_keep_their_verdicts() {
     }
 }
 
-/// Returns a digest of all that happens in a recording: of each moment that differs from the one before, and its time.
+/// Returns a digest of a whole replay, covering each state change and its time.
 fn replay_digest(recording: Recording, end: Time) -> u64 {
     let mut player = Player::open(recording).expect("it opened before");
     let (mut latest, mut hash) = (player.digest(), 0xcbf2_9ce4_8422_2325_u64);
@@ -169,7 +169,7 @@ fn replay_digest(recording: Recording, end: Time) -> u64 {
     hash
 }
 
-/// Returns how each specimen plays today: its name and the digest.
+/// Returns each specimen's digest under the current core, by name.
 fn current_digests() -> BTreeMap<String, String> {
     let mut played = BTreeMap::new();
     let mut play = |name: String, (recording, end): (Recording, Time)| {
@@ -192,8 +192,8 @@ fn current_digests() -> BTreeMap<String, String> {
 const VERSION_BUMP_HINT: &str =
     "Raise CORE in src/recording/origin.rs by one, then run `UPDATE=1 cargo test --test it specimens`.";
 
-/// `played.txt` holds the digests of each version of the core. Those of the present one must be what is played; they are
-/// only ever added to, by `UPDATE=1`.
+/// `played.txt` holds the digests for each core version, and those for the current version must match. `UPDATE=1` adds
+/// digests but never changes existing ones.
 #[test]
 fn a_changed_replay_requires_a_new_core_version() {
     let path = folder().join("played.txt");

@@ -1,4 +1,4 @@
-//! Every script under `tests/scripts/` holds.
+//! Checks that every script under `tests/scripts/` passes.
 
 use std::fs;
 use std::path::{Path, PathBuf};

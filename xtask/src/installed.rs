@@ -10,7 +10,7 @@ use crate::command::{cargo, command, root, run};
 use crate::page;
 use crate::tools;
 
-/// Where cargo builds what is installed: deleted with `target/`.
+/// The build folder for test installations. It is inside `target/`, so `cargo clean` removes it.
 const TARGET_FOLDER: &str = "target/installed";
 
 /// Builds the page and packs it with the command line. Returns the packed crate.

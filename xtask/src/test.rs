@@ -18,7 +18,7 @@ pub enum Browser {
     Skipped,
 }
 
-/// The seeds of `raftarium fuzz` that every change goes through.
+/// The seeds for `raftarium fuzz` in every test run.
 const FUZZ_SEEDS: &str = "0..2000";
 
 const BROWSER_SECTIONS: [&str; 2] = [
@@ -45,10 +45,10 @@ pub fn run_all(browser: Browser) -> Outcome {
             let page = start_release_build();
             test_scripts(&mut sections);
             sections.run_section("Chromium: the WebAssembly build", || run(&mut web_tests(&found)?));
-            // Unit tests come last, when the page build frees its core.
+            // Run the unit tests last, when the page build no longer occupies a CPU core.
             unit_tests(&mut sections);
             sections.run_section("The release page, built in the background", || page?.wait());
-            // A browser waits for its page most of the time: two of them keep two cores busy.
+            // A browser is idle much of the time, so run two in parallel.
             let beside = start_parallel_tests(&found);
             sections
                 .run_section("Chromium: journeys on the release page", || test_release(&found, is_optimized));
@@ -62,8 +62,7 @@ pub fn run_all(browser: Browser) -> Outcome {
 }
 
 fn test_scripts(sections: &mut Sections) {
-    // First, because the page build needs the command line too. The UI is left out, because it takes longest to
-    // compile.
+    // Build the command line first, because the page build needs it too. Leave out the UI, which is slowest to compile.
     sections.run_section("Native: scripts, properties, the command line", || {
         run(&mut cargo(&["test", "--locked", "--bins", "--test", "*"]))?;
         run(&mut cargo(&["test", "--locked", "--doc"]))

@@ -33,7 +33,7 @@ pub fn set_up() -> Outcome {
     install("trunk", "trunk", &pins.trunk, "4 to 7 minutes")
 }
 
-/// Adds the platform that the page is compiled for, if it is missing.
+/// Installs the WebAssembly target if it is missing.
 pub fn add_target() -> Outcome {
     let mut rustc = command("rustc");
     let folder = output_of(rustc.args(["--print", "target-libdir", "--target", TARGET]));
@@ -80,8 +80,8 @@ fn root_option(install_root: Option<&Path>) -> Vec<&OsStr> {
     install_root.map_or_else(Vec::new, |install_root| vec![OsStr::new("--root"), install_root.as_os_str()])
 }
 
-/// Compiles it in a cheap profile: these tools run for milliseconds, and their own profile, with
-/// link-time optimization, would more than double the wait.
+/// Compiles a tool in a fast-building profile. The tools only run for milliseconds, and link-time optimization would
+/// more than double the build time.
 fn compile(wanted: &str, install_root: Option<&Path>) -> Outcome {
     run(cargo(&["install", "--locked"])
         .args(root_option(install_root))
@@ -91,8 +91,8 @@ fn compile(wanted: &str, install_root: Option<&Path>) -> Outcome {
         .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"))
 }
 
-/// Gets wasm-opt, which comes with npm's package `binaryen`. Returns where it is, or `None` if it can't be had; a release can
-/// do without it.
+/// Installs wasm-opt from the npm package `binaryen`, and returns its path. Returns `None` if it is unavailable;
+/// releases also build without it.
 pub fn add_wasm_opt() -> Outcome<Option<PathBuf>> {
     let version = &pins::read()?.binaryen;
     let there = is_installed("wasm-opt", version)

@@ -1,4 +1,4 @@
-//! The coverage table of a campaign.
+//! Prints the coverage table of `raftarium fuzz`.
 
 use std::fmt::Display;
 

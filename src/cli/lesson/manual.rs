@@ -56,8 +56,8 @@ fn heading_text(events: &[Event]) -> String {
     within.map(word).collect()
 }
 
-/// Returns where a link of a document leads: among the plain pages, or to a step or challenge in the app. `None` if what it names
-/// is in neither.
+/// Converts a link in a manual to the URL of a plain page, or of a step or challenge in the app. Returns `None` for any
+/// other target.
 fn link_url(to: &str) -> Option<String> {
     if let Some(address) = app_url(to) {
         return Some(address);

@@ -54,7 +54,7 @@ fn render_index(course: &Course) -> String {
     page("index.html", "Lessons", &(body + "</ol>\n"))
 }
 
-/// Says whom a lesson is for, if it is not for everyone.
+/// Returns a note that names the lesson's audience; empty if it is for everyone.
 fn audience_note(lesson: &Lesson) -> &'static str {
     if lesson.for_builders { ", for builders" } else { "" }
 }

@@ -43,7 +43,8 @@ pub fn calls(object: &Object, initial: i128) -> Result<Calls<Counter>, String> {
     Ok(Calls { state: initial, calls: object.operations.iter().map(call).collect() })
 }
 
-/// Finds a read that is too low or too high in every order. A search would have to try all sums of lost additions.
+/// Finds a read that is too low or too high for any ordering of the calls. This shortcut avoids searching all subsets
+/// of the additions whose outcome is unknown.
 pub fn find_read_out_of_bounds<'a>(object: &'a Object, initial: i128) -> Option<Conflict<'a>> {
     let total = |time: fn(&Operation) -> usize, sign: i128| {
         let additions = object.operations.iter().filter_map(|call| Some((time(call), amount(call)?)));
@@ -61,7 +62,7 @@ pub fn find_read_out_of_bounds<'a>(object: &'a Object, initial: i128) -> Option<
     })
 }
 
-/// Takes times with amounts, and returns a function that sums the amounts before a time.
+/// Takes `(time, amount)` pairs, and returns a function that sums the amounts before a given time.
 fn running_total(mut amounts: Vec<(usize, i128)>) -> impl Fn(usize) -> i128 {
     amounts.sort_unstable();
     for index in 1..amounts.len() {

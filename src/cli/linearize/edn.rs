@@ -11,7 +11,7 @@ pub enum Edn {
     Word(String),
     Text(String),
     List(Vec<Edn>),
-    /// Keys and values in turn.
+    /// Alternating keys and values.
     Map(Vec<Edn>),
     /// The members, sorted.
     Set(Vec<Edn>),
@@ -93,7 +93,7 @@ impl<'a> Reader<'a> {
         Some(next)
     }
 
-    /// Skips spaces, commas, which are spaces in EDN, and comments.
+    /// Skips whitespace and comments. EDN treats commas as whitespace.
     pub fn skip_space(&mut self) {
         loop {
             let rest =
@@ -114,10 +114,10 @@ impl<'a> Reader<'a> {
         &rest[..end]
     }
 
-    /// Reads a value and all that is within it.
+    /// Reads one value, including nested ones.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// If the value is malformed or nested too deeply.
     pub fn read_value(&mut self, depth: usize) -> Result<Edn, String> {
         self.skip_space();
         match self.peek() {

@@ -62,7 +62,7 @@ fn step_text(line: &str, allows_prose: bool) -> Option<&str> {
         let message = message.trim_start_matches([':', '-', ' ', '\t']);
         return first_word(message).0.parse::<u64>().is_ok().then_some(message);
     }
-    // A line that ends inside the logger's name was cut off, which is worth an error.
+    // A line that ends inside the logger's name was truncated, so let it cause an error.
     let is_cut = first == "INFO" && LOGGERS[0].starts_with(rest);
     (is_cut || !(allows_prose || line.is_empty() || line.starts_with(';'))).then_some(line)
 }

@@ -6,7 +6,7 @@
 use super::edn::{Edn, Reader, excerpt};
 use super::steps::{Step, value_of};
 
-/// Returns a reader if the text consists of such maps.
+/// Returns a reader if the text is a history of EDN or JSON maps.
 pub fn detect(text: &str) -> Option<Reader<'_>> {
     let mut reader = Reader::new(text);
     reader.skip_space();
@@ -33,7 +33,7 @@ pub fn read(text: &str, mut reader: Reader) -> Result<Vec<Option<Step>>, String>
         counted = start;
         match reader.peek() {
             None => return Ok(steps),
-            // Skip the list around all maps, and the tag before one.
+            // Skip the brackets of an enclosing list, and any tag before a map.
             Some('[' | ']' | '(' | ')') => reader.offset += 1,
             Some('#') => {
                 reader.read_word();

@@ -12,19 +12,20 @@ use crate::check::recorded::{Call, Calls};
 use crate::script::error::escaped;
 use crate::store::text::{cut, quoted};
 
-/// The end of a call whose outcome is unknown.
+/// The end position of a call whose outcome is unknown.
 pub const NEVER: usize = usize::MAX;
 
 /// Maximum number of characters that are shown of a collection.
 const MAX_SHOWN_CHARS: usize = 100;
 
-/// What one key names, with the calls that may have taken place, in the order in which they began.
+/// The object under one key. Holds the calls that may have taken effect, in order of invocation.
 pub struct Object<'a> {
     key: Value,
     pub operations: Vec<Operation<'a>>,
 }
 
-/// A call. Its steps come with their positions in the history, because a line may hold several.
+/// A call's invocation and completion. Each is stored with its position in the history, because one line may hold
+/// several steps.
 pub struct Operation<'a> {
     start: (usize, &'a Step),
     /// `None` if the outcome is unknown.
@@ -47,7 +48,7 @@ impl<'a> Conflict<'a> {
     }
 }
 
-/// Returns the objects in the order of their keys, or reports the first step that does not fit those before it.
+/// Groups the calls by object, sorted by key. Fails at the first step that is inconsistent with earlier ones.
 pub fn group_by_object(steps: &[Step], workload: Workload) -> Result<Vec<Object<'_>>, String> {
     let mut open: BTreeMap<&str, Operation> = BTreeMap::new();
     let mut all = Vec::new();

@@ -1,7 +1,7 @@
 //! Judges a first-in, first-out queue of distinct values, without a search.
 //!
-//! Such a history is linearizable unless a value comes from nowhere, comes twice or overtakes another, or the queue is
-//! found empty while it must hold something.
+//! Such a history is linearizable unless a value is dequeued without being enqueued, is dequeued twice or out of order,
+//! or a dequeue wrongly finds the queue empty.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +9,10 @@ use super::edn::{Edn, excerpt};
 use super::objects::{Conflict, NEVER, Object, Operation};
 use super::steps::Action;
 
-/// A value's way through the queue.
+/// The calls that enqueued and dequeued one value.
 struct Item<'a> {
     enqueue: &'a Operation<'a>,
-    /// The call that took it, or may have. `None` if it stays in the queue.
+    /// The call that dequeued the value, or may have. `None` if the value stays in the queue.
     dequeue: Option<&'a Operation<'a>>,
 }
 
@@ -66,7 +66,7 @@ pub fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, Str
     Ok(find_ordering_conflict(&items, &empty))
 }
 
-/// Records that `call` took these values, unless it cannot have.
+/// Records that `call` dequeued these values. Reports a conflict if that is impossible.
 fn take_values<'a>(
     items: &mut BTreeMap<String, Item<'a>>,
     call: &'a Operation,
@@ -97,7 +97,7 @@ fn take_values<'a>(
     None
 }
 
-/// Gives the oldest values that nobody received to the earliest calls without an answer. A drain may take them all.
+/// Assumes that calls with an unknown outcome dequeued the remaining values, oldest first. A drain may take them all.
 fn assign_lost_calls<'a>(items: &mut [Item<'a>], lost: &[&'a Operation]) {
     let capacity = |call: &Operation| if call.action() == Action::Drain { usize::MAX } else { 1 };
     let calls = lost.iter().flat_map(|call| std::iter::repeat_n(*call, capacity(call)));
@@ -109,7 +109,7 @@ fn assign_lost_calls<'a>(items: &mut [Item<'a>], lost: &[&'a Operation]) {
 /// Finds a value that overtook another, or a call that wrongly found the queue empty. `items` is sorted by the end of
 /// their enqueues.
 fn find_ordering_conflict<'a>(items: &[Item<'a>], empty: &[&'a Operation]) -> Option<Conflict<'a>> {
-    // Only an item that stays longer than all before it can be the last to leave.
+    // Keep only items that stay in the queue longer than all earlier items; no other can be the last to leave.
     let mut slowest: Vec<&Item> = items.iter().collect();
     slowest.dedup_by(|item, before| item.earliest_dequeue() <= before.earliest_dequeue());
     let last_to_leave =

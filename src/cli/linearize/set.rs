@@ -1,7 +1,7 @@
 //! Judges a set that only grows, without a search.
 //!
-//! Each read must contain all smaller reads, which fixes their order and the place of every addition among them. It
-//! remains to check that this order agrees with the times of the calls.
+//! Each read must be a superset of every smaller read. That determines the order of reads and additions, which is then
+//! checked against the times of the calls.
 
 use std::collections::{BTreeMap, BTreeSet};
 

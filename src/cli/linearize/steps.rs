@@ -154,7 +154,8 @@ impl Step {
     }
 }
 
-/// Reads `[:r key value]` and the like. A list is held as its items, each after a space, so that appending is concatenation.
+/// Parses one operation of a transaction, such as `[:r key value]`. Lists are stored as space-separated text, so that
+/// appending is concatenation.
 fn transaction_part(part: &Edn) -> Option<Access> {
     let [name, register, value] = items(part)? else { return None };
     let held = match items(value) {

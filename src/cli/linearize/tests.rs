@@ -1,4 +1,4 @@
-//! Compares the verdicts on counters, sets and queues with trying every order.
+//! Checks the verdicts on counters, sets and queues against a brute-force search.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
@@ -38,7 +38,8 @@ fn has_valid_order(workload: Workload, values: &[i128], calls: &[&Operation]) ->
         })
 }
 
-/// Returns calls at slightly wrong times, of an object that sometimes goes back to its previous state.
+/// Generates a history that may not be linearizable: call times are jittered, and the object sometimes reverts to its
+/// previous state.
 fn random_history(workload: Workload, random: &mut Pcg32) -> String {
     let mut below = |limit: u32| i128::from(random.next_u32() % limit);
     let (mut values, mut previous, mut lines) = (Vec::new(), Vec::new(), Vec::new());

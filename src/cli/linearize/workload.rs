@@ -8,7 +8,7 @@ pub enum Workload {
     /// Registers, key-value stores, mutexes and transactions.
     Register,
     Counter,
-    /// A set that only grows. Broadcast messages form one too.
+    /// A grow-only set. The broadcast workload is checked as one too.
     Set,
     Queue,
 }
@@ -90,7 +90,7 @@ impl Workload {
     }
 }
 
-/// Returns the name of a workload that has this operation and is not judged, and the reason.
+/// If this operation belongs to an unsupported workload, returns the workload's name and why it is unsupported.
 pub fn unsupported_workload(action: &str) -> Option<(&'static str, &'static str)> {
     match action {
         "echo" => Some(("echo", "its calls share no state, so there is nothing to order")),

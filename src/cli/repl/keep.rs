@@ -95,7 +95,7 @@ pub(super) fn link(page: &str, recording: Recording, end: Time) -> String {
     format!("{page}{}", link.encode_with(&origin))
 }
 
-/// Returns the path for `save`, and its form for messages. Only a recording may be replaced.
+/// Returns the path to save to and its display name. Refuses to overwrite a file that is not a recording.
 pub(super) fn path_to_save(name: &str) -> Result<(PathBuf, String), String> {
     if name.is_empty() {
         return Err("a file is expected: `save first.raft`".into());

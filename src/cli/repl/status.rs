@@ -1,4 +1,4 @@
-//! `status`: who leads, and what the logs hold.
+//! The `status` command, which shows the leader and each server's log.
 
 use crate::raft::ServerId;
 use crate::raft::log::Log;
@@ -23,7 +23,7 @@ fn describe_server(cluster: &Cluster, id: ServerId) -> String {
     format!("{}{separator}{entries}", words::server(cluster, id))
 }
 
-/// `… 3 a no-op, 4 SET x 1`
+/// Formats the last entries of a log, as in `… 3 a no-op, 4 SET x 1`.
 fn format_latest_entries(log: &Log) -> String {
     let all: Vec<String> =
         log.iter().map(|(index, entry)| format!("{index} {}", words::payload(&entry.payload))).collect();

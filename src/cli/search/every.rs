@@ -1,4 +1,4 @@
-//! `raftarium search --every`: every run of a small world.
+//! `raftarium search --every`: exhaustive search of a small cluster.
 
 mod bar;
 mod scope;
@@ -48,7 +48,7 @@ struct ExplorationResult {
     stats: ExplorationStats,
 }
 
-/// Its size and duration.
+/// The size and duration of an exploration.
 struct ExplorationStats {
     states: usize,
     elapsed: Duration,

@@ -1,4 +1,4 @@
-//! `raftarium search --table`: every rule in turn.
+//! `raftarium search --table`: runs a search with each rule switched off in turn.
 
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -7,7 +7,7 @@ use super::{Arguments, format_seconds, protected_invariant, run};
 use crate::cli::output::Output;
 use crate::raft::rules::{RULES, RuleInfo};
 
-/// Searches for every rule that can be switched off, and prints a line about each.
+/// Runs one search per rule that can be switched off, and prints a row for each.
 pub fn print(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
     let mut output = Output::new();
     output.line(format_row(["rule", "breaks", "events", "messages", "servers", "runs", "time"]));

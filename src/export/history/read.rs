@@ -75,7 +75,7 @@ fn parse_run(value: &Value, steps: usize) -> Result<RunHistory, String> {
     Ok(parsed)
 }
 
-/// The calls, watches and revisions seen so far.
+/// Parses steps, and validates them against the calls, watches and revisions seen so far.
 #[derive(Default)]
 struct StepParser {
     /// The calls, and whether they have ended.

@@ -1,4 +1,4 @@
-//! Finds goals that can be reached by accident: plays each solution again without one of its statements at a time.
+//! Finds goals that are too easy to reach, by replaying each solution with one statement left out.
 
 use crate::lesson::course::Course;
 use crate::lesson::read::{Part, Task};
@@ -6,7 +6,7 @@ use crate::lesson::{Fault, Passage, Stage};
 use crate::script::{Line, parse_line};
 use crate::sim::statement::Statement;
 
-/// Returns a warning for each statement of a solution without which the goal is still reached.
+/// Returns a warning for each solution statement that isn't needed to reach the goal.
 pub fn find_redundant_statements(course: &Course) -> Vec<Fault> {
     let mut warnings = Vec::new();
     for lesson in &course.lessons {
@@ -32,7 +32,7 @@ pub fn find_redundant_statements(course: &Course) -> Vec<Fault> {
     warnings
 }
 
-/// Tries a task's solution without each of its statements, from the moment at which the task begins.
+/// Replays a task's solution from `start`, leaving out each statement in turn.
 fn redundant_statements_of_task(start: &Stage, task: &Task) -> Vec<Fault> {
     let lines: Vec<&str> = task.solution.text.lines().collect();
     let mut warnings = Vec::new();
@@ -48,7 +48,7 @@ fn redundant_statements_of_task(start: &Stage, task: &Task) -> Vec<Fault> {
     warnings
 }
 
-/// Returns whether a line does something to the cluster. `settle` only lets happen what was done before.
+/// Returns whether a line is an action on the cluster. `settle` is not, because it only completes earlier actions.
 fn affects_cluster(line: &str) -> bool {
     match parse_line(line) {
         Ok(Some(Line::Act(statement))) => !matches!(statement, Statement::Settle(_) | Statement::Note(_)),
@@ -57,7 +57,7 @@ fn affects_cluster(line: &str) -> bool {
     }
 }
 
-/// Plays all lines but one, and looks for the goal after each. What is refused on the way is left out too.
+/// Runs all lines except `left_out`, and checks the goal after each. Refused lines are skipped.
 fn is_reached_without(start: &Stage, task: &Task, lines: &[&str], left_out: usize) -> bool {
     let mut stage = start.clone();
     stage.allow_violations();

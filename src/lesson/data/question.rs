@@ -1,4 +1,4 @@
-//! A rendered question, and which of its choices a pressed server or a typed number means.
+//! A rendered question. Also maps a clicked server or a typed number to one of its choices.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::lesson::Goal;
 use crate::raft::ServerId;
 
-/// A question that the run answers.
+/// A prediction question, whose answer is revealed by running a script.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Ask {
     pub html: String,
@@ -41,7 +41,7 @@ pub enum AnswerMethod {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Choice {
     pub html: String,
-    /// Whether the author marked it as right. The page judges by `when`.
+    /// Whether the author marked this choice as correct. The page grades by evaluating `when` instead.
     #[serde(rename = "right")]
     pub is_right: bool,
     /// Conditions that hold after the reveal if this prediction was right.

@@ -1,4 +1,4 @@
-//! A question, its options, and what makes each of them true.
+//! Parses a question, its choices, and the conditions under which each choice is correct.
 
 use super::super::{Fault, Goal, Passage};
 use super::goal;

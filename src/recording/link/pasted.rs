@@ -24,7 +24,8 @@ pub fn has_link(text: &str) -> bool {
     remove_wrapping(text).contains(MARK)
 }
 
-/// Returns whether a text is a link, or a message with one. A script that only mentions a link is neither.
+/// Returns whether a text is a link or a message that contains one. Returns false for a script that only mentions a
+/// link.
 pub fn is_link(text: &str) -> bool {
     let first = text.lines().map(strip_mail_quotes).find(|line| !line.is_empty()).unwrap_or_default();
     let is_address = ["http://", "https://", "<http", MARK].iter().any(|start| first.starts_with(start));

@@ -11,7 +11,7 @@ use crate::sim::packet::Pattern;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
 
-/// An action, and the kind whose limit it counts towards, if any.
+/// An action, with the kind of limit that applies to it, if any.
 pub(super) type Choice = (Option<Kind>, Statement);
 
 /// Returns the actions that the scope still allows. Some may be refused.
@@ -46,7 +46,8 @@ fn server_actions(
     all
 }
 
-/// Returns what a new client may ask a leader. Each call has a client of its own, so none waits for another.
+/// Returns the write and the read that can be sent to a leader. Each request uses a new client, so that none blocks
+/// another.
 fn client_requests(leader: ServerId, used: &Counts) -> [Choice; 2] {
     let client = ClientId(u32::from(used.get(Kind::Write) + used.get(Kind::Read)) + 1);
     let ask = |command| {
@@ -71,7 +72,7 @@ fn leader_actions(cluster: &Cluster, leader: ServerId) -> Vec<Choice> {
     transfers.chain(removals).chain([addition]).collect()
 }
 
-/// Returns the ways to cut one server off from all others, or the end of such a cut.
+/// Returns the actions that isolate one server, or heal the network.
 fn network_actions(cluster: &Cluster) -> Vec<Choice> {
     if cluster.network.any_cut() {
         return vec![(None, Statement::Heal(None))];
@@ -83,7 +84,7 @@ fn network_actions(cluster: &Cluster) -> Vec<Choice> {
     cluster.machines.keys().filter_map(cut_off).collect()
 }
 
-/// Returns the messages that may arrive next; empty if all arrive by themselves.
+/// Returns the messages that may be delivered next; empty if delivery is automatic.
 fn deliveries(cluster: &Cluster, order: Order) -> Vec<Choice> {
     let mut links = BTreeSet::new();
     let may_arrive = |(id, flight): (_, &Flight)| {

@@ -1,8 +1,8 @@
 //! Fingerprints that identify equivalent states.
 //!
-//! They cover servers, disks, messages, cut links and the lasting results of the past. Timer deadlines and message
-//! counters are left out, because they don't matter while time doesn't pass. A new field counts until it is listed
-//! here, so at worst one state is explored twice.
+//! They cover servers, disks, messages, cut links, and past elections, commits and answers. Timer deadlines and message
+//! counters are ignored, because time doesn't pass. New fields are included by default, so at worst a state is explored
+//! twice.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
@@ -16,7 +16,7 @@ use crate::raft::message::Message;
 use crate::sim::network::Network;
 use crate::sim::packet::{Body, Packet};
 
-/// Fields of a server that decide nothing while time stands still.
+/// Server fields that are left out of the fingerprint, because they cannot distinguish states while time is frozen.
 const IGNORED_FIELDS: [&str; 9] = [
     "election_deadline",
     "election_timeout",
@@ -49,7 +49,7 @@ impl Run {
     }
 }
 
-/// Returns the fingerprint of all messages on their way; zero if they arrive by themselves.
+/// Returns the fingerprint of all messages in flight; zero if delivery is automatic.
 fn in_flight_fingerprint(network: &Network, order: Order) -> u64 {
     let packets = network.in_flight.values().map(|flight| &flight.packet);
     match order {
@@ -65,7 +65,7 @@ fn in_flight_fingerprint(network: &Network, order: Order) -> u64 {
     }
 }
 
-/// Returns the fingerprint of what a message says and to whom, without its number.
+/// Returns the fingerprint of a message's content and addressing, ignoring its id.
 pub(super) fn packet_fingerprint(packet: &Packet) -> u64 {
     let mut body = packet.body.clone();
     match &mut body {
@@ -76,10 +76,10 @@ pub(super) fn packet_fingerprint(packet: &Packet) -> u64 {
     digest(&(packet.from, packet.to, body))
 }
 
-/// Hashes the debug text of a server without the fields that are left out.
+/// Hashes a server's `Debug` output, skipping [`IGNORED_FIELDS`].
 struct DebugHasher {
     hasher: DefaultHasher,
-    /// How many brackets are open in a field that is left out; `None` outside of such a field.
+    /// The bracket depth inside an ignored field, or `None` outside of one.
     depth: Option<i32>,
 }
 

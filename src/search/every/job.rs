@@ -1,4 +1,4 @@
-//! The work of an exploration, in parts that don't depend on each other.
+//! The independent jobs of an exhaustive search.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ pub(super) struct JobContext {
     pub scope: Scope,
 }
 
-/// A part of the work.
+/// A unit of work that can run on any thread.
 #[derive(Debug)]
 pub struct Job {
     pub(super) context: Arc<JobContext>,
@@ -24,7 +24,7 @@ pub struct Job {
 
 #[derive(Debug)]
 pub(super) enum Task {
-    /// Does everything that can be done in a state.
+    /// Tries every possible action in a state.
     Expand { state: u32, path: StepPath, used: Counts, had_late: bool },
     /// Lets the late copy arrive.
     DeliverLateCopy { path: StepPath, used: Counts },
@@ -46,7 +46,7 @@ pub(super) struct Successor {
     pub step: Step,
     pub used: Counts,
     pub fingerprint: u64,
-    /// The messages sent to servers that may be late: the place of each and its fingerprint.
+    /// The position and fingerprint of each sent message that could be duplicated and delayed.
     pub copyable: Vec<(usize, u64)>,
     pub is_broken: bool,
 }
@@ -57,7 +57,7 @@ pub(super) struct Arrival {
     pub path: StepPath,
     pub used: Counts,
     pub fingerprint: u64,
-    /// The fingerprint that the same state has where no copy arrived.
+    /// The fingerprint that this state would have if it were reached without a late copy.
     pub fingerprint_without_copy: u64,
     pub is_broken: bool,
 }

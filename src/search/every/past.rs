@@ -1,5 +1,5 @@
-//! The lasting results of a run. Two equal clusters are different states if they committed or answered different
-//! things.
+//! A summary of a run's commits, leaders and client calls. Runs that end in equal clusters count as different states if
+//! their summaries differ.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -9,10 +9,10 @@ use crate::sim::event::{Event, EventDetail};
 
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct RunSummary {
-    /// The committed entries, the last with the digest of its payload.
+    /// The index, term and payload digest of each committed entry.
     committed: Vec<(Index, Term, u64)>,
     leaders: Vec<(Term, ServerId)>,
-    /// The digest of all that clients asked and were told, in order.
+    /// A running digest of all client requests and answers.
     calls_digest: u64,
 }
 
@@ -42,7 +42,7 @@ impl RunSummary {
     }
 }
 
-/// Returns the digest of a value, the same in every run of this program.
+/// Hashes a value deterministically.
 pub(super) fn digest(value: &impl Hash) -> u64 {
     let mut hasher = DefaultHasher::new();
     value.hash(&mut hasher);

@@ -1,4 +1,4 @@
-//! One run: what is done in it step by step, and the script that repeats it.
+//! Executes one run of the exhaustive search, and prints it as a script.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -21,14 +21,14 @@ pub(super) struct Run {
     checked: CheckedCluster,
     pub summary: RunSummary,
     next_message: MessageId,
-    /// The copy that is on its way.
+    /// The delayed duplicate message, if one is in flight.
     late_copy: Option<MessageId>,
-    /// What was done since the beginning, as a script repeats it.
+    /// The statements executed after the setup script.
     statements: Vec<Statement>,
 }
 
 impl Run {
-    /// Plays the beginning.
+    /// Starts a run by playing the scope's setup script.
     pub fn begin(scope: &Scope) -> Result<Run, String> {
         let script = Script::parse(&scope.setup_script).map_err(|errors| errors.explain("the beginning"))?;
         let (mut session, mut summary, mut next_message) =
@@ -47,7 +47,7 @@ impl Run {
         Ok(Run { checked, summary, next_message, late_copy: None, statements: Vec::new() })
     }
 
-    /// Returns this run continued by the steps of a trail.
+    /// Returns a copy of this run with the path's steps applied.
     pub fn replay(&self, path: &StepPath, scope: &Scope) -> Run {
         let mut run = self.clone();
         trail::steps(path).into_iter().for_each(|step| run.apply_step(step, scope));
@@ -164,7 +164,7 @@ impl Run {
         self.checked.witness.violations().iter().map(|violation| violation.invariant).collect()
     }
 
-    /// Returns the run as a script that expects what is broken.
+    /// Returns the run as a script that expects its violations.
     pub fn to_script(&self, scope: &Scope) -> String {
         let rules = modified(self.checked.cluster.rules).map_or_else(String::new, |mark| format!("{mark}: "));
         let violations = self.checked.witness.violations().iter();
@@ -176,7 +176,7 @@ impl Run {
     }
 }
 
-/// Returns the number after those of all messages sent so far.
+/// Returns the next unused message id after this event.
 fn next_message_id(next: MessageId, event: &Event) -> MessageId {
     event.sent().map(|packet| MessageId(packet.id.0 + 1)).fold(next, MessageId::max)
 }

@@ -15,9 +15,9 @@ pub struct Scope {
     pub limits: Counts,
     /// The highest term in which `timeout` may start an election.
     pub terms: u64,
-    /// The kind of message of which one copy may arrive late, or `None` if none may.
+    /// The kind of message that may be duplicated once and delivered late, or `None` to disable this.
     pub late: Option<Late>,
-    /// What may be done once, at any moment.
+    /// An extra statement that each run may execute once, at any point.
     pub once: Option<Statement>,
     /// In which order messages arrive.
     pub order: Order,
@@ -25,12 +25,12 @@ pub struct Scope {
     pub steps: usize,
 }
 
-/// A kind of action of which a run has a limited number.
+/// A kind of action that is limited per run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A client appends to a value.
     Write,
-    /// A client reads it.
+    /// A client reads the value.
     Read,
     /// A server is cut off from all others.
     Cut,
@@ -44,11 +44,11 @@ pub enum Kind {
     Heartbeat,
     /// A server makes a snapshot.
     Snapshot,
-    /// What the scope allows once.
+    /// The statement in [`Scope::once`].
     Once,
 }
 
-/// How many actions of each kind.
+/// The number of actions of each kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Counts {
     /// The total, including kinds without a limit of their own.
@@ -59,9 +59,9 @@ pub struct Counts {
 /// Which messages may be late.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Late {
-    /// Those of one kind.
+    /// Only messages of this kind.
     Kind(&'static str),
-    /// Any.
+    /// Messages of any kind.
     Any,
 }
 
@@ -78,7 +78,7 @@ pub enum Order {
 }
 
 impl Default for Scope {
-    /// Returns a scope that takes seconds.
+    /// Returns a scope that can be searched in seconds.
     fn default() -> Scope {
         let kinds = [
             Kind::Write,
@@ -102,7 +102,7 @@ impl Default for Scope {
     }
 }
 
-/// Returns the lines after which S1 leads a cluster of this size, with these settings and perhaps without a rule.
+/// Returns a script that creates the cluster, applies the settings, switches off `broken` and elects S1.
 pub fn setup_script(servers: u16, settings: &str, broken: Option<Rule>) -> String {
     let settings = format!("timers=off fsync=0ms {settings}");
     let broken = broken.map_or_else(String::new, |rule| format!("break {}\n", rule.id()));
@@ -110,7 +110,7 @@ pub fn setup_script(servers: u16, settings: &str, broken: Option<Rule>) -> Strin
 }
 
 impl Scope {
-    /// Returns the most steps of a run.
+    /// Returns the maximum number of steps per run.
     pub(super) fn max_steps(&self) -> usize {
         match self.order {
             Order::Settled => self.actions.into(),
@@ -118,7 +118,7 @@ impl Scope {
         }
     }
 
-    /// Whether one more action of this kind fits; `None` is a kind without a limit of its own.
+    /// Returns whether the limits allow another action of this kind. For `None`, only the total limit applies.
     pub(super) fn allows(&self, kind: Option<Kind>, used: &Counts) -> bool {
         used.total < self.actions && kind.is_none_or(|kind| used.get(kind) < self.limits.get(kind))
     }
@@ -137,7 +137,7 @@ impl Counts {
         self
     }
 
-    /// Counts one more; `None` is a kind without a limit of its own.
+    /// Counts an action. `None` only counts towards the total.
     pub(super) fn add(&mut self, kind: Option<Kind>) {
         self.total += 1;
         kind.into_iter().for_each(|kind| self.by_kind[kind as usize] += 1);

@@ -10,7 +10,7 @@ fn explore(scope: Scope) -> Exploration {
     exploration
 }
 
-/// Returns a world in which only elections and these kinds of action happen.
+/// Returns a scope that allows only elections and these kinds of action.
 fn small_scope(actions: u8, kinds: &[Kind], rule: Option<Rule>) -> Scope {
     let limits = kinds.iter().fold(Counts::default(), |limits, kind| limits.with(*kind, 1));
     Scope { setup_script: setup_script(3, "", rule), actions, limits, late: None, ..Scope::default() }

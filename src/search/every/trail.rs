@@ -7,15 +7,15 @@ use crate::sim::statement::Statement;
 /// One step of a run.
 #[derive(Clone, Debug)]
 pub(super) enum Step {
-    /// An action, followed by the deliveries that happen by themselves.
+    /// An action, followed by any automatic deliveries.
     Do(Statement),
-    /// The same, and the message at this place among those sent to servers is copied. The copy stays on its way.
+    /// Like `Do`, but also duplicates the n-th message sent to a server, and delays the copy.
     DoAndCopy(Statement, usize),
-    /// The copy arrives.
+    /// The delayed copy is delivered.
     CopyArrives,
 }
 
-/// The last step and those before it; `None` at the beginning.
+/// A linked list of steps, newest first. `None` is the empty path.
 pub(super) type StepPath = Option<Arc<PathNode>>;
 
 #[derive(Debug)]
@@ -24,12 +24,12 @@ pub(super) struct PathNode {
     previous: StepPath,
 }
 
-/// Returns the trail with one more step.
+/// Returns the path with one more step.
 pub(super) fn extend(before: &StepPath, step: Step) -> StepPath {
     Some(Arc::new(PathNode { step, previous: before.clone() }))
 }
 
-/// Returns the steps of a trail, the first one first.
+/// Returns the steps of a path, oldest first.
 pub(super) fn steps(path: &StepPath) -> Vec<&Step> {
     let mut steps: Vec<&Step> =
         std::iter::successors(path.as_ref(), |link| link.previous.as_ref()).map(|link| &link.step).collect();

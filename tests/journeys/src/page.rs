@@ -122,7 +122,7 @@ impl Page {
 
 // Queries.
 impl Page {
-    /// Polls `look` until it returns a value. Panics on timeout.
+    /// Polls `probe` until it returns a value. Panics on timeout.
     pub async fn wait_for<T, Probe>(&self, what: &str, probe: impl Fn(Page) -> Probe) -> T
     where
         Probe: Future<Output = Option<T>>,
@@ -255,7 +255,7 @@ impl Page {
         self.wait_for(text, async |page| page.text().await.contains(text).then_some(())).await;
     }
 
-    /// Types a line into the console, which is opened if no command line is there.
+    /// Enters a command in the console, opening the console first if necessary.
     pub async fn run_command(&self, line: &str) {
         if self.count("#command").await == 0 {
             self.send_shortcut("/").await;

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::Outcome;
 
-/// Runs one program at a time, and remembers which.
+/// Runs one child process at a time and tracks its id.
 #[derive(Clone, Default)]
 pub struct Children {
     /// The process that is running, or `None`.
@@ -49,7 +49,7 @@ impl Children {
     }
 }
 
-/// Puts the program and all that it starts into a group of processes that can be ended at once.
+/// Starts the program in a new process group, so that it can be killed together with its children.
 #[cfg(unix)]
 fn in_new_process_group(command: &mut Command) -> &mut Command {
     std::os::unix::process::CommandExt::process_group(command, 0)

@@ -47,7 +47,7 @@ pub fn build_page(settings: &Settings, to: &Path, children: &Children) -> Outcom
         made.end_of_head += "<script type=\"module\" src=\"./reload.js\"></script>";
     }
     page = page.replacen("</head>", &format!("{}</head>", made.end_of_head), 1);
-    // Last, so that it never names a file that is not there yet.
+    // Write the HTML last, so that it never refers to a file that doesn't exist yet.
     made.write("index.html", page.as_bytes())?;
     made.remove_stale_files()?;
     println!("page: Made in {} s", start.elapsed().as_secs());
@@ -173,7 +173,7 @@ fn compile(settings: &Settings, link: &Link, name: &str, children: &Children) ->
     Ok(target.join(WASM_TARGET).join(profile).join(format!("{name}.wasm")))
 }
 
-/// Returns where cargo puts what it builds.
+/// Returns cargo's target folder.
 fn target_folder(root: &Path) -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), |folder| root.join(folder))
 }

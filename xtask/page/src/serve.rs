@@ -1,4 +1,4 @@
-//! Serves the page, and makes it again whenever a source changes.
+//! Serves the page, and rebuilds it whenever a source file changes.
 
 use std::net::TcpListener;
 use std::path::Path;
@@ -11,7 +11,7 @@ use crate::make::{build_page, render_lessons};
 use crate::settings::Settings;
 use crate::site;
 
-/// Makes the page, serves it, and makes it again at every change, until interrupted.
+/// Builds and serves the page, and rebuilds it on every change until interrupted.
 pub fn serve(settings: &Settings, to: &Path, port: u16, open: bool) -> Outcome {
     let children = Children::default();
     children.kill_on_signal()?;
@@ -27,7 +27,7 @@ pub fn serve(settings: &Settings, to: &Path, port: u16, open: bool) -> Outcome {
             announce_address(port, open);
             is_shown = true;
         }
-        // After the page, because rendering them compiles the command line first.
+        // Render the lessons after the page, because they need the command line to be compiled first.
         if let Err(why) = made.and_then(|()| render_lessons(settings, to, &children)) {
             eprintln!("\npage: {why}; waiting for a change");
         }

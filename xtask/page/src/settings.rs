@@ -1,4 +1,4 @@
-//! How the page is made: Trunk's settings, and what the command line adds.
+//! Build settings, from Trunk's configuration and the command line.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,7 @@ use crate::Outcome;
 pub enum Profile {
     /// Compiles quickly.
     Dev,
-    /// Compiles to few bytes.
+    /// Optimizes for size.
     Release,
 }
 
@@ -31,7 +31,7 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// Reads `Trunk.release.toml` if `given`, and otherwise `Trunk.toml`.
+    /// Reads `Trunk.release.toml` if `release_settings` is set, and otherwise `Trunk.toml`.
     pub fn read(
         root: &Path,
         profile: Profile,

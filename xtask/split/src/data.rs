@@ -15,8 +15,8 @@ use crate::whole::SourceModule;
 /// The values that Rust uses for `None` in an `Option<char>` and similar types. They are hardly ever addresses.
 const CHAR_NICHE_VALUES: std::ops::Range<u32> = 0x11_0000..0x11_0008;
 
-/// An upper bound on data addresses and lengths. A 64-bit constant with a larger half is something else, such as a type
-/// id.
+/// An upper bound on data addresses and lengths. If either half of a 64-bit constant exceeds it, the constant is not a
+/// pointer.
 const MAX_DATA_ADDRESS: u32 = 1 << 24;
 
 /// A data segment: bytes and their address.

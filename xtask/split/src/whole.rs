@@ -38,7 +38,7 @@ pub struct Plan {
     pub parts: Vec<Part>,
 }
 
-/// The functions of a part, in index order. The loaders come between `imported` and `own`.
+/// The functions of a part, in index order. The loaders come between `imported` and `defined`.
 #[derive(Default)]
 pub struct Part {
     /// The original imports for the first part; for later parts, the earlier functions that they call.

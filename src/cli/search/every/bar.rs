@@ -8,7 +8,7 @@ use crate::search::every::Progress;
 
 const STYLE: &str = "{bar:32} {human_pos} of {human_len} · {elapsed} · {msg}";
 
-/// A bar over the runs of one length. How many longer ones there are is known once these are done.
+/// A progress bar for the current search depth. The size of the next depth isn't known in advance.
 pub struct Bar(Option<ProgressBar>);
 
 impl Bar {

@@ -77,7 +77,7 @@ enum OrderChoice {
 }
 
 impl Arguments {
-    /// Returns the world that the arguments describe, without this rule.
+    /// Builds the search scope from the arguments, with the rule `broken` switched off.
     pub(super) fn scope(&self, broken: Option<Rule>) -> Result<Scope, String> {
         let (options, default) = (&self.scope, Scope::default());
         let actions = self.actions.map_or(Ok(default.actions), u8::try_from);

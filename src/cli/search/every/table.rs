@@ -1,4 +1,4 @@
-//! `raftarium search --every --table`: every rule in turn.
+//! `raftarium search --every --table`: runs an exhaustive search with each rule switched off in turn.
 
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -106,8 +106,8 @@ async fn collect_coverage(page: &Page, startup_only: bool) -> BTreeSet<u32> {
     needed
 }
 
-/// Returns the regions covered by one visit: the first frames if `begins` is set, or else until shortly after
-/// the first leader.
+/// Returns the regions covered by one visit. It ends after the first frames if `startup_only` is set, and otherwise
+/// shortly after the first election.
 async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
     let (screen, theme) =
         (&SCREENS[number % SCREENS.len()], THEMES[number / OVERRUNS_IN_TEN.len() % THEMES.len()]);

@@ -1,4 +1,5 @@
-//! With an earlier release on the same origin, its runs open here and its storage stays unchanged.
+//! Tests that runs saved by an earlier release on the same origin can be opened, and that its storage is left
+//! unchanged.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +27,7 @@ const LIST_CACHES: &str = "caches.keys().then(arguments[0])";
 
 #[test]
 fn runs_of_an_earlier_release_open_and_stay_unchanged() {
-    // The page may look for that release, and the console says that it isn't there.
+    // The page may probe for the earlier release, which logs an error in the console.
     journey_with_site("beside an earlier release", async |page: Page, _| {
         let stored: Value = serde_json::from_str(OLD_STORAGE).expect("JSON");
         let items = &stored["localStorage"];

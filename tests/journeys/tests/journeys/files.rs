@@ -21,7 +21,7 @@ const RENAME: &str = "const field = document.querySelector('#run-name');
 /// Returns the text of the notice.
 const NOTICE: &str = "return document.querySelector('.notice')?.innerText ?? ''";
 
-/// A PNG's first bytes, as letters.
+/// The first bytes of a PNG file, as a string.
 const PNG_HEADER: &str = "\u{89}PNG\r\n\u{1a}\n\0\0\0\rIHDR\0\0\0\u{1}";
 
 async fn expect_notice(page: &Page, words: &str) {

@@ -66,7 +66,7 @@ fn a_word_typed_anywhere_goes_to_the_console_which_stays_open() {
     journey("typing anywhere", async |page: Page| {
         page.wait_for("all of the page", async |page| (page.count("[data-whole]").await == 1).then_some(()))
             .await;
-        // Made at once, so that the letters are less than half a second apart on any machine.
+        // Send all keys from one script, so that they are less than half a second apart even on a slow machine.
         let keys = "[...'pa'].map(key => new KeyboardEvent('keydown', { key, bubbles: true }))
             .forEach(event => document.body.dispatchEvent(event))";
         page.eval::<()>(keys, vec![]).await;

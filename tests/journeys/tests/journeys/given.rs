@@ -63,7 +63,7 @@ const HOVER_AFTER_ELECTION: &str = "const done = arguments[arguments.length - 1]
     };
     look()";
 
-/// A busy machine can spoil one visit, but missing code spoils all of them.
+/// Maximum number of attempts. A busy machine can fail one visit, but missing code fails all of them.
 const MAX_VISITS: usize = 3;
 
 #[test]

@@ -1,4 +1,4 @@
-//! Hostile input stays data: markup, JavaScript's special names, invalid runs and huge texts.
+//! Tests that hostile input is harmless: markup, JavaScript's special names, invalid runs and huge texts.
 
 use journeys::{Page, journey};
 use serde_json::json;
@@ -6,7 +6,7 @@ use serde_json::json;
 /// Opens an alert if it is treated as HTML.
 const MARKUP: &str = "<img src=x onerror=alert(1)><script>alert(2)</script>";
 
-/// Opens a text as a run's file, once the field for it is there.
+/// Imports a text as a run file, once the file input exists.
 const OPEN_FILE: &str = "const [name, text] = arguments;
     const field = document.querySelector('#import');
     if (!field) { document.querySelector('.run-name').click(); return false; }

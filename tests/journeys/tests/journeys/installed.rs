@@ -1,4 +1,4 @@
-//! The command line as it was installed, which `RAFTARIUM_INSTALLED` names, opens the page without a checkout.
+//! Tests that the installed binary (`RAFTARIUM_INSTALLED`) serves the page without a source checkout.
 
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};

@@ -1,4 +1,4 @@
-//! A session without a mouse: whatever can be done with the page is done by key.
+//! Tests that the page can be used with the keyboard alone.
 
 use std::ops::RangeInclusive;
 
@@ -18,7 +18,7 @@ fn a_long_session_by_keyboard_alone() {
     });
 }
 
-/// Tab goes through all that can have the focus, and nothing traps it.
+/// Checks that Tab reaches every focusable element and that nothing traps the focus.
 async fn every_control_is_reached_with_tab(page: &Page) {
     page.press_key("Space").await;
     page.eval::<()>("document.activeElement.blur()", vec![]).await;

@@ -1,4 +1,4 @@
-//! The page of a real cluster, which the program in `RAFTARIUM_INSTALLED` starts.
+//! Tests the page against a real cluster, started with the binary in `RAFTARIUM_INSTALLED`.
 
 use std::io::{BufRead, BufReader};
 use std::net::TcpListener;

@@ -1,4 +1,4 @@
-//! How marks are drawn: each in each state, and never in the wrong place.
+//! Tests that every symbol is drawn in each of its states, and in the right position.
 
 use journeys::{Page, journey};
 
@@ -32,8 +32,8 @@ fn each_mark_is_drawn_in_each_state() {
     });
 }
 
-/// Counts, in every frame and whenever one could be painted, the messages that have no position yet and those that are visible in the corner.
-/// Yew lets the browser paint after 16 ms of work, so a racing clock makes it do so in the middle of an update.
+/// Counts unpositioned messages, and messages visible in the corner, whenever the browser could paint. Yew yields after
+/// 16 ms of work, so the script speeds up the clock to make it yield mid-update.
 const WATCH_FRAMES: &str = "let time = Date.now(); window.Date.now = () => time += 9;
     const seen = window.seen = [0, 0];
     const look = () => {

@@ -1,4 +1,4 @@
-//! The lecturer's second window: it stays in step with the presentation, and moves it.
+//! Tests that the speaker notes window stays in sync with the presentation and can control it.
 
 use journeys::{Page, journey};
 

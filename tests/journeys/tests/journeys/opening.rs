@@ -1,4 +1,4 @@
-//! The page opens, wherever it is served from, under its own policy, or says why it cannot.
+//! Tests that the page loads from any path under its content security policy, or shows why it cannot.
 
 use journeys::{Page, journey, journey_without_wasm};
 

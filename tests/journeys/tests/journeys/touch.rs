@@ -1,4 +1,4 @@
-//! A session on a phone: whatever is done is done by tapping.
+//! Tests that the page can be used on a phone by touch alone.
 
 use journeys::{Page, journey};
 
@@ -63,7 +63,7 @@ async fn a_command_is_built_from_completions(page: &Page) {
     page.wait_for("a leader", async |page| page.leader().await).await;
 }
 
-/// Checks that Modified Raft is shown, and that the ring doesn't move for it.
+/// Checks that the Modified Raft label appears without shifting the ring.
 async fn a_rule_is_switched_off(page: &Page) {
     const SERVER_TOP: &str = "return document.querySelector('[data-server]').getBoundingClientRect().top";
     page.tap_button("Change").await;

@@ -1,14 +1,14 @@
 //! Measures the main thread's CPU time per frame, which a busy machine hardly changes.
 //!
-//! Frames are counted in a second pass, because counting requests every frame and the page doesn't. Screen updates are
-//! counted in a third: browser animations continue while the main thread is busy.
+//! Frames are counted in a second pass, because counting forces frames that the page would skip. Screen updates are
+//! counted in a third, because browser animations continue while the main thread is busy.
 
 use std::time::Duration;
 
 use journeys::{Page, long_journey};
 use serde_json::{Value, json};
 
-/// What is measured.
+/// One benchmark case, printed as a table row.
 #[derive(Clone, Copy)]
 pub struct Row {
     pub title: &'static str,
@@ -18,7 +18,7 @@ pub struct Row {
     pub setup: &'static [&'static str],
 }
 
-/// What the browser counted since the page began.
+/// The browser's performance counters since the page loaded.
 struct Metrics {
     script: f64,
     task: f64,
@@ -46,7 +46,7 @@ const RECORD_FRAME_TIMES: &str = "const at = window.framesAt = []; let last = 0;
     const note = now => { at.push(now); last = requestAnimationFrame(note) };
     requestAnimationFrame(note); window.noteNoMore = () => cancelAnimationFrame(last)";
 
-/// Prints a row of our page.
+/// Measures one case on our page and prints its row.
 pub fn measure(row: &'static Row, throttle: u32) {
     long_journey(row.title, move |page| async move {
         page.wait_for("a leader", async |page| page.leader().await).await;
@@ -55,7 +55,7 @@ pub fn measure(row: &'static Row, throttle: u32) {
     });
 }
 
-/// Prints a row of another page, as it opens.
+/// Measures another page in its initial state and prints its row.
 pub fn measure_other_page(address: String, throttle: u32) {
     long_journey("another page", move |page| async move {
         page.navigate(&address).await;
