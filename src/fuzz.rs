@@ -4,9 +4,9 @@
 //! the faults stop for a majority, which must then make progress. All statements are recorded, so a failing run can
 //! be replayed as a script.
 
+mod guarantees;
 mod health;
 mod progress;
-mod promises;
 
 pub mod counts;
 pub mod coverage;
@@ -22,7 +22,7 @@ use crate::world::World;
 
 use counts::Counts;
 use coverage::Coverage;
-use promises::WaivedGuarantees;
+use guarantees::WaivedGuarantees;
 
 /// The parameters that all runs of a campaign share.
 #[derive(Clone, Debug)]

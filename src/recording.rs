@@ -5,7 +5,6 @@
 //! taken every few hundred events, and replaying from there. It keeps only recent events; the [`timeline`] summarizes
 //! the whole run.
 
-mod cut;
 mod digest;
 mod digest_trail;
 mod feed;
@@ -15,6 +14,7 @@ mod moment;
 mod origin;
 mod player;
 pub mod timeline;
+mod truncation;
 
 mod keyframes;
 mod notes;

@@ -18,7 +18,7 @@ mod moves;
 mod scenario;
 mod workload;
 
-mod name;
+mod message_pattern;
 mod rename;
 mod shrink;
 
@@ -28,7 +28,7 @@ mod breadth;
 mod job;
 
 mod found;
-mod watchable;
+mod playback;
 
 pub mod every;
 

@@ -142,6 +142,6 @@ fn step(event: &Event) -> Step {
 }
 
 #[cfg(test)]
-mod tests;
+mod root_cause_tests;
 #[cfg(test)]
-mod troubles;
+mod tests;

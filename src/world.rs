@@ -8,11 +8,11 @@ mod dice;
 pub mod kinds;
 
 mod actions;
-mod anything;
-mod given;
+mod initial_state;
 mod messages;
 mod settings;
 mod setup;
+mod unrestricted;
 
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::Setting;
@@ -80,9 +80,9 @@ impl World {
         }
         let _ = setup.settings.set_all(fixed);
         if dice.one_in(8) {
-            setup.given = given::random_initial_states(dice, setup.servers);
+            setup.given = initial_state::random_initial_states(dice, setup.servers);
         }
-        world.action_mix = ActionMix::Unrestricted(anything::action_mix(dice));
+        world.action_mix = ActionMix::Unrestricted(unrestricted::action_mix(dice));
         world
     }
 
@@ -99,7 +99,7 @@ impl World {
             }
             ActionMix::Unrestricted(action_mix) => {
                 let kind = if asks { StatementKind::Ask } else { self.dice.pick(action_mix) };
-                anything::random_statement(&mut self.dice, cluster, kind)
+                unrestricted::random_statement(&mut self.dice, cluster, kind)
             }
         }
     }

@@ -1,9 +1,9 @@
 //! Validates a course by running it. Every script must pass, exactly the answers marked as right must come true, and
 //! each goal must hold after its solution but not before.
 
-mod loose;
+mod redundancy;
 
-pub use loose::find_redundant_statements;
+pub use redundancy::find_redundant_statements;
 
 use super::course::Course;
 use super::read::{Ask, Lesson, Part, Sheet, Task};

@@ -1,7 +1,7 @@
 //! Parses a lesson or a challenge.
 
 mod ask;
-mod head;
+mod front_matter;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use crate::script::parse_line;
 use crate::store::duration;
 
 pub use ask::{Ask, Choice};
-use head::FrontMatter;
+use front_matter::FrontMatter;
 
 /// The scripts beside the lessons, by their path.
 pub type Scripts = BTreeMap<String, String>;

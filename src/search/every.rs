@@ -12,10 +12,10 @@
 mod choices;
 mod fingerprint;
 mod job;
-mod past;
 mod run;
 pub mod scope;
-mod trail;
+mod step_path;
+mod summary;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -25,7 +25,7 @@ pub use job::{Job, Outcome};
 use job::{JobContext, Results, Task};
 use run::Run;
 use scope::{Counts, Scope};
-use trail::{Step, StepPath};
+use step_path::{Step, StepPath};
 
 /// The maximum number of jobs that are handed out at once.
 const MAX_JOBS: usize = 2048;
@@ -173,7 +173,7 @@ impl Exploration {
         Some(Counterexample {
             script: run.to_script(scope),
             broken: run.broken_invariants(),
-            steps: trail::steps(path).len(),
+            steps: step_path::steps(path).len(),
         })
     }
 
@@ -198,7 +198,7 @@ impl Exploration {
         }
         let State { path: before, had_late, .. } = &self.states[from as usize];
         let (before, had_late) = (before.clone(), *had_late);
-        let path = trail::extend(&before, successor.step.clone());
+        let path = step_path::extend(&before, successor.step.clone());
         if successor.is_broken {
             self.failing_path = Some(path);
             return;
@@ -212,7 +212,7 @@ impl Exploration {
         }
         if let Step::Do(action) = &successor.step {
             for (index, message) in successor.copyable {
-                let path = trail::extend(&before, Step::DoAndCopy(action.clone(), index));
+                let path = step_path::extend(&before, Step::DoAndCopy(action.clone(), index));
                 self.add_pair(StateWithLateCopy { state: to, message, path });
             }
         }
@@ -250,7 +250,7 @@ impl Exploration {
     fn begin_next_level(&mut self) {
         for pair in std::mem::take(&mut self.level).pairs {
             for (step, to) in self.states[pair.state as usize].transitions.clone() {
-                let path = trail::extend(&pair.path, step);
+                let path = step_path::extend(&pair.path, step);
                 self.add_pair(StateWithLateCopy { state: to, message: pair.message, path });
             }
         }

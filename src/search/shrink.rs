@@ -3,8 +3,8 @@
 //! It removes statements singly, in pairs and in ranges, resets settings, and swaps or removes servers. A variant is
 //! kept if it is cheaper and still breaks the same invariant.
 
+use super::message_pattern::with_stable_pattern;
 use super::moves::{MAX_CLIENTS, MAX_SERVERS};
-use super::name::with_stable_pattern;
 use super::rename::Swap;
 use super::run::{Length, SearchRun, SearchStep, Target};
 use super::starting_points::Twin;

@@ -1,7 +1,7 @@
 //! The kinds of statement and setting, one for each variant of the language's own types.
 //!
 //! Exhaustive matches keep the generator complete: a new variant needs a kind here, and a new kind needs a case in
-//! `anything.rs` or `settings.rs`.
+//! `unrestricted.rs` or `settings.rs`.
 
 use crate::sim::settings::Setting;
 use crate::sim::statement::{DiskFault, Statement};

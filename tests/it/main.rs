@@ -8,9 +8,9 @@
 mod agreement;
 mod bad_input;
 mod command_line;
+mod concurrent_clients;
 mod exports;
 mod fuzz;
-mod judge;
 mod layering;
 mod lesson_pages;
 mod lessons;

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-mod science;
+mod perception;
 
-use science::{Rgb, Vision, contrast, difference};
+use perception::{Rgb, Vision, contrast, difference};
 
 /// Minimum CIEDE2000 difference between the colours of neighbouring terms.
 const MIN_TERM_DIFFERENCE: f64 = 13.5;

@@ -138,7 +138,7 @@ fn start_parallel_tests(browser: &browser::Browser) -> Outcome<BackgroundJob> {
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling) or only count bytes.
 const NOT_IN_FIREFOX: [&str; 7] =
-    [AXE, "screens::", "touch::", "hands::touch_", "hands::mouse_", "slow", "bytes"];
+    [AXE, "screens::", "touch::", "gestures::touch_", "gestures::mouse_", "slow", "bytes"];
 
 /// Creates the command that runs the journeys in Firefox.
 fn firefox_command() -> Outcome<Command> {

@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use super::past::digest;
 use super::run::Run;
 use super::scope::{Counts, Order, Scope};
+use super::summary::digest;
 use crate::raft::ServerId;
 use crate::raft::message::Message;
 use crate::sim::network::Network;

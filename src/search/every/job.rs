@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::choices::choices;
 use super::run::Run;
 use super::scope::{Counts, Order, Scope};
-use super::trail::{self, Step, StepPath};
+use super::step_path::{self, Step, StepPath};
 use crate::sim::statement::Statement;
 
 /// What all jobs have in common.
@@ -90,7 +90,7 @@ impl Job {
 
     fn deliver_late_copy(&self, path: &StepPath, used: Counts) -> Arrival {
         let JobContext { initial_run: first, scope } = &*self.context;
-        let path = trail::extend(path, Step::CopyArrives);
+        let path = step_path::extend(path, Step::CopyArrives);
         let run = first.replay(&path, scope);
         let fingerprint = run.fingerprint(&used, true, scope);
         let fingerprint_without_copy = run.fingerprint(&used, false, scope);

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::past::RunSummary;
 use super::scope::{Order, Scope};
-use super::trail::{self, Step, StepPath};
+use super::step_path::{self, Step, StepPath};
+use super::summary::RunSummary;
 use crate::check::CheckedCluster;
 use crate::check::invariants::Invariant;
 use crate::script::{Script, Session};
@@ -50,7 +50,7 @@ impl Run {
     /// Returns a copy of this run with the path's steps applied.
     pub fn replay(&self, path: &StepPath, scope: &Scope) -> Run {
         let mut run = self.clone();
-        trail::steps(path).into_iter().for_each(|step| run.apply_step(step, scope));
+        step_path::steps(path).into_iter().for_each(|step| run.apply_step(step, scope));
         run
     }
 

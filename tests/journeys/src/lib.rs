@@ -8,18 +8,18 @@
 
 mod devtools;
 mod driver;
-mod hands;
+mod file_sizes;
+mod input;
 mod page;
 mod screen;
 mod shared;
 mod site;
-mod weight;
 
+pub use file_sizes::{File, files};
 pub use page::{Entry, Page, Server};
 pub use screen::{SCREENS, Screen, THEMES, sample_run_path};
 pub use shared::in_one_browser;
 pub use site::Site;
-pub use weight::{File, files};
 
 use std::future::Future;
 use std::panic::resume_unwind;

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
-use crate::weight::gzipped;
+use crate::file_sizes::gzipped;
 
 const BASE_PATH: &str = "/some/sub/path/";
 

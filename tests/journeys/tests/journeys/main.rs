@@ -1,14 +1,12 @@
 //! The journeys, a file for each part of the page.
 
 mod axe;
-mod beside;
-mod broken;
 mod cluster;
+mod earlier_release;
 mod embed;
 mod files;
 mod first_visit;
-mod given;
-mod hands;
+mod gestures;
 mod hostile;
 mod installed;
 mod keyboard;
@@ -18,6 +16,8 @@ mod live;
 mod marks;
 mod notes;
 mod opening;
+mod panic_recovery;
+mod release_build;
 mod screen_reader;
 mod screens;
 mod touch;

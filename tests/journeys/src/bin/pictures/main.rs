@@ -1,13 +1,13 @@
 //! Generates the README's pictures: `cargo xtask pictures`. There is an animation of `docs/election.raft` and
 //! a screenshot for each screen size. They show recorded runs, so they are reproducible.
 
-mod film;
+mod animation;
 
 use std::path::Path;
 
+use animation::Animation;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use film::Animation;
 use journeys::{Page, SCREENS, Screen, long_journey, sample_run_path};
 use serde_json::{Value, json};
 
