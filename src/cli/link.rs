@@ -61,6 +61,9 @@ pub fn link(arguments: &Link) -> ExitCode {
     let foreign = Origin::of_script(&text).filter(|origin| !origin.is_today());
     let origin = foreign.unwrap_or_else(|| file::compute_origin(&recording, end));
     let fragment = link::Link { recording, end, now, options, view: View::default() }.encode_with(&origin);
+    if let Err(why) = link::check_size(&fragment) {
+        return fail(&name, why);
+    }
     if fragment.len() > MAX_LINK_LENGTH {
         let length = fragment.len();
         eprintln!(

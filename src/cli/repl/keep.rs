@@ -7,7 +7,7 @@ use super::word::PromptCommand;
 use super::{Prompt, status};
 use crate::cli::file;
 use crate::raft::Time;
-use crate::recording::link::{Link, Options, View};
+use crate::recording::link::{Link, Options, View, check_size};
 use crate::recording::{Moment, Origin, Recording};
 use crate::script::Script;
 use crate::script::error::escaped;
@@ -29,7 +29,7 @@ impl Prompt {
             PromptCommand::Open("") => Err("a file or a link is expected: `open first.raft`".into()),
             PromptCommand::Open(name) => self.open(name),
             PromptCommand::Link(page) => {
-                self.current_recording().map(|(recording, end)| link(page, recording, end))
+                self.current_recording().and_then(|(recording, end)| link(page, recording, end))
             }
         };
         match done {
@@ -88,11 +88,13 @@ fn is_recording(path: &Path) -> bool {
         .is_ok_and(|text| text.trim().is_empty() || Origin::of_script(&text).is_some())
 }
 
-pub(super) fn link(page: &str, recording: Recording, end: Time) -> String {
+pub(super) fn link(page: &str, recording: Recording, end: Time) -> Result<String, String> {
     let origin = file::compute_origin(&recording, end);
     let link =
         Link { recording, end, now: Moment::end_of(end), options: Options::default(), view: View::default() };
-    format!("{page}{}", link.encode_with(&origin))
+    let fragment = link.encode_with(&origin);
+    check_size(&fragment)?;
+    Ok(format!("{page}{fragment}"))
 }
 
 /// Returns the path to save to and its display name. Refuses to overwrite a file that is not a recording.

@@ -170,7 +170,7 @@ impl Interpreter for Remote {
             }
             Some(PromptCommand::Link(page)) => {
                 let recorded = self.download().and_then(|script| Recording::of_text(&script));
-                recorded.map(|(recording, end)| keep::link(page, recording, end))
+                recorded.and_then(|(recording, end)| keep::link(page, recording, end))
             }
             None => parse_lines(text).map_err(|error| error.explain("repl", text)).and_then(|lines| {
                 let run = |line| self.run_line(line).map(|answer| self.print(Ok(answer)));

@@ -233,3 +233,16 @@ proptest! {
         let _ = Link::decode(&format!("#run=AQ{coded}"));
     }
 }
+
+#[test]
+#[cfg(feature = "cli")]
+fn a_link_that_could_not_be_opened_is_not_offered() {
+    let check = |writes: usize| {
+        let lines = (1..=writes).map(|n| format!("at {n}s/0 SET x {}\n", "y".repeat(4000)));
+        let (recording, end) = Recording::from_script(&lines.collect::<String>()).unwrap();
+        let (now, options, view) = Default::default();
+        super::check_size(&Link { recording, end, now, options, view }.encode())
+    };
+    assert_eq!(check(250), Ok(()));
+    assert!(check(270).unwrap_err().contains("as a file"));
+}

@@ -18,6 +18,14 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
     let address = format!("{page}{}", sharing.fragment);
     let copy = send.reform(|_: MouseEvent| Msg::Share(ShareMsg::Copy));
     let file = send.reform(|_: MouseEvent| Msg::Runs(RunsMsg::Export));
+    if let Some(why) = sharing.refusal {
+        return html! {
+            <div class="share">
+                <p>{ why }</p>
+                <div class="row"><button class="btn primary" onclick={file}>{ "Save as a file" }</button></div>
+            </div>
+        };
+    }
     let long = sharing.is_long();
     html! {
         <div class="share">
@@ -58,7 +66,7 @@ fn description(sharing: &Sharing) -> &'static str {
 fn digest(sharing: &Sharing) -> Html {
     let Some((digest, moment)) = sharing.digest else { return Html::default() };
     html! {
-        <p class="digest" title="A checksum of every disk, message and random number at this moment. The command line says it too: raftarium digest LINK">
+        <p class="digest" title="A checksum of every server and every answer to a client at this moment. The command line prints it too: raftarium digest LINK">
             { format!("Digest at {}", words::moment(moment.at)) }{ " " }<code>{ digest.to_string() }</code>{ " – the same wherever this run is opened" }
         </p>
     }

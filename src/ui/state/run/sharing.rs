@@ -1,7 +1,7 @@
 //! Creates and opens links that contain a whole run.
 
 use crate::recording::link::locks::{Lock, Locks};
-use crate::recording::link::{Link, Options, View, has_link};
+use crate::recording::link::{Link, Options, View, check_size, has_link};
 use crate::recording::{Digest, Moment, Origin};
 use crate::sim::event::EventId;
 use crate::ui::state::find::highlight;
@@ -83,6 +83,7 @@ fn update_link(model: &mut Model) {
         Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
         None => run_fragment(model),
     };
+    model.sharing.refusal = check_size(&model.sharing.fragment).err();
     model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
     model.sharing.said.clear();
 }

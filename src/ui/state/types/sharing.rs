@@ -9,6 +9,8 @@ use crate::recording::{Digest, Moment};
 pub struct Sharing {
     /// The fragment of the address.
     pub fragment: String,
+    /// Why there can be no link, or `None` if there is one.
+    pub refusal: Option<&'static str>,
     /// How the linked page opens.
     pub options: Options,
     /// Whether the link opens at the playhead rather than at the end.
