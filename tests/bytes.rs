@@ -82,7 +82,7 @@ fn collect_body(body: &Body, corpus: &mut Corpus) {
             corpus.commands.extend(Compat::of(&command).map(|compat| compat.encode()));
             let (client, sequence) = (request.client_id.0, request.sequence_num);
             let as_of = request.operation.revision;
-            let request = Request { client, sequence, as_of, ..Request::of_nobody(command) };
+            let request = Request { client, sequence, as_of, ..Request::without_session(command) };
             corpus.commands.push(encode_request(&request));
         }
         Body::Reply(_) | Body::Watch(_) | Body::News(_) => {}

@@ -1,6 +1,6 @@
 //! The rows of the table.
 
-use raftarium::check::Watched;
+use raftarium::check::CheckedCluster;
 use raftarium::sim::cluster::Cluster;
 
 use crate::ours::Ours;
@@ -64,7 +64,7 @@ impl Row {
                 Box::new(Simulate { world, events, load })
             }
             Row::Simulate { load, judged: true } => {
-                let world = Watched::new(&simulator::setup()).expect("a good set-up");
+                let world = CheckedCluster::new(&simulator::setup()).expect("a good set-up");
                 Box::new(Simulate { world, events, load })
             }
             _ => self.of_core(Ours::new).expect("work of a core"),

@@ -3,7 +3,7 @@
 //! Five servers serve either one client (20 operations a second) or two (25 together). The log is compacted every
 //! 1,000 entries, or never.
 
-use raftarium::check::Watched;
+use raftarium::check::CheckedCluster;
 use raftarium::raft::Time;
 use raftarium::recording::{Bound, Player};
 use raftarium::script::{self, Line};
@@ -37,7 +37,7 @@ fn loads(heavy: bool) -> Vec<Statement> {
 /// Records a run within a memory limit, as the page does.
 pub fn record(seconds: u64, compacted: bool, heavy: bool, bound: Bound) -> Player {
     let mut player = Player::new(setup(compacted)).expect("a good set-up");
-    player.keep_within(bound);
+    player.set_memory_limit(bound);
     player.run_to(Time(SECOND));
     loads(heavy).into_iter().for_each(|load| player.act(load).expect("it can be done"));
     player.run_to(Time(seconds * SECOND));
@@ -45,8 +45,8 @@ pub fn record(seconds: u64, compacted: bool, heavy: bool, bound: Bound) -> Playe
 }
 
 /// Plays the same run without recording it.
-pub fn alone(seconds: u64, compacted: bool, heavy: bool) -> Watched {
-    let mut run = Watched::new(&setup(compacted)).expect("a good set-up");
+pub fn alone(seconds: u64, compacted: bool, heavy: bool) -> CheckedCluster {
+    let mut run = CheckedCluster::new(&setup(compacted)).expect("a good set-up");
     while run.cluster.next_at().is_some_and(|at| at <= Time(SECOND)) && run.step().is_some() {}
     loads(heavy).iter().for_each(|load| drop(run.act(load).expect("it can be done")));
     while run.cluster.next_at().is_some_and(|at| at <= Time(seconds * SECOND)) && run.step().is_some() {}

@@ -1,6 +1,6 @@
 //! Simulator workloads: five servers with clients, lost messages, crashes and partitions.
 
-use raftarium::check::Watched;
+use raftarium::check::CheckedCluster;
 use raftarium::raft::ServerId;
 use raftarium::sim::cluster::Cluster;
 use raftarium::sim::settings::{Setting, Share};
@@ -74,17 +74,17 @@ impl World for Cluster {
     }
 }
 
-impl World for Watched {
+impl World for CheckedCluster {
     fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
     fn act(&mut self, statement: &Statement) -> u64 {
-        Watched::act(self, statement).map_or(0, |events| events.len() as u64)
+        CheckedCluster::act(self, statement).map_or(0, |events| events.len() as u64)
     }
 
     fn step(&mut self) -> u64 {
-        let event = Watched::step(self);
+        let event = CheckedCluster::step(self);
         assert!(self.witness.violations().is_empty(), "{:?}", self.witness.violations());
         u64::from(event.is_some())
     }

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use raftarium::check::Watched;
+use raftarium::check::CheckedCluster;
 use raftarium::raft::Time;
 use raftarium::recording::{Bound, Player};
 
@@ -13,7 +13,7 @@ use crate::work::Work;
 thread_local! {
     static PREPARED: RefCell<Option<Box<dyn Work>>> = const { RefCell::new(None) };
     static PLAYER: RefCell<Option<Player>> = const { RefCell::new(None) };
-    static ALONE: RefCell<Option<Watched>> = const { RefCell::new(None) };
+    static ALONE: RefCell<Option<CheckedCluster>> = const { RefCell::new(None) };
 }
 
 /// Returns the number of operations in a row.

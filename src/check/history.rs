@@ -228,7 +228,7 @@ impl History {
     }
 
     fn begin(&mut self, call: CallId, command: Command) {
-        let line = if command.looks_at_all() { self.whole_line() } else { self.line_for(command.keys()) };
+        let line = if command.reads_all_keys() { self.whole_line() } else { self.line_for(command.keys()) };
         self.open_calls.push(OpenCall { call, line, copied: false });
         Arc::make_mut(&mut self.lines[line]).begin(call, Arc::new(command));
     }

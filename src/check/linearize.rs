@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::sync::Arc;
 
-use super::recorded::Foresee;
+use super::recorded::Lookahead;
 use super::sparse_table::SparseTable;
 use catch_up::CatchUp;
 use worlds::{OpenCall, World, WorldSet, worlds_after_answer};
@@ -60,7 +60,7 @@ pub enum Verdict {
 
 /// The growing history of one object, with all worlds that are consistent with it.
 #[derive(Clone, Debug)]
-pub struct Line<M: Foresee> {
+pub struct Line<M: Lookahead> {
     verdict: Verdict,
     /// The open and the lost calls.
     open_calls: Vec<OpenCall<M>>,
@@ -95,7 +95,7 @@ const EVENT_CHUNK: usize = 8;
 /// The maximum number of events that a line records while it is behind.
 const MAX_EVENTS: u64 = 100_000;
 
-impl<M: Foresee> Line<M> {
+impl<M: Lookahead> Line<M> {
     /// Creates a line for an object in `state`. `budget` limits the worlds explored for one answer.
     pub fn new(state: M::State, budget: usize) -> Line<M> {
         let state = Arc::new(state);

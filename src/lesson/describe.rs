@@ -1,7 +1,9 @@
 //! Puts a goal's condition into plain words, for learners who don't know the script language.
 
 use crate::check::invariants::Invariant;
-use crate::script::line::{Claim, ClaimSubject, Condition, FateIs, FieldClaim, Reply, ServerField, Value};
+use crate::script::line::{
+    Claim, ClaimSubject, Condition, ExpectedFate, FieldClaim, Reply, ServerField, Value,
+};
 use crate::sim::packet::Comparison;
 use crate::sim::statement::ClientId;
 
@@ -28,9 +30,9 @@ pub fn describe(condition: &Condition) -> String {
         Claim::Fate(id, fate) => whole(format!(
             "{id}'s unanswered write {}",
             match fate {
-                FateIs::Open => "may still happen",
-                FateIs::Happened => "has happened",
-                FateIs::RuledOut => "can no longer happen",
+                ExpectedFate::Open => "may still happen",
+                ExpectedFate::Happened => "has happened",
+                ExpectedFate::RuledOut => "can no longer happen",
             }
         )),
         Claim::Safe => format!("{} of Raft's promises is broken", if negated { "one" } else { "none" }),

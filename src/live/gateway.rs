@@ -140,7 +140,7 @@ impl Gateway {
         name: Option<RequestName>,
         now: Time,
     ) -> Result<(), Failure> {
-        if encode_request(&Request::of_nobody(operation.command.clone())).len() > MAX_COMMAND_BYTES {
+        if encode_request(&Request::without_session(operation.command.clone())).len() > MAX_COMMAND_BYTES {
             return Err(Failure::TooLarge);
         }
         let named = name.filter(|_| !operation.command.reads_only()).map(|name| name.0);

@@ -9,7 +9,7 @@ use crate::sim::event::Outcome;
 use crate::sim::fate::Fate;
 use crate::sim::packet::{Body, Packet};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
-use crate::store::wire::asked_by;
+use crate::store::wire::client_and_sequence;
 use crate::store::{Command, Value};
 use crate::words::language::{Phrase, Slot, phrase};
 
@@ -164,7 +164,7 @@ fn describe_outcome(cluster: &Cluster, scene: &Scene, (client, call): (&Client, 
 fn servers_with_request(cluster: &Cluster, client: ClientId, call: &Call) -> Vec<ServerId> {
     let asked = (client.0, call.sequence);
     let is_it = |entry: &Entry| match &entry.payload {
-        Payload::Command(bytes) => asked_by(bytes) == Some(asked),
+        Payload::Command(bytes) => client_and_sequence(bytes) == Some(asked),
         Payload::Noop | Payload::Configuration(_) => false,
     };
     let holds = |id: &&ServerId| uncommitted_commands(cluster, **id).any(|(_, entry)| is_it(entry));

@@ -96,7 +96,7 @@ fn modified_raft_is_marked_in_every_output() {
     let report = stdout_of(&["run", "-"], &format!("{TWO_LEADERS_SCRIPT}expect leader S2"));
     assert!(
         report.contains(&format!("expected S2 ({MODIFIED_LABEL})"))
-            && report.contains(&format!("so does S3 ({MODIFIED_LABEL})"))
+            && report.contains(&format!("S3 both became leader of term 1 ({MODIFIED_LABEL})"))
     );
     let trace = stdout_of(&["run", "--trace", "-"], TWO_LEADERS_SCRIPT);
     assert!(

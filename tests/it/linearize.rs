@@ -253,7 +253,7 @@ fn a_history_written_by_hand_is_judged() {
     check(&steps(&incr(1)), "-: linearizable\n");
     check(
         &steps(&[incr(1), incr(2)].join(",")),
-        "-: not linearizable\n  no single store answers so: c1: INCR n -> 1, c2: INCR n -> 1\n",
+        "-: not linearizable\n  no single store could give these answers: c1: INCR n -> 1, c2: INCR n -> 1\n",
     );
     check_unreadable("{\"a\":1}", "is JSON, but no history: it has no \"raftarium-history\"");
     check_unreadable(&steps("{}"), "run 1: step 1: expected \"client\"");

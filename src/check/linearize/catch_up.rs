@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{CallEvent, CallId, Line, MAX_EVENTS, Verdict};
-use crate::check::recorded::{Call, Calls, Foresee, final_state};
+use crate::check::recorded::{Call, Calls, Lookahead, final_state};
 
 /// The minimum number of events between two attempts while calls are open.
 const MIN_RETRY_INTERVAL: u64 = 16;
@@ -12,7 +12,7 @@ const MAX_WAITING_FOR_REPLAY: usize = 6;
 
 /// The results of earlier attempts to catch up. A line is *idle* when no call waits for its answer.
 #[derive(Clone, Debug)]
-pub(super) struct CatchUp<M: Foresee> {
+pub(super) struct CatchUp<M: Lookahead> {
     /// The event count at which to try again.
     retry_at: u64,
     /// Whether to try earlier, as soon as the line is idle.
@@ -23,13 +23,13 @@ pub(super) struct CatchUp<M: Foresee> {
     checkpoint: Option<(u64, Arc<M::State>)>,
 }
 
-impl<M: Foresee> CatchUp<M> {
+impl<M: Lookahead> CatchUp<M> {
     pub fn new() -> CatchUp<M> {
         CatchUp { retry_at: 0, retries_when_idle: true, can_replay: true, checkpoint: None }
     }
 }
 
-impl<M: Foresee> Line<M> {
+impl<M: Lookahead> Line<M> {
     /// Updates the verdict of a line that is behind, if an attempt is due.
     pub(super) fn retry_if_due(&mut self) {
         let Some(behind) = self.behind.as_ref().filter(|_| self.verdict != Verdict::NotLinearizable) else {

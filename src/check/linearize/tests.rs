@@ -42,7 +42,7 @@ impl Model for Number {
     }
 }
 
-impl Foresee for Number {
+impl Lookahead for Number {
     type Sight = ();
 
     fn sight<'a>(_: &Operation, _: &'a u32) -> Option<&'a ()> {

@@ -17,7 +17,7 @@ pub struct Cell;
 
 /// An operation on the register.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Operation {
+pub enum CellOperation {
     /// Returns the value.
     Read,
     /// Sets the value.
@@ -30,7 +30,7 @@ pub enum Operation {
 
 /// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Answer {
+pub enum CellAnswer {
     /// The value that was read.
     Found(Value),
     /// The write or append succeeded.
@@ -41,32 +41,32 @@ pub enum Answer {
 
 impl Model for Cell {
     type State = State;
-    type Call = Operation;
-    type Answer = Answer;
+    type Call = CellOperation;
+    type Answer = CellAnswer;
 
-    fn step(state: &mut State, operation: &Operation) -> Answer {
+    fn step(state: &mut State, operation: &CellOperation) -> CellAnswer {
         match operation {
-            Operation::Read => Answer::Found(state.clone()),
-            Operation::Write(value) => {
+            CellOperation::Read => CellAnswer::Found(state.clone()),
+            CellOperation::Write(value) => {
                 state.clone_from(value);
-                Answer::Done
+                CellAnswer::Done
             }
-            Operation::Swap(expected, new) => {
+            CellOperation::Swap(expected, new) => {
                 let fits = state == expected;
                 if fits {
                     state.clone_from(new);
                 }
-                Answer::Swapped(fits)
+                CellAnswer::Swapped(fits)
             }
-            Operation::Append(text) => {
+            CellOperation::Append(text) => {
                 *state = Some([state.as_deref().unwrap_or_default(), text].concat().into());
-                Answer::Done
+                CellAnswer::Done
             }
         }
     }
 
-    fn reads_only(operation: &Operation) -> bool {
-        *operation == Operation::Read
+    fn reads_only(operation: &CellOperation) -> bool {
+        *operation == CellOperation::Read
     }
 
     fn by_itself(_: &State) -> impl Iterator<Item = State> {
@@ -77,9 +77,9 @@ impl Model for Cell {
 impl Lookahead for Cell {
     type Sight = Value;
 
-    fn sight<'a>(_: &Operation, answer: &'a Answer) -> Option<&'a Value> {
+    fn sight<'a>(_: &CellOperation, answer: &'a CellAnswer) -> Option<&'a Value> {
         match answer {
-            Answer::Found(value) => Some(value),
+            CellAnswer::Found(value) => Some(value),
             _ => None,
         }
     }
@@ -95,22 +95,24 @@ impl Lookahead for Cell {
         }
     }
 
-    fn leads_to(operation: &Operation, sight: &Value, grows: bool) -> bool {
+    fn leads_to(operation: &CellOperation, sight: &Value, grows: bool) -> bool {
         match operation {
-            Operation::Write(value) | Operation::Swap(_, value) => Cell::is_in_sight(value, sight, grows),
-            Operation::Read | Operation::Append(_) => false,
+            CellOperation::Write(value) | CellOperation::Swap(_, value) => {
+                Cell::is_in_sight(value, sight, grows)
+            }
+            CellOperation::Read | CellOperation::Append(_) => false,
         }
     }
 
-    fn grows(operation: &Operation) -> bool {
-        matches!(operation, Operation::Append(_))
+    fn grows(operation: &CellOperation) -> bool {
+        matches!(operation, CellOperation::Append(_))
     }
 
-    fn changed_nothing(operation: &Operation, answer: &Answer) -> bool {
-        Cell::reads_only(operation) || *answer == Answer::Swapped(false)
+    fn changed_nothing(operation: &CellOperation, answer: &CellAnswer) -> bool {
+        Cell::reads_only(operation) || *answer == CellAnswer::Swapped(false)
     }
 }
 
 // The names of release 0.1.0.
 #[doc(hidden)]
-pub use {Answer as Said, Operation as Deed};
+pub use {CellAnswer as Said, CellOperation as Deed};

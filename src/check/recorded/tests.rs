@@ -1,7 +1,7 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use super::cell::{Answer, Cell, Operation, Value};
+use super::cell::{Cell, CellAnswer, CellOperation, Value};
 use super::*;
 use crate::check::linearize::{Line, Model, Verdict};
 
@@ -9,12 +9,12 @@ fn value() -> impl Strategy<Value = Value> {
     prop::sample::select(vec![None, Some("1".into()), Some("2".into())])
 }
 
-fn operation() -> impl Strategy<Value = Operation> {
+fn operation() -> impl Strategy<Value = CellOperation> {
     prop_oneof![
-        2 => Just(Operation::Read),
-        1 => value().prop_map(Operation::Write),
-        1 => (value(), value()).prop_map(|(old, new)| Operation::Swap(old, new)),
-        1 => Just(Operation::Append("1".into())),
+        2 => Just(CellOperation::Read),
+        1 => value().prop_map(CellOperation::Write),
+        1 => (value(), value()).prop_map(|(old, new)| CellOperation::Swap(old, new)),
+        1 => Just(CellOperation::Append("1".into())),
     ]
 }
 
@@ -36,7 +36,7 @@ fn calls() -> impl Strategy<Value = Calls<Cell>> {
             .into_iter()
             .map(|(operation, [begins, _, ends], fate, other)| {
                 let answer =
-                    if fate == 0 { Answer::Found(other) } else { Cell::step(&mut state, &operation) };
+                    if fate == 0 { CellAnswer::Found(other) } else { Cell::step(&mut state, &operation) };
                 Call { begins, deed: operation.into(), end: (fate != 1).then_some((ends + 1, answer)) }
             })
             .collect();
@@ -77,7 +77,7 @@ fn incremental_verdict(calls: &Calls<Cell>) -> Verdict {
         let (at, answer) = call.end.as_ref()?;
         Some((*at, id, Some(answer)))
     });
-    let mut moments: Vec<(usize, u64, Option<&Answer>)> = begins.chain(ends).collect();
+    let mut moments: Vec<(usize, u64, Option<&CellAnswer>)> = begins.chain(ends).collect();
     moments.sort_by_key(|(at, ..)| *at);
     for (_, id, answer) in moments {
         match answer {
@@ -135,11 +135,11 @@ fn subsets(these: &[usize], count: usize) -> Vec<Vec<usize>> {
 fn an_exhausted_budget_gives_no_verdict() {
     let call = |n: usize| Call::<Cell> {
         begins: n,
-        deed: Arc::new(Operation::Append(n.to_string().into())),
-        end: Some((1_000 + n, Answer::Done)),
+        deed: Arc::new(CellOperation::Append(n.to_string().into())),
+        end: Some((1_000 + n, CellAnswer::Done)),
     };
-    let operation = Operation::Swap(Some("no".into()), None);
-    let last = Call { begins: 3_000, deed: operation.into(), end: Some((3_001, Answer::Swapped(true))) };
+    let operation = CellOperation::Swap(Some("no".into()), None);
+    let last = Call { begins: 3_000, deed: operation.into(), end: Some((3_001, CellAnswer::Swapped(true))) };
     let calls = Calls { state: None, calls: (0..30).map(call).chain([last]).collect() };
     assert_eq!(order(&calls, &mut 10_000), Verdict::NotDecided);
 }
@@ -148,15 +148,15 @@ fn an_exhausted_budget_gives_no_verdict() {
 fn long_histories_with_many_lost_calls_are_decided() {
     let lost = (0..500).map(|n| Call::<Cell> {
         begins: n,
-        deed: Arc::new(Operation::Write(Some((n % 5).to_string().into()))),
+        deed: Arc::new(CellOperation::Write(Some((n % 5).to_string().into()))),
         end: None,
     });
     let reads = (0..5_000).map(|n| {
         let value = Some(((n / 3) % 5).to_string().into());
         Call {
             begins: 10_000 + 2 * n,
-            deed: Operation::Read.into(),
-            end: Some((10_001 + 2 * n, Answer::Found(value))),
+            deed: CellOperation::Read.into(),
+            end: Some((10_001 + 2 * n, CellAnswer::Found(value))),
         }
     });
     // Each value is written a hundred times at most.

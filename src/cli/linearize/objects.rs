@@ -7,7 +7,7 @@ use super::edn::{Edn, excerpt};
 use super::steps::{Access, Action, Kind, Step};
 use super::table::{self, Table};
 use super::workload::Workload;
-use crate::check::recorded::cell::{Cell, Deed, Said, Value};
+use crate::check::recorded::cell::{Cell, CellAnswer, CellOperation, Value};
 use crate::check::recorded::{Call, Calls};
 use crate::script::error::escaped;
 use crate::store::text::{cut, quoted};
@@ -83,7 +83,7 @@ pub fn group_by_object(steps: &[Step], workload: Workload) -> Result<Vec<Object<
             (Kind::Fail, Some(_)) => {}
             (Kind::Info, Some(call)) => all.push(call),
             (Kind::Ok, Some(mut call)) => {
-                if call.accesses.iter().any(|access| access.operation == Deed::Read) {
+                if call.accesses.iter().any(|access| access.operation == CellOperation::Read) {
                     call.accesses = step.accesses().map_err(at)?;
                 }
                 all.push(Operation { end: Some((position, step)), ..call });
@@ -213,12 +213,12 @@ impl Operation<'_> {
 /// Returns the operation and its answer in words.
 fn describe_access(access: &Access) -> (String, String) {
     let call = match &access.operation {
-        Deed::Read => "read".into(),
-        Deed::Write(value) => format!("write {}", format_value(value)),
-        Deed::Append(text) => format!("append {}", format_value(&Some(text.clone()))),
-        Deed::Swap(old, new) => format!("cas from {} to {}", format_value(old), format_value(new)),
+        CellOperation::Read => "read".into(),
+        CellOperation::Write(value) => format!("write {}", format_value(value)),
+        CellOperation::Append(text) => format!("append {}", format_value(&Some(text.clone()))),
+        CellOperation::Swap(old, new) => format!("cas from {} to {}", format_value(old), format_value(new)),
     };
-    (call, if let Said::Found(value) = &access.answer { format_value(value) } else { "ok".into() })
+    (call, if let CellAnswer::Found(value) = &access.answer { format_value(value) } else { "ok".into() })
 }
 
 fn format_value(value: &Value) -> String {

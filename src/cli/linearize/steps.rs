@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::edn::{Edn, excerpt};
 use super::workload::unsupported_workload;
-use crate::check::recorded::cell::{Deed, Said, Value};
+use crate::check::recorded::cell::{CellAnswer, CellOperation, Value};
 
 pub struct Step {
     /// The line number, from 1.
@@ -68,8 +68,8 @@ const ACTIONS: [(&str, Action); 14] = [
 pub struct Access {
     /// The register within a transaction; `None` outside of one.
     pub register: Value,
-    pub operation: Deed,
-    pub answer: Said,
+    pub operation: CellOperation,
+    pub answer: CellAnswer,
 }
 
 impl Action {
@@ -131,15 +131,17 @@ impl Step {
     pub fn accesses(&self) -> Result<Vec<Access>, String> {
         let (value, locked) = (value_of(&self.value), || Some("locked".into()));
         let (operation, answer) = match (self.action, items(&self.value)) {
-            (Action::Read | Action::Get, _) => (Deed::Read, Said::Found(value)),
-            (Action::Write | Action::Put, _) => (Deed::Write(value), Said::Done),
-            (Action::Append, _) => (Deed::Append(value.ok_or("append takes a value")?), Said::Done),
+            (Action::Read | Action::Get, _) => (CellOperation::Read, CellAnswer::Found(value)),
+            (Action::Write | Action::Put, _) => (CellOperation::Write(value), CellAnswer::Done),
+            (Action::Append, _) => {
+                (CellOperation::Append(value.ok_or("append takes a value")?), CellAnswer::Done)
+            }
             (Action::Cas, Some([old, new])) => {
-                (Deed::Swap(value_of(old), value_of(new)), Said::Swapped(true))
+                (CellOperation::Swap(value_of(old), value_of(new)), CellAnswer::Swapped(true))
             }
             (Action::Cas, _) => return Err("a cas takes two values, [old new]".into()),
-            (Action::Acquire, _) => (Deed::Swap(None, locked()), Said::Swapped(true)),
-            (Action::Release, _) => (Deed::Swap(locked(), None), Said::Swapped(true)),
+            (Action::Acquire, _) => (CellOperation::Swap(None, locked()), CellAnswer::Swapped(true)),
+            (Action::Release, _) => (CellOperation::Swap(locked(), None), CellAnswer::Swapped(true)),
             (Action::Add | Action::Broadcast | Action::Enqueue | Action::Dequeue | Action::Drain, _) => {
                 return Ok(Vec::new());
             }
@@ -164,9 +166,9 @@ fn transaction_part(part: &Edn) -> Option<Access> {
         None => value_of(value),
     };
     let (operation, answer) = match name.name() {
-        "r" | "read" => (Deed::Read, Said::Found(held)),
-        "w" | "write" => (Deed::Write(held), Said::Done),
-        "append" => (Deed::Append(format!(" {value}").into()), Said::Done),
+        "r" | "read" => (CellOperation::Read, CellAnswer::Found(held)),
+        "w" | "write" => (CellOperation::Write(held), CellAnswer::Done),
+        "append" => (CellOperation::Append(format!(" {value}").into()), CellAnswer::Done),
         _ => return None,
     };
     Some(Access { register: value_of(register), operation, answer })

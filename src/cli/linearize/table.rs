@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::check::linearize::Model;
 use crate::check::recorded::Foresee;
-use crate::check::recorded::cell::{Cell, Deed, Said, Value};
+use crate::check::recorded::cell::{Cell, CellAnswer, CellOperation, Value};
 
 /// Registers per chunk. The search keeps many states, and they share the chunks that did not change.
 const REGISTERS_PER_CHUNK: usize = 16;
@@ -15,7 +15,7 @@ pub struct Table;
 type Registers = Vec<Arc<[Value; REGISTERS_PER_CHUNK]>>;
 
 /// The operations of one call, each with the number of its register.
-pub type Transaction = Vec<(usize, Deed)>;
+pub type Transaction = Vec<(usize, CellOperation)>;
 
 /// Returns at least `count` registers that hold `initial`.
 pub fn registers(count: usize, initial: &Value) -> Registers {
@@ -26,13 +26,13 @@ pub fn registers(count: usize, initial: &Value) -> Registers {
 impl Model for Table {
     type State = Registers;
     type Call = Transaction;
-    type Answer = Vec<Said>;
+    type Answer = Vec<CellAnswer>;
 
-    fn step(state: &mut Registers, call: &Transaction) -> Vec<Said> {
-        let apply = |(register, operation): &(usize, Deed)| {
+    fn step(state: &mut Registers, call: &Transaction) -> Vec<CellAnswer> {
+        let apply = |(register, operation): &(usize, CellOperation)| {
             let (chunk, index) = (&mut state[register / REGISTERS_PER_CHUNK], register % REGISTERS_PER_CHUNK);
             match Cell::reads_only(operation) {
-                true => Said::Found(chunk[index].clone()),
+                true => CellAnswer::Found(chunk[index].clone()),
                 false => Cell::step(&mut Arc::make_mut(chunk)[index], operation),
             }
         };
@@ -52,7 +52,7 @@ impl Model for Table {
 impl Foresee for Table {
     type Sight = ();
 
-    fn sight<'a>(_: &Transaction, _: &'a Vec<Said>) -> Option<&'a ()> {
+    fn sight<'a>(_: &Transaction, _: &'a Vec<CellAnswer>) -> Option<&'a ()> {
         None
     }
 
@@ -72,7 +72,7 @@ impl Foresee for Table {
         true
     }
 
-    fn changed_nothing(call: &Transaction, _: &Vec<Said>) -> bool {
+    fn changed_nothing(call: &Transaction, _: &Vec<CellAnswer>) -> bool {
         Table::reads_only(call)
     }
 }

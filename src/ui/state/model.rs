@@ -161,7 +161,7 @@ pub struct StartupInput {
 impl Model {
     /// Limits the player's memory use.
     pub fn keep_within(&mut self, bound: Bound) {
-        self.player.keep_within(bound);
+        self.player.set_memory_limit(bound);
     }
 
     /// Returns the target of an unfinished seek if it is within the known run. For a later target, the

@@ -109,7 +109,7 @@ impl Model {
         if let Some(live) = &mut self.live {
             (live.tracking, live.election) = (Tracking::Off, None);
         }
-        bound.into_iter().for_each(|bound| self.player.keep_within(bound));
+        bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
         lesson::on_run_replaced(self);
         guide::reset(self);
         self.branches.begin();

@@ -61,9 +61,15 @@ pub fn Rules(props: &Props) -> Html {
 
 /// Returns whether every word of `filter` occurs in the rule's id, description or sources.
 fn matches_filter(info: &RuleInfo, filter: &str) -> bool {
-    let searchable =
-        [info.id, info.text, info.source, words::cited(info.rule), info.shipped, &describe_purpose(info)]
-            .join(" ");
+    let searchable = [
+        info.id,
+        info.text,
+        info.source,
+        words::rule_citation(info.rule),
+        info.shipped,
+        &describe_purpose(info),
+    ]
+    .join(" ");
     let searchable = searchable.to_lowercase();
     filter.to_lowercase().split_whitespace().all(|word| searchable.contains(word))
 }

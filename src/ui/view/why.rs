@@ -152,7 +152,7 @@ fn rule_section(
         if also.is_empty() { String::new() } else { format!("It also relies on {}.", also.join(", ")) };
     html! {
         <>
-            <h3><span>{ "The rule" }</span><span>{ words::cited(rule) }</span></h3>
+            <h3><span>{ "The rule" }</span><span>{ words::rule_citation(rule) }</span></h3>
             <p class="rule"><b>{ rule.id() }</b>{ " " }{ sentence(rule.info().text) }</p>
             <p>{ describe_protection(rule) }</p>
             <p class="code">{ "In the code " }<code>{ for code::function(rule).split_inclusive("::").map(|part| html! { <>{ part }<wbr /></> }) }</code></p>

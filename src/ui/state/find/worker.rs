@@ -83,7 +83,7 @@ impl SearchRequest {
                     report(WorkerReport::Tried(tried));
                 }
             }
-            search.learn(outcomes);
+            search.record_outcomes(outcomes);
             if search.events() != best {
                 best = search.events();
                 let found = search.found();

@@ -113,7 +113,7 @@ pub(crate) fn show_effect(model: &mut Model, statement: &Statement, before: Even
     }
     let goal = learning.task().filter(|_| learning.is_staged() && learning.at.reached.is_none());
     let answer = AwaitedEffect::expected_for(statement);
-    let here = model.player.place();
+    let here = model.player.time_and_event_count();
     let (shows, events, end) = match answer {
         AwaitedEffect::Nothing => return,
         AwaitedEffect::Delivery => {
@@ -139,7 +139,7 @@ pub(crate) fn let_time_pass(model: &mut Model) {
 
 /// Starts to show events. If they have already happened, `rewind_to` is the event before them.
 fn play(model: &mut Model, shows: StretchKind, events: &[Event], end: Moment, rewind_to: Option<EventId>) {
-    let here = model.player.place();
+    let here = model.player.time_and_event_count();
     let stretch = model.stretch.take().unwrap_or_else(|| Stretch::empty(here));
     if events.is_empty() {
         model.stretch = Some(stretch.cut_at(here));
@@ -203,7 +203,7 @@ pub(crate) fn prepare_for_action(model: &mut Model) {
     }
     match model.stretch.take() {
         Some(stretch) if stretch.shows == StretchKind::ActionEffect => {
-            model.stretch = Some(stretch.cut_at(model.player.place()));
+            model.stretch = Some(stretch.cut_at(model.player.time_and_event_count()));
             model.playback.playing = false;
         }
         stretch => {

@@ -81,7 +81,7 @@ fn last_event(player: &Player) -> EventId {
 
 /// Plays forward to a moment.
 pub fn play_to(player: &mut Player, moment: Moment) {
-    while player.place() < moment {
+    while player.time_and_event_count() < moment {
         step_towards(player, moment);
     }
 }

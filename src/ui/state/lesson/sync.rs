@@ -118,7 +118,7 @@ fn record_success(model: &mut Model) {
 /// Returns the grade, and a challenge's code. A challenge is replayed, exactly as when its code is verified.
 fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
     let LessonState { sheet, at, .. } = &*model.learning;
-    let end = model.player.conditions_met_at().unwrap_or_else(|| model.player.place());
+    let end = model.player.conditions_met_at().unwrap_or_else(|| model.player.time_and_event_count());
     let acts: Vec<Timed> =
         actions(&model.player, at.first).filter(|act| (act.at, act.nth) < end).cloned().collect();
     match sheet {

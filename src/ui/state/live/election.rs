@@ -23,8 +23,11 @@ const OPENING_PAUSE: u64 = 1_500_000;
 /// Returns the last election that was won after the event `seen`; `None` if there is none among the kept events.
 pub(super) fn latest_after(player: &Player, seen: EventId) -> Option<Election> {
     let events = player.events();
-    let turn =
-        player.timeline().turns_after(seen).filter(|turn| turn.kind.sort() == Category::Election).last()?;
+    let turn = player
+        .timeline()
+        .turns_after(seen)
+        .filter(|turn| turn.kind.category() == Category::Election)
+        .last()?;
     let won = why::find(events, turn.event)?;
     let (winner, term) = won
         .notes()

@@ -72,7 +72,7 @@ impl Live {
         let deadline = stopwatch() + millis;
         (0..MAX_BATCHES_PER_FRAME).take_while(|_| stopwatch() < deadline).any(|_| {
             let reach = self.supply(player, goal, LINES_PER_BATCH);
-            player.approach(reach, LINES_PER_BATCH) && reach == goal
+            player.seek_towards(reach, LINES_PER_BATCH) && reach == goal
         })
     }
 

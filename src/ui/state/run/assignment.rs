@@ -52,7 +52,7 @@ pub fn show_locks(model: &mut Model) {
 ///
 /// A message that names the lock.
 pub fn allows(model: &Model, statement: &Statement) -> Result<(), String> {
-    model.locks.against(statement).map_or(Ok(()), |lock| Err(refusal(lock)))
+    model.locks.lock_forbidding(statement).map_or(Ok(()), |lock| Err(refusal(lock)))
 }
 
 /// Returns whether a lock forbids `msg`, and shows a notice if so.

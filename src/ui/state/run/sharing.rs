@@ -41,7 +41,7 @@ pub fn update(model: &mut Model, share: ShareMsg) {
             update_link(model);
         }
         ShareMsg::Lock(lock) => {
-            model.sharing.options.locks.switch(lock);
+            model.sharing.options.locks.toggle(lock);
             update_link(model);
         }
         ShareMsg::Copy => copy(model, None),

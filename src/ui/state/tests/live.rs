@@ -340,7 +340,7 @@ fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulat
 
 #[test]
 fn a_difference_from_before_the_page_was_opened_is_shown() {
-    let mut page = Watched::new();
+    let mut page = LiveFixture::new();
     page.model = connecting();
     page.live(LiveMsg::Differs("S2 has another digest".into()));
     page.begin_epoch();

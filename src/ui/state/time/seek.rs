@@ -38,14 +38,14 @@ pub(crate) fn continue_seek(model: &mut Model, goal: Time) {
         (false, Some(_)) => BUDGET_WHILE_HELD,
         (false, None) => BUDGET_WHEN_RELEASED,
     };
-    let reached = model.player.approach(goal, budget);
+    let reached = model.player.seek_towards(goal, budget);
     model.goal = (!reached).then_some(goal);
     sync_with_player(model);
 }
 
 /// Starts a seek. A long one continues in later frames, because a shared run can have any length.
 pub(crate) fn seek_towards(model: &mut Model, to: Moment) {
-    let reached = model.player.approach(to.at, MAX_SYNCHRONOUS_EVENTS);
+    let reached = model.player.seek_towards(to.at, MAX_SYNCHRONOUS_EVENTS);
     model.goal = (!reached).then_some(to.at);
     if reached {
         model.player.go_to(to);
@@ -54,7 +54,7 @@ pub(crate) fn seek_towards(model: &mut Model, to: Moment) {
 
 /// Restores a run's playhead, first replaying its future unless that is very long.
 pub(crate) fn restore_playhead(model: &mut Model, now: Moment, latest: Time) {
-    model.player.approach(latest, 2 * MAX_SYNCHRONOUS_EVENTS);
+    model.player.seek_towards(latest, 2 * MAX_SYNCHRONOUS_EVENTS);
     model.latest = latest.max(now.at);
     seek_towards(model, now);
 }
@@ -62,7 +62,7 @@ pub(crate) fn restore_playhead(model: &mut Model, now: Moment, latest: Time) {
 /// Replays the future to rebuild the timeline, unless it is very long, and returns to `here`.
 pub(crate) fn rebuild_timeline(model: &mut Model, here: Moment) {
     if here.at < model.latest {
-        model.player.approach(model.latest, MAX_SYNCHRONOUS_EVENTS);
+        model.player.seek_towards(model.latest, MAX_SYNCHRONOUS_EVENTS);
     }
     model.player.go_to(here);
 }
@@ -71,7 +71,7 @@ pub(crate) fn rebuild_timeline(model: &mut Model, here: Moment) {
 /// the player stops short.
 pub(crate) fn finish_seek(model: &mut Model) {
     if let Some(goal) = model.dragged_to() {
-        model.player.approach(goal, MAX_SYNCHRONOUS_EVENTS);
+        model.player.seek_towards(goal, MAX_SYNCHRONOUS_EVENTS);
         model.now = model.player.now();
     }
     model.goal = None;
@@ -214,7 +214,7 @@ fn seek_turning_point(
 ) -> Result<(), String> {
     let player = &mut model.player;
     let (here, last) = (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
-    let fits = move |turn: &&TurningPoint| wanted.is_none_or(|wanted| turn.kind.sort() == wanted);
+    let fits = move |turn: &&TurningPoint| wanted.is_none_or(|wanted| turn.kind.category() == wanted);
     let found = move |player: &Player| match direction {
         Direction::Back => player.timeline().turns_before(last).find(fits).map(|turn| turn.event),
         Direction::Onward => player.timeline().turns_after(last).find(fits).map(|turn| turn.event),
@@ -251,7 +251,7 @@ pub(crate) fn sync_with_player(model: &mut Model) {
     if model.player.timeline().lanes.values().any(|lane| !lane.crowns.is_empty()) {
         model.playback.end_fast_forward();
     }
-    if model.player.is_large() && !model.is_large && !model.tracks_real_time() {
+    if model.player.exceeds_memory_limit() && !model.is_large && !model.tracks_real_time() {
         model.is_large = true;
         let text =
             "This run takes more than 60 MB of memory now. It goes on; going far back takes a little longer.";

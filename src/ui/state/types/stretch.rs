@@ -116,7 +116,7 @@ impl Stretch {
 
     /// Returns whether the player has reached the end of the stretch.
     pub fn is_over(&self, player: &Player) -> bool {
-        player.place() >= self.end
+        player.time_and_event_count() >= self.end
     }
 }
 

@@ -81,7 +81,7 @@ mod tests {
             Category::Commit,
             Category::Answer,
         ] {
-            assert!(turns.iter().any(|turn| turn.kind.sort() == sort), "{sort:?}");
+            assert!(turns.iter().any(|turn| turn.kind.category() == sort), "{sort:?}");
         }
         assert!(
             !model.playback.playing && !model.telling.told.text.starts_with("Refused"),

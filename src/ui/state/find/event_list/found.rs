@@ -86,7 +86,7 @@ impl EventMatches {
     fn scan_cached_events(&mut self, player: &Player, filter: &Filter) {
         let edition = player.edition();
         if let Some(scanned) = self.scanned.filter(|scanned| scanned.edition + 1 == edition) {
-            self.truncate_after(player.unchanged(), ScannedRange { edition, ..scanned });
+            self.truncate_after(player.last_unchanged_event(), ScannedRange { edition, ..scanned });
         }
         // At the start of a run, the player may have no events in memory.
         let known = match player.kept_events() {

@@ -117,7 +117,7 @@ pub fn seek_to(player: &mut Player, target: SeekTarget, latest: Time) -> Result<
         SeekTarget::Turn(..) => return Ok(()),
         SeekTarget::Event(id) => Some(id).filter(|id| *id <= last_event(player, latest)),
         SeekTarget::Term(wanted) => find_turning_point(player, |kind| kind == Kind::Election(wanted))
-            .or(player.timeline().began(wanted)),
+            .or(player.timeline().first_event_of_term(wanted)),
         SeekTarget::Index(wanted) => {
             find_turning_point(player, |kind| matches!(kind, Kind::Commit(_, index) if index >= wanted))
         }
