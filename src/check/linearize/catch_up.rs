@@ -8,7 +8,7 @@ use crate::check::recorded::{Call, Calls, Lookahead, final_state};
 
 /// The minimum number of events between two attempts while calls are open.
 const MIN_RETRY_INTERVAL: u64 = 16;
-const MAX_WAITING_FOR_REPLAY: usize = 6;
+const MAX_CHECKPOINTS: usize = 16;
 
 /// The results of earlier attempts to catch up. A line is *idle* when no call waits for its answer.
 #[derive(Clone, Debug)]
@@ -19,13 +19,13 @@ pub(super) struct CatchUp<M: Lookahead> {
     retries_when_idle: bool,
     /// False once a replay has failed in a way that later answers can't change.
     can_replay: bool,
-    /// The event count of an idle moment, and a state that was possible then. Searches try to go on from there.
-    checkpoint: Option<(u64, Arc<M::State>)>,
+    /// The latest idle moments, from which searches try to go on: the event count, and a state that was possible then.
+    checkpoints: Vec<(u64, Arc<M::State>)>,
 }
 
 impl<M: Lookahead> CatchUp<M> {
     pub fn new() -> CatchUp<M> {
-        CatchUp { retry_at: 0, retries_when_idle: true, can_replay: true, checkpoint: None }
+        CatchUp { retry_at: 0, retries_when_idle: true, can_replay: true, checkpoints: Vec::new() }
     }
 }
 
@@ -51,8 +51,8 @@ impl<M: Lookahead> Line<M> {
     }
 
     fn retry(&mut self, mut behind: CatchUp<M>) {
-        // With more calls waiting, the replay would most likely fall behind at its last answer.
-        if behind.can_replay && self.waiting_calls() <= MAX_WAITING_FOR_REPLAY {
+        // At the replay's last answer, each subset of the waiting calls makes a world.
+        if behind.can_replay && 2usize.saturating_pow(self.waiting_calls() as u32) <= self.budget {
             let replay = self.replay();
             if replay.behind.is_none() {
                 *self = replay;
@@ -68,7 +68,8 @@ impl<M: Lookahead> Line<M> {
         if let Ok(state) = found
             && self.is_idle()
         {
-            behind.checkpoint = Some((self.count, state));
+            behind.checkpoints.truncate(MAX_CHECKPOINTS - 1);
+            behind.checkpoints.insert(0, (self.count, state));
         }
         self.behind = Some(behind);
     }
@@ -102,9 +103,10 @@ impl<M: Lookahead> Line<M> {
         let search = |first, state: &M::State| {
             final_state(&Calls { state: state.clone(), calls: self.calls_from(first) }, &mut { steps })
         };
-        // Other states may have been possible at the checkpoint, so a failure from there proves nothing.
-        let checkpoint = self.behind.as_ref().and_then(|behind| behind.checkpoint.as_ref());
-        match checkpoint.map(|(first, state)| search(*first, state)) {
+        // Other states may have been possible at a checkpoint, so a failure from there proves nothing.
+        let checkpoints = self.behind.iter().flat_map(|behind| &behind.checkpoints);
+        let mut results = checkpoints.map(|(first, state)| search(*first, state));
+        match results.find(|result| *result != Err(Verdict::NotLinearizable)) {
             Some(Ok(state)) => Ok(state),
             Some(Err(_)) | None => search(0, &self.certain),
         }

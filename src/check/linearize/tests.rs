@@ -125,6 +125,34 @@ fn a_line_that_is_behind_does_not_repeat_its_history_for_every_answer() {
 }
 
 #[test]
+fn a_wrong_guess_at_a_checkpoint_costs_only_a_step_back() {
+    let mut line = Line::<Number>::new(0, 4000);
+    run_together(&mut line, 0, &[(Operation::Set(0), Some(0)); 50]);
+    STEPS.set(0);
+    for round in 1..=100 {
+        run_together(&mut line, 2 * round, &[(Operation::Set(1), Some(1)), (Operation::Set(2), Some(2))]);
+        run_together(&mut line, 2 * round + 1, &[(Operation::Get, Some(1))]);
+    }
+    assert_eq!(line.verdict(), Verdict::Linearizable);
+    assert!(STEPS.get() < 3000, "{} steps", STEPS.get());
+}
+
+#[test]
+fn a_line_catches_up_although_it_is_never_idle() {
+    let mut line = Line::<Number>::new(0, 4000);
+    (0..8).for_each(|client| line.begin((client, 0), Arc::new(Operation::Increment)));
+    for round in 0..8 {
+        for client in 0..8 {
+            line.answer((client, round), &if round == 0 { client + 1 } else { 8 });
+            line.begin((client, round + 1), Arc::new(Operation::Get));
+        }
+    }
+    assert!(line.behind.is_none());
+    line.answer((0, 8), &7);
+    assert_eq!(line.verdict(), Verdict::NotLinearizable);
+}
+
+#[test]
 fn worlds_that_cannot_fit_the_budget_are_not_explored() {
     let mut line = Line::<Number>::new(0, 4000);
     (0..50).for_each(|client| line.begin((client, 1), Arc::new(Operation::Increment)));
