@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use super::client::Client;
 use super::collector::{Collector, Since};
 use super::control::Instruction;
 use super::routes::Shared;
@@ -14,6 +15,7 @@ use crate::live::merge::MergeError;
 use crate::raft::Micros;
 
 const MIN_INTERVAL: Duration = Duration::from_secs(3);
+const MAX_INTERVAL: Duration = Duration::from_secs(60);
 /// After a check, the thread sleeps this many times as long as the check took.
 const SLEEP_FACTOR: u32 = 30;
 /// A replay holds every server's data in memory, so there is no check if a journal segment is larger than this.
@@ -25,7 +27,7 @@ pub fn spawn(shared: Arc<Shared>) {
     thread::spawn(move || {
         let (mut replay, mut last_took) = (None, Duration::ZERO);
         loop {
-            thread::sleep(MIN_INTERVAL.max(last_took * SLEEP_FACTOR));
+            thread::sleep((last_took * SLEEP_FACTOR).clamp(MIN_INTERVAL, MAX_INTERVAL));
             let (status, began) = (runtime.block_on(shared.node.call(Status::of)), Instant::now());
             replay = check(&shared, &status, replay);
             last_took = began.elapsed();
@@ -54,12 +56,18 @@ fn advance(shared: &Shared, status: &Status, mut replay: Collector) -> Option<Co
         Ok(()) => Some(replay),
         Err(MergeError::Full | MergeError::LateRecord | MergeError::MissingJournal) => None,
         Err(MergeError::Differs(why)) => {
-            // Every server keeps it, because a page may be opened at any of them.
-            for (_, contact) in status.contacts.iter().filter(|(id, _)| status.is_member(**id)) {
-                let _ = Instruction::ReportDifference(why.clone()).send(&shared.client, &contact.address);
-            }
+            report_difference(&shared.client, status, &why);
             let _ = Instruction::Save.send(&shared.client, &status.address);
             None
         }
+    }
+}
+
+/// Reports a difference to all members, because a page may be opened at any of them. It doesn't wait for them.
+pub fn report_difference(client: &Client, status: &Status, why: &str) {
+    for (_, contact) in status.contacts.iter().filter(|(id, _)| status.is_member(**id)) {
+        let (client, address, report) =
+            (client.clone(), contact.address.clone(), Instruction::ReportDifference(why.into()));
+        thread::spawn(move || report.send(&client, &address));
     }
 }

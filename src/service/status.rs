@@ -125,6 +125,7 @@ impl Status {
                 "Whether the replay has differed from the servers.",
                 self.replay_difference.is_some().into(),
             ),
+            ("replay_checks", "How often this process found that the replay agrees.", self.replay_checks),
             ("uptime_seconds", "The time since this process started.", self.uptime.0 / 1_000_000),
         ];
         let print = |(name, help, value): (&str, &str, u64)| {

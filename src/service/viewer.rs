@@ -23,10 +23,10 @@ use axum::routing::get;
 use serde::Deserialize;
 use tokio::sync::{Semaphore, mpsc};
 
+use super::audit::report_difference;
 use super::client::{Client, HttpError};
 use super::collector::{Collector, Obstacle, Since};
 use super::control::{Instruction, blocking};
-use super::log;
 use super::status::Status;
 use crate::live::merge::MergeError;
 use crate::raft::Micros;
@@ -180,7 +180,7 @@ impl Viewer {
                 Err(MergeError::Full | MergeError::LateRecord) => return Some(()),
                 Err(MergeError::MissingJournal) => return wait(self.save_disks()),
                 Err(MergeError::Differs(why)) => {
-                    log(format_args!("The replay differs from the real run: {why}. /run?oldest has it."));
+                    self.status().iter().for_each(|status| report_difference(&self.client, status, &why));
                     send("differs", &why)?;
                     return wait(self.save_disks());
                 }
