@@ -11,7 +11,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::client::{Client, LONG_TIMEOUT};
-use super::startup::random_id;
+use super::log;
+use super::startup::{lacks_confirmed_writes, random_id};
 use super::storage::{Folder, Identity, Storage};
 use crate::live::codec;
 use crate::live::frame::Contact;
@@ -81,7 +82,15 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
     if !Folder::disk_file(old).exists() {
         return Err(format!("{} holds no server", old.display()));
     }
-    let Storage { identity, disk, .. } = Storage::open(&Folder::lock(old)?)?;
+    let folder = Folder::lock(old)?;
+    let storage = Storage::open(&folder)?;
+    if lacks_confirmed_writes(&storage, &folder) {
+        log(format_args!(
+            "Warning: {} lacks writes that it had confirmed. Another survivor may have them.",
+            old.display()
+        ));
+    }
+    let Storage { identity, disk, .. } = storage;
     let store = disk.store_at(disk.log.last_index()).ok_or("the snapshot can't be read")?;
     let contents = found(new, identity.server, identity.cluster, &store)?;
     Ok((

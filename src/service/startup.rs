@@ -131,10 +131,10 @@ pub(super) fn start_node(
 ) -> Result<(Node, Instant), String> {
     let Identity { cluster, server, contacts } = storage.identity.clone();
     let journal = JournalFolder::of(&contacts[&server]);
-    let own = repair(&journal, storage.written)?;
-    if own.as_ref().is_some_and(|(segment, _)| segment.written() > storage.written) {
+    if lacks_confirmed_writes(storage, folder) {
         return Err(damaged(&Folder::disk_file(&folder.path), "it lacks writes that it had confirmed"));
     }
+    let own = repair(&journal, storage.written)?;
     let others = contacts.iter().filter(|(id, _)| **id != server).map(|(_, contact)| contact.address.clone());
     let mut peers = client.statuses(others);
     peers.retain(|(status, _)| status.cluster.id == cluster.id);
@@ -163,6 +163,13 @@ pub(super) fn start_node(
     let state = ServerState { disk: storage.disk.clone(), pending: VecDeque::new(), process: None };
     let checkpoint = Checkpoint { cluster, server, epoch, at, written: storage.written, faults, state };
     Ok((Node::start(checkpoint, contacts, segment_bytes)?, started))
+}
+
+/// Whether the journal, as far as it is readable, knows of more finished writes than the disk has.
+pub(super) fn lacks_confirmed_writes(storage: &Storage, folder: &Folder) -> bool {
+    let own = storage.identity.contacts[&storage.identity.server].clone();
+    let journal = JournalFolder::of(&Contact { folder: folder.path.to_string_lossy().into(), ..own });
+    last_segment(&journal).is_some_and(|segment| segment.written() > storage.written)
 }
 
 fn last_segment(journal: &JournalFolder) -> Option<Segment> {

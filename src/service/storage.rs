@@ -186,8 +186,10 @@ impl Storage {
     fn read_log(&mut self) -> Result<(), String> {
         let path = self.file.with_file_name(LOG_FILE);
         let (log, writes) = WriteAheadLog::open(&path, self.written).map_err(|error| match error.kind() {
-            io::ErrorKind::PermissionDenied => write_failed(&path, error),
-            _ => damaged(&self.file, format_args!("{LOG_FILE}: {error}")),
+            io::ErrorKind::NotFound | io::ErrorKind::Other => {
+                damaged(&self.file, format_args!("{LOG_FILE}: {error}"))
+            }
+            _ => write_failed(&path, error),
         })?;
         self.log = Some(log);
         self.apply(writes);
@@ -225,6 +227,7 @@ impl Storage {
             Some(log) => log,
             None => self.log.insert(create_log(&self.file)?),
         };
+        log.repair()?;
         let record = match std::mem::take(&mut self.recent) {
             writes if writes.is_empty() => None,
             writes if has_snapshot(&writes) => Some((self.written, DiskRecord::Whole(self.disk.clone()))),

@@ -57,6 +57,11 @@ fn a_damaged_outdated_or_missing_disk_is_refused() {
         place.run(1, &format!("SET x {value}"));
         files.each_ref().map(|file| fs::read(file).unwrap())
     });
+    // A power cut may leave zeros at the end of the journal. What comes before them still counts.
+    fs::File::options().append(true).open(newest_segment(&place, 1)).unwrap().write_all(&[0; 99]).unwrap();
+    fs::write(&files[1], &old[1]).unwrap();
+    assert_contains(&place.raftarium("recover data/s1 --dir new").ends_with(0), "lacks writes");
+    fs::write(&files[1], &good[1]).unwrap();
     // The restart moved the first value into redb. The second is only in the write-ahead log.
     for ((file, old), good) in files.iter().zip(old).zip(good) {
         let mut flipped = good.clone();
@@ -138,9 +143,11 @@ fn a_replay_that_differs_is_noticed_while_nobody_watches() {
     servers[2] = None;
     let file = newest_segment(&place, 3);
     let bytes = fs::read(&file).unwrap();
-    let at = Segment::decode(&mut &bytes[..]).unwrap().end() + Micros(1);
+    let mut torn = &bytes[..];
+    let at = Segment::decode(&mut torn).unwrap().end() + Micros(1);
     let wrong = codec::encode(&vec![Record { at, event: JournalEvent::Digest(1) }]);
-    fs::File::options().append(true).open(file).unwrap().write_all(&wrong).unwrap();
+    let mut file = fs::File::options().append(true).open(file).unwrap();
+    file.set_len((bytes.len() - torn.len()) as u64).and_then(|()| file.write_all(&wrong)).unwrap();
     for n in [1, 2] {
         assert_contains(&eventually(|| place.status(n).replay_difference), "S3");
     }

@@ -21,6 +21,13 @@ fn append(storage: &mut Storage, command: &str) {
     storage.write(vec![write], None).unwrap();
 }
 
+/// Flips a bit where the text first occurs.
+fn flip(mut bytes: Vec<u8>, text: &str) -> Vec<u8> {
+    let index = bytes.windows(text.len()).position(|window| window == text.as_bytes()).unwrap();
+    bytes[index] ^= 1;
+    bytes
+}
+
 #[test]
 fn every_write_is_there_after_a_restart_at_any_point() {
     let (_temporary, folder) = new_folder();
@@ -45,16 +52,29 @@ fn a_torn_last_commit_is_dropped_and_other_damage_to_the_log_is_refused() {
     let good = fs::read(&path).unwrap();
     let open = || Storage::open(&folder).map(|storage| storage.written);
     let open_damaged = |text: &str| {
-        let mut bytes = good.clone();
-        bytes[good.windows(text.len()).position(|window| window == text.as_bytes()).unwrap()] ^= 1;
-        fs::write(&path, bytes).unwrap();
+        fs::write(&path, flip(good.clone(), text)).unwrap();
         open()
     };
     assert_eq!(open_damaged("third"), Ok(2));
     assert!(open_damaged("second").unwrap_err().contains("disk.wal: a commit is missing"));
     assert!(open_damaged("first").unwrap_err().contains("disk.wal: a commit is missing"));
+    fs::write(&path, vec![0; good.len()]).unwrap();
+    assert!(open().unwrap_err().contains("disk.wal: its checksums are wrong"));
     fs::write(&path, &good[..5000]).unwrap();
     assert!(open().unwrap_err().contains("disk.wal: it has the wrong size"));
     fs::remove_file(&path).unwrap();
     assert!(open().unwrap_err().contains("damaged or unreadable: disk.wal"));
+}
+
+#[test]
+fn two_power_cuts_in_neighbouring_slots_are_not_damage() {
+    let (_temporary, folder) = new_folder();
+    let path = folder.path.join(LOG_FILE);
+    for commands in [&["kept", "torn"][..], &["torn"]] {
+        let mut storage = Storage::open(&folder).unwrap();
+        storage.write(Vec::new(), Some(Contacts::new())).unwrap();
+        commands.iter().for_each(|command| append(&mut storage, command));
+        fs::write(&path, flip(fs::read(&path).unwrap(), "torn")).unwrap();
+    }
+    assert_eq!(Storage::open(&folder).unwrap().written, 1);
 }
