@@ -77,7 +77,7 @@ impl Recording {
     /// Returns a script that replays the recording up to `end`.
     pub fn to_script(&self, end: Time) -> String {
         let acts = self.acts.iter().filter(|act| act.at <= end).map(timed_line);
-        let lines = beginning(&self.setup).into_iter().chain(acts);
+        let lines = setup_lines(&self.setup).into_iter().chain(acts);
         let last = Line::At { time: end, nth: None, line: None };
         lines.chain([last]).map(|line| format!("{line}\n")).collect()
     }
@@ -89,7 +89,7 @@ fn timed_line(Timed { at, nth, statement }: &Timed) -> Line {
 }
 
 /// Returns the script lines for a set-up.
-pub(crate) fn beginning(setup: &Setup) -> Vec<Line> {
+pub(crate) fn setup_lines(setup: &Setup) -> Vec<Line> {
     let mut lines = vec![Line::Cluster(setup.servers), Line::Seed(setup.seed)];
     let settings = changed(&setup.settings);
     if !settings.is_empty() {

@@ -4,7 +4,7 @@
 //! The actions *Write x = 1*, *Crash the leader* and *Split the network* work in any order, because their statements
 //! depend on the cluster's state. For example, crashed servers are restarted before a split, so that one side keeps a
 //! majority. The UI calls [`offers`] for the buttons, [`narrate`] for the text and [`next()`] for a suggestion. After
-//! each event it calls [`hurry`], which times out clients that are waiting for a dead server.
+//! each event it calls [`prompt_retry`], which times out clients that are waiting for a dead server.
 
 mod action;
 mod insight;
@@ -20,7 +20,7 @@ pub use narration::{Narration, narrate, narrate_run};
 pub use next::{Next, Step, Tried, next};
 pub use portrait::{Portrait, portrait};
 pub use scene::Scene;
-pub use writes::{first_write, hurry};
+pub use writes::{first_write, prompt_retry};
 
 #[cfg(test)]
 mod tests;

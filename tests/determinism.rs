@@ -2,16 +2,24 @@
 
 #[path = "common/long_run.rs"]
 mod long_run;
-#[path = "common/sent.rs"]
-mod sent;
+#[path = "common/released_link.rs"]
+mod released_link;
 
 use std::process::Command;
 
 #[test]
 fn a_link_has_the_same_digest_on_every_machine() {
-    assert_eq!(sent::digest(), sent::EXPECTED, "if the cluster has changed, write the new one there");
-    let output = Command::new(env!("CARGO_BIN_EXE_raftarium")).args(["digest", sent::LINK]).output().unwrap();
-    assert_eq!(String::from_utf8(output.stdout).unwrap(), format!("{}  1500000 us\n", sent::EXPECTED));
+    assert_eq!(
+        released_link::digest(),
+        released_link::EXPECTED,
+        "if the cluster has changed, write the new one there"
+    );
+    let output =
+        Command::new(env!("CARGO_BIN_EXE_raftarium")).args(["digest", released_link::LINK]).output().unwrap();
+    assert_eq!(
+        String::from_utf8(output.stdout).unwrap(),
+        format!("{}  1500000 us\n", released_link::EXPECTED)
+    );
 }
 
 #[test]

@@ -7,10 +7,10 @@ mod long_run;
 mod page;
 #[path = "common/random_runs.rs"]
 mod random_runs;
+#[path = "common/released_link.rs"]
+mod released_link;
 #[path = "web/ring.rs"]
 mod ring;
-#[path = "common/sent.rs"]
-mod sent;
 
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
@@ -29,7 +29,7 @@ fn a_run_with_faults_has_the_same_digest_as_natively() {
 
 #[wasm_bindgen_test]
 fn a_shared_link_has_the_same_digest_as_natively() {
-    assert_eq!(sent::digest(), sent::EXPECTED);
+    assert_eq!(released_link::digest(), released_link::EXPECTED);
 }
 
 #[wasm_bindgen_test]

@@ -50,7 +50,7 @@ fn digest_file(path: &Path, at: Option<u64>) -> Result<String, String> {
         }
         Input::Script(text) => {
             let (recording, end) = Recording::of_text(&text)?;
-            let origin = Origin::of_script(&text).unwrap_or_else(Origin::today);
+            let origin = Origin::of_script(&text).unwrap_or_else(Origin::current);
             (recording, end, Moment::end_of(end), origin)
         }
     };

@@ -47,7 +47,7 @@ pub fn read_script(path: &Path, max_bytes: usize) -> Result<String, String> {
         Input::Link(link) => return script_of_link(&link),
         Input::Script(script) => script,
     };
-    if let Some(origin) = Origin::of_script(&script).filter(|origin| !origin.is_today())
+    if let Some(origin) = Origin::of_script(&script).filter(|origin| !origin.is_current())
         && let Ok((recording, end)) = Recording::from_script(&script)
         && let Some(text) = replay_warning(&recording, end, &origin)
     {
@@ -66,14 +66,14 @@ fn script_of_link(link: &str) -> Result<String, String> {
 
 /// Plays a recording up to `end` and returns its digests. The result is empty if its setup is invalid.
 pub fn compute_origin(recording: &Recording, end: Time) -> Origin {
-    let Ok(mut player) = Player::open(recording.clone()) else { return Origin::today() };
+    let Ok(mut player) = Player::open(recording.clone()) else { return Origin::current() };
     player.seek_towards(end, MAX_EVENTS);
     player.origin()
 }
 
 /// Describes how a recording from another version plays differently here; `None` if no difference is known.
 pub fn replay_warning(recording: &Recording, end: Time, origin: &Origin) -> Option<String> {
-    if origin.is_today() {
+    if origin.is_current() {
         return None;
     }
     let mut player = Player::open(recording.clone()).ok()?;

@@ -58,7 +58,7 @@ pub fn link(arguments: &Link) -> ExitCode {
     let locks = Locks::read(&arguments.lock.join(","));
     let options = Options { playing, embedded, presenting, without_console, locks };
     let now = Moment::end_of(arguments.at.map_or(end, Time)).within(end);
-    let foreign = Origin::of_script(&text).filter(|origin| !origin.is_today());
+    let foreign = Origin::of_script(&text).filter(|origin| !origin.is_current());
     let origin = foreign.unwrap_or_else(|| file::compute_origin(&recording, end));
     let fragment = link::Link { recording, end, now, options, view: View::default() }.encode_with(&origin);
     if let Err(why) = link::check_size(&fragment) {

@@ -48,7 +48,8 @@ pub enum Unconfirmed {
 impl Code {
     /// Creates the code of an attempt that ends at `end`.
     pub fn new(challenge: &Challenge, acts: &[Timed], end: (Time, u32)) -> Code {
-        let origin = challenge.play(acts, end).map_or_else(|_| Origin::today(), |(stage, _)| stage.origin());
+        let origin =
+            challenge.play(acts, end).map_or_else(|_| Origin::current(), |(stage, _)| stage.origin());
         Code {
             challenge: challenge.id.clone(),
             challenge_checksum: edition_checksum(challenge),
@@ -126,7 +127,7 @@ impl Code {
                 let played = challenge.play(&self.acts, self.end);
                 played.is_ok_and(|(stage, _)| stage.origin().trail == self.origin.trail)
             };
-            match self.origin.is_today() || plays_alike() {
+            match self.origin.is_current() || plays_alike() {
                 true => Unconfirmed::Failed(why),
                 false => Unconfirmed::OtherVersion(why),
             }

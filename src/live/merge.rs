@@ -106,14 +106,14 @@ impl Merger {
         settings.link.latency = settings.link.latency.max(MIN_LATENCY);
         let servers = saved.iter().map(|saved| saved.server.0).max().ok_or("no server has joined yet")?;
         let setup = Setup { servers, seed: cluster.id, settings, saved, ..Setup::default() };
-        let header: String = recording::beginning(&setup).iter().map(|line| format!("{line}\n")).collect();
+        let header: String = recording::setup_lines(&setup).iter().map(|line| format!("{line}\n")).collect();
         if header.len() > MAX_SCRIPT_BYTES / 4 * 3 {
             return Err(format!(
                 "the servers hold too much data for a script of {} MiB",
                 MAX_SCRIPT_BYTES >> 20
             ));
         }
-        let translator = Translator::new(&setup, start, &faults, Origin::today().comment() + &header)?;
+        let translator = Translator::new(&setup, start, &faults, Origin::current().comment() + &header)?;
         let mut merger = Merger { backlogs: BTreeMap::new(), translator };
         segments.into_iter().for_each(|(segment, liveness)| merger.add_server(segment, liveness));
         Ok(merger)

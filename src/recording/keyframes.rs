@@ -96,7 +96,7 @@ impl Keyframes {
 
     /// Returns the last keyframe at or before this moment.
     pub fn at(&self, moment: Moment) -> &Keyframe {
-        let behind = self.kept.partition_point(|keyframe| keyframe.reached() <= moment.order());
+        let behind = self.kept.partition_point(|keyframe| keyframe.reached() <= moment.sort_key());
         &self.kept[behind.saturating_sub(1)]
     }
 

@@ -82,7 +82,7 @@ impl Link {
     ///
     /// The result may be longer than [`MAX_LINK_LENGTH`]; the caller decides what to do then.
     pub fn encode(&self) -> String {
-        self.encode_with(&Origin::today())
+        self.encode_with(&Origin::current())
     }
 
     /// Encodes the link as a URL fragment that includes the core version and the run's digests.

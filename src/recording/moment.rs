@@ -36,7 +36,7 @@ impl Moment {
     }
 
     /// Returns the sort key.
-    pub(super) fn order(self) -> (Time, u32) {
+    pub(super) fn sort_key(self) -> (Time, u32) {
         (self.at, self.after.unwrap_or(u32::MAX))
     }
 }

@@ -45,12 +45,12 @@ impl Default for Origin {
 
 impl Origin {
     /// Returns the current core's version, without digests.
-    pub fn today() -> Origin {
+    pub fn current() -> Origin {
         Origin { core: CORE, ..Origin::default() }
     }
 
     /// Returns whether the current core version made the recording.
-    pub fn is_today(&self) -> bool {
+    pub fn is_current(&self) -> bool {
         self.core == CORE
     }
 
@@ -101,7 +101,7 @@ impl Player {
     pub fn set_origin(&mut self, origin: Origin) {
         let foreign =
             |origin: Origin| OtherVersionRun { comparison: Comparison::new(origin.trail.clone()), origin };
-        self.other_version = Some(origin).filter(|origin| !origin.is_today()).map(foreign);
+        self.other_version = Some(origin).filter(|origin| !origin.is_current()).map(foreign);
     }
 
     /// Returns whether another version made this recording and it has not been changed since.
@@ -222,7 +222,7 @@ mod tests {
     fn seeking_does_not_change_the_origin() {
         let mut player = play_lines(&LINES);
         let origin = player.origin();
-        assert!(!origin.trail.is_empty() && origin.is_today());
+        assert!(!origin.trail.is_empty() && origin.is_current());
         for at in [900_000, 0, 2_000_000, 3_000_000] {
             player.seek(Time(at));
             assert_eq!(player.origin(), origin, "at {at}");

@@ -43,7 +43,7 @@ impl Recording {
                 Line::At { time, nth: None, line: None } => end = *time,
                 // Real servers end their recordings with expectations for `raftarium run`.
                 Line::Expect(_) if !recording.setup.saved.is_empty() => {}
-                line if recording.acts.is_empty() && end == Time(0) && recording.begins_with(line) => {}
+                line if recording.acts.is_empty() && end == Time(0) && recording.apply_setup_line(line) => {}
                 _ => return Err(only_script),
             }
         }
@@ -51,7 +51,7 @@ impl Recording {
     }
 
     /// Applies a line to the set-up. Returns false if it is not a valid set-up line.
-    pub(crate) fn begins_with(&mut self, line: &Line) -> bool {
+    pub(crate) fn apply_setup_line(&mut self, line: &Line) -> bool {
         let setup = &mut self.setup;
         match line {
             Line::Cluster(servers) => setup.servers = *servers,

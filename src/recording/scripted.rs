@@ -32,7 +32,7 @@ impl Recording {
         let mut start = Recording::default();
         let lines = case.lines.iter().filter_map(|at| script.lines[*at].line.as_ref().ok());
         for line in lines.take_while(|line| !Session::default().needs_cluster(line)) {
-            start.begins_with(line);
+            start.apply_setup_line(line);
         }
         Player::open(start).map_err(|refused| refused.to_string())?;
         let (session, acts) = run_case(script, case, &mut Report::default(), &mut NoObserver);

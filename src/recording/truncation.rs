@@ -44,7 +44,7 @@ mod tests {
     #[test]
     fn a_truncated_file_is_detected_and_an_edited_one_is_accepted() {
         let (recording, end) = Recording::from_script("cluster 3\nat 9ms/0 kill S1\nat 9ms\n").unwrap();
-        let text = recording.to_file(&Origin::today(), end);
+        let text = recording.to_file(&Origin::current(), end);
         for length in "# Core 1".len()..text.trim_end().len() {
             let cut = &text[..length];
             assert!(Recording::is_cut_short(cut) && Recording::is_cut_short(&format!("{cut}\n")), "{cut}");

@@ -4,7 +4,7 @@ use super::run::{Length, SearchRun, SearchStep, Target};
 use super::shrink::FailingRun;
 use crate::check::CheckedCluster;
 use crate::check::invariants::{Invariant, Violation};
-use crate::recording::beginning;
+use crate::recording::setup_lines;
 use crate::script::line::{Claim, Condition, Line};
 use crate::sim::statement::Setup;
 use crate::words::modified;
@@ -44,7 +44,7 @@ impl Found {
 
     /// Returns the script's lines.
     pub fn lines(&self) -> Vec<Line> {
-        let mut lines = beginning(&self.setup);
+        let mut lines = setup_lines(&self.setup);
         let (last, before) =
             self.deeds.split_last().map_or((None, &[][..]), |(last, before)| (Some(last), before));
         lines.extend(before.iter().cloned().map(Line::from));

@@ -72,7 +72,7 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
 /// Returns a title and its explanation.
 fn title_and_text(scene: &Scene, latest: Option<Action>) -> (Phrase, Phrase) {
     let half = phrase!("idea.half", needed = scene.majority_size(), voters = scene.voters.len());
-    if scene.able.is_none() || scene.stuck_leader().is_some() {
+    if scene.majority_side.is_none() || scene.stuck_leader().is_some() {
         return (phrase!("idea.stuck"), phrase!("idea.stuck.text", half = half));
     }
     if scene.is_split() {

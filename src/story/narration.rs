@@ -60,7 +60,7 @@ fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     if let Some(leader) = scene.stuck_leader() {
         return phrase!("story.leads.stuck", s = leader);
     }
-    match (scene.working_leader(), scene.able.is_some()) {
+    match (scene.working_leader(), scene.majority_side.is_some()) {
         (Some(leader), _) if !cluster.machines[&leader].is_responsive() => {
             phrase!("story.leads.blocked", s = leader)
         }
@@ -108,7 +108,7 @@ fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
         return (phrase!("story.no_guarantee"), phrase!("story.modified"));
     }
     let needed = scene.majority_size();
-    let Some(able) = scene.able.as_ref().filter(|_| scene.stuck_leader().is_none()) else {
+    let Some(majority) = scene.majority_side.as_ref().filter(|_| scene.stuck_leader().is_none()) else {
         return (
             phrase!("story.stuck"),
             phrase!("story.stuck.means", needed = needed, voters = scene.voters.len()),
@@ -120,7 +120,7 @@ fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
         }
         return (phrase!("story.no_leader"), phrase!("story.no_leader.means"));
     };
-    let apart: Vec<ServerId> = scene.voters.iter().filter(|id| !able.contains(id)).copied().collect();
+    let apart: Vec<ServerId> = scene.voters.iter().filter(|id| !majority.contains(id)).copied().collect();
     if !apart.is_empty() {
         let means = match scene.old_leader {
             Some(old) => phrase!("story.apart.old", s = old),

@@ -105,7 +105,7 @@ pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
 
 fn suggest_step(cluster: &Cluster, scene: &Scene, tried: &Tried) -> Step {
     let has_tried = |old| uncommitted_commands(cluster, old).next().is_some();
-    match (scene.working_leader(), &scene.able) {
+    match (scene.working_leader(), &scene.majority_side) {
         (None, Some(_)) if scene.stuck_leader().is_some() => return Step::Act(Action::Heal),
         (None, Some(_)) => return Step::Wait,
         (None, None) if cluster.network.any_cut() => return Step::Act(Action::Heal),

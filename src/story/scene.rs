@@ -26,7 +26,7 @@ pub struct Scene {
     /// The voters in each network partition, largest first. There is one group if the network is connected.
     pub sides: Vec<Vec<ServerId>>,
     /// The group that has a majority of running servers; `None` if no group has.
-    pub able: Option<Vec<ServerId>>,
+    pub majority_side: Option<Vec<ServerId>>,
     /// Number of voters that exchange messages with the leader, itself included; 0 without a leader.
     reachable_voters: usize,
 }
@@ -48,9 +48,10 @@ impl Scene {
             let helps = |id: ServerId| side.iter().filter(|other| cluster.can_talk(id, **other)).count();
             side.iter().any(|id| helps(*id) >= majority(voters.len()))
         };
-        let able = sides.iter().find(has_majority).cloned();
+        let majority_side = sides.iter().find(has_majority).cloned();
         let leader = cluster.leader();
-        let is_old = |server: &&Server| Some(server.id) != leader || !is_among(able.as_deref(), server.id);
+        let is_old =
+            |server: &&Server| Some(server.id) != leader || !is_among(majority_side.as_deref(), server.id);
         let old_leader =
             running_servers(cluster).filter(|server| server.is_leader()).find(is_old).map(|server| server.id);
         let down = are("crashed");
@@ -66,7 +67,7 @@ impl Scene {
             startable,
             paused: are("paused"),
             sides,
-            able,
+            majority_side,
             voters,
         }
     }
@@ -89,7 +90,7 @@ impl Scene {
     /// Returns the leader if it is on the majority side, but cut links keep it from reaching a majority directly.
     pub(super) fn stuck_leader(&self) -> Option<ServerId> {
         let is_stuck = (1..self.majority_size()).contains(&self.reachable_voters);
-        self.leader.filter(|leader| is_stuck && is_among(self.able.as_deref(), *leader))
+        self.leader.filter(|leader| is_stuck && is_among(self.majority_side.as_deref(), *leader))
     }
 }
 

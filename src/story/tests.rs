@@ -39,7 +39,7 @@ impl Visit {
     fn step(&mut self) {
         self.events.extend(self.checked.step());
         for _ in 0..10 {
-            let Some(statement) = hurry(self.cluster()) else { return };
+            let Some(statement) = prompt_retry(self.cluster()) else { return };
             self.act(&statement);
         }
         panic!("a client is hurried without end");
@@ -89,7 +89,10 @@ fn the_three_actions_work_in_any_order() {
                 visit.press(action);
                 if action == Action::Split {
                     let scene = Scene::of(visit.cluster());
-                    assert!(scene.is_split() && scene.able.is_some(), "{order:?} of {servers}: {scene:?}");
+                    assert!(
+                        scene.is_split() && scene.majority_side.is_some(),
+                        "{order:?} of {servers}: {scene:?}"
+                    );
                     visit.wait_for(|cluster| narrate(cluster).can_save);
                 }
                 visit.run(Micros::millis(1_500));
@@ -263,7 +266,7 @@ fn offered_actions_work_in_random_worlds() {
             let narration = narrate(&watched.cluster);
             assert!(!narration.headline.contains('{') && narration.headline.ends_with('.'), "{narration:?}");
             assert!(!next(&watched.cluster, &Tried::default()).text.is_empty());
-            if let Some(statement) = hurry(&watched.cluster) {
+            if let Some(statement) = prompt_retry(&watched.cluster) {
                 assert!(watched.clone().act(&statement).is_ok(), "{statement}");
             }
         }

@@ -178,7 +178,7 @@ fn is_unresponsive(cluster: &Cluster, id: ServerId) -> bool {
 
 /// Returns a `timeout` statement for a client that is waiting for a server that will not answer, if a working
 /// leader exists. Call it after each event, so that no client waits for a dead server.
-pub fn hurry(cluster: &Cluster) -> Option<Statement> {
+pub fn prompt_retry(cluster: &Cluster) -> Option<Statement> {
     Scene::of(cluster).working_leader()?;
     let waits_in_vain = |client: &&Client| {
         let Some(call) = &client.open else { return false };

@@ -153,7 +153,7 @@ fn a_real_run_of_format_1_still_opens() {
     let start = Recording { setup: recording.setup, ..Recording::default() }.to_script(Time(0));
     assert_holds(&(start + "expect leader S1\nexpect S1 holds color=blue\nexpect S3 state=crashed"));
     // Another core may rightly play it differently.
-    if Origin::of_script(text).unwrap().is_today() {
+    if Origin::of_script(text).unwrap().is_current() {
         assert_holds(&format!("{text}expect all holds n=1"));
     }
 }

@@ -123,10 +123,11 @@ fn shorten_waits(model: &mut Model) {
     let cluster = &model.player.checked().cluster;
     let scene = Scene::of(cluster);
     let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
-    model.playback.fast_forwards = scene.working_leader().is_none() && scene.able.is_some() && !is_electing;
+    model.playback.fast_forwards =
+        scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
     // A statement at an earlier playhead position would replace the rest of the run.
     let is_present = model.player.now() > model.latest;
-    if story::hurry(cluster).is_some_and(|timeout| is_present && model.player.act(timeout).is_ok()) {
+    if story::prompt_retry(cluster).is_some_and(|timeout| is_present && model.player.act(timeout).is_ok()) {
         runs::schedule_save(model);
     }
 }

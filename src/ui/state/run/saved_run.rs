@@ -53,7 +53,7 @@ pub fn write(model: &Model) -> String {
 
 /// Serializes a recording up to `end`, with its branches, playhead and speed.
 pub fn serialize(recording: &Recording, branches: &Branches, end: Time, now: Moment, speed: usize) -> String {
-    serialize_with_origin(&Origin::today(), recording, branches, end, now, speed)
+    serialize_with_origin(&Origin::current(), recording, branches, end, now, speed)
 }
 
 /// Like [`serialize`], for a recording made by the version in `origin`.

@@ -118,7 +118,7 @@ impl Branch {
         now: Moment,
         latest: Time,
     ) -> Branch {
-        let (run, origin) = (Rc::new(run), Origin::today());
+        let (run, origin) = (Rc::new(run), Origin::current());
         Branch { id, name, left, run, now, latest, origin, talk: Rc::default() }
     }
 }

@@ -112,7 +112,7 @@ pub(crate) fn warn(model: &mut Model, text: String) {
 pub(crate) fn open(model: &mut Model, text: &str) -> Result<(), String> {
     match saved_run::read(text) {
         Ok(kept) => {
-            let origin = Origin::of_script(text).unwrap_or_else(Origin::today);
+            let origin = Origin::of_script(text).unwrap_or_else(Origin::current);
             open_recording(model, kept, origin)
         }
         Err(LoadError::CutShort) => Err("it is cut short, its end is missing".into()),
@@ -180,7 +180,7 @@ pub(crate) fn open_script_case(model: &mut Model, text: &str, case_index: usize)
     let mut beginning = Recording::default();
     let sources = lines.iter().map(|at| &script.lines[*at]);
     let begins = |recording: &mut Recording, case_index: usize| {
-        script.lines[lines[case_index]].line.as_ref().is_ok_and(|line| recording.begins_with(line))
+        script.lines[lines[case_index]].line.as_ref().is_ok_and(|line| recording.apply_setup_line(line))
     };
     let first =
         (0..lines.len()).find(|case_index| !begins(&mut beginning, *case_index)).unwrap_or(lines.len());
