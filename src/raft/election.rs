@@ -193,7 +193,7 @@ impl Server {
         if !reply.vote_granted || !matches!(self.role, Role::PreCandidate { .. }) {
             return;
         }
-        // A granted answer echoes the term that was asked about. One made by hand has no number.
+        // A granted reply echoes the proposed term. An injected reply has request number 0, which matches any round.
         if reply.term != self.current_term.next() {
             context.note(Note::VoteIgnored { from, why: Ignored::OlderTerm });
         } else if reply.number != self.pre_vote && reply.number != 0 {

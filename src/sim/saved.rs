@@ -66,7 +66,7 @@ struct Reduced {
     clock: Time,
     /// The process has neither a log nor a snapshot here.
     state: ServerState,
-    /// The index up to which the log yields the store, or `None` if the process still has its store.
+    /// The index up to which the log is applied to rebuild the store, or `None` if the store is included.
     applied: Option<Index>,
 }
 

@@ -113,7 +113,7 @@ impl App {
         }
     }
 
-    /// Draws the health line, the three buttons and the strip under them.
+    /// Draws the cluster's health summary, the action buttons and the guide below them.
     pub(super) fn story(&self) -> Story {
         let (model, send, frame) = (&self.model, &self.send, &self.model.frame);
         let telling = story::narrate_run(&frame.cluster, &frame.violations, model.player.events());

@@ -107,7 +107,7 @@ impl Page {
         .await;
     }
 
-    /// Sends a synthetic shortcut as if nothing were focused. Use [`Page::chord`] for a real key press.
+    /// Sends a synthetic shortcut as if nothing were focused. Use [`Page::press_key`] for a real key press.
     pub async fn send_shortcut(&self, key: &str) {
         let press = "const key = arguments[0];
             (document.querySelector('dialog[open]') ?? document.body).dispatchEvent(

@@ -22,7 +22,7 @@ use crate::ui::state::types::stretch::StretchKind;
 const MIN_TIME: Micros = Micros(100_000);
 /// Time pauses after this long if no answer comes.
 const MAX_TIME: Micros = Micros(2_000_000);
-/// If the goal comes by itself within this time, time runs until it is there.
+/// If the goal will be reached within this time without user input, playback continues until then.
 const MAX_TIME_TO_GOAL: Micros = Micros(6_000_000);
 /// The maximum number of events to play ahead.
 const MAX_EVENTS: usize = 4_000;

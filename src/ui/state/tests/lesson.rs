@@ -1,4 +1,4 @@
-//! Tests lessons in the page: questions, goals, restarting a step, and returning after taking over its run.
+//! Tests lessons in the page: questions, goals, restarting a step, and returning to a lesson after free play.
 
 pub(crate) mod actions;
 pub(crate) mod answers;

@@ -44,7 +44,7 @@ pub struct Props {
     /// Whether the reader prefers reduced motion.
     #[prop_or_default]
     pub still: bool,
-    /// Messages that fly for less than this are dots.
+    /// Messages whose latency is below this are drawn as plain dots.
     #[prop_or_default]
     pub blink: Micros,
     /// Whether time runs.
