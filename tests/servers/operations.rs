@@ -121,18 +121,34 @@ fn the_disk_stays_bounded() {
     assert!(size < 5 << 20, "{size} bytes after 10 MB of writes");
 }
 
-#[test]
-fn a_folder_and_a_backup_of_format_1_still_open() {
+fn unpack_specimen(name: &str) -> Place {
     let place = Place::new();
     let specimens = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens/real");
-    let mut unpack = std::process::Command::new("tar");
-    place.spawn(unpack.arg("xzf").arg(specimens.join("format-1.tar.gz"))).ends_with(0);
-    place.raftarium("restore backup --name S2 --dir data/s2").ends_with(0);
-    for n in [1, 2] {
+    place.spawn(std::process::Command::new("tar").arg("xzf").arg(specimens.join(name))).ends_with(0);
+    place
+}
+
+/// Checks that a server has a specimen's data, and keeps it and a new write when it is killed.
+fn assert_serves_specimen(place: &Place, n: u16) {
+    for count in ["1", "2"] {
         let server = place.serve(n, "");
         assert_eq!(place.run(n, "MULTI GET color; HGET h a; SHAS s m EXEC"), "\"blue\"; \"1\"; yes");
+        assert_eq!(place.run(n, "INCR starts"), count);
         assert!(!server.output().contains("damaged"));
     }
+}
+
+#[test]
+fn a_folder_and_a_backup_of_format_1_still_open() {
+    let place = unpack_specimen("format-1.tar.gz");
+    place.raftarium("restore backup --name S2 --dir data/s2").ends_with(0);
+    assert_serves_specimen(&place, 1);
+    assert_serves_specimen(&place, 2);
+}
+
+#[test]
+fn a_folder_of_format_2_still_opens() {
+    assert_serves_specimen(&unpack_specimen("disk-2.tar.gz"), 1);
 }
 
 #[test]
