@@ -24,8 +24,10 @@ use crate::sim::settings::Settings;
 use crate::sim::statement::{ClientId, Operation, Refused};
 use crate::store::Response;
 
-/// The size of a segment's records at which a new epoch begins, unless its checkpoint is larger.
+/// The size of a segment's records at which a new epoch begins. It bounds the time that a page takes to open.
 const MAX_SEGMENT_BYTES: usize = 384 << 10;
+/// A checkpoint up to this size is cheap. Beyond it the segment grows too, or a server would do little but save.
+const CHEAP_CHECKPOINT_BYTES: usize = 1 << 20;
 /// A server with this many unfinished writes takes no requests, so that a stuck disk can't fill its memory.
 const MAX_PENDING_WRITES: usize = 10_000;
 /// The size of the applied commands at which a snapshot replaces them, unless the last snapshot is larger.
@@ -323,7 +325,7 @@ impl Node {
         self.flush_records();
         self.current.epoch = epoch;
         let block = codec::encode(&self.current);
-        self.segment_room = MAX_SEGMENT_BYTES.max(block.len());
+        self.segment_room = MAX_SEGMENT_BYTES.max(block.len().saturating_sub(CHEAP_CHECKPOINT_BYTES));
         self.output.journal.push((epoch, block));
     }
 }
