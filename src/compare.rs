@@ -158,15 +158,15 @@ impl Comparison {
             let count = self.same;
             return format!(
                 "Both are the same, event for event: {count} events until {}.",
-                words::moment(self.until)
+                words::format_time(self.until)
             );
         };
         let begin = match self.same {
             0 => "They differ from the first event on.".to_string(),
-            _ => format!("Both are the same until {}.", words::moment(self.until)),
+            _ => format!("Both are the same until {}.", words::format_time(self.until)),
         };
         let side = |event: &Option<(Time, String)>, name: &str| match event {
-            Some((at, text)) => format!(" “{name}” at {}: {text}", words::moment(*at)),
+            Some((at, text)) => format!(" “{name}” at {}: {text}", words::format_time(*at)),
             None => format!(" “{name}”: nothing more."),
         };
         format!("{begin}{}{}", side(&first.events[0], names[0]), side(&first.events[1], names[1]))

@@ -32,9 +32,9 @@ pub use act::act;
 pub use caption::main_news as told;
 pub use caption::{Weight, caption, caption_after, caption_in, main_news, weight};
 pub use client::{answer, payload};
-pub use grammar::{listed, moment, span};
-pub use message::{contents, named};
-pub use stability::{Concern, concerns, judge};
+pub use grammar::{format_list, format_time, span};
+pub use message::{contents, message_label};
+pub use stability::{Concern, concerns, concerns_for_settings};
 pub use status::{
     configuration, is_member, modified, no_leader, no_majority, role, role_in, server, state, summary,
     wrong_clock,
@@ -158,6 +158,10 @@ impl fmt::Display for Sentence {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use rule_citation as cited;
+#[doc(hidden)]
+pub use {
+    concerns_for_settings as judge, format_list as listed, format_time as moment, message_label as named,
+};
 
 #[cfg(test)]
 mod tests;

@@ -29,7 +29,7 @@ use crate::script::{
 };
 use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, Statement};
-use crate::words::{Weight, caption, modified, moment, weight};
+use crate::words::{Weight, caption, format_time, modified, weight};
 
 const PROMPT: &str = "> ";
 const MODIFIED_PROMPT: &str = "modified Raft> ";
@@ -344,7 +344,7 @@ impl Prompt {
             self.wait_for_answer(*client, line);
         }
         if self.session.now() > before {
-            self.output.line(format!("It is {} now.", moment(self.session.now())));
+            self.output.line(format!("It is {} now.", format_time(self.session.now())));
         }
         if let (Some(mark), true) = (modified(self.session.rules()), changes_rules(line)) {
             self.output.line(format!("{mark}."));
@@ -392,7 +392,7 @@ impl Prompt {
             if trace {
                 output.line(trace::format_event(event, watched.cluster.rules));
             } else if all || weight(event) > Weight::Dull {
-                output.line(format!("{:>12}  {}", moment(event.at), caption(event)));
+                output.line(format!("{:>12}  {}", format_time(event.at), caption(event)));
             }
         })
     }

@@ -3,7 +3,7 @@
 use crate::raft::message::KINDS;
 use crate::sim::event::{Event, EventDetail};
 use crate::sim::packet::Packet;
-use crate::words::{caption, moment, sentence};
+use crate::words::{caption, format_time, sentence};
 
 /// Describes an event. If `other` has the same description, describes the first effect that differs instead.
 pub(super) fn describe(event: &Event, other: Option<&Event>) -> String {
@@ -27,7 +27,9 @@ fn describe_effect(news: &EventDetail, other: Option<&EventDetail>) -> String {
         (EventDetail::Sent(packet), EventDetail::Sent(other)) => {
             format!("{text} {}", distinguishing_detail(packet, other))
         }
-        (EventDetail::WriteBegan { until, .. }, _) => format!("{text} It takes until {}.", moment(*until)),
+        (EventDetail::WriteBegan { until, .. }, _) => {
+            format!("{text} It takes until {}.", format_time(*until))
+        }
         (EventDetail::Crashed { held_back, .. }, _) => {
             format!("{text} Messages and answers that it held back: {held_back}.")
         }
@@ -44,5 +46,5 @@ fn distinguishing_detail(packet: &Packet, other: &Packet) -> String {
         let ((name, field), _) = fields.find(|((_, field), other)| field != other)?;
         Some(format!("Its {} is {field}.", name.0))
     });
-    differs.unwrap_or_else(|| format!("It is due at {}.", moment(packet.arrives_at)))
+    differs.unwrap_or_else(|| format!("It is due at {}.", format_time(packet.arrives_at)))
 }

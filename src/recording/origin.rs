@@ -160,7 +160,7 @@ impl Player {
     pub fn describe_divergence(&self, end: Time) -> Option<String> {
         let origin = &self.other_version.as_ref()?.origin;
         let refused = self.timeline.refused.as_ref().map(|(at, statement, why)| {
-            format!(" `{statement}` at {} can't be done any more: {why}.", words::moment(*at))
+            format!(" `{statement}` at {} can't be done any more: {why}.", words::format_time(*at))
         });
         let differs = match self.divergence(end) {
             Some(departure) => format!("made this run. This one plays it differently, {departure}."),
@@ -175,7 +175,7 @@ impl Player {
 /// Written as `beginning between 1.200 s and 1.350 s`.
 impl fmt::Display for Divergence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (after, by) = (words::moment(self.after.at), words::moment(self.by.at));
+        let (after, by) = (words::format_time(self.after.at), words::format_time(self.by.at));
         let (first, last) = (self.after.event.0 + 1, self.by.event.0);
         match after == by {
             true if first >= last => write!(f, "beginning at {by} with event {last}"),

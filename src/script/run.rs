@@ -8,7 +8,7 @@ use super::session::{LineResult, Session, Timed};
 use crate::check::{CheckedCluster, Violation};
 use crate::raft::rules::Rules;
 use crate::sim::event::Event;
-use crate::words::{modified, moment};
+use crate::words::{format_time, modified};
 
 /// The result of running a script.
 #[derive(Clone, Debug, Default)]
@@ -85,7 +85,7 @@ impl Failure {
 impl Unexpected {
     /// Formats the violation for a terminal.
     pub fn explain(&self, file: &str) -> String {
-        let (at, run) = (moment(self.violation.at), describe_run(self.case.as_deref(), self.rules));
+        let (at, run) = (format_time(self.violation.at), describe_run(self.case.as_deref(), self.rules));
         format!("{}: at {at} {}{run}", super::error::escaped(file), broken(&self.violation))
     }
 }

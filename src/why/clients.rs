@@ -50,9 +50,9 @@ fn explain_silence(cluster: &Cluster, client: ClientId, root: Root, cause: Phras
     let deadline = cluster.clients.get(&client).and_then(|client| client.deadline);
     let follows = match deadline.filter(|_| cluster.settings.timers) {
         Some(deadline) if only_here => {
-            phrase!("follows.gives_up", c = client, at = words::moment(deadline.at))
+            phrase!("follows.gives_up", c = client, at = words::format_time(deadline.at))
         }
-        Some(deadline) => phrase!("follows.asks_next", c = client, at = words::moment(deadline.at)),
+        Some(deadline) => phrase!("follows.asks_next", c = client, at = words::format_time(deadline.at)),
         None => phrase!("follows.waits", c = client),
     };
     let helps = match only_here {

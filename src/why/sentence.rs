@@ -34,7 +34,7 @@ pub(super) fn sentence(cluster: &Cluster, subject: Subject) -> Option<Phrase> {
         }
         Subject::Message(id) => {
             let packet = &cluster.network.in_flight.get(&id)?.packet;
-            Some(phrase!("is.message", message = words::named(packet)))
+            Some(phrase!("is.message", message = words::message_label(packet)))
         }
         Subject::Link(from, to) => Some(describe_link(cluster, from, to)),
         Subject::Client(id) => Some(describe_client(cluster.clients.get(&id)?)),

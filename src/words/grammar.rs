@@ -6,7 +6,7 @@ use super::language::{Phrase, Slot, phrase};
 use crate::raft::{Index, Micros, Time};
 
 /// Joins items: `S1`, `S1 and S2`, `S1, S2 and S3`, or `nobody` if there are none.
-pub fn listed<T: Display>(items: impl IntoIterator<Item = T>) -> String {
+pub fn format_list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
     phrase!("list", names = Slot::list(items)).to_string()
 }
 
@@ -19,7 +19,7 @@ pub(super) fn entry_range(from: Index, to: Index) -> Phrase {
 }
 
 /// Formats a time exactly: `1.862 s`, or `1.862007 s` if it has microseconds.
-pub fn moment(time: Time) -> String {
+pub fn format_time(time: Time) -> String {
     let (seconds, rest) = (time.0 / 1_000_000, time.0 % 1_000_000);
     match rest % 1_000 {
         0 => format!("{seconds}.{:03} s", rest / 1_000),
@@ -71,8 +71,8 @@ mod tests {
         check(999_499, "999 ms");
         check(999_500, "1 s");
         check(1_500_000, "1.5 s");
-        assert_eq!(moment(Time(1_862_000)), "1.862 s");
-        assert_eq!(moment(Time(62_007)), "0.062007 s");
+        assert_eq!(format_time(Time(1_862_000)), "1.862 s");
+        assert_eq!(format_time(Time(62_007)), "0.062007 s");
     }
 
     #[test]
@@ -89,7 +89,7 @@ mod tests {
 
     #[test]
     fn lists_are_joined_with_commas_and_a_conjunction() {
-        let check = |items: &[&str], expected: &str| assert_eq!(listed(items), expected);
+        let check = |items: &[&str], expected: &str| assert_eq!(format_list(items), expected);
         check(&[], "nobody");
         check(&["S1"], "S1");
         check(&["S1", "S2"], "S1 and S2");

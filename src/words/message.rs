@@ -98,7 +98,7 @@ pub(super) fn short_name(packet: &Packet) -> Phrase {
 }
 
 /// Labels a message for screen readers: `AppendEntries from S3 to S1, term 4, 1 entry, after index 5`.
-pub fn named(packet: &Packet) -> String {
+pub fn message_label(packet: &Packet) -> String {
     let (kind, from, to, contents) = (packet.kind(), packet.from, packet.to, contents_phrase(packet));
     let phrase = match packet.copy_of {
         None => phrase!("named", kind = kind, from = from, to = to, contents = contents),

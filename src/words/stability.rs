@@ -30,11 +30,15 @@ const SPLIT_WARNING_CHANCE: u64 = MILLION / 4 * 3;
 pub fn concerns(cluster: &Cluster) -> Vec<Concern> {
     let voters = super::configuration(cluster).map_or(cluster.machines.len(), |of| of.voters.len());
     let clocks: Vec<_> = cluster.machines.iter().map(|(id, machine)| (*id, machine.clock.rate)).collect();
-    judge(&cluster.settings, voters, &clocks)
+    concerns_for_settings(&cluster.settings, voters, &clocks)
 }
 
 /// Like [`concerns`], for the given settings, number of voters and clock speeds.
-pub fn judge(settings: &Settings, voters: usize, clocks: &[(ServerId, Share)]) -> Vec<Concern> {
+pub fn concerns_for_settings(
+    settings: &Settings,
+    voters: usize,
+    clocks: &[(ServerId, Share)],
+) -> Vec<Concern> {
     if voters < 2 || !settings.timers {
         return Vec::new();
     }
@@ -277,7 +281,7 @@ mod tests {
     }
 
     fn warnings(words: &str, clocks: &[(ServerId, Share)]) -> Vec<(bool, String)> {
-        judge(&settings_with(words), 5, clocks)
+        concerns_for_settings(&settings_with(words), 5, clocks)
             .into_iter()
             .map(|concern| (concern.grave, concern.text))
             .collect()
@@ -295,7 +299,7 @@ mod tests {
         assert_eq!(warnings("loss=0%", &[]), []);
         assert_eq!(warnings("loss=5% duplicate=50%", &[]), []);
         assert_eq!(warnings("timers=off heartbeat=400ms", &[]), []);
-        assert_eq!(judge(&settings_with("heartbeat=400ms"), 1, &[]), []);
+        assert_eq!(concerns_for_settings(&settings_with("heartbeat=400ms"), 1, &[]), []);
     }
 
     #[test]
@@ -333,7 +337,7 @@ mod tests {
             "In 83% of elections among 5 servers, a second candidate",
         );
         // Two voters cannot split the vote after the leader fails.
-        assert_eq!(judge(&settings_with("election-timeout=300ms"), 2, &[]), []);
+        assert_eq!(concerns_for_settings(&settings_with("election-timeout=300ms"), 2, &[]), []);
     }
 
     #[test]

@@ -13,7 +13,7 @@ use crate::script::Script;
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::line::Line;
-use crate::words::moment;
+use crate::words::format_time;
 
 impl Prompt {
     /// Runs one of the prompt's own commands.
@@ -51,7 +51,7 @@ impl Prompt {
         let (recording, end) = self.current_recording()?;
         let text = recording.to_file(&file::compute_origin(&recording, end), end);
         fs::write(&path, text).map_err(|error| format!("{shown} cannot be written: {error}"))?;
-        Ok(format!("{shown} holds the run up to {}.", moment(end)))
+        Ok(format!("{shown} holds the run up to {}.", format_time(end)))
     }
 
     /// Plays a recording, or the last run of a script, and goes on from its end.

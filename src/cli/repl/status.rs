@@ -11,7 +11,7 @@ const MAX_ENTRIES: usize = 4;
 /// Describes the cluster in a sentence, and each server in a line with its latest entries.
 pub fn describe(cluster: &Cluster) -> String {
     let servers = cluster.machines.keys().map(|id| format!("  {}", describe_server(cluster, *id)));
-    let state = format!("It is {} now. {}", words::moment(cluster.now), words::summary(cluster));
+    let state = format!("It is {} now. {}", words::format_time(cluster.now), words::summary(cluster));
     [state].into_iter().chain(servers).collect::<Vec<_>>().join("\n")
 }
 

@@ -286,6 +286,6 @@ impl Translator {
     }
 
     fn differs(&self, why: &str) -> MergeError {
-        MergeError::Differs(format!("at {}, {why}", words::moment(self.cluster.now)))
+        MergeError::Differs(format!("at {}, {why}", words::format_time(self.cluster.now)))
     }
 }

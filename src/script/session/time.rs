@@ -4,7 +4,7 @@ use super::{EventCallback, LineResult, Session, Timed};
 use crate::raft::{Micros, Time};
 use crate::script::condition::StatementEffects;
 use crate::script::line::{Condition, Line};
-use crate::words::moment;
+use crate::words::format_time;
 
 /// Maximum number of events in one microsecond, as a guard against endless loops.
 const MAX_EVENTS_AT_ONCE: u32 = 100_000;
@@ -23,7 +23,10 @@ impl Session {
     fn step_once(&mut self, observer: &mut EventCallback) -> Result<bool, String> {
         let cluster = &self.checked().cluster;
         if cluster.events_now() > MAX_EVENTS_AT_ONCE {
-            return Err(format!("time stands still: {MAX_EVENTS_AT_ONCE} events at {}", moment(cluster.now)));
+            return Err(format!(
+                "time stands still: {MAX_EVENTS_AT_ONCE} events at {}",
+                format_time(cluster.now)
+            ));
         }
         let event = self.checked_mut().step();
         if let Some(event) = &event {
@@ -55,7 +58,7 @@ impl Session {
             let Err(found) = self.scene().check(condition) else { return LineResult::Done };
             if self.checked().cluster.next_at().is_none_or(|at| at > end) {
                 self.checked_mut().cluster.pass_to(end);
-                return LineResult::Failed(format!("{found}, until {}", moment(end)));
+                return LineResult::Failed(format!("{found}, until {}", format_time(end)));
             }
             if let Err(why) = self.step_once(observer) {
                 return LineResult::Failed(why);
@@ -71,7 +74,7 @@ impl Session {
         observer: &mut EventCallback,
     ) -> LineResult {
         if time < self.now() {
-            return LineResult::Refused(format!("that is past: it is {} already", moment(self.now())));
+            return LineResult::Refused(format!("that is past: it is {} already", format_time(self.now())));
         }
         let Some(nth) = nth else { return line_result(self.run_to(time, observer)) };
         while self.checked().cluster.next_at().is_some_and(|at| at < time) {
@@ -88,7 +91,7 @@ impl Session {
                 (happened, _) => {
                     return LineResult::Refused(format!(
                         "{happened} events happen at {}, not {nth}",
-                        moment(time)
+                        format_time(time)
                     ));
                 }
             }

@@ -67,7 +67,7 @@ fn digest(sharing: &Sharing) -> Html {
     let Some((digest, moment)) = sharing.digest else { return Html::default() };
     html! {
         <p class="digest" title="A checksum of every server and every answer to a client at this moment. The command line prints it too: raftarium digest LINK">
-            { format!("Digest at {}", words::moment(moment.at)) }{ " " }<code>{ digest.to_string() }</code>{ " – the same wherever this run is opened" }
+            { format!("Digest at {}", words::format_time(moment.at)) }{ " " }<code>{ digest.to_string() }</code>{ " – the same wherever this run is opened" }
         </p>
     }
 }

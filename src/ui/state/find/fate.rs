@@ -141,7 +141,7 @@ impl Fate {
             Fate::Happened(index) => format!("It happened: entry {index} is committed and stays."),
             Fate::Applied => "It happened: a store has applied it.".into(),
             Fate::Waits { index, on, needed } => {
-                let servers = words::listed(on);
+                let servers = words::format_list(on);
                 match on.len() < *needed {
                     true => format!(
                         "Not committed: entry {index} is on {servers}, {needed} are needed. It may still happen."
@@ -154,7 +154,7 @@ impl Fate {
             Fate::Overruled { index, on } => {
                 format!(
                     "It did not happen: entry {index} on {} was replaced by another one.",
-                    words::listed(on)
+                    words::format_list(on)
                 )
             }
             Fate::Travels => "On its way: no log has it yet.".into(),

@@ -64,7 +64,7 @@ mod tests {
             assert_eq!(kinds(preset), kinds(&PRESETS[0]), "{}", preset.name);
             let mut settings = Settings::default();
             settings.set_all(&preset.settings()).unwrap();
-            assert_eq!(words::judge(&settings, 5, &[]), [], "{}", preset.name);
+            assert_eq!(words::concerns_for_settings(&settings, 5, &[]), [], "{}", preset.name);
         }
     }
 

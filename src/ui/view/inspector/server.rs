@@ -241,7 +241,7 @@ fn record_row((key, record): (&[u8], &Record)) -> Html {
 
 /// Formats a record's revision and, if it has one, its expiry in log time.
 fn record_metadata(record: &Record) -> String {
-    let until = record.deadline.map(|deadline| format!(" · until {}", words::moment(Time(deadline))));
+    let until = record.deadline.map(|deadline| format!(" · until {}", words::format_time(Time(deadline))));
     format!("rev {}{}", record.revision, until.unwrap_or_default())
 }
 

@@ -174,7 +174,10 @@ impl Drag {
                 match with.is_empty() {
                     true => format!("Let go: {id} is cut off from the others."),
                     false => {
-                        format!("Let go: {id} joins {}.", words::listed(with.iter().map(ToString::to_string)))
+                        format!(
+                            "Let go: {id} joins {}.",
+                            words::format_list(with.iter().map(ToString::to_string))
+                        )
                     }
                 }
             }
@@ -184,7 +187,7 @@ impl Drag {
                     Statement::Cut(ends) => Some(format!("{} – {}", ends.from, ends.to)),
                     _ => None,
                 });
-                format!("Let go: cuts {}.", words::listed(ends))
+                format!("Let go: cuts {}.", words::format_list(ends))
             }
         };
         Some(hint)

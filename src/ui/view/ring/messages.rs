@@ -176,7 +176,7 @@ fn routes(props: &FlightsProps) -> Vec<Route> {
 fn message_box(props: &FlightsProps, route: &Route) -> Html {
     let Route { mark, lane, carried, .. } = route;
     let packet = &mark.packet;
-    let name = AttrValue::from(words::named(packet));
+    let name = AttrValue::from(words::message_label(packet));
     let shape = shape_for_wording(packet, props.plain);
     // Voice control finds a button by the words that it shows.
     let label = match visible_text(&shape).trim_end() {

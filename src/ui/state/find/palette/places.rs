@@ -88,7 +88,7 @@ fn parse_places(typed: &str) -> Vec<(SeekTarget, String)> {
     });
     let index = whole
         .map(|number| (SeekTarget::Index(Index(number)), format!("index {number}, when it was committed")));
-    let moment = parse_time(number).map(|time| (SeekTarget::Moment(time), crate::words::moment(time)));
+    let moment = parse_time(number).map(|time| (SeekTarget::Moment(time), crate::words::format_time(time)));
     let fits = |name: &str| word.is_empty() || name.starts_with(word);
     let all = [("time", moment), ("event", event), ("term", term), ("index", index)];
     all.into_iter().filter(|(name, _)| fits(name)).filter_map(|(_, target)| target).collect()
@@ -141,7 +141,7 @@ fn last_event(player: &mut Player, latest: Time) -> EventId {
 
 fn not_found_message(target: SeekTarget) -> String {
     match target {
-        SeekTarget::Moment(time) => format!("There is no moment {}.", crate::words::moment(time)),
+        SeekTarget::Moment(time) => format!("There is no moment {}.", crate::words::format_time(time)),
         SeekTarget::Event(EventId(number)) => format!("There is no event {number} in this run so far."),
         SeekTarget::Term(term) => format!("No server was in term {term} so far."),
         SeekTarget::Turn(_, sort) => format!("There is no {} in that direction.", sort.name()),
