@@ -46,7 +46,7 @@ pub struct InvariantChecker {
     history: History,
     refusals: Refusals,
     /// The hash of the keys that expired just before the next applied entry.
-    expired: Option<u64>,
+    expired_keys_hash: Option<u64>,
     report: Report,
 }
 
@@ -56,14 +56,14 @@ impl InvariantChecker {
         let mut checker = InvariantChecker {
             servers: Vec::new(),
             records: Records::default(),
-            changes: Changes::given(&setup.given),
+            changes: Changes::from_setup(&setup.given),
             history: if cluster.is_replay() {
                 super::saved::history(cluster)
             } else {
                 History::new(&setup.given)
             },
             refusals: Refusals::default(),
-            expired: None,
+            expired_keys_hash: None,
             report: Report::default(),
         };
         for (id, machine) in &cluster.machines {
@@ -115,7 +115,7 @@ impl InvariantChecker {
     pub fn share_memory(&mut self) {
         let mut mirrors: Vec<_> =
             self.servers.iter_mut().flatten().flat_map(|known| [&mut known.disk, &mut known.log]).collect();
-        mirrors.sort_by_key(|mirror| Reverse(mirror.last));
+        mirrors.sort_by_key(|mirror| Reverse(mirror.last_index));
         share_with_previous(&mut mirrors, LogCopy::share_memory_with);
     }
 
@@ -164,7 +164,7 @@ impl InvariantChecker {
     fn record_given(&mut self, id: ServerId, machine: &Machine) {
         let Some(Host { server, .. }) = &machine.host else { return };
         for (index, entry) in server.log.iter().take_while(|(index, _)| *index <= server.last_applied) {
-            let what = AppliedEntry { payload: Some(&entry.payload), outcome: None };
+            let what = AppliedEntry { payload: Some(&entry.payload), outcome_hash: None };
             states::check_applied(id, index, entry.term, what, &mut self.records, &mut self.report);
         }
     }
@@ -175,15 +175,16 @@ impl InvariantChecker {
     fn check_detail(&mut self, cluster: &Cluster, event: &Event, news: &EventDetail) {
         match news {
             EventDetail::Applied { server, index, term, payload, response, repeated } => {
-                let outcome = states::hash_outcome(response.as_ref(), *repeated, self.expired.take());
-                let what = AppliedEntry { payload: Some(payload), outcome: Some(outcome) };
+                let outcome =
+                    states::hash_outcome(response.as_ref(), *repeated, self.expired_keys_hash.take());
+                let what = AppliedEntry { payload: Some(payload), outcome_hash: Some(outcome) };
                 states::check_applied(*server, *index, *term, what, &mut self.records, &mut self.report);
                 self.refusals.record_applied(*server, *index, payload, *repeated, &mut self.report);
                 let made = self.changes.record_applied(*server, *index, payload, *repeated);
                 made.into_iter().for_each(|made| self.record_step(cluster, event, made.into()));
             }
             EventDetail::Expired { server, index, keys } => {
-                self.expired = Some(hash(keys));
+                self.expired_keys_hash = Some(hash(keys));
                 self.changes.record_expired(*server, *index, keys);
             }
             EventDetail::Server(leader, Note::Matched { follower, index }) if !is_hand_made(event) => {
@@ -269,8 +270,8 @@ impl InvariantChecker {
             return;
         }
         if let Some(Some(known)) = self.servers.get_mut(usize::from(from.0)) {
-            known.revealed.record_sent(from, to, message);
-            if let Some(running) = &known.running {
+            known.sent.record_sent(from, to, message);
+            if let Some(running) = &known.volatile {
                 well_formed::check_sent(from, running.current_term, to, message, &mut self.report);
             }
         }
@@ -301,13 +302,13 @@ fn check_running(
     report: &mut Report,
 ) {
     let server = &host.server;
-    let before = known.running.take();
+    let before = known.volatile.take();
     if before.is_none() {
         known.log = known.disk.clone();
-        monotonic::check_restart(server, &known.revealed, report);
+        monotonic::check_restart(server, &known.sent, report);
     }
     let from = before.as_ref().map_or(Index(0), |before| before.commit_index);
-    let configuration = known.latest.as_ref().map(|(_, configuration)| &**configuration);
+    let configuration = known.latest_configuration.as_ref().map(|(_, configuration)| &**configuration);
     let advance = CommitAdvance {
         cluster,
         event,
@@ -323,18 +324,18 @@ fn check_running(
     if before.is_none() {
         change.from = server.log.first_index();
     }
-    well_formed::update(&mut known.latest, &server.log, &change);
+    well_formed::update(&mut known.latest_configuration, &server.log, &change);
     let (before, log, change) = (before.as_ref(), &known.log, &change);
     let observed = Observation { cluster, id: server.id, host, server, before, log, change };
-    if change.prefix_moved || change.from <= log.last {
+    if change.prefix_moved || change.from <= log.last_index {
         logs::check(&observed, records, report);
     }
     elections::check(&observed, records, report);
-    well_formed::check(&observed, known.latest.as_ref(), report);
+    well_formed::check(&observed, known.latest_configuration.as_ref(), report);
     monotonic::check(&observed, report);
     states::check_snapshot_end(&observed, records, report);
     let compared = states::check_store(&observed, records, report);
-    known.running = Some(VolatileState::of(server, compared));
+    known.volatile = Some(VolatileState::of(server, compared));
 }
 
 /// Drops the recorded volatile state of a crashed server. If it committed entries in the event in which it crashed,
@@ -347,7 +348,8 @@ fn check_crashed(
     records: &mut Records,
     report: &mut Report,
 ) {
-    let (Some(before), Some((_, configuration))) = (known.running.take(), known.latest.take()) else {
+    let (Some(before), Some((_, configuration))) = (known.volatile.take(), known.latest_configuration.take())
+    else {
         return;
     };
     let advance = CommitAdvance {
@@ -359,7 +361,7 @@ fn check_crashed(
         from: before.commit_index,
         configurations: [Some(&configuration), None],
     };
-    if before.leads.is_some() {
+    if before.leader_term.is_some() {
         commits::advance_before_crash(&advance, records, report);
     }
 }
@@ -374,7 +376,7 @@ fn check_disk(
     report: &mut Report,
 ) {
     let log = &machine.disk.durable.log;
-    if machine.disk.wiped && known.disk.last > Index(0) {
+    if machine.disk.wiped && known.disk.last_index > Index(0) {
         records.wiped.insert(id, std::mem::replace(&mut known.disk, LogCopy::of(log)));
     }
     let change = known.disk.update(log, extent);

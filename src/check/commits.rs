@@ -49,7 +49,7 @@ pub(super) fn advance(
     }
     // Entries that were compacted in this event are only in the earlier log.
     let known = from.next().max(log_before.prefix.0);
-    let compacted = known.0..log.prefix.index.0.min(log_before.last.next().0);
+    let compacted = known.0..log.prefix.index.0.min(log_before.last_index.next().0);
     for index in compacted.map(Index) {
         if let Some(term) = log_before.term(index) {
             commit_entry(advance, index, term, records, report);
@@ -158,7 +158,7 @@ pub(super) fn check_disk_change(
     records: &Records,
     report: &mut Report,
 ) {
-    let committed = change.lost.iter().filter_map(|(index, of)| {
+    let committed = change.deleted_entries.iter().filter_map(|(index, of)| {
         let committed = records.committed_at(*index).filter(|committed| committed.in_term <= term)?;
         let lost = committed.term == Some(*of) && !disk.holds(*index, committed.term);
         lost.then_some((*index, committed, *of))

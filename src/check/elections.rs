@@ -19,7 +19,7 @@ pub(super) fn term_as_leader(server: &Server) -> Option<Term> {
 pub(super) fn check(observed: &Observation, records: &mut Records, report: &mut Report) {
     let Some(term) = term_as_leader(observed.server) else { return };
     check_append_only(observed, term, report);
-    if observed.before.and_then(|before| before.leads) != Some(term) {
+    if observed.before.and_then(|before| before.leader_term) != Some(term) {
         check_single_leader(observed.id, term, records, report);
         check_completeness(observed, term, records, report);
         record_leader(observed, term, records);
@@ -37,7 +37,7 @@ pub(super) fn record_election(id: ServerId, term: Term, records: &mut Records, r
 
 /// A leader never overwrites or deletes entries in its log; it only appends new entries (§5.3).
 fn check_append_only(observed: &Observation, term: Term, report: &mut Report) {
-    let Some((index, lost)) = observed.change.lost.first() else { return };
+    let Some((index, lost)) = observed.change.deleted_entries.first() else { return };
     let id = observed.id;
     report.add(Invariant::LeaderAppendOnly, in_term(id, term), || ViolationDetails {
         servers: vec![id],

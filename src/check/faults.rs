@@ -23,7 +23,7 @@ use crate::store::{Command, Guarantee, Request, Response, Store};
 
 /// A run whose state the tests modify directly.
 struct Fixture {
-    watched: CheckedCluster,
+    checked: CheckedCluster,
     next: EventId,
 }
 
@@ -49,29 +49,29 @@ impl Fixture {
             [4, 3, 3]
         );
         let next = EventId(1_001);
-        Fixture { watched, next }
+        Fixture { checked: watched, next }
     }
 
     fn server(&mut self, id: u16) -> &mut Server {
-        &mut self.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap().server
+        &mut self.checked.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap().server
     }
 
     fn disk(&mut self, id: u16) -> &mut Log {
-        &mut self.watched.cluster.machines.get_mut(&s(id)).unwrap().disk.durable.log
+        &mut self.checked.cluster.machines.get_mut(&s(id)).unwrap().disk.durable.log
     }
 
     /// Makes the checker check all servers, as after an event with these details.
     fn check_all(&mut self, news: Vec<EventDetail>) {
-        let (id, at) = (self.next, self.watched.cluster.now);
+        let (id, at) = (self.next, self.checked.cluster.now);
         self.next = EventId(id.0 + 1);
         let trigger = Trigger::Act(Statement::Note(String::new()).into());
-        self.watched
+        self.checked
             .witness
-            .check(&self.watched.cluster, &Event { id, at, cause: None, trigger, handled: None, news });
+            .check(&self.checked.cluster, &Event { id, at, cause: None, trigger, handled: None, news });
     }
 
     fn violations(&self) -> Vec<(Invariant, &str)> {
-        let violations = self.watched.witness.violations();
+        let violations = self.checked.witness.violations();
         violations.iter().map(|violation| (violation.invariant, violation.text.as_str())).collect()
     }
 }

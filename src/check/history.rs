@@ -38,11 +38,11 @@ const NOBODY: u32 = 0;
 pub struct History {
     beginning: Arc<Beginning>,
     /// What the store held at the start.
-    given: Arc<Keys>,
+    initial_keys: Arc<Keys>,
     lines: Vec<Arc<Line<KeyValue>>>,
     line_of: Arc<BTreeMap<Bytes, usize>>,
     /// The line for all present and future keys, once a command such as `KEYS` has read them all.
-    whole: Option<usize>,
+    all_keys_line: Option<usize>,
     /// The open calls, at most one per client.
     open_calls: Vec<OpenCall>,
     revision_log: RevisionLog,
@@ -67,7 +67,7 @@ struct OpenCall {
     call: CallId,
     line: usize,
     /// The network made a copy of its request, which may arrive after the refusal of another.
-    copied: bool,
+    was_duplicated: bool,
 }
 
 /// A step of the history and its time.
@@ -142,10 +142,10 @@ impl History {
         let beginning = Arc::new(beginning);
         let mut history = History {
             beginning: beginning.clone(),
-            given: Arc::default(),
+            initial_keys: Arc::default(),
             lines: Vec::new(),
             line_of: Arc::default(),
-            whole: None,
+            all_keys_line: None,
             open_calls: Vec::new(),
             revision_log: RevisionLog::default(),
             moments: SparseTable::default(),
@@ -156,7 +156,7 @@ impl History {
         beginning.happened.iter().for_each(|command| drop(KeyValue::step(&mut keys, command)));
         let changes = Changes::of(&beginning.happened);
         changes.into_iter().for_each(|change| history.revision_log.changed(change.into()));
-        history.given = Arc::new(keys);
+        history.initial_keys = Arc::new(keys);
         for (number, command) in (1..).zip(&beginning.may_happen) {
             history.begin((NOBODY, number), command.clone());
             history.end((NOBODY, number), CallEvent::Lost);
@@ -186,7 +186,7 @@ impl History {
             }
             Step::Copied { call } => {
                 let copied = self.open_calls.iter_mut().find(|open| open.call == *call);
-                copied.into_iter().for_each(|open| open.copied = true);
+                copied.into_iter().for_each(|open| open.was_duplicated = true);
             }
             Step::Ends { call, outcome } => {
                 sentence = self.revision_log.end_call(*call, outcome);
@@ -229,14 +229,14 @@ impl History {
 
     fn begin(&mut self, call: CallId, command: Command) {
         let line = if command.reads_all_keys() { self.whole_line() } else { self.line_for(command.keys()) };
-        self.open_calls.push(OpenCall { call, line, copied: false });
+        self.open_calls.push(OpenCall { call, line, was_duplicated: false });
         Arc::make_mut(&mut self.lines[line]).begin(call, Arc::new(command));
     }
 
     /// Ends a call. Returns its line if that has just stopped being linearizable.
     fn end(&mut self, call: CallId, event: CallEvent) -> Option<usize> {
         let index = self.open_calls.iter().position(|open| open.call == call)?;
-        let OpenCall { line: number, copied, .. } = self.open_calls.swap_remove(index);
+        let OpenCall { line: number, was_duplicated: copied, .. } = self.open_calls.swap_remove(index);
         let line = Arc::make_mut(&mut self.lines[number]);
         let before = line.verdict();
         carry_out(line, call, &event.unless_copied(copied));
@@ -259,12 +259,12 @@ impl History {
 
     /// Merges all lines into one, which also covers keys that appear later.
     fn whole_line(&mut self) -> usize {
-        if let Some(line) = self.whole {
+        if let Some(line) = self.all_keys_line {
             return line;
         }
-        let keys: Vec<Bytes> = self.given.keys().chain(self.line_of.keys()).cloned().collect();
+        let keys: Vec<Bytes> = self.initial_keys.keys().chain(self.line_of.keys()).cloned().collect();
         let line = if keys.is_empty() { self.new_line(Keys::new()) } else { self.line_for(&keys) };
-        self.whole = Some(line);
+        self.all_keys_line = Some(line);
         line
     }
 
@@ -272,11 +272,11 @@ impl History {
         if let Some(line) = self.line_of.get(key) {
             return *line;
         }
-        if let Some(line) = self.whole {
+        if let Some(line) = self.all_keys_line {
             Arc::make_mut(&mut self.line_of).insert(key.clone(), line);
             return line;
         }
-        let state = self.given.get_key_value(key).map(|(key, held)| (key.clone(), held.clone()));
+        let state = self.initial_keys.get_key_value(key).map(|(key, held)| (key.clone(), held.clone()));
         let line = self.new_line(state.into_iter().collect());
         Arc::make_mut(&mut self.line_of).insert(key.clone(), line);
         line

@@ -17,7 +17,7 @@ pub(super) fn check(observed: &Observation, records: &mut Records, report: &mut 
     if let Some(first) = observed.log.term(prefix.next()).filter(|first| *first < prefix_term) {
         report_falling_term(observed, prefix.next(), first, report);
     }
-    for index in (observed.change.from.0..=observed.log.last.0).map(Index) {
+    for index in (observed.change.from.0..=observed.log.last_index.0).map(Index) {
         let Some(entry) = observed.server.log.get(index) else { continue };
         let before = observed.log.term(index.previous());
         check_against_other_logs(observed, index, entry, before, records, report);
@@ -39,7 +39,8 @@ fn check_against_other_logs(
     report: &mut Report,
 ) {
     let known = records.seen_at(index).into_iter().flat_map(|record| &record.entries);
-    let known = known.filter(|seen| seen.term == entry.term && (before.is_none() || seen.before == before));
+    let known =
+        known.filter(|seen| seen.term == entry.term && (before.is_none() || seen.prev_term == before));
     if known.into_iter().any(|seen| same_payload(&seen.payload, &entry.payload)) {
         return;
     }
@@ -50,17 +51,17 @@ fn check_against_other_logs(
         record.entries.push(SeenEntry {
             term: entry.term,
             payload: entry.payload.clone(),
-            before,
-            at: observed.id,
+            prev_term: before,
+            first_seen_on: observed.id,
         });
         return;
     };
-    let same_before = seen.before.is_none() || before.is_none() || seen.before == before;
+    let same_before = seen.prev_term.is_none() || before.is_none() || seen.prev_term == before;
     if seen.payload == entry.payload && same_before {
-        seen.before = seen.before.or(before);
+        seen.prev_term = seen.prev_term.or(before);
         return;
     }
-    let (id, other, term) = (observed.id, seen.at, entry.term);
+    let (id, other, term) = (observed.id, seen.first_seen_on, entry.term);
     let differs = if same_before {
         "differ in that entry".into()
     } else {

@@ -16,7 +16,7 @@ pub(super) struct LogCopy {
     /// The last index and term covered by the snapshot.
     pub prefix: (Index, Term),
     /// The index of the last entry, or of the prefix.
-    pub last: Index,
+    pub last_index: Index,
     entries: ChunkedVec<Entry>,
 }
 
@@ -35,7 +35,7 @@ pub(super) struct Change {
     /// The first new or changed entry; one past the end if there is none.
     pub from: Index,
     /// The index and term of each entry that was deleted or replaced, not counting compaction.
-    pub lost: Vec<(Index, Term)>,
+    pub deleted_entries: Vec<(Index, Term)>,
     /// The indexes that the old snapshot covered and that are now missing altogether.
     pub uncovered: Range<u64>,
     /// Whether the snapshot's last index or term changed.
@@ -46,7 +46,7 @@ impl LogCopy {
     /// Copies a log.
     pub fn of(log: &Log) -> LogCopy {
         let prefix = (log.prefix.index, log.prefix.term);
-        let mut mirror = LogCopy { prefix, last: prefix.0, entries: ChunkedVec::default() };
+        let mut mirror = LogCopy { prefix, last_index: prefix.0, entries: ChunkedVec::default() };
         mirror.copy(log, log.first_index());
         mirror
     }
@@ -68,7 +68,9 @@ impl LogCopy {
     #[inline]
     pub fn has_same_ends(&self, log: &Log) -> bool {
         let same_prefix = self.prefix == (log.prefix.index, log.prefix.term);
-        same_prefix && self.last == log.last_index() && is_same_entry(self.entries.last(), log.get(self.last))
+        same_prefix
+            && self.last_index == log.last_index()
+            && is_same_entry(self.entries.last(), log.get(self.last_index))
     }
 
     /// Updates the copy and returns what changed.
@@ -77,13 +79,13 @@ impl LogCopy {
         // Usually the log has only grown, if it has changed at all.
         if extent == CompareScope::End
             && prefix == self.prefix
-            && is_same_entry(self.entries.last(), log.get(self.last))
+            && is_same_entry(self.entries.last(), log.get(self.last_index))
         {
-            let from = self.last.next();
+            let from = self.last_index.next();
             if from <= log.last_index() {
                 self.copy(log, from);
             }
-            return Change { from, lost: Vec::new(), uncovered: 0..0, prefix_moved: false };
+            return Change { from, deleted_entries: Vec::new(), uncovered: 0..0, prefix_moved: false };
         }
         self.rewrite(log, extent)
     }
@@ -95,11 +97,11 @@ impl LogCopy {
         let lost = self.lost_entries(log, from);
         let uncovered = log.last_index().next().0..self.prefix.0.next().0;
         let prefix_moved = prefix != self.prefix;
-        self.entries.forget(prefix.0.min(self.last).0.saturating_sub(self.prefix.0.0) as usize);
+        self.entries.forget(prefix.0.min(self.last_index).0.saturating_sub(self.prefix.0.0) as usize);
         self.entries.truncate((from.0 - log.first_index().0) as usize);
         self.prefix = prefix;
         self.copy(log, from);
-        Change { from, lost, uncovered, prefix_moved }
+        Change { from, deleted_entries: lost, uncovered, prefix_moved }
     }
 
     /// Makes equal parts of both mirrors share memory.
@@ -114,7 +116,7 @@ impl LogCopy {
             return log.first_index();
         }
         let first = log.first_index();
-        let end = self.last.min(log.last_index()).max(log.prefix.index).next();
+        let end = self.last_index.min(log.last_index()).max(log.prefix.index).next();
         if extent == CompareScope::WholeLog {
             return (first.0..end.0)
                 .map(Index)
@@ -133,14 +135,14 @@ impl LogCopy {
     }
 
     fn lost_entries(&self, log: &Log, from: Index) -> Vec<(Index, Term)> {
-        let old = (from.0..=self.last.0).map(Index);
+        let old = (from.0..=self.last_index.0).map(Index);
         let gone = old.filter(|index| *index > log.prefix.index && !self.has_same_entry_at(log, *index));
         gone.filter_map(|index| Some((index, self.get(index)?.term))).collect()
     }
 
     fn copy(&mut self, log: &Log, from: Index) {
         self.entries.extend((from.0..).map_while(|index| log.get(Index(index))).cloned());
-        self.last = log.last_index();
+        self.last_index = log.last_index();
     }
 }
 

@@ -17,8 +17,8 @@ struct NaiveChecker {
     committed: Vec<(Index, Term, Term)>,
     applied: Vec<(Index, Term, Payload)>,
     /// The committed entries that each disk must keep, because it has reached the term in which they were committed.
-    kept: BTreeSet<(ServerId, Index, Term)>,
-    before: Option<Cluster>,
+    required_entries: BTreeSet<(ServerId, Index, Term)>,
+    previous_cluster: Option<Cluster>,
 }
 
 fn running_servers(cluster: &Cluster) -> impl Iterator<Item = &Server> {
@@ -53,7 +53,7 @@ impl NaiveChecker {
             let complete = self.committed.iter().filter(|(.., in_term)| *in_term < server.current_term);
             let complete = complete.into_iter().all(|(index, term, _)| holds(&server.log, *index, *term));
             expect(complete, Invariant::LeaderCompleteness);
-            let old = self.before.iter().flat_map(running_servers).find(|old| old.id == server.id);
+            let old = self.previous_cluster.iter().flat_map(running_servers).find(|old| old.id == server.id);
             let kept = |index: Index, entry: &Entry| {
                 index <= server.log.prefix.index
                     || server.log.get(index).is_some_and(|now| is_same_entry(entry, now))
@@ -72,7 +72,7 @@ impl NaiveChecker {
                 .all(|other| (&other.1, &other.2) == (term, payload))
         });
         expect(agree, Invariant::StateMachineSafety);
-        let kept = self.kept.iter().all(|(id, index, term)| {
+        let kept = self.required_entries.iter().all(|(id, index, term)| {
             let disk = &cluster.machines[id].disk;
             disk.wiped || holds(&disk.durable.log, *index, *term)
         });
@@ -82,7 +82,7 @@ impl NaiveChecker {
     }
 
     fn record_event(&mut self, cluster: &Cluster, event: &Event) {
-        let old = self.before.as_ref();
+        let old = self.previous_cluster.as_ref();
         for server in running_servers(cluster) {
             if is_leader(server) {
                 self.leaders.insert((server.current_term, server.id));
@@ -108,12 +108,12 @@ impl NaiveChecker {
             let durable = &machine.disk.durable;
             let reached = self.committed.iter().filter(|(.., in_term)| *in_term <= durable.current_term);
             let held = reached.filter(|(index, term, _)| durable.log.term(*index) == Some(*term));
-            self.kept.extend(held.map(|(index, term, _)| (*id, *index, *term)));
+            self.required_entries.extend(held.map(|(index, term, _)| (*id, *index, *term)));
             if machine.disk.wiped {
-                self.kept.retain(|(other, ..)| other != id);
+                self.required_entries.retain(|(other, ..)| other != id);
             }
         }
-        self.before = Some(cluster.clone());
+        self.previous_cluster = Some(cluster.clone());
     }
 }
 

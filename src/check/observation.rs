@@ -18,10 +18,10 @@ pub(super) struct ServerRecord {
     pub disk_term: Term,
     /// Its log in memory, if it runs.
     pub log: LogCopy,
-    pub revealed: SentTermAndVote,
-    pub running: Option<VolatileState>,
+    pub sent: SentTermAndVote,
+    pub volatile: Option<VolatileState>,
     /// The last configuration in its log, or `None` if it is down.
-    pub latest: Option<LatestConfiguration>,
+    pub latest_configuration: Option<LatestConfiguration>,
 }
 
 /// The volatile state of a server at the previous check.
@@ -32,9 +32,9 @@ pub(super) struct VolatileState {
     pub commit_index: Index,
     pub last_applied: Index,
     /// Its term if it is the leader, or else `None`.
-    pub leads: Option<Term>,
+    pub leader_term: Option<Term>,
     /// The applied index at the last check of its store, or `None` if a comparison is pending.
-    pub compared: Option<Index>,
+    pub store_checked_at: Option<Index>,
 }
 
 /// A running server after an event.
@@ -59,9 +59,9 @@ impl ServerRecord {
             log: disk.clone(),
             disk,
             disk_term,
-            revealed: SentTermAndVote::default(),
-            running: None,
-            latest: None,
+            sent: SentTermAndVote::default(),
+            volatile: None,
+            latest_configuration: None,
         }
     }
 
@@ -72,9 +72,12 @@ impl ServerRecord {
 
     /// Whether the running server is unchanged, as it is after most events.
     pub fn is_server_unchanged(&self, server: &Server) -> bool {
-        self.running.as_ref().is_some_and(|running| running.matches(server))
+        self.volatile.as_ref().is_some_and(|running| running.matches(server))
             && self.log.has_same_ends(&server.log)
-            && self.latest.as_ref().is_some_and(|latest| std::ptr::eq(&*latest.1, server.configuration()))
+            && self
+                .latest_configuration
+                .as_ref()
+                .is_some_and(|latest| std::ptr::eq(&*latest.1, server.configuration()))
     }
 }
 
@@ -85,15 +88,15 @@ impl VolatileState {
             voted_for: server.voted_for,
             commit_index: server.commit_index,
             last_applied: server.last_applied,
-            leads: elections::term_as_leader(server),
-            compared,
+            leader_term: elections::term_as_leader(server),
+            store_checked_at: compared,
         }
     }
 
     fn matches(&self, server: &Server) -> bool {
-        (self.current_term, self.voted_for, self.leads)
+        (self.current_term, self.voted_for, self.leader_term)
             == (server.current_term, server.voted_for, elections::term_as_leader(server))
             && (self.commit_index, self.last_applied) == (server.commit_index, server.last_applied)
-            && self.compared == Some(server.last_applied)
+            && self.store_checked_at == Some(server.last_applied)
     }
 }

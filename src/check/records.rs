@@ -35,9 +35,9 @@ pub(super) struct SeenEntry {
     pub term: Term,
     pub payload: Payload,
     /// The term of the preceding entry, or `None` if it is unknown.
-    pub before: Option<Term>,
+    pub prev_term: Option<Term>,
     /// The server in whose log it was seen first.
-    pub at: ServerId,
+    pub first_seen_on: ServerId,
 }
 
 /// The first commit of an index.
@@ -57,7 +57,7 @@ pub(super) struct Applied {
     /// `None` if the entry was only seen as the end of a snapshot.
     pub payload: Option<Payload>,
     /// The hash of its result, if that was seen.
-    pub outcome: Option<u64>,
+    pub outcome_hash: Option<u64>,
     pub by: ServerId,
 }
 

@@ -24,7 +24,7 @@ pub(super) struct Refusals {
     /// so earlier ones can't be refused any more.
     applied: BTreeMap<u32, (u64, Index, ServerId)>,
     /// The last index that was applied.
-    last: Index,
+    last_applied: Index,
 }
 
 impl Refusals {
@@ -45,10 +45,10 @@ impl Refusals {
         repeated: bool,
         report: &mut Report,
     ) {
-        if index <= self.last {
+        if index <= self.last_applied {
             return;
         }
-        self.last = index;
+        self.last_applied = index;
         let Payload::Command(bytes) = payload else { return };
         let Some((client, sequence)) = client_and_sequence(bytes).filter(|_| !repeated) else { return };
         self.applied.insert(client, (sequence, index, server));

@@ -24,7 +24,7 @@ pub(super) struct AppliedEntry<'a> {
     /// `None` if only the term is known, because the entry is the end of a snapshot.
     pub payload: Option<&'a Payload>,
     /// The hash of its result from [`hash_outcome`], or `None` if that wasn't seen.
-    pub outcome: Option<u64>,
+    pub outcome_hash: Option<u64>,
 }
 
 /// Hashes the result of an entry: its answer, whether it was a duplicate, and the keys that expired first.
@@ -41,11 +41,11 @@ pub(super) fn check_applied(
     records: &mut Records,
     report: &mut Report,
 ) {
-    let AppliedEntry { payload, outcome } = what;
+    let AppliedEntry { payload, outcome_hash: outcome } = what;
     let known =
         records.seen_at(index).and_then(|record| record.applied.as_ref()).filter(|first| first.term == term);
     let payloads = known.and_then(|first| first.payload.as_ref()).zip(payload);
-    let outcomes = known.and_then(|first| first.outcome).zip(outcome);
+    let outcomes = known.and_then(|first| first.outcome_hash).zip(outcome);
     if payloads.is_some_and(|(first, second)| same_payload(first, second))
         && outcomes.is_some_and(|(first, second)| first == second)
     {
@@ -53,11 +53,11 @@ pub(super) fn check_applied(
     }
     let known = &mut records.at(index).applied;
     let Some(first) = known else {
-        *known = Some(Applied { term, payload: payload.cloned(), outcome, by: id });
+        *known = Some(Applied { term, payload: payload.cloned(), outcome_hash: outcome, by: id });
         return;
     };
     let differs = first.payload.as_ref().zip(payload).is_some_and(|(first, second)| first != second);
-    let came_apart = first.outcome.zip(outcome).is_some_and(|(first, second)| first != second);
+    let came_apart = first.outcome_hash.zip(outcome).is_some_and(|(first, second)| first != second);
     if first.term != term || differs || came_apart {
         let (other, other_term) = (first.by, first.term);
         report.add(Invariant::StateMachineSafety, pair_key(id, other), || ViolationDetails {
@@ -74,7 +74,7 @@ pub(super) fn check_applied(
         });
     }
     first.payload = first.payload.take().or(payload.cloned());
-    first.outcome = first.outcome.or(outcome);
+    first.outcome_hash = first.outcome_hash.or(outcome);
 }
 
 /// Treats the last entry of a new snapshot as applied.
@@ -93,7 +93,7 @@ pub(super) fn check_store(
     report: &mut Report,
 ) -> Option<Index> {
     let (index, store) = (observed.server.last_applied, &observed.host.store);
-    let before = observed.before.and_then(|before| before.compared);
+    let before = observed.before.and_then(|before| before.store_checked_at);
     let has_digests = observed.cluster.store_digests.is_some();
     if has_digests && index > MAX_RECOMPUTED_INDEX && before.is_some() && !observed.change.prefix_moved {
         return Some(index);

@@ -10,7 +10,7 @@ use crate::sim::event::{Event, EventId};
 /// The full state of a run at one moment.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframe {
-    pub watched: CheckedCluster,
+    pub checked: CheckedCluster,
     /// The statistics up to this moment.
     pub figures: Figures,
     /// Number of recorded statements already executed.
@@ -53,12 +53,12 @@ impl Keyframe {
     }
 
     pub fn now(&self) -> Time {
-        self.watched.cluster.now
+        self.checked.cluster.now
     }
 
     /// Returns its time, and the number of events so far at that time.
     pub fn reached(&self) -> (Time, u32) {
-        (self.now(), self.watched.cluster.events_now())
+        (self.now(), self.checked.cluster.events_now())
     }
 }
 

@@ -73,7 +73,7 @@ impl Player {
     pub fn open(recording: Recording) -> Result<Player, Refused> {
         let checked = CheckedCluster::new(&recording.setup)?;
         let first =
-            Keyframe { watched: checked.clone(), figures: Figures::default(), acts_done: 0, latest: None };
+            Keyframe { checked: checked.clone(), figures: Figures::default(), acts_done: 0, latest: None };
         Ok(Player {
             recording,
             timeline: Timeline::new(&checked.cluster),

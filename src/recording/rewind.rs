@@ -107,7 +107,7 @@ impl Player {
             settling: None,
             events: Vec::new(),
             played_events: 0,
-            checked: copy.watched.clone(),
+            checked: copy.checked.clone(),
             figures: copy.figures.clone(),
             keyframes: Keyframes::only(copy),
             frame: RefCell::new(None),
@@ -121,7 +121,7 @@ impl Player {
     pub(super) fn current_keyframe(&self) -> Keyframe {
         let (watched, figures) = (self.checked.clone(), self.figures.clone());
         Keyframe {
-            watched,
+            checked: watched,
             figures,
             acts_done: self.executed_statements,
             latest: self.events().last().cloned(),
@@ -160,7 +160,7 @@ impl Player {
             }
         };
         (self.checked, self.executed_statements, self.settling) =
-            (keyframe.watched, keyframe.acts_done, None);
+            (keyframe.checked, keyframe.acts_done, None);
         self.figures = keyframe.figures;
         *self.frame.borrow_mut() = None;
     }

@@ -65,7 +65,7 @@ pub struct Call {
     /// The `reads` setting when it began. Its guarantee holds even if the setting changes.
     pub reads: Reads,
     /// Whether the network made a copy of one of its requests.
-    pub(super) copied: bool,
+    pub(super) was_duplicated: bool,
     /// How it ended, or `None` if it is open.
     pub end: Option<End>,
     /// The index at which it was applied, even if the client doesn't know.
@@ -159,7 +159,7 @@ impl Client {
             attempts: 0,
             asked,
             reads,
-            copied: false,
+            was_duplicated: false,
             end: None,
             applied: None,
             fate: None,

@@ -48,7 +48,7 @@ impl Cluster {
         if let Body::Request(request) = &body {
             let open = self.clients.get_mut(&request.client_id).and_then(|client| client.open.as_mut());
             let call = open.filter(|call| call.sequence == request.sequence_num);
-            call.into_iter().for_each(|call| call.copied = true);
+            call.into_iter().for_each(|call| call.was_duplicated = true);
         }
         let copy = self.packet(original.from, original.to, body, latency, Some(original.id));
         let id = copy.id;

@@ -117,7 +117,7 @@ impl Cluster {
     /// possible if the request was retried or duplicated.
     pub(super) fn may_happen(&self, id: ClientId) -> bool {
         let open = self.clients.get(&id).and_then(|client| client.open.as_ref());
-        open.filter(|call| call.attempts > 1 || call.copied).is_some_and(|call| {
+        open.filter(|call| call.attempts > 1 || call.was_duplicated).is_some_and(|call| {
             call.applied.is_some() || self.pending_requests().any(|asked| asked == (id.0, call.sequence))
         })
     }

@@ -62,7 +62,7 @@ fn a_match_index_beyond_the_followers_disk_is_reported() {
     // A follower in a later term may have deleted the entry after acknowledging it.
     check(
         |fixture| {
-            fixture.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(2);
+            fixture.checked.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(2);
             vec![matched(4)]
         },
         &[],
@@ -72,7 +72,7 @@ fn a_match_index_beyond_the_followers_disk_is_reported() {
 #[test]
 fn a_lease_held_after_a_later_election_is_reported() {
     let lease = |fixture: &mut Fixture, until: u64| {
-        fixture.watched.cluster.settings.server.lease = true;
+        fixture.checked.cluster.settings.server.lease = true;
         let server = fixture.server(1);
         server.options.lease = true;
         let Role::Leader(leader) = &mut server.role else { unreachable!() };

@@ -78,7 +78,7 @@ fn equal_applied_indexes_and_different_states() {
             let command = Command::parse(&["SET", "x", "2"].map(Into::into)).unwrap();
             let request = Request::without_session(command);
             for id in [1, 3] {
-                let host = fixture.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
+                let host = fixture.checked.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
                 if id == 3 {
                     host.store.apply(4, 0, &request, Guarantee::AtLeastOnce);
                 }
@@ -172,8 +172,8 @@ fn losing_compacted_uncommitted_or_wiped_entries_is_allowed() {
             fixture.disk(1).truncate(Index(4));
             let configuration = Configuration::of_voters(3).into();
             *fixture.disk(2) = Log::after(Prefix { index: Index(3), term: Term(1), configuration });
-            fixture.watched.act(&Statement::Kill(s(3))).unwrap();
-            fixture.watched.act(&Statement::Wipe(s(3))).unwrap();
+            fixture.checked.act(&Statement::Kill(s(3))).unwrap();
+            fixture.checked.act(&Statement::Wipe(s(3))).unwrap();
             vec![]
         },
         &[],
@@ -189,8 +189,8 @@ fn applied(server: u16, index: u64, term: u64) -> EventDetail {
 fn stores_are_compared_at_every_index_of_a_long_run() {
     let mut fixture = Fixture::new();
     let run = |fixture: &mut Fixture, statement: Statement| {
-        fixture.watched.act(&statement).unwrap();
-        fixture.watched.act(&Statement::Settle(vec![])).unwrap();
+        fixture.checked.act(&statement).unwrap();
+        fixture.checked.act(&Statement::Settle(vec![])).unwrap();
     };
     (0..70).for_each(|_| run(&mut fixture, ask("INCR n")));
     run(&mut fixture, Statement::Beat(s(1)));
@@ -200,7 +200,7 @@ fn stores_are_compared_at_every_index_of_a_long_run() {
         Request::without_session(operation.command)
     };
     for (id, line) in [(1, "SET x 2"), (2, "SET x 2"), (3, "SET x 3")] {
-        let host = fixture.watched.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
+        let host = fixture.checked.cluster.machines.get_mut(&s(id)).unwrap().host.as_mut().unwrap();
         host.store.serve(&request(line), Guarantee::AtLeastOnce);
         host.enable_digests();
     }
@@ -218,7 +218,7 @@ fn stores_are_compared_at_every_index_of_a_long_run() {
 #[test]
 fn an_incomplete_snapshot_is_reported() {
     let mut fixture = Fixture::new();
-    let watched = &mut fixture.watched;
+    let watched = &mut fixture.checked;
     watched.act(&Statement::Snapshot(s(3))).unwrap();
     watched.act(&Statement::Break(vec![crate::raft::rules::Rule::SnapshotCarriesSessions])).unwrap();
     watched.act(&Statement::Snapshot(s(2))).unwrap();

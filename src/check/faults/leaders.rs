@@ -55,7 +55,7 @@ fn a_leader_without_a_committed_entry() {
         |fixture| {
             // Reset S3 as if it had always been away, so that its disk doesn't count as having lost entries.
             let empty = Log::new(Configuration::of_voters(3));
-            let host = fixture.watched.cluster.machines.get_mut(&s(3)).unwrap().host.as_mut().unwrap();
+            let host = fixture.checked.cluster.machines.get_mut(&s(3)).unwrap().host.as_mut().unwrap();
             (host.server.log, host.store) = (empty, Store::new());
             (host.server.commit_index, host.server.last_applied) = (Index(0), Index(0));
             make_leader(fixture, 3, 2);
@@ -93,7 +93,7 @@ fn completeness_also_covers_former_leaders() {
             let fourth = fixture.server(1).log.get(Index(4)).unwrap().clone();
             fixture.disk(2).append(fourth);
             fixture.check_all(vec![]);
-            fixture.watched.act(&Statement::Kill(s(3))).unwrap();
+            fixture.checked.act(&Statement::Kill(s(3))).unwrap();
             fixture.server(1).commit_index = Index(4);
             vec![]
         },

@@ -42,12 +42,12 @@ fn state_that_goes_back_in_a_running_server() {
 #[test]
 fn state_that_goes_back_in_a_restart() {
     let restart = |fixture: &mut Fixture| {
-        fixture.watched.act(&Statement::Kill(s(2))).unwrap();
-        fixture.watched.act(&Statement::Start(s(2))).unwrap();
+        fixture.checked.act(&Statement::Kill(s(2))).unwrap();
+        fixture.checked.act(&Statement::Start(s(2))).unwrap();
     };
     check(
         |fixture| {
-            fixture.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.voted_for = None;
+            fixture.checked.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.voted_for = None;
             restart(fixture);
             vec![]
         },
@@ -55,7 +55,7 @@ fn state_that_goes_back_in_a_restart() {
     );
     check(
         |fixture| {
-            fixture.watched.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(0);
+            fixture.checked.cluster.machines.get_mut(&s(2)).unwrap().disk.durable.current_term = Term(0);
             restart(fixture);
             vec![]
         },
@@ -144,8 +144,8 @@ fn a_message_of_a_term_that_its_sender_has_not_reached() {
 fn an_impossible_answer_is_reported() {
     check(
         |fixture| {
-            fixture.watched.act(&Statement::Settle(vec![])).unwrap();
-            fixture.watched.act(&ask("GET x")).unwrap();
+            fixture.checked.act(&Statement::Settle(vec![])).unwrap();
+            fixture.checked.act(&ask("GET x")).unwrap();
             let (client, sequence, outcome) = (ClientId(1), 4, Outcome::Answered(Response::Nil));
             vec![EventDetail::Closed { client, sequence, asked: ServerId(1), outcome }]
         },

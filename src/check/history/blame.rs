@@ -67,7 +67,7 @@ impl RecentCalls {
                 _ => {}
             }
         }
-        let given = history.given.iter().filter(|(key, _)| here(key));
+        let given = history.initial_keys.iter().filter(|(key, _)| here(key));
         let given: Keys = given.map(|(key, kept)| (key.clone(), kept.clone())).collect();
         let (begin, state, open) = find_known_state(&moments, given);
         let mut recent = RecentCalls { ids: Vec::new(), calls: Calls { state, calls: Vec::new() }, commands };

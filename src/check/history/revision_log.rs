@@ -24,12 +24,12 @@ use crate::store::{Bytes, Code, Command, Response, WatchTarget, text};
 pub(super) struct RevisionLog {
     changes: SparseTable<Arc<Change>>,
     revision: u64,
-    oldest: u64,
+    oldest_revision: u64,
     reads: Vec<OpenRead>,
     watches: Arc<BTreeMap<CallId, Watch>>,
     /// Whether the revisions are unknown, which turns these checks off.
     pub is_disabled: bool,
-    broken: bool,
+    is_violated: bool,
 }
 
 /// An unanswered read whose answer depends on revisions.
@@ -38,8 +38,8 @@ struct OpenRead {
     call: CallId,
     operation: Arc<Operation>,
     /// Lower bounds for the store's latest and oldest revision at the time when the read is served.
-    latest: u64,
-    oldest: u64,
+    min_latest_revision: u64,
+    min_oldest_revision: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -54,15 +54,15 @@ type KeyVersion<'a> = (u64, &'a Bytes, Option<&'a StoredValue>);
 
 impl RevisionLog {
     pub fn verdict(&self) -> Verdict {
-        if self.broken { Verdict::NotLinearizable } else { Verdict::Linearizable }
+        if self.is_violated { Verdict::NotLinearizable } else { Verdict::Linearizable }
     }
 
     pub fn revisions(&self) -> (u64, u64) {
-        (self.revision, self.oldest)
+        (self.revision, self.oldest_revision)
     }
 
     pub fn changed(&mut self, change: Arc<Change>) {
-        (self.revision, self.oldest) = (change.revision, change.oldest);
+        (self.revision, self.oldest_revision) = (change.revision, change.oldest);
         if !change.keys.is_empty() {
             *self.changes.slot(self.revision) = Some(change);
         }
@@ -71,7 +71,7 @@ impl RevisionLog {
     /// Records and returns a violation, unless the checks are off.
     fn report_violation(&mut self, why: Option<String>) -> Option<String> {
         let why = why.filter(|_| !self.is_disabled);
-        self.broken |= why.is_some();
+        self.is_violated |= why.is_some();
         why
     }
 }
@@ -103,7 +103,7 @@ impl RevisionLog {
         let known = self.watches.get(&watch)?;
         let (why, reported) = match event {
             WatchEvent::Missed { upto } => {
-                let oldest = self.oldest;
+                let oldest = self.oldest_revision;
                 let why = format!(
                     "{} was told that revision {upto} is compacted, but the oldest revision kept is {oldest}",
                     describe_watcher(watch, known)
@@ -160,8 +160,13 @@ impl RevisionLog {
     pub fn begin_call(&mut self, call: CallId, operation: &Arc<Operation>, reads: Reads) {
         if needs_revisions(operation) {
             let promised = is_promised(operation, reads);
-            let (latest, oldest) = if promised { (self.revision, self.oldest) } else { (0, 0) };
-            self.reads.push(OpenRead { call, operation: operation.clone(), latest, oldest });
+            let (latest, oldest) = if promised { (self.revision, self.oldest_revision) } else { (0, 0) };
+            self.reads.push(OpenRead {
+                call,
+                operation: operation.clone(),
+                min_latest_revision: latest,
+                min_oldest_revision: oldest,
+            });
         }
     }
 
@@ -182,16 +187,22 @@ impl RevisionLog {
         let Operation { command, revision, .. } = &*read.operation;
         match (response, revision) {
             (Response::Error(error), _) if error.code == Code::SessionExpired => true,
-            (Response::Error(error), Some(asked)) if error.code == Code::Compacted => *asked < self.oldest,
-            (Response::Error(error), Some(asked)) if error.code == Code::Future => *asked > read.latest,
+            (Response::Error(error), Some(asked)) if error.code == Code::Compacted => {
+                *asked < self.oldest_revision
+            }
+            (Response::Error(error), Some(asked)) if error.code == Code::Future => {
+                *asked > read.min_latest_revision
+            }
             (_, Some(asked)) if *asked > self.revision => false,
             _ => {
-                let latest = revision.map_or(read.latest..=self.revision, |asked| asked..=asked);
+                let latest = revision.map_or(read.min_latest_revision..=self.revision, |asked| asked..=asked);
                 match command {
                     Command::Watch { .. } => {
                         matches!(response, Response::Count(from) if u64::try_from(*from).is_ok_and(|from| latest.contains(&from)))
                     }
-                    Command::History { key } => self.is_possible_history(key, latest, read.oldest, response),
+                    Command::History { key } => {
+                        self.is_possible_history(key, latest, read.min_oldest_revision, response)
+                    }
                     command => {
                         let reported = KeyValue::step(&mut self.keys_at(*latest.end(), command), command);
                         ExpectedAnswer::from_response(response).is_none_or(|actual| actual == reported)
@@ -233,7 +244,7 @@ impl RevisionLog {
             .collect();
         let at_most = |revision: u64| versions.partition_point(|(made, _)| *made <= revision);
         let ends = at_most(*latest.start())..=at_most(*latest.end());
-        let begins = at_most(oldest)..=at_most(self.oldest);
+        let begins = at_most(oldest)..=at_most(self.oldest_revision);
         let is_told = |begin: usize, end: usize| {
             // The value at the oldest revision is part of the history, if there was one.
             let first = begin.checked_sub(1).filter(|first| versions[*first].1.is_some() && *first < end);

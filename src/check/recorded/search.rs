@@ -51,7 +51,7 @@ pub(crate) fn final_state<M: Lookahead>(
     budget: &mut usize,
 ) -> Result<Arc<M::State>, Verdict> {
     let mut search = Search::new(&calls.calls);
-    if search.left == 0 {
+    if search.remaining_count == 0 {
         return Ok(Arc::new(calls.state.clone()));
     }
     let mut path = vec![search.new_node(Arc::new(calls.state.clone()), true)];
@@ -79,7 +79,7 @@ pub(crate) fn final_state<M: Lookahead>(
         *budget = left;
         let Some(state) = search.state_after(&node.state, step) else { continue };
         let taken = search.take(step);
-        if search.left == 0 {
+        if search.remaining_count == 0 {
             return Ok(state);
         }
         let by_answer = matches!(step, Step::Answered(_));
@@ -115,17 +115,17 @@ const END_OF_LIST: usize = usize::MAX;
 struct Search<'a, M: Lookahead> {
     answered: Vec<AnsweredCall<'a, M>>,
     /// The heads of the two linked lists of remaining calls: by start and by end.
-    first: usize,
+    list_heads: usize,
     first_end: usize,
     /// The remaining calls that changed nothing, by what their answers reveal.
     reads_by_value: BTreeMap<Option<&'a M::Sight>, BTreeSet<usize>>,
     /// The number of remaining calls.
-    left: usize,
+    remaining_count: usize,
     /// One past the highest position of an ordered call.
-    reached: usize,
+    ordered_end: usize,
     lost: Vec<LostCalls<'a, M>>,
     /// Whether the history contains a call that builds on the previous value, such as an append.
-    grows: bool,
+    has_cumulative_call: bool,
     dead_ends: BTreeMap<CacheKey<M>, Vec<LostCallCounts>>,
 }
 
@@ -136,7 +136,7 @@ struct AnsweredCall<'a, M: Lookahead> {
     operation: &'a M::Call,
     answer: &'a M::Answer,
     /// Whether it may have changed something.
-    changes: bool,
+    may_change_state: bool,
     previous: usize,
     next: usize,
     /// The neighbours in the list that is sorted by end time.
@@ -166,7 +166,7 @@ enum Step {
 #[derive(Clone, Copy)]
 struct TakenStep {
     step: Step,
-    reached: usize,
+    ordered_end: usize,
 }
 
 /// A node on the search path.
@@ -205,7 +205,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
                 ends: *ends,
                 operation: &**operation,
                 answer,
-                changes: !M::changed_nothing(operation, answer),
+                may_change_state: !M::changed_nothing(operation, answer),
                 previous: index.checked_sub(1).unwrap_or(END_OF_LIST),
                 next: index + 1,
                 previous_end: END_OF_LIST,
@@ -222,7 +222,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
         }
         let mut reads_by_value: BTreeMap<Option<&M::Sight>, BTreeSet<usize>> = BTreeMap::new();
         for (index, call) in answered.iter().enumerate() {
-            if !call.changes {
+            if !call.may_change_state {
                 reads_by_value.entry(M::sight(call.operation, call.answer)).or_default().insert(index);
             }
         }
@@ -239,13 +239,13 @@ impl<'a, M: Lookahead> Search<'a, M> {
         let first_end = by_end.first().copied().unwrap_or(END_OF_LIST);
         Search {
             answered,
-            first: 0,
+            list_heads: 0,
             first_end,
             reads_by_value,
-            left,
-            reached: 0,
+            remaining_count: left,
+            ordered_end: 0,
             lost,
-            grows,
+            has_cumulative_call: grows,
             dead_ends: BTreeMap::new(),
         }
     }
@@ -321,7 +321,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
     /// Returns the remaining calls by start time.
     fn remaining(&self) -> impl Iterator<Item = usize> {
         let known = |index: usize| (index != END_OF_LIST).then_some(index);
-        std::iter::successors(known(self.first), move |index| known(self.answered[*index].next))
+        std::iter::successors(known(self.list_heads), move |index| known(self.answered[*index].next))
     }
 
     /// Returns the state after a step, or `None` if its answer is wrong or it is useless.
@@ -358,7 +358,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
 
     /// Whether the observed value `sight` can result from this state, or from a write that starts before `before`.
     fn may_become(&self, state: &M::State, sight: &M::Sight, before: usize) -> bool {
-        if M::is_in_sight(state, sight, self.grows) {
+        if M::is_in_sight(state, sight, self.has_cumulative_call) {
             return true;
         }
         for (count, index) in self.remaining().enumerate() {
@@ -366,18 +366,18 @@ impl<'a, M: Lookahead> Search<'a, M> {
             if call.begins > before {
                 break;
             }
-            if count == LOOKAHEAD || M::leads_to(call.operation, sight, self.grows) {
+            if count == LOOKAHEAD || M::leads_to(call.operation, sight, self.has_cumulative_call) {
                 return true;
             }
         }
         self.lost.iter().any(|lost| {
             lost.start_times.get(lost.used).is_some_and(|begins| *begins < before)
-                && M::leads_to(lost.operation, sight, self.grows)
+                && M::leads_to(lost.operation, sight, self.has_cumulative_call)
         })
     }
 
     fn take(&mut self, step: Step) -> TakenStep {
-        let taken = TakenStep { step, reached: self.reached };
+        let taken = TakenStep { step, ordered_end: self.ordered_end };
         match step {
             Step::Spontaneous(_) => {}
             Step::Lost(kind) => self.lost[kind].used += 1,
@@ -386,14 +386,14 @@ impl<'a, M: Lookahead> Search<'a, M> {
                 self.link(previous, next);
                 self.link_ends(previous_end, next_end);
                 self.set_read_remaining(index, false);
-                self.left -= 1;
-                self.reached = self.reached.max(index + 1);
+                self.remaining_count -= 1;
+                self.ordered_end = self.ordered_end.max(index + 1);
             }
         }
         taken
     }
 
-    fn undo_step(&mut self, TakenStep { step, reached }: TakenStep) {
+    fn undo_step(&mut self, TakenStep { step, ordered_end: reached }: TakenStep) {
         match step {
             Step::Spontaneous(_) => {}
             Step::Lost(kind) => self.lost[kind].used -= 1,
@@ -404,16 +404,16 @@ impl<'a, M: Lookahead> Search<'a, M> {
                 self.link_ends(previous_end, index);
                 self.link_ends(index, next_end);
                 self.set_read_remaining(index, true);
-                self.left += 1;
+                self.remaining_count += 1;
             }
         }
-        self.reached = reached;
+        self.ordered_end = reached;
     }
 
     fn link(&mut self, previous: usize, next: usize) {
         match self.answered.get_mut(previous) {
             Some(call) => call.next = next,
-            None => self.first = next,
+            None => self.list_heads = next,
         }
         if let Some(call) = self.answered.get_mut(next) {
             call.previous = previous;
@@ -432,7 +432,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
 
     /// Adds a call that changed nothing to the index, or removes it.
     fn set_read_remaining(&mut self, index: usize, is_remaining: bool) {
-        let AnsweredCall { operation, answer, changes, .. } = self.answered[index];
+        let AnsweredCall { operation, answer, may_change_state: changes, .. } = self.answered[index];
         if !changes && let Some(calls) = self.reads_by_value.get_mut(&M::sight(operation, answer)) {
             if is_remaining {
                 calls.insert(index)
@@ -461,7 +461,11 @@ impl<'a, M: Lookahead> Search<'a, M> {
     }
 
     fn cache_key(&self, state: &Arc<M::State>) -> CacheKey<M> {
-        (state.clone(), self.reached, self.remaining().take_while(|index| *index < self.reached).collect())
+        (
+            state.clone(),
+            self.ordered_end,
+            self.remaining().take_while(|index| *index < self.ordered_end).collect(),
+        )
     }
 
     fn lost_call_counts(&self) -> LostCallCounts {
