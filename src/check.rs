@@ -77,7 +77,7 @@ impl CheckedCluster {
     /// # Errors
     /// If the statement is refused, which changes nothing, or if a `settle` doesn't end.
     pub fn act(&mut self, statement: &Statement) -> Result<Vec<Event>, Refused> {
-        let statement = &*self.cluster.named(statement)?;
+        let statement = &*self.cluster.resolve_leader(statement)?;
         if let Statement::Settle(among) = statement {
             return self.settle(among);
         }

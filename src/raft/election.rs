@@ -21,7 +21,7 @@ impl Server {
         }
         if let Some(why) = self.reason_to_skip_election() {
             context.note(Note::ElectionWithheld { why });
-            self.reset_election_timer(context.now, context.chance);
+            self.reset_election_timer(context.now, context.rng);
         } else if self.options.prevote && self.rules.keep(Rule::PreVote) {
             self.ask_for_pre_votes(context);
         } else {
@@ -58,7 +58,7 @@ impl Server {
     fn start_election(&mut self, ordered: bool, context: &mut StepContext) {
         self.enter_term(self.current_term.next(), Some(self.id), context);
         self.role = Role::Candidate { votes: Vec::new() };
-        self.reset_election_timer(context.now, context.chance);
+        self.reset_election_timer(context.now, context.rng);
         context.note(Note::ElectionStarted { term: self.current_term, ordered });
         let request = self.vote_request(self.current_term, ordered, 0);
         self.ask_voters(&Message::RequestVote(request), context);
@@ -67,7 +67,7 @@ impl Server {
     fn ask_for_pre_votes(&mut self, context: &mut StepContext) {
         let term = self.current_term.next();
         self.role = Role::PreCandidate { votes: Vec::new() };
-        self.reset_election_timer(context.now, context.chance);
+        self.reset_election_timer(context.now, context.rng);
         context.note(Note::PreVoteStarted { term });
         self.pre_vote = self.next_request_number();
         let request = self.vote_request(term, false, self.pre_vote);
@@ -107,7 +107,7 @@ impl Server {
             }
             None => {
                 self.vote(Some(to), context);
-                self.reset_election_timer(context.now, context.chance);
+                self.reset_election_timer(context.now, context.rng);
                 context.note(Note::VoteGranted { to, term: self.current_term, pre: false });
             }
         }

@@ -136,7 +136,7 @@ impl Server {
     pub(super) fn send_chunk(&mut self, to: ServerId, context: &mut StepContext) {
         let (Some(newest), id, term) = (self.snapshot.clone(), self.id, self.current_term) else { return };
         let chunk = self.options.snapshot_chunk;
-        let outdated = self.is_outdated(to);
+        let outdated = self.is_sending_stale_snapshot(to);
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(progress) = leader.progress.get_mut(&to) else { return };
         if outdated {
@@ -163,7 +163,7 @@ impl Server {
 
     /// Whether the snapshot being sent should be replaced: the follower has none of it yet, and would need a newer
     /// one anyway.
-    fn is_outdated(&self, to: ServerId) -> bool {
+    fn is_sending_stale_snapshot(&self, to: ServerId) -> bool {
         let sent = self.progress(to).and_then(|p| p.snapshot).filter(|sent| sent.offset == 0);
         let last = sent.map(|sent| sent.last_included_index);
         last.is_some_and(|last| self.log_after(last).prefix.index > last)

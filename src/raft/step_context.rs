@@ -8,10 +8,10 @@ use super::{Index, RandomSource, ServerId, Time};
 /// The time, the random source, and the effects and changes so far.
 pub(super) struct StepContext<'a> {
     pub(super) now: Time,
-    pub(super) chance: &'a mut dyn RandomSource,
+    pub(super) rng: &'a mut dyn RandomSource,
     pub(super) effects: &'a mut Vec<Effect>,
     /// The position of this call's first effect.
-    pub(super) begin: usize,
+    pub(super) first_effect_index: usize,
     pub(super) term_changed: bool,
     pub(super) vote_changed: bool,
     pub(super) changed_from: Option<Index>,
@@ -27,9 +27,9 @@ impl<'a> StepContext<'a> {
         let begin = effects.len();
         StepContext {
             now,
-            chance,
+            rng: chance,
             effects,
-            begin,
+            first_effect_index: begin,
             term_changed: false,
             vote_changed: false,
             changed_from: None,

@@ -173,7 +173,7 @@ impl Player {
     /// If it is refused, in which case nothing changes, or if a `settle` does not end, in which case its deliveries
     /// stay.
     pub fn act(&mut self, statement: Statement) -> Result<(), Refused> {
-        let statement = self.checked.cluster.named(&statement)?.into_owned();
+        let statement = self.checked.cluster.resolve_leader(&statement)?.into_owned();
         if !matches!(statement, Statement::Settle(_)) {
             self.checked.clone().act(&statement)?;
         }
@@ -204,7 +204,7 @@ impl Player {
         if self.checked.cluster.is_replay() && !matches!(statement, Statement::Note(_)) {
             return self.act(statement);
         }
-        let statement = self.checked.cluster.named(&statement)?.into_owned();
+        let statement = self.checked.cluster.resolve_leader(&statement)?.into_owned();
         self.checked.clone().act(&statement)?;
         let mut later: Vec<Timed> = self.recording.acts.from(self.executed_statements).cloned().collect();
         self.expand_settle();

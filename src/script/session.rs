@@ -223,7 +223,7 @@ impl Session {
         let cluster = &self.checked().cluster;
         let (at, nth) = (cluster.now, cluster.events_now());
         // Resolve `leader` first, because another server may lead afterwards.
-        let statement = match cluster.named(statement) {
+        let statement = match cluster.resolve_leader(statement) {
             Ok(statement) => statement.into_owned(),
             Err(Refused(why)) => return LineResult::Refused(why),
         };

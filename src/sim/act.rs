@@ -45,7 +45,7 @@ impl Cluster {
         }
         self.begin_event();
         let handled = statement.handles().and_then(|pattern| self.network.oldest(pattern));
-        self.current.handled = handled.map(|flight| flight.packet.clone());
+        self.current.handled_packet = handled.map(|flight| flight.packet.clone());
         match self.perform(statement) {
             Ok(()) => {
                 self.end_event(None, Trigger::Act(Arc::new(statement.clone())));
@@ -71,7 +71,7 @@ impl Cluster {
             Statement::Clock(id, rate) => self.set_clock_rate(*id, *rate),
             Statement::Disk(id, own) => self.set_write_time(*id, *own),
             Statement::DiskFault(id, fault) => self.break_disk(*id, *fault),
-            Statement::ClockJump { server, by, back } => self.jump(*server, *by, *back),
+            Statement::ClockJump { server, by, back } => self.shift_clock(*server, *by, *back),
             Statement::Partition(groups) => self.partition(groups),
             Statement::Cut(ends) => self.cut(*ends),
             Statement::Link(ends, settings) => self.link(*ends, settings),
@@ -81,9 +81,9 @@ impl Cluster {
             Statement::Sync(id) => self.sync(*id),
             Statement::Transfer { to, at } => self.hand_to_leader(*at, Input::Transfer { to: *to }),
             Statement::Add { server, learner, at } => self.add(*server, *learner, *at),
-            Statement::Promote { server, at } => self.change(*at, Change::Promote(*server)),
-            Statement::Demote { server, at } => self.change(*at, Change::Demote(*server)),
-            Statement::Remove { server, at } => self.change(*at, Change::Remove(*server)),
+            Statement::Promote { server, at } => self.change_membership(*at, Change::Promote(*server)),
+            Statement::Demote { server, at } => self.change_membership(*at, Change::Demote(*server)),
+            Statement::Remove { server, at } => self.change_membership(*at, Change::Remove(*server)),
             Statement::Reconfigure { voters, at } => self.reconfigure(voters, *at),
             Statement::Snapshot(id) => self.snapshot(*id),
             Statement::Drop(pattern) => self.drop_message(pattern),

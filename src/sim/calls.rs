@@ -46,7 +46,8 @@ impl Cluster {
         let Some(call) = &mut client.open else { return };
         call.attempts += 1;
         call.asked = server;
-        client.deadline = Some(Deadline { at: now + self.settings.client_timeout, since, order });
+        client.deadline =
+            Some(Deadline { at: now + self.settings.client_timeout, since, queue_order: order });
         let (sequence, attempt) = (call.sequence, call.attempts);
         let request =
             ClientRequest { client_id: id, sequence_num: sequence, operation: call.operation.clone() };

@@ -44,7 +44,7 @@ pub struct Deadline {
     pub at: Time,
     /// The event in which it began to wait.
     pub since: EventId,
-    pub(super) order: u64,
+    pub(super) queue_order: u64,
 }
 
 /// One operation, from call to answer.
@@ -63,7 +63,7 @@ pub struct Call {
     /// The server asked last.
     pub asked: ServerId,
     /// The `reads` setting when it began. Its guarantee holds even if the setting changes.
-    pub reads: Reads,
+    pub read_mode: Reads,
     /// Whether the network made a copy of one of its requests.
     pub(super) was_duplicated: bool,
     /// How it ended, or `None` if it is open.
@@ -158,7 +158,7 @@ impl Client {
             invoked_in: event,
             attempts: 0,
             asked,
-            reads,
+            read_mode: reads,
             was_duplicated: false,
             end: None,
             applied: None,

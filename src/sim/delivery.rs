@@ -37,7 +37,7 @@ impl Cluster {
         }
         let original = packet.clone();
         self.put_in_flight(packet);
-        if let Some(latency) = fate.copy {
+        if let Some(latency) = fate.duplicate_latency {
             self.copy(&original, latency);
         }
     }
@@ -77,7 +77,9 @@ impl Cluster {
         if !held {
             self.queue.insert((packet.arrives_at, order), Due::Arrival(packet.id));
         }
-        self.network.in_flight.insert(packet.id, Flight { packet, held, delayed: Micros(0), order });
+        self.network
+            .in_flight
+            .insert(packet.id, Flight { packet, held, extra_delay: Micros(0), queue_order: order });
     }
 
     /// Delivers a message. It is queued if the receiver is paused or blocked, and lost if the receiver is down.
@@ -128,7 +130,7 @@ impl Cluster {
     /// Chooses how a read is served. One that began as linearizable stays so after `set reads=local`.
     fn read_path(&self, request: &ClientRequest) -> ReadPath {
         let open = self.clients.get(&request.client_id).and_then(|client| client.open.as_ref());
-        let promised = open.filter(|call| call.sequence == request.sequence_num).map(|call| call.reads);
+        let promised = open.filter(|call| call.sequence == request.sequence_num).map(|call| call.read_mode);
         let reads = promised.filter(|_| self.settings.reads == Reads::Local).unwrap_or(self.settings.reads);
         request.read_path(reads)
     }

@@ -12,7 +12,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the statement needs a leader and there is none.
-    pub fn named<'a>(&self, statement: &'a Statement) -> Result<Cow<'a, Statement>, Refused> {
+    pub fn resolve_leader<'a>(&self, statement: &'a Statement) -> Result<Cow<'a, Statement>, Refused> {
         // Avoid cloning statements that can't contain it.
         if !may_name_leader(statement) {
             return Ok(Cow::Borrowed(statement));

@@ -50,10 +50,10 @@ pub struct Generator {
     pub load: Load,
     /// When its next operation is due.
     pub at: Time,
-    pub(super) since: EventId,
-    pub(super) order: u64,
+    pub(super) started_by: EventId,
+    pub(super) queue_order: u64,
     stream: RandomStream,
-    turns: u64,
+    operation_count: u64,
 }
 
 impl Kind {
@@ -111,7 +111,7 @@ impl Default for Load {
 impl Generator {
     /// Schedules the next operation one interval from now.
     pub(super) fn restart(&mut self, now: Time, since: EventId) {
-        (self.at, self.since) = (now + self.interval(), since);
+        (self.at, self.started_by) = (now + self.interval(), since);
     }
 
     fn interval(&self) -> Micros {
@@ -132,7 +132,7 @@ impl Generator {
             None => true,
         });
         let key = 1 + below(&mut self.stream, self.load.keys.into());
-        kind.map_or(Kind::Get, |(kind, _)| *kind).command(key, self.turns)
+        kind.map_or(Kind::Get, |(kind, _)| *kind).command(key, self.operation_count)
     }
 }
 
@@ -141,7 +141,8 @@ impl Cluster {
     pub(super) fn begin_load(&mut self, id: ClientId, load: Load) {
         let stream = RandomStream::new(self.seed, Purpose::Load(id));
         let (at, since, order) = (self.now, self.current.id, self.allocate_order());
-        let mut generator = Generator { load, at, since, order, stream, turns: 0 };
+        let mut generator =
+            Generator { load, at, started_by: since, queue_order: order, stream, operation_count: 0 };
         generator.at = at + generator.interval();
         self.loads.insert(id, generator);
     }
@@ -151,10 +152,10 @@ impl Cluster {
         let order = self.allocate_order();
         let is_busy = self.clients.get(&id).is_some_and(|client| client.open.is_some());
         let Some(generator) = self.loads.get_mut(&id) else { return };
-        let cause = generator.since;
+        let cause = generator.started_by;
         generator.at = generator.at + generator.interval();
-        generator.order = order;
-        generator.turns += 1;
+        generator.queue_order = order;
+        generator.operation_count += 1;
         let command = generator.random_command();
         self.begin_event();
         if !is_busy {

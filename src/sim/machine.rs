@@ -27,7 +27,7 @@ pub struct Machine {
     pub timer: Option<Timer>,
     /// What arrived while it was paused or waited for its disk, oldest first.
     pub inbox: VecDeque<InboxItem>,
-    pub(super) chance: RandomStream,
+    pub(super) rng: RandomStream,
 }
 
 /// When a server's next timer fires.
@@ -37,7 +37,7 @@ pub struct Timer {
     pub at: Time,
     /// The event in which it was set.
     pub since: EventId,
-    pub(super) order: u64,
+    pub(super) queue_order: u64,
 }
 
 /// An item in the inbox of a paused or blocked process.
@@ -67,7 +67,7 @@ impl Machine {
             clock: Clock::new(),
             timer: None,
             inbox: VecDeque::new(),
-            chance: RandomStream::new(seed, Purpose::Timer(id)),
+            rng: RandomStream::new(seed, Purpose::Timer(id)),
         }
     }
 

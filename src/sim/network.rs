@@ -30,8 +30,8 @@ pub struct Flight {
     /// Whether it stays in flight until it is delivered by hand.
     pub held: bool,
     /// How much later it arrives because of `delay`.
-    pub(super) delayed: Micros,
-    pub(super) order: u64,
+    pub(super) extra_delay: Micros,
+    pub(super) queue_order: u64,
 }
 
 /// The traffic on one direction of a link.
@@ -49,8 +49,8 @@ pub struct Counts {
 struct Link {
     cut: bool,
     counts: Counts,
-    own: Option<LinkSettings>,
-    chance: RandomStream,
+    custom_settings: Option<LinkSettings>,
+    rng: RandomStream,
 }
 
 /// A `hold` or `release` rule. The last one that matches a message decides.
@@ -65,7 +65,7 @@ struct Hold {
 pub(super) struct Delivery {
     pub(super) lost: bool,
     pub(super) latency: Micros,
-    pub(super) copy: Option<Micros>,
+    pub(super) duplicate_latency: Option<Micros>,
 }
 
 impl Network {
@@ -80,7 +80,7 @@ impl Network {
 
     /// Returns the link's own settings, or `None` if it uses the common ones.
     pub fn link_settings(&self, from: Party, to: Party) -> Option<&LinkSettings> {
-        self.links.get(&(from, to))?.own.as_ref()
+        self.links.get(&(from, to))?.custom_settings.as_ref()
     }
 
     /// Returns the message counts for one direction of a link.
@@ -119,18 +119,18 @@ impl Network {
     /// Changes a link's own settings, which start as a copy of the common ones.
     pub(super) fn set_link(&mut self, ends: Ends, common: &LinkSettings, change: impl Fn(&mut LinkSettings)) {
         for (from, to) in ends.directions() {
-            change(self.link(from, to).own.get_or_insert_with(|| common.clone()));
+            change(self.link(from, to).custom_settings.get_or_insert_with(|| common.clone()));
         }
     }
 
     pub(super) fn draw_delivery(&mut self, from: Party, to: Party, common: &LinkSettings) -> Delivery {
         let link = self.link(from, to);
-        let settings = link.own.clone().unwrap_or_else(|| common.clone());
-        let lost = link.chance.hits(settings.loss);
-        let latency = link.chance.within(settings.latency);
-        let copied = link.chance.hits(settings.duplicate);
-        let later = link.chance.within(settings.latency);
-        Delivery { lost, latency, copy: copied.then_some(later) }
+        let settings = link.custom_settings.clone().unwrap_or_else(|| common.clone());
+        let lost = link.rng.with_probability(settings.loss);
+        let latency = link.rng.within(settings.latency);
+        let copied = link.rng.with_probability(settings.duplicate);
+        let later = link.rng.within(settings.latency);
+        Delivery { lost, latency, duplicate_latency: copied.then_some(later) }
     }
 
     pub(super) fn hold(&mut self, pattern: Pattern) {
@@ -158,8 +158,8 @@ impl Network {
         let new = || Link {
             cut: false,
             counts: Counts::default(),
-            own: None,
-            chance: RandomStream::new(self.seed, Purpose::Link(from, to)),
+            custom_settings: None,
+            rng: RandomStream::new(self.seed, Purpose::Link(from, to)),
         };
         self.links.entry((from, to)).or_insert_with(new)
     }

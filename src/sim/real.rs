@@ -241,7 +241,7 @@ impl Cluster {
             if cluster.store_digests.is_some() {
                 host.enable_digests();
             }
-            (machine.host, machine.chance) = (Some(host), random);
+            (machine.host, machine.rng) = (Some(host), random);
             cluster.emit(EventDetail::Started { server: id });
             cluster.set_timer(id);
         });

@@ -199,7 +199,7 @@ impl Cluster {
             pending.into_iter().map(|(id, write)| PendingWrite { id, write, began, done, began_in });
         match process {
             Some(Process { host, random }) => {
-                (machine.host, machine.chance) = (Some(host), random);
+                (machine.host, machine.rng) = (Some(host), random);
                 machine.disk.pending = pending.collect();
             }
             None => drop(replay.interrupted.insert(id, pending.collect())),

@@ -65,7 +65,7 @@ impl Cluster {
         let snapshot_every = self.settings.snapshot_every;
         let Some(machine) = self.machines.get_mut(&id) else { return };
         let now = machine.clock.local_time(self.now);
-        let mut call = HostContext { now, chance: &mut machine.chance, actions: Vec::new() };
+        let mut call = HostContext { now, chance: &mut machine.rng, actions: Vec::new() };
         let mut host = Host::start(id, &machine.disk.durable, options, rules, restarted, &mut call);
         host.guarantee = guarantee;
         host.snapshot_every = snapshot_every;

@@ -42,7 +42,7 @@ pub enum WatchEvent {
 impl Cluster {
     /// Starts a watch after a revision, replacing any watch on the same keys.
     pub(super) fn begin_watch(&mut self, id: ClientId, watched: WatchTarget, after: u64) {
-        let deadline = Deadline { at: self.now, since: self.current.id, order: 0 };
+        let deadline = Deadline { at: self.now, since: self.current.id, queue_order: 0 };
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.watches.retain(|watch| watch.watched != watched);
         client.next_watch += 1;
@@ -56,7 +56,7 @@ impl Cluster {
         let (at, since) = (self.now + self.settings.client_timeout, self.current.id);
         let Some(watch) = self.watch(id, number) else { return };
         watch.asked = server;
-        watch.deadline = Deadline { at, since, order };
+        watch.deadline = Deadline { at, since, queue_order: order };
         let (after, watched) = (watch.after, watch.watched.clone());
         self.send(
             id.into(),

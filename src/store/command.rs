@@ -216,10 +216,10 @@ impl Command {
                 format!("{key}.{}", fields.first().map_or_else(String::new, assignment))
             }
             Command::HGet { field, .. } => format!("{key}.{}?", text::escaped(field)),
-            Command::HDel { fields, .. } => format!("-{key}.{}", first(fields)),
+            Command::HDel { fields, .. } => format!("-{key}.{}", escape_first_word(fields)),
             Command::SSet { .. } => format!("+{key}"),
             Command::SHas { member, .. } => format!("{key}/{}?", text::escaped(member)),
-            Command::SDel { members, .. } => format!("-{key}/{}", first(members)),
+            Command::SDel { members, .. } => format!("-{key}/{}", escape_first_word(members)),
             Command::Expire { .. } => format!("{key} ttl"),
             Command::Persist { .. } => format!("{key} keep"),
             Command::Ttl { .. } => format!("{key} ttl?"),
@@ -277,7 +277,7 @@ fn assignment((field, value): &(Bytes, Bytes)) -> String {
     format!("{} {}", text::escaped(field), text::escaped(value))
 }
 
-fn first(words: &[Bytes]) -> String {
+fn escape_first_word(words: &[Bytes]) -> String {
     words.first().map_or_else(String::new, |word| text::escaped(word))
 }
 

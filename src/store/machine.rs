@@ -94,12 +94,12 @@ impl Store {
             return self.execute_request(request);
         }
         let once = guarantee == Guarantee::ExactlyOnce;
-        if let Some(response) = self.recall(request.client, request.sequence).filter(|_| once) {
+        if let Some(response) = self.cached_response(request.client, request.sequence).filter(|_| once) {
             self.renew(request);
             return Applied { response, repeated: true, changed: false };
         }
         let applied = self.execute_request(request);
-        self.remember(request, &applied.response);
+        self.cache_response(request, &applied.response);
         applied
     }
 
@@ -196,14 +196,14 @@ impl Store {
     }
 
     /// Returns the response for a duplicate request, or `None` if the request is new.
-    pub fn recall(&self, client: u32, sequence: u64) -> Option<Response> {
-        self.sessions.get(&client)?.recall(sequence)
+    pub fn cached_response(&self, client: u32, sequence: u64) -> Option<Response> {
+        self.sessions.get(&client)?.cached_response(sequence)
     }
 
-    fn remember(&mut self, request: &Request, response: &Response) {
+    fn cache_response(&mut self, request: &Request, response: &Response) {
         let sessions = Arc::make_mut(&mut self.sessions);
         let session = sessions.entry(request.client).or_insert_with(|| Session::new(request.sequence));
-        session.remember(request, response.clone());
+        session.cache_response(request, response.clone());
         session.renew(request, self.clock);
     }
 

@@ -85,7 +85,7 @@ impl Error {
         Error { code: Code::Compacted, sentence }
     }
 
-    pub(super) fn future(revision: u64, latest: u64) -> Error {
+    pub(super) fn future_revision(revision: u64, latest: u64) -> Error {
         let sentence = format!("revision {revision} is not there yet, the latest is {latest}");
         Error { code: Code::Future, sentence }
     }

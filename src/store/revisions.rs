@@ -32,7 +32,7 @@ impl Store {
             return Err(Error::compacted(revision, self.oldest_revision()));
         }
         if revision > self.revision {
-            return Err(Error::future(revision, self.revision));
+            return Err(Error::future_revision(revision, self.revision));
         }
         let mut past = self.clone();
         let kept = (revision - self.oldest_revision()) as usize;

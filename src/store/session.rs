@@ -102,7 +102,7 @@ impl Session {
     }
 
     /// Returns the response for a duplicate request, or `None` if the request is new.
-    pub(super) fn recall(&self, sequence: u64) -> Option<Response> {
+    pub(super) fn cached_response(&self, sequence: u64) -> Option<Response> {
         let forgotten = || Response::Error(Error::session_expired(sequence));
         let repeated = sequence <= self.last_sequence;
         repeated.then(|| self.answers.get(&sequence).cloned().unwrap_or_else(forgotten))
@@ -110,7 +110,7 @@ impl Session {
 
     /// Stores a response and drops those that the client no longer waits for. If a request is executed more
     /// than once, its first response is kept.
-    pub(super) fn remember(&mut self, request: &Request, response: Response) {
+    pub(super) fn cache_response(&mut self, request: &Request, response: Response) {
         if request.sequence >= self.last_sequence {
             self.answers = self.answers.split_off(&request.first_outstanding);
             self.answers.entry(request.sequence).or_insert(response);

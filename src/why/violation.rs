@@ -56,7 +56,7 @@ fn ended_call<'a>(cluster: &'a Cluster, event: &Event) -> Option<(ClientId, &'a 
 /// Explains a stale answer by a local read; `None` if the call was not one.
 fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Explanation> {
     let operation = &call.operation;
-    let by_setting = operation.how == ReadMode::AsSet && call.reads == Reads::Local;
+    let by_setting = operation.how == ReadMode::AsSet && call.read_mode == Reads::Local;
     if !operation.command.reads_only() || !(by_setting || operation.how == ReadMode::Local) {
         return None;
     }

@@ -106,7 +106,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn jump(&mut self, id: ServerId, by: Micros, back: bool) -> ActResult {
+    pub(super) fn shift_clock(&mut self, id: ServerId, by: Micros, back: bool) -> ActResult {
         let now = self.now;
         let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
         machine.clock.jump(by, back, now);

@@ -82,7 +82,7 @@ impl Cluster {
         for flight in self.network.in_flight.values_mut().filter(fits) {
             flight.held = false;
             let at = flight.packet.arrives_at.max(self.now);
-            self.queue.insert((at, flight.order), Due::Arrival(flight.packet.id));
+            self.queue.insert((at, flight.queue_order), Due::Arrival(flight.packet.id));
         }
     }
 
@@ -104,7 +104,7 @@ impl Cluster {
     pub(super) fn delay(&mut self, pattern: &Pattern, by: Micros) -> ActResult {
         let packet = self.find(pattern)?;
         if let Some(flight) = self.network.in_flight.get_mut(&packet.id) {
-            flight.delayed = Micros(flight.delayed.0.saturating_add(by.0));
+            flight.extra_delay = Micros(flight.extra_delay.0.saturating_add(by.0));
         }
         self.reschedule(packet.id, packet.arrives_at + by);
         Ok(())
@@ -113,9 +113,9 @@ impl Cluster {
     pub(super) fn duplicate(&mut self, pattern: &Pattern) -> ActResult {
         let packet = self.find(pattern)?;
         let rest = packet.arrives_at - self.now;
-        let delayed = self.network.in_flight.get(&packet.id).map_or(Micros(0), |flight| flight.delayed);
+        let delayed = self.network.in_flight.get(&packet.id).map_or(Micros(0), |flight| flight.extra_delay);
         let copy = self.copy(&packet, rest);
-        self.network.in_flight.entry(copy).and_modify(|flight| flight.delayed = delayed);
+        self.network.in_flight.entry(copy).and_modify(|flight| flight.extra_delay = delayed);
         Ok(())
     }
 

@@ -53,7 +53,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn change(&mut self, at: Option<ServerId>, change: Change) -> ActResult {
+    pub(super) fn change_membership(&mut self, at: Option<ServerId>, change: Change) -> ActResult {
         self.hand_to_leader(at, Input::Change(change))
     }
 
@@ -75,13 +75,13 @@ impl Cluster {
 
     pub(super) fn add(&mut self, server: ServerId, learner: bool, at: Option<ServerId>) -> ActResult {
         let new = self.start_new_servers([server])?;
-        let done = self.change(at, Change::Add { server, learner });
+        let done = self.change_membership(at, Change::Add { server, learner });
         self.remove_new_servers_if_refused(done, &new)
     }
 
     pub(super) fn reconfigure(&mut self, voters: &[ServerId], at: Option<ServerId>) -> ActResult {
         let new = self.start_new_servers(voters.iter().copied())?;
-        let done = self.change(at, Change::Reconfigure(voters.iter().copied().collect()));
+        let done = self.change_membership(at, Change::Reconfigure(voters.iter().copied().collect()));
         self.remove_new_servers_if_refused(done, &new)
     }
 

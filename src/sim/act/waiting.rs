@@ -52,7 +52,7 @@ impl Cluster {
             self.now + own.unwrap_or(&self.settings.link).latency.1 + delayed
         };
         let late = self.network.in_flight.iter().filter_map(|(id, flight)| {
-            let latest = latest(&flight.packet, flight.delayed);
+            let latest = latest(&flight.packet, flight.extra_delay);
             (flight.packet.arrives_at > latest).then_some((*id, latest))
         });
         let late: Vec<(MessageId, Time)> = late.collect();
@@ -65,7 +65,7 @@ impl Cluster {
         let Some(flight) = self.network.in_flight.get_mut(&id) else { return };
         Arc::make_mut(&mut flight.packet).arrives_at = at;
         if !flight.held {
-            self.queue.insert((at, flight.order), Due::Arrival(id));
+            self.queue.insert((at, flight.queue_order), Due::Arrival(id));
         }
     }
 
