@@ -50,13 +50,13 @@ pub enum MergeError {
 struct Backlog {
     records: VecDeque<Record>,
     /// The time of the last merged record.
-    merged: Time,
+    merged_until: Time,
     liveness: Liveness,
 }
 
 impl Backlog {
     fn end(&self) -> Time {
-        self.records.back().map_or(self.merged, |record| record.at)
+        self.records.back().map_or(self.merged_until, |record| record.at)
     }
 
     /// Returns what the process did right after the last merged record.
@@ -64,10 +64,12 @@ impl Backlog {
         match self.records.front() {
             None => self.liveness,
             Some(Record { event: JournalEvent::Started { .. }, .. }) => Liveness::Down,
-            Some(Record { event: JournalEvent::Skipped(by), at }) if *at < self.merged + *by + MIN_PAUSE => {
+            Some(Record { event: JournalEvent::Skipped(by), at })
+                if *at < self.merged_until + *by + MIN_PAUSE =>
+            {
                 Liveness::Running
             }
-            Some(record) if record.at >= self.merged + MIN_PAUSE => Liveness::Paused,
+            Some(record) if record.at >= self.merged_until + MIN_PAUSE => Liveness::Paused,
             Some(_) => Liveness::Running,
         }
     }
@@ -122,7 +124,8 @@ impl Merger {
     /// Adds the first segment of a server that joined after the recording began.
     pub fn add_server(&mut self, Segment { checkpoint, records }: Segment, liveness: Liveness) {
         let merged = checkpoint.at.min(self.translator.now());
-        self.backlogs.insert(checkpoint.server, Backlog { records: VecDeque::new(), merged, liveness });
+        self.backlogs
+            .insert(checkpoint.server, Backlog { records: VecDeque::new(), merged_until: merged, liveness });
         self.translator.set_written(checkpoint.server, checkpoint.written);
         self.extend(checkpoint.server, records, liveness);
     }
@@ -154,7 +157,7 @@ impl Merger {
             if self.translator.size() > FULL_SCRIPT_BYTES {
                 return Err(MergeError::Full);
             }
-            backlog.merged = at;
+            backlog.merged_until = at;
             backlog.records.pop_front().map_or(Ok(()), |record| self.translator.translate(id, record))?;
         }
     }

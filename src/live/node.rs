@@ -58,11 +58,11 @@ pub struct Node {
     current: Checkpoint,
     settings: Settings,
     /// The cluster's time at which the caller's clock showed zero.
-    origin: Time,
+    clock_origin: Time,
     contacts: Contacts,
     gateway: Gateway,
     /// The gateways that wait for this server's answer to each request.
-    askers: BTreeMap<RequestKey, BTreeSet<ServerId>>,
+    waiting_gateways: BTreeMap<RequestKey, BTreeSet<ServerId>>,
     /// When each pending write began.
     writes_began: VecDeque<Time>,
     /// The records that aren't in the output yet.
@@ -97,9 +97,9 @@ impl Node {
             gateway: Gateway::new(server, earlier_starts, settings.clone()),
             current: checkpoint,
             settings,
-            origin: at,
+            clock_origin: at,
             contacts,
-            askers: BTreeMap::new(),
+            waiting_gateways: BTreeMap::new(),
             writes_began: VecDeque::new(),
             records: Vec::new(),
             segment_room: MAX_SEGMENT_BYTES.saturating_sub(segment_bytes.unwrap_or(0)),
@@ -139,25 +139,25 @@ impl Node {
 
     /// Whether a client waits for this server.
     pub fn has_open_requests(&self) -> bool {
-        self.gateway.next_deadline().is_some() || !self.askers.is_empty()
+        self.gateway.next_deadline().is_some() || !self.waiting_gateways.is_empty()
     }
 
     /// Returns the cluster's time.
     pub fn time(&self, uptime: Micros) -> Time {
-        (self.origin + uptime).max(self.current.at)
+        (self.clock_origin + uptime).max(self.current.at)
     }
 
     /// Returns the uptime by which [`poll`](Node::poll) must be called again.
     pub fn next_deadline(&self) -> Micros {
         let timers = [self.host().server.next_deadline(), self.gateway.next_deadline()];
-        timers.into_iter().flatten().fold(self.current.at + ALIVE_INTERVAL, Time::min) - self.origin
+        timers.into_iter().flatten().fold(self.current.at + ALIVE_INTERVAL, Time::min) - self.clock_origin
     }
 
     /// Handles a frame from another server.
     pub fn receive(&mut self, Frame { from, sent_at, epoch, body }: Frame, uptime: Micros) {
         let behind = sent_at + Micros(1) - self.time(uptime);
         if behind > Micros(0) {
-            self.origin = self.origin + behind;
+            self.clock_origin = self.clock_origin + behind;
             self.handle(JournalEvent::Skipped(behind), sent_at + Micros(1));
         }
         let now = self.time(uptime);
@@ -351,7 +351,7 @@ impl Node {
 
     fn serve(&mut self, asker: ServerId, request: ClientRequest, now: Time) {
         let key = (request.client_id, request.sequence_num);
-        self.askers.entry(key).or_default().insert(asker);
+        self.waiting_gateways.entry(key).or_default().insert(asker);
         if self.writes_began.len() >= MAX_PENDING_WRITES {
             return self.answer(key, &Answer::Busy);
         }
@@ -359,7 +359,7 @@ impl Node {
     }
 
     fn answer(&mut self, key: RequestKey, answer: &Answer) {
-        for asker in self.askers.remove(&key).unwrap_or_default() {
+        for asker in self.waiting_gateways.remove(&key).unwrap_or_default() {
             if asker == self.current.server {
                 self.on_answer(key, answer.clone());
             } else {

@@ -62,7 +62,7 @@ impl ClusterInfo {
             word.find('=').ok_or_else(expected)?;
             let line = parse_line(&format!("set {word}")).map_err(|error| error.message)?;
             let Some(Line::Act(Statement::Set(settings))) = line else { return Err(expected()) };
-            if let Some(why) = settings.iter().copied().find_map(objection) {
+            if let Some(why) = settings.iter().copied().find_map(unsupported_reason) {
                 return Err(format!("real servers can't use `{word}`: {why}"));
             }
             all.extend(settings);
@@ -74,7 +74,7 @@ impl ClusterInfo {
 }
 
 /// Returns why real servers can't use a setting, or `None` if they can.
-fn objection(setting: Setting) -> Option<String> {
+fn unsupported_reason(setting: Setting) -> Option<String> {
     match setting {
         Setting::Loss(_) | Setting::Duplicate(_) | Setting::Fsync(..) | Setting::Timers(_) => {
             Some("it is part of the simulation".into())

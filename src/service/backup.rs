@@ -69,7 +69,7 @@ pub fn restore(file: &Path, id: ServerId, folder: &Path, settings: &str) -> Resu
     let Backup { mut cluster, store } = backup.map_err(|why| format!("{}: {why}", file.display()))?;
     cluster.settings = format!("{} {settings}", cluster.settings);
     cluster.parse_settings()?;
-    found(folder, id, cluster, &store)
+    create_cluster(folder, id, cluster, &store)
 }
 
 /// Does the same with the disk of a stopped server, which it leaves as it is. Also returns the server's name.
@@ -92,7 +92,7 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
     }
     let Storage { identity, disk, .. } = storage;
     let store = disk.store_at(disk.log.last_index()).ok_or("the snapshot can't be read")?;
-    let contents = found(new, identity.server, identity.cluster, &store)?;
+    let contents = create_cluster(new, identity.server, identity.cluster, &store)?;
     Ok((
         identity.server,
         format!(
@@ -103,7 +103,7 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
     ))
 }
 
-fn found(folder: &Path, id: ServerId, old: ClusterInfo, store: &Store) -> Result<String, String> {
+fn create_cluster(folder: &Path, id: ServerId, old: ClusterInfo, store: &Store) -> Result<String, String> {
     let folder = Folder::lock(folder)?;
     if folder.has_disk() {
         return Err(format!("{} holds a server already; choose an empty --dir", folder.path.display()));

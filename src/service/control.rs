@@ -151,7 +151,7 @@ impl<'a> Control<'a> {
                 format!("`{statement}` works only with servers that `raftarium cluster` started"),
             )),
             (Order::Fault(fault), _) => {
-                self.cause(fault)?;
+                self.inject_fault(fault)?;
                 super::log(format_args!("Done on purpose: {statement}"));
                 Ok("OK".into())
             }
@@ -166,7 +166,7 @@ impl<'a> Control<'a> {
         }
     }
 
-    fn cause(&mut self, fault: Fault) -> Result<(), HttpError> {
+    fn inject_fault(&mut self, fault: Fault) -> Result<(), HttpError> {
         let (status, mut unknown) = (self.status(None)?, None);
         fault
             .statement()

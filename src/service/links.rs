@@ -52,7 +52,7 @@ struct Link {
     address: String,
     queue: mpsc::Sender<Waiting>,
     /// The bytes that still fit into the queue.
-    room: Arc<Semaphore>,
+    free_bytes: Arc<Semaphore>,
 }
 
 /// The outgoing links of one server.
@@ -81,11 +81,12 @@ impl Links {
             ));
             self.links.insert(
                 to,
-                Link { address: address.clone(), queue, room: Semaphore::new(MAX_FRAME_BYTES).into() },
+                Link { address: address.clone(), queue, free_bytes: Semaphore::new(MAX_FRAME_BYTES).into() },
             );
         }
         let (link, bytes, (low, high)) = (&self.links[&to], frame.encode(), node.settings().link.latency);
-        if let Ok(room) = link.room.clone().try_acquire_many_owned(bytes.len().try_into().unwrap_or(u32::MAX))
+        if let Ok(room) =
+            link.free_bytes.clone().try_acquire_many_owned(bytes.len().try_into().unwrap_or(u32::MAX))
         {
             let due = Instant::now() + Duration::from_micros(low.0.midpoint(high.0));
             let _ = link.queue.try_send(Waiting { bytes, due, _room: room });

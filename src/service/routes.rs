@@ -48,7 +48,7 @@ pub fn routes(shared: Arc<Shared>) -> Router {
         .route("/backup", get(backup))
         // The rest is for other servers.
         .route("/peer", get(links::accept))
-        .route("/instruction", post(obey))
+        .route("/instruction", post(handle_instruction))
         .route("/journal", get(list_journal))
         .route("/journal/{epoch}/{offset}", get(read_journal))
         .with_state(shared)
@@ -113,7 +113,7 @@ async fn catch_up(shared: &Shared) -> Result<(), HttpError> {
     }
 }
 
-async fn obey(State(shared): Server, body: Bytes) -> Result<(), HttpError> {
+async fn handle_instruction(State(shared): Server, body: Bytes) -> Result<(), HttpError> {
     let instruction: Instruction =
         codec::decode(&mut &body[..]).map_err(|why| HttpError::invalid(why.to_string()))?;
     let done = shared.node.call(|node, uptime| {

@@ -12,7 +12,7 @@ use super::journal_files::JournalFolder;
 use super::log;
 use super::server::ServerOptions;
 use super::status::{Status, unix_time};
-use super::storage::{Folder, Identity, Storage, damaged, write_failed};
+use super::storage::{Folder, Identity, Storage, damage_message, write_failed};
 use crate::live::codec::{self, BlockError};
 use crate::live::frame::{Contact, Contacts};
 use crate::live::journal::{Checkpoint, Record, Segment};
@@ -80,7 +80,7 @@ pub(super) fn open(
 fn create(options: &ServerOptions, folder: &Folder, address: &str, client: &Client) -> Result<(), String> {
     let id = options.id;
     if JournalFolder::exists_in(&folder.path) {
-        return Err(damaged(
+        return Err(damage_message(
             &Folder::disk_file(&folder.path),
             "disk.redb is missing, although a server has run here",
         ));
@@ -132,7 +132,10 @@ pub(super) fn start_node(
     let Identity { cluster, server, contacts } = storage.identity.clone();
     let journal = JournalFolder::of(&contacts[&server]);
     if lacks_confirmed_writes(storage, folder) {
-        return Err(damaged(&Folder::disk_file(&folder.path), "it lacks writes that it had confirmed"));
+        return Err(damage_message(
+            &Folder::disk_file(&folder.path),
+            "it lacks writes that it had confirmed",
+        ));
     }
     let own = repair(&journal, storage.written)?;
     let others = contacts.iter().filter(|(id, _)| **id != server).map(|(_, contact)| contact.address.clone());

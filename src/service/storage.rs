@@ -148,7 +148,7 @@ impl Storage {
                 _ if matches!(error.downcast_ref(), Some(codec::BlockError::Version(_))) => {
                     format!("{} can't be read: {error}. Use the release that wrote it", file.display())
                 }
-                _ => damaged(&file, format_args!("{DISK_FILE}: {error}")),
+                _ => damage_message(&file, format_args!("{DISK_FILE}: {error}")),
             })?;
         if format == FORMAT {
             storage.read_log()?;
@@ -187,7 +187,7 @@ impl Storage {
         let path = self.file.with_file_name(LOG_FILE);
         let (log, writes) = WriteAheadLog::open(&path, self.written).map_err(|error| match error.kind() {
             io::ErrorKind::NotFound | io::ErrorKind::Other => {
-                damaged(&self.file, format_args!("{LOG_FILE}: {error}"))
+                damage_message(&self.file, format_args!("{LOG_FILE}: {error}"))
             }
             _ => write_failed(&path, error),
         })?;
@@ -281,7 +281,7 @@ pub fn write_failed(file: &Path, error: impl Display) -> String {
 }
 
 /// Returns the message for a disk that can't be trusted.
-pub fn damaged(file: &Path, why: impl Display) -> String {
+pub fn damage_message(file: &Path, why: impl Display) -> String {
     format!(
         "the disk in {} is damaged or unreadable: {why}. A server that may have forgotten a promise must not run. If the other \
          servers are fine, `remove` this one and join with a new name and folder; otherwise use `raftarium restore`",

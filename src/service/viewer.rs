@@ -48,7 +48,7 @@ struct Viewer {
     client: Client,
     /// Returns the latest known status of the cluster. It may block.
     status: Box<dyn Fn() -> Option<Status> + Send + Sync>,
-    room: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
 }
 
 /// Returns the routes. The page is in a folder of its own, so that its service worker leaves the others alone.
@@ -57,7 +57,7 @@ pub fn routes(
     page: PageFiles,
     status: impl Fn() -> Option<Status> + Send + Sync + 'static,
 ) -> Router {
-    let viewer = Viewer { client, status: Box::new(status), room: Semaphore::new(MAX_VIEWERS).into() };
+    let viewer = Viewer { client, status: Box::new(status), permits: Semaphore::new(MAX_VIEWERS).into() };
     // The first request for a lesson renders them all, which must not hold up the server.
     let file = get(async move |uri: Uri| blocking(move || Ok(page(&uri.path()["/page".len()..]))).await);
     let unknown = "there is no such path; try /do, /run or /status, and at a server's own port /kv/KEY, /readyz or /metrics";
@@ -83,7 +83,7 @@ async fn run(
 ) -> Result<Response, HttpError> {
     let too_many =
         |_| HttpError::unavailable(format!("at most {MAX_VIEWERS} pages can watch one server at a time"));
-    let permit = viewer.room.clone().try_acquire_owned().map_err(too_many)?;
+    let permit = viewer.permits.clone().try_acquire_owned().map_err(too_many)?;
     if options.follow.is_none() {
         let since = if options.oldest.is_some() { Since::Oldest } else { Since::Newest };
         let (script, _) = blocking(move || Ok((viewer.download(since)?, permit))).await?;

@@ -34,14 +34,14 @@ pub(super) struct Translator {
     start: Time,
     text: String,
     /// The size of the text that was taken already.
-    taken: usize,
+    taken_bytes: usize,
     faults: Faults,
     /// The number of writes that each disk has finished.
-    written: BTreeMap<ServerId, u64>,
+    finished_writes: BTreeMap<ServerId, u64>,
     /// The messages that were sent and haven't been received.
     sent: BTreeMap<MessageKey, Arc<Packet>>,
     /// When to look whether each message is still in flight, in the run's time.
-    checks: BTreeSet<(Time, MessageKey)>,
+    in_flight_checks: BTreeSet<(Time, MessageKey)>,
     /// The durations of messages and writes that end in records which aren't merged yet.
     flight_times: BTreeMap<MessageKey, Micros>,
     write_times: BTreeMap<(ServerId, Time), Micros>,
@@ -53,11 +53,11 @@ impl Translator {
             cluster: Cluster::new(setup).map_err(|refused| refused.0)?,
             start,
             text: header,
-            taken: 0,
+            taken_bytes: 0,
             faults: Faults::default(),
-            written: BTreeMap::new(),
+            finished_writes: BTreeMap::new(),
             sent: BTreeMap::new(),
-            checks: BTreeSet::new(),
+            in_flight_checks: BTreeSet::new(),
             flight_times: BTreeMap::new(),
             write_times: BTreeMap::new(),
         };
@@ -76,16 +76,16 @@ impl Translator {
 
     /// Returns the size of the whole script so far.
     pub fn size(&self) -> usize {
-        self.taken + self.text.len()
+        self.taken_bytes + self.text.len()
     }
 
     pub fn take_text(&mut self) -> String {
-        self.taken += self.text.len();
+        self.taken_bytes += self.text.len();
         std::mem::take(&mut self.text)
     }
 
     pub fn set_written(&mut self, id: ServerId, written: u64) {
-        self.written.insert(id, written);
+        self.finished_writes.insert(id, written);
     }
 
     /// Notes the duration of the message or write that ends in a future record.
@@ -118,8 +118,8 @@ impl Translator {
     /// Advances to a time on the cluster's clock, and ends the flights of messages that nobody received.
     pub fn pass_to(&mut self, time: Time) -> Translated {
         let time = Time((time - self.start).0);
-        while let Some((at, key)) = self.checks.first().copied().filter(|(at, _)| *at < time) {
-            self.checks.pop_first();
+        while let Some((at, key)) = self.in_flight_checks.first().copied().filter(|(at, _)| *at < time) {
+            self.in_flight_checks.pop_first();
             self.cluster.pass_to(at);
             self.check_flight(key)?;
         }
@@ -138,7 +138,7 @@ impl Translator {
         } else if !self.cluster.machines.get(to).is_some_and(|machine| machine.is_running()) {
             self.emit(RealEvent::Arrival(id, Durations::default()))?;
         } else if self.cluster.now < lost_at {
-            self.checks.insert((lost_at, key));
+            self.in_flight_checks.insert((lost_at, key));
         } else if !self.flight_times.contains_key(&key) {
             self.emit(RealEvent::Lost(id))?;
         }
@@ -154,8 +154,8 @@ impl Translator {
         if self.cluster.machines.get(&id).is_some_and(|machine| machine.paused) {
             self.emit(Statement::Resume(id))?;
         }
-        let written_before = self.written.get(&id).copied().unwrap_or(0);
-        self.written.insert(id, record.count_writes(written_before));
+        let written_before = self.finished_writes.get(&id).copied().unwrap_or(0);
+        self.finished_writes.insert(id, record.count_writes(written_before));
         match record.event {
             JournalEvent::Started { written } => {
                 self.emit(RealEvent::Start { server: id, kept: written.saturating_sub(written_before) })
@@ -196,7 +196,7 @@ impl Translator {
         let host = self.cluster.machines.get(&id).and_then(|machine| machine.host.as_ref());
         let mut involved = host.map(|host| host.server.configuration().members()).unwrap_or_default();
         statement.each_server(&mut |id| involved.extend([*id]));
-        if !involved.iter().all(|id| self.written.contains_key(id)) {
+        if !involved.iter().all(|id| self.finished_writes.contains_key(id)) {
             return Err(MergeError::MissingJournal);
         }
         self.emit(statement)
@@ -207,7 +207,8 @@ impl Translator {
         let (from, durations) = (key.from, self.durations(to));
         match self.sent.remove(&key) {
             Some(packet) if packet.to != to.into() || packet.message() != Some(&message) => {
-                Err(self.differs(&format!("{from} sent another {} than the real server", message.kind())))
+                Err(self
+                    .mismatch_error(&format!("{from} sent another {} than the real server", message.kind())))
             }
             Some(packet) if self.can_arrive(&packet, to) => {
                 self.emit(RealEvent::Arrival(packet.id, durations))
@@ -261,7 +262,7 @@ impl Translator {
             return Err(MergeError::Full);
         }
         self.text += &line;
-        self.cluster.act(&statement).map_err(|refused| self.differs(&refused.0))?;
+        self.cluster.act(&statement).map_err(|refused| self.mismatch_error(&refused.0))?;
         self.cluster.take_events().iter().try_for_each(|event| self.track_messages(event))
     }
 
@@ -273,7 +274,7 @@ impl Translator {
                 (Party::Server(from), Party::Server(_)) => {
                     let key = MessageKey { from, sent_at: self.now(), nth };
                     self.sent.insert(key, packet.clone());
-                    self.checks.insert((packet.arrives_at, key));
+                    self.in_flight_checks.insert((packet.arrives_at, key));
                     nth += 1;
                 }
                 (Party::Client(_), Party::Server(to)) => {
@@ -285,7 +286,7 @@ impl Translator {
         Ok(())
     }
 
-    fn differs(&self, why: &str) -> MergeError {
+    fn mismatch_error(&self, why: &str) -> MergeError {
         MergeError::Differs(format!("at {}, {why}", words::format_time(self.cluster.now)))
     }
 }
