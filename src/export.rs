@@ -67,7 +67,7 @@ impl Exporter {
             Form::JsonLines => vec![events::event(event, now.rules).to_string()],
             Form::ShiViz => self.clocks.lines(event),
             Form::Tla => {
-                let traces = self.tracer.iter_mut().flat_map(|tracer| tracer.traces(event, now));
+                let traces = self.tracer.iter_mut().flat_map(|tracer| tracer.trace_event(event, now));
                 traces.map(|trace| self.stamps.line(event.at, &trace)).collect()
             }
         }

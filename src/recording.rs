@@ -29,7 +29,7 @@ use crate::raft::Time;
 use crate::raft::chunked_vec::ChunkedVec;
 use crate::raft::rules::Rules;
 use crate::script::line::Line;
-use crate::script::settings::changed;
+use crate::script::settings::changed_settings;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::{Setup, Statement};
 
@@ -91,7 +91,7 @@ fn timed_line(Timed { at, nth, statement }: &Timed) -> Line {
 /// Returns the script lines for a set-up.
 pub(crate) fn setup_lines(setup: &Setup) -> Vec<Line> {
     let mut lines = vec![Line::Cluster(setup.servers), Line::Seed(setup.seed)];
-    let settings = changed(&setup.settings);
+    let settings = changed_settings(&setup.settings);
     if !settings.is_empty() {
         lines.push(Line::Act(Statement::Set(settings)));
     }

@@ -40,7 +40,7 @@ use job::SearchState;
 use shrink::FailingRun;
 use starting_points::StartingPoints;
 
-pub use found::Found;
+pub use found::ShrunkCounterexample;
 pub use job::{Job, Outcome};
 use run::Target;
 pub use run::{Length, SearchStep};
@@ -171,8 +171,8 @@ impl Search {
     }
 
     /// Returns the shortest counterexample found so far.
-    pub fn found(&self) -> Option<Found> {
-        Found::of(self.best_within_limit()?, self.task.target())
+    pub fn found(&self) -> Option<ShrunkCounterexample> {
+        ShrunkCounterexample::of(self.best_within_limit()?, self.task.target())
     }
 
     /// Returns the number of events in the best run so far.
@@ -189,7 +189,7 @@ impl Search {
 
 // The names of release 0.1.0.
 #[doc(hidden)]
-pub use SearchStep as Deed;
+pub use {SearchStep as Deed, ShrunkCounterexample as Found};
 
 #[doc(hidden)]
 impl Search {

@@ -17,8 +17,8 @@ mod writes;
 pub use action::{Action, Offer, offer, offers};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
-pub use next::{Next, Step, Tried, next};
-pub use portrait::{Portrait, portrait};
+pub use next::{Step, Suggestion, TriedActions, next};
+pub use portrait::{ServerDescription, portrait};
 pub use scene::Scene;
 pub use writes::{first_write, prompt_retry};
 

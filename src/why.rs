@@ -27,7 +27,7 @@ use crate::sim::statement::{ClientId, Party};
 use crate::words::{self, Sentence};
 
 pub use chain::find;
-pub use explanation::{Explanation, Root, trouble};
+pub use explanation::{Explanation, RootCause, explain_main_problem};
 pub use ruling::{rules, ruling};
 
 /// The thing that a user asks about.

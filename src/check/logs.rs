@@ -19,12 +19,12 @@ pub(super) fn check(observed: &Observation, records: &mut Records, report: &mut 
     }
     for index in (observed.change.from.0..=observed.log.last_index.0).map(Index) {
         let Some(entry) = observed.server.log.get(index) else { continue };
-        let before = observed.log.term(index.previous());
-        check_against_other_logs(observed, index, entry, before, records, report);
+        let prev_term = observed.log.term(index.previous());
+        check_against_other_logs(observed, index, entry, prev_term, records, report);
         if let Payload::Configuration(new) = &entry.payload {
             configurations::check_overlap(observed, index, new, report);
         }
-        if before.is_some_and(|before| before > entry.term) {
+        if prev_term.is_some_and(|prev_term| prev_term > entry.term) {
             report_falling_term(observed, index, entry.term, report);
         }
     }
@@ -34,13 +34,13 @@ fn check_against_other_logs(
     observed: &Observation,
     index: Index,
     entry: &Entry,
-    before: Option<Term>,
+    prev_term: Option<Term>,
     records: &mut Records,
     report: &mut Report,
 ) {
     let known = records.seen_at(index).into_iter().flat_map(|record| &record.entries);
     let known =
-        known.filter(|seen| seen.term == entry.term && (before.is_none() || seen.prev_term == before));
+        known.filter(|seen| seen.term == entry.term && (prev_term.is_none() || seen.prev_term == prev_term));
     if known.into_iter().any(|seen| same_payload(&seen.payload, &entry.payload)) {
         return;
     }
@@ -51,14 +51,14 @@ fn check_against_other_logs(
         record.entries.push(SeenEntry {
             term: entry.term,
             payload: entry.payload.clone(),
-            prev_term: before,
+            prev_term,
             first_seen_on: observed.id,
         });
         return;
     };
-    let same_before = seen.prev_term.is_none() || before.is_none() || seen.prev_term == before;
+    let same_before = seen.prev_term.is_none() || prev_term.is_none() || seen.prev_term == prev_term;
     if seen.payload == entry.payload && same_before {
-        seen.prev_term = seen.prev_term.or(before);
+        seen.prev_term = seen.prev_term.or(prev_term);
         return;
     }
     let (id, other, term) = (observed.id, seen.first_seen_on, entry.term);

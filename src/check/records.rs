@@ -45,6 +45,7 @@ pub(super) struct SeenEntry {
 pub(super) struct Committed {
     /// The entry's term, or `None` if only a later snapshot was seen.
     pub term: Option<Term>,
+    /// The server that committed it first.
     pub by: ServerId,
     /// The term of the committing server.
     pub in_term: Term,

@@ -111,7 +111,7 @@ struct FinishedSearch {
     search: Search,
     elapsed: Duration,
     /// Whether it was interrupted.
-    stopped: bool,
+    interrupted: bool,
 }
 
 fn run(task: Task, stop: &AtomicBool) -> FinishedSearch {
@@ -126,7 +126,7 @@ fn run(task: Task, stop: &AtomicBool) -> FinishedSearch {
         outcomes.into_iter().for_each(|outcomes| search.record_outcomes(outcomes));
         if stopped || jobs.is_empty() {
             bar.finish();
-            return FinishedSearch { search, elapsed: began.elapsed(), stopped };
+            return FinishedSearch { search, elapsed: began.elapsed(), interrupted: stopped };
         }
         bar.update(&search);
     }
@@ -135,7 +135,7 @@ fn run(task: Task, stop: &AtomicBool) -> FinishedSearch {
 impl FinishedSearch {
     /// Describes the number of runs and the time taken.
     fn describe_effort(&self) -> String {
-        let stopped = if self.stopped { ", stopped before the end" } else { "" };
+        let stopped = if self.interrupted { ", stopped before the end" } else { "" };
         format!("{} runs, {}{stopped}", self.search.runs(), format_seconds(self.elapsed))
     }
 }

@@ -8,10 +8,10 @@ use clap::Args;
 use super::file;
 use super::lesson::read;
 use super::output::Output;
-use crate::lesson::code::Unconfirmed;
+use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::pasted::codes;
-use crate::lesson::verdict::judge;
+use crate::lesson::verdict::verify_code;
 use crate::script::error::escaped;
 
 /// The maximum size of a file of codes.
@@ -50,13 +50,13 @@ pub fn verify(arguments: &Verify) -> ExitCode {
         }
     }
     for code in &codes {
-        match judge(course.editions(), code) {
+        match verify_code(course.editions(), code) {
             Ok(confirmed) => output.line(confirmed.to_string()),
-            Err(Unconfirmed::Failed(why)) => {
+            Err(VerifyError::Failed(why)) => {
                 is_fine = false;
                 output.line(format!("refused: {why}"));
             }
-            Err(Unconfirmed::OtherVersion(why)) => {
+            Err(VerifyError::OtherVersion(why)) => {
                 is_decided = false;
                 output.line(why);
             }

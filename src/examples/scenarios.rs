@@ -9,9 +9,9 @@ pub struct Scenario {
     /// What happens, in a sentence.
     pub text: &'static str,
     /// What to look for, in a sentence.
-    pub watch: &'static str,
+    pub what_to_watch: &'static str,
     /// The slow-motion factor, chosen so that playback takes about a minute at most.
-    pub slowed: u32,
+    pub slowdown: u32,
     /// The run, with a note at each turning point.
     pub script: &'static str,
 }
@@ -22,48 +22,48 @@ pub const SCENARIOS: &[Scenario] = &[
         id: "crash",
         title: "A crashed leader",
         text: "The leader crashes, and nobody tells the others.",
-        watch: "Watch who takes over, and whether x is still there.",
-        slowed: 30,
+        what_to_watch: "Watch who takes over, and whether x is still there.",
+        slowdown: 30,
         script: include_str!("scenarios/crash.raft"),
     },
     Scenario {
         id: "split-brain",
         title: "Two leaders, one truth",
         text: "The network splits, and both sides have a leader.",
-        watch: "Watch which of the two can save.",
-        slowed: 30,
+        what_to_watch: "Watch which of the two can save.",
+        slowdown: 30,
         script: include_str!("scenarios/split-brain.raft"),
     },
     Scenario {
         id: "six-hour-outage",
         title: "The six-hour outage",
         text: "One link fails, and no leader keeps the job.",
-        watch: "Watch the crown come and go.",
-        slowed: 10,
+        what_to_watch: "Watch the crown come and go.",
+        slowdown: 10,
         script: include_str!("scenarios/six-hour-outage.raft"),
     },
     Scenario {
         id: "stale-read",
         title: "An answer from the past",
         text: "A replaced leader has not noticed yet.",
-        watch: "Watch what it tells a reader.",
-        slowed: 30,
+        what_to_watch: "Watch what it tells a reader.",
+        slowdown: 30,
         script: include_str!("scenarios/stale-read.raft"),
     },
     Scenario {
         id: "slow-disk",
         title: "One slow disk",
         text: "The leader is healthy, but its disk hangs.",
-        watch: "Watch who takes its place.",
-        slowed: 30,
+        what_to_watch: "Watch who takes its place.",
+        slowdown: 30,
         script: include_str!("scenarios/slow-disk.raft"),
     },
     Scenario {
         id: "figure-8",
         title: "Stored, yet lost (Figure 8)",
         text: "Three of five servers have an entry, and it still gets lost.",
-        watch: "Watch who was told that it was saved.",
-        slowed: 30,
+        what_to_watch: "Watch who was told that it was saved.",
+        slowdown: 30,
         script: include_str!("scenarios/figure-8.raft"),
     },
 ];
@@ -75,7 +75,7 @@ impl Scenario {
     }
 
     /// Looks up a scenario by its id.
-    pub fn named(id: &str) -> Option<&'static Scenario> {
+    pub fn find_by_id(id: &str) -> Option<&'static Scenario> {
         SCENARIOS.iter().find(|scenario| scenario.id == id)
     }
 }
@@ -128,13 +128,13 @@ mod tests {
             let diary = play(scenario);
             assert!(diary.notes.len() >= 3, "{}: {:?}", scenario.title, diary.notes);
             assert!(scenario.script.contains("\n# Source: "), "{}", scenario.title);
-            assert_eq!(Scenario::named(scenario.id), Some(scenario));
+            assert_eq!(Scenario::find_by_id(scenario.id), Some(scenario));
         }
     }
 
     #[test]
     fn leader_changes_match_the_scenario_text() {
-        let elected = |id: &str| play(Scenario::named(id).expect("it is there")).elected;
+        let elected = |id: &str| play(Scenario::find_by_id(id).expect("it is there")).elected;
         assert_eq!(elected("crash"), ["S1", "S3"]);
         assert_eq!(elected("split-brain"), ["S1", "S3"]);
         assert_eq!(elected("slow-disk"), ["S1", "S3"]);

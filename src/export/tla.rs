@@ -45,7 +45,7 @@ pub struct Tracer {
     servers: BTreeMap<ServerId, TracedServer>,
     /// The traced form of each message in flight.
     in_flight: BTreeMap<MessageId, TracedMessage>,
-    traces: Vec<Value>,
+    pending_records: Vec<Value>,
 }
 
 /// A server's last traced state, with offsets applied.
@@ -61,7 +61,7 @@ struct TracedServer {
     /// The voters and outgoing voters of the last applied configuration.
     conf: [Vec<String>; 2],
     /// The last index that it acknowledges.
-    matched: u64,
+    match_index: u64,
     /// Replies to itself, each with the term and index that must be on disk before it is received.
     replies_to_self: VecDeque<(Term, Index, TracedMessage)>,
     /// Messages that wait for its disk.
@@ -80,23 +80,27 @@ impl Tracer {
         let fresh = hosts().all(|host| is_fresh(&host.server));
         let members = hosts().next().map_or(0, |host| host.server.configuration().voters.len() as u64);
         let offsets = if fresh { (1, members) } else { (0, 0) };
-        let mut tracer =
-            Tracer { offsets, servers: BTreeMap::new(), in_flight: BTreeMap::new(), traces: Vec::new() };
+        let mut tracer = Tracer {
+            offsets,
+            servers: BTreeMap::new(),
+            in_flight: BTreeMap::new(),
+            pending_records: Vec::new(),
+        };
         for host in hosts() {
             if fresh {
                 tracer.servers.insert(host.server.id, tracer.current_state(&host.server));
-                tracer.traces.extend(bootstrap_records(&host.server));
+                tracer.pending_records.extend(bootstrap_records(&host.server));
             } else {
                 tracer.trace_start(&host.server);
             }
             tracer.push_record(host.server.id, "Ready", None, None);
         }
-        let traces = std::mem::take(&mut tracer.traces);
+        let traces = std::mem::take(&mut tracer.pending_records);
         (tracer, traces)
     }
 
     /// Returns the records for an event. `now` is the cluster after it.
-    pub fn traces(&mut self, event: &Event, now: &Cluster) -> Vec<Value> {
+    pub fn trace_event(&mut self, event: &Event, now: &Cluster) -> Vec<Value> {
         let arrived = self.trace_arrival(event, now);
         for news in &event.news {
             match news {
@@ -121,7 +125,7 @@ impl Tracer {
         }
         let ids: Vec<ServerId> = self.servers.keys().copied().collect();
         ids.into_iter().for_each(|id| self.trace_sends(id, event, now));
-        std::mem::take(&mut self.traces)
+        std::mem::take(&mut self.pending_records)
     }
 
     /// Traces the receipt of a message, with the server's state before it.
@@ -183,7 +187,7 @@ impl Tracer {
                 let last = last.0 + indexes;
                 // etcd answers with its commit index if the message starts below it.
                 let known = prev.0 + indexes < traced.commit;
-                traced.matched = if known { traced.commit } else { last };
+                traced.match_index = if known { traced.commit } else { last };
                 traced.commit = traced.commit.max(leaders.min(last));
                 return traced.log = end.0 + indexes;
             }
@@ -252,7 +256,7 @@ impl Tracer {
             commit,
             commit_on_disk: commit,
             conf: voter_sets(server.configuration()),
-            matched: 0,
+            match_index: 0,
             replies_to_self: VecDeque::new(),
             waiting_for_disk: Vec::new(),
         }
@@ -341,7 +345,7 @@ impl Tracer {
                 ("AppendEntriesRequest", "MsgApp", Fields { log_term, index, entries, commit, ..fields })
             }
             Message::AppendEntriesReply(m) if m.success => {
-                ("AppendEntriesResponse", "MsgAppResp", Fields { index: traced.matched, ..fields })
+                ("AppendEntriesResponse", "MsgAppResp", Fields { index: traced.match_index, ..fields })
             }
             Message::AppendEntriesReply(m) => {
                 let (index, reject_hint) = (index(m.prev_log_index), index(m.conflict_index));
@@ -378,7 +382,7 @@ impl Tracer {
         });
         message.into_iter().for_each(|message| event["msg"] = message);
         prop.into_iter().for_each(|prop| event["prop"] = prop);
-        self.traces.push(wrap_in_record(event));
+        self.pending_records.push(wrap_in_record(event));
     }
 }
 
@@ -389,4 +393,12 @@ fn running_server(cluster: &Cluster, id: ServerId) -> Option<&Server> {
 /// Returns whether a server has no pending writes.
 fn is_idle(cluster: &Cluster, id: ServerId) -> bool {
     cluster.machines.get(&id).is_some_and(|machine| machine.disk.pending.is_empty())
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Tracer {
+    pub fn traces(&mut self, event: &Event, now: &Cluster) -> Vec<Value> {
+        self.trace_event(event, now)
+    }
 }

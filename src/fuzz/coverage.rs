@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::check::invariants::Invariant;
 use crate::raft::note::Note;
 use crate::raft::rules::RULES;
-use crate::script::settings::changed;
+use crate::script::settings::changed_settings;
 use crate::sim::event::{Event, EventDetail, Outcome, Trigger};
 use crate::sim::fate::Fate;
 use crate::sim::packet::all_kinds;
@@ -51,7 +51,7 @@ impl Coverage {
     pub(super) fn record_statement(&mut self, statement: &Statement, settings: &Settings) {
         let kind = StatementKind::of(statement);
         *self.statements.entry(kind).or_default() += 1;
-        for setting in changed(settings).iter().map(SettingKind::of) {
+        for setting in changed_settings(settings).iter().map(SettingKind::of) {
             *self.settings.entry(setting).or_default() += 1;
             *self.pairs.entry((kind, setting)).or_default() += 1;
         }

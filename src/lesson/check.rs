@@ -13,7 +13,7 @@ use crate::script::line::Claim;
 /// Plays all lessons and challenges, and returns their faults.
 pub fn check(course: &Course) -> Vec<Fault> {
     let lessons = course.lessons.iter().flat_map(lesson);
-    let challenges = course.challenges.iter().chain(&course.earlier);
+    let challenges = course.challenges.iter().chain(&course.earlier_editions);
     lessons.chain(challenges.flat_map(challenge)).collect()
 }
 

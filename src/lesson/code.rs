@@ -38,7 +38,7 @@ pub struct Code {
 
 /// Why a result is not confirmed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Unconfirmed {
+pub enum VerifyError {
     /// The attempt misses the goal or breaks a limit. Holds the reason.
     Failed(String),
     /// The code comes from another version, in which the run plays differently. Holds the reason why it fails here.
@@ -120,16 +120,16 @@ impl Code {
     ///
     /// # Errors
     /// If the attempt fails, or plays differently in the version that made it.
-    pub fn confirm(&self, challenge: &Challenge) -> Result<Grade, Unconfirmed> {
-        challenge.count_actions(&self.acts).map_err(Unconfirmed::Failed)?;
+    pub fn confirm(&self, challenge: &Challenge) -> Result<Grade, VerifyError> {
+        challenge.count_actions(&self.acts).map_err(VerifyError::Failed)?;
         challenge.grade(&self.acts, self.end).map_err(|why| {
             let plays_alike = || {
                 let played = challenge.play(&self.acts, self.end);
                 played.is_ok_and(|(stage, _)| stage.origin().trail == self.origin.trail)
             };
             match self.origin.is_current() || plays_alike() {
-                true => Unconfirmed::Failed(why),
-                false => Unconfirmed::OtherVersion(why),
+                true => VerifyError::Failed(why),
+                false => VerifyError::OtherVersion(why),
             }
         })
     }

@@ -25,7 +25,7 @@ pub struct Course {
     /// The challenges, by their level and name.
     pub challenges: Vec<Sheet>,
     /// Earlier editions of challenges. A result code is judged by the edition for which it was made.
-    pub earlier: Vec<Sheet>,
+    pub earlier_editions: Vec<Sheet>,
     pub glossary: Vec<Entry>,
     pub misconceptions: Vec<Entry>,
     /// The glossary and misconception files that were missing from the folder and came from the built-in course.
@@ -59,7 +59,7 @@ impl Course {
                 let name = earlier.map_or(id, |(name, _)| name);
                 let (sheet, wrong) = read::challenge(name, &file, text, files);
                 match earlier {
-                    Some(_) => course.earlier.extend(sheet),
+                    Some(_) => course.earlier_editions.extend(sheet),
                     None => course.challenges.extend(sheet),
                 }
                 faults.extend(wrong);
@@ -84,7 +84,7 @@ impl Course {
                 .into_iter()
                 .for_each(|list| *list = page.sections.iter().map(entry).collect());
         }
-        course.lessons.sort_by(|a, b| (a.place, &a.id).cmp(&(b.place, &b.id)));
+        course.lessons.sort_by(|a, b| (a.position, &a.id).cmp(&(b.position, &b.id)));
         course.challenges.sort_by_key(|sheet| (sheet.challenge.level, sheet.challenge.id.clone()));
         faults.extend(course.check_links());
         faults.sort();
@@ -101,7 +101,7 @@ impl Course {
 
     /// Returns the current and earlier editions of all challenges.
     pub fn editions(&self) -> impl Iterator<Item = &Challenge> {
-        self.challenges.iter().chain(&self.earlier).map(|sheet| &sheet.challenge)
+        self.challenges.iter().chain(&self.earlier_editions).map(|sheet| &sheet.challenge)
     }
 
     /// Returns the list that is stored in this file, if any.

@@ -56,7 +56,9 @@ pub struct StepSummary {
 pub struct ChallengeSummary {
     pub id: String,
     pub title: String,
+    /// The difficulty, from 1 to 5.
     pub level: u8,
+    /// The number of actions in a good solution.
     pub par: usize,
     /// Whether it starts with one of Raft's rules switched off.
     #[serde(default, rename = "breaks", skip_serializing_if = "is_default")]

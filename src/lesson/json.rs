@@ -20,7 +20,7 @@ use crate::sim::statement::Statement;
 /// Returns the name and content of each file.
 pub fn files(course: &Course) -> Vec<(String, String)> {
     let editions: Vec<data::Sheet> =
-        course.challenges.iter().chain(&course.earlier).map(render_sheet).collect();
+        course.challenges.iter().chain(&course.earlier_editions).map(render_sheet).collect();
     let mut files = vec![
         json_file("index", table_of_contents(course)),
         json_file("glossary", definitions(&course.glossary)),
@@ -126,7 +126,7 @@ fn render_ask(ask: &Ask) -> data::Ask {
     };
     data::Ask {
         html: render_prose(&ask.question),
-        by: ask.by,
+        by: ask.answer_method,
         choices: ask.choices.iter().map(choice).collect(),
         reveal: ask.reveal.text.clone(),
         cues: cues(&ask.reveal),
@@ -138,7 +138,7 @@ fn render_task(task: &Task) -> data::Task {
         html: render_prose(&task.text),
         goals: task.goals.clone(),
         hints: task.hints.iter().map(render_inline).collect(),
-        then: task.then.as_ref().map(render_inline),
+        then: task.explanation.as_ref().map(render_inline),
         dial: task.dial.clone(),
         solution: task.solution.text.clone(),
     }

@@ -30,7 +30,7 @@ pub struct Lesson {
     /// The question that it answers.
     pub question: String,
     /// The lesson's position in the course.
-    pub place: u16,
+    pub position: u16,
     /// Whether the lesson is aimed at people who implement Raft. Others may skip it.
     pub for_builders: bool,
     /// Whether the cluster view and its caption avoid Raft jargon.
@@ -78,7 +78,7 @@ pub struct Task {
     /// The hints, ordered from vague to explicit.
     pub hints: Vec<Passage>,
     /// The explanation that is shown once the goal is reached.
-    pub then: Option<Passage>,
+    pub explanation: Option<Passage>,
     /// A slider for the setting that the task is about.
     pub dial: Option<Dial>,
     /// A script that reaches the goal.
@@ -126,7 +126,7 @@ pub fn lesson(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (Less
         title,
         minutes,
         question,
-        place,
+        position: place,
         for_builders: audience.as_deref() == Some("builders"),
         for_beginners: audience.as_deref() == Some("beginners"),
         intro: intro.prose,
@@ -313,7 +313,7 @@ impl Reader<'_> {
             return None;
         };
         let text = Passage { text: text.join("\n").trim().into(), ..body.clone() };
-        Some(Task { text, goals, hints, then, dial, solution })
+        Some(Task { text, goals, hints, explanation: then, dial, solution })
     }
 
     fn read_question(&mut self, block: &Block, reveal: Option<&Block>) -> Option<Ask> {

@@ -9,7 +9,7 @@ use super::{Fault, Goal, Passage};
 use crate::check::invariants::Invariant;
 use crate::raft::Time;
 use crate::recording::{CORE, DigestTrail, Origin, Recording, Timed};
-use crate::script::condition::broken;
+use crate::script::condition::describe_violation;
 use crate::script::file::Source;
 use crate::script::{Line, LineResult, Script, Session};
 use crate::sim::event::EventId;
@@ -98,7 +98,7 @@ impl Stage {
         if let Some(watched) = &self.session.watched {
             trail.finish_at(EventId(self.event_times.len() as u64), &watched.cluster);
         }
-        Origin { core: CORE, trail }
+        Origin { core_version: CORE, trail }
     }
 
     /// Returns the time of each event since the run began.
@@ -174,7 +174,7 @@ impl Stage {
     fn unexpected_violation(&self) -> Option<String> {
         let watched = self.session.watched.as_ref().filter(|_| self.session.violations_expected == 0)?;
         let first = watched.witness.violations().iter().find(|found| must_be_expected(found.invariant))?;
-        Some(format!("{}, and no `expect violated …` says so", broken(first)))
+        Some(format!("{}, and no `expect violated …` says so", describe_violation(first)))
     }
 
     /// Creates a fault for a line number of `text`.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::code::{Code, Unconfirmed};
+use super::code::{Code, VerifyError};
 use super::{Challenge, Goal, Passage, Stage};
 use crate::raft::Time;
 use crate::recording::{CORE, DigestTrail, Origin, Timed};
@@ -115,19 +115,19 @@ fn a_code_from_another_version_is_not_reported_as_failed() {
     let (challenge, lines) = (elect_s2(), ["timeout S1", "settle"]);
     let made = |core, trail| {
         let mut code = Code::new(&challenge, &record_actions(&lines), end_moment(&lines));
-        code.origin = Origin { core, trail };
+        code.origin = Origin { core_version: core, trail };
         Code::read(&code.print()).unwrap().confirm(&challenge).unwrap_err()
     };
     let why = "the goal is not reached: S1 leads in term 1, expected S2 (expected: leader S2)".to_string();
     let same = Code::new(&challenge, &record_actions(&lines), end_moment(&lines)).origin.trail;
     assert!(!same.is_empty());
-    assert_eq!(made(CORE, DigestTrail::default()), Unconfirmed::Failed(why.clone()));
-    assert_eq!(made(CORE + 1, DigestTrail::default()), Unconfirmed::OtherVersion(why.clone()));
-    assert_eq!(made(CORE + 1, same), Unconfirmed::Failed(why), "it plays as it did there");
+    assert_eq!(made(CORE, DigestTrail::default()), VerifyError::Failed(why.clone()));
+    assert_eq!(made(CORE + 1, DigestTrail::default()), VerifyError::OtherVersion(why.clone()));
+    assert_eq!(made(CORE + 1, same), VerifyError::Failed(why), "it plays as it did there");
     let mut code =
         Code::new(&challenge, &record_actions(&["kill S1", "settle"]), end_moment(&["kill S1", "settle"]));
-    code.origin.core = CORE + 1;
-    assert!(matches!(code.confirm(&challenge), Err(Unconfirmed::Failed(_))), "no version allows that");
+    code.origin.core_version = CORE + 1;
+    assert!(matches!(code.confirm(&challenge), Err(VerifyError::Failed(_))), "no version allows that");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use super::code::{Code, Unconfirmed};
+use super::code::{Code, VerifyError};
 use super::{Challenge, Grade};
 use crate::recording::CORE;
 use crate::script::error::escaped;
@@ -20,18 +20,18 @@ pub struct Confirmed {
 ///
 /// # Errors
 /// If the code is unreadable, fits none of the editions, or doesn't reach the goal.
-pub fn judge<'a>(
+pub fn verify_code<'a>(
     editions: impl Iterator<Item = &'a Challenge>,
     code: &str,
-) -> Result<Confirmed, Unconfirmed> {
-    let code = Code::read(code).map_err(Unconfirmed::Failed)?;
-    let challenge = find_edition(editions, &code).map_err(Unconfirmed::Failed)?;
+) -> Result<Confirmed, VerifyError> {
+    let code = Code::read(code).map_err(VerifyError::Failed)?;
+    let challenge = find_edition(editions, &code).map_err(VerifyError::Failed)?;
     let name = &code.challenge;
     let grade = code.confirm(challenge).map_err(|unconfirmed| match unconfirmed {
-        Unconfirmed::Failed(why) => Unconfirmed::Failed(format!("{name}: {why}")),
-        Unconfirmed::OtherVersion(why) => {
-            let core = code.origin.core;
-            Unconfirmed::OtherVersion(format!(
+        VerifyError::Failed(why) => VerifyError::Failed(format!("{name}: {why}")),
+        VerifyError::OtherVersion(why) => {
+            let core = code.origin.core_version;
+            VerifyError::OtherVersion(format!(
                 "{name}: made with another version of Raftarium (core {core}, this one has {CORE}), which played it \
                  differently; in this one {why}"
             ))

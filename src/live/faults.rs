@@ -15,6 +15,7 @@ pub enum Fault {
     Link {
         from: ServerId,
         to: ServerId,
+        /// Whether both directions of the link are affected.
         both: bool,
         cut: bool,
     },

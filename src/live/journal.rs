@@ -72,6 +72,7 @@ pub enum JournalEvent {
     /// The clock was put forward.
     Skipped(Micros),
     Digest(u64),
+    /// Records only that the process was still running at this time.
     Alive,
     /// It took a snapshot because of the size of its log.
     Compacted,

@@ -62,7 +62,7 @@ pub enum Note {
     Matched { follower: ServerId, index: Index },
     /// It ignored an answer, entirely or for the purpose of confirming reads.
     AnswerIgnored { from: ServerId, why: Rule },
-    /// It knows entries up to here to be committed.
+    /// Its commit index advanced to `index`; `by` gives the reason.
     Committed { index: Index, by: CommittedBy },
     /// Enough servers hold this entry, but this rule prevents the commit.
     CommitHeldBack { index: Index, term: Term, why: Rule },
@@ -141,9 +141,9 @@ pub enum Denial {
     StaleTerm,
     /// It voted for another server in this term.
     AlreadyVoted(ServerId),
-    /// The candidate's last entry is of an older term.
+    /// The candidate's last term (`theirs`) is older than this server's (`own`).
     OlderLastTerm { own: Term, theirs: Term },
-    /// The last terms are equal and the candidate's log is shorter.
+    /// The last terms are equal, and the candidate's last index (`theirs`) is below this server's (`own`).
     ShorterLog { own: Index, theirs: Index },
     /// It leads or heard a leader within the shortest election timeout.
     LeaderNear,
@@ -167,7 +167,7 @@ pub enum Refusal {
     StaleTerm,
     /// The log ends before prevLogIndex.
     Missing { last: Index },
-    /// The entry at prevLogIndex is of another term.
+    /// This server's entry at prevLogIndex has a different term, `own`.
     Conflict { own: Term },
 }
 

@@ -94,6 +94,7 @@ pub struct SnapshotProgress {
 struct Sent {
     prev: Index,
     last: Index,
+    /// The sequence numbers of the messages that share this record.
     numbers: RangeInclusive<u64>,
 }
 

@@ -19,6 +19,7 @@ use super::{Index, Micros, ServerId, Time};
 /// A read that the leader was asked for.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct PendingRead {
+    /// The client or follower that requested the read.
     asker: Asker,
     index: Option<Index>,
     round: Option<u64>,

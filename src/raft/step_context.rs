@@ -21,15 +21,15 @@ pub(super) struct StepContext<'a> {
 impl<'a> StepContext<'a> {
     pub(super) fn new(
         now: Time,
-        chance: &'a mut dyn RandomSource,
+        rng: &'a mut dyn RandomSource,
         effects: &'a mut Vec<Effect>,
     ) -> StepContext<'a> {
-        let begin = effects.len();
+        let first_effect_index = effects.len();
         StepContext {
             now,
-            rng: chance,
+            rng,
             effects,
-            first_effect_index: begin,
+            first_effect_index,
             term_changed: false,
             vote_changed: false,
             changed_from: None,

@@ -165,9 +165,9 @@ pub struct EventPosition {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Divergence {
     /// The last position at which the runs are known to match.
-    pub after: EventPosition,
+    pub last_match: EventPosition,
     /// The first position at which the runs are known to differ.
-    pub by: EventPosition,
+    pub first_mismatch: EventPosition,
 }
 
 impl Comparison {
@@ -192,7 +192,7 @@ impl Comparison {
     pub fn divergence(&self, end: Option<EventPosition>) -> Option<Divergence> {
         let is_shorter = |end: &EventPosition| self.trail.final_event().is_some_and(|last| last > end.event);
         let by = self.first_mismatch.or(end.filter(is_shorter))?;
-        Some(Divergence { after: self.last_match, by })
+        Some(Divergence { last_match: self.last_match, first_mismatch: by })
     }
 }
 
@@ -225,7 +225,7 @@ mod tests {
             }
         }
         let found = comparison.divergence(Some(position))?;
-        Some((found.after.event.0, found.by.event.0))
+        Some((found.last_match.event.0, found.first_mismatch.event.0))
     }
 
     #[test]

@@ -31,7 +31,7 @@ pub(super) const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, ";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Origin {
     /// The version of the core.
-    pub core: u32,
+    pub core_version: u32,
     /// Digests along the run; empty if the recording has none.
     pub trail: DigestTrail,
 }
@@ -39,19 +39,19 @@ pub struct Origin {
 /// A recording without the comment has version 1.
 impl Default for Origin {
     fn default() -> Origin {
-        Origin { core: 1, trail: DigestTrail::default() }
+        Origin { core_version: 1, trail: DigestTrail::default() }
     }
 }
 
 impl Origin {
     /// Returns the current core's version, without digests.
     pub fn current() -> Origin {
-        Origin { core: CORE, ..Origin::default() }
+        Origin { core_version: CORE, ..Origin::default() }
     }
 
     /// Returns whether the current core version made the recording.
     pub fn is_current(&self) -> bool {
-        self.core == CORE
+        self.core_version == CORE
     }
 
     /// Finds the origin in a script's leading comments. Returns `None` for a handwritten script.
@@ -67,7 +67,7 @@ impl Origin {
             Some((core, trail)) => (core, DigestTrail::read(trail)?),
             None => (text, DigestTrail::default()),
         };
-        Some(Origin { core: core.parse().ok()?, trail })
+        Some(Origin { core_version: core.parse().ok()?, trail })
     }
 
     /// Returns the comment line that goes before the script.
@@ -77,14 +77,18 @@ impl Origin {
 
     /// Names the recording's version, as the subject of a sentence.
     pub fn version_name(&self) -> &'static str {
-        if self.core < CORE { "An earlier version of Raftarium" } else { "A later version of Raftarium" }
+        if self.core_version < CORE {
+            "An earlier version of Raftarium"
+        } else {
+            "A later version of Raftarium"
+        }
     }
 }
 
 /// Written as `1 8:3fa27b 30:9abcdef0`: the version and the digests.
 impl fmt::Display for Origin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.core)?;
+        write!(f, "{}", self.core_version)?;
         if self.trail.is_empty() { Ok(()) } else { write!(f, " {}", self.trail) }
     }
 }
@@ -144,7 +148,7 @@ impl Player {
         } else if trail.final_event() != Some(last) {
             trail.clear_final_digest();
         }
-        Origin { core: CORE, trail }
+        Origin { core_version: CORE, trail }
     }
 
     /// Returns where the replay so far diverges from another version's recording, which ends at `end`. Returns `None`
@@ -175,8 +179,9 @@ impl Player {
 /// Written as `beginning between 1.200 s and 1.350 s`.
 impl fmt::Display for Divergence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (after, by) = (words::format_time(self.after.at), words::format_time(self.by.at));
-        let (first, last) = (self.after.event.0 + 1, self.by.event.0);
+        let (after, by) =
+            (words::format_time(self.last_match.at), words::format_time(self.first_mismatch.at));
+        let (first, last) = (self.last_match.event.0 + 1, self.first_mismatch.event.0);
         match after == by {
             true if first >= last => write!(f, "beginning at {by} with event {last}"),
             true => write!(f, "beginning at {by} between event {first} and event {last}"),
@@ -211,7 +216,7 @@ mod tests {
     /// Opens a recording as if another version had made it with these digests.
     fn open_as_other_version(recording: &Recording, trail: DigestTrail) -> Player {
         let mut player = Player::open(recording.clone()).unwrap();
-        player.set_origin(Origin { core: CORE + 1, trail });
+        player.set_origin(Origin { core_version: CORE + 1, trail });
         player.run_to(Time(3_000_000));
         player
     }
@@ -242,7 +247,7 @@ mod tests {
         let again = open_as_other_version(player.recording(), player.origin().trail);
         assert!(again.is_foreign());
         assert_eq!(again.describe_divergence(Time(3_000_000)), None);
-        assert_eq!(again.origin().core, CORE + 1, "it is still a run of that version");
+        assert_eq!(again.origin().core_version, CORE + 1, "it is still a run of that version");
     }
 
     #[test]
@@ -250,8 +255,11 @@ mod tests {
         let (theirs, ours) = (play_lines(&LINES), play_lines(&["SET x 1", "pause S1", "SET x 2"]));
         let mut player = open_as_other_version(ours.recording(), theirs.origin().trail);
         let departure = player.divergence(Time(3_000_000)).unwrap();
-        assert!(departure.after.at <= Time(1_000_000) && departure.by.at >= Time(1_000_000), "{departure:?}");
-        assert!(departure.by.at.0 - departure.after.at.0 < 600_000, "{departure:?}");
+        assert!(
+            departure.last_match.at <= Time(1_000_000) && departure.first_mismatch.at >= Time(1_000_000),
+            "{departure:?}"
+        );
+        assert!(departure.first_mismatch.at.0 - departure.last_match.at.0 < 600_000, "{departure:?}");
         let text = player.describe_divergence(Time(3_000_000)).unwrap();
         assert!(
             text.starts_with(
@@ -262,7 +270,7 @@ mod tests {
         player.seek(Time(0));
         assert_eq!(player.divergence(Time(3_000_000)), Some(departure), "it is known from anywhere");
         player.act(statement("SET y 1")).unwrap();
-        assert_eq!((player.is_foreign(), player.origin().core), (false, CORE));
+        assert_eq!((player.is_foreign(), player.origin().core_version), (false, CORE));
     }
 
     #[test]

@@ -72,8 +72,12 @@ impl Player {
     /// If the set-up is invalid.
     pub fn open(recording: Recording) -> Result<Player, Refused> {
         let checked = CheckedCluster::new(&recording.setup)?;
-        let first =
-            Keyframe { checked: checked.clone(), figures: Figures::default(), acts_done: 0, latest: None };
+        let first = Keyframe {
+            checked: checked.clone(),
+            figures: Figures::default(),
+            acts_done: 0,
+            latest_event: None,
+        };
         Ok(Player {
             recording,
             timeline: Timeline::new(&checked.cluster),

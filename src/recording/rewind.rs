@@ -109,7 +109,7 @@ impl Player {
             played_events: 0,
             checked: copy.checked.clone(),
             figures: copy.figures.clone(),
-            keyframes: Keyframes::only(copy),
+            keyframes: Keyframes::fixed(copy),
             frame: RefCell::new(None),
             edition: 0,
             last_unchanged_event: EventId(0),
@@ -124,7 +124,7 @@ impl Player {
             checked: watched,
             figures,
             acts_done: self.executed_statements,
-            latest: self.events().last().cloned(),
+            latest_event: self.events().last().cloned(),
         }
     }
 
@@ -155,7 +155,7 @@ impl Player {
             }
             Err(_) => {
                 // The keyframe is outside the range of kept events.
-                self.events = keyframe.latest.into_iter().collect();
+                self.events = keyframe.latest_event.into_iter().collect();
                 self.events.len()
             }
         };
@@ -243,7 +243,8 @@ impl Player {
         let pairs = self.recording.acts.iter().zip(recording.acts.iter());
         let common = pairs.take_while(|(own, other)| own == other).count();
         let fits = |acts: &ChunkedVec<Timed>, copy: &Keyframe| {
-            copy.acts_done <= common && acts.get(common).is_none_or(|act| copy.reached() <= (act.at, act.nth))
+            copy.acts_done <= common
+                && acts.get(common).is_none_or(|act| copy.position() <= (act.at, act.nth))
         };
         self.keyframes.forget(|copy| fits(&recording.acts, copy));
         let Some(copy) = Some(self.keyframes.at(Moment::end_of(Time(u64::MAX))))

@@ -104,9 +104,10 @@ impl Scene<'_> {
                 Some(why) => Ok(format!("it was refused: {why}")),
                 None => Err("it was not refused".into()),
             },
-            Claim::Safe => {
-                self.violations.first().map_or(Ok("no invariant is broken".into()), |v| Err(broken(v)))
-            }
+            Claim::Safe => self
+                .violations
+                .first()
+                .map_or(Ok("no invariant is broken".into()), |v| Err(describe_violation(v))),
             Claim::Violated(invariant) => self.check_violated(*invariant),
             Claim::Linearizable => self.check_linearizable(),
         }
@@ -249,9 +250,11 @@ impl Scene<'_> {
     fn check_violated(&self, invariant: Invariant) -> ClaimResult {
         let this = self.violations.iter().find(|violation| violation.invariant == invariant);
         match (this, self.violations.first()) {
-            (Some(violation), _) => Ok(broken(violation)),
+            (Some(violation), _) => Ok(describe_violation(violation)),
             (None, None) => Err(format!("{} holds so far", invariant.id())),
-            (None, Some(other)) => Err(format!("{} holds so far, but {}", invariant.id(), broken(other))),
+            (None, Some(other)) => {
+                Err(format!("{} holds so far, but {}", invariant.id(), describe_violation(other)))
+            }
         }
     }
 
@@ -271,7 +274,7 @@ impl Scene<'_> {
 const MAX_LISTED_KINDS: usize = 6;
 
 /// Describes a violation, for the end of a sentence.
-pub(crate) fn broken(violation: &Violation) -> String {
+pub(crate) fn describe_violation(violation: &Violation) -> String {
     format!("{} is broken: {}", violation.invariant.id(), violation.text)
 }
 

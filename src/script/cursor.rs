@@ -10,7 +10,7 @@ use crate::sim::statement::{Ends, Party};
 /// A position in the words of a statement.
 pub(super) struct Cursor<'a> {
     words: &'a [Word],
-    at: usize,
+    position: usize,
     /// How the statement is written, for errors.
     usage: &'static str,
     /// Where the statement ends.
@@ -20,12 +20,12 @@ pub(super) struct Cursor<'a> {
 impl<'a> Cursor<'a> {
     /// Starts at the first word. Errors about missing words point at `end`.
     pub fn new(words: &'a [Word], usage: &'static str, end: Span) -> Cursor<'a> {
-        Cursor { words, at: 0, usage, end }
+        Cursor { words, position: 0, usage, end }
     }
 
     /// Returns the next word without consuming it.
     pub fn peek(&self) -> Option<&'a Word> {
-        self.words.get(self.at)
+        self.words.get(self.position)
     }
 
     /// Returns the position of the next word, or the end.
@@ -34,48 +34,56 @@ impl<'a> Cursor<'a> {
     }
 
     /// Returns a cursor over other words, with the same usage.
-    pub fn part<'b>(&self, words: &'b [Word], end: Span) -> Cursor<'b> {
+    pub fn with_words<'b>(&self, words: &'b [Word], end: Span) -> Cursor<'b> {
         Cursor::new(words, self.usage, end)
     }
 
     /// Consumes all remaining words.
     pub fn rest(&mut self) -> &'a [Word] {
-        let rest = &self.words[self.at..];
-        self.at = self.words.len();
+        let rest = &self.words[self.position..];
+        self.position = self.words.len();
         rest
     }
 
     /// Consumes the next word, or reports that `what` is missing.
     pub fn next(&mut self, what: &str) -> Result<&'a Word, Error> {
         let word = self.peek().ok_or_else(|| self.missing(what))?;
-        self.at += 1;
+        self.position += 1;
         Ok(word)
     }
 
     /// Takes the next word if it is this keyword.
     pub fn keyword(&mut self, keyword: &str) -> bool {
         let is = self.peek().is_some_and(|word| word.is(keyword));
-        self.at += usize::from(is);
+        self.position += usize::from(is);
         is
     }
 
     /// Parses the next word with `read`.
-    pub fn one<T>(&mut self, what: &str, read: impl FnOnce(&Word) -> Result<T, Error>) -> Result<T, Error> {
+    pub fn parse_next<T>(
+        &mut self,
+        what: &str,
+        read: impl FnOnce(&Word) -> Result<T, Error>,
+    ) -> Result<T, Error> {
         let word = self.next(what)?;
         read(word).map_err(|error| self.with_usage(error))
     }
 
     /// Parses all remaining words with `read`. There must be at least one.
-    pub fn many<T>(&mut self, what: &str, read: impl Fn(&Word) -> Result<T, Error>) -> Result<Vec<T>, Error> {
-        let mut all = vec![self.one(what, &read)?];
+    pub fn parse_remaining<T>(
+        &mut self,
+        what: &str,
+        read: impl Fn(&Word) -> Result<T, Error>,
+    ) -> Result<Vec<T>, Error> {
+        let mut all = vec![self.parse_next(what, &read)?];
         while self.peek().is_some() {
-            all.push(self.one(what, &read)?);
+            all.push(self.parse_next(what, &read)?);
         }
         Ok(all)
     }
 
     pub fn server(&mut self) -> Result<ServerId, Error> {
-        self.one("a server", values::server)
+        self.parse_next("a server", values::server)
     }
 
     /// Parses a link: `S1 -> S2` or `S1 - S2`.
@@ -103,7 +111,7 @@ impl<'a> Cursor<'a> {
                 break;
             }
             parts = more;
-            self.at += 1;
+            self.position += 1;
         }
         let Some(index) = parts.iter().position(is_arrow) else {
             return parts.first().map_or(Ok(None), |_| Err(self.expected_here("-> or -")));

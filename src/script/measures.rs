@@ -100,7 +100,7 @@ pub(super) fn print_range(low: Micros, high: Micros) -> String {
 }
 
 /// Parses a percentage from `min` to `max`, such as `0.5%`.
-pub(super) fn share(word: &Word, min: Share, max: Share) -> Result<Share, Error> {
+pub(super) fn parse_percentage(word: &Word, min: Share, max: Share) -> Result<Share, Error> {
     let text = word.unquoted_text().unwrap_or_default().replace(',', ".");
     let parts =
         text.strip_suffix('%').and_then(|digits| decimal(digits, 10_000)).filter(|p| *p <= max.0.into());
@@ -190,7 +190,7 @@ mod tests {
     #[test]
     fn shares_are_percents() {
         let check = |text: &str, parts: u32, printed: &str| {
-            let share = share(&word(text), Share(0), Share(1_000_000)).unwrap();
+            let share = parse_percentage(&word(text), Share(0), Share(1_000_000)).unwrap();
             assert_eq!((share, print_share(share).as_str()), (Share(parts), printed));
         };
         check("20%", 200_000, "20%");
@@ -198,7 +198,7 @@ mod tests {
         check("0.0001%", 1, "0.0001%");
         check("100.0%", 1_000_000, "100%");
         for wrong in ["101%", "20", "-1%", "0.00001%", "%"] {
-            assert!(share(&word(wrong), Share(0), Share(1_000_000)).is_err(), "{wrong}");
+            assert!(parse_percentage(&word(wrong), Share(0), Share(1_000_000)).is_err(), "{wrong}");
         }
     }
 }

@@ -36,7 +36,7 @@ pub(super) fn parser_for(word: &Word) -> Option<(&'static str, Parser)> {
 /// `saved S1 BYTES`
 fn saved(words: &mut Cursor) -> Result<Line, Error> {
     let server = server(words)?;
-    words.one("the saved state", |word| {
+    words.parse_next("the saved state", |word| {
         let saved = Saved { server, bytes: bytes(word)?.into() };
         saved.decode().map_err(|why| word.error(why))?;
         Ok(Line::Saved(saved))
@@ -48,24 +48,26 @@ fn real(words: &mut Cursor) -> Result<Line, Error> {
     let kind = words.next(KINDS)?;
     let event = match kind.unquoted_text().unwrap_or_default().to_ascii_lowercase().as_str() {
         "timer" => RealEvent::Timer(server(words)?, durations(words)?),
-        "arrival" => RealEvent::Arrival(words.one("a message such as m17", message_id)?, durations(words)?),
-        "lost" => RealEvent::Lost(words.one("a message such as m17", message_id)?),
+        "arrival" => {
+            RealEvent::Arrival(words.parse_next("a message such as m17", message_id)?, durations(words)?)
+        }
+        "lost" => RealEvent::Lost(words.parse_next("a message such as m17", message_id)?),
         "late" => RealEvent::Late {
             from: server(words)?,
             to: server(words)?,
-            message: words.one("an encoded message", |word| {
+            message: words.parse_next("an encoded message", |word| {
                 decode_message(&bytes(word)?).map_err(|why| word.error(format!("this is no message: {why}")))
             })?,
             durations: durations(words)?,
         },
         "written" => RealEvent::Written(server(words)?, durations(words)?),
         "request" => request(words)?,
-        "refused" => words.one("a client", |word| match values::party(word)? {
+        "refused" => words.parse_next("a client", |word| match values::party(word)? {
             Party::Client(id) => Ok(RealEvent::Refused(id)),
             Party::Server(_) => Err(word.error("expected a client such as c1")),
         })?,
         "start" => RealEvent::Start { server: server(words)?, kept: number(words, u64::MAX)? },
-        "skip" => RealEvent::Skip(server(words)?, words.one("a duration", duration)?),
+        "skip" => RealEvent::Skip(server(words)?, words.parse_next("a duration", duration)?),
         "digest" => RealEvent::Digest(server(words)?, number(words, u64::MAX)?),
         "compact" => RealEvent::Compact(server(words)?),
         "off" => RealEvent::Off,
@@ -93,23 +95,23 @@ fn durations(words: &mut Cursor) -> Result<Durations, Error> {
         if words.keyword("?") {
             durations.messages.push_back(None);
         } else if words.keyword("write") {
-            durations.write = Some(words.one("a duration", duration)?);
+            durations.write = Some(words.parse_next("a duration", duration)?);
         } else {
-            durations.messages.push_back(Some(words.one("a duration", duration)?));
+            durations.messages.push_back(Some(words.parse_next("a duration", duration)?));
         }
     }
     Ok(durations)
 }
 
 fn server(words: &mut Cursor) -> Result<ServerId, Error> {
-    words.one("a server", |word| match values::server(word)? {
+    words.parse_next("a server", |word| match values::server(word)? {
         ServerId::LEADER => Err(word.error("expected a server such as S1")),
         id => Ok(id),
     })
 }
 
 fn number(words: &mut Cursor, max: u64) -> Result<u64, Error> {
-    words.one("a number", |word| values::number(word, 0, max))
+    words.parse_next("a number", |word| values::number(word, 0, max))
 }
 
 fn duration(word: &Word) -> Result<Micros, Error> {

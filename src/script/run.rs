@@ -1,6 +1,6 @@
 //! Runs the cases of a script and reports the results.
 
-use super::condition::broken;
+use super::condition::describe_violation;
 use super::error::Error;
 use super::file::{Case, Script, Source};
 use super::line::Line;
@@ -86,7 +86,7 @@ impl Unexpected {
     /// Formats the violation for a terminal.
     pub fn explain(&self, file: &str) -> String {
         let (at, run) = (format_time(self.violation.at), describe_run(self.case.as_deref(), self.rules));
-        format!("{}: at {at} {}{run}", super::error::escaped(file), broken(&self.violation))
+        format!("{}: at {at} {}{run}", super::error::escaped(file), describe_violation(&self.violation))
     }
 }
 
@@ -114,9 +114,10 @@ pub(crate) fn run_case(
 ) -> (Session, Vec<Timed>) {
     observer.case(case.name.as_deref());
     let lines = case.lines.iter().map(|at| &script.lines[*at]).collect();
-    let mut runner = Runner { case, lines, session: Session::default(), acts: Vec::new(), report, observer };
+    let mut runner =
+        Runner { case, lines, session: Session::default(), statements: Vec::new(), report, observer };
     runner.run();
-    (runner.session, runner.acts)
+    (runner.session, runner.statements)
 }
 
 /// The state of a running case.
@@ -124,7 +125,7 @@ struct Runner<'a> {
     case: &'a Case,
     lines: Vec<&'a Source>,
     session: Session,
-    acts: Vec<Timed>,
+    statements: Vec<Timed>,
     report: &'a mut Report,
     observer: &'a mut dyn Observer,
 }
@@ -157,7 +158,7 @@ impl Runner<'_> {
         match line {
             Ok(line) => self
                 .session
-                .record(line, &mut self.acts, &mut |event, watched| observer.event(event, watched)),
+                .record(line, &mut self.statements, &mut |event, watched| observer.event(event, watched)),
             Err(error) => self.session.refuse(error.message),
         }
     }

@@ -275,7 +275,7 @@ impl SettingInfo {
             ValueKind::Range(least, make) => {
                 measures::range(value, least, MAX_DURATION).map(|(low, high)| make(low, high))
             }
-            ValueKind::Share(most, make) => measures::share(value, Share(0), most).map(make),
+            ValueKind::Share(most, make) => measures::parse_percentage(value, Share(0), most).map(make),
             ValueKind::Count(least, most, make) => values::number(value, least, most).map(make),
             ValueKind::Choice(choices) => {
                 let found = choices.iter().find(|(name, _)| value.is(name));
@@ -311,7 +311,7 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
 }
 
 /// Returns the settings that differ from their defaults.
-pub(crate) fn changed(settings: &Settings) -> Vec<Setting> {
+pub(crate) fn changed_settings(settings: &Settings) -> Vec<Setting> {
     let (all, usual) = (all(settings), all(&Settings::default()));
     all.into_iter().zip(usual).filter(|(is, usual)| is != usual).map(|(is, _)| is).collect()
 }
@@ -349,13 +349,13 @@ pub(crate) fn all(settings: &Settings) -> [Setting; SETTINGS.len()] {
 
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (name, value) = printed(*self);
+        let (name, value) = name_and_value(*self);
         write!(f, "{name}={value}")
     }
 }
 
 /// Returns the name and the value as a script writes them.
-pub(crate) fn printed(setting: Setting) -> (&'static str, String) {
+pub(crate) fn name_and_value(setting: Setting) -> (&'static str, String) {
     match setting {
         Setting::ElectionTimeout(low, high) => ("election-timeout", print_range(low, high)),
         Setting::Heartbeat(span) => ("heartbeat", print_span(span)),

@@ -22,7 +22,7 @@ pub struct StatementInfo {
     /// Its chapter in the reference.
     pub chapter: Chapter,
     /// The kinds of argument, for completion.
-    pub(super) takes: &'static [ArgumentKind],
+    pub(super) arguments: &'static [ArgumentKind],
     pub(super) parse: fn(&mut Cursor) -> Result<Line, Error>,
 }
 
@@ -101,7 +101,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Starts a new run. The lines before a file's first case apply to every case.",
         examples: &["case \"the leader crashes\""],
         chapter: Chapter::SetUp,
-        takes: &[],
+        arguments: &[],
         parse: setup::case,
     },
     StatementInfo {
@@ -110,7 +110,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Creates servers S1 to S5: all voters, term 0, empty disks. The default is 3.",
         examples: &["cluster 5"],
         chapter: Chapter::SetUp,
-        takes: &[Sample(&["3", "5", "7"])],
+        arguments: &[Sample(&["3", "5", "7"])],
         parse: setup::cluster,
     },
     StatementInfo {
@@ -119,7 +119,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Seeds the random numbers of the run. The default is 1.",
         examples: &["seed 42"],
         chapter: Chapter::SetUp,
-        takes: &[Sample(&["42"])],
+        arguments: &[Sample(&["42"])],
         parse: setup::seed,
     },
     StatementInfo {
@@ -128,7 +128,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Changes settings, before or during a run. Without an `=`, the line is the store's SET command.",
         examples: &["set loss=20%", "set timers=off fsync=0ms", "set election-timeout=300..600ms"],
         chapter: Chapter::SetUp,
-        takes: &[Setting],
+        arguments: &[Setting],
         parse: fault::set,
     },
     StatementInfo {
@@ -141,7 +141,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
             "given S3 snapshot=5:2 log=2,3",
         ],
         chapter: Chapter::SetUp,
-        takes: &[Server, ArgumentKind::Given],
+        arguments: &[Server, ArgumentKind::Given],
         parse: setup::given,
     },
     StatementInfo {
@@ -150,7 +150,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Switches rules of the protocol off. Servers then skip the check or action that the rule requires.",
         examples: &["break commit-own-term", "break persist-term persist-vote"],
         chapter: Chapter::SetUp,
-        takes: &[Rule],
+        arguments: &[Rule],
         parse: |words| fault::rules(words, Statement::Break),
     },
     StatementInfo {
@@ -159,7 +159,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Switches rules on again.",
         examples: &["mend commit-own-term"],
         chapter: Chapter::SetUp,
-        takes: &[Rule],
+        arguments: &[Rule],
         parse: |words| fault::rules(words, Statement::Mend),
     },
     StatementInfo {
@@ -168,7 +168,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Crashes a server: it loses its memory and unfinished writes, and keeps its disk.",
         examples: &["kill S1"],
         chapter: Chapter::Faults,
-        takes: &[Server],
+        arguments: &[Server],
         parse: |words| fault::server(words, Statement::Kill),
     },
     StatementInfo {
@@ -177,7 +177,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Restarts a crashed server from its disk.",
         examples: &["start S1"],
         chapter: Chapter::Faults,
-        takes: &[Server],
+        arguments: &[Server],
         parse: |words| fault::server(words, Statement::Start),
     },
     StatementInfo {
@@ -186,7 +186,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Erases a crashed server's disk.",
         examples: &["wipe S1"],
         chapter: Chapter::Faults,
-        takes: &[Server],
+        arguments: &[Server],
         parse: |words| fault::server(words, Statement::Wipe),
     },
     StatementInfo {
@@ -195,7 +195,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Stalls a server, as a closed laptop does: messages queue up and its timers go stale.",
         examples: &["pause S1"],
         chapter: Chapter::Faults,
-        takes: &[Server],
+        arguments: &[Server],
         parse: |words| fault::server(words, Statement::Pause),
     },
     StatementInfo {
@@ -204,7 +204,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Resumes a paused server.",
         examples: &["resume S1"],
         chapter: Chapter::Faults,
-        takes: &[Server],
+        arguments: &[Server],
         parse: |words| fault::server(words, Statement::Resume),
     },
     StatementInfo {
@@ -213,7 +213,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Sets the speed of a server's clock, or makes it jump. Its timers then fire earlier or later, and leases are not safe.",
         examples: &["clock S1 50%", "clock S2 100%", "clock S1 +5s", "clock S3 -200ms"],
         chapter: Chapter::Faults,
-        takes: &[Server, Sample(&["50%", "100%", "200%", "+5s", "-5s"])],
+        arguments: &[Server, Sample(&["50%", "100%", "200%", "+5s", "-5s"])],
         parse: fault::clock,
     },
     StatementInfo {
@@ -231,7 +231,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
             "disk S1 blocks 300..800ms",
         ],
         chapter: Chapter::Faults,
-        takes: &[
+        arguments: &[
             Server,
             Sample(&["200ms"]),
             Word("usual"),
@@ -249,7 +249,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
                   servers. A server that is not named is isolated.",
         examples: &["partition S1 S2 | S3 S4 S5", "partition S2 S3"],
         chapter: Chapter::Faults,
-        takes: &[Server, Word("|")],
+        arguments: &[Server, Word("|")],
         parse: fault::partition,
     },
     StatementInfo {
@@ -258,7 +258,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Cuts one direction of a link, or both with - instead of ->. One end may be a client.",
         examples: &["cut S1 -> S2", "cut S1 - S2", "cut c1 - S2"],
         chapter: Chapter::Faults,
-        takes: LINK,
+        arguments: LINK,
         parse: fault::cut,
     },
     StatementInfo {
@@ -267,7 +267,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Undoes all partitions and cuts, or those of one link.",
         examples: &["heal", "heal S1 - S2", "heal S1 -> S2"],
         chapter: Chapter::Faults,
-        takes: LINK,
+        arguments: LINK,
         parse: fault::heal,
     },
     StatementInfo {
@@ -276,7 +276,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Sets latency, loss or duplicate for one direction of a link, or for both with -.",
         examples: &["link S1 -> S2 latency=100ms loss=20%", "link S1 - S3 duplicate=10%"],
         chapter: Chapter::Faults,
-        takes: &[Server, Client, Arrow, LinkSetting],
+        arguments: &[Server, Client, Arrow, LinkSetting],
         parse: fault::link,
     },
     StatementInfo {
@@ -285,7 +285,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "A server's election timer fires now, or a client stops waiting and asks the next server.",
         examples: &["timeout S3", "timeout c1"],
         chapter: Chapter::Faults,
-        takes: PARTIES,
+        arguments: PARTIES,
         parse: fault::timeout,
     },
     StatementInfo {
@@ -294,7 +294,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "A leader's heartbeat timer fires now.",
         examples: &["beat S1"],
         chapter: Chapter::Faults,
-        takes: &[Server],
+        arguments: &[Server],
         parse: |words| fault::server(words, Statement::Beat),
     },
     StatementInfo {
@@ -303,7 +303,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Finishes a server's pending write now.",
         examples: &["sync S1"],
         chapter: Chapter::Faults,
-        takes: &[Server],
+        arguments: &[Server],
         parse: |words| fault::server(words, Statement::Sync),
     },
     StatementInfo {
@@ -312,7 +312,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "A server compacts its log up to its applied index.",
         examples: &["snapshot S1"],
         chapter: Chapter::Faults,
-        takes: &[Server],
+        arguments: &[Server],
         parse: |words| fault::server(words, Statement::Snapshot),
     },
     StatementInfo {
@@ -323,7 +323,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
                   append cas hset hget sset shas multi. The default is rate=10/s mix=get:1,set:1 keys=3.",
         examples: &["load c2 rate=20/s mix=get:4,set:1", "load c3 mix=incr,multi:2 keys=1", "load c2 off"],
         chapter: Chapter::Faults,
-        takes: &[Client, NewClient, Word("off"), ArgumentKind::Load],
+        arguments: &[Client, NewClient, Word("off"), ArgumentKind::Load],
         parse: load::load,
     },
     StatementInfo {
@@ -332,7 +332,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Asks the leader, or S1, to hand its leadership to S2.",
         examples: &["transfer S2", "transfer S2 @S1"],
         chapter: Chapter::Membership,
-        takes: CHANGE,
+        arguments: CHANGE,
         parse: membership::transfer,
     },
     StatementInfo {
@@ -341,7 +341,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Starts a new server with an empty disk as a learner, and promotes it once it has caught up. With `learner`, it is not promoted.",
         examples: &["add S6", "add S6 learner", "add S6 @S1"],
         chapter: Chapter::Membership,
-        takes: &[NewServer, Server, Word("learner"), At],
+        arguments: &[NewServer, Server, Word("learner"), At],
         parse: membership::add,
     },
     StatementInfo {
@@ -350,7 +350,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Makes a learner a voter. Refused while it lacks a committed entry.",
         examples: &["promote S6"],
         chapter: Chapter::Membership,
-        takes: CHANGE,
+        arguments: CHANGE,
         parse: membership::promote,
     },
     StatementInfo {
@@ -359,7 +359,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Makes a voter a learner: it still gets the log but does not count towards a majority.",
         examples: &["demote S2"],
         chapter: Chapter::Membership,
-        takes: CHANGE,
+        arguments: CHANGE,
         parse: membership::demote,
     },
     StatementInfo {
@@ -368,7 +368,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Takes a server out of the configuration. It keeps running and is not told.",
         examples: &["remove S2", "remove S1 @S1"],
         chapter: Chapter::Membership,
-        takes: CHANGE,
+        arguments: CHANGE,
         parse: membership::remove,
     },
     StatementInfo {
@@ -377,7 +377,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Changes to any set of voters; new ones catch up as learners first. With membership=single, only one voter may change.",
         examples: &["reconfigure S1 S2 S6", "reconfigure S2 S3 @S1"],
         chapter: Chapter::Membership,
-        takes: &[Server, NewServer, At],
+        arguments: &[Server, NewServer, At],
         parse: membership::reconfigure,
     },
     StatementInfo {
@@ -386,7 +386,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Holds matching messages from now on, until you deliver or release them. Give a message's number to hold one that is already in flight.",
         examples: &["hold AppendEntries", "hold S1 -> S2", "hold m17", "hold"],
         chapter: Chapter::Messages,
-        takes: MESSAGE,
+        arguments: MESSAGE,
         parse: |words| message::pattern_statement(words, Statement::Hold),
     },
     StatementInfo {
@@ -395,7 +395,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Releases matching held messages, or all of them.",
         examples: &["release", "release S1 -> S2"],
         chapter: Chapter::Messages,
-        takes: MESSAGE,
+        arguments: MESSAGE,
         parse: message::release,
     },
     StatementInfo {
@@ -404,7 +404,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Drops the oldest matching message in flight.",
         examples: &["drop S1 -> S2 AppendEntries", "drop m17"],
         chapter: Chapter::Messages,
-        takes: MESSAGE,
+        arguments: MESSAGE,
         parse: |words| message::pattern_statement(words, Statement::Drop),
     },
     StatementInfo {
@@ -413,7 +413,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Delivers the oldest matching message now.",
         examples: &["deliver S1 -> S2 AppendEntries term=2", "deliver c1 -> S1", "deliver"],
         chapter: Chapter::Messages,
-        takes: MESSAGE,
+        arguments: MESSAGE,
         parse: |words| message::pattern_statement(words, Statement::Deliver),
     },
     StatementInfo {
@@ -422,7 +422,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Delays the oldest matching message. Later messages may overtake it.",
         examples: &["delay m17 20ms", "delay S1 -> S2 AppendEntries 20ms", "delay 5ms"],
         chapter: Chapter::Messages,
-        takes: &[Server, Client, Arrow, ArgumentKind::Message, Sample(&["20ms"])],
+        arguments: &[Server, Client, Arrow, ArgumentKind::Message, Sample(&["20ms"])],
         parse: message::delay,
     },
     StatementInfo {
@@ -431,7 +431,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Duplicates the oldest matching message.",
         examples: &["duplicate S1 -> S2 AppendEntries entries!=none"],
         chapter: Chapter::Messages,
-        takes: MESSAGE,
+        arguments: MESSAGE,
         parse: |words| message::pattern_statement(words, Statement::Duplicate),
     },
     StatementInfo {
@@ -444,7 +444,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
             "send S2 -> S1 AppendEntries term=2 entries=1,2",
         ],
         chapter: Chapter::Messages,
-        takes: MESSAGE,
+        arguments: MESSAGE,
         parse: message::send,
     },
     StatementInfo {
@@ -453,7 +453,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Advances time, by a duration or until a condition holds. The default limit is 10 s.",
         examples: &["run 500ms", "run until leader", "run until c2 reply OK within 5s"],
         chapter: Chapter::Time,
-        takes: &[Sample(&["500ms", "5s"]), Word("until"), ArgumentKind::Condition, Word("within")],
+        arguments: &[Sample(&["500ms", "5s"]), Word("until"), ArgumentKind::Condition, Word("within")],
         parse: time::run,
     },
     StatementInfo {
@@ -462,7 +462,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Plays the next event, or several: a message arrives, a write ends or a timer fires.",
         examples: &["step", "step 10"],
         chapter: Chapter::Time,
-        takes: &[Sample(&["10"])],
+        arguments: &[Sample(&["10"])],
         parse: time::step,
     },
     StatementInfo {
@@ -472,7 +472,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
                   limit it to some servers and clients.",
         examples: &["settle", "settle S1 S2 c1"],
         chapter: Chapter::Time,
-        takes: PARTIES,
+        arguments: PARTIES,
         parse: fault::settle,
     },
     StatementInfo {
@@ -481,7 +481,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Runs a statement at this time, after all events due then. With 1500ms/2 it runs after the first two of those events. Without a statement it only advances time.",
         examples: &["at 1500ms kill S1", "at 1500ms/2 SET x 1", "at 1862ms"],
         chapter: Chapter::Time,
-        takes: &[ArgumentKind::Moment, ArgumentKind::Statement],
+        arguments: &[ArgumentKind::Moment, ArgumentKind::Statement],
         parse: time::at,
     },
     StatementInfo {
@@ -490,7 +490,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Adds a remark at the current time, without changing anything.",
         examples: &["note \"here the vote is split\""],
         chapter: Chapter::Time,
-        takes: &[],
+        arguments: &[],
         parse: fault::note,
     },
     StatementInfo {
@@ -499,7 +499,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Checks at this moment whether a condition holds.",
         examples: &["expect leader S2", "expect S1 role=follower term=3", "expect not violated log-matching"],
         chapter: Chapter::Expectations,
-        takes: &[ArgumentKind::Condition],
+        arguments: &[ArgumentKind::Condition],
         parse: time::expect,
     },
     StatementInfo {
@@ -508,7 +508,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         summary: "Describes all statements, one of them, or `conditions`, `fields`, `messages`, `settings`, `rules` or `invariants`.",
         examples: &["help", "help kill", "help SET", "help rules"],
         chapter: Chapter::Expectations,
-        takes: &[ArgumentKind::Topic],
+        arguments: &[ArgumentKind::Topic],
         parse: time::help,
     },
 ];

@@ -62,7 +62,7 @@ fn set_hint(info: &StatementInfo, name: &str, rest: &[Word]) -> String {
 
 /// Returns the hint for the last word, if there is one.
 fn last_word_hint(info: &StatementInfo, rest: &[Word]) -> Option<String> {
-    let takes = |takes: ArgumentKind| info.takes.contains(&takes);
+    let takes = |takes: ArgumentKind| info.arguments.contains(&takes);
     match () {
         () if takes(ArgumentKind::LinkSetting) => setting_hint(rest, true),
         () if takes(ArgumentKind::Rule) => rule_hint(rest.last()?),

@@ -94,7 +94,7 @@ pub struct Counterexample {
     /// The run as a script that passes `raftarium run`.
     pub script: String,
     /// The invariants that the run violates.
-    pub broken: BTreeSet<Invariant>,
+    pub violated: BTreeSet<Invariant>,
     /// The number of steps after the setup script.
     pub steps: usize,
 }
@@ -172,7 +172,7 @@ impl Exploration {
         let run = first.replay(path, scope);
         Some(Counterexample {
             script: run.to_script(scope),
-            broken: run.broken_invariants(),
+            violated: run.broken_invariants(),
             steps: step_path::steps(path).len(),
         })
     }
@@ -207,7 +207,7 @@ impl Exploration {
             successor.fingerprint,
             State { path, used: successor.used, had_late, transitions: Vec::new() },
         );
-        if had_late || self.context.scope.late.is_none() {
+        if had_late || self.context.scope.late_messages.is_none() {
             return;
         }
         if let Step::Do(action) = &successor.step {

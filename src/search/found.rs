@@ -11,7 +11,7 @@ use crate::words::modified;
 
 /// A run that breaks an invariant, shrunk.
 #[derive(Clone, Debug)]
-pub struct Found {
+pub struct ShrunkCounterexample {
     /// The initial state.
     pub setup: Setup,
     /// The steps. The last one breaks the invariant.
@@ -20,13 +20,13 @@ pub struct Found {
     pub violation: Violation,
 }
 
-impl Found {
-    pub(super) fn of(broken: &FailingRun, target: Target) -> Option<Found> {
+impl ShrunkCounterexample {
+    pub(super) fn of(broken: &FailingRun, target: Target) -> Option<ShrunkCounterexample> {
         let broken = broken.clone().renumber(target);
         let start = CheckedCluster::new(&broken.setup).ok()?;
         let play = SearchRun::replay(&start, &broken.steps);
         let violation = play.violation(target)?.clone();
-        Some(Found { setup: broken.setup, deeds: play.steps, length: play.length, violation })
+        Some(ShrunkCounterexample { setup: broken.setup, deeds: play.steps, length: play.length, violation })
     }
 
     /// Returns the run as a script that passes `raftarium run`.

@@ -8,7 +8,7 @@ use super::milestones::MilestoneCounts;
 use super::run::{SearchRun, SearchStep, Target};
 use super::scenario::Scenario;
 use super::shrink::FailingRun;
-use super::starting_points::{StartingPoint, StartingPoints, Twin};
+use super::starting_points::{AllRulesRun, StartingPoint, StartingPoints};
 use crate::raft::rules::Rules;
 use crate::world::Dice;
 
@@ -116,7 +116,7 @@ impl Job {
         points: &mut Vec<StartingPoint>,
     ) -> Option<FailingRun> {
         let mut play = SearchRun::new(&scenario.initial_cluster()?);
-        let twin = Twin::new(&scenario.setup).filter(|_| self.has_broken_rule());
+        let twin = AllRulesRun::new(&scenario.setup).filter(|_| self.has_broken_rule());
         self.continue_run(scenario, &mut play, dice, points, twin)
     }
 
@@ -174,7 +174,7 @@ impl Job {
         play: &mut SearchRun,
         dice: &mut Dice,
         points: &mut Vec<StartingPoint>,
-        mut twin: Option<Twin>,
+        mut twin: Option<AllRulesRun>,
     ) -> Option<FailingRun> {
         let mut was_safe = play.checked.witness.violations().is_empty();
         let max = play.length.events / 2 + self.state.task.actions;

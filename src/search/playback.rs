@@ -3,7 +3,7 @@
 //! In a search everything happens at one instant. Here pauses are put between the steps. If that changes the outcome,
 //! the run is left as it was found.
 
-use super::found::Found;
+use super::found::ShrunkCounterexample;
 use super::moves::NEVER;
 use super::run::{SearchRun, SearchStep, Target};
 use crate::check::CheckedCluster;
@@ -14,7 +14,7 @@ use crate::sim::settings::Setting;
 /// The pauses to try, in order.
 const PAUSES: [Micros; 2] = [Micros::millis(10), Micros::millis(1)];
 
-impl Found {
+impl ShrunkCounterexample {
     /// Returns the run as a recording that ends with the violation, with pauses if possible.
     pub fn recording(&self) -> String {
         let slow = PAUSES.into_iter().find_map(|pause| self.with_pauses(pause));
@@ -24,7 +24,7 @@ impl Found {
     }
 
     /// Inserts a pause between all steps. Returns `None` unless the same step still breaks the same invariant.
-    fn with_pauses(&self, pause: Micros) -> Option<Found> {
+    fn with_pauses(&self, pause: Micros) -> Option<ShrunkCounterexample> {
         let mut setup = self.setup.clone();
         setup.settings.set(Setting::Latency(NEVER, NEVER)).ok()?;
         let paused = self.deeds.iter().flat_map(|step| [step.clone(), SearchStep::Pass(pause)]);
@@ -37,7 +37,7 @@ impl Found {
         }
         play.apply_step(deeds.last()?.clone()).ok()?;
         let violation = play.violation(target)?.clone();
-        Some(Found { setup, deeds, violation, ..self.clone() })
+        Some(ShrunkCounterexample { setup, deeds, violation, ..self.clone() })
     }
 
     /// Returns the steps with their times, or `None` if one is refused.

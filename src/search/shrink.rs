@@ -7,11 +7,11 @@ use super::message_pattern::with_stable_pattern;
 use super::moves::{MAX_CLIENTS, MAX_SERVERS};
 use super::rename::Swap;
 use super::run::{Length, SearchRun, SearchStep, Target};
-use super::starting_points::Twin;
+use super::starting_points::AllRulesRun;
 use crate::check::CheckedCluster;
 use crate::raft::ServerId;
 use crate::script::line::Line;
-use crate::script::settings::changed;
+use crate::script::settings::changed_settings;
 use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::{ClientId, Party, Setup};
 
@@ -44,7 +44,7 @@ impl FailingRun {
 
     pub fn cost(&self) -> Cost {
         let Length { events, messages } = self.length;
-        (events, messages, self.setup.servers, changed(&self.setup.settings).len(), self.steps.len())
+        (events, messages, self.setup.servers, changed_settings(&self.setup.settings).len(), self.steps.len())
     }
 
     /// Shrinks the run until no further reduction is found.
@@ -99,7 +99,7 @@ fn play_to_target(
 ) -> Option<SearchRun> {
     let mut play = SearchRun::new(&CheckedCluster::new(setup).ok()?);
     let mut twin = match target {
-        Target::Diverged(milestones) => Some((Twin::new(setup)?, milestones)),
+        Target::Diverged(milestones) => Some((AllRulesRun::new(setup)?, milestones)),
         Target::Broken(_) => None,
     };
     steps
@@ -176,9 +176,9 @@ fn reset_settings(best: &mut FailingRun, target: Target) {
     // Keep the latency if the run waits, or messages would be delivered automatically.
     let passes = best.steps.iter().any(|step| matches!(step, SearchStep::Pass(_)));
     let may_go = |setting: &Setting| !(passes && matches!(setting, Setting::Latency(..)));
-    for setting in changed(&best.setup.settings).into_iter().filter(may_go) {
+    for setting in changed_settings(&best.setup.settings).into_iter().filter(may_go) {
         let mut settings = manual_settings();
-        let others = changed(&best.setup.settings).into_iter().filter(|other| *other != setting);
+        let others = changed_settings(&best.setup.settings).into_iter().filter(|other| *other != setting);
         if settings.set_all(&others.collect::<Vec<_>>()).is_ok() {
             let setup = Setup { settings, ..best.setup.clone() };
             best.try_variant(&setup, &best.steps.clone(), target);

@@ -80,16 +80,16 @@ impl StartingPoints {
 }
 
 /// A copy of a run with all rules on.
-pub(super) struct Twin {
+pub(super) struct AllRulesRun {
     run: SearchRun,
     replayed_steps: usize,
 }
 
-impl Twin {
+impl AllRulesRun {
     /// Creates the twin of a run that hasn't started.
-    pub fn new(setup: &Setup) -> Option<Twin> {
+    pub fn new(setup: &Setup) -> Option<AllRulesRun> {
         let setup = Setup { rules: Rules::default(), ..setup.clone() };
-        Some(Twin { run: SearchRun::new(&CheckedCluster::new(&setup).ok()?), replayed_steps: 0 })
+        Some(AllRulesRun { run: SearchRun::new(&CheckedCluster::new(&setup).ok()?), replayed_steps: 0 })
     }
 
     /// Repeats the run's new steps and returns whether the two have diverged.

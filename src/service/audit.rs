@@ -7,7 +7,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use super::client::Client;
-use super::collector::{Collector, Since};
+use super::collector::{Collector, StartSegment};
 use super::control::Instruction;
 use super::routes::Shared;
 use super::status::Status;
@@ -45,9 +45,9 @@ fn check(shared: &Shared, status: &Status, earlier: Option<Collector>) -> Option
     }
     // The rest of an epoch is still checked, but a replay that went on for ever would keep growing.
     let earlier = earlier.and_then(|replay| advance(shared, status, replay));
-    earlier
-        .filter(|replay| replay.first_epoch() >= status.epoch)
-        .or_else(|| advance(shared, status, Collector::open(&shared.client, status, Since::Newest).ok()?))
+    earlier.filter(|replay| replay.first_epoch() >= status.epoch).or_else(|| {
+        advance(shared, status, Collector::open(&shared.client, status, StartSegment::Newest).ok()?)
+    })
 }
 
 fn advance(shared: &Shared, status: &Status, mut replay: Collector) -> Option<Collector> {

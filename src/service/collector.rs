@@ -16,7 +16,7 @@ use crate::raft::{ServerId, Time};
 
 /// Why the journals can't be read now.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Obstacle {
+pub enum CollectError {
     /// A member is down or cut off, and its journal is on another machine.
     Unreachable(ServerId),
     /// A segment was deleted meanwhile, or a new epoch hasn't reached every server. Begin again.
@@ -26,23 +26,23 @@ pub enum Obstacle {
     Unusable(String),
 }
 
-impl Obstacle {
+impl CollectError {
     pub fn describe(&self) -> String {
         match self {
-            Obstacle::Unreachable(id) => format!(
+            CollectError::Unreachable(id) => format!(
                 "Waiting for {id}, whose journal is on a machine that doesn't answer. Start {id} again, or remove it."
             ),
-            Obstacle::Rotating | Obstacle::MissingJournal => {
+            CollectError::Rotating | CollectError::MissingJournal => {
                 "Waiting for all servers to save their disks.".into()
             }
-            Obstacle::Unusable(why) => format!("The run can't be replayed: {why}."),
+            CollectError::Unusable(why) => format!("The run can't be replayed: {why}."),
         }
     }
 }
 
 /// Where a recording begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Since {
+pub enum StartSegment {
     /// At the newest saved disks.
     Newest,
     /// At the oldest ones that all journals still have.
@@ -67,11 +67,11 @@ impl Reader {
     }
 
     /// Returns `None` for a server that was removed and is gone.
-    fn list(&self, client: &Client, status: &Status) -> Result<Option<Listing>, Obstacle> {
+    fn list(&self, client: &Client, status: &Status) -> Result<Option<Listing>, CollectError> {
         let local = self.local().map(|folder| folder.listing());
         let path = format!("/journal?disk={}", self.contact.disk_id);
         match local.or_else(|| client.get_json(&self.contact.address, &path).ok()) {
-            None if status.is_member(self.id) => Err(Obstacle::Unreachable(self.id)),
+            None if status.is_member(self.id) => Err(CollectError::Unreachable(self.id)),
             listing => Ok(listing.filter(|listing| !listing.epochs.is_empty())),
         }
     }
@@ -83,9 +83,9 @@ impl Reader {
         epoch: Time,
         offset: u64,
         decode: fn(&mut &[u8]) -> T,
-    ) -> Result<T, Obstacle> {
+    ) -> Result<T, CollectError> {
         let bytes = match self.local() {
-            Some(folder) => folder.read(epoch, offset).map_err(|_| Obstacle::Rotating),
+            Some(folder) => folder.read(epoch, offset).map_err(|_| CollectError::Rotating),
             None => {
                 let bytes = client.get(
                     &self.contact.address,
@@ -93,8 +93,8 @@ impl Reader {
                     SHORT_TIMEOUT * 10,
                 );
                 bytes.map_err(|error| match error.0 {
-                    StatusCode::NOT_FOUND => Obstacle::Rotating,
-                    _ => Obstacle::Unreachable(self.id),
+                    StatusCode::NOT_FOUND => CollectError::Rotating,
+                    _ => CollectError::Unreachable(self.id),
                 })
             }
         }?;
@@ -110,11 +110,11 @@ impl Reader {
         client: &Client,
         listing: &Listing,
         from: Time,
-    ) -> Result<(Segment, Liveness), Obstacle> {
+    ) -> Result<(Segment, Liveness), CollectError> {
         let epoch = listing.epochs.iter().find(|epoch| **epoch >= from).or(listing.epochs.last());
-        let segment = self.read(client, *epoch.ok_or(Obstacle::Rotating)?, 0, Segment::decode)?;
-        let segment =
-            segment.map_err(|why| Obstacle::Unusable(format!("{}'s journal is damaged, {why}", self.id)))?;
+        let segment = self.read(client, *epoch.ok_or(CollectError::Rotating)?, 0, Segment::decode)?;
+        let segment = segment
+            .map_err(|why| CollectError::Unusable(format!("{}'s journal is damaged, {why}", self.id)))?;
         Ok((segment, self.liveness(listing)))
     }
 
@@ -137,28 +137,28 @@ pub struct Collector {
 
 impl Collector {
     /// Reads the first segment of each server that `status` knows.
-    pub fn open(client: &Client, status: &Status, since: Since) -> Result<Collector, Obstacle> {
+    pub fn open(client: &Client, status: &Status, since: StartSegment) -> Result<Collector, CollectError> {
         let mut journals = Vec::new();
         for (id, contact) in &status.contacts {
             let reader = Reader::new(*id, contact);
             journals.extend(reader.list(client, status)?.map(|listing| (reader, listing)));
         }
         let ends = journals.iter().filter_map(|(_, listing)| match since {
-            Since::Newest => listing.epochs.last(),
-            Since::Oldest => listing.epochs.first(),
+            StartSegment::Newest => listing.epochs.last(),
+            StartSegment::Oldest => listing.epochs.first(),
         });
         let epoch = ends.max().copied().unwrap_or_default();
         let is_behind = |listing: &Listing| listing.epochs.last() < Some(&epoch);
         journals.retain(|(reader, listing)| status.is_member(reader.id) || !is_behind(listing));
         if journals.iter().any(|(_, listing)| listing.liveness == Liveness::Running && is_behind(listing)) {
-            return Err(Obstacle::Rotating);
+            return Err(CollectError::Rotating);
         }
         let segments = journals.iter_mut().map(|(reader, listing)| reader.open(client, listing, epoch));
         let segments: Vec<_> = segments.collect::<Result<_, _>>()?;
         if segments.iter().all(|(segment, _)| segment.checkpoint.is_yet_to_join()) {
-            return Err(Obstacle::MissingJournal);
+            return Err(CollectError::MissingJournal);
         }
-        let merger = Merger::new(epoch, segments).map_err(Obstacle::Unusable)?;
+        let merger = Merger::new(epoch, segments).map_err(CollectError::Unusable)?;
         Ok(Collector {
             merger,
             readers: journals.into_iter().map(|(reader, _)| (reader.id, reader)).collect(),
@@ -171,7 +171,7 @@ impl Collector {
     }
 
     /// Reads on, at most into each server's next segment. Returns whether any server had one.
-    pub fn read_more(&mut self, client: &Client, status: &Status) -> Result<bool, Obstacle> {
+    pub fn read_more(&mut self, client: &Client, status: &Status) -> Result<bool, CollectError> {
         let mut has_rotated = false;
         for (id, contact) in &status.contacts {
             let Some(reader) = self.readers.get_mut(id) else {
@@ -179,7 +179,7 @@ impl Collector {
                 continue;
             };
             reader.contact = contact.clone();
-            let listing = reader.list(client, status)?.ok_or(Obstacle::Rotating)?;
+            let listing = reader.list(client, status)?.ok_or(CollectError::Rotating)?;
             let records = reader.read(client, reader.epoch, reader.offset, decode_records)?;
             self.merger.extend(*id, records, reader.liveness(&listing));
             if let Some(next) = reader.next_epoch(&listing) {
@@ -191,7 +191,12 @@ impl Collector {
         Ok(has_rotated)
     }
 
-    fn add_server(&mut self, mut reader: Reader, client: &Client, status: &Status) -> Result<(), Obstacle> {
+    fn add_server(
+        &mut self,
+        mut reader: Reader,
+        client: &Client,
+        status: &Status,
+    ) -> Result<(), CollectError> {
         // Don't wait again and again for a machine that is gone.
         if reader.local().is_none() && !status.is_member(reader.id) {
             return Ok(());
@@ -201,7 +206,7 @@ impl Collector {
         {
             let (segment, liveness) = reader.open(client, &listing, self.epoch)?;
             if !segment.checkpoint.is_yet_to_join() {
-                return Err(Obstacle::Rotating);
+                return Err(CollectError::Rotating);
             }
             self.merger.add_server(segment, liveness);
             self.readers.insert(reader.id, reader);

@@ -45,6 +45,7 @@ pub struct Identity {
 
 #[derive(Serialize, Deserialize)]
 enum DiskRecord {
+    /// The complete durable state.
     Whole(Durable),
     Writes(Vec<Write>),
 }

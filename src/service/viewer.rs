@@ -25,7 +25,7 @@ use tokio::sync::{Semaphore, mpsc};
 
 use super::audit::report_difference;
 use super::client::{Client, HttpError};
-use super::collector::{Collector, Obstacle, Since};
+use super::collector::{CollectError, Collector, StartSegment};
 use super::control::{Instruction, blocking};
 use super::status::Status;
 use crate::live::merge::MergeError;
@@ -73,7 +73,9 @@ pub fn routes(
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct RunOptions {
+    /// If present, the run is streamed instead of downloaded.
     follow: Option<String>,
+    /// If present, the download starts at the oldest journal segment instead of the newest.
     oldest: Option<String>,
 }
 
@@ -85,7 +87,7 @@ async fn run(
         |_| HttpError::unavailable(format!("at most {MAX_VIEWERS} pages can watch one server at a time"));
     let permit = viewer.permits.clone().try_acquire_owned().map_err(too_many)?;
     if options.follow.is_none() {
-        let since = if options.oldest.is_some() { Since::Oldest } else { Since::Newest };
+        let since = if options.oldest.is_some() { StartSegment::Oldest } else { StartSegment::Newest };
         let (script, _) = blocking(move || Ok((viewer.download(since)?, permit))).await?;
         return Ok(([(header::CACHE_CONTROL, "no-store")], script).into_response());
     }
@@ -108,35 +110,37 @@ async fn run(
 }
 
 impl Viewer {
-    fn status(&self) -> Result<Status, Obstacle> {
-        (self.status)().ok_or_else(|| Obstacle::Unusable("no server has started".into()))
+    fn status(&self) -> Result<Status, CollectError> {
+        (self.status)().ok_or_else(|| CollectError::Unusable("no server has started".into()))
     }
 
-    fn download(&self, since: Since) -> Result<String, HttpError> {
+    fn download(&self, since: StartSegment) -> Result<String, HttpError> {
         let attempts = (0..MAX_ATTEMPTS).map(|_| {
             // Every journal must have passed the moment of the request, or the caller's last write could be missing.
             thread::sleep(POLL_INTERVAL * 2);
             let merged = match self.merge(since) {
-                Err(Obstacle::MissingJournal) if since == Since::Oldest => self.merge(Since::Newest),
+                Err(CollectError::MissingJournal) if since == StartSegment::Oldest => {
+                    self.merge(StartSegment::Newest)
+                }
                 merged => merged,
             };
             merged.map_err(|obstacle| self.clear_if_possible(obstacle))
         });
-        let result = attempts.into_iter().find(|result| *result != Err(Obstacle::Rotating));
+        let result = attempts.into_iter().find(|result| *result != Err(CollectError::Rotating));
         result
-            .unwrap_or(Err(Obstacle::Rotating))
+            .unwrap_or(Err(CollectError::Rotating))
             .map_err(|obstacle| HttpError::unavailable(obstacle.describe()))
     }
 
-    fn merge(&self, since: Since) -> Result<String, Obstacle> {
+    fn merge(&self, since: StartSegment) -> Result<String, CollectError> {
         let mut collector = Collector::open(&self.client, &self.status()?, since)?;
         let remark = loop {
             let has_more = collector.read_more(&self.client, &self.status()?)?;
             match collector.merger.advance(Micros(0)) {
                 Ok(()) if has_more => {}
                 Ok(()) => break String::new(),
-                Err(MergeError::LateRecord) => return Err(Obstacle::Rotating),
-                Err(MergeError::MissingJournal) => return Err(Obstacle::MissingJournal),
+                Err(MergeError::LateRecord) => return Err(CollectError::Rotating),
+                Err(MergeError::MissingJournal) => return Err(CollectError::MissingJournal),
                 Err(MergeError::Full) => break "# The run goes on, but a script can't hold more.\n".into(),
                 Err(MergeError::Differs(why)) => {
                     break format!("# The replay differs from the real run: {why}.\n");
@@ -148,26 +152,32 @@ impl Viewer {
 
     /// Sends one recording for as long as it can go on. Returns `None` if the viewer is gone.
     fn stream(&self, send: &dyn Fn(&str, &str) -> Option<()>) -> Option<()> {
-        let wait = |obstacle: Obstacle| {
+        let wait = |obstacle: CollectError| {
             let obstacle = self.clear_if_possible(obstacle);
             send("waiting", &obstacle.describe())?;
-            thread::sleep(POLL_INTERVAL * if obstacle == Obstacle::Rotating { 1 } else { 20 });
+            thread::sleep(POLL_INTERVAL * if obstacle == CollectError::Rotating { 1 } else { 20 });
             Some(())
         };
-        let mut collector =
-            match self.status().and_then(|status| Collector::open(&self.client, &status, Since::Newest)) {
-                Ok(collector) => collector,
-                Err(obstacle) => return wait(obstacle),
-            };
+        let mut collector = match self
+            .status()
+            .and_then(|status| Collector::open(&self.client, &status, StartSegment::Newest))
+        {
+            Ok(collector) => collector,
+            Err(obstacle) => return wait(obstacle),
+        };
         let mut name = "run";
         loop {
             match self.status().and_then(|status| collector.read_more(&self.client, &status)) {
                 Ok(_) => {}
-                Err(obstacle @ Obstacle::Unreachable(_)) => {
+                Err(obstacle @ CollectError::Unreachable(_)) => {
                     wait(obstacle)?;
                     continue;
                 }
-                Err(obstacle @ (Obstacle::Rotating | Obstacle::MissingJournal | Obstacle::Unusable(_))) => {
+                Err(
+                    obstacle @ (CollectError::Rotating
+                    | CollectError::MissingJournal
+                    | CollectError::Unusable(_)),
+                ) => {
                     return wait(obstacle);
                 }
             }
@@ -188,16 +198,16 @@ impl Viewer {
         }
     }
 
-    fn clear_if_possible(&self, obstacle: Obstacle) -> Obstacle {
-        if obstacle == Obstacle::MissingJournal { self.save_disks() } else { obstacle }
+    fn clear_if_possible(&self, obstacle: CollectError) -> CollectError {
+        if obstacle == CollectError::MissingJournal { self.save_disks() } else { obstacle }
     }
 
     /// Makes the servers save their disks, so that the next replay begins after what is in its way.
-    fn save_disks(&self) -> Obstacle {
+    fn save_disks(&self) -> CollectError {
         if let Ok(status) = self.status() {
             let _ = Instruction::Save.send(&self.client, &status.address);
         }
         thread::sleep(POLL_INTERVAL * 10);
-        Obstacle::Rotating
+        CollectError::Rotating
     }
 }

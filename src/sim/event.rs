@@ -67,6 +67,7 @@ pub enum EventDetail {
         term: Term,
         payload: Payload,
         response: Option<Response>,
+        /// Whether the request is a duplicate of one that was applied earlier.
         repeated: bool,
     },
     /// Keys expired in a server's store just before an entry was applied.
@@ -85,7 +86,7 @@ pub enum EventDetail {
     Invoked { client: ClientId, sequence: u64, command: Command },
     /// A client sent or resent its request to a server.
     Asked { client: ClientId, sequence: u64, server: ServerId, attempt: u32 },
-    /// A client got an answer that does not end its operation.
+    /// A client got an answer from server `by` that does not end its operation.
     Told { client: ClientId, sequence: u64, by: ServerId, answer: Answer },
     /// The real outcome of a write became certain, although its client doesn't know it.
     Fate { client: ClientId, sequence: u64, command: Command, fate: Fate },

@@ -5,7 +5,7 @@
 
 use super::cluster::Cluster;
 use super::event::{EventId, Trigger};
-use super::rng::{Purpose, RandomStream};
+use super::rng::{RandomStream, StreamPurpose};
 use super::statement::{ClientId, Operation, ReadMode};
 use crate::raft::{Micros, Time};
 use crate::store::{Bytes, Command};
@@ -139,7 +139,7 @@ impl Generator {
 impl Cluster {
     /// Starts or replaces a client's load.
     pub(super) fn begin_load(&mut self, id: ClientId, load: Load) {
-        let stream = RandomStream::new(self.seed, Purpose::Load(id));
+        let stream = RandomStream::new(self.seed, StreamPurpose::Load(id));
         let (at, since, order) = (self.now, self.current.id, self.allocate_order());
         let mut generator =
             Generator { load, at, started_by: since, queue_order: order, stream, operation_count: 0 };

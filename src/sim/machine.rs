@@ -7,7 +7,7 @@ use super::clock::Clock;
 use super::disk::Disk;
 use super::event::EventId;
 use super::packet::Packet;
-use super::rng::{Purpose, RandomStream};
+use super::rng::{RandomStream, StreamPurpose};
 use crate::host::Host;
 use crate::raft::server::{Durable, WriteId};
 use crate::raft::{Micros, ServerId, Time};
@@ -63,11 +63,11 @@ impl Machine {
         Machine {
             host: None,
             paused: false,
-            disk: Disk::new(durable, RandomStream::new(seed, Purpose::Disk(id))),
+            disk: Disk::new(durable, RandomStream::new(seed, StreamPurpose::Disk(id))),
             clock: Clock::new(),
             timer: None,
             inbox: VecDeque::new(),
-            rng: RandomStream::new(seed, Purpose::Timer(id)),
+            rng: RandomStream::new(seed, StreamPurpose::Timer(id)),
         }
     }
 

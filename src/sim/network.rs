@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::event::EventDetail;
 use super::packet::{MessageId, Packet, Pattern};
-use super::rng::{Purpose, RandomStream};
+use super::rng::{RandomStream, StreamPurpose};
 use super::settings::LinkSettings;
 use super::statement::{Ends, Party};
 use crate::raft::Micros;
@@ -159,7 +159,7 @@ impl Network {
             cut: false,
             counts: Counts::default(),
             custom_settings: None,
-            rng: RandomStream::new(self.seed, Purpose::Link(from, to)),
+            rng: RandomStream::new(self.seed, StreamPurpose::Link(from, to)),
         };
         self.links.entry((from, to)).or_insert_with(new)
     }

@@ -16,7 +16,7 @@ pub struct RandomStream(Pcg32);
 
 /// What a stream is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Purpose {
+pub enum StreamPurpose {
     /// A server's election timeouts.
     Timer(ServerId),
     /// How long a server's writes take.
@@ -31,13 +31,13 @@ pub enum Purpose {
 
 impl RandomStream {
     /// Returns the stream for this purpose in a run of this seed.
-    pub fn new(seed: u64, purpose: Purpose) -> RandomStream {
+    pub fn new(seed: u64, purpose: StreamPurpose) -> RandomStream {
         let stream = match purpose {
-            Purpose::Timer(id) => 1 << 60 | u64::from(id.0),
-            Purpose::Disk(id) => 2 << 60 | u64::from(id.0),
-            Purpose::Clock(id) => 3 << 60 | u64::from(id.0),
-            Purpose::Load(id) => 5 << 60 | u64::from(id.0),
-            Purpose::Link(from, to) => 4 << 60 | party_number(from) << 29 | party_number(to),
+            StreamPurpose::Timer(id) => 1 << 60 | u64::from(id.0),
+            StreamPurpose::Disk(id) => 2 << 60 | u64::from(id.0),
+            StreamPurpose::Clock(id) => 3 << 60 | u64::from(id.0),
+            StreamPurpose::Load(id) => 5 << 60 | u64::from(id.0),
+            StreamPurpose::Link(from, to) => 4 << 60 | party_number(from) << 29 | party_number(to),
         };
         RandomStream(Pcg32::new(seed, stream))
     }

@@ -17,7 +17,7 @@ use super::cluster::Cluster;
 use super::disk::PendingWrite;
 use super::event::EventId;
 use super::real::Replay;
-use super::rng::{Purpose, RandomStream};
+use super::rng::{RandomStream, StreamPurpose};
 use super::settings::Settings;
 use super::statement::{Refused, Setup};
 use crate::host::{Host, HostContext};
@@ -52,7 +52,7 @@ pub struct Process {
 impl Process {
     /// Starts a real server from its disk. The time is part of the seed, so no random state must survive a crash.
     pub fn start(id: ServerId, disk: &Durable, settings: &Settings, seed: u64, now: Time) -> Process {
-        let mut random = RandomStream::new(seed ^ now.0, Purpose::Timer(id));
+        let mut random = RandomStream::new(seed ^ now.0, StreamPurpose::Timer(id));
         let mut call = HostContext { now, chance: &mut random, actions: Vec::new() };
         let mut host = Host::start(id, disk, settings.server.clone(), Rules::default(), true, &mut call);
         host.snapshot_every = settings.snapshot_every;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::cluster::Cluster;
 use super::machine::Machine;
-use super::rng::{Purpose, RandomStream};
+use super::rng::{RandomStream, StreamPurpose};
 use super::settings::Share;
 use super::statement::{Given, GivenEntries, Refused, Setup};
 use crate::host::{Host, HostContext};
@@ -84,7 +84,7 @@ impl Cluster {
 
 /// Picks a random speed for a server's clock. It differs from 100 % by at most `drift`.
 pub(super) fn random_clock_rate(seed: u64, id: ServerId, drift: Share) -> Share {
-    let mut stream = RandomStream::new(seed, Purpose::Clock(id));
+    let mut stream = RandomStream::new(seed, StreamPurpose::Clock(id));
     let off = u64::from(drift.0).min(999_999);
     let range = (crate::raft::Micros(1_000_000 - off), crate::raft::Micros(1_000_000 + off));
     Share(stream.within(range).0 as u32)

@@ -69,14 +69,18 @@ impl Compat {
     /// # Errors
     /// If the bytes are not exactly one valid command.
     pub fn decode(bytes: &[u8]) -> Result<Compat, WireError> {
-        let mut cursor = Cursor { bytes, at: 0 };
+        let mut cursor = Cursor { bytes, position: 0 };
         let read = match cursor.take(1)?[0] {
             1 => Compat::Set { key: cursor.framed()?, value: cursor.framed()?, ttl: cursor.number()? },
             2 => Compat::Get { key: cursor.framed()? },
             3 => Compat::Join { id: cursor.framed()?, address: cursor.framed()? },
             other => return Err(cursor.error(format!("no command has the code {other}"))),
         };
-        if cursor.at == bytes.len() { Ok(read) } else { Err(cursor.error("more than was expected".into())) }
+        if cursor.position == bytes.len() {
+            Ok(read)
+        } else {
+            Err(cursor.error("more than was expected".into()))
+        }
     }
 }
 
@@ -90,13 +94,13 @@ fn framed(bytes: &[u8]) -> Vec<u8> {
 /// A position in the input.
 struct Cursor<'a> {
     bytes: &'a [u8],
-    at: usize,
+    position: usize,
 }
 
 impl<'a> Cursor<'a> {
     fn take(&mut self, count: usize) -> Result<&'a [u8], WireError> {
-        let found = self.bytes[self.at..].get(..count).ok_or_else(|| self.error("cut short".into()))?;
-        self.at += count;
+        let found = self.bytes[self.position..].get(..count).ok_or_else(|| self.error("cut short".into()))?;
+        self.position += count;
         Ok(found)
     }
 
@@ -112,7 +116,7 @@ impl<'a> Cursor<'a> {
     }
 
     fn error(&self, message: String) -> WireError {
-        WireError { at: self.at, message }
+        WireError { at: self.position, message }
     }
 }
 

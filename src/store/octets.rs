@@ -53,13 +53,13 @@ impl Writer {
 #[derive(Clone, Debug)]
 pub struct Reader<'a> {
     bytes: &'a [u8],
-    at: usize,
+    position: usize,
 }
 
 impl<'a> Reader<'a> {
     /// Reads the version byte, and fails unless it is `version`.
     pub fn new(bytes: &'a [u8], version: u8) -> Result<Reader<'a>, WireError> {
-        let mut reader = Reader { bytes, at: 0 };
+        let mut reader = Reader { bytes, position: 0 };
         match reader.byte()? {
             found if found == version => Ok(reader),
             found => Err(reader.wrong(format!("version {found}, and only {version} is known"))),
@@ -67,8 +67,8 @@ impl<'a> Reader<'a> {
     }
 
     pub fn byte(&mut self) -> Result<u8, WireError> {
-        let byte = self.bytes.get(self.at).copied().ok_or_else(|| self.wrong("cut short"))?;
-        self.at += 1;
+        let byte = self.bytes.get(self.position).copied().ok_or_else(|| self.wrong("cut short"))?;
+        self.position += 1;
         Ok(byte)
     }
 
@@ -92,10 +92,10 @@ impl<'a> Reader<'a> {
     /// Reads length-prefixed bytes.
     pub fn bytes(&mut self) -> Result<&'a [u8], WireError> {
         let length = self.number()?;
-        let rest = &self.bytes[self.at..];
+        let rest = &self.bytes[self.position..];
         let bytes = usize::try_from(length).ok().and_then(|length| rest.get(..length));
         let bytes = bytes.ok_or_else(|| self.wrong("cut short"))?;
-        self.at += bytes.len();
+        self.position += bytes.len();
         Ok(bytes)
     }
 
@@ -106,12 +106,12 @@ impl<'a> Reader<'a> {
 
     /// Fails if any input is left.
     pub fn end(&self) -> Result<(), WireError> {
-        if self.at == self.bytes.len() { Ok(()) } else { Err(self.wrong("more than was expected")) }
+        if self.position == self.bytes.len() { Ok(()) } else { Err(self.wrong("more than was expected")) }
     }
 
     /// Creates an error at the current position.
     pub fn wrong(&self, message: impl Into<String>) -> WireError {
-        WireError { at: self.at, message: message.into() }
+        WireError { at: self.position, message: message.into() }
     }
 }
 

@@ -29,7 +29,7 @@ impl Command {
         if usage.name == "MULTI" {
             return multi::parse(words);
         }
-        let mut rest = Words { usage, words, at: 1 };
+        let mut rest = Words { usage, words, position: 1 };
         let command = match usage.name {
             "SET" => rest.set()?,
             "GET" => Command::Get { key: rest.name()? },
@@ -87,19 +87,19 @@ pub(super) fn whole_number(text: &[u8]) -> Option<i64> {
 struct Words<'a> {
     usage: &'static Usage,
     words: &'a [Bytes],
-    at: usize,
+    position: usize,
 }
 
 impl<'a> Words<'a> {
     /// Reads `key value [TTL duration] [NX | XX]`.
     fn set(&mut self) -> Result<Command, CommandError> {
         let (key, value, ttl) = (self.name()?, self.value()?, self.ttl()?);
-        let exists = match self.words.get(self.at) {
+        let exists = match self.words.get(self.position) {
             Some(word) if word.eq_ignore_ascii_case(b"XX") => true,
             Some(word) if word.eq_ignore_ascii_case(b"NX") => false,
             _ => return Ok(Command::Set { key, value, ttl }),
         };
-        self.at += 1;
+        self.position += 1;
         Ok(Command::SetIf { key, value, ttl, exists })
     }
 
@@ -118,13 +118,13 @@ impl<'a> Words<'a> {
     /// Reads the fields of a hash as `field:value` words. Fields and values alternate instead if the number
     /// of words is even and one has no colon, or if an empty word comes first.
     fn fields(&mut self) -> Result<Vec<(Bytes, Bytes)>, CommandError> {
-        let rest = self.words.get(self.at..).unwrap_or_default();
+        let rest = self.words.get(self.position..).unwrap_or_default();
         let is_marked = rest.len() > 1 && rest[0].is_empty() && rest.len() % 2 == 1;
         let has_plain = rest.iter().any(|word| !word.contains(&b':'));
         if !is_marked && (!has_plain || rest.len() % 2 == 1) {
             return self.one_or_more(Words::pair);
         }
-        self.at += usize::from(is_marked);
+        self.position += usize::from(is_marked);
         self.one_or_more(|words| {
             let field = words.next()?;
             let field = words.check_name("field", field)?;
@@ -146,9 +146,9 @@ impl<'a> Words<'a> {
 
     /// Reads an optional `TTL 500ms`.
     fn ttl(&mut self) -> Result<Option<u64>, CommandError> {
-        match self.words.get(self.at) {
+        match self.words.get(self.position) {
             Some(word) if word.eq_ignore_ascii_case(b"TTL") => {
-                self.at += 1;
+                self.position += 1;
                 self.duration().map(Some)
             }
             _ => Ok(None),
@@ -180,12 +180,12 @@ impl<'a> Words<'a> {
     /// Reads `x` or `PREFIX x`.
     fn watch_target(&mut self) -> Result<WatchTarget, CommandError> {
         let prefix = self.words.len() == 3 && self.words[1].eq_ignore_ascii_case(b"PREFIX");
-        self.at += usize::from(prefix);
+        self.position += usize::from(prefix);
         Ok(WatchTarget { name: self.name()?, prefix })
     }
 
     fn is_at_end(&self) -> bool {
-        self.at >= self.words.len()
+        self.position >= self.words.len()
     }
 
     /// Reads all remaining items. There must be at least one.
@@ -194,24 +194,24 @@ impl<'a> Words<'a> {
         one: fn(&mut Self) -> Result<T, CommandError>,
     ) -> Result<Vec<T>, CommandError> {
         let mut all = vec![one(self)?];
-        while self.at < self.words.len() {
+        while self.position < self.words.len() {
             all.push(one(self)?);
         }
         Ok(all)
     }
 
     fn expect_end(&mut self) -> Result<(), CommandError> {
-        match self.words.get(self.at) {
+        match self.words.get(self.position) {
             None => Ok(()),
             Some(_) => {
-                if self.at == 1 {
-                    self.at += 1;
+                if self.position == 1 {
+                    self.position += 1;
                     return Err(self.error(format!("`{}` ends here", self.usage.name)));
                 }
                 let last = self.argument();
-                self.at += 1;
+                self.position += 1;
                 if self.usage.name == "SET" && last == "value" {
-                    let found = text::name(&self.words[self.at - 1]);
+                    let found = text::name(&self.words[self.position - 1]);
                     return Err(self.error(format!("`SET` ends with its value or a TTL, found {found}")));
                 }
                 Err(self.error(format!("`{}` ends with its {last}", self.usage.name)))
@@ -220,8 +220,8 @@ impl<'a> Words<'a> {
     }
 
     fn next(&mut self) -> Result<&'a Bytes, CommandError> {
-        let word = self.words.get(self.at);
-        self.at += 1;
+        let word = self.words.get(self.position);
+        self.position += 1;
         word.ok_or_else(|| {
             let missing = match self.argument() {
                 "expected" => "the expected value".into(),
@@ -249,12 +249,12 @@ impl<'a> Words<'a> {
 
     /// Returns the usage's name for the word that was read last.
     fn argument(&self) -> &'static str {
-        self.usage.arguments().take(self.at - 1).last().unwrap_or("argument")
+        self.usage.arguments().take(self.position - 1).last().unwrap_or("argument")
     }
 
     /// Creates an error at the word that was read last.
     fn error(&self, what: String) -> CommandError {
-        CommandError { word: self.at - 1, message: format!("{what}: `{}`", self.usage.usage) }
+        CommandError { word: self.position - 1, message: format!("{what}: `{}`", self.usage.usage) }
     }
 }
 

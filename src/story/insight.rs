@@ -27,16 +27,16 @@ pub struct Reason {
     /// The cause.
     pub cause: String,
     /// The consequence.
-    pub follows: String,
+    pub consequence: String,
     /// The remedy in words; empty if nothing is wrong.
-    pub helps: String,
+    pub advice: String,
     /// The statements that carry out the remedy.
     pub remedy: Vec<Statement>,
 }
 
 impl From<Explanation> for Reason {
-    fn from(Explanation { cause, follows, helps, remedy, .. }: Explanation) -> Reason {
-        Reason { cause, follows, helps, remedy }
+    fn from(Explanation { cause, consequence, advice, remedy, .. }: Explanation) -> Reason {
+        Reason { cause, consequence, advice, remedy }
     }
 }
 
@@ -59,13 +59,13 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
         .map(Subject::Role)
         .into_iter()
         .chain(waiting.map(|client| Subject::Client(client.id)));
-    let trouble = why::trouble(cluster, violations, events)
+    let trouble = why::explain_main_problem(cluster, violations, events)
         .or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
     trouble.map(Reason::from).unwrap_or_else(|| {
         let writing =
             scene.working_leader().and_then(|leader| writes::describe_pending_write(cluster, leader));
-        let (cause, follows) = title_and_text(&scene, writing.map(|_| Action::Write));
-        Reason { cause: format!("{cause}."), follows: follows.to_string(), ..Reason::default() }
+        let (cause, consequence) = title_and_text(&scene, writing.map(|_| Action::Write));
+        Reason { cause: format!("{cause}."), consequence: consequence.to_string(), ..Reason::default() }
     })
 }
 

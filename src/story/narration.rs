@@ -45,7 +45,7 @@ pub fn narrate(cluster: &Cluster) -> Narration {
 /// Like [`narrate`], but also reports violated invariants and repeated elections.
 pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Narration {
     let narration = narrate(cluster);
-    let cause = || why::trouble(cluster, violations, events).map(|trouble| trouble.cause);
+    let cause = || why::explain_main_problem(cluster, violations, events).map(|trouble| trouble.cause);
     let (verdict, meaning) = match violations.first() {
         Some(violation) => (phrase!("story.broken"), cause().or_else(|| Some(violation.text.clone()))),
         None => (phrase!("story.trouble"), narration.is_healthy.then(cause).flatten()),

@@ -13,7 +13,7 @@ use crate::words::language::phrase;
 
 /// The actions that the visitor has tried so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Tried {
+pub struct TriedActions {
     pub actions: BTreeSet<Action>,
     /// The scenarios, by their ids.
     pub scenarios: BTreeSet<String>,
@@ -23,7 +23,7 @@ pub struct Tried {
 
 /// What to try next.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Next {
+pub struct Suggestion {
     pub step: Step,
     /// The suggestion as a sentence.
     pub text: String,
@@ -42,20 +42,20 @@ pub enum Step {
     Wait,
 }
 
-impl Tried {
+impl TriedActions {
     /// Collects the actions in a run's events.
-    pub fn of(events: &[Event]) -> Tried {
-        let mut tried = Tried::default();
+    pub fn of(events: &[Event]) -> TriedActions {
+        let mut tried = TriedActions::default();
         for event in events {
             if let Trigger::Act(statement) = &event.trigger {
-                tried.note(statement);
+                tried.record(statement);
             }
         }
         tried
     }
 
     /// Takes note of a statement that was carried out.
-    pub fn note(&mut self, statement: &Statement) {
+    pub fn record(&mut self, statement: &Statement) {
         let action = match statement {
             Statement::Ask { operation, .. } if !operation.command.reads_only() => Action::Write,
             Statement::Kill(_) => Action::Crash,
@@ -76,7 +76,7 @@ impl Tried {
 
 /// Suggests what to try next. During a partition it first suggests one write to each leader, to show which side can
 /// commit.
-pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
+pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
     let scene = Scene::of(cluster);
     let step = suggest_step(cluster, &scene, tried);
     let text = match step {
@@ -100,10 +100,10 @@ pub fn next(cluster: &Cluster, tried: &Tried) -> Next {
         Step::Wait if scene.working_leader().is_some() => phrase!("next.wait.write"),
         Step::Wait => phrase!("next.wait"),
     };
-    Next { step, text: text.to_string() }
+    Suggestion { step, text: text.to_string() }
 }
 
-fn suggest_step(cluster: &Cluster, scene: &Scene, tried: &Tried) -> Step {
+fn suggest_step(cluster: &Cluster, scene: &Scene, tried: &TriedActions) -> Step {
     let has_tried = |old| uncommitted_commands(cluster, old).next().is_some();
     match (scene.working_leader(), &scene.majority_side) {
         (None, Some(_)) if scene.stuck_leader().is_some() => return Step::Act(Action::Heal),

@@ -11,17 +11,17 @@ use crate::words::language::phrase;
 
 /// What a newcomer wants to know about a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Portrait {
+pub struct ServerDescription {
     /// The server.
     pub server: ServerId,
     /// What it is doing.
     pub text: String,
     /// Why the server cannot commit although it is a leader; otherwise `None`.
-    pub trouble: Option<Reason>,
+    pub commit_problem: Option<Reason>,
 }
 
 /// Describes a server.
-pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> Portrait {
+pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> ServerDescription {
     let scene = Scene::of(cluster);
     let running = running_servers(cluster).find(|server| server.id == id);
     let is_stuck = running.is_some_and(|server| server.is_leader()) && scene.working_leader() != Some(id);
@@ -38,5 +38,5 @@ pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> Portrait {
         Some(Role::Follower { leader: None }) => phrase!("portrait.waits"),
     };
     let trouble = is_stuck.then(|| why::why(cluster, events, Subject::Role(id))?.explanation).flatten();
-    Portrait { server: id, text: text.to_string(), trouble: trouble.map(Reason::from) }
+    ServerDescription { server: id, text: text.to_string(), commit_problem: trouble.map(Reason::from) }
 }

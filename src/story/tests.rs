@@ -111,7 +111,7 @@ fn the_three_actions_work_in_any_order() {
                 .wait_for(|cluster| narrate(cluster).write.is_some_and(|write| write.ends_with("is saved.")));
             assert_eq!(narrate(visit.cluster()).verdict, "Healthy.", "{order:?} of {servers}");
             assert!(visit.checked.witness.violations().is_empty());
-            let next = next(visit.cluster(), &Tried::of(&visit.events));
+            let next = next(visit.cluster(), &TriedActions::of(&visit.events));
             assert!(matches!(next.step, Step::Watch(_)), "{next:?}");
         }
     }
@@ -130,7 +130,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
             narrate(visit.cluster()).headline,
             format!("The network is split. Only the side with {new} can save.")
         );
-        assert_eq!(next(visit.cluster(), &Tried::default()).step, Step::Act(Action::Write));
+        assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Act(Action::Write));
         let first = visit.press(Action::Write);
         assert_eq!(
             (first.title.as_str(), first.hint),
@@ -145,7 +145,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
             )),
             "{write}"
         );
-        assert_eq!(next(visit.cluster(), &Tried::default()).step, Step::Act(Action::Write));
+        assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Act(Action::Write));
         let second = visit.press(Action::Write);
         assert_eq!(
             (second.title.as_str(), second.hint),
@@ -153,7 +153,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
         );
         visit.run(Micros::millis(200));
         assert_eq!(narrate(visit.cluster()).write.as_deref(), Some("x = 2 is saved."));
-        assert_eq!(next(visit.cluster(), &Tried::default()).step, Step::Act(Action::Heal));
+        assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Act(Action::Heal));
         visit.press(Action::Heal);
         visit.run(Micros::millis(1_000));
         assert_eq!(narrate(visit.cluster()).verdict, "Healthy.");
@@ -197,7 +197,7 @@ fn crash_picks_the_leader_with_the_highest_term() {
     visit.run(Micros::millis(1_000));
     let narration = narrate(visit.cluster());
     assert_eq!(narration.headline, "The network is split, and no side can save.");
-    assert_eq!(next(visit.cluster(), &Tried::default()).step, Step::Act(Action::Heal));
+    assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Act(Action::Heal));
 }
 
 #[test]
@@ -232,7 +232,7 @@ fn every_situation_is_narrated() {
     let narration = narrate(visit.cluster());
     assert!(narration.headline.starts_with(&format!("{leader} has crashed. ")), "{narration:?}");
     assert_eq!(narration.verdict, "No leader yet.");
-    assert_eq!(next(visit.cluster(), &Tried::default()).step, Step::Wait);
+    assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Wait);
     visit.wait_for(|cluster| cluster.leader().is_some());
     let narration = narrate(visit.cluster());
     assert_eq!(narration.verdict, format!("{leader} is down."));
@@ -265,7 +265,7 @@ fn offered_actions_work_in_random_worlds() {
             }
             let narration = narrate(&watched.cluster);
             assert!(!narration.headline.contains('{') && narration.headline.ends_with('.'), "{narration:?}");
-            assert!(!next(&watched.cluster, &Tried::default()).text.is_empty());
+            assert!(!next(&watched.cluster, &TriedActions::default()).text.is_empty());
             if let Some(statement) = prompt_retry(&watched.cluster) {
                 assert!(watched.clone().act(&statement).is_ok(), "{statement}");
             }

@@ -135,7 +135,7 @@ impl Component for App {
         let left = Callback::from(move |()| link.get_component().iter().for_each(|app| app.leave()));
         let mut model = Model::new(browser::startup_input());
         model.stopwatch = browser::live::page_time_ms;
-        model.keep_within(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
+        model.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
         browser::apply_preferences(&model.screen);
         let mut listeners = browser::listen(&send, left);
         if model.screen.embedded {
@@ -214,7 +214,7 @@ impl Component for App {
         }
         self.update_highlights();
         changed |=
-            self.draw_outer_regions(passes && self.model.needs_frames() && self.frames.course.is_none());
+            self.draw_outer_regions(passes && self.model.needs_frames() && self.frames.clock.is_none());
         self.request_frame(ctx);
         // While a script runs, the next frame may arrive before this render has finished.
         if !changed || script_runner::is_running(&self.model) {
@@ -310,11 +310,11 @@ impl App {
     /// Returns the current time and offsets for animations.
     fn display_time(&self) -> DisplayTime {
         let Model { now, latest, window, stretch, player, .. } = &self.model;
-        let next = self.frames.course.and_then(|_| self.model.player.next_at());
+        let next = self.frames.clock.and_then(|_| self.model.player.next_at());
         DisplayTime {
             now: *now,
             seen: window.offsets_at(*now),
-            course: self.frames.course,
+            course: self.frames.clock,
             next: next.map(|next| (next, window.ahead(next, *latest).offsets_at(next))),
             travelling: stretch.as_ref().and_then(|stretch| stretch.travelling(player)),
         }
@@ -340,7 +340,7 @@ impl App {
         let is_moved = !Rc::ptr_eq(&picture, &self.outer_regions.picture);
         let mut due = vec![RegionGroup::Logs, RegionGroup::Timeline, RegionGroup::Panels];
         due.retain(|part| self.outer_regions.revisions[*part as usize] != edition);
-        let now = self.frames.reached();
+        let now = self.frames.played_until();
         if in_parts {
             due.retain(|part| {
                 (now - self.outer_regions.drawn_at[*part as usize]).abs() >= self.min_interval(*part)

@@ -1,7 +1,7 @@
 //! Explains why a client is still waiting for its answer.
 
 use super::elections;
-use super::explanation::{Explanation, Root, Sentences};
+use super::explanation::{Explanation, RootCause, Sentences};
 use super::majority::{explain_cluster, explain_leader, is_disk_stuck};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
@@ -27,24 +27,24 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Opti
 }
 
 /// Finds out why the server that was asked cannot answer, if it can't.
-fn cause_of_silence(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<(Root, Phrase)> {
+fn cause_of_silence(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<(RootCause, Phrase)> {
     let machine = cluster.machines.get(&asked)?;
     let cut = |from, to| cluster.network.is_cut(from, to);
     if machine.host.is_none() {
-        Some((Root::Down(vec![asked]), phrase!("cause.asked.down", c = client, s = asked)))
+        Some((RootCause::Down(vec![asked]), phrase!("cause.asked.down", c = client, s = asked)))
     } else if machine.paused {
-        Some((Root::Paused(vec![asked]), phrase!("cause.asked.paused", c = client, s = asked)))
+        Some((RootCause::Paused(vec![asked]), phrase!("cause.asked.paused", c = client, s = asked)))
     } else if machine.disk.is_blocking() {
-        Some((Root::Disks(vec![asked]), phrase!("cause.asked.blocked", c = client, s = asked)))
+        Some((RootCause::Disks(vec![asked]), phrase!("cause.asked.blocked", c = client, s = asked)))
     } else if cut(client.into(), asked.into()) || cut(asked.into(), client.into()) {
-        Some((Root::Cut, phrase!("cause.asked.cut", c = client, s = asked)))
+        Some((RootCause::Cut, phrase!("cause.asked.cut", c = client, s = asked)))
     } else {
         None
     }
 }
 
 /// Explains what the client will do about a server that doesn't answer.
-fn explain_silence(cluster: &Cluster, client: ClientId, root: Root, cause: Phrase) -> Explanation {
+fn explain_silence(cluster: &Cluster, client: ClientId, root: RootCause, cause: Phrase) -> Explanation {
     let open = cluster.clients.get(&client).and_then(|client| client.open.as_ref());
     let only_here = open.is_some_and(|call| call.operation.at.is_some());
     let deadline = cluster.clients.get(&client).and_then(|client| client.deadline);
@@ -60,7 +60,7 @@ fn explain_silence(cluster: &Cluster, client: ClientId, root: Root, cause: Phras
         false => phrase!("helps.timeout", c = client),
     };
     let remedy = if only_here { Vec::new() } else { vec![Statement::Timeout(client.into())] };
-    Sentences { cause: vec![cause], follows: vec![follows], helps: vec![helps] }.explain(root, remedy)
+    Sentences { cause: vec![cause], consequence: vec![follows], advice: vec![helps] }.explain(root, remedy)
 }
 
 /// Explains a leader that is held up by its own disk.
@@ -72,10 +72,10 @@ pub(super) fn explain_disk(cluster: &Cluster, id: ServerId) -> Option<Explanatio
     }
     let sentences = Sentences {
         cause: vec![phrase!("cause.own_disk", s = id)],
-        follows: vec![phrase!("follows.own_disk", s = id)],
-        helps: vec![phrase!("helps.disks", servers = id)],
+        consequence: vec![phrase!("follows.own_disk", s = id)],
+        advice: vec![phrase!("helps.disks", servers = id)],
     };
-    Some(sentences.explain(Root::Disks(vec![id]), vec![Statement::Disk(id, None)]))
+    Some(sentences.explain(RootCause::Disks(vec![id]), vec![Statement::Disk(id, None)]))
 }
 
 /// Explains that the server cannot redirect the client, because it is cut off from the leader.
@@ -83,8 +83,8 @@ fn explain_isolated_server(cluster: &Cluster, client: ClientId, asked: ServerId)
     let leader = cluster.leader().filter(|leader| !cluster.can_talk(*leader, asked))?;
     let sentences = Sentences {
         cause: vec![phrase!("cause.outsider", c = client, s = asked, leader = leader)],
-        follows: vec![phrase!("follows.outsider", s = asked)],
-        helps: vec![phrase!("helps.heal")],
+        consequence: vec![phrase!("follows.outsider", s = asked)],
+        advice: vec![phrase!("helps.heal")],
     };
-    Some(sentences.explain(Root::Cut, vec![Statement::Heal(None)]))
+    Some(sentences.explain(RootCause::Cut, vec![Statement::Heal(None)]))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::explanation::{Explanation, Root, Sentences};
+use super::explanation::{Explanation, RootCause, Sentences};
 use crate::raft::message::Message;
 use crate::raft::note::{Note, SteppedDown};
 use crate::raft::{Micros, ServerId, Term};
@@ -97,7 +97,7 @@ fn explain_victory(cluster: &Cluster, events: &[Event], won: &Event) -> Option<E
     let is_winner = |id: &ServerId| won.notes().any(|(server, _)| server == *id);
     let winner = started_by_timer(begun).filter(is_winner).filter(|_| !cluster.rules.are_modified())?;
     let explanation = diagnose(cluster, events, begun, winner)?.explain(cluster, false);
-    Some(Explanation { follows: phrase!("follows.wins", s = winner).to_string(), ..explanation })
+    Some(Explanation { consequence: phrase!("follows.wins", s = winner).to_string(), ..explanation })
 }
 
 /// Returns the new term that made a leader step down in this event, if any.
@@ -227,7 +227,7 @@ impl MissedLeader {
                 let link = Ends { from: leader.into(), to: s.into(), both };
                 let heal = Statement::Heal(Some(link));
                 let cause = phrase!("cause.link", s = s, leader = leader);
-                (cause, Root::Cut, phrase!("helps.heal.link", s = s, leader = leader), vec![heal])
+                (cause, RootCause::Cut, phrase!("helps.heal.link", s = s, leader = leader), vec![heal])
             }
             SilenceCause::MessagesLost => {
                 let none = Setting::Loss(Share(0));
@@ -235,18 +235,18 @@ impl MissedLeader {
                 let link = Ends { from: leader.into(), to: s.into(), both: false };
                 let remedy = if own { Statement::Link(link, vec![none]) } else { Statement::Set(vec![none]) };
                 let cause = phrase!("cause.loss", s = s, leader = leader);
-                (cause, Root::Loss, phrase!("helps.loss"), vec![remedy])
+                (cause, RootCause::Loss, phrase!("helps.loss"), vec![remedy])
             }
             SilenceCause::DiskBlocked => {
                 let cause = phrase!("cause.blocked", leader = leader);
                 let help = phrase!("helps.disks", servers = leader);
-                (cause, Root::Disks(vec![leader]), help, vec![Statement::Disk(leader, None)])
+                (cause, RootCause::Disks(vec![leader]), help, vec![Statement::Disk(leader, None)])
             }
             SilenceCause::ClockSkew(id) => {
                 let percent = cluster.machines.get(&id).map_or(100, |machine| machine.clock.rate.0 / 10_000);
                 let cause = phrase!("cause.clock", s = id, percent = percent);
                 let remedy = vec![Statement::Clock(id, Share(1_000_000))];
-                (cause, Root::Clock(id), phrase!("helps.clock", s = id), remedy)
+                (cause, RootCause::Clock(id), phrase!("helps.clock", s = id), remedy)
             }
             SilenceCause::TimeoutTooShort => {
                 let link = cluster.network.link_settings(leader.into(), s.into()).unwrap_or(&settings.link);
@@ -258,15 +258,15 @@ impl MissedLeader {
                     timeout = span(settings.server.election_timeout.0)
                 );
                 let (help, remedy) = longer_timeout(cluster, link.latency.1);
-                (cause, Root::ShortTimeout, help, remedy)
+                (cause, RootCause::ShortTimeout, help, remedy)
             }
             SilenceCause::Crashed => {
                 let cause = phrase!("cause.leader.down", leader = leader);
-                (cause, Root::Down(vec![leader]), phrase!("helps.nothing"), Vec::new())
+                (cause, RootCause::Down(vec![leader]), phrase!("helps.nothing"), Vec::new())
             }
             SilenceCause::Paused => {
                 let cause = phrase!("cause.leader.paused", leader = leader);
-                (cause, Root::Paused(vec![leader]), phrase!("helps.nothing"), Vec::new())
+                (cause, RootCause::Paused(vec![leader]), phrase!("helps.nothing"), Vec::new())
             }
         };
         let follows = match deposes && silence != SilenceCause::Crashed {
@@ -275,8 +275,8 @@ impl MissedLeader {
         };
         let prevote = (silence == SilenceCause::LinkCut && deposes && !settings.server.prevote)
             .then(|| phrase!("helps.prevote", s = s));
-        let helps = std::iter::once(help).chain(prevote).collect();
-        Sentences { cause: vec![cause], follows: vec![follows], helps }.explain(root, remedy)
+        let advice = std::iter::once(help).chain(prevote).collect();
+        Sentences { cause: vec![cause], consequence: vec![follows], advice }.explain(root, remedy)
     }
 }
 
@@ -296,10 +296,10 @@ fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
     let concern = words::concerns(cluster).into_iter().find(|concern| concern.grave)?;
     let (help, remedy) = longer_timeout(cluster, cluster.settings.link.latency.1);
     Some(Explanation {
-        root: Root::ShortTimeout,
+        root_cause: RootCause::ShortTimeout,
         cause: concern.text,
-        follows: phrase!("follows.no_winner").to_string(),
-        helps: help.to_string(),
+        consequence: phrase!("follows.no_winner").to_string(),
+        advice: help.to_string(),
         remedy,
     })
 }

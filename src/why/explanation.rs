@@ -15,20 +15,20 @@ use crate::words::language::Phrase;
 /// The explanation of a problem, in a few sentences.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    pub root: Root,
+    pub root_cause: RootCause,
     /// The root cause in words.
     pub cause: String,
     /// The consequence.
-    pub follows: String,
+    pub consequence: String,
     /// The remedy in words.
-    pub helps: String,
+    pub advice: String,
     /// The statements that carry out the remedy, in order; empty if no statement would help.
     pub remedy: Vec<Statement>,
 }
 
 /// The root cause of a problem.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Root {
+pub enum RootCause {
     /// These rules are switched off.
     Rules(Vec<Rule>),
     /// Reads are served from local state without confirming leadership: `reads=local`, or `GET x local`.
@@ -58,14 +58,20 @@ pub enum Root {
 /// The phrases of an explanation.
 pub(super) struct Sentences {
     pub cause: Vec<Phrase>,
-    pub follows: Vec<Phrase>,
-    pub helps: Vec<Phrase>,
+    pub consequence: Vec<Phrase>,
+    pub advice: Vec<Phrase>,
 }
 
 impl Sentences {
-    pub fn explain(self, root: Root, remedy: Vec<Statement>) -> Explanation {
-        let Sentences { cause, follows, helps } = self;
-        Explanation { root, cause: join(&cause), follows: join(&follows), helps: join(&helps), remedy }
+    pub fn explain(self, root: RootCause, remedy: Vec<Statement>) -> Explanation {
+        let Sentences { cause, consequence, advice } = self;
+        Explanation {
+            root_cause: root,
+            cause: join(&cause),
+            consequence: join(&consequence),
+            advice: join(&advice),
+            remedy,
+        }
     }
 }
 
@@ -75,7 +81,11 @@ fn join(phrases: &[Phrase]) -> String {
 
 /// Explains a cluster's most serious problem: first a violated invariant, then being unable to commit, then
 /// repeated elections. `None` if it is healthy or is just electing a leader.
-pub fn trouble(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<Explanation> {
+pub fn explain_main_problem(
+    cluster: &Cluster,
+    violations: &[Violation],
+    events: &[Event],
+) -> Option<Explanation> {
     let broken =
         violations.first().and_then(|violation| violation::explain(cluster, violations, events, violation));
     let slow = || clients::explain_disk(cluster, cluster.leader()?);

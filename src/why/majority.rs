@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::iter::once;
 
-use super::explanation::{Explanation, Root, Sentences};
+use super::explanation::{Explanation, RootCause, Sentences};
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
@@ -101,20 +101,20 @@ impl Reachability {
         all.into_iter().filter(|(servers, _)| !servers.is_empty()).map(|(_, cause)| cause).collect()
     }
 
-    fn root_cause(&self) -> Root {
+    fn root_cause(&self) -> RootCause {
         match self {
-            _ if self.is_cut_off() => Root::Cut,
-            Reachability { down, .. } if !down.is_empty() => Root::Down(down.clone()),
-            Reachability { paused, .. } if !paused.is_empty() => Root::Paused(paused.clone()),
-            Reachability { disk_stuck: disks, .. } => Root::Disks(disks.clone()),
+            _ if self.is_cut_off() => RootCause::Cut,
+            Reachability { down, .. } if !down.is_empty() => RootCause::Down(down.clone()),
+            Reachability { paused, .. } if !paused.is_empty() => RootCause::Paused(paused.clone()),
+            Reachability { disk_stuck: disks, .. } => RootCause::Disks(disks.clone()),
         }
     }
 
     /// Returns the advice, and the statements that carry it out.
     fn remedy(&self) -> (Vec<Phrase>, Vec<Statement>) {
-        let (mut helps, mut remedy) = (Vec::new(), Vec::new());
+        let (mut advice, mut remedy) = (Vec::new(), Vec::new());
         if self.is_cut_off() {
-            helps.push(phrase!("helps.heal"));
+            advice.push(phrase!("helps.heal"));
             remedy.push(Statement::Heal(None));
         }
         type Group<'a> = (&'a [ServerId], fn(Slot) -> Phrase, fn(ServerId) -> Statement);
@@ -128,10 +128,10 @@ impl Reachability {
             ),
         ];
         for (servers, help, statement) in groups.into_iter().filter(|(servers, ..)| !servers.is_empty()) {
-            helps.push(help(Slot::list(servers.iter().copied())));
+            advice.push(help(Slot::list(servers.iter().copied())));
             remedy.extend(servers.iter().map(|id| statement(*id)));
         }
-        (helps, remedy)
+        (advice, remedy)
     }
 }
 
@@ -161,11 +161,13 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
     if !reach.cannot_reply.is_empty() && reach.blocks_election() {
         follows.push(phrase!("follows.leader.heard", s = id));
     }
-    let (mut helps, remedy) = reach.remedy();
+    let (mut advice, remedy) = reach.remedy();
     if let Some(leader) = newer.filter(|_| reach.is_cut_off()) {
-        helps.push(phrase!("helps.follows", s = id, leader = leader));
+        advice.push(phrase!("helps.follows", s = id, leader = leader));
     }
-    Some(Sentences { cause: reach.causes(), follows, helps }.explain(reach.root_cause(), remedy))
+    Some(
+        Sentences { cause: reach.causes(), consequence: follows, advice }.explain(reach.root_cause(), remedy),
+    )
 }
 
 /// Explains why the cluster cannot commit; `None` if some server has a majority and is or can become the
@@ -200,8 +202,8 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
         voters = best.voters,
         reached = best.available.len()
     )];
-    let (helps, remedy) = best.remedy();
-    Some(Sentences { cause: best.causes(), follows, helps }.explain(best.root_cause(), remedy))
+    let (advice, remedy) = best.remedy();
+    Some(Sentences { cause: best.causes(), consequence: follows, advice }.explain(best.root_cause(), remedy))
 }
 
 /// Explains a cluster in which every server has crashed.
@@ -215,9 +217,9 @@ fn explain_all_down(cluster: &Cluster) -> Option<Explanation> {
     let list = || Slot::list(ids.iter().copied());
     let sentences = Sentences {
         cause: vec![phrase!("cause.down", others = list(), n = ids.len())],
-        follows: vec![phrase!("follows.all_down")],
-        helps: vec![phrase!("helps.start", servers = list())],
+        consequence: vec![phrase!("follows.all_down")],
+        advice: vec![phrase!("helps.start", servers = list())],
     };
     let remedy = ids.iter().map(|id| Statement::Start(*id)).collect();
-    Some(sentences.explain(Root::Down(ids), remedy))
+    Some(sentences.explain(RootCause::Down(ids), remedy))
 }

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use super::explanation::{Explanation, Root};
-use super::{Subject, trouble, why_among};
+use super::explanation::{Explanation, RootCause};
+use super::{Subject, explain_main_problem, why_among};
 use crate::check::CheckedCluster;
 use crate::raft::rules::Rule;
 use crate::raft::{Index, Micros, ServerId};
@@ -46,7 +46,7 @@ impl Run {
     }
 
     fn trouble(&self) -> Option<Explanation> {
-        trouble(&self.checked().cluster, self.checked().witness.violations(), &self.events)
+        explain_main_problem(&self.checked().cluster, self.checked().witness.violations(), &self.events)
     }
 
     fn explain(&self, subject: Subject) -> Option<Explanation> {
@@ -71,11 +71,11 @@ impl Run {
 
 /// Checks a problem's root cause, and that the remedy ends the problem.
 #[track_caller]
-fn check(text: &str, root: &Root, cause: &str) {
+fn check(text: &str, root: &RootCause, cause: &str) {
     let mut run = Run::from_script(text);
     let explanation = run.trouble().unwrap_or_else(|| panic!("no trouble in:\n{text}"));
-    assert_eq!((&explanation.root, explanation.cause.as_str()), (root, cause), "{text}");
-    assert!(!explanation.follows.is_empty() && !explanation.helps.is_empty());
+    assert_eq!((&explanation.root_cause, explanation.cause.as_str()), (root, cause), "{text}");
+    assert!(!explanation.consequence.is_empty() && !explanation.advice.is_empty());
     assert!(!explanation.remedy.is_empty(), "{explanation:?}");
     run.apply_and_run(&explanation.remedy, Micros::millis(10_000));
     assert_eq!(run.trouble(), None, "{:?} does not help", explanation.remedy);
@@ -125,37 +125,37 @@ fn transient_states_are_not_reported() {
 fn a_lost_majority_names_the_missing_servers() {
     check(
         &format!("{ELECT_S1}kill S2\nkill S3\nrun 1s"),
-        &Root::Down(ids(&[2, 3])),
+        &RootCause::Down(ids(&[2, 3])),
         "S2 and S3 have crashed.",
     );
     check(
         &format!("{ELECT_S1}pause S2\npause S3\nrun 1s"),
-        &Root::Paused(ids(&[2, 3])),
+        &RootCause::Paused(ids(&[2, 3])),
         "S2 and S3 are paused.",
     );
     check(
         &format!("{ELECT_S1}partition S1 | S2 | S3\nrun 10ms"),
-        &Root::Cut,
+        &RootCause::Cut,
         "S1 is cut off from S2 and S3.",
     );
     check(
         &format!("{ELECT_S1}cut S2 -> S1\ncut S3 -> S1\nrun 100ms"),
-        &Root::Cut,
+        &RootCause::Cut,
         "S1 hears nothing from S2 and S3, though its own messages get through.",
     );
     check(
         &format!("{ELECT_S1}disk S2 full\ndisk S3 full\nSET x 1\nrun 100ms"),
-        &Root::Disks(ids(&[2, 3])),
+        &RootCause::Disks(ids(&[2, 3])),
         "S2 and S3 wait for their disks.",
     );
     check(
         &format!("{ELECT_S1}disk S1 full\nSET x 1\nrun 1s"),
-        &Root::Disks(ids(&[1])),
+        &RootCause::Disks(ids(&[1])),
         "S1 leads, but its disk takes too long for a write.",
     );
     check(
         &format!("{ELECT_S1}kill S1\nkill S2\nkill S3"),
-        &Root::Down(ids(&[1, 2, 3])),
+        &RootCause::Down(ids(&[1, 2, 3])),
         "S1, S2 and S3 have crashed.",
     );
 }
@@ -164,16 +164,16 @@ fn a_lost_majority_names_the_missing_servers() {
 fn repeated_elections_come_from_a_cut_link_a_short_timeout_or_losses() {
     check(
         "timeout S3\nrun until leader S3 within 1s\ncut S1 - S3\nclock S2 60%\nrun 5s",
-        &Root::Cut,
+        &RootCause::Cut,
         "S1 hears nothing from S3, the leader: the link from S3 to S1 is cut.",
     );
     let short = Run::from_script("set heartbeat=400ms\nrun 5s").trouble().expect("leaders come and go");
-    assert_eq!(short.root, Root::ShortTimeout);
+    assert_eq!(short.root_cause, RootCause::ShortTimeout);
     assert!(short.cause.contains("sends a heartbeat every 400 ms"), "{}", short.cause);
     let never = Run::from_script("set latency=200ms\nrun 5s").trouble().expect("nobody is elected");
     assert!(never.cause.starts_with("No election can be won"), "{}", never.cause);
     let lossy = Run::from_script("cluster 5\nset loss=60%\nrun 5s").trouble().expect("leaders come and go");
-    assert_eq!(lossy.root, Root::Loss);
+    assert_eq!(lossy.root_cause, RootCause::Loss);
 }
 
 #[test]
@@ -194,22 +194,22 @@ fn an_election_is_traced_to_the_cause_of_missed_heartbeats() {
             event.notes().any(|(_, note)| matches!(note, crate::raft::note::Note::ElectionStarted { .. }))
         };
         let event = run.events.iter().rev().find(starts).expect("an election began").id;
-        run.explain(Subject::Event(event)).map(|explanation| (explanation.root, explanation.cause))
+        run.explain(Subject::Event(event)).map(|explanation| (explanation.root_cause, explanation.cause))
     };
     assert_eq!(
         began("kill S1\nrun until leader within 2s"),
-        Some((Root::Down(ids(&[1])), "S1, the leader, has crashed.".into()))
+        Some((RootCause::Down(ids(&[1])), "S1, the leader, has crashed.".into()))
     );
     assert_eq!(
         began("disk S1 blocks 1s\nSET x 1\nrun until not leader S1 within 2s"),
         Some((
-            Root::Disks(ids(&[1])),
+            RootCause::Disks(ids(&[1])),
             "S1, the leader, waits for its disk and sends nothing meanwhile.".into()
         ))
     );
     assert_eq!(
         began("clock S1 10%\nrun until not leader S1 within 2s"),
-        Some((Root::Clock(ServerId(1)), "S1's clock runs at 10% of the usual speed.".into()))
+        Some((RootCause::Clock(ServerId(1)), "S1's clock runs at 10% of the usual speed.".into()))
     );
     assert_eq!(began("run 10ms"), None, "nobody led before the first one");
 }
@@ -218,42 +218,47 @@ fn an_election_is_traced_to_the_cause_of_missed_heartbeats() {
 fn a_client_wait_is_blamed_on_a_crash_an_isolated_leader_or_a_slow_disk() {
     let waits = |text: &str| {
         let explained = Run::from_script(&format!("{ELECT_S1}{text}")).explain(Subject::Client(ClientId(1)));
-        explained.map(|explanation| (explanation.root, explanation.cause))
+        explained.map(|explanation| (explanation.root_cause, explanation.cause))
     };
     assert_eq!(waits("SET x 1\nrun 20ms"), None, "it is on its way");
     assert_eq!(waits("SET x 1\nrun 1s"), None, "it was answered");
     assert_eq!(
         waits("kill S1\nSET x 1\nrun 100ms"),
-        Some((Root::Down(ids(&[1])), "c1 asked S1, which has crashed.".into()))
+        Some((RootCause::Down(ids(&[1])), "c1 asked S1, which has crashed.".into()))
     );
     assert_eq!(
         waits("partition S1 | S2 S3\nSET x 1\nrun 100ms"),
-        Some((Root::Cut, "S1 is cut off from S2 and S3.".into()))
+        Some((RootCause::Cut, "S1 is cut off from S2 and S3.".into()))
     );
     assert_eq!(
         waits("disk S1 3s\nSET x 1\nrun 100ms"),
-        Some((Root::Disks(ids(&[1])), "S1 leads, but its disk takes too long for a write.".into()))
+        Some((RootCause::Disks(ids(&[1])), "S1 leads, but its disk takes too long for a write.".into()))
     );
     assert_eq!(
         waits("disk S1 blocks 3s\nSET x 1\nrun 100ms"),
-        Some((Root::Disks(ids(&[1])), "c1 asked S1, which waits for its disk.".into()))
+        Some((RootCause::Disks(ids(&[1])), "c1 asked S1, which waits for its disk.".into()))
     );
     let entry = Run::from_script(&format!("{ELECT_S1}kill S2\nkill S3\nSET x 1\nrun 100ms"));
     let explained = entry.explain(Subject::Entry(ServerId(1), Index(2))).expect("it is not committed");
-    assert_eq!(explained.root, Root::Down(ids(&[2, 3])));
+    assert_eq!(explained.root_cause, RootCause::Down(ids(&[2, 3])));
     assert_eq!(entry.explain(Subject::Entry(ServerId(1), Index(1))), None, "it is committed");
 }
 
 #[test]
 fn a_stale_read_is_blamed_on_local_reads() {
-    let stale = Run::from_script(crate::examples::scenarios::Scenario::named("stale-read").unwrap().script);
+    let stale =
+        Run::from_script(crate::examples::scenarios::Scenario::find_by_id("stale-read").unwrap().script);
     let explained = stale.trouble().expect("an invariant is broken");
-    assert_eq!(explained.root, Root::LocalReads);
+    assert_eq!(explained.root_cause, RootCause::LocalReads);
     assert_eq!(
         explained.cause,
         "S1 answered c3 from its own state and asked nobody: `reads=local` allows that."
     );
-    assert!(explained.follows.starts_with("But S3 has been the leader since "), "{}", explained.follows);
+    assert!(
+        explained.consequence.starts_with("But S3 has been the leader since "),
+        "{}",
+        explained.consequence
+    );
     let violation = &stale.checked().witness.violations()[0];
     assert_eq!(stale.explain(Subject::Event(violation.event)), Some(explained));
 }
@@ -263,10 +268,10 @@ fn a_duplicate_write_is_blamed_on_the_setting_or_the_rule() {
     let twice = "timeout S1\nrun until leader S1 within 1s\nhold S1 -> c1\nINCR x\nrun 700ms\nrelease\nrun 2s\nINCR x\nrun 1s\nexpect not linearizable";
     let by_setting =
         Run::from_script(&format!("set sessions=off\n{twice}")).trouble().expect("x counts twice");
-    assert_eq!(by_setting.root, Root::NoSessions, "{by_setting:?}");
+    assert_eq!(by_setting.root_cause, RootCause::NoSessions, "{by_setting:?}");
     let by_rule =
         Run::from_script(&format!("break session-once\n{twice}")).trouble().expect("x counts twice");
-    assert_eq!(by_rule.root, Root::Rules(vec![Rule::SessionOnce]), "{by_rule:?}");
+    assert_eq!(by_rule.root_cause, RootCause::Rules(vec![Rule::SessionOnce]), "{by_rule:?}");
 }
 
 /// For each rule there is a script in which it is off and its invariant breaks.
@@ -283,7 +288,7 @@ fn a_violation_is_blamed_on_the_rule_that_is_off() {
             continue;
         }
         let explanation = played.trouble().unwrap_or_else(|| panic!("{}: no cause is found", rule.id));
-        let Root::Rules(off) = &explanation.root else { panic!("{}: {explanation:?}", rule.id) };
+        let RootCause::Rules(off) = &explanation.root_cause else { panic!("{}: {explanation:?}", rule.id) };
         assert!(off.contains(&rule.rule), "{}: {explanation:?}", rule.id);
         explained += 1;
     }
@@ -296,6 +301,6 @@ fn lost_writes_are_blamed_on_the_disk_instead_of_a_rule() {
         "set timers=off fsync=0ms\ntimeout S1\nsettle\ndisk S2 forgets\npartition S1 S2 | S3\nSET x 1\nsettle\nkill S2\nstart S2\nexpect violated committed-stays",
     );
     let explained = run.trouble().expect("an entry is lost");
-    assert_eq!(explained.root, Root::ForgetfulDisk(ServerId(2)));
+    assert_eq!(explained.root_cause, RootCause::ForgetfulDisk(ServerId(2)));
     assert_eq!(explained.cause, "S2's disk lost writes that it had confirmed.");
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::explanation::{Explanation, Root, Sentences};
+use super::explanation::{Explanation, RootCause, Sentences};
 use crate::check::{Invariant, Violation};
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
@@ -66,7 +66,7 @@ fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Expla
         false => phrase!("cause.read.local", s = s, c = client, command = &operation.command),
     };
     let (newest, elected) = latest_election(before)?;
-    let follows = match newest == s {
+    let consequence = match newest == s {
         true => phrase!("follows.read.leader", s = s),
         false if still_leads(before, s) => {
             phrase!("follows.read.deposed", s = s, leader = newest, at = words::format_time(elected.at))
@@ -77,8 +77,8 @@ fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Expla
         true => (phrase!("helps.reads"), vec![Statement::Set(vec![Setting::Reads(Reads::Index)])]),
         false => (phrase!("helps.read.local"), Vec::new()),
     };
-    let sentences = Sentences { cause: vec![cause], follows: vec![follows], helps: vec![help] };
-    Some(sentences.explain(Root::LocalReads, remedy))
+    let sentences = Sentences { cause: vec![cause], consequence: vec![consequence], advice: vec![help] };
+    Some(sentences.explain(RootCause::LocalReads, remedy))
 }
 
 /// Returns the most recently elected server and the event of its election.
@@ -106,19 +106,19 @@ fn explain_repetition(cluster: &Cluster, before: &[Event]) -> Option<Explanation
     let (cause, root, remedy) = match rule {
         true => (
             phrase!("cause.once.rule", command = &command, first = first, second = second),
-            Root::Rules(vec![Rule::SessionOnce]),
+            RootCause::Rules(vec![Rule::SessionOnce]),
             Statement::Mend(vec![Rule::SessionOnce]),
         ),
         false => (
             phrase!("cause.once.sessions", command = &command, first = first, second = second),
-            Root::NoSessions,
+            RootCause::NoSessions,
             Statement::Set(vec![Setting::Sessions(true)]),
         ),
     };
     let sentences = Sentences {
         cause: vec![cause],
-        follows: vec![phrase!("follows.once")],
-        helps: vec![phrase!("helps.once", statement = remedy.to_string())],
+        consequence: vec![phrase!("follows.once")],
+        advice: vec![phrase!("helps.once", statement = remedy.to_string())],
     };
     Some(sentences.explain(root, vec![remedy]))
 }
@@ -149,11 +149,11 @@ fn explain_fault(cluster: &Cluster, before: &[Event], violation: &Violation) -> 
         .or_else(|| blame_disabled_rules(before, cluster, violation.invariant))
         .or_else(|| blame_forged_message(before))
         .or_else(|| blame_clock_drift(cluster))?;
-    let follows = vec![phrase!("follows.violation", text = &violation.text)];
-    Some(Sentences { cause: vec![cause], follows, helps: vec![helps] }.explain(root, remedy))
+    let consequence = vec![phrase!("follows.violation", text = &violation.text)];
+    Some(Sentences { cause: vec![cause], consequence, advice: vec![helps] }.explain(root, remedy))
 }
 
-type Fault = (Phrase, Root, Phrase, Vec<Statement>);
+type Fault = (Phrase, RootCause, Phrase, Vec<Statement>);
 
 fn statement_of(event: &Event) -> Option<&Statement> {
     match &event.trigger {
@@ -182,7 +182,12 @@ fn blame_lost_writes(before: &[Event]) -> Option<Fault> {
     }
     let s = found?;
     let cause = phrase!("cause.forgets", s = s);
-    Some((cause, Root::ForgetfulDisk(s), phrase!("helps.forgets", s = s), vec![Statement::Disk(s, None)]))
+    Some((
+        cause,
+        RootCause::ForgetfulDisk(s),
+        phrase!("helps.forgets", s = s),
+        vec![Statement::Disk(s, None)],
+    ))
 }
 
 /// Blames the rules that are or were off, preferring those that protect this invariant.
@@ -206,7 +211,7 @@ fn blame_disabled_rules(before: &[Event], cluster: &Cluster, invariant: Invarian
     };
     let help = phrase!("helps.rules", n = off.len());
     let remedy = vec![Statement::Mend(off.clone())];
-    Some((cause, Root::Rules(off), help, remedy))
+    Some((cause, RootCause::Rules(off), help, remedy))
 }
 
 /// Blames the latest hand-made message.
@@ -216,7 +221,7 @@ fn blame_forged_message(before: &[Event]) -> Option<Fault> {
         _ => None,
     })?;
     let cause = phrase!("cause.hand_made", to = made.to, kind = made.kind, from = made.from);
-    Some((cause, Root::HandMade, phrase!("helps.hand_made"), Vec::new()))
+    Some((cause, RootCause::HandMade, phrase!("helps.hand_made"), Vec::new()))
 }
 
 /// Blames a clock that drifts more than leases allow.
@@ -230,5 +235,5 @@ fn blame_clock_drift(cluster: &Cluster) -> Option<Fault> {
         .filter(|_| cluster.settings.reads == Reads::Lease)?;
     let cause = phrase!("cause.lease", s = *id, percent = machine.clock.rate.0 / 10_000);
     let remedy = vec![Statement::Set(vec![Setting::Reads(Reads::Index)])];
-    Some((cause, Root::Clock(*id), phrase!("helps.lease"), remedy))
+    Some((cause, RootCause::Clock(*id), phrase!("helps.lease"), remedy))
 }

@@ -6,7 +6,7 @@ use raftarium::live::journal::{JournalEvent, Record, Segment};
 use raftarium::live::merge::{Liveness, MergeError, Merger};
 use raftarium::recording::{Origin, Player, Recording};
 use raftarium::script::file::MAX_SCRIPT_BYTES;
-use raftarium::why::{self, Root, Subject};
+use raftarium::why::{self, RootCause, Subject};
 use raftarium::words::caption;
 
 use super::*;
@@ -212,5 +212,5 @@ fn a_victory_is_explained_by_the_crash_even_if_the_run_begins_in_mid_term() {
     let subject = Subject::Event(find("it leads term"));
     let explanation =
         why::why(&player.frame().cluster, player.events(), subject).unwrap().explanation.unwrap();
-    assert_eq!(explanation.root, Root::Down(vec![leader]));
+    assert_eq!(explanation.root_cause, RootCause::Down(vec![leader]));
 }

@@ -277,9 +277,9 @@ fn at_least_twenty_questions_can_be_answered_by_pointing_or_typing() {
 #[test]
 fn codes_are_judged_by_the_edition_for_which_they_were_made() {
     let (course, _) = Course::read(&files(), &lists());
-    assert!(course.earlier.len() >= 2);
+    assert!(course.earlier_editions.len() >= 2);
     let codes = fs::read_to_string(folder().join("../tests/specimens/codes.txt")).unwrap();
-    for edition in &course.earlier {
+    for edition in &course.earlier_editions {
         let id = &edition.challenge.id;
         let code = codes.lines().find(|line| line.starts_with(&format!("{id}."))).unwrap();
         let code = Code::read(code).unwrap();

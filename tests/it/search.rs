@@ -8,7 +8,7 @@ use raftarium::script::run::NoObserver;
 use raftarium::script::{Script, run};
 use raftarium::search::every::scope::Scope;
 use raftarium::search::every::{Counterexample, Exploration};
-use raftarium::search::{Found, Job, Search, Task};
+use raftarium::search::{Job, Search, ShrunkCounterexample, Task};
 
 /// Returns a small search task for a rule.
 fn task(rule: &str) -> Task {
@@ -25,7 +25,7 @@ fn task(rule: &str) -> Task {
 }
 
 /// Returns the first counterexample of at most `events` events.
-fn first_counterexample(task: Task, events: usize) -> Option<Found> {
+fn first_counterexample(task: Task, events: usize) -> Option<ShrunkCounterexample> {
     let mut search = Search::new(task);
     while search.step() {
         if let Some(found) = search.found().filter(|found| found.length.events <= events) {

@@ -3,12 +3,12 @@
 use std::io::Write;
 use std::process::Command;
 
-use crate::harness::{PROGRAM, Place, assert_contains};
+use crate::harness::{PROGRAM, TestEnv, assert_contains};
 
 #[test]
 fn no_other_site_can_command_a_server() {
-    let place = Place::new();
-    let _server = place.serve(1, &format!("--redis-port {} --cache-port {}", place.port(8), place.port(9)));
+    let env = TestEnv::new();
+    let _server = env.serve(1, &format!("--redis-port {} --cache-port {}", env.port(8), env.port(9)));
     for headers in [
         "Origin: http://a.example\r\n",
         "Origin: null\r\n",
@@ -18,33 +18,33 @@ fn no_other_site_can_command_a_server() {
         "Sec-Fetch-Site: cross-site\r\nSec-Fetch-Mode: no-cors\r\n",
     ] {
         for line in ["POST /do", "GET /run", "GET /peer", "GET /backup"] {
-            assert_eq!(place.http(1, line, headers, "SET x 1").0, 403, "{line} {headers}");
+            assert_eq!(env.http(1, line, headers, "SET x 1").0, 403, "{line} {headers}");
         }
     }
     let post = b"POST / HTTP/1.1\r\nHost: a\r\n\r\nSET x 1\r\n";
-    assert_contains(&place.exchange(8, post), "not HTTP");
-    assert_eq!(place.exchange(9, post), "");
-    let own = format!("Origin: http://{}\r\n", place.address(1));
-    assert_eq!(place.http(1, "POST /do", &own, "GET x"), (200, "nil\n".into()));
+    assert_contains(&env.exchange(8, post), "not HTTP");
+    assert_eq!(env.exchange(9, post), "");
+    let own = format!("Origin: http://{}\r\n", env.address(1));
+    assert_eq!(env.http(1, "POST /do", &own, "GET x"), (200, "nil\n".into()));
 }
 
 #[test]
 fn beyond_loopback_a_secret_is_needed() {
     // This address is reserved for documentation, so nothing could listen on it even if the check failed.
     assert_contains(
-        &Place::new().raftarium("serve S1 --listen 192.0.2.1:7001").ends_with(2),
+        &TestEnv::new().raftarium("serve S1 --listen 192.0.2.1:7001").ends_with(2),
         "needs a secret",
     );
 }
 
 #[test]
 fn with_a_secret_everybody_needs_it() {
-    let place = Place::new();
-    std::fs::write(place.path("secret"), "0123456789abcdef\r\n").unwrap();
-    let _first = place.serve(1, &format!("--secret-file secret --redis-port {}", place.port(8)));
-    let join = format!("--join {}", place.address(1));
-    assert_contains(&place.try_serve(2, &join).ends_with(2), "secret is missing or wrong");
-    let _second = place.serve(2, &format!("{join} --secret-file secret")).wait_for("has joined");
+    let env = TestEnv::new();
+    std::fs::write(env.path("secret"), "0123456789abcdef\r\n").unwrap();
+    let _first = env.serve(1, &format!("--secret-file secret --redis-port {}", env.port(8)));
+    let join = format!("--join {}", env.address(1));
+    assert_contains(&env.try_serve(2, &join).ends_with(2), "secret is missing or wrong");
+    let _second = env.serve(2, &format!("{join} --secret-file secret")).wait_for("has joined");
     for (authorization, status) in [
         ("", 401),
         ("Bearer 0123456789abcde", 401),
@@ -52,25 +52,24 @@ fn with_a_secret_everybody_needs_it() {
         ("Basic OjAxMjM0NTY3ODlhYmNkZWY=", 200),
     ] {
         assert_eq!(
-            place.http(2, "POST /do", &format!("Authorization: {authorization}\r\n"), "INCR n").0,
+            env.http(2, "POST /do", &format!("Authorization: {authorization}\r\n"), "INCR n").0,
             status
         );
     }
-    assert_eq!(place.http(1, "GET /peer", "", "").0, 401);
-    assert_eq!(place.http(1, "GET /readyz", "", "").0, 200);
-    let replies =
-        place.exchange(8, b"INCR n\nHELLO 3\nAUTH no\nINCR n\nAUTH 0123456789abcdef\nINCR n\nQUIT\n");
+    assert_eq!(env.http(1, "GET /peer", "", "").0, 401);
+    assert_eq!(env.http(1, "GET /readyz", "", "").0, 200);
+    let replies = env.exchange(8, b"INCR n\nHELLO 3\nAUTH no\nINCR n\nAUTH 0123456789abcdef\nINCR n\nQUIT\n");
     let codes: Vec<_> = replies.lines().filter_map(|line| line.split(' ').next()).collect();
     assert_eq!(codes, ["-NOAUTH", "-NOAUTH", "-WRONGPASS", "-NOAUTH", "+OK", ":3", "+OK"]);
 }
 
 #[test]
 fn silent_and_deaf_clients_hold_nobody_up() {
-    let place = Place::new();
-    let _server = place.serve(1, &format!("--redis-port {}", place.port(8)));
-    place.run(1, &format!("SET big {}", "x".repeat(4000)));
+    let env = TestEnv::new();
+    let _server = env.serve(1, &format!("--redis-port {}", env.port(8)));
+    env.run(1, &format!("SET big {}", "x".repeat(4000)));
     let open = |n, bytes: &[u8]| {
-        let mut stream = place.connect(n);
+        let mut stream = env.connect(n);
         stream.write_all(bytes).unwrap();
         stream
     };
@@ -79,16 +78,16 @@ fn silent_and_deaf_clients_hold_nobody_up() {
         open(8, &b"GET big\n".repeat(5000)),
         open(1, b"GET /run?follow HTTP/1.1\r\nHost: localhost\r\n\r\n"),
     ];
-    (1..=300).for_each(|count| assert_eq!(place.run(1, "INCR n"), count.to_string()));
+    (1..=300).for_each(|count| assert_eq!(env.run(1, "INCR n"), count.to_string()));
 }
 
 #[test]
 fn a_server_can_join_although_idle_clients_have_filled_the_port() {
-    let place = Place::new();
+    let env = TestEnv::new();
     // This allows 100 connections.
-    let limited = format!("ulimit -n 400; exec \"$0\" serve S1 --listen {}", place.address(1));
-    let _first = place.spawn(Command::new("sh").args(["-c", &limited, PROGRAM])).wait_for("listens");
-    let _idle: Vec<_> = (0..120).map(|_| place.connect(1)).collect();
-    let _second = place.serve(2, &format!("--join {}", place.address(1))).wait_for("has joined");
-    assert_eq!(place.run(2, "INCR n"), "1");
+    let limited = format!("ulimit -n 400; exec \"$0\" serve S1 --listen {}", env.address(1));
+    let _first = env.spawn(Command::new("sh").args(["-c", &limited, PROGRAM])).wait_for("listens");
+    let _idle: Vec<_> = (0..120).map(|_| env.connect(1)).collect();
+    let _second = env.serve(2, &format!("--join {}", env.address(1))).wait_for("has joined");
+    assert_eq!(env.run(2, "INCR n"), "1");
 }

@@ -85,15 +85,15 @@ impl Drop for Process {
 }
 
 /// The folder and the ports of one test. Server `n` has port `n` of them.
-pub struct Place {
+pub struct TestEnv {
     folder: TempDir,
     /// Port 0, which keeps other test programs out of this range.
     reserved: TcpListener,
     pub client: Client,
 }
 
-impl Place {
-    pub fn new() -> Place {
+impl TestEnv {
+    pub fn new() -> TestEnv {
         // These are below the ports that the system hands out, so a killed server finds its own still free.
         static NEXT: AtomicU16 = AtomicU16::new(21_000);
         let reserved = eventually(|| {
@@ -101,7 +101,7 @@ impl Place {
             let is_free = (1..PORTS_PER_TEST).all(|n| TcpStream::connect(("127.0.0.1", first + n)).is_err());
             TcpListener::bind(("127.0.0.1", first)).ok().filter(|_| is_free)
         });
-        Place { folder: TempDir::new().unwrap(), reserved, client: Client::new(None) }
+        TestEnv { folder: TempDir::new().unwrap(), reserved, client: Client::new(None) }
     }
 
     pub fn path(&self, name: &str) -> PathBuf {

@@ -13,7 +13,7 @@ use nix::sys::signal::Signal;
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 
-use crate::harness::{Place, Process, assert_contains, eventually};
+use crate::harness::{Process, TestEnv, assert_contains, eventually};
 
 const SERVERS: u16 = 5;
 const CLIENTS: u64 = 8;
@@ -31,12 +31,12 @@ fn nothing_is_lost_or_stale_with_leases_and_clocks_20_seconds_apart() {
     run_rounds("--set reads=lease", "--clock-ahead 20");
 }
 
-fn run_rounds(settings: &str, wrong_clock: &str) {
+fn run_rounds(settings: &str, clock_skew_flags: &str) {
     let number = |name| std::env::var(name).ok().map(|text| text.parse::<u64>().unwrap());
     let end = Instant::now() + Duration::from_secs(60 * number("MINUTES").unwrap_or(0));
     for seed in number("SEED").unwrap_or(1)..u64::MAX {
         println!("seed {seed} {settings}");
-        println!("seed {seed} {settings} passed: {:?}", run_round(seed, settings, wrong_clock));
+        println!("seed {seed} {settings} passed: {:?}", run_round(seed, settings, clock_skew_flags));
         if Instant::now() >= end {
             break;
         }
@@ -44,7 +44,7 @@ fn run_rounds(settings: &str, wrong_clock: &str) {
 }
 
 struct Round {
-    place: Place,
+    env: TestEnv,
     /// The calls and their ends, in the order in which this process saw them. No server's clock is involved.
     history: Mutex<Vec<String>>,
     /// How many operations were answered, and how many may be.
@@ -53,14 +53,14 @@ struct Round {
 }
 
 /// Returns how often each fault happened.
-fn run_round(seed: u64, settings: &str, wrong_clock: &str) -> BTreeMap<&'static str, u32> {
+fn run_round(seed: u64, settings: &str, clock_skew_flags: &str) -> BTreeMap<&'static str, u32> {
     let round =
-        Round { place: Place::new(), history: Mutex::default(), answered: 0.into(), allowed: 0.into() };
-    let (round, place) = (&round, &round.place);
+        Round { env: TestEnv::new(), history: Mutex::default(), answered: 0.into(), allowed: 0.into() };
+    let (round, env) = (&round, &round.env);
     let servers =
-        place.servers(SERVERS, &format!("{settings} --set snapshot-every=300 --set snapshot-chunk=500"));
+        env.servers(SERVERS, &format!("{settings} --set snapshot-every=300 --set snapshot-chunk=500"));
     let mut nemesis =
-        Nemesis { place, servers, wrong_clock, random: Pcg32::new(seed, 0), counts: BTreeMap::new() };
+        Nemesis { env, servers, clock_skew_flags, random: Pcg32::new(seed, 0), counts: BTreeMap::new() };
     let counters: Vec<u64> = thread::scope(|scope| {
         let clients: Vec<_> =
             (1..=CLIENTS).map(|id| scope.spawn(move || round.run_client(seed, id))).collect();
@@ -76,11 +76,11 @@ fn run_round(seed: u64, settings: &str, wrong_clock: &str) -> BTreeMap<&'static 
     nemesis.servers.fill_with(|| None);
     nemesis.repair();
     for (id, count) in (1..).zip(counters) {
-        assert_eq!(eventually(|| place.try_run(1, &format!("GET n{id}")).ok()), format!("\"{count}\""));
+        assert_eq!(eventually(|| env.try_run(1, &format!("GET n{id}")).ok()), format!("\"{count}\""));
     }
-    std::fs::write(place.path("history.edn"), round.history.lock().unwrap().join("\n")).unwrap();
-    assert_contains(&place.raftarium("linearize history.edn").ends_with(0), "linearizable");
-    let run = place.replay(1, "");
+    std::fs::write(env.path("history.edn"), round.history.lock().unwrap().join("\n")).unwrap();
+    assert_contains(&env.raftarium("linearize history.edn").ends_with(0), "linearizable");
+    let run = env.replay(1, "");
     assert!(run.matches(" real request ").count() as u64 >= OPERATIONS);
     assert_eq!(run.matches(" kill S").count(), run.matches(" real start ").count() - usize::from(SERVERS));
     nemesis.counts
@@ -101,7 +101,7 @@ impl Round {
                 count += 1;
                 let (path, line) = (format!("/do?client={id}&number={count}"), format!("INCR n{id}"));
                 let answer = eventually(|| {
-                    self.place.client.post(&self.place.address(server()), &path, line.as_bytes()).ok()
+                    self.env.client.post(&self.env.address(server()), &path, line.as_bytes()).ok()
                 });
                 assert_eq!(answer, count.to_string(), "a confirmed write was lost or applied twice");
                 true
@@ -128,7 +128,7 @@ impl Round {
             self.history.lock().unwrap().push(step);
         };
         record("invoke", &argument);
-        let result = self.place.try_run(server, &line);
+        let result = self.env.try_run(server, &line);
         match &result {
             Ok(answer) => record("ok", if value.is_some() { &argument } else { answer }),
             Err(error) if value.is_none() || error.is_unreachable() || error.0 == 503 => {
@@ -142,9 +142,9 @@ impl Round {
 
 /// Causes the faults.
 struct Nemesis<'a> {
-    place: &'a Place,
+    env: &'a TestEnv,
     servers: Vec<Option<Process>>,
-    wrong_clock: &'a str,
+    clock_skew_flags: &'a str,
     random: Pcg32,
     counts: BTreeMap<&'static str, u32>,
 }
@@ -162,7 +162,7 @@ impl Nemesis<'_> {
     fn cause_fault(&mut self) {
         self.sleep_up_to(40);
         let (any, other) = (1 + self.below(SERVERS), 1 + self.below(SERVERS));
-        let victim = if self.below(3) == 0 { any } else { self.place.leader(any) };
+        let victim = if self.below(3) == 0 { any } else { self.env.leader(any) };
         let index = usize::from(victim) - 1;
         let fault = [
             "kill",
@@ -203,15 +203,14 @@ impl Nemesis<'_> {
     }
 
     fn run(&self, server: u16, line: &str) {
-        eventually(|| self.place.try_run(server, line).ok());
+        eventually(|| self.env.try_run(server, line).ok());
     }
 
     /// Resumes and restarts all servers.
     fn repair(&mut self) {
         for n in 1..=SERVERS {
-            let options = if self.below(2) == 0 { self.wrong_clock } else { "" };
-            let process =
-                self.servers[usize::from(n) - 1].get_or_insert_with(|| self.place.serve(n, options));
+            let options = if self.below(2) == 0 { self.clock_skew_flags } else { "" };
+            let process = self.servers[usize::from(n) - 1].get_or_insert_with(|| self.env.serve(n, options));
             assert!(!process.has_ended(), "S{n} ended by itself");
             assert!(!process.output().contains("replay differs"));
             process.signal(Signal::SIGCONT);

@@ -4,31 +4,31 @@ use std::fs;
 
 use nix::sys::signal::Signal;
 
-use crate::harness::{Place, assert_contains, eventually};
+use crate::harness::{TestEnv, assert_contains, eventually};
 
 #[test]
 fn any_server_takes_requests_and_the_run_replays() {
-    let place = Place::new();
-    let _servers = place.servers(3, "");
+    let env = TestEnv::new();
+    let _servers = env.servers(3, "");
     let value = "<b>\"blue\" # @S1\r\n\0";
-    assert_eq!(place.http(2, "PUT /kv/a%20b/%FF", "", value), (200, "OK\n".into()));
-    assert_eq!(place.http(3, "GET /kv/a%20b/%ff", "", ""), (200, value.into()));
-    assert_eq!(place.http(1, "DELETE /kv/a%20b/%FF", "", ""), (200, "1\n".into()));
-    assert_eq!(place.http(2, "GET /kv/a%20b/%FF", "", "").0, 404);
+    assert_eq!(env.http(2, "PUT /kv/a%20b/%FF", "", value), (200, "OK\n".into()));
+    assert_eq!(env.http(3, "GET /kv/a%20b/%ff", "", ""), (200, value.into()));
+    assert_eq!(env.http(1, "DELETE /kv/a%20b/%FF", "", ""), (200, "1\n".into()));
+    assert_eq!(env.http(2, "GET /kv/a%20b/%FF", "", "").0, 404);
     for n in 1..=3 {
-        assert_eq!(place.http(n, "POST /do?client=7&number=1", "", "INCR n"), (200, "1\n".into()));
+        assert_eq!(env.http(n, "POST /do?client=7&number=1", "", "INCR n"), (200, "1\n".into()));
     }
-    assert_eq!(place.http(1, "PUT /kv/brief?ttl=50ms", "", "x").0, 200);
-    eventually(|| place.get(2, "/kv/brief").err().filter(|error| error.0 == 404));
-    assert_eq!(place.get(3, "/readyz").unwrap(), "ready\n");
-    assert_contains(&place.get(3, "/metrics").unwrap(), "\nraftarium_voters 3\n");
-    place.replay(2, "expect linearizable\nexpect S3 holds n=1");
+    assert_eq!(env.http(1, "PUT /kv/brief?ttl=50ms", "", "x").0, 200);
+    eventually(|| env.get(2, "/kv/brief").err().filter(|error| error.0 == 404));
+    assert_eq!(env.get(3, "/readyz").unwrap(), "ready\n");
+    assert_contains(&env.get(3, "/metrics").unwrap(), "\nraftarium_voters 3\n");
+    env.replay(2, "expect linearizable\nexpect S3 holds n=1");
 }
 
 #[test]
 fn bad_requests_get_their_reason() {
-    let place = Place::new();
-    let _server = place.serve(1, "");
+    let env = TestEnv::new();
+    let _server = env.serve(1, "");
     let (long, huge) = ("x".repeat(5000), "x".repeat(131_073));
     for (line, body, status, reason) in [
         ("PUT /kv/x", long.as_str(), 400, "4096"),
@@ -43,107 +43,106 @@ fn bad_requests_get_their_reason() {
         ("POST /do", "cut S1 - S9", 409, "no S9"),
         ("GET /nothing", "", 404, "/kv/KEY"),
     ] {
-        let (found, message) = place.http(1, line, "", body);
+        let (found, message) = env.http(1, line, "", body);
         assert_contains(&message, reason);
         assert_eq!(found, status, "{line}");
     }
-    assert_eq!(place.run(1, "KEYS"), "none");
+    assert_eq!(env.run(1, "KEYS"), "none");
 }
 
 #[test]
 fn ctrl_c_hands_over_and_the_server_stays_a_member() {
-    let place = Place::new();
-    let mut servers = place.servers(3, "--set election-timeout=2000..2500ms");
+    let env = TestEnv::new();
+    let mut servers = env.servers(3, "--set election-timeout=2000..2500ms");
     let first = servers[0].take().unwrap();
     first.signal(Signal::SIGINT);
     first.ends_with(0);
-    let status = place.status(2);
+    let status = env.status(2);
     assert_eq!((status.term.0, status.voters.len()), (2, 3));
-    place.run(3, "SET x 1");
-    let _first = place.serve(1, "");
-    assert_eq!(place.run(1, "GET x"), "\"1\"");
-    assert_contains(&place.replay(1, ""), " transfer S");
+    env.run(3, "SET x 1");
+    let _first = env.serve(1, "");
+    assert_eq!(env.run(1, "GET x"), "\"1\"");
+    assert_contains(&env.replay(1, ""), " transfer S");
 }
 
 #[test]
 fn a_backup_founds_a_new_cluster() {
-    let place = Place::new();
-    let servers = place.servers(2, "");
-    place.run(1, "HSET h a:1");
-    let backup = format!("backup b --connect {}", place.address(2));
-    assert_contains(&place.raftarium(&backup).ends_with(0), "1 key at revision 1");
-    assert_contains(&place.raftarium(&backup).ends_with(2), "exists already");
+    let env = TestEnv::new();
+    let servers = env.servers(2, "");
+    env.run(1, "HSET h a:1");
+    let backup = format!("backup b --connect {}", env.address(2));
+    assert_contains(&env.raftarium(&backup).ends_with(0), "1 key at revision 1");
+    assert_contains(&env.raftarium(&backup).ends_with(2), "exists already");
     drop(servers);
 
-    assert_contains(&place.raftarium("restore b --dir data/s1").ends_with(2), "holds a server");
-    fs::write(place.path("cut"), &fs::read(place.path("b")).unwrap()[..60]).unwrap();
-    assert_contains(&place.raftarium("restore cut --dir new").ends_with(2), "end is missing");
-    place.raftarium("restore b --dir new --set reads=lease").ends_with(0);
-    let _first = place.serve(1, "--dir new");
-    assert_eq!(place.run(1, "HSET h b:2"), "1");
-    assert_eq!(place.run(1, "HLEN h"), "2");
-    assert_contains(&place.replay(1, "expect linearizable"), "reads=lease");
+    assert_contains(&env.raftarium("restore b --dir data/s1").ends_with(2), "holds a server");
+    fs::write(env.path("cut"), &fs::read(env.path("b")).unwrap()[..60]).unwrap();
+    assert_contains(&env.raftarium("restore cut --dir new").ends_with(2), "end is missing");
+    env.raftarium("restore b --dir new --set reads=lease").ends_with(0);
+    let _first = env.serve(1, "--dir new");
+    assert_eq!(env.run(1, "HSET h b:2"), "1");
+    assert_eq!(env.run(1, "HLEN h"), "2");
+    assert_contains(&env.replay(1, "expect linearizable"), "reads=lease");
 }
 
 #[test]
 fn one_disk_is_enough_to_recover_and_old_servers_stay_out() {
-    let place = Place::new();
-    let mut servers = place.servers(2, "--set snapshot-every=5");
-    (0..8).for_each(|_| drop(place.run(1, "INCR n")));
+    let env = TestEnv::new();
+    let mut servers = env.servers(2, "--set snapshot-every=5");
+    (0..8).for_each(|_| drop(env.run(1, "INCR n")));
     servers[1] = None;
-    assert_eq!(place.get(1, "/readyz").unwrap_err().0, 503);
+    assert_eq!(env.get(1, "/readyz").unwrap_err().0, 503);
     drop(servers);
-    place.raftarium("recover data/s1 --dir new").ends_with(0);
-    let _first = place.serve(1, "--dir new");
-    let _old = place.serve(2, "").wait_for("can't connect to S1: 409");
-    let _new = place.serve(3, &format!("--join {}", place.address(1))).wait_for("has joined");
-    assert_eq!(place.run(3, "INCR n"), "9");
-    place.replay(3, "expect linearizable");
+    env.raftarium("recover data/s1 --dir new").ends_with(0);
+    let _first = env.serve(1, "--dir new");
+    let _old = env.serve(2, "").wait_for("can't connect to S1: 409");
+    let _new = env.serve(3, &format!("--join {}", env.address(1))).wait_for("has joined");
+    assert_eq!(env.run(3, "INCR n"), "9");
+    env.replay(3, "expect linearizable");
 }
 
 #[test]
 fn a_server_can_move_to_another_port() {
-    let place = Place::new();
-    let mut servers = place.servers(2, "");
+    let env = TestEnv::new();
+    let mut servers = env.servers(2, "");
     servers[1] = None;
-    servers[1] =
-        Some(place.raftarium(&format!("serve S2 --listen {}", place.address(9))).wait_for("listens"));
-    assert_eq!(place.run(9, "INCR n"), "1");
+    servers[1] = Some(env.raftarium(&format!("serve S2 --listen {}", env.address(9))).wait_for("listens"));
+    assert_eq!(env.run(9, "INCR n"), "1");
 }
 
 #[test]
 fn the_disk_stays_bounded() {
-    let place = Place::new();
-    let _server = place.serve(1, "--set snapshot-every=50");
+    let env = TestEnv::new();
+    let _server = env.serve(1, "--set snapshot-every=50");
     let write = format!("SET x {}", "x".repeat(4000));
-    (0..2500).for_each(|_| drop(place.run(1, &write)));
-    let size = fs::metadata(place.path("data/s1/disk.redb")).unwrap().len();
+    (0..2500).for_each(|_| drop(env.run(1, &write)));
+    let size = fs::metadata(env.path("data/s1/disk.redb")).unwrap().len();
     assert!(size < 5 << 20, "{size} bytes after 10 MB of writes");
 }
 
-fn unpack_specimen(name: &str) -> Place {
-    let place = Place::new();
+fn unpack_specimen(name: &str) -> TestEnv {
+    let env = TestEnv::new();
     let specimens = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens/real");
-    place.spawn(std::process::Command::new("tar").arg("xzf").arg(specimens.join(name))).ends_with(0);
-    place
+    env.spawn(std::process::Command::new("tar").arg("xzf").arg(specimens.join(name))).ends_with(0);
+    env
 }
 
 /// Checks that a server has a specimen's data, and keeps it and a new write when it is killed.
-fn assert_serves_specimen(place: &Place, n: u16) {
+fn assert_serves_specimen(env: &TestEnv, n: u16) {
     for count in ["1", "2"] {
-        let server = place.serve(n, "");
-        assert_eq!(place.run(n, "MULTI GET color; HGET h a; SHAS s m EXEC"), "\"blue\"; \"1\"; yes");
-        assert_eq!(place.run(n, "INCR starts"), count);
+        let server = env.serve(n, "");
+        assert_eq!(env.run(n, "MULTI GET color; HGET h a; SHAS s m EXEC"), "\"blue\"; \"1\"; yes");
+        assert_eq!(env.run(n, "INCR starts"), count);
         assert!(!server.output().contains("damaged"));
     }
 }
 
 #[test]
 fn a_folder_and_a_backup_of_format_1_still_open() {
-    let place = unpack_specimen("format-1.tar.gz");
-    place.raftarium("restore backup --name S2 --dir data/s2").ends_with(0);
-    assert_serves_specimen(&place, 1);
-    assert_serves_specimen(&place, 2);
+    let env = unpack_specimen("format-1.tar.gz");
+    env.raftarium("restore backup --name S2 --dir data/s2").ends_with(0);
+    assert_serves_specimen(&env, 1);
+    assert_serves_specimen(&env, 2);
 }
 
 #[test]
@@ -153,16 +152,16 @@ fn a_folder_of_format_2_still_opens() {
 
 #[test]
 fn an_interrupted_join_goes_on_and_a_removed_server_says_so() {
-    let place = Place::new();
-    let first = place.serve(1, "");
-    place.run(1, "SET x 1");
-    place.run(1, "disk S1 60s");
-    let second = place.serve(2, &format!("--join {}", place.address(1)));
-    eventually(|| Some(place.status(2)).filter(|it| !it.voters.is_empty() && it.pending_writes == 0));
+    let env = TestEnv::new();
+    let first = env.serve(1, "");
+    env.run(1, "SET x 1");
+    env.run(1, "disk S1 60s");
+    let second = env.serve(2, &format!("--join {}", env.address(1)));
+    eventually(|| Some(env.status(2)).filter(|it| !it.voters.is_empty() && it.pending_writes == 0));
     drop((first, second));
-    let _first = place.serve(1, "");
-    let second = place.serve(2, "").wait_for("has joined");
-    place.run(1, "remove S2");
+    let _first = env.serve(1, "");
+    let second = env.serve(2, "").wait_for("has joined");
+    env.run(1, "remove S2");
     drop(second);
-    place.serve(2, "").wait_for("`add S2`");
+    env.serve(2, "").wait_for("`add S2`");
 }

@@ -1,15 +1,15 @@
 //! The ports for programs that exist.
 
-use crate::harness::{Place, eventually};
+use crate::harness::{TestEnv, eventually};
 
 #[test]
 fn the_cache_port_answers_byte_for_byte_at_a_follower() {
-    let place = Place::new();
-    let _first = place.serve(1, "--set election-timeout=1000..1500ms");
-    let options = format!("--join {} --cache-port {}", place.address(1), place.port(9));
-    let _second = place.serve(2, &options).wait_for("has joined");
+    let env = TestEnv::new();
+    let _first = env.serve(1, "--set election-timeout=1000..1500ms");
+    let options = format!("--join {} --cache-port {}", env.address(1), env.port(9));
+    let _second = env.serve(2, &options).wait_for("has joined");
     // An unknown code at the end closes the connection.
-    let answer = |request: &[u8]| place.exchange(9, &[request, b"\x09"].concat());
+    let answer = |request: &[u8]| env.exchange(9, &[request, b"\x09"].concat());
     let get = b"\x02\x01\0\0\0k";
     assert_eq!(answer(get), "\x03\0\0\0\0");
     assert_eq!(answer(b"\x01\x01\0\0\0k\x01\0\0\0v\0\0\0\0"), "\x01");
@@ -24,8 +24,8 @@ fn the_cache_port_answers_byte_for_byte_at_a_follower() {
 
 #[test]
 fn the_redis_port_answers_as_redis_does() {
-    let place = Place::new();
-    let _server = place.serve(1, &format!("--redis-port {}", place.port(9)));
+    let env = TestEnv::new();
+    let _server = env.serve(1, &format!("--redis-port {}", env.port(9)));
     for (requests, replies) in [
         ("ping", "+PONG"),
         ("SET a 1;GET a;GET b", "+OK $1 1 $-1"),
@@ -40,11 +40,11 @@ fn the_redis_port_answers_as_redis_does() {
         ("MULTI;DEL a;NOPE;EXEC;EXISTS a", "+OK +QUEUED -ERR -EXECABORT :1"),
         ("GET h;MSET a;SET a 1 KEEPTTL;KEYS a*b;SELECT 1", "-WRONGTYPE -ERR -ERR -ERR -ERR"),
     ] {
-        let answer = place.exchange(9, format!("{requests};QUIT;").replace(';', "\r\n").as_bytes());
+        let answer = env.exchange(9, format!("{requests};QUIT;").replace(';', "\r\n").as_bytes());
         let words: Vec<_> = answer.lines().filter_map(|line| line.split(' ').next()).collect();
         assert_eq!(words.join(" "), format!("{replies} +OK"), "{requests}");
     }
-    let answer = place.exchange(9, b"HELLO 3\nGET z\nHGETALL h\nQUIT\n");
+    let answer = env.exchange(9, b"HELLO 3\nGET z\nHGETALL h\nQUIT\n");
     assert!(answer.ends_with("_\r\n%1\r\n$3\r\na:b\r\n$3\r\nc:d\r\n+OK\r\n"), "{answer}");
-    place.replay(1, "expect linearizable");
+    env.replay(1, "expect linearizable");
 }

@@ -162,7 +162,7 @@ enum Step {
     Spontaneous(usize),
 }
 
-/// A step on the path, with the earlier value of `reached` for backtracking.
+/// A step on the path, with the earlier value of `ordered_end` for backtracking.
 #[derive(Clone, Copy)]
 struct TakenStep {
     step: Step,
@@ -189,7 +189,7 @@ enum StepGroup {
     Nothing,
 }
 
-/// A cache key: the state, `reached`, and the earlier calls that aren't ordered yet.
+/// A cache key: the state, `ordered_end`, and the earlier calls that aren't ordered yet.
 type CacheKey<M> = (Arc<<M as Model>::State>, usize, Vec<usize>);
 
 /// Pairs of a group of lost calls and how many of them are used. Unused groups are left out.

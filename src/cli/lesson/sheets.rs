@@ -149,7 +149,8 @@ fn render_task(task: &Task) -> String {
     for (at, hint) in task.hints.iter().enumerate() {
         body += &collapsed_section(&format!("Hint {}", at + 1), &format!("<p>{}</p>", render_inline(hint)));
     }
-    let then = task.then.as_ref().map(|then| format!("<p>{}</p>\n", render_inline(then))).unwrap_or_default();
+    let then =
+        task.explanation.as_ref().map(|then| format!("<p>{}</p>\n", render_inline(then))).unwrap_or_default();
     body + &collapsed_section("Solution", &(render_script(&task.solution.text) + &then)) + "</div>\n"
 }
 

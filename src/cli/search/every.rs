@@ -24,14 +24,14 @@ pub fn search(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
         return table::print(arguments, stop);
     }
     match arguments.scope(arguments.broken).and_then(|scope| explore(scope, stop)) {
-        Ok(ExplorationResult { found: Some(found), stats }) => {
+        Ok(ExplorationResult { counterexample: Some(found), stats }) => {
             let mut output = Output::new();
             output.line(found.script.trim_end());
             output.flush();
             eprintln!("found after {} steps: {stats}", found.steps);
             ExitCode::SUCCESS
         }
-        Ok(ExplorationResult { found: None, stats }) => {
+        Ok(ExplorationResult { counterexample: None, stats }) => {
             eprintln!("no run breaks an invariant: {stats}");
             ExitCode::from(1)
         }
@@ -44,7 +44,7 @@ pub fn search(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
 
 /// The result of an exploration.
 struct ExplorationResult {
-    found: Option<Counterexample>,
+    counterexample: Option<Counterexample>,
     stats: ExplorationStats,
 }
 
@@ -53,7 +53,7 @@ struct ExplorationStats {
     states: usize,
     elapsed: Duration,
     /// Whether it was interrupted.
-    stopped: bool,
+    interrupted: bool,
 }
 
 fn explore(scope: Scope, stop: &AtomicBool) -> Result<ExplorationResult, String> {
@@ -68,9 +68,12 @@ fn explore(scope: Scope, stop: &AtomicBool) -> Result<ExplorationResult, String>
         outcomes.into_iter().for_each(|outcomes| exploration.record_outcomes(outcomes));
         if stopped || jobs.is_empty() {
             bar.finish();
-            let stats =
-                ExplorationStats { states: exploration.progress().states, elapsed: began.elapsed(), stopped };
-            return Ok(ExplorationResult { found: exploration.counterexample(), stats });
+            let stats = ExplorationStats {
+                states: exploration.progress().states,
+                elapsed: began.elapsed(),
+                interrupted: stopped,
+            };
+            return Ok(ExplorationResult { counterexample: exploration.counterexample(), stats });
         }
         bar.update(exploration.progress());
     }
@@ -78,7 +81,7 @@ fn explore(scope: Scope, stop: &AtomicBool) -> Result<ExplorationResult, String>
 
 impl std::fmt::Display for ExplorationStats {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let stopped = if self.stopped { ", stopped before the end" } else { "" };
+        let stopped = if self.interrupted { ", stopped before the end" } else { "" };
         write!(f, "{} states, {}{stopped}", self.states, format_seconds(self.elapsed))
     }
 }

@@ -28,7 +28,7 @@ impl Course {
                 let Some(step) = step else { return Some(&lesson.title) };
                 lesson.steps.iter().find(|is| is.id == step).map(|step| &*step.title.text)
             }
-            Target::Scenario(id) => Scenario::named(id).map(|scenario| scenario.title),
+            Target::Scenario(id) => Scenario::find_by_id(id).map(|scenario| scenario.title),
             Target::Elsewhere(_) => None,
         }
     }
@@ -167,5 +167,5 @@ fn texts_of_part(part: &Part) -> Vec<&Passage> {
 }
 
 fn texts_of_task(task: &Task) -> Vec<&Passage> {
-    std::iter::once(&task.text).chain(&task.hints).chain(&task.then).collect()
+    std::iter::once(&task.text).chain(&task.hints).chain(&task.explanation).collect()
 }

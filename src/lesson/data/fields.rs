@@ -46,10 +46,13 @@ pub struct ChallengeKeys {
     title: String,
     level: u8,
     par: usize,
+    /// The maximum number of actions, or `None` for no limit.
     most: Option<usize>,
     #[serde(default, serialize_with = "serialize_duration", deserialize_with = "deserialize_duration")]
     within: Option<Micros>,
+    /// The allowed statements; see [`Challenge::only`].
     only: Option<Vec<String>>,
+    /// The forbidden statements, by their first words.
     without: Vec<String>,
     #[serde(rename = "show")]
     start: Passage,

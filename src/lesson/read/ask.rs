@@ -9,7 +9,7 @@ use crate::lesson::data::AnswerMethod;
 pub struct Ask {
     pub question: Passage,
     /// How it is answered.
-    pub by: AnswerMethod,
+    pub answer_method: AnswerMethod,
     pub choices: Vec<Choice>,
     /// The script that shows the answer.
     pub reveal: Passage,
@@ -93,7 +93,7 @@ pub fn read(body: &Passage, reveal: Passage, faults: &mut Vec<Fault>) -> Ask {
             choice.text.fault("expected `  when: CONDITION` below: what holds if this is what happens"),
         );
     }
-    Ask { question, by: by.unwrap_or_else(|| infer_answer_method(&choices)), choices, reveal }
+    Ask { question, answer_method: by.unwrap_or_else(|| infer_answer_method(&choices)), choices, reveal }
 }
 
 /// Returns how a question without `by:` is answered, judging by the form of its options.

@@ -70,7 +70,7 @@ impl CandidateSource<'_> {
     }
 
     fn words(&self, info: &StatementInfo, rest: &[Word], before: &str, typed: &str) -> Vec<Candidate> {
-        let takes = info.takes;
+        let takes = info.arguments;
         if takes.contains(&ArgumentKind::Condition)
             && let Some(items) = self.items(rest)
         {

@@ -34,12 +34,14 @@ fn claim(words: &mut Cursor) -> Result<Claim, Error> {
         "reply" => Ok(Claim::Reply(None, reply(words)?)),
         "sent" => Ok(Claim::Sent(message::pattern(words)?, message::count(words)?)),
         "fired" => fired(words),
-        "violated" => words.one("an invariant", invariant).map(Claim::Violated),
+        "violated" => words.parse_next("an invariant", invariant).map(Claim::Violated),
         _ if values::is_party(first) => {
             match values::party(first).map_err(|error| words.with_usage(error))? {
                 Party::Server(id) => server_claim(ClaimSubject::One(id), words),
                 Party::Client(id) if words.keyword("reply") => Ok(Claim::Reply(Some(id), reply(words)?)),
-                Party::Client(id) if words.keyword("fate") => Ok(Claim::Fate(id, words.one("a fate", fate)?)),
+                Party::Client(id) if words.keyword("fate") => {
+                    Ok(Claim::Fate(id, words.parse_next("a fate", fate)?))
+                }
                 Party::Client(id) if words.keyword("told") => Ok(Claim::Told(id, watch_events(words)?)),
                 Party::Client(_) => Err(words.expected_here("`reply`, `told` or `fate`")),
             }
@@ -78,9 +80,9 @@ fn leader(words: &mut Cursor) -> Result<Claim, Error> {
 
 fn server_claim(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, Error> {
     match () {
-        () if words.keyword("holds") => Ok(Claim::Holds(who, words.one("what it holds", item)?)),
-        () if words.keyword("lacks") => Ok(Claim::Lacks(who, words.one("what it lacks", item)?)),
-        () => Ok(Claim::Fields(who, words.many("NAME=VALUE", fields::claim)?)),
+        () if words.keyword("holds") => Ok(Claim::Holds(who, words.parse_next("what it holds", item)?)),
+        () if words.keyword("lacks") => Ok(Claim::Lacks(who, words.parse_next("what it lacks", item)?)),
+        () => Ok(Claim::Fields(who, words.parse_remaining("NAME=VALUE", fields::claim)?)),
     }
 }
 
@@ -95,7 +97,7 @@ fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, Error> {
     if words.keyword("none") {
         return Ok(Vec::new());
     }
-    words.many("what it was told, such as x=1, -x or none", |word| match word.split_once(b'-') {
+    words.parse_remaining("what it was told, such as x=1, -x or none", |word| match word.split_once(b'-') {
         _ if word.is("compacted") => Ok(ExpectedWatchEvent::Compacted),
         Some((_, key)) if word.starts_with_unquoted(b'-') => match key.bytes() {
             key if key.is_empty() => Err(word.error("expected a key after -")),
@@ -142,12 +144,12 @@ fn reply(words: &mut Cursor) -> Result<Reply, Error> {
     let parts = text::split_at_semicolons(words.rest());
     let end = words.next_span();
     if let [one] = parts.as_slice() {
-        let mut words = words.part(one, end);
+        let mut words = words.with_words(one, end);
         let reply = one_reply(&mut words)?;
         return words.expect_end().map(|()| reply);
     }
     let each = parts.iter().map(|part| {
-        let mut words = words.part(part, end);
+        let mut words = words.with_words(part, end);
         let reply = one_reply(&mut words)?;
         words.expect_end().map(|()| reply)
     });
@@ -184,7 +186,7 @@ fn number_or_duration(text: &str) -> Option<Reply> {
 fn value_list(first: &Word, words: &mut Cursor) -> Result<Reply, Error> {
     let mut all = vec![first.value()];
     while words.peek().is_some() {
-        all.push(words.one("a value in quotes", |word| match word.is_quoted() {
+        all.push(words.parse_next("a value in quotes", |word| match word.is_quoted() {
             true => Ok(word.value()),
             false => Err(word.error(format!("each value needs quotes, found {}", word.name()))),
         })?);
@@ -196,7 +198,7 @@ fn error_code(words: &mut Cursor) -> Result<Reply, Error> {
     if words.peek().is_none() {
         return Ok(Reply::Error(None));
     }
-    words.one("an error", |word| {
+    words.parse_next("an error", |word| {
         let text = word.unquoted_text().unwrap_or_default();
         let code = ERROR_CODES.iter().find(|code| code.eq_ignore_ascii_case(&text));
         let unknown =
@@ -206,7 +208,7 @@ fn error_code(words: &mut Cursor) -> Result<Reply, Error> {
 }
 
 fn fired(words: &mut Cursor) -> Result<Claim, Error> {
-    let rule = words.one("a rule", rule)?;
+    let rule = words.parse_next("a rule", rule)?;
     if !words.keyword("at") {
         return Err(words.expected_here("`at` and a server"));
     }

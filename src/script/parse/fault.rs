@@ -20,7 +20,7 @@ const MAX_CLOCK_RATE: Share = Share(10_000_000);
 
 /// `set NAME=VALUE …`
 pub fn set(words: &mut Cursor) -> Result<Line, Error> {
-    let all = words.many("NAME=VALUE", |word| settings::setting(word, false))?;
+    let all = words.parse_remaining("NAME=VALUE", |word| settings::setting(word, false))?;
     Ok(Line::Act(Statement::Set(all)))
 }
 
@@ -30,7 +30,7 @@ pub fn rules(words: &mut Cursor, make: fn(Vec<Rule>) -> Statement) -> Result<Lin
         rule if rule.info().breaks.is_some() => Ok(rule),
         rule => Err(word.error(format!("{} cannot be switched off", rule.id())).of_content()),
     };
-    Ok(Line::Act(make(words.many("a rule", switchable)?)))
+    Ok(Line::Act(make(words.parse_remaining("a rule", switchable)?)))
 }
 
 /// Parses a statement that takes one server, such as `kill S1`.
@@ -40,20 +40,20 @@ pub fn server(words: &mut Cursor, make: fn(ServerId) -> Statement) -> Result<Lin
 
 /// `timeout S3`, `timeout c1`
 pub fn timeout(words: &mut Cursor) -> Result<Line, Error> {
-    words.one("a server or a client", values::party).map(|party| Line::Act(Statement::Timeout(party)))
+    words.parse_next("a server or a client", values::party).map(|party| Line::Act(Statement::Timeout(party)))
 }
 
 /// `clock S1 50%`, `clock S1 +5s`, `clock S1 -5s`
 pub fn clock(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
-    let statement = words.one("a speed such as 50%, or a jump such as +5s", |word| {
+    let statement = words.parse_next("a speed such as 50%, or a jump such as +5s", |word| {
         let back = word.starts_with_unquoted(b'-');
         match word.split_once(if back { b'-' } else { b'+' }).filter(|(sign, _)| sign.bytes().is_empty()) {
             Some((_, span)) => {
                 let by = measures::duration(&span, Micros(1), MAX_DURATION)?;
                 Ok(Statement::ClockJump { server, by, back })
             }
-            None => measures::share(word, MIN_CLOCK_RATE, MAX_CLOCK_RATE)
+            None => measures::parse_percentage(word, MIN_CLOCK_RATE, MAX_CLOCK_RATE)
                 .map(|speed| Statement::Clock(server, speed)),
         }
     })?;
@@ -64,7 +64,7 @@ pub fn clock(words: &mut Cursor) -> Result<Line, Error> {
 pub fn disk(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
     let expected = "how long a write takes, such as 200ms, or usual, fails, full, forgets or blocks";
-    let statement = words.one(expected, |word| {
+    let statement = words.parse_next(expected, |word| {
         let fault = DiskFault::ALL.iter().find(|(_, name)| word.is(name));
         match fault {
             Some((fault, _)) => Ok(Statement::DiskFault(server, *fault)),
@@ -76,7 +76,7 @@ pub fn disk(words: &mut Cursor) -> Result<Line, Error> {
     })?;
     let blocks = matches!(statement, Statement::DiskFault(_, DiskFault::Blocks(..)));
     if blocks && words.peek().is_some() {
-        let (low, high) = words.one("how long a write takes, such as 500ms", |word| {
+        let (low, high) = words.parse_next("how long a write takes, such as 500ms", |word| {
             measures::range(word, Micros(0), MAX_DURATION)
         })?;
         return Ok(Line::Act(Statement::DiskFault(server, DiskFault::Blocks(low, high))));
@@ -130,7 +130,7 @@ pub fn heal(words: &mut Cursor) -> Result<Line, Error> {
 /// `link S1 -> S2 latency=100ms loss=20%`
 pub fn link(words: &mut Cursor) -> Result<Line, Error> {
     let ends = words.ends()?;
-    let all = words.many("NAME=VALUE", |word| settings::setting(word, true))?;
+    let all = words.parse_remaining("NAME=VALUE", |word| settings::setting(word, true))?;
     Ok(Line::Act(Statement::Link(ends, all)))
 }
 
@@ -138,12 +138,12 @@ pub fn link(words: &mut Cursor) -> Result<Line, Error> {
 pub fn settle(words: &mut Cursor) -> Result<Line, Error> {
     let mut among: Vec<Party> = Vec::new();
     while words.peek().is_some() {
-        among.push(words.one("a server or a client", values::party)?);
+        among.push(words.parse_next("a server or a client", values::party)?);
     }
     Ok(Line::Act(Statement::Settle(among)))
 }
 
 /// `note "text"`
 pub fn note(words: &mut Cursor) -> Result<Line, Error> {
-    words.one("a text in quotes", Word::text).map(|text| Line::Act(Statement::Note(text)))
+    words.parse_next("a text in quotes", Word::text).map(|text| Line::Act(Statement::Note(text)))
 }

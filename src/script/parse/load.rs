@@ -14,7 +14,7 @@ const MAX_WEIGHT: u64 = 1_000;
 
 /// `load c2 rate=20/s mix=get:4,set:1`, `load c2 off`
 pub fn load(words: &mut Cursor) -> Result<Line, Error> {
-    let client = words.one("a client", |word| match values::party(word)? {
+    let client = words.parse_next("a client", |word| match values::party(word)? {
         Party::Client(id) => Ok(id),
         Party::Server(_) => Err(word.error("expected a client such as c1")),
     })?;
@@ -24,7 +24,7 @@ pub fn load(words: &mut Cursor) -> Result<Line, Error> {
     let mut load = Load::default();
     let mut seen_names = Vec::new();
     while words.peek().is_some() {
-        words.one("rate=, mix= or keys=", |word| {
+        words.parse_next("rate=, mix= or keys=", |word| {
             let name = apply_option(word, &mut load)?;
             if seen_names.contains(&name) {
                 return Err(word.error(format!("{name} is given twice")));

@@ -43,7 +43,7 @@ pub fn remove(words: &mut Cursor) -> Result<Line, Error> {
 pub fn reconfigure(words: &mut Cursor) -> Result<Line, Error> {
     let mut voters: Vec<ServerId> = vec![words.server()?];
     while words.peek().is_some_and(|word| !word.starts_with_unquoted(b'@')) {
-        let server = words.one("a server", |word| match values::server(word)? {
+        let server = words.parse_next("a server", |word| match values::server(word)? {
             server if voters.contains(&server) => {
                 Err(word.error(format!("{server} is named twice")).of_content())
             }
@@ -57,7 +57,7 @@ pub fn reconfigure(words: &mut Cursor) -> Result<Line, Error> {
 /// Parses an optional `@S1`.
 fn optional_target(words: &mut Cursor) -> Result<Option<ServerId>, Error> {
     match words.peek() {
-        Some(word) if word.starts_with_unquoted(b'@') => words.one("@S1", server_at).map(Some),
+        Some(word) if word.starts_with_unquoted(b'@') => words.parse_next("@S1", server_at).map(Some),
         _ => Ok(None),
     }
 }

@@ -24,12 +24,12 @@ pub fn pattern(words: &mut Cursor) -> Result<Pattern, Error> {
     let between = words.between()?;
     let kind = match words.peek().filter(|word| word.split_comparison().is_none() && !starts_with_digit(word))
     {
-        Some(_) => Some(words.one("a message", kind)?),
+        Some(_) => Some(words.parse_next("a message", kind)?),
         None => None,
     };
     let mut fields = Vec::new();
     while words.peek().is_some_and(|word| !is_count(word) && !starts_with_digit(word)) {
-        fields.push(words.one("FIELD=VALUE", |word| field_test(word, kind))?);
+        fields.push(words.parse_next("FIELD=VALUE", |word| field_test(word, kind))?);
     }
     Ok(Pattern::Fits { between, kind: kind.map(|(name, _)| name), fields })
 }
@@ -59,8 +59,9 @@ pub fn pattern_statement(words: &mut Cursor, make: fn(Pattern) -> Statement) -> 
 /// `delay MSG 20ms`
 pub fn delay(words: &mut Cursor) -> Result<Line, Error> {
     let which = pattern(words)?;
-    let by = words
-        .one("how much later, such as 20ms", |word| measures::duration(word, Micros(0), MAX_DURATION))?;
+    let by = words.parse_next("how much later, such as 20ms", |word| {
+        measures::duration(word, Micros(0), MAX_DURATION)
+    })?;
     Ok(Line::Act(Statement::Delay(which, by)))
 }
 
@@ -80,14 +81,14 @@ pub fn send(words: &mut Cursor) -> Result<Line, Error> {
             words.with_usage(Error::new(span, "a message made by hand goes from one server to another"))
         );
     };
-    let kind = words.one("a message", |word| {
+    let kind = words.parse_next("a message", |word| {
         let kind = kind(word)?;
         let is_servers = KINDS.iter().any(|(name, _)| *name == kind.0);
         is_servers.then_some(kind).ok_or_else(|| word.error(format!("{} is not a server's message", kind.0)))
     })?;
     let mut fields: Vec<(&'static str, Field)> = Vec::new();
     while words.peek().is_some() {
-        let field = words.one("FIELD=VALUE", |word| given_field(word, kind, &fields))?;
+        let field = words.parse_next("FIELD=VALUE", |word| given_field(word, kind, &fields))?;
         fields.push(field);
     }
     Ok(Line::Act(Statement::Send(HandMade { from, to, kind: kind.0, fields })))

@@ -14,27 +14,27 @@ use crate::store::Command;
 
 /// `case "name"`
 pub fn case(words: &mut Cursor) -> Result<Line, Error> {
-    words.one("a name", Word::text).map(Line::Case)
+    words.parse_next("a name", Word::text).map(Line::Case)
 }
 
 /// `cluster 5`
 pub fn cluster(words: &mut Cursor) -> Result<Line, Error> {
-    let servers = words.one("how many servers", |word| values::number(word, 1, MAX_SERVERS.into()))?;
+    let servers = words.parse_next("how many servers", |word| values::number(word, 1, MAX_SERVERS.into()))?;
     Ok(Line::Cluster(servers as u16))
 }
 
 /// `seed 42`
 pub fn seed(words: &mut Cursor) -> Result<Line, Error> {
-    words.one("a number", |word| values::number(word, 0, u64::MAX)).map(Line::Seed)
+    words.parse_next("a number", |word| values::number(word, 0, u64::MAX)).map(Line::Seed)
 }
 
 /// `given S1 term=6 log=1,1,4 vote=S2 commit=2`
 pub fn given(words: &mut Cursor) -> Result<Line, Error> {
-    let server = words.one("a server", numbered_server)?;
+    let server = words.parse_next("a server", numbered_server)?;
     let mut given = Given { server, term: None, vote: None, snapshot: None, log: Vec::new(), commit: None };
     let mut seen = Vec::new();
     while words.peek().is_some() {
-        words.one("NAME=VALUE", |word| {
+        words.parse_next("NAME=VALUE", |word| {
             let (name, value) = split_given_field(word)?;
             if seen.contains(&name) {
                 return Err(word.error(format!("{name} is given twice")));

@@ -18,7 +18,7 @@ pub const MAX_STEPS: u64 = 1_000_000;
 /// `run 500ms`, `run until CONDITION within 5s`
 pub fn run(words: &mut Cursor) -> Result<Line, Error> {
     if !words.keyword("until") {
-        let span = words.one("a duration such as 500ms, or `until`", |word| {
+        let span = words.parse_next("a duration such as 500ms, or `until`", |word| {
             measures::duration(word, Micros(0), MAX_DURATION)
         })?;
         return Ok(Line::Run(span));
@@ -28,14 +28,15 @@ pub fn run(words: &mut Cursor) -> Result<Line, Error> {
     let split = all.iter().rposition(|word| word.is("within"));
     let (asked, within) = split.map_or((all, &[][..]), |at| all.split_at(at));
     let end = if asked.is_empty() { start } else { super::end_of(asked) };
-    let condition = condition(&mut words.part(asked, end))?;
-    let mut rest = words.part(within, super::end_of(all));
-    let within = match rest.keyword("within") {
-        true => {
-            Some(rest.one("a duration such as 5s", |word| measures::duration(word, Micros(0), MAX_DURATION))?)
-        }
-        false => None,
-    };
+    let condition = condition(&mut words.with_words(asked, end))?;
+    let mut rest = words.with_words(within, super::end_of(all));
+    let within =
+        match rest.keyword("within") {
+            true => Some(rest.parse_next("a duration such as 5s", |word| {
+                measures::duration(word, Micros(0), MAX_DURATION)
+            })?),
+            false => None,
+        };
     rest.expect_end()?;
     Ok(Line::RunUntil { condition, within })
 }
@@ -45,12 +46,12 @@ pub fn step(words: &mut Cursor) -> Result<Line, Error> {
     if words.peek().is_none() {
         return Ok(Line::Step(1));
     }
-    words.one("how many events", |word| values::number(word, 1, MAX_STEPS)).map(Line::Step)
+    words.parse_next("how many events", |word| values::number(word, 1, MAX_STEPS)).map(Line::Step)
 }
 
 /// `at 1500ms/2 STATEMENT`
 pub fn at(words: &mut Cursor) -> Result<Line, Error> {
-    let (time, nth) = words.one("a moment such as 1500ms", parse_time)?;
+    let (time, nth) = words.parse_next("a moment such as 1500ms", parse_time)?;
     let inner = words.rest();
     let line = match inner.first() {
         None => None,

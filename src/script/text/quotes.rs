@@ -38,7 +38,7 @@ pub fn is_opening(c: char) -> bool {
 }
 
 /// Returns the quotation that starts at `at`, or `None` if none starts there or it is not closed.
-pub fn closing(line: &[char], at: usize) -> Option<Quoted> {
+pub fn quotation_at(line: &[char], at: usize) -> Option<Quoted> {
     let opening = line[at];
     let (_, closers) = QUOTE_PAIRS.iter().find(|(mark, _)| *mark == opening)?;
     let is_plain = SINGLE_QUOTES.contains(&opening);

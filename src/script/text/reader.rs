@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::quotes::{closing, is_opening, json_end};
+use super::quotes::{is_opening, json_end, quotation_at};
 use super::{Word, WordByte};
 use crate::script::error::{Error, Span};
 
@@ -15,7 +15,7 @@ pub fn words(line: &str) -> Result<Vec<Word>, Error> {
 pub fn comment(line: &str) -> Option<Span> {
     let mut reader = Reader::new(line);
     reader.words().ok()?;
-    reader.peek().map(|_| at(reader.at + 1).to(at(reader.line.len())))
+    reader.peek().map(|_| at(reader.position + 1).to(at(reader.line.len())))
 }
 
 /// Characters after which a quotation can start inside a word: `home:"St James's"`, `log=1,"2:SET x 1"`.
@@ -24,7 +24,7 @@ const SEPARATORS: [char; 10] = ['=', ':', ',', '.', '/', '-', ';', '<', '>', '*'
 /// Reads a line from left to right.
 struct Reader {
     line: Rc<[char]>,
-    at: usize,
+    position: usize,
     /// Number of characters scanned without finding a closing quote.
     searched: usize,
 }
@@ -34,7 +34,7 @@ const MAX_SEARCHED_CHARS: usize = 1_000_000;
 
 impl Reader {
     fn new(line: &str) -> Reader {
-        Reader { line: line.chars().collect(), at: 0, searched: 0 }
+        Reader { line: line.chars().collect(), position: 0, searched: 0 }
     }
 
     /// Reads all words, up to the end or the comment.
@@ -48,9 +48,9 @@ impl Reader {
 
     fn word(&mut self) -> Result<Option<Word>, Error> {
         while self.peek().is_some_and(|c| c.is_whitespace() || is_zero_width(c)) {
-            self.at += 1;
+            self.position += 1;
         }
-        let start = self.at;
+        let start = self.position;
         if self.peek().is_none_or(|c| c == '#') {
             return Ok(None);
         }
@@ -60,13 +60,13 @@ impl Reader {
         let mut end = start;
         while let Some(c) = self.peek().filter(|c| !c.is_whitespace()) {
             if may_quote && self.quotation(c, &mut word)? {
-                (word.quoted, may_quote, end) = (true, false, self.at);
+                (word.quoted, may_quote, end) = (true, false, self.position);
                 continue;
             }
-            self.at += 1;
-            word.push(c, false, self.at);
+            self.position += 1;
+            word.push(c, false, self.position);
             may_quote = SEPARATORS.contains(&c);
-            end = if is_zero_width(c) { end } else { self.at };
+            end = if is_zero_width(c) { end } else { self.position };
         }
         // Drop trailing zero-width characters, which come from copying and pasting.
         word.letters.retain(|letter| letter.column <= end);
@@ -80,44 +80,44 @@ impl Reader {
         if !is_mark || opening != '"' && self.searched > MAX_SEARCHED_CHARS {
             return Ok(false);
         }
-        if let Some(end) = json_end(&self.line, self.at) {
-            for index in self.at..end {
+        if let Some(end) = json_end(&self.line, self.position) {
+            for index in self.position..end {
                 word.push(self.line[index], true, index + 1);
             }
-            self.at = end;
+            self.position = end;
             return Ok(true);
         }
         if opening == '"' {
-            self.at += 1;
+            self.position += 1;
             self.read_double_quoted(word)?;
             return Ok(true);
         }
-        let Some(quoted) = closing(&self.line, self.at) else {
-            self.searched += self.line.len() - self.at;
+        let Some(quoted) = quotation_at(&self.line, self.position) else {
+            self.searched += self.line.len() - self.position;
             return Ok(false);
         };
-        self.at = quoted.from;
-        while self.at < quoted.to {
-            let (column, c) = (self.at + 1, self.line[self.at]);
-            self.at += 1;
+        self.position = quoted.from;
+        while self.position < quoted.to {
+            let (column, c) = (self.position + 1, self.line[self.position]);
+            self.position += 1;
             match (c, self.peek()) {
                 ('\\', Some('\'')) if quoted.is_plain => {
-                    self.at += 1;
+                    self.position += 1;
                     word.push('\'', true, column);
                 }
                 ('\\', _) if !quoted.is_plain => self.escape(column, word)?,
                 _ => word.push(c, true, column),
             }
         }
-        self.at = quoted.end;
+        self.position = quoted.end;
         Ok(true)
     }
 
     /// Reads up to the closing `"`, or up to a curly one if there is no other.
     fn read_double_quoted(&mut self, word: &mut Word) -> Result<(), Error> {
-        let opening = self.at;
+        let opening = self.position;
         loop {
-            let column = self.at + 1;
+            let column = self.position + 1;
             match self.next() {
                 None => break,
                 Some('"') => return Ok(()),
@@ -126,9 +126,9 @@ impl Reader {
             }
         }
         let error = Error::new(at(opening), "this quote does not close");
-        let end = closing(&self.line, opening - 1).ok_or(error)?.to;
+        let end = quotation_at(&self.line, opening - 1).ok_or(error)?.to;
         word.letters.retain(|letter| letter.column <= end);
-        self.at = end + 1;
+        self.position = end + 1;
         Ok(())
     }
 
@@ -181,16 +181,16 @@ impl Reader {
     }
 
     fn error_at(&self, column: usize, message: &str) -> Error {
-        Error::new(at(column).to(at(self.at)), message)
+        Error::new(at(column).to(at(self.position)), message)
     }
 
     fn peek(&self) -> Option<char> {
-        self.line.get(self.at).copied()
+        self.line.get(self.position).copied()
     }
 
     fn next(&mut self) -> Option<char> {
         let c = self.peek()?;
-        self.at += 1;
+        self.position += 1;
         Some(c)
     }
 }

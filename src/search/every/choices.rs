@@ -20,7 +20,7 @@ pub(super) fn choices(cluster: &Cluster, used: &Counts, scope: &Scope) -> Vec<Ch
     let mut all: Vec<Choice> =
         machines.flat_map(|(id, machine)| server_actions(cluster, *id, machine, used, scope)).collect();
     all.extend(network_actions(cluster));
-    all.extend(scope.once.iter().map(|statement| (Some(Kind::Once), statement.clone())));
+    all.extend(scope.extra_statement.iter().map(|statement| (Some(Kind::Once), statement.clone())));
     all.retain(|(kind, _)| scope.allows(*kind, used));
     all.extend(deliveries(cluster, scope.order));
     all
@@ -40,7 +40,7 @@ fn server_actions(
         all.push((Some(Kind::Heartbeat), Statement::Beat(id)));
         all.extend(client_requests(id, used));
         all.extend(leader_actions(cluster, id));
-    } else if host.server.current_term.0 < scope.terms {
+    } else if host.server.current_term.0 < scope.max_term {
         all.push((None, Statement::Timeout(id.into())));
     }
     all

@@ -97,7 +97,7 @@ impl Run {
                     self.duplicate_and_hold(packet.id);
                     first = self.next_message;
                 }
-                if scope.late.is_some_and(|late| late.includes(packet.kind())) {
+                if scope.late_messages.is_some_and(|late| late.includes(packet.kind())) {
                     copyable.push((index, super::fingerprint::packet_fingerprint(&packet)));
                 }
                 index += 1;

@@ -14,11 +14,11 @@ pub struct Scope {
     /// The maximum number of actions of each kind.
     pub limits: Counts,
     /// The highest term in which `timeout` may start an election.
-    pub terms: u64,
+    pub max_term: u64,
     /// The kind of message that may be duplicated once and delivered late, or `None` to disable this.
-    pub late: Option<Late>,
+    pub late_messages: Option<LateMessageKind>,
     /// An extra statement that each run may execute once, at any point.
-    pub once: Option<Statement>,
+    pub extra_statement: Option<Statement>,
     /// In which order messages arrive.
     pub order: Order,
     /// The maximum number of steps, including deliveries, if messages don't settle.
@@ -44,7 +44,7 @@ pub enum Kind {
     Heartbeat,
     /// A server makes a snapshot.
     Snapshot,
-    /// The statement in [`Scope::once`].
+    /// The statement in [`Scope::extra_statement`].
     Once,
 }
 
@@ -58,7 +58,7 @@ pub struct Counts {
 
 /// Which messages may be late.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Late {
+pub enum LateMessageKind {
     /// Only messages of this kind.
     Kind(&'static str),
     /// Messages of any kind.
@@ -93,9 +93,9 @@ impl Default for Scope {
             setup_script: setup_script(3, "", None),
             actions: 4,
             limits: kinds.into_iter().fold(Counts::default(), |limits, kind| limits.with(kind, 1)),
-            terms: 3,
-            late: Some(Late::Kind("AppendEntries")),
-            once: None,
+            max_term: 3,
+            late_messages: Some(LateMessageKind::Kind("AppendEntries")),
+            extra_statement: None,
             order: Order::Settled,
             steps: 12,
         }
@@ -144,18 +144,18 @@ impl Counts {
     }
 }
 
-impl Late {
+impl LateMessageKind {
     /// Reads the name of a kind of message between servers, or `any`.
-    pub fn from_name(name: &str) -> Option<Late> {
-        let kind = KINDS.iter().find(|(kind, _)| *kind == name).map(|(kind, _)| Late::Kind(kind));
-        kind.or_else(|| (name == "any").then_some(Late::Any))
+    pub fn from_name(name: &str) -> Option<LateMessageKind> {
+        let kind = KINDS.iter().find(|(kind, _)| *kind == name).map(|(kind, _)| LateMessageKind::Kind(kind));
+        kind.or_else(|| (name == "any").then_some(LateMessageKind::Any))
     }
 
     /// Whether this kind of message may be late.
     pub(super) fn includes(self, kind: &str) -> bool {
         match self {
-            Late::Kind(late) => late == kind,
-            Late::Any => true,
+            LateMessageKind::Kind(late) => late == kind,
+            LateMessageKind::Any => true,
         }
     }
 }

@@ -1,4 +1,4 @@
-use super::scope::{Kind, Late, Order, setup_script};
+use super::scope::{Kind, LateMessageKind, Order, setup_script};
 use super::*;
 use crate::raft::rules::Rule;
 use crate::script::run::NoObserver;
@@ -13,14 +13,20 @@ fn explore(scope: Scope) -> Exploration {
 /// Returns a scope that allows only elections and these kinds of action.
 fn small_scope(actions: u8, kinds: &[Kind], rule: Option<Rule>) -> Scope {
     let limits = kinds.iter().fold(Counts::default(), |limits, kind| limits.with(*kind, 1));
-    Scope { setup_script: setup_script(3, "", rule), actions, limits, late: None, ..Scope::default() }
+    Scope {
+        setup_script: setup_script(3, "", rule),
+        actions,
+        limits,
+        late_messages: None,
+        ..Scope::default()
+    }
 }
 
 #[test]
 fn a_counterexample_is_minimal_and_its_script_passes() {
     let exploration = explore(small_scope(4, &[Kind::Write, Kind::Cut], Some(Rule::VoteForFreshLog)));
     let found = exploration.counterexample().expect("a server without the entry is elected");
-    assert!(found.broken.contains(&Invariant::LeaderCompleteness), "{}", found.script);
+    assert!(found.violated.contains(&Invariant::LeaderCompleteness), "{}", found.script);
     let shorter = Scope { actions: found.steps as u8 - 1, ..exploration.context.scope.clone() };
     assert_eq!(explore(shorter).counterexample(), None);
     let report = run_script(&Script::parse(&found.script).unwrap(), &mut NoObserver);
@@ -36,8 +42,10 @@ fn nothing_breaks_while_every_rule_is_kept() {
 
 #[test]
 fn a_late_duplicate_reaches_new_states() {
-    let states = |late| explore(Scope { late, ..small_scope(3, &[Kind::Write], None) }).progress().states;
-    assert!(states(Some(Late::Any)) > states(None));
+    let states = |late| {
+        explore(Scope { late_messages: late, ..small_scope(3, &[Kind::Write], None) }).progress().states
+    };
+    assert!(states(Some(LateMessageKind::Any)) > states(None));
 }
 
 #[test]

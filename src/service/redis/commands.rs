@@ -14,7 +14,7 @@ const SAME: [&str; 15] = [
 
 /// The form of a reply.
 #[derive(Clone, Copy)]
-enum Shape {
+enum ReplyShape {
     /// The first response.
     First,
     /// An array of all responses.
@@ -35,7 +35,7 @@ enum Shape {
 /// What one Redis command means.
 pub struct Translation {
     pub commands: Vec<Command>,
-    shape: Shape,
+    shape: ReplyShape,
 }
 
 /// Translates a command whose name is in capitals.
@@ -50,50 +50,52 @@ fn line(name: &str, arguments: &[&[u8]]) -> Vec<Bytes> {
     [name.as_bytes()].iter().chain(arguments).map(|word| word.to_vec()).collect()
 }
 
-fn rewrite(name: &str, all: &[&[u8]]) -> Result<(Vec<Vec<Bytes>>, Shape), String> {
+fn rewrite(name: &str, all: &[&[u8]]) -> Result<(Vec<Vec<Bytes>>, ReplyShape), String> {
     let one = |name, arguments: &[&[u8]], shape| (vec![line(name, arguments)], shape);
-    let each = |name| (all[1..].iter().map(|item| line(name, &[all[0], item])).collect(), Shape::All);
+    let each = |name| (all[1..].iter().map(|item| line(name, &[all[0], item])).collect(), ReplyShape::All);
     let unit = if name.starts_with('P') { "ms" } else { "s" };
     Ok(match (name, all) {
-        _ if SAME.contains(&name) => one(name, all, Shape::First),
-        ("SET", [key, value, options @ ..]) => (set(key, value, options)?, Shape::First),
-        ("SETNX", [key, value]) => (set(key, value, &[b"NX"])?, Shape::Found),
-        ("GETSET", [key, value]) => (set(key, value, &[b"GET"])?, Shape::First),
+        _ if SAME.contains(&name) => one(name, all, ReplyShape::First),
+        ("SET", [key, value, options @ ..]) => (set(key, value, options)?, ReplyShape::First),
+        ("SETNX", [key, value]) => (set(key, value, &[b"NX"])?, ReplyShape::Found),
+        ("GETSET", [key, value]) => (set(key, value, &[b"GET"])?, ReplyShape::First),
         ("SETEX" | "PSETEX", [key, time, value]) => {
-            one("SET", &[key, value, b"TTL", &duration(time, unit)?], Shape::Ok)
+            one("SET", &[key, value, b"TTL", &duration(time, unit)?], ReplyShape::Ok)
         }
-        ("MSET", [_, ..]) => (all.chunks(2).map(|pair| line("SET", pair)).collect(), Shape::Ok),
-        ("MGET", [_, ..]) => (all.chunks(1).map(|key| line("GET", key)).collect(), Shape::All),
-        ("INCRBY", [_, _]) => one("INCR", all, Shape::First),
-        ("DECR", [key]) => one("INCR", &[key, b"-1"], Shape::First),
+        ("MSET", [_, ..]) => (all.chunks(2).map(|pair| line("SET", pair)).collect(), ReplyShape::Ok),
+        ("MGET", [_, ..]) => (all.chunks(1).map(|key| line("GET", key)).collect(), ReplyShape::All),
+        ("INCRBY", [_, _]) => one("INCR", all, ReplyShape::First),
+        ("DECR", [key]) => one("INCR", &[key, b"-1"], ReplyShape::First),
         ("DECRBY", [key, by]) => {
-            one("INCR", &[key, (-i128::from(integer(by)?)).to_string().as_bytes()], Shape::First)
+            one("INCR", &[key, (-i128::from(integer(by)?)).to_string().as_bytes()], ReplyShape::First)
         }
-        ("UNLINK", _) => one("DEL", all, Shape::First),
-        ("EXPIRE" | "PEXPIRE", [key, time]) if integer(time)? <= 0 => one("DEL", &[key], Shape::First),
-        ("EXPIRE" | "PEXPIRE", [key, time]) => one("EXPIRE", &[key, &duration(time, unit)?], Shape::First),
-        ("TTL", _) => one("TTL", all, Shape::TimeToLive(1_000_000)),
-        ("PTTL", _) => one("TTL", all, Shape::TimeToLive(1000)),
-        ("TYPE", _) => one("TYPE", all, Shape::TypeName),
-        ("KEYS", [pattern]) => (keys(pattern)?, Shape::First),
-        ("DBSIZE", []) => one("KEYS", &[], Shape::Length),
-        ("SCAN", [_, options @ ..]) => (keys(scan_pattern(options)?)?, Shape::Scan),
+        ("UNLINK", _) => one("DEL", all, ReplyShape::First),
+        ("EXPIRE" | "PEXPIRE", [key, time]) if integer(time)? <= 0 => one("DEL", &[key], ReplyShape::First),
+        ("EXPIRE" | "PEXPIRE", [key, time]) => {
+            one("EXPIRE", &[key, &duration(time, unit)?], ReplyShape::First)
+        }
+        ("TTL", _) => one("TTL", all, ReplyShape::TimeToLive(1_000_000)),
+        ("PTTL", _) => one("TTL", all, ReplyShape::TimeToLive(1000)),
+        ("TYPE", _) => one("TYPE", all, ReplyShape::TypeName),
+        ("KEYS", [pattern]) => (keys(pattern)?, ReplyShape::First),
+        ("DBSIZE", []) => one("KEYS", &[], ReplyShape::Length),
+        ("SCAN", [_, options @ ..]) => (keys(scan_pattern(options)?)?, ReplyShape::Scan),
         // The empty word tells the store that fields and values alternate, even if they contain colons.
         ("HSET" | "HMSET", [key, pairs @ ..]) if !pairs.is_empty() && pairs.len().is_multiple_of(2) => one(
             "HSET",
             &[&[*key, b""], pairs].concat(),
-            if name == "HSET" { Shape::First } else { Shape::Ok },
+            if name == "HSET" { ReplyShape::First } else { ReplyShape::Ok },
         ),
         ("HMGET" | "SMISMEMBER", [_, items @ ..]) if items.len() > MAX_COMMANDS => {
             return Err(format!("{name} takes at most {MAX_COMMANDS} items"));
         }
         ("HMGET", [_, _, ..]) => each("HGET"),
-        ("HEXISTS", _) => one("HGET", all, Shape::Found),
-        ("HGETALL", _) => one("HGETALL", all, Shape::Pairs),
-        ("HVALS", _) => one("HGETALL", all, Shape::Values),
-        ("SADD", _) => one("SSET", all, Shape::First),
-        ("SREM", _) => one("SDEL", all, Shape::First),
-        ("SISMEMBER", _) => one("SHAS", all, Shape::First),
+        ("HEXISTS", _) => one("HGET", all, ReplyShape::Found),
+        ("HGETALL", _) => one("HGETALL", all, ReplyShape::Pairs),
+        ("HVALS", _) => one("HGETALL", all, ReplyShape::Values),
+        ("SADD", _) => one("SSET", all, ReplyShape::First),
+        ("SREM", _) => one("SDEL", all, ReplyShape::First),
+        ("SISMEMBER", _) => one("SHAS", all, ReplyShape::First),
         ("SMISMEMBER", [_, _, ..]) => each("SHAS"),
         _ => {
             return Err(format!(
@@ -150,22 +152,22 @@ impl Translation {
         let list = if let Response::List(items) = &first { items.as_slice() } else { &[] };
         let pairs = list.chunks_exact(2).map(|pair| (pair[0].clone(), Reply::Bulk(pair[1].clone())));
         match (self.shape, &first) {
-            (Shape::First, _) => plain(first),
-            (Shape::All, _) => plain(Response::Each(responses)),
-            (Shape::Ok, _) => Reply::OK,
-            (Shape::Found, _) => Reply::Integer((first != Response::Nil).into()),
-            (Shape::TimeToLive(unit), Response::Lasts(micros)) => {
+            (ReplyShape::First, _) => plain(first),
+            (ReplyShape::All, _) => plain(Response::Each(responses)),
+            (ReplyShape::Ok, _) => Reply::OK,
+            (ReplyShape::Found, _) => Reply::Integer((first != Response::Nil).into()),
+            (ReplyShape::TimeToLive(unit), Response::Lasts(micros)) => {
                 Reply::Integer(micros.map_or(-1, |micros| ((micros + unit / 2) / unit) as i64))
             }
-            (Shape::TimeToLive(_), _) => Reply::Integer(-2),
-            (Shape::TypeName, Response::Value(name)) => {
+            (ReplyShape::TimeToLive(_), _) => Reply::Integer(-2),
+            (ReplyShape::TypeName, Response::Value(name)) => {
                 Reply::Simple(String::from_utf8_lossy(name).into_owned().into())
             }
-            (Shape::TypeName, _) => Reply::Simple("none".into()),
-            (Shape::Pairs, _) => Reply::Map(pairs.collect()),
-            (Shape::Values, _) => Reply::Array(pairs.map(|(_, value)| value).collect()),
-            (Shape::Length, _) => Reply::Integer(list.len() as i64),
-            (Shape::Scan, _) => Reply::Array(vec![Reply::Bulk(b"0".into()), plain(first)]),
+            (ReplyShape::TypeName, _) => Reply::Simple("none".into()),
+            (ReplyShape::Pairs, _) => Reply::Map(pairs.collect()),
+            (ReplyShape::Values, _) => Reply::Array(pairs.map(|(_, value)| value).collect()),
+            (ReplyShape::Length, _) => Reply::Integer(list.len() as i64),
+            (ReplyShape::Scan, _) => Reply::Array(vec![Reply::Bulk(b"0".into()), plain(first)]),
         }
     }
 }

@@ -118,7 +118,7 @@ pub struct Motion(Rc<Inner>);
 
 #[derive(Default)]
 struct Inner {
-    at: Cell<DisplayTime>,
+    time: Cell<DisplayTime>,
     next_id: Cell<u64>,
     callbacks: RefCell<BTreeMap<u64, PositionCallback>>,
 }
@@ -132,12 +132,12 @@ impl PartialEq for Motion {
 impl Motion {
     /// Positions all marks for this moment.
     pub fn move_to(&self, at: DisplayTime) {
-        self.0.at.set(at);
+        self.0.time.set(at);
         self.0.callbacks.borrow().values().for_each(|place| place(&at));
     }
 
     fn register(&self, callback: PositionCallback) -> impl FnOnce() + use<> {
-        callback(&self.0.at.get());
+        callback(&self.0.time.get());
         let id = self.0.next_id.replace(self.0.next_id.get() + 1);
         self.0.callbacks.borrow_mut().insert(id, callback);
         let inner = self.0.clone();
@@ -175,7 +175,7 @@ pub struct AnimatedStyle {
 
 /// A running browser animation and its inputs. Dropping it cancels the animation.
 struct RunningAnimation {
-    course: PlaybackClock,
+    clock: PlaybackClock,
     keyframes: Animation,
     animation: WebAnimation,
 }
@@ -229,8 +229,8 @@ impl AnimatedStyle {
     ) {
         let value = |seen| format!("translateX({}px)", px(x(seen)));
         match scroll {
-            Some(scroll) if x(scroll.ends.0) != x(scroll.ends.1) => {
-                self.animate(scroll.course, scroll.animation(value))
+            Some(scroll) if x(scroll.offsets.0) != x(scroll.offsets.1) => {
+                self.animate(scroll.clock, scroll.animation(value))
             }
             _ => self.set(value(seen.rounded())),
         }
@@ -242,7 +242,7 @@ impl AnimatedStyle {
             .running
             .borrow()
             .as_ref()
-            .is_some_and(|running| (running.course, &running.keyframes) == (course, &keyframes))
+            .is_some_and(|running| (running.clock, &running.keyframes) == (course, &keyframes))
         {
             return;
         }
@@ -259,7 +259,7 @@ impl AnimatedStyle {
         times.set_iterations(if keyframes.again { f64::INFINITY } else { 1.0 });
         let animation = self.element.unchecked_ref::<Animatable>().animate(&frames, &times);
         animation.set_start_time(begin);
-        self.running.replace(Some(RunningAnimation { course, keyframes, animation }));
+        self.running.replace(Some(RunningAnimation { clock: course, keyframes, animation }));
     }
 }
 

@@ -25,9 +25,9 @@ const MIN_INTERVAL: f64 = 2.0 * FRAME_MS;
 pub struct FrameScheduler {
     next: Option<PendingWakeUp>,
     /// The page time, in milliseconds, up to which the run has advanced; `None` while paused.
-    reached: Option<f64>,
+    played_until: Option<f64>,
     /// The playback clock while the browser runs the animations.
-    pub course: Option<PlaybackClock>,
+    pub clock: Option<PlaybackClock>,
 }
 
 /// What the run waits for.
@@ -48,21 +48,21 @@ impl FrameScheduler {
     /// Returns how many microseconds the browser's animations are ahead of the run, so that input applies to what is
     /// on screen.
     pub fn catch_up(&mut self) -> Option<f64> {
-        self.course.is_some().then(|| self.advance_to(browser::now()))
+        self.clock.is_some().then(|| self.advance_to(browser::now()))
     }
 
     fn advance_to(&mut self, at: f64) -> f64 {
-        let since = at - self.reached.unwrap_or(at);
+        let since = at - self.played_until.unwrap_or(at);
         // A frame's timestamp can be earlier than input that was already handled.
         if since >= 0.0 {
-            self.reached = Some(at);
+            self.played_until = Some(at);
         }
         since.max(0.0) * 1_000.0
     }
 
     /// Returns the page time up to which the run has advanced, in milliseconds; 0 while paused.
-    pub fn reached(&self) -> f64 {
-        self.reached.unwrap_or_default()
+    pub fn played_until(&self) -> f64 {
+        self.played_until.unwrap_or_default()
     }
 
     /// Schedules the next frame. `steady_rate` is the playback rate if it is slow and steady; `is_drawn` is false if a
@@ -70,7 +70,7 @@ impl FrameScheduler {
     pub fn schedule(&mut self, ctx: &Context<App>, model: &Model, steady_rate: Option<f64>, is_drawn: bool) {
         self.update_clock(model.now, steady_rate);
         if !model.needs_frames() {
-            (self.next, self.reached) = (None, None);
+            (self.next, self.played_until) = (None, None);
         } else if self.next.is_none() {
             // Wake up one frame before the change.
             let frames = if is_drawn { (self.until_change(model) / FRAME_MS).ceil() - 1.0 } else { 0.0 };
@@ -90,8 +90,8 @@ impl FrameScheduler {
 
     /// Replaces the playback clock only if it has drifted, because that restarts all animations.
     fn update_clock(&mut self, run: Time, steady_rate: Option<f64>) {
-        let known = self.course.take();
-        self.course = steady_rate.zip(self.reached).map(|(rate, page)| {
+        let known = self.clock.take();
+        self.clock = steady_rate.zip(self.played_until).map(|(rate, page)| {
             let clock = PlaybackClock { page, run, rate: 1_000.0 * rate };
             known.filter(|known| known.is_in_step_with(&clock)).unwrap_or(clock)
         });
@@ -99,7 +99,7 @@ impl FrameScheduler {
 
     /// Returns the milliseconds until the next event or update of the timers.
     fn until_change(&self, model: &Model) -> f64 {
-        self.course.map_or(0.0, |clock| {
+        self.clock.map_or(0.0, |clock| {
             let until_step = (CLOCK_STEP - model.now.0 % CLOCK_STEP) as f64 / clock.rate;
             until_step.max(MIN_INTERVAL).min(model.until_next() / 1_000.0)
         })

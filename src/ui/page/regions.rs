@@ -106,7 +106,7 @@ impl App {
                 </div>
                 <Dialogs {open} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look}
                     branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()}
-                    sharing={model.sharing.clone()} in_lesson={model.learning.link.is_some() || model.guide.watched().is_some()}
+                    sharing={model.sharing.clone()} in_lesson={model.learning.link.is_some() || model.guide.unmodified_scenario().is_some()}
                     moment={(open == Some(Dialog::Health)).then(|| self.moment())} reason={model.guide.reason.clone()} send={send.clone()} />
                 { notice::view(model.notice.as_ref(), model.stepping.as_deref(), send) }
             </>
@@ -120,7 +120,7 @@ impl App {
         let is_on_stage = !(model.is_workbench() || model.screen.present || model.screen.embedded);
         let is_guided = is_on_stage
             && !is_modified(&frame.cluster)
-            && model.guide.watched().is_none()
+            && model.guide.unmodified_scenario().is_none()
             && model.stepping.is_none();
         let next = is_guided.then(|| {
             live::suggest_return(model).unwrap_or_else(|| story::next(&frame.cluster, &model.guide.tried))
@@ -144,7 +144,8 @@ impl App {
     /// Draws the caption and the ring, together with the cached views around them.
     pub(super) fn stage(&self) -> Html {
         let (model, send, story) = (&self.model, &self.send, &self.outer_regions.story);
-        let quiet = model.learning.is_asking() || model.guide.watched().is_some() && model.playback.playing;
+        let quiet = model.learning.is_asking()
+            || model.guide.unmodified_scenario().is_some() && model.playback.playing;
         let suggestion =
             guide::suggestion(model).map(|leader| (leader, action_buttons::suggestion(leader, send)));
         html! {

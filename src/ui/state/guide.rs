@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
-use crate::story::{self, Action, Scene, Tried};
+use crate::story::{self, Action, Scene, TriedActions};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::requests::fit_to_task;
 use crate::ui::state::model::Model;
@@ -28,7 +28,7 @@ pub(crate) fn run_button_action(model: &mut Model, action: Action) {
     for statement in fit_to_task(&model.learning, story::offer(&model.frame.cluster, action)).statements {
         apply_from_ui(model, statement);
     }
-    model.guide.echo = None;
+    model.guide.statement_event = None;
     // A lesson controls playback itself, and counts every statement as an action.
     if model.learning.link.is_none() {
         (model.playback.playing, model.guide.shortens_waits) = (true, true);
@@ -41,22 +41,22 @@ pub(crate) fn run_button_action(model: &mut Model, action: Action) {
 
 /// Updates the guide after a statement from the user.
 pub(crate) fn record_statement(model: &mut Model, statement: &Statement) {
-    model.guide.tried.note(statement);
+    model.guide.tried.record(statement);
     // On a phone the inspector would hide the lesson's feedback.
     if model.learning.link.is_some()
         && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)
     {
         model.screen.show_rail(Rail::Learn);
     }
-    (model.guide.shortens_waits, model.guide.wrote) = (false, false);
-    model.guide.echo = model.player.events().last().map(|event| event.id);
+    (model.guide.shortens_waits, model.guide.has_only_auto_write) = (false, false);
+    model.guide.statement_event = model.player.events().last().map(|event| event.id);
     model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
 }
 
 /// Clears the guide's state from the previous run.
 pub(crate) fn reset(model: &mut Model) {
     let Guide { tried, scenario, .. } = std::mem::take(&mut model.guide);
-    model.guide.tried = Tried { latest: None, ..tried };
+    model.guide.tried = TriedActions { latest: None, ..tried };
     if let Some(open) = scenario {
         model.playback.stop = open.speed_before;
         model.errands.push(SideEffect::DropAddress(open.scenario.fragment()));
@@ -77,7 +77,7 @@ pub(crate) fn start_over(model: &mut Model) {
     }
     runs::change(model, RunsMsg::New);
     model.guide.tried.actions.clear();
-    model.guide.idle = Some(0.0);
+    model.guide.idle_time = Some(0.0);
     model.errands.extend([SideEffect::Learn(LessonEffect::Address(String::new())), SideEffect::OpenNoRun]);
 }
 
@@ -99,19 +99,19 @@ pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
 pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
     model
         .guide
-        .idle
+        .idle_time
         .filter(|idle| *idle >= IDLE_TIME_BEFORE_SUGGESTION)
         .and_then(|_| model.frame.cluster.leader())
 }
 
 /// Advances the guide by `wall` real microseconds.
 pub(crate) fn tick(model: &mut Model, wall: f64) {
-    model.guide.idle = model.guide.idle.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
-    if model.guide.idle.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
-        && !model.guide.wrote
+    model.guide.idle_time = model.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
+    if model.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
+        && !model.guide.has_only_auto_write
         && let Some(leader) = model.player.checked().cluster.leader()
     {
-        model.guide.wrote = model.player.act(story::first_write(leader)).is_ok();
+        model.guide.has_only_auto_write = model.player.act(story::first_write(leader)).is_ok();
     }
     if model.guide.shortens_waits && !Rc::ptr_eq(&model.player.frame(), &model.frame) {
         shorten_waits(model);
@@ -140,9 +140,9 @@ pub(crate) fn sync(model: &mut Model) {
     }
     guide.shows_events &= !playback.playing;
     playback.fast_forwards &= guide.shortens_waits;
-    playback.is_scenario = guide.watched().is_some();
+    playback.is_scenario = guide.unmodified_scenario().is_some();
     if !playback.is_scenario || !playback.playing {
-        playback.reading = 0.0;
+        playback.reading_time_left = 0.0;
     }
 }
 
@@ -159,8 +159,8 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
         model.learning.is_staged() && model.learning.task().is_some() && at.shown && at.actions == 0;
     // The plain headlines assume that all of Raft's rules are on.
     let is_expert = (model.is_workbench() && !is_untouched) || model.frame.cluster.rules.are_modified();
-    let is_echo = shown.event.is_some() && shown.event == model.guide.echo;
-    let is_alarm = shown.broken && model.guide.watched().is_none();
+    let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event;
+    let is_alarm = shown.broken && model.guide.unmodified_scenario().is_none();
     // The sentence about an event might answer a lesson's question.
     (model.learning.is_asking() && !is_remark)
         || !(is_expert || model.guide.shows_events || is_remark || is_echo || is_alarm)

@@ -13,7 +13,7 @@ pub(crate) mod tracking;
 use std::rc::Rc;
 
 use crate::recording::Feed;
-use crate::story::{Next, Step};
+use crate::story::{Step, Suggestion};
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
@@ -82,10 +82,12 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
 }
 
 /// In the past of real servers the usual suggestion would only be simulated. Returns `None` anywhere else.
-pub(crate) fn suggest_return(model: &Model) -> Option<Next> {
+pub(crate) fn suggest_return(model: &Model) -> Option<Suggestion> {
     let is_past = model.live.is_some() && !model.is_live() && model.frame.cluster.is_replay();
-    is_past
-        .then(|| Next { step: Step::Wait, text: "Press \"Back to live\" to act on the real servers.".into() })
+    is_past.then(|| Suggestion {
+        step: Step::Wait,
+        text: "Press \"Back to live\" to act on the real servers.".into(),
+    })
 }
 
 impl Live {

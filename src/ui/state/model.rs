@@ -160,7 +160,7 @@ pub struct StartupInput {
 
 impl Model {
     /// Limits the player's memory use.
-    pub fn keep_within(&mut self, bound: Bound) {
+    pub fn set_memory_limit(&mut self, bound: Bound) {
         self.player.set_memory_limit(bound);
     }
 
@@ -181,5 +181,13 @@ impl Model {
             Some(Selection::Server(id) | Selection::Entry(id, _)) => Some(id),
             _ => None,
         }
+    }
+}
+
+// The names of release 0.1.0.
+#[doc(hidden)]
+impl Model {
+    pub fn keep_within(&mut self, bound: Bound) {
+        self.set_memory_limit(bound)
     }
 }

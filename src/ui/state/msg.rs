@@ -163,6 +163,7 @@ pub enum Msg {
     },
     /// A pinch on the history, with the fingers' distance and midpoint in pixels.
     Pinch {
+        /// The distance between the two fingers.
         apart: f64,
         x: f64,
     },

@@ -68,7 +68,7 @@ impl Model {
             screen: Screen::new(remembered.look, remembered.dark_system),
             runs: Runs::default(),
             errands: Vec::new(),
-            guide: Guide { idle: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
+            guide: Guide { idle_time: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
             live: None,
             stopwatch: || 0.0,
             last_key: None,

@@ -22,14 +22,14 @@ pub(crate) fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut:
     match (model.last_key.take(), keys::message_for(press)) {
         (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
         (Some(LastKey::Shortcut { letter, at, before }), _)
-            if now - at <= MAX_PAUSE && begins_word(model, &format!("{letter}{key}")) =>
+            if now - at <= MAX_PAUSE && is_command_prefix(model, &format!("{letter}{key}")) =>
         {
             undo_shortcut(model, *before);
             type_text(model, &format!("{letter}{key}"), now);
         }
         (_, Some(Msg::GoToCommand)) => type_text(model, "", now),
         (_, Some(shortcut)) => {
-            let may_be_word = key.chars().all(char::is_alphabetic) && begins_word(model, key);
+            let may_be_word = key.chars().all(char::is_alphabetic) && is_command_prefix(model, key);
             let before = may_be_word.then(|| Box::new(model.clone()));
             run_shortcut(model, shortcut);
             model.last_key = before.map(|before| LastKey::Shortcut { letter: key.clone(), at: now, before });
@@ -39,7 +39,7 @@ pub(crate) fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut:
 }
 
 /// Returns whether a line of the console can begin with these letters.
-fn begins_word(model: &Model, letters: &str) -> bool {
+fn is_command_prefix(model: &Model, letters: &str) -> bool {
     let (cluster, letters) = (&model.frame.cluster, letters.to_lowercase());
     let begins = |word: &str| word.to_lowercase().starts_with(&letters);
     let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());

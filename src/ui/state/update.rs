@@ -86,12 +86,12 @@ struct RenderKey {
     frame: Rc<Frame>,
     picture: Rc<Picture>,
     playing: bool,
-    said: Option<(usize, bool)>,
+    script_progress: Option<(usize, bool)>,
     digits: usize,
-    suggests: bool,
+    shows_suggestion: bool,
     banner: Option<Banner>,
-    learning: Rc<LessonState>,
-    listing: Rc<EventList>,
+    lesson: Rc<LessonState>,
+    event_list: Rc<EventList>,
 }
 
 impl RenderKey {
@@ -100,12 +100,12 @@ impl RenderKey {
             frame: model.reading.frame.clone(),
             picture: model.window.picture.clone(),
             playing: model.playback.playing,
-            said: model.stepping.as_ref().map(|script| (script.said, script.goes)),
+            script_progress: model.stepping.as_ref().map(|script| (script.said, script.goes)),
             digits: clock::digits(model.now).len(),
-            suggests: guide::suggestion(model).is_some(),
+            shows_suggestion: guide::suggestion(model).is_some(),
             banner: Banner::of(model),
-            learning: model.learning.clone(),
-            listing: model.listing.clone(),
+            lesson: model.learning.clone(),
+            event_list: model.listing.clone(),
         }
     }
 }
@@ -113,12 +113,13 @@ impl RenderKey {
 impl PartialEq for RenderKey {
     fn eq(&self, other: &RenderKey) -> bool {
         Rc::ptr_eq(&self.frame, &other.frame)
-            && self.suggests == other.suggests
+            && self.shows_suggestion == other.shows_suggestion
             && self.banner == other.banner
             && Rc::ptr_eq(&self.picture, &other.picture)
-            && Rc::ptr_eq(&self.learning, &other.learning)
-            && Rc::ptr_eq(&self.listing, &other.listing)
-            && (self.playing, self.said, self.digits) == (other.playing, other.said, other.digits)
+            && Rc::ptr_eq(&self.lesson, &other.lesson)
+            && Rc::ptr_eq(&self.event_list, &other.event_list)
+            && (self.playing, self.script_progress, self.digits)
+                == (other.playing, other.script_progress, other.digits)
     }
 }
 
@@ -131,7 +132,7 @@ fn apply_message(model: &mut Model, msg: Msg) {
     }
     let wall = if let Msg::Tick(wall) = msg { Some(wall) } else { None };
     if is_from_visitor(&msg) {
-        model.guide.idle = None;
+        model.guide.idle_time = None;
         model.last_key.take_if(|_| !matches!(msg, Msg::Key { .. }));
     }
     model.guide.shows_events |= is_seek(&msg);
@@ -271,7 +272,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     }
     model.window.large = model.screen.present;
     // A closed history would cost frames in real time, and bytes on a first visit.
-    if !(is_real_time || model.guide.idle.is_some()) || model.panes().has(Pane::History) {
+    if !(is_real_time || model.guide.idle_time.is_some()) || model.panes().has(Pane::History) {
         model.window.update(&model.player, &model.reading.frame, model.now, model.latest);
     }
     if Rc::ptr_eq(&model.reading.frame, &model.frame) {

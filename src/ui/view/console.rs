@@ -19,6 +19,7 @@ use crate::ui::view::console::line::CommandLine;
 
 #[derive(Properties)]
 pub struct Props {
+    /// The console's transcript and input.
     pub talk: Rc<ConsoleState>,
     pub send: Callback<Msg>,
 }

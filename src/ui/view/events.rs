@@ -21,6 +21,7 @@ use crate::words::Weight;
 
 #[derive(Properties)]
 pub struct Props {
+    /// The event list's filter and rows.
     pub listing: Rc<EventList>,
     pub moment: Moment,
     pub send: Callback<Msg>,

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::examples::scenarios::{SCENARIOS, Scenario};
-use crate::story::{self, Action, Insight, Next, Step};
+use crate::story::{self, Action, Insight, Step, Suggestion};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
@@ -14,8 +14,8 @@ use crate::ui::view::lesson::review;
 use crate::ui::view::scenarios::Featured;
 
 /// Draws the strip. `next` is `None` where the visitor needs no guide; only a scenario's notes are shown then.
-pub(crate) fn view(model: &Model, next: Option<&Next>, send: &Callback<Msg>) -> Html {
-    let content = match (model.guide.watched(), next, model.guide.tried.latest) {
+pub(crate) fn view(model: &Model, next: Option<&Suggestion>, send: &Callback<Msg>) -> Html {
+    let content = match (model.guide.unmodified_scenario(), next, model.guide.tried.latest) {
         (Some(scenario), ..) => narration(scenario, notes::slide(model), send),
         (None, None, _) => return Html::default(),
         (None, Some(next), Some(action)) => {
@@ -31,7 +31,7 @@ pub(crate) fn view(model: &Model, next: Option<&Next>, send: &Callback<Msg>) -> 
 fn what_to_notice(
     Insight { title, text, writes }: Insight,
     action: Action,
-    next: &Next,
+    next: &Suggestion,
     send: &Callback<Msg>,
 ) -> Html {
     let is_old_news = !matches!(action, Action::Write | Action::Heal);
@@ -68,7 +68,7 @@ fn narration(
     };
     html! {
         <div key="narration" class="guide-note narration" data-announce="">
-            <div><h2>{ scenario.title }</h2><p>{ scenario.text }{ " " }{ scenario.watch }</p></div>
+            <div><h2>{ scenario.title }</h2><p>{ scenario.text }{ " " }{ scenario.what_to_watch }</p></div>
             <div class="guide-now">
                 <small>{ format!("Step {} of {}", number + 1, count + 1) }</small>
                 <p><b>{ text.unwrap_or("First the servers choose a leader and get to work.".into()) }</b></p>

@@ -6,7 +6,7 @@ use crate::check::Verdict;
 use crate::check::invariants::Invariant;
 use crate::raft::{Term, quorum};
 use crate::recording::Frame;
-use crate::script::settings::changed;
+use crate::script::settings::changed_settings;
 use crate::sim::cluster::Cluster;
 use crate::story::Narration;
 use crate::ui::draw::icons::OutlineIcon;
@@ -43,7 +43,7 @@ pub(crate) fn line(narration: Option<&Narration>, frame: &Frame, send: &Callback
 /// Draws the details: who leads, what was changed, and each guarantee with its state.
 pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {
     let cluster = &frame.cluster;
-    let settings: Vec<String> = changed(&cluster.settings).iter().map(ToString::to_string).collect();
+    let settings: Vec<String> = changed_settings(&cluster.settings).iter().map(ToString::to_string).collect();
     let facts = [
         ("Servers", words::state(cluster)),
         ("Leader", cluster.leader().map_or("none".into(), |id| id.to_string())),

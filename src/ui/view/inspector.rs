@@ -13,7 +13,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::story::Portrait;
+use crate::story::ServerDescription;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::icons;
@@ -35,7 +35,7 @@ pub struct Props {
     pub asked: Option<Rc<OpenExplanation>>,
     /// The selected server in plain words, shown before its fields; `None` shows the fields at once.
     #[prop_or_default]
-    pub portrait: Option<Portrait>,
+    pub portrait: Option<ServerDescription>,
     pub send: Callback<Msg>,
 }
 

@@ -36,7 +36,9 @@ const VERDICT_ID: &str = "verdict";
 
 #[derive(Properties)]
 pub struct Props {
+    /// The open lesson and the learner's progress.
     pub learning: Rc<LessonState>,
+    /// The draft lessons being previewed, if any.
     pub drafts: Option<Rc<LessonPreview>>,
     /// Whether a stretch of the run is being shown.
     pub showing: bool,

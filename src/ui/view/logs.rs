@@ -26,7 +26,7 @@ use crate::words;
 /// The measured box of the table.
 #[derive(Clone, Copy, PartialEq)]
 struct Viewport {
-    sight: VisibleColumns,
+    visible: VisibleColumns,
     /// The number of columns that fill it.
     columns: u64,
 }
@@ -55,10 +55,10 @@ pub struct Props {
 #[component]
 pub fn Logs(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
-    let viewport = use_state_eq(|| Viewport { sight: VisibleColumns::end(12), columns: 4 });
+    let viewport = use_state_eq(|| Viewport { visible: VisibleColumns::end(12), columns: 4 });
     // The column after the last entry is for nextIndex, which plain logs don't show.
     let spare = u64::from(!props.plain);
-    let mut table = Table::padded(cluster, viewport.sight, viewport.columns, spare);
+    let mut table = Table::padded(cluster, viewport.visible, viewport.columns, spare);
     if props.quiz {
         let cells = table.rows.iter_mut().flat_map(|row| &mut row.cells);
         cells.filter_map(|cell| cell.entry.as_mut()).for_each(|entry| entry.conflict = false);
@@ -66,7 +66,8 @@ pub fn Logs(props: &Props) -> Html {
     let set_viewport = viewport.setter();
     let on_scrolled =
         Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));
-    let follow = use_auto_scroll(Axis::Right, (table.columns, table.end, viewport.sight.width), on_scrolled);
+    let follow =
+        use_auto_scroll(Axis::Right, (table.columns, table.end, viewport.visible.width), on_scrolled);
     let saved = (props.plain && !props.quiz).then(|| SavedEntries::of(cluster));
     let sides = sides(cluster);
     let class = classes!(
@@ -76,9 +77,9 @@ pub fn Logs(props: &Props) -> Html {
         (table.rows.len() > 9).then_some("crowd"),
         (table.columns.hidden != (0, 0)).then_some("long"),
     );
-    let head = heading(&table, viewport.sight.width, spare);
+    let head = heading(&table, viewport.visible.width, spare);
     let first = table.columns.first.0 - table.columns.hidden.0;
-    let has_older = viewport.sight.from.is_none() && table.end.0 >= first + viewport.columns;
+    let has_older = viewport.visible.from.is_none() && table.end.0 >= first + viewport.columns;
     let foot = saved.as_ref().filter(|_| sides.is_empty()).map(|saved| footer(table.columns, saved));
     html! {
         <section {class} aria-label="Logs">
@@ -108,7 +109,7 @@ fn fit_columns(scroller: &Element, at_end: bool) -> Viewport {
     AnimatedStyle::new(scroller.clone(), "--column").set(format!("{width}px"));
     AnimatedStyle::new(scroller.clone(), "--room").set(format!("{}px", head as u64 + width * columns));
     Viewport {
-        sight: VisibleColumns { from, columns: columns + if at_end { 1 } else { 12 }, width },
+        visible: VisibleColumns { from, columns: columns + if at_end { 1 } else { 12 }, width },
         columns,
     }
 }

@@ -223,8 +223,8 @@ fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
     let cast = LayoutInput {
         client_groups: scene.clients.iter().filter_map(asked).filter_map(side_of).collect(),
         size,
-        present: props.present,
-        plain: props.plain,
+        presenting: props.present,
+        client_cards: props.plain,
         servers: scene.server_ids(),
         clients: scene.client_ids(),
         groups: sides.iter().map(|side| side.servers.clone()).collect(),

@@ -56,7 +56,7 @@ pub(crate) fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> H
         html! {
             <button class="scenario-card" onclick={send_on_click(Msg::Runs(RunsMsg::Scenario(scenario.id)), send)}>
                 <svg viewBox="0 0 92 66" aria-hidden="true"><path d={lines} />{ for discs.iter().map(disc) }</svg>
-                <span><b>{ scenario.title }</b><small>{ scenario.text }{ " " }{ scenario.watch }</small></span>
+                <span><b>{ scenario.title }</b><small>{ scenario.text }{ " " }{ scenario.what_to_watch }</small></span>
             </button>
         }
     };

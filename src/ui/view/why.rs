@@ -72,7 +72,10 @@ pub(crate) fn short_answer(reason: &Reason, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws a problem's cause, consequence and fix, with a button that applies the fix.
-pub(crate) fn reason_view(Reason { cause, follows, helps, remedy }: &Reason, send: &Callback<Msg>) -> Html {
+pub(crate) fn reason_view(
+    Reason { cause, consequence, advice, remedy }: &Reason,
+    send: &Callback<Msg>,
+) -> Html {
     let label = match &remedy[..] {
         [Statement::Heal(None)] => "Heal the network".to_string(),
         [Statement::Start(server)] => format!("Start {server} again"),
@@ -81,8 +84,8 @@ pub(crate) fn reason_view(Reason { cause, follows, helps, remedy }: &Reason, sen
     html! {
         <div class="cause">
             <p><b>{ console::sentence(cause) }</b></p>
-            <p>{ console::sentence(follows) }</p>
-            if !helps.is_empty() { <p><b>{ "What helps: " }</b>{ console::sentence(helps) }</p> }
+            <p>{ console::sentence(consequence) }</p>
+            if !advice.is_empty() { <p><b>{ "What helps: " }</b>{ console::sentence(advice) }</p> }
             if !remedy.is_empty() { <p>{ button("btn primary", &label, Msg::Remedy(remedy.clone()), send) }</p> }
         </div>
     }

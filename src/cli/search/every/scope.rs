@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use super::super::Arguments;
 use crate::raft::rules::Rule;
 use crate::script::{Line, parse_line};
-use crate::search::every::scope::{Kind, Late, Order, Scope, setup_script};
+use crate::search::every::scope::{Kind, LateMessageKind, Order, Scope, setup_script};
 use crate::sim::statement::Statement;
 
 /// The scope of `--every`.
@@ -64,7 +64,7 @@ pub struct ScopeArguments {
 
 /// The messages that may be late, or `None` if none may.
 #[derive(Clone, Copy, Debug)]
-struct LateChoice(Option<Late>);
+struct LateChoice(Option<LateMessageKind>);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum OrderChoice {
@@ -95,7 +95,7 @@ impl Arguments {
         let order = options.order.map_or(Order::Settled, Order::from);
         let late = match (options.late, order) {
             (Some(LateChoice(late)), _) => late,
-            (None, Order::Settled) => default.late,
+            (None, Order::Settled) => default.late_messages,
             (None, Order::Links | Order::Any) => None,
         };
         if late.is_some() && order != Order::Settled {
@@ -105,9 +105,9 @@ impl Arguments {
             setup_script,
             actions: actions.map_err(|_| "with --every there are at most 255 actions")?,
             limits: options.limits(&default),
-            terms: options.terms.unwrap_or(default.terms),
-            late,
-            once: options.once.clone(),
+            max_term: options.terms.unwrap_or(default.max_term),
+            late_messages: late,
+            extra_statement: options.once.clone(),
             order,
             steps: options.steps.unwrap_or(default.steps),
         })
@@ -148,7 +148,7 @@ fn parse_late_choice(text: &str) -> Result<LateChoice, String> {
     if text == "none" {
         Ok(LateChoice(None))
     } else {
-        Late::from_name(text).map(|late| LateChoice(Some(late))).ok_or_else(known)
+        LateMessageKind::from_name(text).map(|late| LateChoice(Some(late))).ok_or_else(known)
     }
 }
 

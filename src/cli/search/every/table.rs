@@ -36,8 +36,8 @@ pub fn print(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
 
 fn row(arguments: &Arguments, info: &RuleInfo, stop: &AtomicBool) -> Result<[String; 5], String> {
     let explored = explore(arguments.scope(Some(info.rule))?, stop)?;
-    let steps = explored.found.as_ref().map_or("-".into(), |found| found.steps.to_string());
-    let broken = explored.found.iter().flat_map(|found| &found.broken);
+    let steps = explored.counterexample.as_ref().map_or("-".into(), |found| found.steps.to_string());
+    let broken = explored.counterexample.iter().flat_map(|found| &found.violated);
     let broken: Vec<&str> = broken.map(|invariant| invariant.id()).collect();
     let (states, took) = (explored.stats.states.to_string(), format_seconds(explored.stats.elapsed));
     Ok([info.id.into(), steps, states, took, broken.join(", ")])

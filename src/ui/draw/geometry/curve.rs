@@ -26,7 +26,7 @@ pub fn link_curves(
     let count = places.len().max(1) as f64;
     let sum = |part: fn(&Point) -> f64| places.iter().map(|(_, at)| part(at)).sum::<f64>() / count;
     let field =
-        Obstacles { middle: Point { x: sum(|at| at.x), y: sum(|at| at.y) }, places: &places, scale, size };
+        Obstacles { middle: Point { x: sum(|at| at.x), y: sum(|at| at.y) }, positions: &places, scale, size };
     let clients = clients.iter().map(|(id, at)| ((*id).into(), *at));
     let inner = places.iter().enumerate().flat_map(|(i, a)| places[i + 1..].iter().map(move |b| (*a, *b)));
     let outer = clients.flat_map(|client| places.iter().map(move |server| (*server, client)));
@@ -36,7 +36,7 @@ pub fn link_curves(
 /// The servers that a curve must avoid.
 struct Obstacles<'a> {
     middle: Point,
-    places: &'a [(Party, Point)],
+    positions: &'a [(Party, Point)],
     scale: Scale,
     size: Size,
 }
@@ -47,7 +47,7 @@ impl Obstacles<'_> {
     fn curve_offset(&self, (a, from): (Party, Point), (b, to): (Party, Point)) -> Option<Point> {
         let Obstacles { middle, scale, .. } = *self;
         let others: Vec<Point> =
-            self.places.iter().filter(|(id, _)| *id != a && *id != b).map(|(_, at)| *at).collect();
+            self.positions.iter().filter(|(id, _)| *id != a && *id != b).map(|(_, at)| *at).collect();
         let half = from.toward(to, 0.5);
         let far = half.distance(middle).max(1.0);
         let step = scale.radius * 0.35;

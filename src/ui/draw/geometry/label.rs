@@ -17,5 +17,5 @@ pub(super) fn label_box(ServerPosition { at, label }: &ServerPosition, scale: Sc
     };
     let x = at.x + label.at.x + word * (0.5 - label.anchor.share()) + right / 2.0;
     let y = at.y + label.at.y - scale.font * 0.3 + below / 2.0;
-    Rect { at: Point { x, y }, size: Size { width: word + right, height: scale.font * 1.4 + below } }
+    Rect { center: Point { x, y }, size: Size { width: word + right, height: scale.font * 1.4 + below } }
 }

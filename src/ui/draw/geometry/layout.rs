@@ -21,9 +21,9 @@ pub struct LayoutInput {
     /// The size of the stage.
     pub size: Size,
     /// Whether it is shown on a projector.
-    pub present: bool,
+    pub presenting: bool,
     /// Whether clients are cards, where those fit.
-    pub plain: bool,
+    pub client_cards: bool,
     /// All servers, in order.
     pub servers: Vec<ServerId>,
     /// All clients, in order.
@@ -46,13 +46,21 @@ pub struct Layout {
     /// The centres of each group's servers, clockwise.
     pub floors: Vec<Vec<Point>>,
     /// The box of each group's verdict; empty if there are too many groups.
-    pub signs: Vec<Rect>,
+    pub verdict_boxes: Vec<Rect>,
 }
 
 impl Layout {
     /// Lays out a stage.
     pub fn new(
-        LayoutInput { size, present, plain, servers, clients, groups, client_groups }: &LayoutInput,
+        LayoutInput {
+            size,
+            presenting: present,
+            client_cards: plain,
+            servers,
+            clients,
+            groups,
+            client_groups,
+        }: &LayoutInput,
     ) -> Layout {
         if groups.is_empty() {
             let mut plan = Plan::new(*size, *present, servers, clients);
@@ -62,17 +70,18 @@ impl Layout {
                 cards,
                 walls: Vec::new(),
                 floors: Vec::new(),
-                signs: Vec::new(),
+                verdict_boxes: Vec::new(),
             };
         }
-        let Split { scale, places, floors, walls } =
+        let Split { scale, positions: places, floors, walls } =
             wall::arrange(*size, Scale::of(*size, servers.len(), *present), servers, groups);
         let has_cards = clients.len() <= MAX_CARDS && clients.len() == client_groups.len();
         let plan = Plan::with_places(*size, scale, places, if has_cards { &[] } else { clients });
-        let mut layout = Layout { plan: Rc::new(plan), cards: Vec::new(), walls, floors, signs: Vec::new() };
+        let mut layout =
+            Layout { plan: Rc::new(plan), cards: Vec::new(), walls, floors, verdict_boxes: Vec::new() };
         for group in (0..groups.len()).filter(|_| groups.len() <= MAX_SIGNS) {
             let sign = layout.place_sign(&layout.floors[group]);
-            layout.signs.push(sign);
+            layout.verdict_boxes.push(sign);
         }
         for (client, group) in clients.iter().zip(client_groups).filter(|_| has_cards) {
             layout.add_client(*client, *group);
@@ -89,7 +98,7 @@ impl Layout {
         let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
         let grid = (0..=24).flat_map(|x| (0..=16).map(move |y| (f64::from(x) / 24.0, f64::from(y) / 16.0)));
         let cards = grid.map(|(x, y)| {
-            Rect { at: Point { x: x * field.width, y: y * field.height }, size: card_size(*scale) }
+            Rect { center: Point { x: x * field.width, y: y * field.height }, size: card_size(*scale) }
                 .clamped_to(*field)
         });
         let cost = |card: Rect| {
@@ -122,10 +131,10 @@ impl Layout {
 
     /// Moves any group's sign that a client's card overlaps.
     fn move_signs_off_cards(&mut self) {
-        for group in 0..self.signs.len() {
-            if self.cards.iter().any(|card| card.overlap(self.signs[group]) > 0.0) {
-                self.signs[group] = Rect::default();
-                self.signs[group] = self.place_sign(&self.floors[group]);
+        for group in 0..self.verdict_boxes.len() {
+            if self.cards.iter().any(|card| card.overlap(self.verdict_boxes[group]) > 0.0) {
+                self.verdict_boxes[group] = Rect::default();
+                self.verdict_boxes[group] = self.place_sign(&self.floors[group]);
             }
         }
     }
@@ -153,7 +162,7 @@ impl Layout {
             4.0 * self.overlap_depth(rect)
                 + 4.0 * rect.circle_overlap(middle, field.height / 4.0)
                 + rect.nearest(preferred).distance(preferred) / 4.0
-                + (rect.at.y - preferred.y).abs() / 8.0
+                + (rect.center.y - preferred.y).abs() / 8.0
         };
         cheapest(self.boxes_around(server, size, scale.floor_radius() + 8.0), cost)
     }
@@ -170,12 +179,12 @@ impl Layout {
                 let back = if self.walls.len() == 1 { -9.0 } else { 0.0 };
                 Wall { from: wall.from.toward(wall.to, back), to: wall.from.toward(wall.to, 9.0) }
             });
-            let walls_between = extended.filter_map(|wall| wall.crossing(centre, rect.at)).count();
+            let walls_between = extended.filter_map(|wall| wall.crossing(centre, rect.center)).count();
             let on_links = floor_overlap(rect, floor, scale);
             2_000.0 * walls_between as f64
                 + 30.0 * self.overlap_depth(rect)
                 + 5.0 * (on_links + rect.circle_overlap(middle, self.plan.size.height / 4.0))
-                + rect.at.distance(centre)
+                + rect.center.distance(centre)
         };
         let near = |at: &Point| {
             [4.0, 24.0, 48.0, 80.0].map(|far| self.boxes_around(*at, size, scale.floor_radius() + far))
@@ -191,7 +200,7 @@ impl Layout {
             let offset =
                 |part: f64, length: f64| part * distance + (part * 1.5).clamp(-1.0, 1.0) * length / 2.0;
             let at = Point { x: centre.x + offset(cos, size.width), y: centre.y + offset(sin, size.height) };
-            Rect { at, size }.clamped_to(field)
+            Rect { center: at, size }.clamped_to(field)
         })
     }
 
@@ -205,7 +214,7 @@ impl Layout {
         let tags = self.plan.clients.values().filter(|_| self.cards.is_empty());
         let tags =
             tags.map(|at| rect.circle_overlap(*at, scale.font * if self.plan.worded { 5.0 } else { 2.0 }));
-        let boxes = self.cards.iter().chain(&self.signs).map(|other| 5.0 * rect.overlap(*other));
+        let boxes = self.cards.iter().chain(&self.verdict_boxes).map(|other| 5.0 * rect.overlap(*other));
         let walls =
             self.walls.iter().map(|wall| 2.0 * rect.line_overlap(wall.from, wall.to, THICKNESS * scale.k));
         servers.chain(tags).chain(boxes).chain(walls).sum()
@@ -240,7 +249,7 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
         plan.servers.values().all(|place| card.circle_overlap(place.at, scale.radius * TIMER_RADIUS) == 0.0)
     };
     let cards: Vec<Rect> = corners
-        .map(|at| Rect { at, size }.clamped_to(field))
+        .map(|at| Rect { center: at, size }.clamped_to(field))
         .filter(is_free)
         .take(plan.clients.len())
         .collect();
@@ -248,7 +257,7 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
         return Vec::new();
     }
     for (at, card) in plan.clients.values_mut().zip(&cards) {
-        *at = card.nearest(Point { x: field.width / 2.0, y: card.at.y });
+        *at = card.nearest(Point { x: field.width / 2.0, y: card.center.y });
     }
     plan.bows = curve::link_curves(&plan.servers, &plan.clients, scale, field);
     cards
@@ -318,10 +327,10 @@ mod tests {
     fn a_verdict_is_on_its_own_side_and_covers_no_server() {
         for size in [(896.0, 457.0), (362.0, 280.0)] {
             for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba"] {
-                let Layout { plan, walls, floors, signs, .. } = split_layout(size, letters);
-                assert_eq!(signs.len(), 2);
-                for (sign, floor) in signs.iter().zip(&floors) {
-                    assert_eq!(walls[0].crossing(sign.at, floor[0]), None, "{letters} in {size:?}");
+                let Layout { plan, walls, floors, verdict_boxes, .. } = split_layout(size, letters);
+                assert_eq!(verdict_boxes.len(), 2);
+                for (sign, floor) in verdict_boxes.iter().zip(&floors) {
+                    assert_eq!(walls[0].crossing(sign.center, floor[0]), None, "{letters} in {size:?}");
                     let covers =
                         |place: &ServerPosition| sign.circle_overlap(place.at, plan.scale.radius) > 0.0;
                     assert!(!plan.servers.values().any(covers), "{letters} in {size:?}");
@@ -363,13 +372,13 @@ mod tests {
             (390.0, 228.0),
         ] {
             for letters in ["abb", "aba", "aab", "aabbb", "abbaa", "aabba", "aaabb", "abbba", "abbbb"] {
-                let Layout { plan, walls, signs, .. } = split_layout(size, letters);
+                let Layout { plan, walls, verdict_boxes, .. } = split_layout(size, letters);
                 for (id, place) in &plan.servers {
                     let outline = candidate_outline(place, plan.scale, letters.len());
                     if outline.iter().any(|at| walls[0].distance(*at) < THICKNESS * plan.scale.k / 2.0) {
                         touched.push(format!("the wall and {id} of {letters} in {size:?}"));
                     }
-                    if outline.iter().any(|at| signs.iter().any(|sign| sign.nearest(*at) == *at)) {
+                    if outline.iter().any(|at| verdict_boxes.iter().any(|sign| sign.nearest(*at) == *at)) {
                         touched.push(format!("a verdict and {id} of {letters} in {size:?}"));
                     }
                 }
@@ -382,16 +391,20 @@ mod tests {
     fn two_cards_on_the_small_side_leave_its_verdict_visible() {
         for (width, height) in [(675.0, 461.0), (684.0, 461.0), (704.0, 461.0), (1030.0, 700.0)] {
             let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
-            let Layout { cards, signs, .. } = Layout::new(&LayoutInput {
+            let Layout { cards, verdict_boxes, .. } = Layout::new(&LayoutInput {
                 size: Size { width, height },
-                present: true,
-                plain: true,
+                presenting: true,
+                client_cards: true,
                 groups: vec![servers[..2].to_vec(), servers[2..].to_vec()],
                 servers,
                 clients: vec![ClientId(1), ClientId(2)],
                 client_groups: vec![0, 0],
             });
-            assert_eq!(cards.iter().filter(|card| card.overlap(signs[0]) < 2.0).count(), 2, "{width}");
+            assert_eq!(
+                cards.iter().filter(|card| card.overlap(verdict_boxes[0]) < 2.0).count(),
+                2,
+                "{width}"
+            );
         }
     }
 }

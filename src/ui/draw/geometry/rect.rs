@@ -6,7 +6,7 @@ use crate::ui::draw::geometry::{Point, Size};
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
     /// Its centre.
-    pub at: Point,
+    pub center: Point,
     /// Its width and height.
     pub size: Size,
 }
@@ -14,7 +14,7 @@ pub struct Rect {
 impl Rect {
     /// Returns the upper left corner.
     pub fn corner(self) -> Point {
-        Point { x: self.at.x - self.size.width / 2.0, y: self.at.y - self.size.height / 2.0 }
+        Point { x: self.center.x - self.size.width / 2.0, y: self.center.y - self.size.height / 2.0 }
     }
 
     /// Returns the point of the rectangle that is nearest to `to`.
@@ -36,8 +36,8 @@ impl Rect {
 
     /// Returns how deep another rectangle reaches into it; zero if they don't touch.
     pub fn overlap(self, other: Rect) -> f64 {
-        let across = (self.size.width + other.size.width) / 2.0 - (self.at.x - other.at.x).abs();
-        let down = (self.size.height + other.size.height) / 2.0 - (self.at.y - other.at.y).abs();
+        let across = (self.size.width + other.size.width) / 2.0 - (self.center.x - other.center.x).abs();
+        let down = (self.size.height + other.size.height) / 2.0 - (self.center.y - other.center.y).abs();
         across.min(down).max(0.0)
     }
 
@@ -47,7 +47,7 @@ impl Rect {
             width: field.width - self.size.width - 4.0,
             height: field.height - self.size.height - 4.0,
         };
-        let centres = Rect { at: Point { x: field.width / 2.0, y: field.height / 2.0 }, size };
-        Rect { at: centres.nearest(self.at), ..self }
+        let centres = Rect { center: Point { x: field.width / 2.0, y: field.height / 2.0 }, size };
+        Rect { center: centres.nearest(self.center), ..self }
     }
 }

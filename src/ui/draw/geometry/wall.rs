@@ -53,7 +53,7 @@ impl Wall {
 /// Servers and walls of a split network.
 pub(super) struct Split {
     pub scale: Scale,
-    pub places: BTreeMap<ServerId, ServerPosition>,
+    pub positions: BTreeMap<ServerId, ServerPosition>,
     /// The centres of each group's servers, clockwise. Groups are in the order given.
     pub floors: Vec<Vec<Point>>,
     pub walls: Vec<Wall>,
@@ -76,7 +76,7 @@ pub(super) fn arrange(size: Size, scale: Scale, servers: &[ServerId], groups: &[
         let walls = walls(&floors, &labels, size, scale);
         let is_legible =
             shrink < MIN_SCALE_FOR_LABELS || walls.iter().all(|wall| wall.avoids(&labels, scale));
-        (are_apart && is_legible, Split { walls, scale, places, floors })
+        (are_apart && is_legible, Split { walls, scale, positions: places, floors })
     };
     let mut attempts = (0..12)
         .flat_map(|step| GROUP_GAPS.map(|gap| (1.0 - f64::from(step) * 0.05, gap)))

@@ -7,9 +7,9 @@ use crate::ui::draw::motion::{Animation, DisplayTime, PlaybackClock};
 /// A scroll animation, given by the view now and at a much later time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ScrollAnimation {
-    pub(crate) course: PlaybackClock,
+    pub(crate) clock: PlaybackClock,
     times: (Time, Time),
-    pub(crate) ends: (HistoryOffset, HistoryOffset),
+    pub(crate) offsets: (HistoryOffset, HistoryOffset),
 }
 
 /// The length of the animation in pixels.
@@ -26,9 +26,9 @@ impl ScrollAnimation {
         let end = Time(at.now.0.saturating_add((leaps * (next - at.now).0 as f64) as u64));
         let from = at.seen.rounded();
         (way.max_abs() > 0.0).then(|| ScrollAnimation {
-            course,
+            clock: course,
             times: (at.now, end),
-            ends: (from, from.plus(leaps, way)),
+            offsets: (from, from.plus(leaps, way)),
         })
     }
 
@@ -36,17 +36,17 @@ impl ScrollAnimation {
     pub fn matches_view(&self, at: &DisplayTime) -> bool {
         let is_there = |now: Time, seen: HistoryOffset| {
             let share = (now.0 as f64 - self.times.0.0 as f64) / (self.times.1 - self.times.0).0 as f64;
-            let way = self.ends.1.plus(-1.0, self.ends.0);
-            share < 1.0 && self.ends.0.plus(share, way).plus(-1.0, seen).max_abs() < MAX_ERROR
+            let way = self.offsets.1.plus(-1.0, self.offsets.0);
+            share < 1.0 && self.offsets.0.plus(share, way).plus(-1.0, seen).max_abs() < MAX_ERROR
         };
-        at.course == Some(self.course)
+        at.course == Some(self.clock)
             && is_there(at.now, at.seen)
             && at.next.is_some_and(|(next, then)| is_there(next, then))
     }
 
     /// Returns the animation of a property that depends on the view.
     pub(crate) fn animation(&self, value: impl Fn(HistoryOffset) -> String) -> Animation {
-        let values = vec![value(self.ends.0), value(self.ends.1)];
+        let values = vec![value(self.offsets.0), value(self.offsets.1)];
         Animation { times: self.times, values, beyond: None, leaps: Some(LENGTH as u32), again: false }
     }
 }

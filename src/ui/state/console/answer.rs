@@ -24,7 +24,7 @@ pub struct RequestStatus {
     /// The entry's last known replication state.
     replication: Option<ReplicationState>,
     /// The time of the answer and the replication state then. Kept even after seeking back before it.
-    closed: Option<(Time, Option<ReplicationState>)>,
+    completion: Option<(Time, Option<ReplicationState>)>,
     /// Whether the displayed answer is final.
     is_final: bool,
 }
@@ -55,7 +55,7 @@ impl RequestStatus {
     ) -> Option<RequestStatus> {
         let call = cluster.clients.get(&client).and_then(|client| client.call(sequence));
         let end = call.and_then(|call| Some((call.end.as_ref()?.at, call)));
-        let known = self.closed.as_ref().zip(end).filter(|((at, _), (end, _))| at == end);
+        let known = self.completion.as_ref().zip(end).filter(|((at, _), (end, _))| at == end);
         if self.is_final && known.is_some() {
             return None;
         }
@@ -69,16 +69,16 @@ impl RequestStatus {
             Some(call) => describe_call(call, replication.as_ref()),
             None => ("…".into(), "after the previous command".into()),
         };
-        let closed = end.map(|(at, _)| (at, replication.clone())).or_else(|| self.closed.clone());
+        let closed = end.map(|(at, _)| (at, replication.clone())).or_else(|| self.completion.clone());
         // An unknown outcome is not final, because the simulator may determine it later.
         let is_final = end.is_some_and(|(_, call)| !call.is_unknown());
-        let new = RequestStatus { answer, more, replication, closed, is_final };
+        let new = RequestStatus { answer, more, replication, completion: closed, is_final };
         (new != *self).then_some(new)
     }
 
     /// Discards an answer given after `now`, because the run was changed at that time.
     pub fn reopen(&mut self, now: Time) {
-        self.closed.take_if(|(at, _)| *at > now);
+        self.completion.take_if(|(at, _)| *at > now);
     }
 }
 

@@ -42,7 +42,7 @@ pub struct Fates {
     committed_terms: BTreeMap<Index, Term>,
     applied: BTreeMap<ClientId, u64>,
     in_flight: BTreeSet<Operation>,
-    needed: usize,
+    majority: usize,
     /// Whether any log has entries that were compacted or not searched.
     is_incomplete: bool,
 }
@@ -51,7 +51,7 @@ impl Fates {
     /// Looks at every log, disk and message once.
     pub fn of(cluster: &Cluster) -> Fates {
         let voters = words::configuration(cluster).map_or(cluster.machines.len(), |now| now.voters.len());
-        let mut fates = Fates { needed: quorum::majority(voters), ..Fates::default() };
+        let mut fates = Fates { majority: quorum::majority(voters), ..Fates::default() };
         for (id, machine) in &cluster.machines {
             match &machine.host {
                 Some(host) => {
@@ -103,7 +103,7 @@ impl Fates {
         let applied = self.applied.get(&client).copied();
         let in_flight = self.in_flight.contains(&operation);
         Some(match self.locate_entry(operation) {
-            Some((index, on, true)) => Fate::Waits { index, on, needed: self.needed },
+            Some((index, on, true)) => Fate::Waits { index, on, needed: self.majority },
             // A client's operations are sequential, so its session shows whether this one was applied last.
             _ if applied == Some(sequence) => Fate::Applied,
             _ if self.is_incomplete && applied > Some(sequence) => return None,

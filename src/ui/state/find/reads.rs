@@ -18,6 +18,7 @@ const MAX_WAIT: Micros = Micros::millis(3_000);
 /// The result of one way to read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadResult {
+    /// The read mode that was used.
     pub way: Reads,
     /// The server that was asked.
     pub asked: ServerId,
@@ -25,6 +26,7 @@ pub struct ReadResult {
     pub answer: Option<String>,
     /// Why there was no answer; `None` if there was one.
     pub failure: Option<String>,
+    /// How long the read took.
     pub took: Micros,
     /// Number of messages caused, including the request and the reply.
     pub messages: usize,
@@ -66,7 +68,7 @@ fn try_read(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<ReadResult> {
     world.take_events();
     let asked_at = world.now;
     world.act(&Statement::Ask { client, operation }).ok()?;
-    let mut watch = CostCounter { client, caused: BTreeSet::new(), messages: 0, behind: 0 };
+    let mut watch = CostCounter { client, caused_events: BTreeSet::new(), messages: 0, revisions_behind: 0 };
     let (outcome, took) = loop {
         for event in world.take_events() {
             watch.record(&event, &world);
@@ -84,12 +86,20 @@ fn try_read(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<ReadResult> {
         Outcome::Busy => (None, Some(format!("{asked} is busy: too many entries are not committed yet."))),
         Outcome::NotLeader | Outcome::Unknown => (None, Some(explain_failure(cluster, &world, asked))),
     };
-    Some(ReadResult { way, asked, answer, failure, took, messages: watch.messages, behind: watch.behind })
+    Some(ReadResult {
+        way,
+        asked,
+        answer,
+        failure,
+        took,
+        messages: watch.messages,
+        behind: watch.revisions_behind,
+    })
 }
 
 /// Explains why a server did not answer, from the cluster before and after the read.
 fn explain_failure(before: &Cluster, after: &Cluster, asked: ServerId) -> String {
-    if let Some(trouble) = why::trouble(before, &[], &[]) {
+    if let Some(trouble) = why::explain_main_problem(before, &[], &[]) {
         return trouble.cause;
     }
     let Some(leader) = before.leader() else { return "There was no leader to ask.".into() };
@@ -117,25 +127,25 @@ fn stalest_server(cluster: &Cluster) -> Option<ServerId> {
 /// Counts the messages that one read causes.
 struct CostCounter {
     client: ClientId,
-    caused: BTreeSet<EventId>,
+    caused_events: BTreeSet<EventId>,
     messages: usize,
-    behind: u64,
+    revisions_behind: u64,
 }
 
 impl CostCounter {
     fn record(&mut self, event: &Event, world: &Cluster) {
-        let of_it = event.cause.is_some_and(|cause| self.caused.contains(&cause));
+        let of_it = event.cause.is_some_and(|cause| self.caused_events.contains(&cause));
         let by_timer = matches!(event.trigger, Trigger::Timer(_));
         if !(of_it && !by_timer || matches!(event.trigger, Trigger::Act(_))) {
             return;
         }
-        self.caused.insert(event.id);
+        self.caused_events.insert(event.id);
         for packet in event.sent() {
             self.messages += 1;
             let answers =
                 matches!(&packet.body, Body::Reply(reply) if matches!(reply.answer, Answer::Done(_)));
             if let (Party::Server(by), true) = (packet.from, answers && packet.to == self.client.into()) {
-                self.behind = revisions_behind(world, by);
+                self.revisions_behind = revisions_behind(world, by);
             }
         }
     }

@@ -29,7 +29,7 @@ pub(crate) fn press_server(model: &mut Model, id: ServerId) -> bool {
     }
     let Some(ask) = open_question(model, AnswerMethod::Server) else { return false };
     let choice = ask.choice_of_server(id);
-    state_mut(model).at.pressed = Some(id);
+    state_mut(model).at.pressed_server = Some(id);
     predict(model, choice);
     true
 }
@@ -37,7 +37,7 @@ pub(crate) fn press_server(model: &mut Model, id: ServerId) -> bool {
 /// Returns whether this server was pressed as the answer, and the run is still showing what happens.
 fn is_same_press(model: &Model, id: ServerId) -> bool {
     let at = &model.learning.at;
-    at.pressed == Some(id) && matches!(at.answer, AnswerState::Given(_)) && show::is_under_way(model)
+    at.pressed_server == Some(id) && matches!(at.answer, AnswerState::Given(_)) && show::is_under_way(model)
 }
 
 /// Keeps a double click on the answer from crashing that server.

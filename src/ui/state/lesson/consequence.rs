@@ -150,7 +150,7 @@ fn play(model: &mut Model, shows: StretchKind, events: &[Event], end: Moment, re
         sync_with_player(model);
     }
     let slowed = model.playback.slowdown();
-    model.stretch = Some(Stretch { end, shows, ..stretch }.paced(model.player.now(), events, slowed));
+    model.stretch = Some(Stretch { end, kind: shows, ..stretch }.paced(model.player.now(), events, slowed));
     model.playback.playing = true;
 }
 
@@ -202,7 +202,7 @@ pub(crate) fn prepare_for_action(model: &mut Model) {
         return;
     }
     match model.stretch.take() {
-        Some(stretch) if stretch.shows == StretchKind::ActionEffect => {
+        Some(stretch) if stretch.kind == StretchKind::ActionEffect => {
             model.stretch = Some(stretch.cut_at(model.player.time_and_event_count()));
             model.playback.playing = false;
         }
@@ -215,7 +215,7 @@ pub(crate) fn prepare_for_action(model: &mut Model) {
 
 /// Skips to the end of a delivery, so that the next typed line sees its result.
 pub(crate) fn finish_delivery(model: &mut Model) {
-    let is_delivery = model.stretch.as_ref().is_some_and(|stretch| stretch.shows == StretchKind::Delivery);
+    let is_delivery = model.stretch.as_ref().is_some_and(|stretch| stretch.kind == StretchKind::Delivery);
     if is_delivery && show::is_under_way(model) {
         show::finish(model);
     }

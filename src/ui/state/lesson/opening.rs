@@ -64,11 +64,11 @@ pub(crate) fn set_own_run_aside(model: &mut Model) -> bool {
 
 /// Saves the open run, to restore it when the lesson is left.
 fn save_own_run(model: &mut Model) {
-    if model.learning.before.is_some() {
+    if model.learning.own_run.is_some() {
         return;
     }
     let before = runs::set_aside(model);
-    state_mut(model).before = Some(before);
+    state_mut(model).own_run = Some(before);
 }
 
 /// Returns to the list, and restores the learner's own run.
@@ -81,7 +81,7 @@ pub(crate) fn leave(model: &mut Model) {
         (learning.link, learning.lesson, learning.sheet) = (None, None, None);
         (learning.trouble, learning.aside, learning.at) = (None, None, StepState::default());
         (learning.results, learning.is_review) = (None, false);
-        learning.before.take()
+        learning.own_run.take()
     };
     model.stretch = None;
     // An assignment's locks stay in the address, so that they survive a reload.

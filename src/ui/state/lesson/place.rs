@@ -18,7 +18,7 @@ pub struct StepState {
     /// The text typed as a numeric answer.
     pub typed: Option<String>,
     /// The server that was pressed as the answer.
-    pub(crate) pressed: Option<ServerId>,
+    pub(crate) pressed_server: Option<ServerId>,
     /// The servers that can be picked.
     pub(crate) servers: Vec<ServerId>,
     /// The servers picked as the answer, or `None` if the learner hasn't begun to pick.
@@ -35,7 +35,7 @@ pub struct StepState {
     /// Whether the learner has left the step's run for one of their own.
     pub away: bool,
     /// The number of recorded statements before the learner's first action.
-    pub(crate) first: usize,
+    pub(crate) setup_statement_count: usize,
     /// The revision of the run in which the goal was last reached.
     pub(crate) goal_reached_revision: u32,
 }
@@ -43,7 +43,7 @@ pub struct StepState {
 impl StepState {
     /// Returns whether the learner answered with a server or a number, rather than by pressing a choice.
     pub fn is_answered_freely(&self) -> bool {
-        self.typed.is_some() || self.pressed.is_some() || self.picked.is_some()
+        self.typed.is_some() || self.pressed_server.is_some() || self.picked.is_some()
     }
 }
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::lesson::data::ALL_CHALLENGES;
 use crate::lesson::pasted::{Submission, submissions};
-use crate::lesson::verdict::judge;
+use crate::lesson::verdict::verify_code;
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::loading::{LoadState, fetch};
 use crate::ui::state::lesson::{opening, state_mut};
@@ -51,6 +51,6 @@ pub(crate) fn judge_next(model: &mut Model) {
     };
     let Results { submissions, verdicts, .. } = Rc::make_mut(results);
     for next in submissions.iter().skip(verdicts.len()).take(CODES_PER_BATCH) {
-        verdicts.push(Rc::new(judge(sheets.iter().map(|sheet| &sheet.challenge), &next.code)));
+        verdicts.push(Rc::new(verify_code(sheets.iter().map(|sheet| &sheet.challenge), &next.code)));
     }
 }

@@ -25,7 +25,8 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
     }
     let Some(mut stretch) = model.stretch.take() else { return false };
     stretch.travelling = None;
-    stretch.seen += if model.playback.still { f64::INFINITY } else { wall.clamp(0.0, MAX_FRAME_TIME) };
+    stretch.time_since_event +=
+        if model.playback.still { f64::INFINITY } else { wall.clamp(0.0, MAX_FRAME_TIME) };
     let slowed = model.playback.slowdown();
     let player = &mut model.player;
     loop {
@@ -34,16 +35,16 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
         let delivered = stretch.delivered_next(player);
         let due = stretch.pause_factor
             * if delivered.is_some() { MANUAL_DELIVERY_DURATION } else { pause_between(from, to, slowed) };
-        if stretch.seen < due {
-            stretch.travelling = delivered.map(|id| (id, stretch.seen / due));
-            let part = (to.0.saturating_sub(from.0)) as f64 * stretch.seen / due;
+        if stretch.time_since_event < due {
+            stretch.travelling = delivered.map(|id| (id, stretch.time_since_event / due));
+            let part = (to.0.saturating_sub(from.0)) as f64 * stretch.time_since_event / due;
             advance_clock(player, Time(from.0 + part as u64), to);
             break;
         }
-        stretch.seen -= due;
+        stretch.time_since_event -= due;
         step_towards(player, stretch.end);
         if stretch.is_over(player) || is_cue(player) {
-            stretch.seen = 0.0;
+            stretch.time_since_event = 0.0;
             model.playback.playing = false;
             break;
         }

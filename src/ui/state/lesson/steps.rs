@@ -38,7 +38,7 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Answer(choice) => {
             let at = &mut state_mut(model).at;
             if at.answer == AnswerState::Open {
-                (at.typed, at.pressed, at.picked) = (None, None, None);
+                (at.typed, at.pressed_server, at.picked) = (None, None, None);
             }
             predict(model, choice);
         }
@@ -234,7 +234,7 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     show::play_to(&mut at_end, staged.end);
     let learning = state_mut(model);
     learning.at.servers = at_end.checked().cluster.machines.keys().copied().collect();
-    (learning.at.away, learning.at.shown, learning.at.first, learning.at.reached) =
+    (learning.at.away, learning.at.shown, learning.at.setup_statement_count, learning.at.reached) =
         (false, false, first, None);
     let name = learning.lesson.as_ref().map(|lesson| &lesson.title);
     let name = name.or(learning.sheet.as_ref().map(|sheet| &sheet.challenge.title)).cloned();

@@ -25,7 +25,7 @@ pub fn sync_step(model: &mut Model) {
         return;
     }
     let at = &model.learning.at;
-    let (remark, actions) = (latest_note(model), actions(&model.player, at.first).count());
+    let (remark, actions) = (latest_note(model), actions(&model.player, at.setup_statement_count).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
         let at = &mut state_mut(model).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
@@ -64,7 +64,7 @@ fn actions(player: &Player, first: usize) -> impl Iterator<Item = &Timed> {
 
 /// Returns how many actions were taken since the step began.
 pub(crate) fn count_actions(model: &Model) -> usize {
-    actions(&model.player, model.learning.at.first).count()
+    actions(&model.player, model.learning.at.setup_statement_count).count()
 }
 
 /// Records which choices came true, once the reveal has ended.
@@ -119,8 +119,10 @@ fn record_success(model: &mut Model) {
 fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
     let LessonState { sheet, at, .. } = &*model.learning;
     let end = model.player.conditions_met_at().unwrap_or_else(|| model.player.time_and_event_count());
-    let acts: Vec<Timed> =
-        actions(&model.player, at.first).filter(|act| (act.at, act.nth) < end).cloned().collect();
+    let acts: Vec<Timed> = actions(&model.player, at.setup_statement_count)
+        .filter(|act| (act.at, act.nth) < end)
+        .cloned()
+        .collect();
     match sheet {
         _ if at.solution == SolutionState::Played => Ok((Grade { actions: 0, took: Micros(0) }, None)),
         None => Ok((Grade { actions: acts.len(), took: Micros(0) }, None)),

@@ -14,7 +14,7 @@ const MAX_SILENCE: f64 = 3_000_000.0;
 
 /// What the picture shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Showing {
+pub(crate) enum DisplayMode {
     Connecting,
     Live,
     Behind,
@@ -26,18 +26,18 @@ pub(crate) enum Showing {
     Simulated,
 }
 
-impl Showing {
+impl DisplayMode {
     pub fn name(self) -> &'static str {
         match self {
-            Showing::Connecting => "connecting",
-            Showing::Live => "live",
-            Showing::Behind => "behind",
-            Showing::Waiting => "waiting",
-            Showing::Disconnected => "disconnected",
-            Showing::Differs => "differs",
-            Showing::Past => "past",
-            Showing::Recorded => "recorded",
-            Showing::Simulated => "simulated",
+            DisplayMode::Connecting => "connecting",
+            DisplayMode::Live => "live",
+            DisplayMode::Behind => "behind",
+            DisplayMode::Waiting => "waiting",
+            DisplayMode::Disconnected => "disconnected",
+            DisplayMode::Differs => "differs",
+            DisplayMode::Past => "past",
+            DisplayMode::Recorded => "recorded",
+            DisplayMode::Simulated => "simulated",
         }
     }
 }
@@ -45,7 +45,7 @@ impl Showing {
 /// The content of the bar above the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Banner {
-    pub showing: Showing,
+    pub showing: DisplayMode,
     pub text: String,
     /// The cluster's latest answer; may be empty.
     pub answer: String,
@@ -70,7 +70,8 @@ fn describe(model: &Model) -> Banner {
     let (showing, text) =
         tracked.map_or_else(|| describe_other_run(model), |live| describe_present(model, live));
     let is_on_root = model.branches.all.first().is_none_or(|root| root.id == model.branches.open);
-    let can_replay = is_on_root && matches!(showing, Showing::Live | Showing::Behind | Showing::Past);
+    let can_replay =
+        is_on_root && matches!(showing, DisplayMode::Live | DisplayMode::Behind | DisplayMode::Past);
     Banner {
         showing,
         text,
@@ -80,51 +81,54 @@ fn describe(model: &Model) -> Banner {
     }
 }
 
-fn describe_present(model: &Model, live: &Live) -> (Showing, String) {
+fn describe_present(model: &Model, live: &Live) -> (DisplayMode, String) {
     match &live.connection {
         Connection::Lost => {
-            (Showing::Disconnected, "The connection to the real servers is lost. Trying again …".into())
+            (DisplayMode::Disconnected, "The connection to the real servers is lost. Trying again …".into())
         }
-        Connection::Waiting(why) => (Showing::Waiting, why.clone()),
+        Connection::Waiting(why) => (DisplayMode::Waiting, why.clone()),
         Connection::Unreadable(why) => {
-            (Showing::Differs, format!("Reload the page: it can't read what the servers send ({why})."))
+            (DisplayMode::Differs, format!("Reload the page: it can't read what the servers send ({why})."))
         }
         Connection::Opening | Connection::Open | Connection::Reopening => describe_progress(model, live),
     }
 }
 
-fn describe_progress(model: &Model, live: &Live) -> (Showing, String) {
+fn describe_progress(model: &Model, live: &Live) -> (DisplayMode, String) {
     let Some(feed) = live.feed.as_ref().filter(|_| live.tracking != Tracking::Soon) else {
-        return (Showing::Connecting, "Reading the journals of the real servers …".into());
+        return (DisplayMode::Connecting, "Reading the journals of the real servers …".into());
     };
     let delay = feed.received_until().max(model.now) - model.now;
     if let Some((.., why)) = &model.player.timeline().refused {
-        (Showing::Differs, format!("This picture may be wrong: {why}."))
+        (DisplayMode::Differs, format!("This picture may be wrong: {why}."))
     } else if live.silence > MAX_SILENCE {
-        (Showing::Waiting, "No news from the real servers.".into())
+        (DisplayMode::Waiting, "No news from the real servers.".into())
     } else if live.loading.is_some() {
-        (Showing::Behind, "Catching up with the real servers …".into())
+        (DisplayMode::Behind, "Catching up with the real servers …".into())
     } else if delay >= MIN_VISIBLE_DELAY {
-        (Showing::Behind, format!("The page is {} s behind the real servers.", delay.0 / 1_000_000))
+        (DisplayMode::Behind, format!("The page is {} s behind the real servers.", delay.0 / 1_000_000))
     } else {
         let count = model.frame.cluster.machines.values().filter(|machine| machine.host.is_some()).count();
-        (Showing::Live, format!("{count} real {}", if count == 1 { "process" } else { "processes" }))
+        (DisplayMode::Live, format!("{count} real {}", if count == 1 { "process" } else { "processes" }))
     }
 }
 
-fn describe_other_run(model: &Model) -> (Showing, String) {
+fn describe_other_run(model: &Model) -> (DisplayMode, String) {
     // A file from `/run` opens at its `real off`, when nothing has been simulated yet.
     let is_handover =
         |event: &Event| matches!(&event.trigger, Trigger::Act(act) if **act == RealEvent::Off.into());
     let is_real = model.frame.cluster.is_replay() || model.frame.event.as_ref().is_some_and(is_handover);
     let (showing, text) = match (is_real, is_of_this_cluster(model)) {
-        (true, true) => (Showing::Past, "What the real servers did. Changes here are simulated."),
-        (true, false) => (Showing::Recorded, "What real servers did. Changes here are simulated."),
-        (false, true) => (Showing::Simulated, "A branch of the real run. The real servers aren't affected."),
-        (false, false) if model.player.recording().is_real() => {
-            (Showing::Simulated, "This continues a real run. Go back in time to see what the servers did.")
+        (true, true) => (DisplayMode::Past, "What the real servers did. Changes here are simulated."),
+        (true, false) => (DisplayMode::Recorded, "What real servers did. Changes here are simulated."),
+        (false, true) => {
+            (DisplayMode::Simulated, "A branch of the real run. The real servers aren't affected.")
         }
-        (false, false) => (Showing::Simulated, "These aren't the real servers."),
+        (false, false) if model.player.recording().is_real() => (
+            DisplayMode::Simulated,
+            "This continues a real run. Go back in time to see what the servers did.",
+        ),
+        (false, false) => (DisplayMode::Simulated, "These aren't the real servers."),
     };
     let is_lost = model.live.as_ref().is_some_and(|live| live.connection == Connection::Lost);
     (showing, format!("{text}{}", if is_lost { " The connection is lost." } else { "" }))

@@ -80,7 +80,7 @@ pub(super) fn on_reply(model: &mut Model, statement: Statement, reply: Reply) {
             let is_sentence = matches!(Order::of(&statement), Some(Order::Process(..)));
             live.answer = if is_sentence { answer } else { format!("{statement} → {answer}") };
             if is_live {
-                model.guide.tried.note(&statement);
+                model.guide.tried.record(&statement);
             }
             LineContent::Remark(live.answer.clone())
         }

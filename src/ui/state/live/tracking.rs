@@ -123,7 +123,7 @@ pub(super) fn start(model: &mut Model) {
         model.playback.stop = REAL_TIME;
     }
     (model.goal, model.stepping, model.asked, model.notice, model.selection) = Default::default();
-    (model.playback.playing, model.screen.dialog, model.guide.idle) = (true, None, None);
+    (model.playback.playing, model.screen.dialog, model.guide.idle_time) = (true, None, None);
     model.window.fit_speed(1);
     model.errands.push(SideEffect::Learn(LessonEffect::Address(FRAGMENT.into())));
     let Some(live) = &mut model.live else { return };
@@ -167,7 +167,7 @@ pub(crate) fn advance(model: &mut Model, wall: f64) {
 fn show_loaded(model: &mut Model, player: Player) {
     let (before, was_real) = (UndoStep::of(model), shows_real_run(model));
     let is_same_run = was_real && before.run.setup == player.recording().setup;
-    let is_worth_keeping = !before.all.is_empty() || runs::needs_saving(model);
+    let is_worth_keeping = !before.branches.is_empty() || runs::needs_saving(model);
     let kept = (model.notice.take(), model.selection, model.guide.tried.clone(), model.window.clone());
     let mut branches = take(&mut model.branches);
     model.begin_with(player);
@@ -180,7 +180,7 @@ fn show_loaded(model: &mut Model, player: Player) {
     }
     model.window.fit_speed(1);
     if is_same_run {
-        (model.branches, model.talk, model.window) = (branches, before.talk, kept.3);
+        (model.branches, model.talk, model.window) = (branches, before.console, kept.3);
         model.window.redraw();
     } else {
         if was_real && is_worth_keeping {
@@ -189,7 +189,11 @@ fn show_loaded(model: &mut Model, player: Player) {
             model.live.iter_mut().for_each(|live| live.answer.clear());
         }
         // Each step can hold a whole recording, so only one is kept.
-        model.branches.done.extend(if is_worth_keeping { Some(before) } else { branches.done.pop() });
+        model.branches.undo_stack.extend(if is_worth_keeping {
+            Some(before)
+        } else {
+            branches.undo_stack.pop()
+        });
     }
     model.playback.stop = REAL_TIME;
     model.playback.end_fast_forward();

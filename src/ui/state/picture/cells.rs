@@ -209,7 +209,7 @@ struct CellContext<'a> {
     leader: Option<&'a Machine>,
     leader_id: Option<ServerId>,
     /// The highest commitIndex of any running server, and its log.
-    known: Option<(Index, &'a Log)>,
+    highest_commit: Option<(Index, &'a Log)>,
     columns: Columns,
 }
 
@@ -220,7 +220,7 @@ impl<'a> CellContext<'a> {
         let known =
             running.map(|host| (host.server.commit_index, &host.server.log)).max_by_key(|(index, _)| *index);
         let leader = leader_id.and_then(|id| cluster.machines.get(&id));
-        CellContext { leader, leader_id, known, columns }
+        CellContext { leader, leader_id, highest_commit: known, columns }
     }
 
     fn row(&self, server: ServerId, machine: &Machine) -> Row {
@@ -270,7 +270,7 @@ impl<'a> CellContext<'a> {
     /// Returns the last index known to be committed. For a crashed server it uses what the others know.
     fn known_commit_index(&self, machine: &Machine) -> u64 {
         let own = log(machine);
-        match (&machine.host, self.known) {
+        match (&machine.host, self.highest_commit) {
             (Some(host), _) => host.server.commit_index.min(own.last_index()).0,
             (None, Some((commit, log))) => {
                 let mut indexes = (0..=commit.min(own.last_index()).0).rev();
@@ -281,7 +281,8 @@ impl<'a> CellContext<'a> {
     }
 
     fn is_known_committed(&self, index: Index, entry: &Entry) -> bool {
-        self.known.is_some_and(|(commit, log)| index <= commit && log.term(index) == Some(entry.term))
+        self.highest_commit
+            .is_some_and(|(commit, log)| index <= commit && log.term(index) == Some(entry.term))
     }
 
     /// Returns the first visible index at which the leader has another entry.

@@ -35,7 +35,7 @@ pub fn change(model: &mut Model, fork: BranchMsg) {
 /// Starts a new branch because `statement` changed the past. The old branch keeps the state in the latest
 /// undo step. Returns the old branch's name.
 pub fn fork(model: &mut Model, statement: &Statement) -> String {
-    let Some(before) = model.branches.done.last().cloned() else { return String::new() };
+    let Some(before) = model.branches.undo_stack.last().cloned() else { return String::new() };
     if model.branches.all.is_empty() {
         let trunk = branch(&before, 0, "Main".into(), None);
         model.branches.all = Rc::new(vec![trunk]);
@@ -44,7 +44,7 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
     let open = model.branches.open;
     save_branch(model, &before, open);
     if let Some(left) = model.branches.get_mut(open) {
-        Rc::make_mut(&mut left.talk).remove_last_statement(model.now);
+        Rc::make_mut(&mut left.console).remove_last_statement(model.now);
     }
     let from = model.branches.parent_for(open, model.player.recording(), model.now);
     let old = model.branches.name().to_string();
@@ -58,9 +58,9 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
 
 /// Stores `state` in the branch that is being closed.
 fn save_branch(model: &mut Model, state: &UndoStep, open: u32) {
-    let UndoStep { run, now, latest, origin, talk, .. } = state.clone();
+    let UndoStep { run, now, latest, origin, console: talk, .. } = state.clone();
     if let Some(branch) = model.branches.get_mut(open) {
-        (branch.run, branch.now, branch.latest, branch.talk) = (run, now, latest, talk);
+        (branch.run, branch.now, branch.latest, branch.console) = (run, now, latest, talk);
         branch.origin = origin;
     }
 }
@@ -72,9 +72,12 @@ fn open(model: &mut Model, id: u32) {
     let old = model.branches.open;
     save_branch(model, &before, old);
     model.branches.open = id;
-    let Branch { run, now, latest, origin, talk, name, .. } = wanted;
+    let Branch { run, now, latest, origin, console: talk, name, .. } = wanted;
     let all = model.branches.all.clone();
-    load_state(model, &UndoStep { all, open: id, run, now, latest, origin, talk, ..before });
+    load_state(
+        model,
+        &UndoStep { branches: all, open: id, run, now, latest, origin, console: talk, ..before },
+    );
     remark(model, format!("{name} is open."));
 }
 

@@ -121,7 +121,7 @@ fn start_comparison(model: &mut Model, name: String, other: &Recording, latest: 
                 told: Default::default(),
                 modified: [own, other].map(broken_rules_label),
             };
-            beside.go(at);
+            beside.seek(at);
             model.playback.playing = false;
             model.beside = Some(Rc::new(beside));
             model.said_beside.clear();
@@ -144,7 +144,7 @@ fn move_playhead(model: &mut Model, msg: &CompareMsg) {
         CompareMsg::Step(Direction::Onward) => beside.next().unwrap_or(beside.end),
         _ => beside.previous(),
     };
-    beside.go(at.min(beside.end));
+    beside.seek(at.min(beside.end));
 }
 
 impl RunComparison {
@@ -160,7 +160,7 @@ impl RunComparison {
         before.filter(|at| *at < self.at).max().unwrap_or(Time(0))
     }
 
-    pub(crate) fn go(&mut self, at: Time) {
+    pub(crate) fn seek(&mut self, at: Time) {
         self.at = at;
         self.players.iter_mut().for_each(|player| player.seek(Time(at.0 + HALF_WINDOW)));
         let lanes = self

@@ -30,7 +30,7 @@ pub(crate) fn warn_if_different(model: &mut Model) {
 /// Asks the browser layer whether the release that recorded the run is deployed.
 fn find_release(model: &mut Model) {
     let origin = model.player.origin();
-    let Some((_, name)) = RELEASES.iter().find(|(core, _)| *core == origin.core) else { return };
+    let Some((_, name)) = RELEASES.iter().find(|(core, _)| *core == origin.core_version) else { return };
     let (recording, now) = (model.player.recording().clone(), model.moment());
     let link = Link { recording, end: model.latest, now, options: Options::default(), view: View::default() };
     model.errands.push(SideEffect::FindRelease { name, fragment: link.encode_with(&origin) });

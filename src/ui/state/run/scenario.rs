@@ -29,12 +29,14 @@ pub(crate) fn id_from_fragment(fragment: &str) -> Option<&str> {
 /// Opens a scenario from a button, as a new entry in the browser's history.
 pub(crate) fn visit(model: &mut Model, id: &str) {
     open(model, id);
-    model.errands.extend(model.guide.watched().map(|scenario| SideEffect::PushAddress(scenario.fragment())));
+    model.errands.extend(
+        model.guide.unmodified_scenario().map(|scenario| SideEffect::PushAddress(scenario.fragment())),
+    );
 }
 
 /// Opens a scenario at its beginning, playing.
 pub(crate) fn open(model: &mut Model, id: &str) {
-    let Some(scenario) = Scenario::named(id) else {
+    let Some(scenario) = Scenario::find_by_id(id) else {
         let text = match id {
             "" => "This link names no scenario.".into(),
             id => format!("There is no scenario called `{}`.", text::cut(id, MAX_SHOWN_ID_LENGTH)),
@@ -58,7 +60,7 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     model.begin_with(Player::open(recording).expect("a test opens every scenario"));
     Rc::make_mut(&mut model.talk).clear();
     restore_playhead(model, Moment::default(), end);
-    model.playback.stop = SPEEDS.iter().position(|stop| *stop == scenario.slowed).unwrap_or(speed_before);
+    model.playback.stop = SPEEDS.iter().position(|stop| *stop == scenario.slowdown).unwrap_or(speed_before);
     model.runs.name = model.runs.unique_name(scenario.title);
     model.screen.dialog = None;
     model.guide.tried.scenarios.insert(id.into());

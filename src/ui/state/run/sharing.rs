@@ -58,7 +58,7 @@ fn show_dialog(model: &mut Model, locks: Locks) {
     model.playback.playing = false;
     model.window.settle();
     let options = Options { locks, ..Options::default() };
-    let of_lesson = model.learning.is_staged() || model.guide.watched().is_some();
+    let of_lesson = model.learning.is_staged() || model.guide.unmodified_scenario().is_some();
     let size = model.sharing.size;
     model.sharing = Sharing {
         here: true,
@@ -78,7 +78,7 @@ fn copy(model: &mut Model, frame: Option<(u32, u32)>) {
 
 fn update_link(model: &mut Model) {
     let lesson = model.learning.link.as_ref().map(Goal::fragment);
-    let named = lesson.or_else(|| model.guide.watched().map(|scenario| scenario.fragment()));
+    let named = lesson.or_else(|| model.guide.unmodified_scenario().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
         Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
         None => run_fragment(model),

@@ -139,7 +139,7 @@ fn why_explains_a_partition_pauses_and_offers_to_heal() {
         "{reason:?}"
     );
     let portrait = |id| story::portrait(&model.frame.cluster, model.player.events(), ServerId(id));
-    assert_eq!((portrait(1).trouble, portrait(2).trouble), (Some(reason.clone()), None));
+    assert_eq!((portrait(1).commit_problem, portrait(2).commit_problem), (Some(reason.clone()), None));
     assert!(portrait(2).text.starts_with("It follows S1"));
     update(&mut model, Msg::Remedy(reason.remedy));
     assert!(model.playback.is_advancing() && !model.frame.cluster.network.any_cut());

@@ -12,7 +12,7 @@ use crate::sim::statement::Statement;
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::keys::{Focus, KeyPress};
-use crate::ui::state::live::banner::{Banner, Showing};
+use crate::ui::state::live::banner::{Banner, DisplayMode};
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::branches::BranchMsg;
@@ -36,7 +36,7 @@ fn connecting() -> Model {
     Model::new(StartupInput { fragment: "#live".into(), ..StartupInput::default() })
 }
 
-fn showing(model: &Model) -> Option<Showing> {
+fn showing(model: &Model) -> Option<DisplayMode> {
     Banner::of(model).map(|banner| banner.showing)
 }
 
@@ -120,9 +120,9 @@ impl LiveFixture {
     }
 
     #[track_caller]
-    fn assert_shows(&self, expected: Showing) {
+    fn assert_shows(&self, expected: DisplayMode) {
         assert_eq!(showing(&self.model), Some(expected), "{:?}", Banner::of(&self.model));
-        if expected == Showing::Live {
+        if expected == DisplayMode::Live {
             assert_eq!(self.model.frame.cluster.leader(), self.cluster.leader());
         }
     }
@@ -136,7 +136,7 @@ fn the_buttons_act_on_the_real_cluster_and_nothing_happens_unasked() {
     for action in [Action::Write, Action::Crash, Action::Start] {
         page.send(Msg::Act(action));
         page.advance(1);
-        page.assert_shows(Showing::Live);
+        page.assert_shows(DisplayMode::Live);
     }
     assert_ne!(page.leader(), old);
     assert_eq!(page.orders, ["SET x 1".into(), format!("kill {old}"), format!("start {old}")]);
@@ -154,7 +154,7 @@ fn an_election_is_replayed_slowly_and_explained() {
     assert!(sentence.starts_with(&format!("{} won", page.leader())), "{sentence}");
     page.live(LiveMsg::ReplayElection);
     page.advance(2);
-    page.assert_shows(Showing::Past);
+    page.assert_shows(DisplayMode::Past);
     assert_eq!(page.model.frame.cluster.leader(), None);
     page.advance(10);
     assert_eq!(
@@ -163,7 +163,7 @@ fn an_election_is_replayed_slowly_and_explained() {
     );
     page.live(LiveMsg::Return);
     page.advance(1);
-    page.assert_shows(Showing::Live);
+    page.assert_shows(DisplayMode::Live);
     page.live(LiveMsg::ExplainElection);
     assert!(page.model.asked.as_ref().unwrap().why.steps.len() > 2);
     assert!(crate::ui::state::live::suggest_return(&page.model).is_some());
@@ -179,15 +179,15 @@ fn an_unsupported_statement_opens_a_simulated_branch() {
         messages.into_iter().for_each(|msg| page.send(msg));
         assert!(page.notice().contains("simulated branch"));
         page.send(Msg::Fork(BranchMsg::Undo));
-        page.assert_shows(Showing::Past);
+        page.assert_shows(DisplayMode::Past);
         page.send(Msg::Fork(BranchMsg::Redo));
         page.enter("kill S2");
         page.advance(2);
-        page.assert_shows(Showing::Simulated);
+        page.assert_shows(DisplayMode::Simulated);
         page.live(LiveMsg::Return);
         page.lines_sent = 0;
         page.advance(1);
-        page.assert_shows(Showing::Live);
+        page.assert_shows(DisplayMode::Live);
         page.send(Msg::Fork(BranchMsg::Open(1)));
         assert_eq!(statements(&page.model).last().unwrap(), "kill S2");
         assert!(page.orders.is_empty());
@@ -199,11 +199,11 @@ fn a_branch_survives_a_new_recording() {
     let mut page = LiveFixture::new();
     page.enter("set loss=10%");
     page.begin_epoch();
-    page.assert_shows(Showing::Simulated);
+    page.assert_shows(DisplayMode::Simulated);
     page.live(LiveMsg::Return);
     (0..3).for_each(|_| page.begin_epoch());
-    page.assert_shows(Showing::Live);
-    assert_eq!(page.model.branches.done.len(), 1);
+    page.assert_shows(DisplayMode::Live);
+    assert_eq!(page.model.branches.undo_stack.len(), 1);
     page.send(page.model.notice.clone().unwrap().offer.unwrap().1);
     assert_eq!(page.model.branches.all[1].name, "set loss=10%");
 }
@@ -215,10 +215,10 @@ fn a_note_a_pause_or_a_seek_beyond_the_end_does_not_derail_the_replay() {
         page.enter(line);
         page.advance(1);
     }
-    page.assert_shows(Showing::Past);
+    page.assert_shows(DisplayMode::Past);
     page.send(Msg::PlayOrPause);
     page.advance(3);
-    page.assert_shows(Showing::Live);
+    page.assert_shows(DisplayMode::Live);
     assert!(page.model.now < Time(20_000_000));
     assert!(statements(&page.model).iter().any(|line| line.starts_with("note")));
 }
@@ -237,7 +237,7 @@ fn files_links_and_scenarios_send_nothing() {
         assert!(Banner::of(&page.model).unwrap().can_return);
         page.live(LiveMsg::Return);
         page.advance(1);
-        page.assert_shows(Showing::Live);
+        page.assert_shows(DisplayMode::Live);
         assert!(page.orders.is_empty());
     }
 }
@@ -257,7 +257,7 @@ fn a_word_that_begins_with_a_shortcut_sends_nothing() {
         }
         page.advance(1);
         page.advance(2);
-        page.assert_shows(Showing::Live);
+        page.assert_shows(DisplayMode::Live);
         assert_eq!(page.orders, orders);
     }
 }
@@ -267,20 +267,20 @@ fn the_bar_reports_delay_silence_a_difference_and_a_lost_connection() {
     let mut page = LiveFixture::new();
     page.stream(30);
     page.send(Msg::Tick(16_000.0));
-    page.assert_shows(Showing::Behind);
+    page.assert_shows(DisplayMode::Behind);
     watch(&mut page.model, 4);
-    page.assert_shows(Showing::Waiting);
+    page.assert_shows(DisplayMode::Waiting);
     for wrong in ["at 40s/0 real digest S1 1\nat 40s", "nonsense"] {
         page.live(LiveMsg::More(wrong.into()));
         watch(&mut page.model, 1);
-        page.assert_shows(Showing::Differs);
+        page.assert_shows(DisplayMode::Differs);
         page.begin_epoch();
     }
     page.live(LiveMsg::Disconnected { is_busy: false });
-    page.assert_shows(Showing::Disconnected);
+    page.assert_shows(DisplayMode::Disconnected);
     assert!(matches!(page.model.errands[..], [SideEffect::Connect { after_millis: 1.. }]));
     page.begin_epoch();
-    page.assert_shows(Showing::Live);
+    page.assert_shows(DisplayMode::Live);
 }
 
 #[test]
@@ -327,13 +327,13 @@ fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulat
         update(&mut model, msg);
         assert_eq!(
             (showing(&model), model.player.digest()),
-            (Some(Showing::Recorded), page.model.player.digest())
+            (Some(DisplayMode::Recorded), page.model.player.digest())
         );
         update(&mut model, Msg::PlayOrPause);
         watch(&mut model, 1);
         assert_eq!(
             (showing(&model), model.frame.cluster.leader()),
-            (Some(Showing::Simulated), Some(page.leader()))
+            (Some(DisplayMode::Simulated), Some(page.leader()))
         );
     }
 }
@@ -344,6 +344,6 @@ fn a_difference_from_before_the_page_was_opened_is_shown() {
     page.model = connecting();
     page.live(LiveMsg::Differs("S2 has another digest".into()));
     page.begin_epoch();
-    page.assert_shows(Showing::Live);
+    page.assert_shows(DisplayMode::Live);
     assert!(page.model.notice.unwrap().text.contains("S2 has another digest"));
 }

@@ -9,7 +9,7 @@ use crate::ui::state::run::saved_run;
 fn as_other_version(text: &str, trail: DigestTrail) -> String {
     let (first, rest) = text.split_once('\n').unwrap();
     let rest: Vec<&str> = rest.lines().filter(|line| !line.starts_with("# Core ")).collect();
-    format!("{first}\n{}{}\n", Origin { core: CORE + 1, trail }.comment(), rest.join("\n"))
+    format!("{first}\n{}{}\n", Origin { core_version: CORE + 1, trail }.comment(), rest.join("\n"))
 }
 
 fn open(text: String) -> Model {

@@ -35,10 +35,10 @@ fn the_back_button_returns_to_the_run_before() {
     update(&mut model, Msg::Runs(RunsMsg::Scenario("slow-disk")));
     assert!(model.errands.contains(&SideEffect::PushAddress("#scenario=slow-disk".into())));
     update(&mut model, Msg::Linked("#scenario=crash).".into()));
-    assert_eq!(model.guide.watched().map(|scenario| scenario.id), Some("crash"));
+    assert_eq!(model.guide.unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
     update(&mut model, Msg::Linked(String::new()));
     assert_eq!((statements(&model), model.runs.name.as_str()), (vec!["kill S1".into()], "Run 1"));
-    assert_eq!((model.guide.watched(), model.playback.slowdown()), (None, 100));
+    assert_eq!((model.guide.unmodified_scenario(), model.playback.slowdown()), (None, 100));
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn a_changed_scenario_is_the_visitors_own_run() {
     let mut model = open_fragment("#scenario=crash");
     watch(&mut model, 3);
     update(&mut model, Msg::Act(Action::Split));
-    assert!(model.guide.watched().is_none() && model.errands.contains(&SideEffect::KeepRun));
+    assert!(model.guide.unmodified_scenario().is_none() && model.errands.contains(&SideEffect::KeepRun));
 }
 
 #[test]

@@ -48,7 +48,7 @@ pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
     };
     let note = note.map(|(note, _)| note);
     // A scenario shows its notes under the ring.
-    model.guide.shows_events = note.is_none() || model.guide.watched().is_none();
+    model.guide.shows_events = note.is_none() || model.guide.unmodified_scenario().is_none();
     match note {
         Some(note) => seek::go_to_event(model, note),
         None => seek::go_to_turning_point(model, direction),

@@ -76,18 +76,18 @@ pub fn is_zoomed_far_out(scale: f64) -> bool {
 struct Drawing<'a> {
     canvas: Canvas,
     frame: &'a Frame,
-    lanes: &'a Timeline,
+    timeline: &'a Timeline,
 }
 
 impl Canvas {
     /// Lays out the history at `frame`, reusing the message lines in `flights`.
     pub fn draw(self, frame: &Frame, lanes: &Timeline, flights: Rc<Flights>) -> Picture {
-        Drawing { canvas: self, frame, lanes }.picture(flights)
+        Drawing { canvas: self, frame, timeline: lanes }.picture(flights)
     }
 
     /// Lays out the message lines of `events`.
     pub fn flights(self, frame: &Frame, lanes: &Timeline, events: &[Event]) -> Flights {
-        Drawing { canvas: self, frame, lanes }.flights(events)
+        Drawing { canvas: self, frame, timeline: lanes }.flights(events)
     }
 
     fn x(&self, at: Time) -> f64 {
@@ -101,13 +101,13 @@ impl Drawing<'_> {
     }
 
     fn y(&self, id: ServerId) -> Option<f64> {
-        self.lanes.lanes.keys().position(|lane| *lane == id).map(|position| self.lane_y(position))
+        self.timeline.lanes.keys().position(|lane| *lane == id).map(|position| self.lane_y(position))
     }
 
     /// Returns the centre of a client's lane. Clients are below the servers.
     fn y_of_client(&self, id: ClientId) -> Option<f64> {
         let position = drawn_clients(&self.frame.cluster).position(|client| client.id == id)?;
-        Some(self.lane_y(self.lanes.lanes.len() + position))
+        Some(self.lane_y(self.timeline.lanes.len() + position))
     }
 
     fn lane_y(&self, position: usize) -> f64 {
@@ -116,7 +116,7 @@ impl Drawing<'_> {
 
     fn lane_spacing(&self) -> f64 {
         let Margins { top, bottom, .. } = self.canvas.margins;
-        let lanes = self.lanes.lanes.len() + drawn_clients(&self.frame.cluster).len();
+        let lanes = self.timeline.lanes.len() + drawn_clients(&self.frame.cluster).len();
         (self.canvas.height - top - bottom).max(1.0) / lanes.max(self.canvas.lanes).max(1) as f64
     }
 
@@ -128,7 +128,7 @@ impl Drawing<'_> {
         let mut picture = Picture {
             origin: self.canvas.origin,
             left: self.canvas.left,
-            rows: self.lanes.lanes.iter().filter_map(|(id, lane)| self.row(*id, lane)).collect(),
+            rows: self.timeline.lanes.iter().filter_map(|(id, lane)| self.row(*id, lane)).collect(),
             clients: self
                 .frame
                 .cluster
@@ -136,7 +136,7 @@ impl Drawing<'_> {
                 .values()
                 .filter_map(|client| self.client_row(client))
                 .collect(),
-            broken: self.distinct_positions(self.turns(Kind::Violation).map(|turn| turn.at)),
+            broken: self.distinct_positions(self.turning_points(Kind::Violation).map(|turn| turn.at)),
             cuts: self.cuts(),
             ticks: self.ticks(),
             bottom: self.canvas.height - 5.0,
@@ -199,7 +199,7 @@ impl Drawing<'_> {
         let (first, last) = (self.canvas.origin as u64 / TENTH, self.canvas.end as u64 / TENTH);
         let width = round_to_tenth((TENTH as f64 * self.canvas.scale).max(BAND_WIDTH));
         let mut steps: Vec<(f64, u64)> = Vec::new();
-        for (tenth, Traffic { sent, .. }) in self.lanes.busy.range(first..=last) {
+        for (tenth, Traffic { sent, .. }) in self.timeline.busy.range(first..=last) {
             let x = self.x(Time(tenth * TENTH));
             let x = if width > BAND_WIDTH { x } else { (x / BAND_WIDTH).floor() * BAND_WIDTH };
             match steps.last_mut().filter(|(last, _)| *last == x) {
@@ -209,7 +209,7 @@ impl Drawing<'_> {
         }
         let max_count = steps.iter().map(|(_, count)| *count as usize).fold(1, usize::max);
         let (top, height) =
-            (self.lane_y(0), round_to_tenth(self.lane_spacing() * (self.lanes.lanes.len() as f64 - 1.0)));
+            (self.lane_y(0), round_to_tenth(self.lane_spacing() * (self.timeline.lanes.len() as f64 - 1.0)));
         let mut shades = vec![String::new(); SHADES];
         for (x, count) in steps {
             let shade = (count as usize * SHADES).div_ceil(max_count).clamp(1, SHADES) - 1;
@@ -226,7 +226,7 @@ impl Drawing<'_> {
                 picture.hits.push(HitTarget { from: position, to: position, event });
             }
         };
-        for (id, lane) in &self.lanes.lanes {
+        for (id, lane) in &self.timeline.lanes {
             let Some(y) = self.y(*id) else { continue };
             lane.spans.iter().skip(1).for_each(|span| mark(span.from, y, span.event));
             for (event, at) in &lane.crowns {
@@ -234,7 +234,7 @@ impl Drawing<'_> {
                 mark(*at, y - self.lane_half_height() - CROWN_OFFSET, *event);
             }
         }
-        self.turns(Kind::Violation).for_each(|turn| mark(turn.at, TOP_MARKS_Y, turn.event));
+        self.turning_points(Kind::Violation).for_each(|turn| mark(turn.at, TOP_MARKS_Y, turn.event));
         for (x, y, event) in self.commits() {
             let _ = write!(
                 picture.commits,
@@ -244,10 +244,10 @@ impl Drawing<'_> {
             );
             picture.hits.push(HitTarget { from: (x, y), to: (x, y), event });
         }
-        for cut in &self.lanes.cuts {
-            let begun = self.lanes.turns.binary_search_by_key(&cut.from, |turn| turn.at);
+        for cut in &self.timeline.cuts {
+            let begun = self.timeline.turns.binary_search_by_key(&cut.from, |turn| turn.at);
             let (from, to) = (self.x(cut.from), self.x(cut.to.unwrap_or(Time(self.canvas.end as u64))));
-            let event = begun.map(|position| self.lanes.turns[position].event);
+            let event = begun.map(|position| self.timeline.turns[position].event);
             picture.hits.extend(event.map(|event| HitTarget {
                 from: (from, TOP_MARKS_Y),
                 to: (to, TOP_MARKS_Y),
@@ -258,12 +258,12 @@ impl Drawing<'_> {
 
     /// Returns the turning points within the canvas's time range.
     fn visible_turns(&self) -> impl Iterator<Item = &TurningPoint> {
-        let (turns, canvas) = (&self.lanes.turns, &self.canvas);
+        let (turns, canvas) = (&self.timeline.turns, &self.canvas);
         let before = turns.partition_point(|turn| (turn.at.0 as f64) < canvas.origin);
         turns[before..].iter().take_while(|turn| turn.at.0 as f64 <= canvas.end)
     }
 
-    fn turns(&self, kind: Kind) -> impl Iterator<Item = &TurningPoint> {
+    fn turning_points(&self, kind: Kind) -> impl Iterator<Item = &TurningPoint> {
         self.visible_turns().filter(move |turn| turn.kind == kind)
     }
 
@@ -281,8 +281,11 @@ impl Drawing<'_> {
 
     fn cuts(&self) -> Vec<(f64, f64, String)> {
         let far = Time(self.canvas.end as u64);
-        let cuts =
-            self.lanes.cuts.iter().map(|cut| (self.x(cut.from), self.x(cut.to.unwrap_or(far)), cut.text()));
+        let cuts = self
+            .timeline
+            .cuts
+            .iter()
+            .map(|cut| (self.x(cut.from), self.x(cut.to.unwrap_or(far)), cut.text()));
         cuts.filter(|(_, to, _)| *to > 0.0).collect()
     }
 

@@ -54,7 +54,7 @@ pub struct Playback {
     /// Whether a scenario plays: time waits at each note, and doesn't stop at a broken invariant.
     pub(crate) is_scenario: bool,
     /// Microseconds that are left to read the current note.
-    pub(crate) reading: f64,
+    pub(crate) reading_time_left: f64,
     /// Whether playback is sped up until an election timer fires.
     pub(crate) fast_forwards: bool,
 }
@@ -88,7 +88,7 @@ impl Playback {
             remainder: 0.0,
             event_age: 0.0,
             is_scenario: false,
-            reading: 0.0,
+            reading_time_left: 0.0,
             fast_forwards: false,
         }
     }
@@ -100,7 +100,8 @@ impl Playback {
 
     /// Returns the rate until the next event if it is slow and steady enough for browser animations.
     pub fn steady_rate(&self, player: &Player) -> Option<f64> {
-        let is_even = matches!(self.pace(player), Pace::Chosen | Pace::Quiet) && self.reading <= 0.0;
+        let is_even =
+            matches!(self.pace(player), Pace::Chosen | Pace::Quiet) && self.reading_time_left <= 0.0;
         (self.is_advancing() && self.slowdown() >= MIN_ANIMATED_SLOWDOWN && is_even)
             .then(|| self.rate(player))
     }
@@ -134,8 +135,8 @@ impl Playback {
 
     /// Advances by `wall` real microseconds. Pauses when an invariant breaks, except in a scenario.
     pub fn advance(&mut self, player: &mut Player, wall: f64) {
-        if self.reading > 0.0 {
-            self.reading -= wall;
+        if self.reading_time_left > 0.0 {
+            self.reading_time_left -= wall;
             return;
         }
         let wall = wall.clamp(0.0, MAX_FRAME_DURATION);
@@ -156,7 +157,7 @@ impl Playback {
             && let Some(Trigger::Act(statement)) = player.events().last().map(|event| &event.trigger)
             && let Statement::Note(text) = &**statement
         {
-            self.reading = READING_TIME * text.len() as f64;
+            self.reading_time_left = READING_TIME * text.len() as f64;
         }
     }
 
@@ -176,7 +177,7 @@ impl Playback {
         while left > 0.0
             && events < MAX_EVENTS_PER_FRAME
             && violation_count(player) == violations
-            && self.reading <= 0.0
+            && self.reading_time_left <= 0.0
         {
             let rate = self.rate(player);
             let reach = self.remainder + left * rate;

@@ -14,8 +14,8 @@ pub struct Branches {
     pub all: Rc<Vec<Branch>>,
     /// Id of the open branch.
     pub open: u32,
-    pub(crate) done: Vec<UndoStep>,
-    pub(crate) undone: Vec<UndoStep>,
+    pub(crate) undo_stack: Vec<UndoStep>,
+    pub(crate) redo_stack: Vec<UndoStep>,
 }
 
 impl Branches {
@@ -50,7 +50,7 @@ pub struct Branch {
     /// Which version made it.
     pub(crate) origin: Origin,
     /// The branch's console.
-    pub(crate) talk: Rc<ConsoleState>,
+    pub(crate) console: Rc<ConsoleState>,
 }
 
 /// A user action on branches or the undo stack.
@@ -74,19 +74,21 @@ impl Branches {
 
     /// Clears the undo stack, because there is nothing to return to before the page's first run.
     pub fn clear_undo_stack(&mut self) {
-        self.done.clear();
+        self.undo_stack.clear();
     }
 
     /// Renames the run in the undo and redo steps, so that undoing keeps the new name.
     pub fn renamed(&mut self, old: &str, new: &str) {
-        for state in self.done.iter_mut().chain(&mut self.undone).filter(|state| state.run_name == old) {
+        for state in
+            self.undo_stack.iter_mut().chain(&mut self.redo_stack).filter(|state| state.run_name == old)
+        {
             state.run_name = new.into();
         }
     }
 
     /// Returns whether undo and redo are available.
     pub fn can_undo_and_redo(&self) -> (bool, bool) {
-        (!self.done.is_empty(), !self.undone.is_empty())
+        (!self.undo_stack.is_empty(), !self.redo_stack.is_empty())
     }
 
     /// Returns the name of the open branch.
@@ -119,13 +121,13 @@ impl Branch {
         latest: Time,
     ) -> Branch {
         let (run, origin) = (Rc::new(run), Origin::current());
-        Branch { id, name, left, run, now, latest, origin, talk: Rc::default() }
+        Branch { id, name, left, run, now, latest, origin, console: Rc::default() }
     }
 }
 
 pub(crate) fn branch(state: &UndoStep, id: u32, name: String, left: Option<(u32, Time)>) -> Branch {
-    let UndoStep { run, now, latest, origin, talk, .. } = state.clone();
-    Branch { id, name, left, run, now, latest, origin, talk }
+    let UndoStep { run, now, latest, origin, console: talk, .. } = state.clone();
+    Branch { id, name, left, run, now, latest, origin, console: talk }
 }
 
 /// Maximum number of undo steps.
@@ -134,7 +136,7 @@ pub(crate) const MAX_UNDO_STEPS: usize = 100;
 /// An undo step: a snapshot of the run.
 #[derive(Clone, Debug)]
 pub(crate) struct UndoStep {
-    pub all: Rc<Vec<Branch>>,
+    pub branches: Rc<Vec<Branch>>,
     pub open: u32,
     pub run: Rc<Recording>,
     pub now: Moment,
@@ -142,10 +144,10 @@ pub(crate) struct UndoStep {
     /// Which version made the run.
     pub origin: Origin,
     /// The playhead after the action, where the opposite step (redo or undo) returns to.
-    pub beyond: Option<Moment>,
-    pub talk: Rc<ConsoleState>,
+    pub playhead_after: Option<Moment>,
+    pub console: Rc<ConsoleState>,
     pub run_name: String,
-    pub seen: Option<TextHash>,
+    pub text_hash: Option<TextHash>,
 }
 
 // The names of release 0.1.0.

@@ -14,6 +14,7 @@ pub struct EventList {
     pub count: (usize, usize),
     /// The start and end of the scanned time range. `None` means the start or end of the run.
     pub within: (Option<Time>, Option<Time>),
+    /// Whether more of the run needs to be scanned.
     pub farther: ScanStatus,
 }
 
@@ -40,6 +41,7 @@ pub struct ListedRow {
     pub weight: Weight,
     /// Whether the event is a user's note.
     pub is_note: bool,
+    /// The row's position relative to the playhead.
     pub place: RowPosition,
 }
 

@@ -2,22 +2,22 @@
 
 use crate::examples::scenarios::Scenario;
 use crate::sim::event::EventId;
-use crate::story::{Reason, Tried};
+use crate::story::{Reason, TriedActions};
 
 /// The state behind the three buttons, the scenarios and the suggestions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Guide {
-    pub tried: Tried,
+    pub tried: TriedActions,
     /// How long a fresh run has played without a user action, in microseconds; `None` after one, and in other runs.
-    pub idle: Option<f64>,
+    pub idle_time: Option<f64>,
     /// Whether the run's only statement is a write that the page made by itself. That alone isn't worth saving.
-    pub wrote: bool,
+    pub has_only_auto_write: bool,
     /// Whether to fast-forward long waits, which is done after the Write, Crash and Split buttons.
     pub shortens_waits: bool,
     /// Whether the visitor steps through time, so that the sentence on top describes single events.
     pub shows_events: bool,
     /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
-    pub echo: Option<EventId>,
+    pub statement_event: Option<EventId>,
     /// The scenario that the address names.
     pub scenario: Option<OpenScenario>,
     /// The short answer to *Why?*, while it is shown.
@@ -37,7 +37,7 @@ pub(crate) struct OpenScenario {
 
 impl Guide {
     /// Returns the open scenario, unless the user has changed its run.
-    pub fn watched(&self) -> Option<&'static Scenario> {
+    pub fn unmodified_scenario(&self) -> Option<&'static Scenario> {
         self.scenario.as_ref().filter(|open| !open.is_changed).map(|open| open.scenario)
     }
 }

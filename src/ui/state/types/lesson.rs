@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::lesson::code::Unconfirmed;
+use crate::lesson::code::VerifyError;
 use crate::lesson::pasted::Submission;
 use crate::lesson::verdict::Confirmed;
 use crate::raft::ServerId;
@@ -34,7 +34,7 @@ pub struct LessonState {
     /// The outcome of the last import of progress.
     pub said: String,
     /// The name and text of the learner's own run, which is restored after the lesson.
-    pub(crate) before: Option<(String, String)>,
+    pub(crate) own_run: Option<(String, String)>,
     pub(crate) review_state: ReviewState,
     /// Whether the open lesson is only there to ask a missed question again.
     pub(crate) is_review: bool,
@@ -72,7 +72,7 @@ pub(crate) struct Results {
     pub text: String,
     pub submissions: Vec<Submission>,
     /// The verdicts so far, in the order of `submissions`.
-    pub verdicts: Vec<Rc<Result<Confirmed, Unconfirmed>>>,
+    pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
 }
 
 impl LessonState {

@@ -30,8 +30,8 @@ pub struct Stretch {
     /// The factor, at most 1, by which all pauses are shortened.
     pub(crate) pause_factor: f64,
     /// Real time since the last event, in microseconds.
-    pub(crate) seen: f64,
-    pub(crate) shows: StretchKind,
+    pub(crate) time_since_event: f64,
+    pub(crate) kind: StretchKind,
     /// The messages that are delivered by hand, by the events in which they arrive.
     pub(crate) manual_deliveries: BTreeMap<EventId, MessageId>,
     /// The message that is being delivered by hand, and its progress from 0 to 1.
@@ -67,8 +67,8 @@ impl Stretch {
             end: here,
             noted: 0,
             pause_factor: 1.0,
-            seen: 0.0,
-            shows: StretchKind::Script,
+            time_since_event: 0.0,
+            kind: StretchKind::Script,
             manual_deliveries: BTreeMap::new(),
             travelling: None,
         }
@@ -91,7 +91,7 @@ impl Stretch {
         whole += pause_between(last, self.end.0, slowed);
         Stretch {
             pause_factor: (MAX_DURATION / whole).min(1.0),
-            seen: 0.0,
+            time_since_event: 0.0,
             manual_deliveries,
             travelling: None,
             ..self

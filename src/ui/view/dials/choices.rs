@@ -3,7 +3,7 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::script::settings::{SettingInfo, printed};
+use crate::script::settings::{SettingInfo, name_and_value};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::Msg;
@@ -46,7 +46,7 @@ pub fn SettingSelect(props: &Props) -> Html {
         options.insert(0, current);
     }
     let option = |setting: &Setting| {
-        let (_, text) = printed(*setting);
+        let (_, text) = name_and_value(*setting);
         html! { <option key={text.clone()} value={text.clone()} selected={*setting == current}>{ &text }</option> }
     };
     let list: Html = options.iter().map(option).collect();
@@ -55,7 +55,7 @@ pub fn SettingSelect(props: &Props) -> Html {
         let select: HtmlSelectElement = event.target_unchecked_into();
         let chosen = usize::try_from(select.selected_index()).ok().and_then(|index| options.get(index));
         // Show the old value until the change is accepted.
-        select.set_value(&printed(current).1);
+        select.set_value(&name_and_value(current).1);
         if let Some(chosen) = chosen {
             send.emit(Msg::Say(Statement::Set(vec![*chosen])));
         }
@@ -64,7 +64,7 @@ pub fn SettingSelect(props: &Props) -> Html {
         <div class="dial choice">
             <label for={id.clone()}>{ info.name }</label>
             <select class="btn" {id} {onchange}>{ list }</select>
-            { help_text(info, &printed(current).1) }
+            { help_text(info, &name_and_value(current).1) }
         </div>
     }
 }

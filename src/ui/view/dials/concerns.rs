@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use crate::recording::Frame;
-use crate::script::settings::changed;
+use crate::script::settings::changed_settings;
 use crate::sim::settings::{Setting, Settings};
 use crate::ui::base::moment::Moment;
 use crate::why;
@@ -56,8 +56,8 @@ pub fn Concerns(props: &Props) -> Html {
 fn concerns(frame: &Frame) -> Vec<Concern> {
     let mut all = words::concerns(&frame.cluster);
     if !all.iter().any(|concern| concern.grave) {
-        let fault = why::trouble(&frame.cluster, &[], &[])
-            .map(|trouble| format!("{} {}", trouble.cause, trouble.helps));
+        let fault = why::explain_main_problem(&frame.cluster, &[], &[])
+            .map(|trouble| format!("{} {}", trouble.cause, trouble.advice));
         if let Some(text) = fault.or_else(|| repeated_elections(frame)) {
             all.insert(0, Concern { grave: true, text });
         }
@@ -96,7 +96,7 @@ fn draw_concern(concern: Option<&Concern>, settings: &Settings) -> Html {
 
 /// Lists the settings that differ from their defaults.
 fn summary(settings: &Settings) -> String {
-    let changed: Vec<String> = changed(settings).iter().map(Setting::to_string).collect();
+    let changed: Vec<String> = changed_settings(settings).iter().map(Setting::to_string).collect();
     match (changed.is_empty(), settings.timers) {
         (true, _) => "These are the default settings.".into(),
         (_, false) => "Timers are off: nothing happens by itself.".into(),

@@ -5,7 +5,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::raft::Micros;
-use crate::script::settings::{SettingInfo, printed};
+use crate::script::settings::{SettingInfo, name_and_value};
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::Msg;
@@ -104,6 +104,7 @@ enum End {
 #[derive(Properties)]
 pub struct Props {
     pub info: &'static SettingInfo,
+    /// The kind of value that the slider sets.
     pub turn: ValueKind,
     pub value: Setting,
     pub send: Callback<Msg>,
@@ -122,12 +123,12 @@ pub fn Slider(props: &Props) -> Html {
     let (info, turn) = (props.info, props.turn);
     let set = range_bounds(props.value);
     let shown = preview.unwrap_or(set);
-    let (_, value) = &printed(info.with_bounds(shown.0, shown.1).unwrap_or(props.value));
+    let (_, value) = &name_and_value(info.with_bounds(shown.0, shown.1).unwrap_or(props.value));
     let which: &[End] = if turn == ValueKind::Range { &[End::Low, End::High] } else { &[End::Only] };
     html! {
         <div class="dial" role="group" aria-label={info.name}>
             <div class="dial-head"><b>{ info.name }</b><output>{ value }</output></div>
-            { for which.iter().map(|end| EndControls { props, end: *end, set, preview: &preview }.view(shown)) }
+            { for which.iter().map(|end| EndControls { props, end: *end, current_range: set, preview: &preview }.view(shown)) }
             { help_text(info, value) }
         </div>
     }
@@ -138,7 +139,7 @@ struct EndControls<'a> {
     props: &'a Props,
     end: End,
     /// The current values of both ends.
-    set: (u64, u64),
+    current_range: (u64, u64),
     /// The previewed values during a drag.
     preview: &'a UseStateHandle<Option<(u64, u64)>>,
 }
@@ -162,7 +163,7 @@ impl EndControls<'_> {
 
     /// Returns a callback that sets this end.
     fn setter(&self) -> Callback<u64> {
-        let (props, end, set, preview) = (self.props, self.end, self.set, self.preview.clone());
+        let (props, end, set, preview) = (self.props, self.end, self.current_range, self.preview.clone());
         let (info, send) = (props.info, props.send.clone());
         Callback::from(move |to: u64| {
             preview.set(None);
@@ -174,7 +175,7 @@ impl EndControls<'_> {
     }
 
     fn range_input(&self, parts: u64, label: &str) -> Html {
-        let EndControls { end, set, .. } = *self;
+        let EndControls { end, current_range: set, .. } = *self;
         let turn = self.props.turn;
         let stops = turn.stops(self.props.info);
         let (index, last) = (position_for(&stops, parts), stops.len() - 1);

@@ -28,18 +28,18 @@ pub struct Props {
 struct SelectedLink {
     from: usize,
     to: usize,
-    both: bool,
+    both_directions: bool,
 }
 
 #[component]
 pub fn LinkEditor(props: &Props) -> Html {
-    let link = use_state(|| SelectedLink { from: 0, to: 1, both: true });
+    let link = use_state(|| SelectedLink { from: 0, to: 1, both_directions: true });
     let cluster = &props.moment.cluster;
     let parties = parties(cluster);
     let (Some(from), Some(to)) = (parties.get(link.from), parties.get(link.to)) else {
         return html! { <p>{ "A single server has no links." }</p> };
     };
-    let ends = Ends { from: *from, to: *to, both: link.both };
+    let ends = Ends { from: *from, to: *to, both: link.both_directions };
     let choose = |label: &'static str, at: usize, put: fn(&mut SelectedLink, usize)| {
         let (link, names) = (link.clone(), parties.clone());
         let chosen = Callback::from(move |event: Event| {
@@ -53,8 +53,10 @@ pub fn LinkEditor(props: &Props) -> Html {
     };
     let direction = {
         let link = link.clone();
-        let label = if link.both { "both ways" } else { "one way" };
-        let press = Callback::from(move |_: MouseEvent| link.set(SelectedLink { both: !link.both, ..*link }));
+        let label = if link.both_directions { "both ways" } else { "one way" };
+        let press = Callback::from(move |_: MouseEvent| {
+            link.set(SelectedLink { both_directions: !link.both_directions, ..*link })
+        });
         html! { <button class="btn" aria-label={format!("Direction, {label}")} onclick={press}>{ if ends.both { "–" } else { "→" } }</button> }
     };
     html! {

@@ -3,14 +3,14 @@
 use yew::prelude::*;
 
 use crate::sim::machine::Machine;
-use crate::story::Portrait;
+use crate::story::ServerDescription;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::view::button::button;
 use crate::ui::view::why;
 
 /// Draws the short view. `show_all` switches to all of the server's fields.
 pub(super) fn view(
-    portrait: &Portrait,
+    portrait: &ServerDescription,
     machine: &Machine,
     show_all: Callback<MouseEvent>,
     send: &Callback<Msg>,
@@ -25,7 +25,7 @@ pub(super) fn view(
                 if is_up { { button("btn", if machine.paused { "Resume it" } else { "Pause it" }, Msg::Do(UserAction::PauseOrResume), send) } }
             </div>
             <p>{ &portrait.text }</p>
-            { for portrait.trouble.iter().map(|trouble| why::reason_view(trouble, send)) }
+            { for portrait.commit_problem.iter().map(|trouble| why::reason_view(trouble, send)) }
             <button class="link-button" onclick={show_all}>{ "All values and actions" }</button>
         </div>
     }

@@ -6,7 +6,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::lesson::code::Unconfirmed;
+use crate::lesson::code::VerifyError;
 use crate::lesson::pasted::Submission;
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
@@ -85,7 +85,7 @@ fn Table(props: &TableProps) -> Html {
     }
 }
 
-fn row(number: usize, submission: &Submission, verdict: &Result<Confirmed, Unconfirmed>) -> Html {
+fn row(number: usize, submission: &Submission, verdict: &Result<Confirmed, VerifyError>) -> Html {
     let name = if submission.label.is_empty() { format!("Code {number}") } else { submission.label.clone() };
     let cells = match verdict {
         Ok(Confirmed { challenge, grade }) => html! {
@@ -96,10 +96,10 @@ fn row(number: usize, submission: &Submission, verdict: &Result<Confirmed, Uncon
                 <td>{ challenge.par }</td>
             </>
         },
-        Err(Unconfirmed::Failed(why)) => {
+        Err(VerifyError::Failed(why)) => {
             html! { <><td class="refused">{ "✕ Refused" }</td><td colspan="3">{ why }</td></> }
         }
-        Err(Unconfirmed::OtherVersion(why)) => {
+        Err(VerifyError::OtherVersion(why)) => {
             html! { <><td>{ "Undecided" }</td><td colspan="3">{ why }</td></> }
         }
     };

@@ -35,8 +35,8 @@ pub(super) fn offers(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let is_loaded =
         learning.review_state.candidates.is_empty() && matches!(learning.index, LoadState::Here(_));
     let offers = [review_offer(learning).or_else(|| next_step(learning)), daily_offer(learning)];
-    let draw = |Offer { label, text, learn }| {
-        let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
+    let draw = |Offer { label, text, msg }| {
+        let press = send.reform(move |_: MouseEvent| Msg::Learn(msg.clone()));
         html! { <button onclick={press}><small>{ label }</small><b>{ text }</b></button> }
     };
     html! {
@@ -49,7 +49,7 @@ pub(super) fn offers(learning: &LessonState, send: &Callback<Msg>) -> Html {
 struct Offer {
     label: &'static str,
     text: Html,
-    learn: LessonMsg,
+    msg: LessonMsg,
 }
 
 fn review_offer(learning: &LessonState) -> Option<Offer> {
@@ -57,7 +57,7 @@ fn review_offer(learning: &LessonState) -> Option<Offer> {
     let Part::Ask(ask) = &review.lesson.steps[review.step].part else { return None };
     // A button may hold neither paragraphs nor links.
     let words: String = ask.html.split(['<', '>']).step_by(2).collect();
-    Some(Offer { label: "You missed this one", text: prose(&words), learn: LessonMsg::OpenReview })
+    Some(Offer { label: "You missed this one", text: prose(&words), msg: LessonMsg::OpenReview })
 }
 
 /// Offers the first step of the course that was never opened.
@@ -69,7 +69,7 @@ fn next_step(learning: &LessonState) -> Option<Offer> {
         Some(Offer {
             label,
             text: lesson.title.clone().into(),
-            learn: LessonMsg::Open(Link::lesson(&lesson.id, Some(step))),
+            msg: LessonMsg::Open(Link::lesson(&lesson.id, Some(step))),
         })
     })
 }
@@ -80,5 +80,5 @@ fn daily_offer(learning: &LessonState) -> Option<Offer> {
         Some(_) => "Today's rule: broken ✓",
         None => "Today's rule to break",
     };
-    Some(Offer { label, text: daily.title.clone().into(), learn: LessonMsg::OpenDaily })
+    Some(Offer { label, text: daily.title.clone().into(), msg: LessonMsg::OpenDaily })
 }

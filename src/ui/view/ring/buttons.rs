@@ -132,7 +132,7 @@ fn client_button(props: &Props, mark: &ClientMark, card: Option<&Rect>) -> Optio
     // Narrow boxes are probably touch screens and need a larger target.
     let height = if props.plan.scale.beside { TAG_SIZE.height + 8.0 } else { MIN_TOUCH_SIZE };
     let (at, width, height) =
-        card.map_or((at, width, height), |card| (card.at, card.size.width, card.size.height.max(height)));
+        card.map_or((at, width, height), |card| (card.center, card.size.width, card.size.height.max(height)));
     Some(centred_html(id.to_string(), at, Size { width, height }, button))
 }
 

@@ -34,7 +34,7 @@ pub struct Stage<'a> {
 /// A gesture in progress.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drag {
-    on: DragTarget,
+    target: DragTarget,
     path: Vec<Point>,
 }
 
@@ -74,7 +74,7 @@ pub enum Gesture {
 impl Drag {
     /// Starts a gesture.
     pub fn new(on: DragTarget, at: Point) -> Drag {
-        Drag { on, path: vec![at] }
+        Drag { target: on, path: vec![at] }
     }
 
     /// Returns the gesture extended to a new point.
@@ -91,12 +91,12 @@ impl Drag {
 
     /// Returns whether the gesture started on a message.
     pub fn holds_message(&self) -> bool {
-        matches!(self.on, DragTarget::Message(_))
+        matches!(self.target, DragTarget::Message(_))
     }
 
     /// Returns the message being dragged.
     pub fn dragged_message(&self) -> Option<DraggedMessage> {
-        match self.on {
+        match self.target {
             DragTarget::Message(id) if self.is_moving() => {
                 Some(DraggedMessage { id, from: self.path[0], to: self.at() })
             }
@@ -106,7 +106,7 @@ impl Drag {
 
     /// Returns the server being dragged and its position.
     pub fn dragged_server(&self) -> Option<(ServerId, Point)> {
-        match self.on {
+        match self.target {
             DragTarget::Server(id) if self.is_moving() => Some((id, self.at())),
             _ => None,
         }
@@ -114,7 +114,7 @@ impl Drag {
 
     /// Returns the stroke being drawn; empty if there is none.
     pub fn stroke(&self) -> &[Point] {
-        match self.on {
+        match self.target {
             DragTarget::Stage | DragTarget::Link(_) | DragTarget::Server(_) if self.is_moving() => &self.path,
             _ => &[],
         }
@@ -122,12 +122,12 @@ impl Drag {
 
     /// Returns the target and the starting point.
     pub fn hold(&self) -> (DragTarget, Point) {
-        (self.on, self.path[0])
+        (self.target, self.path[0])
     }
 
     /// Returns the result of releasing the pointer now.
     pub fn gesture(&self, stage: &Stage) -> Gesture {
-        match self.on {
+        match self.target {
             DragTarget::Message(id) if self.is_moving() => {
                 let mark = stage.scene.flights.iter().find(|mark| mark.packet.id == id);
                 let statement =
@@ -155,7 +155,7 @@ impl Drag {
         if !self.is_moving() {
             return None;
         }
-        let hint = match (self.on, &statements[..]) {
+        let hint = match (self.target, &statements[..]) {
             (DragTarget::Message(_), []) => "Pull it back to delay it, aside to drop it.".into(),
             (DragTarget::Server(id), []) => {
                 format!("Pull {id} away to separate it from the others, or onto one to join it.")

@@ -60,7 +60,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
     let routes = routes(props);
     let node = bodies.clone();
     let drawn: Vec<Html> = routes.iter().map(|route| message_box(props, route)).collect();
-    let arrows = routes.iter().filter(|route| route.carried.is_none() && route.still);
+    let arrows = routes.iter().filter(|route| route.drag_position.is_none() && route.reduced_motion);
     let arrows: Vec<Html> = arrows.map(|route| arrow(route, &props.plan)).collect();
     use_motion(DisplayTime { now: props.now, ..DisplayTime::default() }, move || {
         let [body, tail] = &mut *marks.borrow_mut();
@@ -111,14 +111,14 @@ struct Route {
     mark: FlightMark,
     lane: Lane,
     /// Its position while it is dragged.
-    carried: Option<Point>,
-    still: bool,
+    drag_position: Option<Point>,
+    reduced_motion: bool,
 }
 
 impl Route {
     /// Returns whether it has a tail.
     fn has_tail(&self) -> bool {
-        self.carried.is_none() && !self.still
+        self.drag_position.is_none() && !self.reduced_motion
     }
 
     /// Returns its progress. A message delivered by hand finishes its path while time is stopped.
@@ -130,7 +130,7 @@ impl Route {
     }
 
     fn at(&self, at: &DisplayTime) -> Point {
-        self.carried.unwrap_or_else(|| self.lane.at(self.progress(at)))
+        self.drag_position.unwrap_or_else(|| self.lane.at(self.progress(at)))
     }
 
     /// Returns the animation of the flight.
@@ -167,14 +167,14 @@ fn routes(props: &FlightsProps) -> Vec<Route> {
     let route = |mark: &FlightMark| {
         let lane = props.plan.lane(mark.packet.from, mark.packet.to)?;
         let carried = props.carried.filter(|carried| carried.id == mark.packet.id).map(|carried| carried.to);
-        Some(Route { mark: mark.clone(), lane, carried, still: props.still })
+        Some(Route { mark: mark.clone(), lane, drag_position: carried, reduced_motion: props.still })
     };
     props.flights.iter().filter(|mark| !is_dot(props, mark)).filter_map(route).collect()
 }
 
 /// Draws a message in its own movable box.
 fn message_box(props: &FlightsProps, route: &Route) -> Html {
-    let Route { mark, lane, carried, .. } = route;
+    let Route { mark, lane, drag_position: carried, .. } = route;
     let packet = &mark.packet;
     let name = AttrValue::from(words::message_label(packet));
     let shape = shape_for_wording(packet, props.plain);

@@ -93,7 +93,7 @@ pub(crate) fn Split(SplitProps { scenery, quiz }: &SplitProps) -> Html {
         .iter()
         .zip(sides)
         .map(|(corners, side)| floor(corners, scale, !quiz && !side.has_majority));
-    let signs = layout.signs.iter().zip(sides).filter(|_| !quiz);
+    let signs = layout.verdict_boxes.iter().zip(sides).filter(|_| !quiz);
     html! {
         <g key={*generation}>
             <g class="demolished">{ for previous.as_deref().map(walls) }</g>
@@ -120,8 +120,8 @@ pub(crate) fn Bubble(BubbleProps { scenery, server, children }: &BubbleProps) ->
     let node = use_node_ref();
     use_effect_with((node.clone(), rect, scale.font), |(node, rect, font)| {
         let lengths = [
-            ("left", rect.at.x),
-            ("top", rect.at.y),
+            ("left", rect.center.x),
+            ("top", rect.center.y),
             ("width", rect.size.width),
             ("min-height", rect.size.height),
             ("font-size", *font),

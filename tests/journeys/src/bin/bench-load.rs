@@ -28,7 +28,9 @@ const READ_TIMINGS: &str =
 #[derive(Debug, Deserialize)]
 struct Timings {
     paint: f64,
+    /// When an election timer first moved.
     moves: f64,
+    /// When the verdict on the invariants first appeared.
     stands: f64,
     leader: f64,
     fetched: Vec<String>,

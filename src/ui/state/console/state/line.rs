@@ -41,7 +41,9 @@ pub enum LineContent {
     Clicked(String),
     /// The status of a client's request. `whose` is `None` once its run has been closed.
     Answer {
+        /// The request's client and sequence number.
         whose: Option<(ClientId, u64)>,
+        /// The answer or progress to display.
         said: RequestStatus,
     },
     /// The reason why a statement was refused.

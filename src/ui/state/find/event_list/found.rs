@@ -27,11 +27,11 @@ pub struct EventMatches {
     rows: Vec<ListedRow>,
     scanned: Option<ScannedRange>,
     /// The current event when the page was last built, or `None` if it must be rebuilt.
-    at: Option<EventId>,
+    current_event: Option<EventId>,
     /// Number of rows that the user has paged away from the playhead.
     offset: i64,
     /// The first event on the current page.
-    first: EventId,
+    page_start: EventId,
 }
 
 /// The contiguous range of events that has been scanned.
@@ -46,7 +46,7 @@ impl EventMatches {
     /// Moves by `by` half pages; negative is earlier.
     pub fn page(&mut self, by: i64) {
         self.offset += by * PAGE_SIZE as i64 / 2;
-        self.at = None;
+        self.current_event = None;
     }
 
     /// Returns the page around the playhead, or `None` if it has not changed. If rows are missing and `may_replay`
@@ -64,7 +64,7 @@ impl EventMatches {
             next = self.next_to_scan(player, now).filter(|next| *next != event);
         }
         self.evict_old_rows(now);
-        if self.scanned == before && self.at == Some(now) {
+        if self.scanned == before && self.current_event == Some(now) {
             return None;
         }
         let within = self.scanned.map_or((None, None), |ScannedRange { first, last, .. }| {
@@ -159,19 +159,19 @@ impl EventMatches {
     fn page_around(&mut self, now: EventId) -> (Vec<ListedRow>, (usize, usize)) {
         let here = self.rows.partition_point(|row| row.event <= now);
         let total = self.rows.len();
-        if self.at.is_some_and(|at| at != now) {
+        if self.current_event.is_some_and(|at| at != now) {
             self.offset = 0;
         }
-        self.at = Some(now);
+        self.current_event = Some(now);
         let end = (here + FUTURE_ROWS).max(PAGE_SIZE) as i64 + self.offset;
         let end = end.clamp(PAGE_SIZE.min(total) as i64, total as i64) as usize;
         // Keep the page if the playhead is still on it, so that clicking a row does not move the rows.
-        let shown = self.rows.partition_point(|row| row.event < self.first);
+        let shown = self.rows.partition_point(|row| row.event < self.page_start);
         let stays =
             self.offset == 0 && (shown + 1..shown + PAGE_SIZE).contains(&here) && shown + PAGE_SIZE <= total;
         let begin = if stays { shown } else { end.saturating_sub(PAGE_SIZE) };
         let end = (begin + PAGE_SIZE).min(total);
-        self.first = self.rows.get(begin).map_or(EventId(0), |row| row.event);
+        self.page_start = self.rows.get(begin).map_or(EventId(0), |row| row.event);
         let placed = |(nth, row): (usize, &ListedRow)| {
             let place = match begin + nth + 1 {
                 place if place == here => RowPosition::Here,

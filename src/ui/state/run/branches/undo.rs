@@ -14,16 +14,16 @@ use crate::ui::state::types::live::Tracking;
 impl UndoStep {
     pub fn of(model: &Model) -> UndoStep {
         UndoStep {
-            all: model.branches.all.clone(),
+            branches: model.branches.all.clone(),
             open: model.branches.open,
             run: Rc::new(model.player.recording().clone()),
             now: model.moment(),
             latest: model.latest,
             origin: model.player.origin(),
-            beyond: None,
-            talk: model.talk.clone(),
+            playhead_after: None,
+            console: model.talk.clone(),
             run_name: model.runs.name.clone(),
-            seen: model.runs.seen.get(),
+            text_hash: model.runs.seen.get(),
         }
     }
 }
@@ -31,15 +31,15 @@ impl UndoStep {
 /// Discards the latest undo step, because its action failed.
 pub fn discard_step(model: &mut Model) {
     if !model.hurries {
-        model.branches.done.pop();
+        model.branches.undo_stack.pop();
     }
 }
 
 /// Records where the latest action left the playhead, so that redo can return there.
 pub fn record_playhead(model: &mut Model) {
     let here = model.moment();
-    if let Some(before) = model.branches.done.last_mut().filter(|_| !model.hurries) {
-        before.beyond = Some(here);
+    if let Some(before) = model.branches.undo_stack.last_mut().filter(|_| !model.hurries) {
+        before.playhead_after = Some(here);
     }
 }
 
@@ -50,13 +50,13 @@ pub fn push_step(model: &mut Model) {
     }
     let state = UndoStep::of(model);
     let branches = &mut model.branches;
-    branches.undone.clear();
-    branches.done.push(state);
+    branches.redo_stack.clear();
+    branches.undo_stack.push(state);
     trim_undo_stack(model);
 }
 
 fn trim_undo_stack(model: &mut Model) {
-    let done = &mut model.branches.done;
+    let done = &mut model.branches.undo_stack;
     done.drain(..done.len().saturating_sub(MAX_UNDO_STEPS));
 }
 
@@ -70,38 +70,38 @@ pub fn replace_run<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Re
     if model.learning.is_staged() || model.hurries {
         return begin(model);
     }
-    let (before, mut done) = (UndoStep::of(model), model.branches.done.clone());
+    let (before, mut done) = (UndoStep::of(model), model.branches.undo_stack.clone());
     let begun = begin(model)?;
     done.push(before);
-    done.append(&mut model.branches.done);
-    model.branches.done = done;
+    done.append(&mut model.branches.undo_stack);
+    model.branches.undo_stack = done;
     trim_undo_stack(model);
     Ok(begun)
 }
 
 pub(crate) fn undo(model: &mut Model) {
-    let Some(state) = model.branches.done.pop() else {
+    let Some(state) = model.branches.undo_stack.pop() else {
         return remark(model, "There is nothing to undo.".into());
     };
     let now = inverse_step(&state, UndoStep::of(model));
-    model.branches.undone.push(now);
+    model.branches.redo_stack.push(now);
     restore(model, state);
 }
 
 pub(crate) fn redo(model: &mut Model) {
-    let Some(state) = model.branches.undone.pop() else {
+    let Some(state) = model.branches.redo_stack.pop() else {
         return remark(model, "There is nothing to redo.".into());
     };
     let now = inverse_step(&state, UndoStep::of(model));
-    model.branches.done.push(now);
+    model.branches.undo_stack.push(now);
     restore(model, state);
 }
 
 /// Returns the step that reverses restoring `state`. Its playhead is where the action happened, even if the
 /// user has moved it since.
 fn inverse_step(state: &UndoStep, now: UndoStep) -> UndoStep {
-    match state.beyond {
-        Some(there) => UndoStep { now: there, beyond: Some(state.now), ..now },
+    match state.playhead_after {
+        Some(there) => UndoStep { now: there, playhead_after: Some(state.now), ..now },
         None => now,
     }
 }
@@ -109,10 +109,10 @@ fn inverse_step(state: &UndoStep, now: UndoStep) -> UndoStep {
 fn restore(model: &mut Model, state: UndoStep) {
     if state.run_name != model.runs.name {
         model.runs.name.clone_from(&state.run_name);
-        model.runs.seen.set(state.seen);
+        model.runs.seen.set(state.text_hash);
         (model.stepping, model.beside) = (None, None);
     }
-    (model.branches.all, model.branches.open) = (state.all.clone(), state.open);
+    (model.branches.all, model.branches.open) = (state.branches.clone(), state.open);
     load_state(model, &state);
 }
 
@@ -125,7 +125,7 @@ pub(crate) fn load_state(model: &mut Model, state: &UndoStep) {
         live.election.take_if(|_| state.run.setup != model.player.recording().setup);
     }
     let input = (model.talk.input.clone(), model.talk.history.clone());
-    model.talk = state.talk.clone();
+    model.talk = state.console.clone();
     (Rc::make_mut(&mut model.talk).input, Rc::make_mut(&mut model.talk).history) = input;
     if let Err(refused) = model.player.switch_recording((*state.run).clone()) {
         return remark(model, refused.to_string());

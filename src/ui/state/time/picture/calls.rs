@@ -28,7 +28,7 @@ impl Drawing<'_> {
         let ended = partition_point(begun, |index| closed.get(index).is_some_and(|call| ended_earlier(call)));
         let stride = (begun - ended).div_ceil(MAX_DRAWN_CALLS).max(1);
         let visible = (ended..begun).step_by(stride).filter_map(|index| closed.get(index)).map(Arc::as_ref);
-        let retries = self.lanes.retries.get(&client.id);
+        let retries = self.timeline.retries.get(&client.id);
         let calls = merge_narrow_bars(visible.chain(&client.open).map(|call| self.call_bar(call)), stride);
         let half = (self.lane_spacing() * 0.42).min(9.0);
         Some(ClientRow {

@@ -36,7 +36,7 @@ pub(crate) struct Viewport {
     span: f64,
     origin: f64,
     /// Whether the message density is drawn instead of single messages.
-    afar: bool,
+    shows_density: bool,
     edition: u32,
 }
 
@@ -62,11 +62,14 @@ impl Window {
             end: viewport.origin + (2.0 + ORIGIN_GRID) * self.span,
             scale: self.scale(),
             latest,
-            afar: viewport.afar,
+            afar: viewport.shows_density,
             lanes: 0,
         };
-        let flights =
-            if viewport.afar { Rc::default() } else { self.flights(canvas, viewport, player, frame) };
+        let flights = if viewport.shows_density {
+            Rc::default()
+        } else {
+            self.flights(canvas, viewport, player, frame)
+        };
         self.picture = Rc::new(canvas.draw(frame, player.timeline(), flights));
         self.draw_overview(player, latest);
         self.drawn = Some(PictureKey { frame: frame.clone(), viewport });
@@ -86,8 +89,8 @@ impl Window {
         let step = self.span * ORIGIN_GRID;
         let origin = (self.start / step).floor() * step;
         let size = (self.width, self.height, self.large);
-        let afar = has_too_many_messages(player, origin, origin + self.span + step);
-        Viewport { size, span: self.span, origin, afar, edition: player.edition() }
+        let shows_density = has_too_many_messages(player, origin, origin + self.span + step);
+        Viewport { size, span: self.span, origin, shows_density, edition: player.edition() }
     }
 
     /// Returns the viewport's message lines, from the cache if possible.
@@ -138,7 +141,7 @@ impl Window {
     /// `frame`.
     fn looks_the_same(&self, drawn: &PictureKey, frame: &Frame) -> bool {
         let pixel = 1.0 / self.scale();
-        drawn.viewport.afar
+        drawn.viewport.shows_density
             && is_zoomed_far_out(self.scale())
             && frame.cluster.now.0 as f64 <= drawn.frame.cluster.now.0 as f64 + pixel
     }
