@@ -106,7 +106,8 @@ fn prepare_folders(
         check_ports(layout, &existing)?;
         return Ok((update_addresses(layout, &existing, settings)?, existing));
     }
-    let cluster = ClusterInfo::new(random_id(), settings)?;
+    // As in the simulator, a leader that is cut off stays leader, so that an audience sees its writes fail to commit.
+    let cluster = ClusterInfo::new(random_id(), &format!("checkquorum=off {settings}"))?;
     let founders = Configuration::of_voters(servers.unwrap_or(DEFAULT_SERVERS));
     let ids: Vec<_> = founders.voters.iter().copied().collect();
     check_ports(layout, &ids)?;

@@ -77,3 +77,18 @@ fn the_prompt_answers_as_the_simulated_one_and_outlives_its_server() {
     ["was killed", "leader in term", "doesn't answer"].iter().for_each(|part| assert_contains(&output, part));
     assert_contains(&env.raftarium("run out.raft").ends_with(0), "2 passed");
 }
+
+#[test]
+fn a_leader_that_is_cut_off_takes_a_write_and_never_commits_it() {
+    let env = TestEnv::new();
+    let _cluster = start(&env, 1, "3 --dir data --set election-timeout=600..900ms");
+    env.run(1, "SET x 1");
+    let old = env.leader(1);
+    let others = [old % 3 + 1, (old + 1) % 3 + 1];
+    env.run(old, &format!("partition S{old} | S{} S{}", others[0], others[1]));
+    assert_contains(&env.try_run(old, "SET x lost").unwrap_err().1, "outcome unknown");
+    assert!(env.status(old).is_leader());
+    eventually(|| env.try_run(others[0], "SET y 1").ok());
+    env.run(old, "heal");
+    assert_eq!(env.run(old, "GET x"), "\"1\"");
+}
