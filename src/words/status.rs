@@ -34,7 +34,10 @@ pub fn role(machine: &Machine) -> &'static str {
 /// Like [`role`], but returns `removed` for a server that is no longer a member, even if it doesn't know.
 pub fn role_in(cluster: &Cluster, id: ServerId) -> &'static str {
     match cluster.machines.get(&id) {
-        Some(machine) if machine.host.is_some() && !is_member(cluster, id) => "removed",
+        // `raftarium cluster` ends the process of a server that it removes.
+        Some(machine) if (machine.host.is_some() || cluster.is_replay()) && !is_member(cluster, id) => {
+            "removed"
+        }
         Some(machine) => role(machine),
         None => "unknown",
     }

@@ -18,6 +18,7 @@ use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
+use crate::ui::state::screen::Dialog;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::live::{Connection, Live, LiveMsg, Tracking};
 
@@ -71,7 +72,14 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     let is_only_paused =
         !model.playback.playing && model.now == model.latest && model.playback.slowdown() == 1;
     let wants_present = matches!(msg, Msg::Latest) || matches!(msg, Msg::PlayOrPause) && is_only_paused;
-    if wants_present && tracking::shows_real_run(model) {
+    let is_live = model.is_live();
+    let Some(live) = &mut model.live else { return false };
+    let is_sharing = model.screen.dialog == Some(Dialog::Share);
+    if !is_sharing {
+        live.was_live_before_sharing = is_live;
+    }
+    let ends_sharing = is_sharing && matches!(msg, Msg::CloseDialog) && live.was_live_before_sharing;
+    if (wants_present || ends_sharing) && tracking::shows_real_run(model) {
         tracking::start(model);
     } else if matches!(msg, Msg::Fork(BranchMsg::Undo)) && has_ordered && model.is_live() {
         warn(model, "What real servers did can't be undone.".into());

@@ -21,7 +21,7 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
     if let Some(why) = sharing.refusal {
         return html! {
             <div class="share">
-                <p>{ why }</p>
+                <p>{ why }{ " To open the file, drop it on any Raftarium page." }</p>
                 <div class="row"><button class="btn primary" onclick={file}>{ "Save as a file" }</button></div>
             </div>
         };

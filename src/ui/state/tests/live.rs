@@ -3,9 +3,11 @@
 use super::{console_lines, new_model, statements, watch};
 use crate::export::{self, Form};
 use crate::figures::Availability;
+use crate::live::journal::Admin;
 use crate::live::memory::MemoryCluster;
 use crate::live::order::{Order, ProcessAction};
 use crate::live::settings::ClusterInfo;
+use crate::raft::membership::Change;
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::timeline::lanes::Part;
 use crate::sim::statement::Statement;
@@ -346,4 +348,31 @@ fn a_difference_from_before_the_page_was_opened_is_shown() {
     page.begin_epoch();
     page.assert_shows(DisplayMode::Live);
     assert!(page.model.notice.unwrap().text.contains("S2 has another digest"));
+}
+
+#[test]
+fn closing_the_share_dialog_returns_to_what_was_shown() {
+    let mut page = LiveFixture::new();
+    for expected in [DisplayMode::Live, DisplayMode::Past] {
+        page.send(Msg::Share(ShareMsg::Show));
+        page.advance(1);
+        page.send(Msg::CloseDialog);
+        page.advance(1);
+        page.assert_shows(expected);
+        assert_eq!(page.model.screen.dialog, None);
+        page.send(Msg::Step(Direction::Back));
+    }
+}
+
+#[test]
+fn a_removed_server_whose_process_has_ended_is_not_called_crashed() {
+    let mut page = LiveFixture::new();
+    let (leader, other) = (page.leader(), ServerId(page.leader().0 % 3 + 1));
+    page.cluster.kill(other, 0);
+    page.advance(1);
+    assert_eq!(crate::words::role_in(&page.model.frame.cluster, other), "crashed");
+    let remove = Admin::Change(Change::Remove(other));
+    page.cluster.with_node(leader, |node, uptime| node.administer(remove, uptime).unwrap());
+    page.advance(1);
+    assert_eq!(crate::words::role_in(&page.model.frame.cluster, other), "removed");
 }
