@@ -128,10 +128,6 @@ impl Lookahead for KeyValue {
         None
     }
 
-    fn seen_in(_: &Keys) -> Option<&()> {
-        None
-    }
-
     fn is_in_sight(_: &Keys, (): &(), _: bool) -> bool {
         true
     }

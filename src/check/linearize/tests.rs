@@ -42,22 +42,19 @@ impl Model for Number {
     }
 }
 
+/// Has only what release 0.1.0 required, with a `Sight` that has no order. That must keep compiling.
 impl Lookahead for Number {
-    type Sight = ();
+    type Sight = f32;
 
-    fn sight<'a>(_: &Operation, _: &'a u32) -> Option<&'a ()> {
+    fn sight<'a>(_: &Operation, _: &'a u32) -> Option<&'a f32> {
         None
     }
 
-    fn seen_in(_: &u32) -> Option<&()> {
-        None
-    }
-
-    fn is_in_sight(_: &u32, (): &(), _: bool) -> bool {
+    fn is_in_sight(_: &u32, _: &f32, _: bool) -> bool {
         true
     }
 
-    fn leads_to(_: &Operation, (): &(), _: bool) -> bool {
+    fn leads_to(_: &Operation, _: &f32, _: bool) -> bool {
         true
     }
 

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::Lookahead;
 use crate::check::linearize::Model;
+use crate::store::fnv;
 
 /// A value, or nil.
 pub type Value = Option<Arc<str>>;
@@ -84,8 +85,12 @@ impl Lookahead for Cell {
         }
     }
 
-    fn seen_in(state: &State) -> Option<&Value> {
-        Some(state)
+    fn sight_hash(sight: &Value) -> Option<u64> {
+        Some(fnv::hash(sight.as_deref().unwrap_or_default().as_bytes()))
+    }
+
+    fn state_hash(state: &State) -> Option<u64> {
+        Cell::sight_hash(state)
     }
 
     fn is_in_sight(state: &State, sight: &Value, grows: bool) -> bool {

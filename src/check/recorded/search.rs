@@ -19,13 +19,20 @@ use crate::check::linearize::{Model, Verdict};
 /// A model in which some answers reveal the state, so that the search can look ahead.
 pub trait Lookahead: Model<Call: Ord> {
     /// What an answer reveals about the state.
-    type Sight: Ord;
+    type Sight: PartialEq;
 
     /// Returns what this answer reveals, if anything.
     fn sight<'a>(call: &Self::Call, answer: &'a Self::Answer) -> Option<&'a Self::Sight>;
 
-    /// Returns what an answer would reveal about this state.
-    fn seen_in(state: &Self::State) -> Option<&Self::Sight>;
+    /// Returns a hash by which the search can look up reads. With `None` it tries them all, which is only slower.
+    fn sight_hash(_sight: &Self::Sight) -> Option<u64> {
+        None
+    }
+
+    /// Returns the [`sight_hash`](Lookahead::sight_hash) of what a read of this state would reveal.
+    fn state_hash(_state: &Self::State) -> Option<u64> {
+        None
+    }
 
     /// Whether the state matches `sight`. With `grows`, also whether appending could make it match.
     fn is_in_sight(state: &Self::State, sight: &Self::Sight, grows: bool) -> bool;
@@ -118,7 +125,7 @@ struct Search<'a, M: Lookahead> {
     list_heads: usize,
     first_end: usize,
     /// The remaining calls that changed nothing, by what their answers reveal.
-    reads_by_value: BTreeMap<Option<&'a M::Sight>, BTreeSet<usize>>,
+    reads_by_value: BTreeMap<Option<u64>, BTreeSet<usize>>,
     /// The number of remaining calls.
     remaining_count: usize,
     /// One past the highest position of an ordered call.
@@ -220,10 +227,13 @@ impl<'a, M: Lookahead> Search<'a, M> {
         for pair in by_end.windows(2) {
             (answered[pair[0]].next_end, answered[pair[1]].previous_end) = (pair[1], pair[0]);
         }
-        let mut reads_by_value: BTreeMap<Option<&M::Sight>, BTreeSet<usize>> = BTreeMap::new();
+        let mut reads_by_value: BTreeMap<Option<u64>, BTreeSet<usize>> = BTreeMap::new();
         for (index, call) in answered.iter().enumerate() {
             if !call.may_change_state {
-                reads_by_value.entry(M::sight(call.operation, call.answer)).or_default().insert(index);
+                reads_by_value
+                    .entry(M::sight(call.operation, call.answer).and_then(M::sight_hash))
+                    .or_default()
+                    .insert(index);
             }
         }
         let mut lost: BTreeMap<&M::Call, Vec<usize>> = BTreeMap::new();
@@ -265,11 +275,11 @@ impl<'a, M: Lookahead> Search<'a, M> {
     fn find_matching_read(&self, state: &Arc<M::State>) -> Option<usize> {
         let deadline = self.earliest_end();
         let fits = |index: &&usize| self.state_after(state, Step::Answered(**index)).is_some();
-        let find_matching = |sight: Option<&M::Sight>| {
-            let calls = self.reads_by_value.get(&sight).into_iter().flatten();
+        let find_matching = |hash: Option<u64>| {
+            let calls = self.reads_by_value.get(&hash).into_iter().flatten();
             calls.take_while(|index| self.answered[**index].begins <= deadline).find(fits).copied()
         };
-        let seen = M::seen_in(state).and_then(|sight| find_matching(Some(sight)));
+        let seen = M::state_hash(state).and_then(|hash| find_matching(Some(hash)));
         seen.or_else(|| find_matching(None))
     }
 
@@ -433,7 +443,10 @@ impl<'a, M: Lookahead> Search<'a, M> {
     /// Adds a call that changed nothing to the index, or removes it.
     fn set_read_remaining(&mut self, index: usize, is_remaining: bool) {
         let AnsweredCall { operation, answer, may_change_state: changes, .. } = self.answered[index];
-        if !changes && let Some(calls) = self.reads_by_value.get_mut(&M::sight(operation, answer)) {
+        if !changes
+            && let Some(calls) =
+                self.reads_by_value.get_mut(&M::sight(operation, answer).and_then(M::sight_hash))
+        {
             if is_remaining {
                 calls.insert(index)
             } else {

@@ -100,8 +100,12 @@ impl Foresee for Counter {
         answer.as_ref()
     }
 
-    fn seen_in(state: &i128) -> Option<&i128> {
-        Some(state)
+    fn sight_hash(sight: &i128) -> Option<u64> {
+        Some(*sight as u64)
+    }
+
+    fn state_hash(state: &i128) -> Option<u64> {
+        Self::sight_hash(state)
     }
 
     fn is_in_sight(state: &i128, value: &i128, _: bool) -> bool {

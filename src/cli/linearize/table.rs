@@ -56,10 +56,6 @@ impl Foresee for Table {
         None
     }
 
-    fn seen_in(_: &Registers) -> Option<&()> {
-        None
-    }
-
     fn is_in_sight(_: &Registers, (): &(), _: bool) -> bool {
         true
     }
