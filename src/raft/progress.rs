@@ -47,7 +47,7 @@ pub struct Leader {
     pub(super) ordered_election: bool,
     /// The change of voters that is not in the log yet, mostly because new servers are being caught up (D 4.2.1).
     pub catch_up: Option<CatchUp>,
-    /// When it wrote the latest change of voters; `None` if it wrote none or took it back.
+    /// When this leader appended its latest change of voters; `None` if it made none or reverted it.
     pub(super) changed_at: Option<Time>,
 }
 

@@ -170,7 +170,7 @@ impl Collector {
         self.epoch
     }
 
-    /// Reads on, at most into each server's next segment. Returns whether any server had one.
+    /// Reads new records, advancing at most one segment per server. Returns whether any server had a next segment.
     pub fn read_more(&mut self, client: &Client, status: &Status) -> Result<bool, CollectError> {
         let mut has_rotated = false;
         for (id, contact) in &status.contacts {

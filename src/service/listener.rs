@@ -94,7 +94,7 @@ pub async fn in_time<T>(transfer: impl Future<Output = std::io::Result<T>>) -> s
 
 /// Serves routes, with the checks and limits that all of them have.
 ///
-/// The last eighth of the connections are closed as soon as they are idle, so that idle clients can't lock other servers out.
+/// Beyond 7/8 of the connection limit, new connections get a short idle timeout. So idle clients can't lock out other servers.
 pub async fn serve_http(listener: TcpListener, routes: Router, secret: Option<Secret>) {
     let routes = routes
         .layer(DefaultBodyLimit::max(MAX_REQUEST_BYTES))

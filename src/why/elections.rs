@@ -17,7 +17,7 @@ use crate::words::{self, span};
 /// Minimum number of recent elections that counts as a problem.
 const MIN_REPEATED_ELECTIONS: usize = 3;
 /// How far back "recent" goes, in election timeouts.
-const RECENT_TIMEOUTS: u64 = 10;
+const LOOKBACK_IN_TIMEOUTS: u64 = 10;
 
 /// Why a server did not hear its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -117,9 +117,9 @@ fn starts_election(event: &Event, wanted: Term) -> bool {
     event.notes().any(|(_, note)| matches!(note, Note::ElectionStarted { term, .. } if *term == wanted))
 }
 
-/// Returns the events of the last [`RECENT_TIMEOUTS`] election timeouts.
+/// Returns the events of the last [`LOOKBACK_IN_TIMEOUTS`] election timeouts.
 fn recent_events<'a>(cluster: &Cluster, events: &'a [Event]) -> &'a [Event] {
-    let span = Micros(RECENT_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
+    let span = Micros(LOOKBACK_IN_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
     &events[events.partition_point(|event| event.at + span < cluster.now)..]
 }
 

@@ -38,7 +38,7 @@ impl From<Part> for PartKeys {
     }
 }
 
-/// The keys of a [`Challenge`] in its sheet. Its goals are stored once, in the sheet's task.
+/// The JSON fields of a [`Challenge`]. They omit the goals, which the enclosing sheet stores in its task.
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "Challenge")]
 pub struct ChallengeKeys {

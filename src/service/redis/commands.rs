@@ -25,10 +25,13 @@ enum ReplyShape {
     /// The time to live in units of this number of microseconds.
     TimeToLive(u64),
     TypeName,
-    /// From a list: its fields with their values, only the values, its length, or the last page of a scan.
+    /// The field-value pairs of a list.
     Pairs,
+    /// Only the values of those pairs.
     Values,
+    /// The length of a list.
     Length,
+    /// A list as the last page of a `SCAN`.
     Scan,
 }
 

@@ -81,7 +81,7 @@ impl CaptionState {
             _ => most_important_at_same_time(events, latest),
         };
         let weight = words::weight(event);
-        // In a real run every request is a statement, and there can be thousands a second.
+        // A statement replaces the caption at once. In a real run only major ones do, because each request is one.
         let by_hand = matches!(event.trigger, Trigger::Act(_))
             && (weight == Weight::Turning || !frame.cluster.is_replay());
         let stays = playing && !back && !by_hand && self.age < self.hold_time(weight);

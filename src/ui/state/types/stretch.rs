@@ -38,7 +38,7 @@ pub struct Stretch {
     pub(crate) travelling: Option<(MessageId, f64)>,
 }
 
-/// What a stretch shows.
+/// Which part of a lesson step is being played.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum StretchKind {
     /// The script of a step.

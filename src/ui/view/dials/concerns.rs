@@ -11,7 +11,7 @@ use crate::why;
 use crate::words::{self, Concern};
 
 /// How far back to look for elections, in election timeouts.
-const RECENT_TIMEOUTS: u64 = 10;
+const LOOKBACK_IN_TIMEOUTS: u64 = 10;
 /// Number of new terms in that time that counts as unstable. A crash and a split vote make two.
 const MIN_NEW_TERMS: u64 = 3;
 
@@ -67,7 +67,8 @@ fn concerns(frame: &Frame) -> Vec<Concern> {
 
 /// Describes a term that keeps rising; `None` if it has been steady lately.
 fn repeated_elections(Frame { cluster, figures, .. }: &Frame) -> Option<String> {
-    let since = cluster.now.0.saturating_sub(RECENT_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
+    let since =
+        cluster.now.0.saturating_sub(LOOKBACK_IN_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
     let mut recent = figures.buckets().filter(|(start, _)| start.0 + 2 * figures.width().0 > since);
     let (first, last) = (recent.next()?.1.term, recent.last()?.1.term);
     if last.0 < first.0.max(1) + MIN_NEW_TERMS {
