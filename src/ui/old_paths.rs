@@ -90,9 +90,13 @@ pub mod app {
             };
         }
         pub mod follow {
-            pub use crate::ui::state::lesson::sync::{
-                after_action as acted, before_action as before_acting, sync_step as follow,
-            };
+            pub use crate::ui::state::lesson::sync::{before_action as before_acting, sync_step as follow};
+
+            pub fn acted(model: &mut crate::ui::state::model::Model) {
+                if model.learning.task().is_none() {
+                    crate::ui::state::lesson::opening::adopt_run(model);
+                }
+            }
         }
         pub mod link {
             pub use crate::ui::state::lesson::link::Link;
