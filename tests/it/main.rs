@@ -22,4 +22,5 @@ mod rules;
 mod search;
 mod specimens;
 mod stories;
+mod styles;
 mod watchers;
