@@ -7,10 +7,10 @@ use crate::script::parse::parse_line;
 use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::Statement;
 
-/// The settings of real servers, where they differ from the simulator's. Few revisions are kept because each holds a
-/// copy of the whole value that it changed.
+/// The settings of real servers, where they differ from the simulator's. No old revisions are kept, because each holds
+/// a copy of the whole value that it changed.
 const DEFAULTS: &str = "prevote=on stickiness=on checkquorum=on early-send=on max-batch=128 snapshot-every=10000 \
-                        snapshot-chunk=262144 revisions=10 latency=0ms";
+                        snapshot-chunk=262144 revisions=0 latency=0ms";
 
 /// The maximum of `max-batch` and `snapshot-chunk`, so that every message fits into a frame.
 const MAX_BATCH: u64 = 128;

@@ -169,7 +169,7 @@ pub const SETTINGS: &[SettingInfo] = {
         row(
             "revisions",
             "1000",
-            Count(1, 1_000_000, Setting::Revisions),
+            Count(0, 1_000_000, Setting::Revisions),
             "How many old revisions of the store are kept.",
         ),
     ]

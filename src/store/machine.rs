@@ -153,6 +153,9 @@ impl Store {
             let response = self.read(command, request.as_of);
             return Applied { response, repeated: false, changed: false };
         }
+        if request.revisions == 0 && changes_items(command) {
+            return self.execute_in_place(command);
+        }
         let mut change = PendingChange::new();
         let answer = match command {
             Command::Multi { commands } => {
@@ -168,6 +171,17 @@ impl Store {
         }
         let changed = self.finish_change(change);
         Applied { response: answer.unwrap_or_else(Response::Error), repeated: false, changed }
+    }
+
+    /// Changes a hash or set without keeping its previous record, which would copy all its items.
+    fn execute_in_place(&mut self, command: &Command) -> Applied {
+        let (response, changed) =
+            self.execute(command).unwrap_or_else(|error| (Response::Error(error), false));
+        self.remove_emptied(command);
+        if changed {
+            self.finish_change_without_history(command.key());
+        }
+        Applied { response, repeated: false, changed }
     }
 
     /// Executes one command of a request, and adds the previous records of the keys it changed to `change`.
@@ -233,6 +247,12 @@ impl Store {
             due.for_each(Session::expire);
         }
     }
+}
+
+/// Whether a command adds or removes items of one hash or set.
+fn changes_items(command: &Command) -> bool {
+    use Command::{HDel, HSet, SDel, SSet};
+    matches!(command, HSet { .. } | HDel { .. } | SSet { .. } | SDel { .. })
 }
 
 // The names of release 0.1.0.

@@ -75,6 +75,15 @@ impl Store {
         true
     }
 
+    /// Records a change of one key as the next revision, and drops all earlier revisions.
+    pub(super) fn finish_change_without_history(&mut self, key: &[u8]) {
+        self.keep_revisions(0);
+        self.revision += 1;
+        if let Some(record) = Arc::make_mut(&mut self.records).get_mut(key) {
+            Arc::make_mut(record).revision = self.revision;
+        }
+    }
+
     /// Restores the records that a change replaced.
     pub(super) fn undo<'a>(
         &mut self,
@@ -218,7 +227,37 @@ mod tests {
         assert_eq!(store.as_of(4).unwrap().get(b"x").unwrap().revision, 4);
     }
 
+    #[test]
+    fn without_revisions_hashes_and_sets_are_not_copied() {
+        let mut store = check(0, "SSET s a b -> 2\nHSET h a:1 b:2 -> 2");
+        let addresses = |store: &Store| store.records.values().map(Arc::as_ptr).collect::<Vec<_>>();
+        let before = addresses(&store);
+        for (line, index) in ["SSET s c", "SDEL s a", "HSET h c:3", "HDEL h a"].into_iter().zip(3..) {
+            let request = Request { revisions: 0, ..random::request_of(line, index) };
+            assert!(store.apply(index, 0, &request, Guarantee::ExactlyOnce).changed);
+            assert_eq!(addresses(&store), before, "{line}");
+        }
+    }
+
     proptest! {
+        #[test]
+        fn keeping_no_revisions_equals_dropping_them_afterwards(commands in random::commands()) {
+            let mut store = Store::new();
+            for (command, index) in commands.into_iter().zip(1..) {
+                let mut other = store.clone();
+                let request = Request { revisions: 5, ..Request::without_session(command) };
+                let expected = other.apply(index, 1000 * index, &request, Guarantee::ExactlyOnce);
+                if index % 3 == 0 {
+                    store = other;
+                    continue;
+                }
+                other.keep_revisions(0);
+                let request = Request { revisions: 0, ..request };
+                prop_assert_eq!(store.apply(index, 1000 * index, &request, Guarantee::ExactlyOnce), expected);
+                prop_assert_eq!(&store, &other);
+            }
+        }
+
         /// Compares with a clone that was taken at each revision.
         #[test]
         fn earlier_states_are_rebuilt_exactly(commands in random::commands(), revisions in 0..30u64) {
