@@ -22,6 +22,7 @@ pub mod rules;
 pub mod effect;
 pub mod server;
 
+pub(crate) mod bulk_bytes;
 mod disk;
 mod step_context;
 

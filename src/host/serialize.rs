@@ -3,6 +3,7 @@
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use crate::raft::bulk_bytes;
 use crate::store::{Command, Request, Store, decode_request, encode_request};
 
 impl Serialize for Store {
@@ -13,7 +14,7 @@ impl Serialize for Store {
 
 impl<'de> Deserialize<'de> for Store {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Store, D::Error> {
-        Store::from_snapshot(&Vec::deserialize(deserializer)?).map_err(Error::custom)
+        Store::from_snapshot(&bulk_bytes::deserialize::<D, Vec<u8>>(deserializer)?).map_err(Error::custom)
     }
 }
 
@@ -25,7 +26,7 @@ impl Serialize for Command {
 
 impl<'de> Deserialize<'de> for Command {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Command, D::Error> {
-        let request = decode_request(&Vec::deserialize(deserializer)?);
+        let request = decode_request(&bulk_bytes::deserialize::<D, Vec<u8>>(deserializer)?);
         request.map(|request| request.command).map_err(Error::custom)
     }
 }

@@ -124,6 +124,7 @@ pub struct InstallSnapshot {
     /// Where in the snapshot this chunk begins, in bytes.
     pub offset: u64,
     /// The chunk's bytes.
+    #[serde(with = "super::bulk_bytes")]
     pub data: Arc<[u8]>,
     /// Whether this is the last chunk.
     pub done: bool,

@@ -23,6 +23,7 @@ pub(super) struct Incoming {
     term: Term,
     last_included_index: Index,
     last_included_term: Term,
+    #[serde(with = "super::bulk_bytes")]
     bytes: Vec<u8>,
 }
 
