@@ -13,7 +13,7 @@ use crate::sim::packet::ClientRequest;
 use crate::sim::settings::{Reads, Settings};
 use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::{ClientId, Operation};
-use crate::store::{Request, Response, encode_request};
+use crate::store::{Request, Response, decode_request, encode_request};
 
 /// The maximum number of requests that one server works on at a time.
 pub const MAX_OPEN_REQUESTS: usize = 200;
@@ -64,6 +64,8 @@ pub enum Failure {
     Busy,
     /// It was not done, because it exceeds [`MAX_COMMAND_BYTES`].
     TooLarge,
+    /// It was not done, because servers couldn't read it from their logs. Parsed commands never fail this way.
+    Invalid,
     /// It may or may not have been done.
     Unknown,
 }
@@ -77,6 +79,7 @@ impl fmt::Display for Failure {
             Failure::NotLeader(id) => write!(f, "not done: {id} is not the leader"),
             Failure::Busy => f.write_str("not done: too many requests are waiting; try again"),
             Failure::TooLarge => write!(f, "not done: a command may have at most {} KiB", MAX_COMMAND_BYTES >> 10),
+            Failure::Invalid => f.write_str("not done: the command is invalid"),
             Failure::Unknown => {
                 f.write_str("outcome unknown: no leader confirmed the write in time, but it may still take effect")
             }
@@ -121,6 +124,15 @@ pub fn owner(client: ClientId) -> Option<ServerId> {
     (1..=LAST_GATEWAY_CLIENT).contains(&client.0).then(server)
 }
 
+/// Checks that an operation fits into a frame and can be decoded. An entry that can't would stop every server.
+fn check_encoding(Operation { command, revision, .. }: &Operation) -> Result<(), Failure> {
+    let bytes = encode_request(&Request { as_of: *revision, ..Request::without_session(command.clone()) });
+    if bytes.len() > MAX_COMMAND_BYTES {
+        return Err(Failure::TooLarge);
+    }
+    decode_request(&bytes).map(drop).map_err(|_| Failure::Invalid)
+}
+
 impl Gateway {
     /// Creates the gateway of a server that has been started `earlier_starts` times before.
     pub fn new(id: ServerId, earlier_starts: u64, settings: Settings) -> Gateway {
@@ -132,7 +144,7 @@ impl Gateway {
     /// Takes a request. Reads need no name, because repeating them does no harm.
     ///
     /// # Errors
-    /// If it is too large, or too many are open.
+    /// If it is too large or invalid, or too many are open.
     pub fn submit(
         &mut self,
         ticket: Ticket,
@@ -140,9 +152,7 @@ impl Gateway {
         name: Option<RequestName>,
         now: Time,
     ) -> Result<(), Failure> {
-        if encode_request(&Request::without_session(operation.command.clone())).len() > MAX_COMMAND_BYTES {
-            return Err(Failure::TooLarge);
-        }
+        check_encoding(&operation)?;
         let named = name.filter(|_| !operation.command.reads_only()).map(|name| name.0);
         let key = named.or_else(|| self.idle.pop_first()).ok_or(Failure::Busy)?;
         let timeout = MIN_TIMEOUT.max(Micros(self.settings.server.election_timeout.1.0 * 4));

@@ -125,6 +125,7 @@ impl MemoryCluster {
         let (node, started) = server.process.as_mut()?;
         let result = call(node, now - *started);
         let output = node.poll(now - *started);
+        assert_eq!(output.failure, None);
         for (epoch, bytes) in output.journal {
             server.journal.entry(epoch).or_default().extend(bytes);
         }

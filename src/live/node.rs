@@ -16,13 +16,13 @@ use super::journal::{ALIVE_INTERVAL, Admin, Checkpoint, JournalEvent, MessageKey
 use crate::host::{Action, Answer, Host};
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
-use crate::raft::server::Write;
+use crate::raft::server::{Snapshot, Write};
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::packet::ClientRequest;
 use crate::sim::real;
 use crate::sim::settings::Settings;
 use crate::sim::statement::{ClientId, Operation, Refused};
-use crate::store::Response;
+use crate::store::{Response, snapshot};
 
 /// The size of a segment's records at which a new epoch begins. It bounds the time that a page takes to open.
 const MAX_SEGMENT_BYTES: usize = 384 << 10;
@@ -38,6 +38,8 @@ const GOSSIP_INTERVAL: Micros = Micros::millis(500);
 /// What the caller must do. Nothing may be done before the journal is written.
 #[derive(Debug, Default)]
 pub struct Output {
+    /// Why the server must stop, or `None` if it may go on. If it must, nothing else here may be done.
+    pub failure: Option<String>,
     /// Bytes to append, each with the epoch of their segment.
     pub journal: Vec<(Time, Vec<u8>)>,
     /// The contacts, if they changed and must be stored.
@@ -81,13 +83,14 @@ impl Node {
     /// `None` if it has none yet.
     ///
     /// # Errors
-    /// If the settings are invalid.
+    /// If the settings are invalid, or the snapshot is from a later release.
     pub fn start(
         checkpoint: Checkpoint,
         contacts: Contacts,
         segment_bytes: Option<usize>,
     ) -> Result<Node, String> {
         let settings = checkpoint.cluster.parse_settings()?;
+        check_snapshot(checkpoint.state.disk.snapshot.as_deref())?;
         let Checkpoint { server, at, epoch, written, .. } = checkpoint;
         let earlier_starts =
             contacts.get(&server).ok_or("a server needs its own contact")?.starts.saturating_sub(1);
@@ -273,6 +276,9 @@ impl Node {
         for action in self.current.step(&record, &self.settings) {
             match action {
                 Action::Write(_, write) => {
+                    if let Err(why) = check_snapshot(write.snapshot.as_ref().map(|it| &*it.snapshot)) {
+                        self.output.failure = Some(why);
+                    }
                     self.writes_began.push_back(record.at);
                     self.output.writes.push(write);
                 }
@@ -282,6 +288,9 @@ impl Node {
                 }
                 Action::Answer { client, sequence, answer } => {
                     self.answer((ClientId(client), sequence), &answer)
+                }
+                Action::Applied { index, payload: Payload::Command(_), response: None, .. } => {
+                    self.output.failure = Some(describe_unreadable(&format!("entry {index}")));
                 }
                 Action::Applied { payload: Payload::Command(bytes), .. } => self.applied_bytes += bytes.len(),
                 Action::Note(Note::Compacted { .. }) => self.applied_bytes = 0,
@@ -328,6 +337,18 @@ impl Node {
         self.segment_room = MAX_SEGMENT_BYTES.max(block.len().saturating_sub(CHEAP_CHECKPOINT_BYTES));
         self.output.journal.push((epoch, block));
     }
+}
+
+/// Fails if a snapshot has another format version. Restoring it would leave the store empty.
+fn check_snapshot(snapshot: Option<&Snapshot>) -> Result<(), String> {
+    let is_known = snapshot.is_none_or(|snapshot| snapshot.data.starts_with(&[snapshot::VERSION]));
+    is_known.then_some(()).ok_or_else(|| describe_unreadable("the latest snapshot"))
+}
+
+fn describe_unreadable(what: &str) -> String {
+    format!(
+        "{what} was written by a later release, and skipping it would lose data. Upgrade this server and start it again"
+    )
 }
 
 // Requests, from this server's gateway and from those of others.

@@ -23,7 +23,7 @@ use super::synonyms;
 use super::text::{self, Word};
 use super::values;
 use crate::sim::statement::Party;
-use crate::store::USAGES;
+use crate::store::{Limits, USAGES};
 
 /// The advice for an unknown first word that resembles no known one.
 pub const NO_SUGGESTION: &str = "`help` lists them all";
@@ -140,13 +140,13 @@ pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
     let end = end_of(words);
     if let Some((client, command)) = ask::split_client(first) {
         return if command.bytes().is_empty() {
-            ask::client_command(&client, rest, end)
+            ask::client_command(&client, rest, end, Limits::SCRIPT)
         } else {
-            ask::client_command(&client, &[&[command], rest].concat(), end)
+            ask::client_command(&client, &[&[command], rest].concat(), end, Limits::SCRIPT)
         };
     }
     if ask::is_command(first) && !is_settings_statement(first, rest) {
-        return ask::ask(ask::DEFAULT_CLIENT, words, end);
+        return ask::ask(ask::DEFAULT_CLIENT, words, end, Limits::SCRIPT);
     }
     let info = first.unquoted_text().and_then(|name| StatementInfo::named(&name));
     let found = info.map(|info| (info.usage, info.parse)).or_else(|| super::real::parser_for(first));

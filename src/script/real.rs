@@ -19,6 +19,7 @@ use crate::sim::packet::MessageId;
 use crate::sim::real::{Durations, RealEvent};
 use crate::sim::saved::Saved;
 use crate::sim::statement::{Party, Statement};
+use crate::store::Limits;
 
 const KINDS: &str =
     "timer, arrival, lost, late, written, request, refused, start, skip, digest, compact or off";
@@ -82,7 +83,7 @@ fn request(words: &mut Cursor) -> Result<RealEvent, Error> {
     let wrong = || first.error("expected a request such as `c1: SET x 1`");
     let (client, _) = ask::split_client(first).ok_or_else(wrong)?;
     let Line::Act(Statement::Ask { client, operation }) =
-        ask::client_command(&client, words.rest(), first.span)?
+        ask::client_command(&client, words.rest(), first.span, Limits::REAL)?
     else {
         return Err(wrong());
     };

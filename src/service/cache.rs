@@ -15,7 +15,7 @@ use tokio::net::TcpStream;
 use super::listener::{MAX_REQUEST_BYTES, in_time};
 use super::log;
 use super::routes::Shared;
-use crate::store::{Bytes, Command, MAX_TTL, Response, text};
+use crate::store::{Bytes, Command, Limits, Response, text};
 
 const SET: u8 = 1;
 const GET: u8 = 2;
@@ -43,8 +43,6 @@ async fn answer(code: u8, connection: &mut Connection, shared: &Shared) -> io::R
             let mut words =
                 vec![b"SET".into(), read_string(connection).await?, read_string(connection).await?];
             if let millis @ 1.. = connection.read_i32_le().await? {
-                // A cache may forget early, which is better than refusing without a reason.
-                let millis = u64::from(millis.unsigned_abs()).min(MAX_TTL / 1000);
                 words.extend([b"TTL".into(), format!("{millis}ms").into()]);
             }
             vec![if run(shared, &words).await == Some(Response::Ok) { DONE } else { ERROR }]
@@ -76,8 +74,8 @@ async fn answer(code: u8, connection: &mut Connection, shared: &Shared) -> io::R
 
 /// Runs a command. The protocol has no place for a message, so the reason why one is invalid goes to the log.
 async fn run(shared: &Shared, words: &[Bytes]) -> Option<Response> {
-    let command =
-        Command::parse(words).inspect_err(|why| log(format_args!("A cache request is refused: {why}")));
+    let command = Command::parse_within(words, Limits::REAL)
+        .inspect_err(|why| log(format_args!("A cache request is refused: {why}")));
     shared.node.run(command.ok()?).await.ok()
 }
 

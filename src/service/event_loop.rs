@@ -135,7 +135,7 @@ impl EventLoop {
         (owner, Handle { jobs: sender, open_requests: Arc::new(Semaphore::new(MAX_OPEN_REQUESTS)) })
     }
 
-    /// Runs until the disk or the journal fails.
+    /// Runs until the disk or the journal fails, or the log holds something that this release can't read.
     pub async fn run(mut self) -> Result<(), String> {
         loop {
             let output = self.node.poll(self.uptime());
@@ -159,8 +159,9 @@ impl EventLoop {
 
     fn release(
         &mut self,
-        Output { journal, contacts, writes, frames, answers }: Output,
+        Output { failure, journal, contacts, writes, frames, answers }: Output,
     ) -> Result<(), String> {
+        failure.map_or(Ok(()), Err)?;
         journal.iter().try_for_each(|(epoch, bytes)| self.journal.append(*epoch, bytes))?;
         let current = self.node.current();
         let delay =

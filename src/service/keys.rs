@@ -14,7 +14,7 @@ use super::routes::Shared;
 use crate::live::gateway::{Failure, RequestName};
 use crate::raft::ServerId;
 use crate::sim::statement::{Operation, ReadMode};
-use crate::store::{Command, Response, text};
+use crate::store::{Command, Limits, Response, text};
 
 /// The query of a request. Unknown options are refused, because a misspelt one would silently drop a guarantee.
 #[derive(Debug, Deserialize)]
@@ -73,7 +73,8 @@ fn key(uri: &Uri) -> Vec<u8> {
 }
 
 async fn run(shared: &Shared, words: &[Vec<u8>], options: &RequestOptions) -> Result<Response, HttpError> {
-    let command = Command::parse(words).map_err(|error| HttpError::invalid(error.message))?;
+    let command =
+        Command::parse_within(words, Limits::REAL).map_err(|error| HttpError::invalid(error.message))?;
     request(shared, Operation { command, at: None, how: ReadMode::AsSet, revision: None }, options).await
 }
 
@@ -102,7 +103,7 @@ pub async fn request(
     match shared.node.request(operation, name).await {
         Ok(error @ Response::Error(_)) => Err(HttpError::refused(error.to_string())),
         Ok(response) => Ok(response),
-        Err(failure @ Failure::TooLarge) => Err(HttpError::invalid(failure.to_string())),
+        Err(failure @ (Failure::TooLarge | Failure::Invalid)) => Err(HttpError::invalid(failure.to_string())),
         Err(failure @ Failure::Unknown) => Err(HttpError(StatusCode::GATEWAY_TIMEOUT, failure.to_string())),
         Err(failure @ (Failure::NoLeader | Failure::NotLeader(_) | Failure::Busy)) => {
             Err(HttpError::unavailable(failure.to_string()))

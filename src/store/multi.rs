@@ -5,7 +5,7 @@
 //!
 //! This differs from Redis, which queues the commands one by one and continues after a failure.
 
-use super::{Bytes, Command, CommandError, Error, text};
+use super::{Bytes, Command, CommandError, Error, Limits, text};
 
 /// Maximum number of commands in a `MULTI`.
 pub const MAX_COMMANDS: usize = 100;
@@ -43,7 +43,7 @@ impl Command {
 
 /// Parses words that begin with `MULTI`. Any word that ends in `;` ends a command, so an argument cannot end
 /// in one. The script parser has quotes for that case, and calls [`Command::multi`] itself.
-pub(super) fn parse(words: &[Bytes]) -> Result<Command, CommandError> {
+pub(super) fn parse(words: &[Bytes], limits: Limits) -> Result<Command, CommandError> {
     let body = match words {
         [_, body @ .., last] if last.eq_ignore_ascii_case(b"EXEC") => body,
         _ => return Err(CommandError { word: words.len(), message: syntax_help() }),
@@ -57,7 +57,7 @@ pub(super) fn parse(words: &[Bytes]) -> Result<Command, CommandError> {
         }
         part.pop_if(|last| last.is_empty() && stretch.last().is_some_and(|word| word == b";"));
         let at_fault = |error: CommandError| CommandError { word: start + error.word, ..error };
-        commands.push(Command::parse(&part).map_err(at_fault)?);
+        commands.push(Command::parse_within(&part, limits).map_err(at_fault)?);
         starts.push(start);
         start += stretch.len();
     }

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::command::ABSENT;
-use super::{Bytes, Command, MAX_LENGTH, MAX_TTL, USAGES, Usage, WatchTarget, duration, multi, text};
+use super::{Bytes, Command, Limits, MAX_LENGTH, USAGES, Usage, WatchTarget, duration, multi, text};
 
 /// A parse error in a command.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -25,11 +25,16 @@ impl std::error::Error for CommandError {}
 impl Command {
     /// Parses a command. The first word is its name, in upper or lower case.
     pub fn parse(words: &[Bytes]) -> Result<Command, CommandError> {
+        Command::parse_within(words, Limits::SCRIPT)
+    }
+
+    /// Like [`Command::parse`], with other limits.
+    pub fn parse_within(words: &[Bytes], limits: Limits) -> Result<Command, CommandError> {
         let usage = find_usage(words.first())?;
         if usage.name == "MULTI" {
-            return multi::parse(words);
+            return multi::parse(words, limits);
         }
-        let mut rest = Words { usage, words, position: 1 };
+        let mut rest = Words { usage, words, position: 1, limits };
         let command = match usage.name {
             "SET" => rest.set()?,
             "GET" => Command::Get { key: rest.name()? },
@@ -88,6 +93,7 @@ struct Words<'a> {
     usage: &'static Usage,
     words: &'a [Bytes],
     position: usize,
+    limits: Limits,
 }
 
 impl<'a> Words<'a> {
@@ -112,7 +118,7 @@ impl<'a> Words<'a> {
     /// Reads a value or member, which may be empty.
     fn value(&mut self) -> Result<Bytes, CommandError> {
         let word = self.next()?;
-        self.check_length(self.argument(), word)
+        self.check_value(self.argument(), word)
     }
 
     /// Reads the fields of a hash as `field:value` words. Fields and values alternate instead if the number
@@ -129,7 +135,7 @@ impl<'a> Words<'a> {
             let field = words.next()?;
             let field = words.check_name("field", field)?;
             let value = words.next()?;
-            Ok((field, words.check_length("value", value)?))
+            Ok((field, words.check_value("value", value)?))
         })
     }
 
@@ -140,7 +146,7 @@ impl<'a> Words<'a> {
             return Err(self.error(format!("{} has no `:`", text::name(word))));
         };
         let field = self.check_name("field", &word[..colon])?;
-        let value = self.check_length("value", &word[colon + 1..])?;
+        let value = self.check_value("value", &word[colon + 1..])?;
         Ok((field, value))
     }
 
@@ -159,8 +165,8 @@ impl<'a> Words<'a> {
     fn duration(&mut self) -> Result<u64, CommandError> {
         let word = self.next()?;
         let micros = str::from_utf8(word).ok().and_then(duration::parse);
-        micros.filter(|micros| (1..=MAX_TTL).contains(micros)).ok_or_else(|| {
-            let longest = duration::print(MAX_TTL);
+        micros.filter(|micros| (1..=self.limits.max_ttl).contains(micros)).ok_or_else(|| {
+            let longest = duration::print(self.limits.max_ttl);
             let allowed = format!("expected a duration such as 500ms, from 1us to {longest}");
             self.error(format!("{allowed}, found {}", text::name(word)))
         })
@@ -235,16 +241,20 @@ impl<'a> Words<'a> {
     fn check_name(&self, what: &str, word: &[u8]) -> Result<Bytes, CommandError> {
         match word {
             [] => Err(self.error(format!("a {what} may not be empty"))),
-            _ => self.check_length(what, word),
+            _ => self.check_length(what, word, MAX_LENGTH),
         }
     }
 
-    fn check_length(&self, what: &str, word: &[u8]) -> Result<Bytes, CommandError> {
-        match word.len() {
-            0..=MAX_LENGTH => Ok(word.to_vec()),
-            length => Err(self
-                .error(format!("this {what} has {length} bytes, at most {MAX_LENGTH} (4 KiB) are allowed"))),
+    fn check_value(&self, what: &str, word: &[u8]) -> Result<Bytes, CommandError> {
+        self.check_length(what, word, self.limits.max_value)
+    }
+
+    fn check_length(&self, what: &str, word: &[u8], max: usize) -> Result<Bytes, CommandError> {
+        if word.len() <= max {
+            return Ok(word.to_vec());
         }
+        let (length, kib) = (word.len(), max >> 10);
+        Err(self.error(format!("this {what} has {length} bytes, at most {max} ({kib} KiB) are allowed")))
     }
 
     /// Returns the usage's name for the word that was read last.

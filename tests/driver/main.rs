@@ -5,6 +5,7 @@
 mod random;
 mod replay;
 mod requests;
+mod upgrade;
 
 use raftarium::live::gateway::{Failure, RequestName};
 use raftarium::live::memory::MemoryCluster;

@@ -29,9 +29,10 @@ fn any_server_takes_requests_and_the_run_replays() {
 fn bad_requests_get_their_reason() {
     let env = TestEnv::new();
     let _server = env.serve(1, "");
-    let (long, huge) = ("x".repeat(5000), "x".repeat(131_073));
+    let (long, huge) = ("x".repeat(102_401), "x".repeat(131_073));
     for (line, body, status, reason) in [
-        ("PUT /kv/x", long.as_str(), 400, "4096"),
+        ("PUT /kv/x", long.as_str(), 400, "100 KiB"),
+        ("PUT /kv/x?ttl=315360001s", "1", 400, "315360000s"),
         ("PUT /kv/x", &huge, 413, "128 KiB"),
         ("PUT /kv/x?client=7", "1", 400, "belong together"),
         ("PUT /kv/x?client=5000&number=1", "1", 400, "4999"),

@@ -48,3 +48,29 @@ fn the_redis_port_answers_as_redis_does() {
     assert!(answer.ends_with("_\r\n%1\r\n$3\r\na:b\r\n$3\r\nc:d\r\n+OK\r\n"), "{answer}");
     env.replay(1, "expect linearizable");
 }
+
+#[test]
+fn large_values_and_long_lives_pass_every_port_and_the_replay() {
+    let env = TestEnv::new();
+    let _first = env.serve(1, "--set election-timeout=1000..1500ms");
+    let ports = format!("--redis-port {} --cache-port {}", env.port(8), env.port(9));
+    let _second = env.serve(2, &format!("--join {} {ports}", env.address(1))).wait_for("has joined");
+    let value = "\x01 \"é".repeat(20_480);
+    let (length, month) = (value.len(), 30 * 86_400);
+    assert_eq!(length, 100 << 10);
+
+    assert_eq!(env.http(2, &format!("PUT /kv/a?ttl={month}s"), "", &value), (200, "OK\n".into()));
+    let setex = format!("*4\r\n$5\r\nSETEX\r\n$1\r\nb\r\n$7\r\n{month}\r\n${length}\r\n{value}\r\nQUIT\r\n");
+    assert_eq!(env.exchange(8, setex.as_bytes()), "+OK\r\n+OK\r\n");
+    let set =
+        [b"\x01\x01\0\0\0c", &(length as u32).to_le_bytes()[..], value.as_bytes(), b"\xff\xff\xff\x7f\x09"];
+    assert_eq!(env.exchange(9, &set.concat()), "\x01");
+
+    for (key, days) in [("a", 29), ("b", 29), ("c", 24)] {
+        assert!(env.get(1, &format!("/kv/{key}")).unwrap() == value, "{key}");
+        let answer = env.exchange(8, format!("TTL {key}\nQUIT\n").as_bytes());
+        let seconds: u64 = answer.lines().next().unwrap()[1..].parse().unwrap();
+        assert_eq!((seconds - 1) / 86_400, days, "{key}");
+    }
+    env.replay(1, "expect linearizable");
+}

@@ -7,7 +7,7 @@ use crate::script::line::Line;
 use crate::script::text::{self, Word};
 use crate::script::values;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
-use crate::store::{Bytes, Command, Usage};
+use crate::store::{Bytes, Command, Limits, Usage};
 
 /// The default client.
 pub const DEFAULT_CLIENT: ClientId = ClientId(1);
@@ -20,21 +20,22 @@ pub fn split_client(word: &Word) -> Option<(Word, Word)> {
 }
 
 /// Parses a command that follows a client's name.
-pub fn client_command(client: &Word, words: &[Word], end: Span) -> Result<Line, Error> {
+pub fn client_command(client: &Word, words: &[Word], end: Span, limits: Limits) -> Result<Line, Error> {
     let Party::Client(id) = values::party(client)? else {
         return Err(client.error("expected a client such as c1"));
     };
     if words.is_empty() {
         return Err(Error::new(end, "expected a store command such as `SET x 1`"));
     }
-    ask(id, words, end)
+    ask(id, words, end, limits)
 }
 
 /// Parses a command and its `@` suffixes.
-pub fn ask(client: ClientId, words: &[Word], end: Span) -> Result<Line, Error> {
+pub fn ask(client: ClientId, words: &[Word], end: Span, limits: Limits) -> Result<Line, Error> {
     let split = words.iter().position(|word| word.starts_with_unquoted(b'@')).unwrap_or(words.len());
     let (asked, suffixes) = words.split_at(split);
-    let command = command(asked, suffixes.first().map_or(end, |word| word.span)).map_err(|error| {
+    let command_end = suffixes.first().map_or(end, |word| word.span);
+    let command = command(asked, command_end, limits).map_err(|error| {
         let is_value = |word: &&Word| {
             word.span.column == error.column
                 && word.split_once(b'@').is_some_and(|(_, name)| !values::is_link_end(&name))
@@ -103,21 +104,21 @@ fn require_read_only(words: &Cursor, word: &Word, operation: &Operation) -> Resu
 }
 
 /// Parses a command in our syntax or in that of Redis.
-pub fn command(words: &[Word], end: Span) -> Result<Command, Error> {
-    parse_native_command(words, end).or_else(|error| match redis::translate(words) {
+pub fn command(words: &[Word], end: Span, limits: Limits) -> Result<Command, Error> {
+    parse_native_command(words, end, limits).or_else(|error| match redis::translate(words) {
         None => Err(error),
-        Some(ours) => parse_native_command(&ours?, end),
+        Some(ours) => parse_native_command(&ours?, end, limits),
     })
 }
 
 /// Calls the store's parser, and maps its error to a position.
-fn parse_native_command(words: &[Word], end: Span) -> Result<Command, Error> {
+fn parse_native_command(words: &[Word], end: Span, limits: Limits) -> Result<Command, Error> {
     if let [first, body @ .., last] = words
         && first.is("multi")
         && last.is("exec")
         && !body.is_empty()
     {
-        return parse_multi(body, last.span);
+        return parse_multi(body, last.span, limits);
     }
     let mut arguments: Vec<Argument> = words.iter().map(|word| (word.value(), word.span)).collect();
     match words {
@@ -135,7 +136,7 @@ fn parse_native_command(words: &[Word], end: Span) -> Result<Command, Error> {
         _ => {}
     }
     let bytes: Vec<Bytes> = arguments.iter().map(|(bytes, _)| bytes.clone()).collect();
-    Command::parse(&bytes)
+    Command::parse_within(&bytes, limits)
         .map_err(|error| Error::new(arguments.get(error.word).map_or(end, |(_, span)| *span), error.message))
 }
 
@@ -190,7 +191,7 @@ fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
 }
 
 /// Parses the commands between `MULTI` and `EXEC`. A quoted `;` does not separate them.
-fn parse_multi(body: &[Word], exec: Span) -> Result<Command, Error> {
+fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Error> {
     let parts = text::split_at_semicolons(body);
     let spans: Vec<Span> = parts.iter().map(|part| part.first().map_or(exec, |word| word.span)).collect();
     if let Some(nth) = parts.iter().position(Vec::is_empty) {
@@ -200,7 +201,7 @@ fn parse_multi(body: &[Word], exec: Span) -> Result<Command, Error> {
         ));
     }
     let ends = spans.iter().skip(1).copied().chain([exec]);
-    let commands = parts.iter().zip(ends).map(|(part, end)| command(part, end));
+    let commands = parts.iter().zip(ends).map(|(part, end)| command(part, end, limits));
     Command::multi(commands.collect::<Result<_, _>>()?)
         .map_err(|(nth, message)| Error::new(spans[nth], message))
 }
@@ -208,7 +209,7 @@ fn parse_multi(body: &[Word], exec: Span) -> Result<Command, Error> {
 /// Parses a text as one command.
 pub fn parse_command_text(line: &str) -> Result<Command, Error> {
     let words = text::words(line)?;
-    command(&words, Span { column: 1, length: 1 })
+    command(&words, Span { column: 1, length: 1 }, Limits::SCRIPT)
 }
 
 /// Returns whether a word is a store command or a known Redis command.

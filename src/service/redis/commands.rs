@@ -4,7 +4,7 @@
 
 use super::protocol::Reply;
 use crate::store::multi::MAX_COMMANDS;
-use crate::store::{Bytes, Command, Response, text};
+use crate::store::{Bytes, Command, Limits, Response, text};
 
 /// The commands that have the same name and arguments in the store.
 const SAME: [&str; 15] = [
@@ -45,7 +45,8 @@ pub struct Translation {
 pub fn translate(name: &str, arguments: &[Bytes]) -> Result<Translation, String> {
     let arguments: Vec<&[u8]> = arguments.iter().map(Vec::as_slice).collect();
     let (lines, shape) = rewrite(name, &arguments).map_err(|why| format!("ERR {why}"))?;
-    let commands: Result<_, _> = lines.iter().map(|words| Command::parse(words)).collect();
+    let commands: Result<_, _> =
+        lines.iter().map(|words| Command::parse_within(words, Limits::REAL)).collect();
     Ok(Translation { commands: commands.map_err(|why| format!("ERR {why}"))?, shape })
 }
 
