@@ -152,11 +152,12 @@ impl<'a> Control<'a> {
             )),
             (Order::Fault(fault), _) => {
                 self.inject_fault(fault)?;
-                super::log(format_args!("Done on purpose: {statement}"));
+                super::log(format_args!("The servers were told: {statement}"));
                 Ok("OK".into())
             }
             (Order::Admin(admin @ Admin::Change(Change::Remove(id)), at), Some(processes)) => {
                 self.administer(&admin, at)?;
+                super::log(format_args!("{id} is no longer a member."));
                 // A removed server may never learn of it, and would ask for votes for ever.
                 Ok(processes
                     .apply(id, ProcessAction::Kill)
