@@ -36,8 +36,8 @@ pub use grammar::{format_list, format_time, span};
 pub use message::{contents, message_label};
 pub use stability::{Concern, concerns, concerns_for_settings};
 pub use status::{
-    configuration, is_member, modified, no_leader, no_majority, role, role_in, server, state, summary,
-    wrong_clock,
+    configuration, has_slow_disk, is_member, modified, no_leader, no_majority, role, role_in, server, state,
+    summary, wrong_clock,
 };
 
 /// A sentence, with a reference for further reading.

@@ -117,9 +117,13 @@ impl Cluster {
     /// possible if the request was retried or duplicated.
     pub(super) fn may_happen(&self, id: ClientId) -> bool {
         let open = self.clients.get(&id).and_then(|client| client.open.as_ref());
-        open.filter(|call| call.attempts > 1 || call.was_duplicated).is_some_and(|call| {
-            call.applied.is_some() || self.pending_requests().any(|asked| asked == (id.0, call.sequence))
-        })
+        open.filter(|call| call.attempts > 1 || call.was_duplicated)
+            .is_some_and(|call| call.applied.is_some() || self.holds_request(id, call.sequence))
+    }
+
+    /// Whether a request is in a message, an unapplied entry or a pending write.
+    pub(crate) fn holds_request(&self, id: ClientId, sequence: u64) -> bool {
+        self.pending_requests().any(|asked| asked == (id.0, sequence))
     }
 
     /// Returns the requests in messages, unapplied entries and pending writes, possibly with repeats. That also
@@ -131,8 +135,9 @@ impl Cluster {
         let applied = self.highest_applied;
         let hosts = self.machines.values().filter_map(|machine| machine.host.as_ref());
         let disks = self.machines.values().map(|machine| &machine.disk);
-        let writes =
-            disks.clone().flat_map(|disk| &disk.pending).filter_map(|pending| pending.write.entries.as_ref());
+        let interrupted = self.replay.iter().flat_map(|replay| replay.interrupted.values().flatten());
+        let writes = disks.clone().flat_map(|disk| &disk.pending).chain(interrupted);
+        let writes = writes.filter_map(|pending| pending.write.entries.as_ref());
         let writes = writes.flat_map(move |(from, entries)| unapplied(*from, entries, applied));
         let logs = disks.map(|disk| &disk.durable.log).chain(hosts.map(|host| &host.server.log));
         let logs = logs.flat_map(move |log| log.from(log.first_index().max(applied.next())));

@@ -145,6 +145,9 @@ fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
         }
         [] if !cluster.settings.sessions => (phrase!("story.unsafe"), phrase!("story.unsafe.sessions")),
         [] => (phrase!("story.healthy"), means),
+        away if scene.down.is_empty() => {
+            (phrase!("story.away.paused", servers = list(away), n = away.len()), means)
+        }
         away => (phrase!("story.away", servers = list(away), n = away.len()), means),
     }
 }

@@ -155,6 +155,12 @@ fn describe_outcome(cluster: &Cluster, scene: &Scene, (client, call): (&Client, 
         (Outcome::Unknown, Some(Fate::Happened(_))) => phrase!("story.saved.unheard", what = what()),
         (Outcome::Unknown, Some(Fate::CannotHappen)) => phrase!("story.gone", what = what()),
         (Outcome::Unknown, None) if !holders.is_empty() => stored(),
+        // A real client may send its request again, so the simulator never rules it out.
+        (Outcome::Unknown, None)
+            if cluster.is_replay() && !cluster.holds_request(client.id, call.sequence) =>
+        {
+            phrase!("story.in_no_log", what = what())
+        }
         (Outcome::Unknown, None) => phrase!("story.unknown", what = what()),
         (Outcome::NotLeader | Outcome::Busy, _) => phrase!("story.refused", what = what(), s = call.asked),
     })

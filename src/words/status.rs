@@ -102,10 +102,20 @@ pub fn server(cluster: &Cluster, id: ServerId) -> String {
             phrase!("server.running", s = id, role = role, term = term, commit = commit, entries = entries)
         }
     };
-    match cluster.machines.get(&id).and_then(|machine| wrong_clock(cluster, machine)) {
-        Some(percent) => phrase!("server.clock", server = phrase, percent = percent).to_string(),
-        None => phrase.to_string(),
+    let machine = cluster.machines.get(&id);
+    let phrase = match machine.and_then(|machine| wrong_clock(cluster, machine)) {
+        Some(percent) => phrase!("server.clock", server = phrase, percent = percent),
+        None => phrase,
+    };
+    match machine.is_some_and(|machine| has_slow_disk(cluster, machine)) {
+        true => phrase!("server.slow_disk", server = phrase).to_string(),
+        false => phrase.to_string(),
     }
+}
+
+/// Returns whether a server's disk was made slower than the others.
+pub fn has_slow_disk(cluster: &Cluster, machine: &Machine) -> bool {
+    machine.disk.own.is_some_and(|(_, longest)| longest > cluster.settings.fsync.1)
 }
 
 /// Returns a clock's speed in percent if it is further off than `clock-drift` allows.

@@ -157,6 +157,7 @@ fn server(role: RoleMark, state: StateMark, writing: Option<usize>) -> Html {
         name: String::new(),
         writing,
         clock: None,
+        has_slow_disk: false,
     };
     let timer = (role == RoleMark::Follower).then(|| timer(Point::default(), scale, 0.6, false));
     drawing(

@@ -28,6 +28,8 @@ pub struct ServerMark {
     pub writing: Option<usize>,
     /// The speed of its clock in per cent, or `None` if it is within the allowed drift.
     pub clock: Option<u32>,
+    /// Whether its disk was made slower than the others.
+    pub has_slow_disk: bool,
 }
 
 /// The role of a server.
@@ -107,6 +109,7 @@ pub(crate) fn labelled_server(
             { body(mark, scale, selected) }
             { name(mark.id, term.filter(|_| fits), scale.radius) }
             { badges(mark, scale) }
+            if mark.has_slow_disk { { slow_disk_badge(place.label, scale) } }
             { label(mark, term.filter(|_| !fits), place.label, scale) }
         </g>
     }
@@ -219,6 +222,19 @@ fn clock_badge(percent: u32, edge: f64, k: f64) -> Html {
                 <path class="paper-line" d="M0-3V0L2.2 1.3" stroke-width="1.6" />
             </g>
             <text class="on-badge" x={px(8.5)} y="4.2" font-size="12" text-anchor="middle">{ text }</text>
+        </g>
+    }
+}
+
+/// Draws the words "slow disk" outside the timer: above the disc, or below it if its label is above.
+fn slow_disk_badge(label: Label, scale: Scale) -> Html {
+    let k = scale.k.max(0.9);
+    let distance = scale.radius * TIMER_RADIUS + 12.0 * k;
+    let y = if label.at.y < -scale.radius { distance } else { -distance };
+    html! {
+        <g transform={svg_translate_and_scale(Point { x: 0.0, y }, k)}>
+            <rect class="badge" x="-33" y="-9.5" width="66" height="19" rx="9.5" />
+            <text class="on-badge" y="4.2" font-size="12" text-anchor="middle">{ "slow disk" }</text>
         </g>
     }
 }

@@ -51,6 +51,7 @@ pub const SERVERS: &[Case] = &[
     case("writing", "It waits for its disk before it sends anything", "cluster 5\ntimeout S1"),
     case("paused", "A stalled process: its timer is stale", "cluster 3\npause S1"),
     case("slow-clock", "Its clock runs at a quarter of the others' pace", "cluster 3\nclock S1 25%"),
+    case("slow-disk", "Its disk takes longer than the others", "cluster 3\ndisk S1 100ms"),
     case("crashed", "A crashed server: only its disk is left", "cluster 3\nkill S1"),
     case(
         "removed",

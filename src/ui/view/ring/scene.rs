@@ -185,16 +185,28 @@ fn reuse_if_equal<T: PartialEq>(before: &Rc<Vec<T>>, now: impl Iterator<Item = T
 fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) -> ServerMark {
     let (word, name) = (wording.role(cluster, id), words::server(cluster, id));
     let member = words::is_member(cluster, id);
-    let clock = words::wrong_clock(cluster, machine);
+    let (clock, has_slow_disk) =
+        (words::wrong_clock(cluster, machine), words::has_slow_disk(cluster, machine));
     let Some(host) = &machine.host else {
         let term = machine.disk.durable.current_term;
         let (role, state) = (RoleMark::None, StateMark::Crashed);
-        return ServerMark { id, term, role, state, member, word, name, writing: None, clock };
+        return ServerMark { id, term, role, state, member, word, name, writing: None, clock, has_slow_disk };
     };
     let state = if machine.paused { StateMark::Paused } else { StateMark::Running };
     let term = host.server.current_term;
     let writing = (!machine.disk.pending.is_empty()).then(|| count_waiting_for_disk(machine));
-    ServerMark { id, term, role: role(&host.server), state, member, word, name, writing, clock }
+    ServerMark {
+        id,
+        term,
+        role: role(&host.server),
+        state,
+        member,
+        word,
+        name,
+        writing,
+        clock,
+        has_slow_disk,
+    }
 }
 
 fn role(server: &Server) -> RoleMark {
@@ -359,6 +371,14 @@ mod tests {
         let votes = Votes { got: 0, needed: 2, voters: 3, pre: false };
         assert_eq!(candidate.role, RoleMark::Candidate(votes));
         assert_eq!(candidate.writing, Some(2), "both requests wait for the disk");
+    }
+
+    #[test]
+    fn only_a_disk_that_is_slower_than_the_others_is_marked() {
+        let lines = "set fsync=5ms\ndisk S1 100ms\ndisk S2 1ms\ndisk S3 100ms\ndisk S3 usual";
+        let scene = Scene::of(&crate::ui::state::picture::cells::tests::cluster(lines), &Scene::default());
+        let marks = scene.servers.iter().map(|mark| (mark.has_slow_disk, mark.name.ends_with("slow disk")));
+        assert_eq!(marks.collect::<Vec<_>>(), [(true, true), (false, false), (false, false)]);
     }
 
     #[test]
