@@ -24,7 +24,7 @@ use crate::ui::view::legend::Legend;
 use crate::ui::view::logs::Logs;
 use crate::ui::view::rail::Rail as LeftRail;
 use crate::ui::view::ring::Ring;
-use crate::ui::view::transport::{Actions, PlaybackButtons, clock_and_speed};
+use crate::ui::view::transport::{Actions, PlaybackButtons, clock_and_slowdown};
 use crate::ui::view::{self, embed, health, notice};
 
 /// The parts of the stage that describe the whole cluster, as they were drawn last.
@@ -122,9 +122,8 @@ impl App {
             && !is_modified(&frame.cluster)
             && model.guide.unmodified_scenario().is_none()
             && model.stepping.is_none();
-        let next = is_guided.then(|| {
-            live::suggest_return(model).unwrap_or_else(|| story::next(&frame.cluster, &model.guide.tried))
-        });
+        let next =
+            is_guided.then(|| live::adapt_suggestion(model, story::next(&frame.cluster, &model.guide.tried)));
         Story {
             health: health::line((!model.learning.is_asking()).then_some(&telling), frame, send),
             action_buttons: html! { <ActionButtons offers={story::offers(&frame.cluster).map(|offer| requests::fit_to_task(&model.learning, offer))} next={next.as_ref().map(|next| next.step)} send={send.clone()} /> },
@@ -195,7 +194,7 @@ impl App {
             <section class="time" aria-label="Time">
                 <div class="transport">
                     <PlaybackButtons playing={model.playback.playing} send={send.clone()} />
-                    { clock_and_speed(model.now, model.pace(), model.playback.stop, send) }
+                    { clock_and_slowdown(model.now, model.pace(), (model.playback.stop, model.playback.slowdown()), send) }
                     if screen.embedded {
                         { embed::full_page_link() }
                     } else {

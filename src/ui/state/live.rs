@@ -6,7 +6,7 @@
 //! The functions that other modules call are never inlined, so that a first visit needn't load them.
 
 pub(crate) mod banner;
-mod election;
+mod highlight;
 pub(crate) mod orders;
 pub(crate) mod tracking;
 
@@ -60,8 +60,8 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) {
         }
         LiveMsg::Answered(statement, reply) => orders::on_reply(model, statement, reply),
         LiveMsg::Return => tracking::start(model),
-        LiveMsg::ReplayElection => election::replay(model),
-        LiveMsg::ExplainElection => election::explain(model),
+        LiveMsg::ReplayHighlight => highlight::replay(model),
+        LiveMsg::ExplainHighlight => highlight::explain(model),
     }
 }
 
@@ -89,13 +89,15 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     true
 }
 
-/// In the past of real servers the usual suggestion would only be simulated. Returns `None` anywhere else.
-pub(crate) fn suggest_return(model: &Model) -> Option<Suggestion> {
-    let is_past = model.live.is_some() && !model.is_live() && model.frame.cluster.is_replay();
-    is_past.then(|| Suggestion {
-        step: Step::Wait,
-        text: "Press \"Back to live\" to act on the real servers.".into(),
-    })
+/// Replaces a suggestion that would leave the real servers for a simulation.
+pub(crate) fn adapt_suggestion(model: &Model, usual: Suggestion) -> Suggestion {
+    let text = match usual.step {
+        _ if model.live.is_none() || !model.frame.cluster.is_replay() => return usual,
+        _ if !model.is_live() => "Press \"Back to live\" to act on the real servers.",
+        Step::Watch(_) | Step::Learn => "Press a server to pause or remove it. The menu adds one.",
+        Step::Act(_) | Step::Wait => return usual,
+    };
+    Suggestion { step: Step::Wait, text: text.into() }
 }
 
 impl Live {

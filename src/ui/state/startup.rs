@@ -107,7 +107,7 @@ impl Model {
         let leaves_real_run = self.player.recording().is_real();
         self.player = player;
         if let Some(live) = &mut self.live {
-            (live.tracking, live.election) = (Tracking::Off, None);
+            (live.tracking, live.highlight) = (Tracking::Off, None);
         }
         bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
         lesson::on_run_replaced(self);

@@ -27,7 +27,6 @@ use crate::ui::state::run::{assignment, branches, compare_runs, origins, runs, s
 use crate::ui::state::screen::{self, Panel};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::picture::parts::Picture;
-use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::live::LiveMsg;
@@ -162,7 +161,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::PlayOrPause => seek::play_or_pause(model),
         Msg::Slower => model.playback.slower(),
         Msg::Faster => model.playback.faster(),
-        Msg::Speed(stop) => model.playback.stop = stop.min(SPEEDS.len() - 1),
+        Msg::Speed(stop) => model.playback.choose_speed(stop),
         Msg::ReadKey(key) => Rc::make_mut(&mut model.comparison).key = key,
         Msg::Compare => {
             let comparison = Rc::make_mut(&mut model.comparison);

@@ -6,7 +6,7 @@ use crate::sim::cluster::Cluster;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::{button, icon_button, send_on_click};
@@ -67,6 +67,7 @@ pub(crate) fn menu(send: &Callback<Msg>) -> Html {
         ("Scenarios", Msg::Show(Dialog::Scenarios)),
         ("Share", Msg::Share(ShareMsg::Show)),
         ("Search", Msg::Show(Dialog::Palette)),
+        ("Add a server", Msg::Do(UserAction::AddServer)),
         ("Saved runs and files", Msg::Show(Dialog::Runs)),
         ("New run with other settings", Msg::Show(Dialog::NewRun)),
         ("Appearance and shortcuts", Msg::Show(Dialog::Look)),

@@ -4,27 +4,34 @@ use yew::prelude::*;
 
 use crate::ui::state::live::banner::Banner;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::types::live::LiveMsg;
+use crate::ui::state::types::live::{HighlightKind, LiveMsg};
 use crate::ui::view::button::button;
 
 /// Draws the bar.
 #[inline(never)]
 pub(crate) fn view(banner: &Banner, send: &Callback<Msg>) -> Html {
-    let Banner { showing, text, answer, election, can_return } = banner;
+    let Banner { showing, text, answer, highlight, can_return } = banner;
     html! {
         <section class="live-bar" aria-label="Real servers" data-showing={showing.name()}>
             <p class="live-state" title={text.clone()}><b role="status">{ showing.name() }</b>{ " " }<span>{ text }</span></p>
             <p class="live-news" role="status">
                 <span title={answer.clone()}>{ answer.replace('`', "") }</span>{ " " }
-                <span>{ election.clone().unwrap_or_default() }</span>
+                <span>{ banner.describe_highlight().unwrap_or_default() }</span>
             </p>
             <div class="live-buttons">
-                if election.is_some() {
-                    { button("btn wide-only", "Why did it win?", Msg::Live(LiveMsg::ExplainElection), send) }
-                    { button("btn replay", "Replay slowly", Msg::Live(LiveMsg::ReplayElection), send) }
+                if let Some(highlight) = highlight {
+                    { button("btn wide-only", explanation_label(highlight.kind), Msg::Live(LiveMsg::ExplainHighlight), send) }
+                    { button("btn replay", "Replay slowly", Msg::Live(LiveMsg::ReplayHighlight), send) }
                 }
                 if *can_return { { button("btn primary", "Back to live", Msg::Live(LiveMsg::Return), send) } }
             </div>
         </section>
+    }
+}
+
+fn explanation_label(kind: HighlightKind) -> &'static str {
+    match kind {
+        HighlightKind::Election => "Why did it win?",
+        HighlightKind::Write | HighlightKind::CatchUp | HighlightKind::Change => "Show its steps",
     }
 }

@@ -54,7 +54,7 @@ pub fn turning_point_button(direction: Direction, send: &Callback<Msg>) -> Html 
     icon_button("btn plain turn", icon, word, Msg::Turn(direction), send)
 }
 
-fn speed(stop: usize, send: &Callback<Msg>) -> Html {
+fn speed(stop: usize, slowdown: u32, send: &Callback<Msg>) -> Html {
     let oninput = send.reform(|event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         Msg::Speed(slider.value_as_number() as usize)
@@ -63,7 +63,7 @@ fn speed(stop: usize, send: &Callback<Msg>) -> Html {
         <label class="speed" title="Slower [  faster ]">
             <span class="out-of-sight">{ "Speed" }</span>
             <input type="range" min="0" max={(SPEEDS.len() - 1).to_string()} step="1" value={stop.to_string()}
-                aria-valuetext={speed_label(SPEEDS[stop])} {oninput} />
+                aria-valuetext={speed_label(slowdown)} {oninput} />
         </label>
     }
 }
@@ -77,22 +77,32 @@ fn speed_label(times: u32) -> String {
 
 /// Renders the clock, the speed slider and the current pace.
 pub fn clock_and_speed(now: Time, pace: Pace, stop: usize, send: &Callback<Msg>) -> Html {
+    clock_and_slowdown(now, pace, (stop, SPEEDS[stop]), send)
+}
+
+/// Like [`clock_and_speed`], with a slowdown that may be beyond the end of the slider.
+pub(crate) fn clock_and_slowdown(
+    now: Time,
+    pace: Pace,
+    (stop, slowdown): (usize, u32),
+    send: &Callback<Msg>,
+) -> Html {
     html! {
         <>
             <Clock {now} />
-            { speed(stop, send) }
-            <span class="pace">{ describe_pace(pace, stop) }</span>
+            { speed(stop, slowdown, send) }
+            <span class="pace">{ describe_pace(pace, slowdown) }</span>
         </>
     }
 }
 
-fn describe_pace(pace: Pace, stop: usize) -> String {
+fn describe_pace(pace: Pace, slowdown: u32) -> String {
     match pace {
         Pace::Toward(goal) => format!("» going to {}", seconds(goal)),
         Pace::UntilLeader => "» fast forward".into(),
-        Pace::Quiet => format!("{} »", speed_label(SPEEDS[stop])),
+        Pace::Quiet => format!("{} »", speed_label(slowdown)),
         Pace::Still => "event by event".into(),
-        Pace::Chosen => speed_label(SPEEDS[stop]),
+        Pace::Chosen => speed_label(slowdown),
     }
 }
 

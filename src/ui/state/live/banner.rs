@@ -5,7 +5,8 @@ use crate::sim::event::{Event, Trigger};
 use crate::sim::real::RealEvent;
 use crate::ui::state::live::tracking::is_of_this_cluster;
 use crate::ui::state::model::Model;
-use crate::ui::state::types::live::{Connection, Live, Tracking};
+use crate::ui::state::types::live::{Connection, Highlight, Live, Tracking};
+use crate::words;
 
 /// From this delay on, the page says that it is behind.
 const MIN_VISIBLE_DELAY: Micros = Micros::millis(1_000);
@@ -49,8 +50,8 @@ pub(crate) struct Banner {
     pub text: String,
     /// The cluster's latest answer; may be empty.
     pub answer: String,
-    /// A sentence about the election that can be replayed, if there is one.
-    pub election: Option<String>,
+    /// What can be replayed, if anything.
+    pub highlight: Option<Highlight>,
     /// Whether it offers to go back to live.
     pub can_return: bool,
 }
@@ -60,6 +61,13 @@ impl Banner {
     pub fn of(model: &Model) -> Option<Banner> {
         let is_needed = model.live.is_some() || model.player.recording().is_real() && !model.screen.embedded;
         is_needed.then(|| describe(model))
+    }
+
+    /// Says how long the highlight took, without repeating the answer beside it.
+    pub fn describe_highlight(&self) -> Option<String> {
+        let Highlight { subject, began, ended, .. } = self.highlight.as_ref()?;
+        let subject = if self.answer.starts_with(&format!("{subject} →")) { "It" } else { subject };
+        Some(format!("{subject} took {}.", words::span(*ended - *began)))
     }
 }
 
@@ -76,7 +84,7 @@ fn describe(model: &Model) -> Banner {
         showing,
         text,
         answer: tracked.map(|live| live.answer.clone()).unwrap_or_default(),
-        election: live.filter(|_| can_replay).and_then(|live| Some(live.election.as_ref()?.sentence.clone())),
+        highlight: live.filter(|_| can_replay).and_then(|live| live.highlight.clone()),
         can_return: live.is_some() && tracked.is_none(),
     }
 }

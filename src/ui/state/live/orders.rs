@@ -26,7 +26,7 @@ pub(crate) fn take(model: &mut Model, statement: &Statement) -> bool {
         refuse(model, "the real servers aren't shown yet");
     } else if is_live && Order::of(statement).is_some() {
         live.outbox.queue.push_back(statement.clone());
-        (live.answer, live.election) = (format!("{statement} …"), None);
+        (live.answer, live.highlight) = (format!("{statement} …"), None);
         model.notice = None;
     } else if is_live && matches!(statement, Statement::Cut(_) | Statement::Heal(_)) {
         // One drag can cut many links. Simulating this one would open a branch, and the rest would be cut there.
@@ -57,7 +57,7 @@ pub(crate) fn send_next(model: &mut Model) {
 pub(crate) fn take_back_shortcut(model: &mut Model, mut current: Box<Live>) {
     if let Some(before) = model.live.take() {
         (current.tracking, current.outbox.queue) = (before.tracking, before.outbox.queue);
-        (current.answer, current.election) = (before.answer, before.election);
+        (current.answer, current.highlight) = (before.answer, before.highlight);
     }
     let is_other_run = current.feed.as_ref().is_some_and(|feed| !feed.continues(model.player.recording()));
     if is_other_run && current.tracking != Tracking::Off {

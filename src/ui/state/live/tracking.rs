@@ -7,7 +7,7 @@ use crate::raft::{Micros, Time};
 use crate::recording::{Feed, Player};
 use crate::sim::real::RealEvent;
 use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::live::{FRAGMENT, election, report_difference, warn};
+use crate::ui::state::live::{FRAGMENT, highlight, report_difference, warn};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
@@ -120,7 +120,7 @@ pub(super) fn start(model: &mut Model) {
     let is_continued = own_feed(model).is_some();
     if is_continued {
         model.player.seek(model.latest);
-        model.playback.stop = REAL_TIME;
+        model.playback.choose_speed(REAL_TIME);
     }
     (model.goal, model.stepping, model.asked, model.notice, model.selection) = Default::default();
     (model.playback.playing, model.screen.dialog, model.guide.idle_time) = (true, None, None);
@@ -128,7 +128,7 @@ pub(super) fn start(model: &mut Model) {
     model.errands.push(SideEffect::Learn(LessonEffect::Address(FRAGMENT.into())));
     let Some(live) = &mut model.live else { return };
     live.tracking = if is_continued { Tracking::At(model.player.now()) } else { Tracking::Soon };
-    (live.answer, live.replays_election) = (String::new(), false);
+    (live.answer, live.replays_highlight) = (String::new(), false);
     if !is_continued {
         live.load();
     }
@@ -158,7 +158,7 @@ pub(crate) fn advance(model: &mut Model, wall: f64) {
     let seen = model.player.timeline().last();
     live.play(&mut model.player, goal.min(received), model.stopwatch, MAX_MILLIS_PER_FRAME);
     live.tracking = Tracking::At(model.player.now());
-    live.election = election::latest_after(&model.player, seen).or(live.election.take());
+    live.highlight = highlight::update(&model.player, seen, live.highlight.take());
     model.telling.age(wall);
     sync_with_player(model);
 }
@@ -195,11 +195,11 @@ fn show_loaded(model: &mut Model, player: Player) {
             branches.undo_stack.pop()
         });
     }
-    model.playback.stop = REAL_TIME;
+    model.playback.choose_speed(REAL_TIME);
     model.playback.end_fast_forward();
     if let Some(live) = &mut model.live {
         live.tracking = Tracking::At(model.player.now());
-        live.election = election::latest_after(&model.player, Default::default());
+        live.highlight = highlight::update(&model.player, Default::default(), None);
         if let Some(why) = live.early_difference.take() {
             report_difference(model, &why);
         }
@@ -221,7 +221,7 @@ pub(crate) fn play_past(model: &mut Model, wall: f64) {
     model.playback.advance(&mut model.player, wall);
     model.telling.age(wall);
     sync_with_player(model);
-    election::stop_at_end(model);
+    highlight::stop_at_end(model);
 }
 
 /// Ends the tracking if a message has left the present, and keeps a playhead in the past within what is known.

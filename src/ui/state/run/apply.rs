@@ -14,6 +14,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::{actions, assignment, branches, notes, runs};
+use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::seek::{finish_seek, sync_with_player};
 
 /// Applies a statement from a button or gesture, and echoes it in the console.
@@ -112,8 +113,8 @@ pub(crate) fn refuse(model: &mut Model, why: &str) {
 }
 
 pub(crate) fn perform(model: &mut Model, action: UserAction) {
-    let statement = actions::statement(model, action);
-    match statement {
+    model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
+    match actions::statement(model, action) {
         Ok(statement) => apply_from_ui(model, statement),
         Err(why) => {
             Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(why.into()));

@@ -112,7 +112,7 @@ fn capture_view(model: &Model) -> View {
     let (from, to) = model.window.visible_range();
     View {
         seen: Some((from as u64, (to - from) as u64)),
-        slowed: Some(model.playback.slowdown()),
+        slowed: Some(SPEEDS[model.playback.stop]),
         told: model.telling.told.event.map(|event| event.0),
         selected: model.selection.and_then(highlight::format_attribute),
     }

@@ -3,6 +3,7 @@
 use super::{console_lines, new_model, statements, watch};
 use crate::export::{self, Form};
 use crate::figures::Availability;
+use crate::live::faults::Fault;
 use crate::live::journal::Admin;
 use crate::live::memory::MemoryCluster;
 use crate::live::order::{Order, ProcessAction};
@@ -14,6 +15,7 @@ use crate::sim::statement::Statement;
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::keys::{Focus, KeyPress};
+use crate::ui::state::live::adapt_suggestion;
 use crate::ui::state::live::banner::{Banner, DisplayMode};
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::{Msg, SideEffect};
@@ -94,6 +96,10 @@ impl LiveFixture {
                 Order::Fault(fault) => {
                     self.cluster.with_node(self.leader(), |node, uptime| node.cause_fault(fault, uptime));
                 }
+                Order::Admin(admin, None) => {
+                    self.cluster
+                        .with_node(self.leader(), |node, uptime| node.administer(admin, uptime).unwrap());
+                }
                 other => panic!("{other:?}"),
             }
             self.orders.push(statement.to_string());
@@ -115,6 +121,10 @@ impl LiveFixture {
 
     fn enter(&mut self, line: &str) {
         self.send(Msg::Try(line.into()));
+    }
+
+    fn highlight(&self) -> Option<String> {
+        Banner::of(&self.model).unwrap().describe_highlight()
     }
 
     fn notice(&self) -> &str {
@@ -152,13 +162,13 @@ fn an_election_is_replayed_slowly_and_explained() {
     let mut page = LiveFixture::new();
     page.send(Msg::Act(Action::Crash));
     page.advance(2);
-    let sentence = Banner::of(&page.model).unwrap().election.unwrap();
+    let sentence = page.highlight().unwrap();
     assert!(sentence.starts_with(&format!("{} won", page.leader())), "{sentence}");
-    page.live(LiveMsg::ReplayElection);
+    page.live(LiveMsg::ReplayHighlight);
     page.advance(2);
     page.assert_shows(DisplayMode::Past);
     assert_eq!(page.model.frame.cluster.leader(), None);
-    page.advance(10);
+    page.advance(20);
     assert_eq!(
         (page.model.playback.playing, page.model.frame.cluster.leader()),
         (false, Some(page.leader()))
@@ -166,9 +176,85 @@ fn an_election_is_replayed_slowly_and_explained() {
     page.live(LiveMsg::Return);
     page.advance(1);
     page.assert_shows(DisplayMode::Live);
-    page.live(LiveMsg::ExplainElection);
+    page.live(LiveMsg::ExplainHighlight);
     assert!(page.model.asked.as_ref().unwrap().why.steps.len() > 2);
-    assert!(crate::ui::state::live::suggest_return(&page.model).is_some());
+    let usual = story::Suggestion { step: story::Step::Learn, text: String::new() };
+    assert!(adapt_suggestion(&page.model, usual.clone()).text.contains("Back to live"));
+    page.live(LiveMsg::Return);
+    page.advance(1);
+    assert!(adapt_suggestion(&page.model, usual).text.contains("The menu adds one"));
+}
+
+#[test]
+fn a_write_is_replayed_slowly_and_explained() {
+    let mut page = LiveFixture::new();
+    let has_x = |page: &LiveFixture| {
+        let hosts = page.model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+        { hosts }.any(|host| host.store.get(b"x").is_some())
+    };
+    page.enter("GET x");
+    page.advance(2);
+    assert_eq!(page.highlight(), None);
+    page.enter("SET x 1");
+    page.advance(2);
+    assert!(page.highlight().unwrap().starts_with("It took 1.5"), "{:?}", page.highlight());
+
+    page.live(LiveMsg::ReplayHighlight);
+    page.advance(10);
+    assert_eq!(
+        (page.model.playback.slowdown(), page.model.playback.playing, has_x(&page)),
+        (10_000, true, false)
+    );
+    page.advance(10);
+    assert_eq!((page.model.playback.playing, has_x(&page)), (false, true));
+    page.live(LiveMsg::ExplainHighlight);
+    assert!(page.model.asked.as_ref().unwrap().why.steps.len() > 2);
+
+    page.live(LiveMsg::Return);
+    page.advance(1);
+    page.send(Msg::Speed(0));
+    assert_eq!(page.model.playback.slowdown(), 1_000);
+}
+
+#[test]
+fn a_membership_change_can_be_replayed() {
+    let mut page = LiveFixture::new();
+    page.enter(&format!("demote S{}", page.leader().0 % 3 + 1));
+    page.advance(2);
+    assert!(page.highlight().unwrap().starts_with("It took 1.2"), "{:?}", page.highlight());
+}
+
+#[test]
+fn writes_of_other_clients_leave_an_election_on_the_bar() {
+    let mut page = LiveFixture::new();
+    page.send(Msg::Act(Action::Crash));
+    page.advance(2);
+    let Statement::Ask { operation, .. } = story::first_write(page.leader()) else { unreachable!() };
+    page.cluster.with_node(page.leader(), |node, uptime| node.submit(0, operation, None, uptime));
+    page.advance(2);
+    assert!(page.highlight().unwrap().contains("won term"));
+}
+
+#[test]
+fn a_write_that_a_new_leader_overwrote_is_called_gone() {
+    let mut page = LiveFixture::new();
+    let old = page.leader();
+    let others = page.cluster.servers.keys().copied().filter(|id| *id != old).collect();
+    let Statement::Ask { operation, .. } = story::first_write(old) else { unreachable!() };
+    page.cluster.with_node(old, |node, uptime| {
+        node.cause_fault(Fault::Partition(vec![vec![old], others]), uptime);
+        node.submit(0, operation, None, uptime);
+    });
+    let write = |page: &LiveFixture| story::narrate(&page.model.frame.cluster).write.unwrap();
+    page.advance(7);
+    assert!(write(&page).starts_with("a = 5 is not saved"), "{}", write(&page));
+    page.send(Msg::Act(Action::Heal));
+    page.advance(2);
+    assert!(write(&page).starts_with("a = 5 is gone"), "{}", write(&page));
+    assert!(page.highlight().unwrap().starts_with(&format!("{old} caught up")));
+    page.live(LiveMsg::ReplayHighlight);
+    page.advance(1);
+    assert!(write(&page).starts_with("a = 5 is not saved"), "{}", write(&page));
 }
 
 #[test]

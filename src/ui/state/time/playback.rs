@@ -11,6 +11,8 @@ use crate::sim::statement::Statement;
 
 /// The available speeds, as slowdown factors relative to real time.
 pub const SPEEDS: [u32; 6] = [1000, 300, 100, 30, 10, 1];
+/// How much slower than the slowest speed a real election or write may be replayed. Its messages take 0.1 ms.
+const EXTRA_SLOWDOWNS: [u32; 2] = [10, 3];
 /// From this slowdown on, there are many frames between two events.
 const MIN_ANIMATED_SLOWDOWN: u32 = 100;
 /// Index of the default speed, 1/100.
@@ -43,6 +45,8 @@ pub struct Playback {
     pub held: bool,
     /// Which of [`SPEEDS`] is chosen.
     pub stop: usize,
+    /// The factor by which the slowest speed is slowed further, until another speed is chosen. It is usually 1.
+    extra_slowdown: u32,
     /// Whether the user prefers reduced motion. Playback then steps from event to event.
     pub still: bool,
     /// The rate to use until the first leader is elected, and the time at which to give up.
@@ -83,6 +87,7 @@ impl Playback {
             playing: true,
             held: false,
             stop: DEFAULT_SPEED,
+            extra_slowdown: 1,
             still,
             until_leader,
             remainder: 0.0,
@@ -113,12 +118,24 @@ impl Playback {
 
     /// Selects the next faster speed, if there is one.
     pub fn faster(&mut self) {
-        self.stop = (self.stop + 1).min(SPEEDS.len() - 1);
+        self.choose_speed(self.stop + 1);
+    }
+
+    /// Selects one of [`SPEEDS`], or the last one if `stop` is too large.
+    pub(crate) fn choose_speed(&mut self, stop: usize) {
+        (self.stop, self.extra_slowdown) = (stop.min(REAL_TIME), 1);
+    }
+
+    /// Selects the slowest speed whose slowdown factor is at most `max`, which may be slower than all of [`SPEEDS`].
+    pub(crate) fn slow_down_by_at_most(&mut self, max: u64) {
+        let fits = |slowdown: u32| u64::from(slowdown) <= max;
+        self.stop = SPEEDS.into_iter().position(fits).unwrap_or(REAL_TIME);
+        self.extra_slowdown = EXTRA_SLOWDOWNS.into_iter().find(|extra| fits(SPEEDS[0] * extra)).unwrap_or(1);
     }
 
     /// Returns the chosen slowdown factor.
     pub fn slowdown(&self) -> u32 {
-        SPEEDS[self.stop]
+        SPEEDS[self.stop] * if self.stop == 0 { self.extra_slowdown } else { 1 }
     }
 
     /// Ends the speed-up before the first leader.

@@ -25,9 +25,9 @@ pub enum LiveMsg {
     Answered(Statement, Reply),
     /// Shows the real cluster as it is now.
     Return,
-    /// Plays the latest election again, slowly.
-    ReplayElection,
-    ExplainElection,
+    /// Plays the highlight again, slowly.
+    ReplayHighlight,
+    ExplainHighlight,
 }
 
 /// What became of a statement that was sent to the cluster.
@@ -53,9 +53,9 @@ pub(crate) struct Live {
     pub outbox: Outbox,
     /// The latest statement's answer; empty if nothing was sent since the page went live.
     pub answer: String,
-    pub election: Option<Election>,
-    /// Whether time stops at the end of `election`.
-    pub replays_election: bool,
+    pub highlight: Option<Highlight>,
+    /// Whether time stops at the end of `highlight`.
+    pub replays_highlight: bool,
     /// A difference between the replay and the servers that waits to be shown until the run is loaded.
     pub early_difference: Option<String>,
     /// Whether the page was live when the Share dialog opened, which pauses it.
@@ -104,12 +104,25 @@ pub(crate) struct Outbox {
     pub waited: f64,
 }
 
-/// An election that real servers held.
-#[derive(Clone, Debug)]
-pub(crate) struct Election {
-    /// When the winner's timer fired.
+/// Something that real servers did too fast to be seen, and that the bar offers to replay.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Highlight {
+    pub kind: HighlightKind,
+    /// When its first cause happened, such as the winner's timer.
     pub began: Time,
-    pub won: Time,
+    pub ended: Time,
+    /// The event in which it ended.
     pub event: EventId,
-    pub sentence: String,
+    /// What took the time, such as `SET x 1`.
+    pub subject: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum HighlightKind {
+    Election,
+    Write,
+    /// A follower got entries that it had missed.
+    CatchUp,
+    /// A membership change.
+    Change,
 }

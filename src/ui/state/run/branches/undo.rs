@@ -122,7 +122,7 @@ pub(crate) fn load_state(model: &mut Model, state: &UndoStep) {
     model.notice = None;
     if let Some(live) = &mut model.live {
         live.tracking = Tracking::Off;
-        live.election.take_if(|_| state.run.setup != model.player.recording().setup);
+        live.highlight.take_if(|_| state.run.setup != model.player.recording().setup);
     }
     let input = (model.talk.input.clone(), model.talk.history.clone());
     model.talk = state.console.clone();
