@@ -13,7 +13,7 @@ use super::journal_files::JournalWriter;
 use super::links::Links;
 use super::storage::Storage;
 use crate::live::frame::{Contacts, Frame};
-use crate::live::gateway::{Failure, MAX_OPEN_REQUESTS, RequestName, Ticket};
+use crate::live::gateway::{Failure, MAX_COMMAND_BYTES, MAX_OPEN_REQUESTS, RequestName, Ticket};
 use crate::live::node::{Node, Output};
 use crate::raft::Micros;
 use crate::raft::server::Write;
@@ -24,6 +24,9 @@ use crate::store::{Command, Response};
 const MAX_WAITING_JOBS: usize = 1024;
 /// How long a request waits for its turn when [`MAX_OPEN_REQUESTS`] are open.
 const MAX_QUEUE_TIME: Duration = Duration::from_secs(5);
+/// A large request counts once more for each this many bytes, so about 1 MiB is open at a time. Every checkpoint
+/// copies the open requests, and with much more than that it would block the server for an election timeout.
+const BYTES_PER_REQUEST: usize = 5 << 10;
 
 type Job = Box<dyn FnOnce(&mut EventLoop) + Send>;
 type DiskJob = (Vec<Write>, Option<Contacts>);
@@ -48,7 +51,8 @@ impl Handle {
         operation: Operation,
         name: Option<RequestName>,
     ) -> Result<Response, Failure> {
-        let permit = timeout(MAX_QUEUE_TIME, self.open_requests.clone().acquire_owned()).await;
+        let permits = self.open_requests.clone().acquire_many_owned(weight(&operation.command));
+        let permit = timeout(MAX_QUEUE_TIME, permits).await;
         // A named request may have been sent before.
         let failure = if name.is_some() { Failure::Unknown } else { Failure::Busy };
         let permit = permit.ok().and_then(Result::ok).ok_or(failure)?;
@@ -86,6 +90,12 @@ impl Handle {
     async fn send(&self, job: impl FnOnce(&mut EventLoop) + Send + 'static) {
         let _ = self.jobs.send(Box::new(job)).await;
     }
+}
+
+/// Returns the number of requests as which a command counts.
+fn weight(command: &Command) -> u32 {
+    let bytes: usize = command.words().iter().map(Vec::len).sum();
+    (1 + bytes.min(MAX_COMMAND_BYTES) / BYTES_PER_REQUEST) as u32
 }
 
 /// The node, and the ends of its disk, journal, links and clients.

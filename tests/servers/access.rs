@@ -91,3 +91,21 @@ fn a_server_can_join_although_idle_clients_have_filled_the_port() {
     let _second = env.serve(2, &format!("--join {}", env.address(1))).wait_for("has joined");
     assert_eq!(env.run(2, "INCR n"), "1");
 }
+
+#[test]
+fn a_server_works_on_few_large_requests_at_a_time() {
+    let env = TestEnv::new();
+    // Requests are given up after four election timeouts.
+    let _server = env.serve(1, "--set election-timeout=1000..5000ms");
+    env.run(1, "SET x 1");
+    env.run(1, "disk S1 60s");
+    let (value, (sender, statuses)) = ("x".repeat(100 << 10), std::sync::mpsc::channel());
+    std::thread::scope(|scope| {
+        for _ in 0..20 {
+            scope.spawn(|| sender.send(env.http(1, "PUT /kv/x", "", &value).0));
+        }
+        assert_eq!(statuses.iter().take(11).collect::<Vec<_>>(), [503; 11]);
+        env.run(1, "disk S1 usual");
+        assert_eq!(statuses.iter().take(9).collect::<Vec<_>>(), [200; 9]);
+    });
+}
