@@ -239,6 +239,9 @@ fn every_situation_is_narrated() {
     assert_eq!(narration.meaning, "The others carry on, even if one more fails.");
     let titles = offers(visit.cluster()).map(|offer| offer.title);
     assert_eq!(titles, ["Write x = 1", &format!("Start {leader} again"), "Split the network"]);
+    let mut cluster = visit.cluster().clone();
+    [Statement::Start(leader), Statement::Pause(leader)].iter().for_each(|it| cluster.act(it).unwrap());
+    assert_eq!(narrate(&cluster).verdict, format!("{leader} is paused."));
 }
 
 /// In any state, each button either works or is disabled.
