@@ -24,8 +24,8 @@ use crate::store::{Command, Response};
 const MAX_WAITING_JOBS: usize = 1024;
 /// How long a request waits for its turn when [`MAX_OPEN_REQUESTS`] are open.
 const MAX_QUEUE_TIME: Duration = Duration::from_secs(5);
-/// A large request counts once more for each this many bytes, so about 1 MiB is open at a time. Every checkpoint
-/// copies the open requests, and with much more than that it would block the server for an election timeout.
+/// The size that counts as one more open request, so that about 1 MiB is open at a time. Every checkpoint copies
+/// the open requests, and copying much more would block the server for an election timeout.
 const BYTES_PER_REQUEST: usize = 5 << 10;
 
 type Job = Box<dyn FnOnce(&mut EventLoop) + Send>;
@@ -92,7 +92,7 @@ impl Handle {
     }
 }
 
-/// Returns the number of requests as which a command counts.
+/// Returns how many of the [`MAX_OPEN_REQUESTS`] a command takes.
 fn weight(command: &Command) -> u32 {
     let bytes: usize = command.words().iter().map(Vec::len).sum();
     (1 + bytes.min(MAX_COMMAND_BYTES) / BYTES_PER_REQUEST) as u32

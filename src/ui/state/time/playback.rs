@@ -11,7 +11,7 @@ use crate::sim::statement::Statement;
 
 /// The available speeds, as slowdown factors relative to real time.
 pub const SPEEDS: [u32; 6] = [1000, 300, 100, 30, 10, 1];
-/// How much slower than the slowest speed a real election or write may be replayed. Its messages take 0.1 ms.
+/// How much slower than the slowest speed real servers may be replayed. Their messages take 0.1 ms.
 const EXTRA_SLOWDOWNS: [u32; 2] = [10, 3];
 /// From this slowdown on, there are many frames between two events.
 const MIN_ANIMATED_SLOWDOWN: u32 = 100;
