@@ -8,12 +8,15 @@ use std::sync::Arc;
 
 pub mod cell;
 
+mod hitting_set;
+mod lookahead;
 mod search;
 mod smallest;
 
 use super::linearize::Model;
+pub use lookahead::Lookahead;
 pub(super) use search::final_state;
-pub use search::{Lookahead, order};
+pub use search::order;
 pub use smallest::smallest;
 
 /// One operation in a history, with its start and its end.

@@ -21,11 +21,15 @@ pub fn check_folder(folder: &Path) -> Outcome {
     let verdicts: Vec<(&str, bool)> = text.lines().filter_map(parse_verdict).collect();
     let wrong: Vec<String> =
         verdicts.iter().filter_map(|(name, is)| check_history(folder, name, *is).err()).collect();
-    println!("{} of {} histories get the expected verdict", verdicts.len() - wrong.len(), verdicts.len());
+    println!(
+        "{} of {} histories get the expected verdict in time",
+        verdicts.len() - wrong.len(),
+        verdicts.len()
+    );
     wrong.iter().for_each(|wrong| println!("  {wrong}"));
     match wrong.is_empty() && !verdicts.is_empty() {
         true => Ok(()),
-        false => Err(format!("{}: some verdicts differ", file.display())),
+        false => Err(format!("{}: some verdicts are wrong or late", file.display())),
     }
 }
 

@@ -116,6 +116,19 @@ impl Lookahead for Cell {
     fn changed_nothing(operation: &CellOperation, answer: &CellAnswer) -> bool {
         Cell::reads_only(operation) || *answer == CellAnswer::Swapped(false)
     }
+
+    fn is_blind_write(operation: &CellOperation) -> bool {
+        matches!(operation, CellOperation::Write(_) | CellOperation::Append(_))
+    }
+
+    fn may_show_in(operation: &CellOperation, sight: &Value) -> bool {
+        match operation {
+            CellOperation::Append(text) => sight.as_ref().is_some_and(|sight| sight.contains(&**text)),
+            CellOperation::Read | CellOperation::Write(_) | CellOperation::Swap(..) => {
+                Cell::leads_to(operation, sight, true)
+            }
+        }
+    }
 }
 
 // The names of release 0.1.0.

@@ -1,11 +1,12 @@
 //! A depth-first search for an order (Wing and Gong 1993) that caches dead ends (Lowe 2017).
 //!
-//! A call may come next if no remaining call ended before it began. Four rules keep the search small:
+//! A call may come next if no remaining call ended before it began. Five rules keep the search small:
 //!
 //! - Dead ends are cached by state and set of ordered calls.
 //! - A call that changed nothing and whose answer fits now is taken at once, without alternatives.
 //! - A state is dropped if some remaining answer can't be reached from it.
 //! - Lost calls are tried last, starting with one that explains an answer. Equal ones are used oldest first.
+//! - If only reads depend on the state, a lost call is used only if a remaining read can see its effect.
 //!
 //! Thousands of calls may overlap. So the few that end first are tried before the rest is listed, and calls that
 //! changed nothing are indexed by their answer.
@@ -13,39 +14,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::{Call, Calls};
+use super::{Call, Calls, Lookahead};
 use crate::check::linearize::{Model, Verdict};
-
-/// A model in which some answers reveal the state, so that the search can look ahead.
-pub trait Lookahead: Model<Call: Ord> {
-    /// What an answer reveals about the state.
-    type Sight: PartialEq;
-
-    /// Returns what this answer reveals, if anything.
-    fn sight<'a>(call: &Self::Call, answer: &'a Self::Answer) -> Option<&'a Self::Sight>;
-
-    /// Returns a hash by which the search can look up reads. With `None` it tries them all, which is only slower.
-    fn sight_hash(_sight: &Self::Sight) -> Option<u64> {
-        None
-    }
-
-    /// Returns the [`sight_hash`](Lookahead::sight_hash) of what a read of this state would reveal.
-    fn state_hash(_state: &Self::State) -> Option<u64> {
-        None
-    }
-
-    /// Whether the state matches `sight`. With `grows`, also whether appending could make it match.
-    fn is_in_sight(state: &Self::State, sight: &Self::Sight, grows: bool) -> bool;
-
-    /// Whether a call can produce `sight` regardless of the state before.
-    fn leads_to(call: &Self::Call, sight: &Self::Sight, grows: bool) -> bool;
-
-    /// Whether the state after a call depends on the state before.
-    fn grows(call: &Self::Call) -> bool;
-
-    /// Whether the answer shows that the call changed nothing.
-    fn changed_nothing(call: &Self::Call, answer: &Self::Answer) -> bool;
-}
 
 /// Searches for an order. Each call tried costs one unit of `budget`; if that runs out, the verdict is *not decided*.
 pub fn order<M: Lookahead>(calls: &Calls<M>, budget: &mut usize) -> Verdict {
@@ -133,6 +103,7 @@ struct Search<'a, M: Lookahead> {
     lost: Vec<LostCalls<'a, M>>,
     /// Whether the history contains a call that builds on the previous value, such as an append.
     has_cumulative_call: bool,
+    only_reads_see_state: bool,
     dead_ends: BTreeMap<CacheKey<M>, Vec<LostCallCounts>>,
 }
 
@@ -236,15 +207,9 @@ impl<'a, M: Lookahead> Search<'a, M> {
                     .insert(index);
             }
         }
-        let mut lost: BTreeMap<&M::Call, Vec<usize>> = BTreeMap::new();
-        for call in calls.iter().filter(|call| call.end.is_none() && !M::reads_only(&call.deed)) {
-            lost.entry(&*call.deed).or_default().push(call.begins);
-        }
-        let lost = lost
-            .into_iter()
-            .map(|(operation, start_times)| LostCalls { operation, start_times, used: 0 })
-            .collect();
         let grows = calls.iter().any(|call| M::grows(&call.deed));
+        let only_reads_see_state = only_reads_see_state(calls);
+        let lost = group_lost_calls(calls, only_reads_see_state && answered.len() <= LOOKAHEAD);
         let left = answered.len();
         let first_end = by_end.first().copied().unwrap_or(END_OF_LIST);
         Search {
@@ -256,6 +221,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
             ordered_end: 0,
             lost,
             has_cumulative_call: grows,
+            only_reads_see_state,
             dead_ends: BTreeMap::new(),
         }
     }
@@ -349,7 +315,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
             }
             Step::Lost(kind) => {
                 M::step(Arc::make_mut(&mut after), self.lost[kind].operation);
-                after != *state
+                after != *state && self.may_be_seen(&after)
             }
             Step::Spontaneous(nth) => {
                 after = Arc::new(M::by_itself(state).nth(nth)?);
@@ -357,6 +323,15 @@ impl<'a, M: Lookahead> Search<'a, M> {
             }
         };
         fits.then_some(after)
+    }
+
+    /// Whether a remaining answer may depend on this state.
+    fn may_be_seen(&self, state: &M::State) -> bool {
+        let calls = self.remaining().map(|index| &self.answered[index]);
+        let mut sights = calls.filter_map(|call| M::sight(call.operation, call.answer));
+        !self.only_reads_see_state
+            || self.remaining_count > LOOKAHEAD
+            || sights.any(|sight| M::is_in_sight(state, sight, self.has_cumulative_call))
     }
 
     /// Whether the answer of an upcoming read is unreachable from this state.
@@ -484,6 +459,27 @@ impl<'a, M: Lookahead> Search<'a, M> {
     fn lost_call_counts(&self) -> LostCallCounts {
         self.lost.iter().map(|lost| lost.used).enumerate().filter(|(_, n)| *n > 0).collect()
     }
+}
+
+/// Whether every call is a read that reveals the state, or a blind write.
+fn only_reads_see_state<M: Lookahead>(calls: &[Call<M>]) -> bool {
+    calls.iter().all(|call| match M::reads_only(&call.deed) {
+        true => call.end.as_ref().is_none_or(|(_, answer)| M::sight(&call.deed, answer).is_some()),
+        false => M::is_blind_write(&call.deed),
+    })
+}
+
+/// Groups the lost writes by operation. With `only_seen`, leaves out those whose effect is in no answer.
+fn group_lost_calls<M: Lookahead>(calls: &[Call<M>], only_seen: bool) -> Vec<LostCalls<'_, M>> {
+    let sights: Vec<&M::Sight> =
+        calls.iter().filter_map(|call| M::sight(&call.deed, &call.end.as_ref()?.1)).collect();
+    let mut lost: BTreeMap<&M::Call, Vec<usize>> = BTreeMap::new();
+    for call in calls.iter().filter(|call| call.end.is_none() && !M::reads_only(&call.deed)) {
+        if !only_seen || sights.iter().any(|sight| M::may_show_in(&call.deed, sight)) {
+            lost.entry(&*call.deed).or_default().push(call.begins);
+        }
+    }
+    lost.into_iter().map(|(operation, start_times)| LostCalls { operation, start_times, used: 0 }).collect()
 }
 
 /// Whether `few` uses no more lost calls of any kind than `many`.

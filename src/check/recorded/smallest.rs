@@ -2,25 +2,36 @@
 //!
 //! First the history is cut after the first answer that makes it impossible. Then answers are removed as long as it
 //! stays impossible. The calls themselves remain as lost calls, because other answers may depend on their writes.
-//! Finally all smaller sets are tried. The effort is limited, so in a long history the result may not be the
-//! smallest.
+//!
+//! A smaller *conflict* may still exist. A *correction* is a set of answers without which the history is linearizable,
+//! so every conflict has an answer of every correction (Reiter, "A theory of diagnosis from first principles", 1987).
+//! Only sets with that property are tried, and each failed try yields another correction.
+//!
+//! The effort is limited and recent answers are preferred, so in a long history the result may not be the smallest.
 
+use std::cmp::Reverse;
+
+use super::hitting_set::find_hitting_set;
 use super::{Call, Calls, Lookahead, order};
 use crate::check::linearize::Verdict;
 
 /// The base budget of one attempt, in steps.
 const ATTEMPT_BUDGET: usize = 200_000;
 
+/// The number of latest answers that are tried first. Most conflicts are among them.
+const RECENT_ANSWERS: usize = 64;
+
 /// Returns the indexes of a small set of calls that makes the history non-linearizable. `effort` limits the steps.
 pub fn smallest<M: Lookahead>(calls: &Calls<M>, effort: usize) -> Vec<usize> {
     let mut effort = Budget { left: effort };
     let cut = effort.shortest_failing_prefix(calls);
-    let claimed = |index: &usize| cut.calls[*index].end.is_some();
-    let mut blamed: Vec<usize> = (0..cut.calls.len()).filter(claimed).collect();
+    let cut = effort.without_old_answers(cut);
+    let mut blamed = answers_latest_first(&cut);
+    blamed.sort_unstable();
     let mut width = blamed.len();
     while width > 0 {
         let mut begin = 0;
-        while begin < blamed.len() {
+        while begin < blamed.len() && effort.left > 0 {
             let end = blamed.len().min(begin + width);
             let fewer = [&blamed[..begin], &blamed[end..]].concat();
             if !fewer.is_empty() && effort.is_non_linearizable(&with_answers_of(&cut, &fewer)) {
@@ -48,40 +59,59 @@ impl Budget {
         verdict == Verdict::NotLinearizable
     }
 
-    /// Finds the smallest non-linearizable set of fewer than `count` calls that includes the last answered call.
-    fn find_smaller_conflict<M: Lookahead>(&mut self, count: usize, cut: &Calls<M>) -> Option<Vec<usize>> {
-        let ends =
-            cut.calls.iter().enumerate().filter_map(|(index, call)| Some((call.end.as_ref()?.0, index)));
-        let mut latest: Vec<(usize, usize)> = ends.collect();
-        latest.sort_unstable_by(|one, other| other.cmp(one));
-        let (last, others) = latest.split_first()?;
-        let others: Vec<usize> = others.iter().map(|(_, index)| *index).collect();
-        (0..count.saturating_sub(1))
-            .find_map(|more| self.extend_to_conflict(vec![last.1], more, &others, cut))
-    }
-
-    /// Tries to make `these` non-linearizable by adding `more` calls from `others`.
-    fn extend_to_conflict<M: Lookahead>(
-        &mut self,
-        these: Vec<usize>,
-        more: usize,
-        others: &[usize],
-        cut: &Calls<M>,
-    ) -> Option<Vec<usize>> {
+    /// Whether the history is proven non-linearizable by the answers of these calls alone.
+    fn is_conflict<M: Lookahead>(&mut self, cut: &Calls<M>, these: &[usize]) -> bool {
         if self.left == 0 {
-            return None;
-        }
-        if more > 0 {
-            let choices =
-                (1..=others.len()).map(|from| ([&these[..], &others[from - 1..from]].concat(), from));
-            return choices
-                .into_iter()
-                .find_map(|(these, from)| self.extend_to_conflict(these, more - 1, &others[from..], cut));
+            return false;
         }
         self.left = self.left.saturating_sub(cut.calls.len());
-        let mut these = these;
-        these.sort_unstable();
-        self.is_non_linearizable(&with_answers_of(cut, &these)).then_some(these)
+        self.is_non_linearizable(&with_answers_of(cut, these))
+    }
+
+    /// Removes all answers but the latest, if those are a conflict by themselves.
+    fn without_old_answers<M: Lookahead>(&mut self, cut: Calls<M>) -> Calls<M> {
+        match answers_latest_first(&cut).get(..RECENT_ANSWERS) {
+            Some(recent) if self.is_conflict(&cut, recent) => with_answers_of(&cut, recent),
+            _ => cut,
+        }
+    }
+
+    /// Finds a smallest conflict, if one has fewer than `count` answers.
+    fn find_smaller_conflict<M: Lookahead>(&mut self, count: usize, cut: &Calls<M>) -> Option<Vec<usize>> {
+        let latest_first = answers_latest_first(cut);
+        // The history was cut at the first answer that can't be explained.
+        let mut corrections = vec![vec![*latest_first.first()?]];
+        for size in 1..count {
+            while let Some(mut candidate) = find_hitting_set(&corrections, size, &mut self.left) {
+                candidate.sort_unstable();
+                if self.is_conflict(cut, &candidate) {
+                    return Some(candidate);
+                }
+                let others: Vec<usize> =
+                    latest_first.iter().copied().filter(|index| !candidate.contains(index)).collect();
+                corrections.push(self.find_correction(cut, &mut candidate, &others));
+            }
+        }
+        None
+    }
+
+    /// Adds as many of `others` to `kept` as is possible without a conflict, and returns the rest.
+    fn find_correction<M: Lookahead>(
+        &mut self,
+        cut: &Calls<M>,
+        kept: &mut Vec<usize>,
+        others: &[usize],
+    ) -> Vec<usize> {
+        let all = [kept, others].concat();
+        if !self.is_conflict(cut, &all) {
+            *kept = all;
+            return Vec::new();
+        }
+        if others.len() <= 1 {
+            return others.to_vec();
+        }
+        let (first, second) = others.split_at(others.len() / 2);
+        [self.find_correction(cut, kept, first), self.find_correction(cut, kept, second)].concat()
     }
 
     /// Returns the shortest prefix of the history that is not linearizable.
@@ -101,11 +131,20 @@ fn history_until<M: Lookahead>(calls: &Calls<M>, moment: usize) -> Calls<M> {
     Calls { state: calls.state.clone(), calls: known.collect() }
 }
 
+/// Returns the indexes of the calls that have an answer, starting with the one that ended last.
+fn answers_latest_first<M: Lookahead>(calls: &Calls<M>) -> Vec<usize> {
+    let end = |index: &usize| calls.calls[*index].end.as_ref().map(|(at, _)| *at);
+    let mut answered: Vec<usize> = (0..calls.calls.len()).filter(|index| end(index).is_some()).collect();
+    answered.sort_unstable_by_key(|index| Reverse(end(index)));
+    answered
+}
+
 /// Returns the history with all answers removed, except those of the calls at the given indexes.
 fn with_answers_of<M: Lookahead>(calls: &Calls<M>, some: &[usize]) -> Calls<M> {
-    let claimed = |(index, call): (usize, &Call<M>)| Call {
-        end: call.end.clone().filter(|_| some.binary_search(&index).is_ok()),
-        ..call.clone()
-    };
-    Calls { state: calls.state.clone(), calls: calls.calls.iter().enumerate().map(claimed).collect() }
+    let lost = |call: &Call<M>| Call { begins: call.begins, deed: call.deed.clone(), end: None };
+    let mut known: Vec<Call<M>> = calls.calls.iter().map(lost).collect();
+    for index in some {
+        known[*index].end.clone_from(&calls.calls[*index].end);
+    }
+    Calls { state: calls.state.clone(), calls: known }
 }

@@ -2,6 +2,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 
 use super::cell::{Cell, CellAnswer, CellOperation, Value};
+use super::hitting_set::find_hitting_set;
 use super::*;
 use crate::check::linearize::{Line, Model, Verdict};
 
@@ -116,6 +117,15 @@ proptest! {
             }
         }
     }
+
+    #[test]
+    fn a_hitting_set_is_found_if_there_is_one(sets in vec(vec(0..7usize, 1..4), 0..9), size in 0..5usize) {
+        let hits = |these: &[usize]| sets.iter().all(|set| set.iter().any(|member| these.contains(member)));
+        let exists = subsets(&[0, 1, 2, 3, 4, 5, 6], size).iter().any(|these| hits(these));
+        let found = find_hitting_set(&sets, size, &mut 1_000_000);
+        prop_assert_eq!(found.is_some(), exists);
+        prop_assert!(found.is_none_or(|found| found.len() <= size && hits(&found)));
+    }
 }
 
 /// Returns all subsets of size `count`.
@@ -164,4 +174,56 @@ fn long_histories_with_many_lost_calls_are_decided() {
     assert_eq!(order(&few, &mut 1_000_000), Verdict::Linearizable);
     let many = Calls { state: None, calls: lost.chain(reads).collect() };
     assert_eq!(order(&many, &mut 1_000_000), Verdict::NotLinearizable);
+}
+
+fn text(value: &str) -> Value {
+    Some(value.into())
+}
+
+/// Creates a history whose calls don't overlap. A call without an answer is lost.
+fn in_sequence(calls: impl IntoIterator<Item = (CellOperation, Option<CellAnswer>)>) -> Calls<Cell> {
+    let call = |(index, (operation, answer)): (usize, (CellOperation, Option<CellAnswer>))| Call {
+        begins: 2 * index,
+        deed: Arc::new(operation),
+        end: answer.map(|answer| (2 * index + 1, answer)),
+    };
+    Calls { state: None, calls: calls.into_iter().enumerate().map(call).collect() }
+}
+
+fn write(value: &str) -> (CellOperation, Option<CellAnswer>) {
+    (CellOperation::Write(text(value)), Some(CellAnswer::Done))
+}
+
+fn read(value: &str) -> (CellOperation, Option<CellAnswer>) {
+    (CellOperation::Read, Some(CellAnswer::Found(text(value))))
+}
+
+#[test]
+fn lost_appends_that_no_read_sees_are_not_permuted() {
+    let appends = (0..12).map(|n| (CellOperation::Append(format!("{n},").into()), None));
+    let lost = appends.chain([(CellOperation::Write(text("a")), None)]);
+    let all = "a0,1,2,3,4,5,6,7,8,9,10,11,";
+    let calls = |last| in_sequence(lost.clone().chain([read(all), read(last)]));
+    assert_eq!(order(&calls(all), &mut 10_000), Verdict::Linearizable);
+    assert_eq!(order(&calls("a0,"), &mut 10_000), Verdict::NotLinearizable);
+}
+
+#[test]
+fn the_smallest_conflict_is_found_without_trying_every_set() {
+    let swap = |old, new| (CellOperation::Swap(text(old), text(new)), Some(CellAnswer::Swapped(true)));
+    let harmless = |count| std::iter::repeat_n((CellOperation::Read, Some(CellAnswer::Found(None))), count);
+    let start = [write("a"), read("a"), write("a"), swap("a", "c"), swap("c", "b"), swap("b", "a")];
+    let end = [read("a"), swap("a", "b"), read("b"), write("c"), read("a")];
+    // Merely removing answers leaves six for some of these lengths.
+    for count in 40..50 {
+        let calls = in_sequence(harmless(count).chain(start.clone()).chain(end.clone()));
+        assert_eq!(smallest(&calls, 200_000).len(), 5, "after {count} reads");
+    }
+}
+
+#[test]
+fn a_stale_read_late_in_a_long_history_is_blamed_on_three_calls() {
+    let writes = (0..5_000).map(|n| write(&n.to_string()));
+    let calls = in_sequence(writes.chain([read("4998")]));
+    assert_eq!(smallest(&calls, 120_000), [4_998, 4_999, 5_000]);
 }
