@@ -1,9 +1,9 @@
 //! Raft, after Figure 2 of *In Search of an Understandable Consensus Algorithm (Extended Version)* and Ongaro's
 //! dissertation *Consensus: Bridging Theory and Practice*.
 //!
-//! A [`Server`](server::Server) is a value with one method, [`step`](server::Server::step): it takes the time, a
-//! random source and an input, and returns its effects in order. It never waits, never asks the time, holds no
-//! randomness of its own, and does not know what a command means.
+//! A [`Server`](server::Server) is a value. Its method [`step`](server::Server::step) handles every input: it takes the
+//! time, a random source and the input, and returns the effects in order. A server never waits, never asks the time,
+//! holds no randomness of its own, and does not know what a command means.
 //!
 //! Read the modules in order: a server's messages ([`message`]), its data ([`log`], [`configuration`]), its rules
 //! ([`rules`]) and its reports ([`note`]), then the server itself ([`server`]) as voter, candidate, follower and
