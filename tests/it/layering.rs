@@ -20,6 +20,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("fuzz", &["fuzz", "world", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("compare", &["compare", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("export", &["export", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
+    ("histories", &["histories", "export", "script", "check", "store"]),
     (
         "lesson",
         &["lesson", "examples", "recording", "script", "words", "check", "sim", "host", "raft", "store"],
@@ -28,6 +29,9 @@ const MODULES: &[(&str, &[&str])] = &[
     ("story", &["story", "why", "examples", "words", "check", "sim", "host", "raft", "store"]),
     ("recording", &["recording", "script", "figures", "words", "check", "sim", "host", "raft", "store"]),
 ];
+
+/// The modules that use a browser, a socket, a file or a terminal. None of [`MODULES`] may use them.
+const WITH_IO: [&str; 3] = ["ui", "cli", "service"];
 
 /// The layers of the user interface, and which of them each may use.
 const UI_LAYERS: &[(&str, &[&str])] = &[
@@ -67,7 +71,7 @@ fn layers_point_one_way() {
     for (module, may_use) in MODULES {
         for (file, text) in files_of(module) {
             for named in text.split("crate::").skip(1).map(first_word) {
-                let known = MODULES.iter().any(|(module, _)| *module == named);
+                let known = MODULES.iter().any(|(module, _)| *module == named) || WITH_IO.contains(&named);
                 let allowed = !known || may_use.contains(&named);
                 assert!(allowed, "{}: {module} may not name {named}", file.display());
             }

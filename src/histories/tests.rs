@@ -5,7 +5,7 @@ use rand_pcg::Pcg32;
 
 use super::objects::{NEVER, Operation, group_by_object};
 use super::steps::{Action, Step};
-use super::{Linearize, Verdict, Workload, judge_text, log};
+use super::{Verdict, Workload, judge_text, log};
 
 /// Applies a call to the values added so far, and returns its answer. `added` is `None` for a read or a dequeue.
 fn apply(workload: Workload, values: &mut Vec<i128>, added: Option<i128>) -> String {
@@ -64,7 +64,6 @@ fn random_history(workload: Workload, random: &mut Pcg32) -> String {
 }
 
 fn compare_with_every_order(workload: Workload) {
-    let arguments = Linearize { files: Vec::new(), budget: 100_000, initial: None };
     let (mut random, mut counts) = (Pcg32::new(1, 1), [0, 0]);
     for _ in 0..10_000 {
         let text = random_history(workload, &mut random);
@@ -72,7 +71,7 @@ fn compare_with_every_order(workload: Workload) {
         let objects = group_by_object(&steps, workload).unwrap();
         let exists = has_valid_order(workload, &[], &objects[0].operations.iter().collect::<Vec<_>>());
         let expected = if exists { Verdict::Linearizable } else { Verdict::NotLinearizable };
-        assert_eq!(judge_text(&text, &arguments).unwrap().verdict, expected, "{text}");
+        assert_eq!(judge_text(&text, 100_000, None).unwrap().verdict, expected, "{text}");
         counts[usize::from(exists)] += 1;
     }
     assert!(counts.iter().all(|count| *count > 1000), "both verdicts should be common: {counts:?}");
