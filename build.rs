@@ -1,4 +1,4 @@
-//! Says which commit is compiled, and gives the command line the page that `raftarium open` shows.
+//! Says which version is compiled, and gives the command line the page that `raftarium open` shows.
 //!
 //! Where the page comes from depends on how the command line is compiled:
 //!
@@ -7,6 +7,9 @@
 //! | a packed crate | is in the crate's `dist/`, and becomes part of the program |
 //! | a git URL (`cargo install --git`) | is made here, and becomes part of the program |
 //! | a checkout | stays in `dist/`, where `cargo xtask build` and `cargo xtask serve` put it |
+//!
+//! In a checkout the version names the commit only if `RAFTARIUM_RELEASE` is set, as `cargo xtask build --release` does.
+//! Otherwise every commit would recompile the library.
 
 use std::env;
 use std::fs;
@@ -21,7 +24,7 @@ fn main() {
     let version = env::var("CARGO_PKG_VERSION").expect("cargo names the package's version");
     let (version, date) = match commit(&sources) {
         Some((commit, date)) => (format!("{version} ({commit})"), date),
-        None => (version, String::new()),
+        None => (format!("{version} (development)"), String::new()),
     };
     println!("cargo::rustc-env=RAFTARIUM_VERSION={version}");
     println!("cargo::rustc-env=RAFTARIUM_DATE={date}");
@@ -32,7 +35,7 @@ fn main() {
     }
 }
 
-/// The first digits of the commit, and its date, which is empty in a packed crate. `None` outside a repository and a packed crate.
+/// Returns the first digits of the commit and its date, which is empty in a packed crate. `None` in a development build.
 fn commit(sources: &Path) -> Option<(String, String)> {
     let short = |commit: &str| commit.get(..9).map(str::to_owned);
     if let Ok(packed) = fs::read_to_string(sources.join(".cargo_vcs_info.json")) {
@@ -40,6 +43,10 @@ fn commit(sources: &Path) -> Option<(String, String)> {
     }
     if !sources.join(".git").exists() {
         return None; // A repository further up isn't ours.
+    }
+    println!("cargo::rerun-if-env-changed=RAFTARIUM_RELEASE");
+    if env::var_os("RAFTARIUM_RELEASE").is_none() && !is_installed_from_git(sources) {
+        return None;
     }
     let git = |arguments: &[&str]| {
         let output = Command::new("git").arg("-C").arg(sources).args(arguments).output().ok()?;
@@ -55,6 +62,11 @@ fn commit(sources: &Path) -> Option<(String, String)> {
     Some((short(commit)?, date.to_owned()))
 }
 
+/// Returns whether cargo has checked the sources out itself, which it marks with a file.
+fn is_installed_from_git(sources: &Path) -> bool {
+    sources.join(".cargo-ok").is_file()
+}
+
 /// The page as an expression of the type `Page` in `src/cli/open.rs`, or why there is none.
 fn page(sources: &Path, out: &Path) -> Result<String, String> {
     let dist = sources.join("dist");
@@ -66,8 +78,7 @@ fn page(sources: &Path, out: &Path) -> Result<String, String> {
             false => Err("it was packed without the page".to_owned()),
         };
     }
-    // Cargo marks what it has checked out itself.
-    if is_checkout && sources.join(".cargo-ok").is_file() {
+    if is_checkout && is_installed_from_git(sources) {
         let page = out.join("page");
         make(sources, out, &page)?;
         return carried(sources, &page);
