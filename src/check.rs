@@ -143,12 +143,5 @@ pub use {
     checker as witness,
 };
 
-#[doc(hidden)]
-impl CheckedCluster {
-    pub fn share(&mut self) {
-        self.share_memory()
-    }
-}
-
 #[cfg(test)]
 mod tests;

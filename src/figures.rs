@@ -257,13 +257,5 @@ fn affects_availability(news: &EventDetail) -> bool {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Figures {
-    pub fn take(&mut self, event: &Event, cluster: &Cluster) {
-        self.record_event(event, cluster)
-    }
-}
-
 #[cfg(test)]
 mod tests;

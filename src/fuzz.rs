@@ -183,10 +183,3 @@ impl FuzzRun {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use FuzzRun as Life;
-
-#[doc(hidden)]
-impl FuzzRun {
-    pub fn live(&mut self, plan: &Plan) -> Option<Fault> {
-        self.run(plan)
-    }
-}

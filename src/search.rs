@@ -190,10 +190,3 @@ impl Search {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use {SearchStep as Deed, ShrunkCounterexample as Found};
-
-#[doc(hidden)]
-impl Search {
-    pub fn learn(&mut self, outcomes: Vec<Outcome>) {
-        self.record_outcomes(outcomes)
-    }
-}

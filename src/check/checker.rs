@@ -438,10 +438,3 @@ fn initial_event() -> Event {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use InvariantChecker as Witness;
-
-#[doc(hidden)]
-impl InvariantChecker {
-    pub fn share(&mut self) {
-        self.share_memory()
-    }
-}

@@ -394,11 +394,3 @@ fn running_server(cluster: &Cluster, id: ServerId) -> Option<&Server> {
 fn is_idle(cluster: &Cluster, id: ServerId) -> bool {
     cluster.machines.get(&id).is_some_and(|machine| machine.disk.pending.is_empty())
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Tracer {
-    pub fn traces(&mut self, event: &Event, now: &Cluster) -> Vec<Value> {
-        self.trace_event(event, now)
-    }
-}

@@ -134,19 +134,3 @@ impl Challenge {
 fn starts_with_words(text: &str, words: &str) -> bool {
     text.strip_prefix(words).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Challenge {
-    pub fn count(&self, acts: &[Timed]) -> Result<usize, String> {
-        self.count_actions(acts)
-    }
-
-    pub fn allows(&self, statement: &Statement) -> Result<(), String> {
-        self.check_allowed(statement)
-    }
-
-    pub fn reached(&self, stage: &mut Stage) -> Result<(), String> {
-        self.check_goals(stage)
-    }
-}

@@ -225,18 +225,3 @@ fn into_result(result: LineResult) -> Result<(), String> {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use begins_new_run as begins_anew;
-
-#[doc(hidden)]
-impl Stage {
-    pub fn reach(&mut self, at: Time, nth: u32) -> Result<(), String> {
-        self.advance_to(at, nth)
-    }
-
-    pub fn let_break(&mut self) {
-        self.allow_violations()
-    }
-
-    pub fn knows(&self, goal: &Goal) -> Result<(), Fault> {
-        self.check_names(goal)
-    }
-}

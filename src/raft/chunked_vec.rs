@@ -217,16 +217,6 @@ impl<T: Clone + fmt::Debug> fmt::Debug for ChunkedVec<T> {
 #[doc(hidden)]
 pub use ChunkedVec as Pages;
 
-#[doc(hidden)]
-impl<T: Clone> ChunkedVec<T> {
-    pub fn share(&mut self, with: &ChunkedVec<T>)
-    where
-        T: Eq,
-    {
-        self.share_memory_with(with)
-    }
-}
-
 impl<T: Clone + Serialize> Serialize for ChunkedVec<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq((0..self.len()).map(|index| &self[index]))

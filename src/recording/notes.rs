@@ -44,11 +44,3 @@ impl Player {
         true
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Player {
-    pub fn take_out_note(&mut self, event: EventId) -> bool {
-        self.remove_note(event)
-    }
-}

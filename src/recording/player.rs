@@ -185,35 +185,3 @@ impl Player {
         self.events().last().map_or(EventId(0), |event| event.id)
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Player {
-    pub fn is_large(&self) -> bool {
-        self.exceeds_memory_limit()
-    }
-
-    pub fn unchanged(&self) -> EventId {
-        self.last_unchanged_event()
-    }
-
-    pub fn keep_within(&mut self, bound: Bound) {
-        self.set_memory_limit(bound)
-    }
-
-    pub fn watched(&self) -> &CheckedCluster {
-        self.checked()
-    }
-
-    pub fn chronicle(&self) -> &Timeline {
-        self.timeline()
-    }
-
-    pub fn copies(&self) -> usize {
-        self.keyframe_count()
-    }
-
-    pub fn known(&self) -> &[Event] {
-        self.kept_events()
-    }
-}

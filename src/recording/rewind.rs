@@ -288,27 +288,3 @@ fn statement_for(trigger: &Trigger) -> Option<Statement> {
         _ => None,
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Player {
-    pub fn approach(&mut self, to: Time, max: u32) -> bool {
-        self.seek_towards(to, max)
-    }
-
-    pub fn recall(&self, from: Time, to: Time, max: usize) -> Cow<'_, [Event]> {
-        self.events_between(from, to, max)
-    }
-
-    pub fn stretch(&self, event: EventId) -> Vec<Event> {
-        self.replay_around(event)
-    }
-
-    pub fn slip_in(&mut self, statement: Statement) -> Result<(), Refused> {
-        self.insert_statement(statement)
-    }
-
-    pub fn take_over(&mut self, recording: Recording) -> Result<(), Refused> {
-        self.switch_recording(recording)
-    }
-}

@@ -175,14 +175,3 @@ impl Timeline {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use {Category as Sort, Timeline as Chronicle, Traffic as Busy, TurningPoint as Turn};
-
-#[doc(hidden)]
-impl Timeline {
-    pub fn began(&self, term: Term) -> Option<EventId> {
-        self.first_event_of_term(term)
-    }
-
-    pub fn turns_behind(&self, event: EventId) -> impl Iterator<Item = &TurningPoint> {
-        self.turns_after(event)
-    }
-}

@@ -60,23 +60,3 @@ impl Player {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Player {
-    pub fn place(&self) -> (Time, u32) {
-        self.time_and_event_count()
-    }
-
-    pub fn want(&mut self, conditions: Vec<Condition>) {
-        self.wait_for(conditions)
-    }
-
-    pub fn waits(&self) -> bool {
-        self.is_waiting()
-    }
-
-    pub fn met(&self) -> Option<(Time, u32)> {
-        self.conditions_met_at()
-    }
-}

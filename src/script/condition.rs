@@ -299,14 +299,3 @@ fn sign(comparison: Comparison) -> String {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use {StatementEffects as Deeds, format_outcome as printed};
-
-#[doc(hidden)]
-impl StatementEffects {
-    pub fn take(&mut self, event: &Event, rules: Rules) {
-        self.record_event(event, rules)
-    }
-
-    pub fn hear(&mut self, news: &EventDetail, rules: Rules) {
-        self.record_detail(news, rules)
-    }
-}

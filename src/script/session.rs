@@ -295,10 +295,3 @@ impl Session {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use {EventCallback as Eyes, LineResult as Said};
-
-#[doc(hidden)]
-impl Session {
-    pub fn say(&mut self, line: &Line, observer: &mut EventCallback) -> LineResult {
-        self.run_line(line, observer)
-    }
-}

@@ -54,18 +54,6 @@ impl Default for Clock {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Clock {
-    pub fn shows(&self, now: Time) -> Time {
-        self.local_time(now)
-    }
-
-    pub fn moment(&self, time: Time) -> Time {
-        self.simulation_time(time)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

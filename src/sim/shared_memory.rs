@@ -34,11 +34,3 @@ pub(crate) fn share_with_previous<T>(all: &mut [&mut T], share: impl Fn(&mut T, 
         share(after[0], before[index - 1]);
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Cluster {
-    pub fn share(&mut self) {
-        self.share_memory()
-    }
-}

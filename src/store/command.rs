@@ -281,14 +281,6 @@ fn escape_first_word(words: &[Bytes]) -> String {
     words.first().map_or_else(String::new, |word| text::escaped(word))
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Command {
-    pub fn looks_at_all(&self) -> bool {
-        self.reads_all_keys()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -255,14 +255,6 @@ fn changes_items(command: &Command) -> bool {
     matches!(command, HSet { .. } | HDel { .. } | SSet { .. } | SDel { .. })
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Store {
-    pub fn share(&mut self, with: &Store) {
-        self.share_memory_with(with)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -119,14 +119,6 @@ impl Session {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Request {
-    pub fn of_nobody(command: Command) -> Request {
-        Request::without_session(command)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -138,11 +138,3 @@ impl fmt::Display for Kind {
         })
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Value {
-    pub fn is_gone(&self) -> bool {
-        self.is_empty_collection()
-    }
-}

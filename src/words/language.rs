@@ -299,12 +299,5 @@ impl Slot {
 #[doc(hidden)]
 pub use current as spoken;
 
-#[doc(hidden)]
-impl Language {
-    pub fn say(&self, phrase: &Phrase) -> String {
-        self.render(phrase)
-    }
-}
-
 #[cfg(test)]
 mod tests;

@@ -106,18 +106,6 @@ impl Locks {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Locks {
-    pub fn switch(&mut self, lock: Lock) {
-        self.toggle(lock)
-    }
-
-    pub fn against(self, statement: &Statement) -> Option<Lock> {
-        self.lock_forbidding(statement)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -131,10 +131,3 @@ fn kind_of_detail(news: &EventDetail) -> Option<Kind> {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use {Category as Sort, TurningPoint as Turn};
-
-#[doc(hidden)]
-impl Kind {
-    pub fn sort(self) -> Category {
-        self.category()
-    }
-}

@@ -27,11 +27,3 @@ impl HistoryOffset {
         HistoryOffset { playhead: self.playhead.round(), shift: self.shift.round() }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl HistoryOffset {
-    pub fn whole(self) -> HistoryOffset {
-        self.rounded()
-    }
-}

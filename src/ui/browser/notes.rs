@@ -113,22 +113,3 @@ impl NotesSender {
         self.channel.send(CLOSED_MESSAGE);
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Channel {
-    pub fn say(&self, text: &str) {
-        self.send(text)
-    }
-}
-
-#[doc(hidden)]
-impl NotesSender {
-    pub fn again(send: &Callback<Msg>) -> Option<NotesSender> {
-        Self::reconnect(send)
-    }
-
-    pub fn tell(&mut self, model: &Model, force: bool) {
-        self.send_state(model, force)
-    }
-}

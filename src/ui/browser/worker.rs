@@ -74,11 +74,3 @@ fn create_worker() -> Result<Worker, JsValue> {
     options.set_type(WorkerType::Module);
     Worker::new_with_options(&script.href(), &options)
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl WorkerHandle {
-    pub fn judge(texts: &str, on_report: &Callback<Option<String>>) -> Option<WorkerHandle> {
-        WorkerHandle::check_drafts(texts, on_report)
-    }
-}

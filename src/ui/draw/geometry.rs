@@ -277,11 +277,3 @@ impl Point {
         Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Scale {
-    pub fn reach(self) -> f64 {
-        self.hit_radius()
-    }
-}

@@ -325,43 +325,6 @@ impl AnimatedStyles {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl PlaybackClock {
-    pub fn shows(&self, run: Time) -> f64 {
-        self.page_time_of(run)
-    }
-
-    pub fn leads_to(&self, other: &PlaybackClock) -> bool {
-        self.is_in_step_with(other)
-    }
-}
-
-#[doc(hidden)]
-impl Motion {
-    pub fn go(&self, at: DisplayTime) {
-        self.move_to(at)
-    }
-}
-
-#[doc(hidden)]
-impl AnimatedStyle {
-    pub fn lead(&self, clock: PlaybackClock, animation: Animation) {
-        self.animate(clock, animation)
-    }
-}
-
-#[doc(hidden)]
-impl AnimatedStyles {
-    pub fn follow(&mut self, elements: impl Iterator<Item = Element>, property: &'static str) {
-        self.sync(elements, property)
-    }
-
-    pub fn lead(&self, clock: PlaybackClock, animations: impl Iterator<Item = Animation>) {
-        self.animate(clock, animations)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

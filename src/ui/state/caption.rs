@@ -203,23 +203,3 @@ fn most_important_at_same_time<'a>(events: &'a [Event], latest: &'a Event) -> &'
     let first = events.partition_point(|event| event.at < latest.at);
     events[first..].iter().max_by_key(|event| words::weight(event)).unwrap_or(latest)
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl CaptionState {
-    pub fn tell(&mut self, frame: &Frame, events: &[Event], playing: bool) {
-        self.update(frame, events, playing)
-    }
-
-    pub fn tell_of(&mut self, event: EventId, events: &[Event], frame: &Frame) {
-        self.show_event(event, events, frame)
-    }
-
-    pub fn rest(&mut self, frame: &Frame, events: &[Event]) {
-        self.on_pause(frame, events)
-    }
-
-    pub fn give_way(&mut self) {
-        self.allow_replacement()
-    }
-}

@@ -183,11 +183,3 @@ impl Model {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Model {
-    pub fn keep_within(&mut self, bound: Bound) {
-        self.set_memory_limit(bound)
-    }
-}

@@ -43,13 +43,6 @@ fn find_translation<'a>(
 #[doc(hidden)]
 pub use {TRANSLATIONS as OTHERS, select_language as speak};
 
-#[doc(hidden)]
-impl Language {
-    pub fn spoken() -> &'static Language {
-        Self::current()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -95,11 +95,3 @@ pub fn progress(sent_at: Time, arrives_at: Time, now: Time) -> f64 {
         whole => ((now - sent_at).0 as f64 / whole as f64).min(1.0),
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Lane {
-    pub fn bowed(self, by: Point) -> Lane {
-        self.curved(by)
-    }
-}

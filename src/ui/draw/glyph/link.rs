@@ -83,11 +83,3 @@ fn cut_bars(plan: &Plan, mark: &LinkMark, onward: bool) -> Html {
         format!("translate({} {}) rotate({}) scale({})", px(at.x), px(at.y), px(lane.degrees()), px(k));
     html! { <path class="bars" d="M-3.2-9V9M3.2-9V9" stroke-width="2.4" transform={turned} /> }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl LinkMark {
-    pub fn said(&self) -> String {
-        self.accessible_name()
-    }
-}

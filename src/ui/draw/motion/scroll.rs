@@ -51,14 +51,6 @@ impl ScrollAnimation {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl ScrollAnimation {
-    pub fn leads(&self, at: &DisplayTime) -> bool {
-        self.matches_view(at)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -183,11 +183,3 @@ impl ReplicationState {
         })
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl RequestStatus {
-    pub fn news(&self, cluster: &Cluster, client: ClientId, sequence: u64) -> Option<RequestStatus> {
-        self.changed_status(cluster, client, sequence)
-    }
-}

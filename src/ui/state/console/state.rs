@@ -189,46 +189,6 @@ impl ConsoleState {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl ConsoleState {
-    pub fn is_fine_since(&self, said: usize) -> bool {
-        self.has_no_error_since(said)
-    }
-
-    pub fn say(&mut self, at: Time, words: LineContent) {
-        self.append(at, words)
-    }
-
-    pub fn unsay(&mut self, now: Time) {
-        self.remove_last_statement(now)
-    }
-
-    pub fn happened(&mut self, event: EventId) {
-        self.link_to_event(event)
-    }
-
-    pub fn said(&self) -> usize {
-        self.total_lines()
-    }
-
-    pub fn trouble(&self) -> Option<&str> {
-        self.latest_error()
-    }
-
-    pub fn chooses(&self, direction: Direction) -> bool {
-        self.arrow_selects_suggestion(direction)
-    }
-
-    pub fn remember(&mut self, line: &str) {
-        self.add_to_history(line)
-    }
-
-    pub fn ask(&mut self, at: Time, cluster: &Cluster, client: ClientId) {
-        self.await_answer(at, cluster, client)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -87,18 +87,6 @@ fn common_prefix(words: &[String]) -> &str {
     first.get(..length).unwrap_or("")
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Suggestions {
-    pub fn taken(&self, line: &str, index: usize) -> Option<String> {
-        self.apply(line, index)
-    }
-
-    pub fn shared(&self, line: &str) -> Option<String> {
-        self.extend_by_common_prefix(line)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -172,14 +172,6 @@ impl Fate {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Fate {
-    pub fn told(&self) -> String {
-        self.describe()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

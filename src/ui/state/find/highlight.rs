@@ -213,11 +213,3 @@ impl Selection {
 /// The attributes that identify selectable items.
 pub const ATTRIBUTES: [&str; 7] =
     ["data-event", "data-message", "data-entry", "data-said", "data-of", "data-server", "data-client"];
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Selection {
-    pub fn is_there(self, model: &Model) -> bool {
-        self.exists(model)
-    }
-}

@@ -162,18 +162,6 @@ fn changes_store(payload: &Payload, response: Option<&Response>) -> bool {
     !had_no_effect && store::decode_command(bytes).is_ok_and(|(request, _)| !request.command.reads_only())
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl OperationLog {
-    pub fn follow(&mut self, events: &[Event]) {
-        self.sync(events)
-    }
-
-    pub fn behind(&self, operation: Operation) -> Option<usize> {
-        self.missed_changes(operation)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

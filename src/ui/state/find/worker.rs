@@ -142,14 +142,6 @@ mod by_id {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl SearchRequest {
-    pub fn carry_out(&self, is_report_due: impl FnMut() -> bool, report: impl FnMut(WorkerReport)) {
-        self.run_search(is_report_due, report)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -166,18 +166,18 @@ fn play_ahead(player: &Player, answer: AwaitedEffect, goal: Option<&Task>) -> (V
     while !is_reached(&ahead) {
         let is_late = ahead.next_at().is_none_or(|at| at > since + MAX_TIME);
         if answered.is_none() && (is_late || answer.has_arrived(&ahead.checked().cluster, since)) {
-            answered = Some((events.len(), ahead.place()));
+            answered = Some((events.len(), ahead.time_and_event_count()));
         }
         let goes_on = goal.is_some() || answered.is_none();
         let comes = ahead.next_at().is_some_and(|at| at <= since + MAX_TIME_TO_GOAL);
         if !goes_on || !comes || events.len() >= MAX_EVENTS || !ahead.step() {
-            let (count, end) = answered.unwrap_or((events.len(), ahead.place()));
+            let (count, end) = answered.unwrap_or((events.len(), ahead.time_and_event_count()));
             events.truncate(count);
             return (events, end);
         }
         events.extend(ahead.events().last().cloned());
     }
-    (events, ahead.place())
+    (events, ahead.time_and_event_count())
 }
 
 /// Returns whether a challenge stays paused: its timers are off, or its solution takes further actions at this moment.

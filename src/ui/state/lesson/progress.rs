@@ -125,14 +125,6 @@ impl Progress {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Progress {
-    pub fn is_in(text: &str) -> bool {
-        Progress::is_progress_file(text)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

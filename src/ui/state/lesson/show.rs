@@ -67,7 +67,7 @@ pub fn finish(model: &mut Model) {
 pub(crate) fn preview_events(player: &Player, end: Moment) -> Vec<Event> {
     let mut ahead = player.clone();
     let mut events = Vec::new();
-    while ahead.place() < end {
+    while ahead.time_and_event_count() < end {
         let last = last_event(&ahead);
         step_towards(&mut ahead, end);
         events.extend(ahead.events().iter().rev().take_while(|event| event.id > last).cloned());

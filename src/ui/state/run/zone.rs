@@ -62,11 +62,3 @@ impl Zone {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Zone {
-    pub fn deed(self) -> UserAction {
-        self.action()
-    }
-}

@@ -56,19 +56,3 @@ impl Model {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Model {
-    pub fn moves(&self) -> bool {
-        self.needs_frames()
-    }
-
-    pub fn glides(&self) -> Option<f64> {
-        self.steady_rate()
-    }
-
-    pub fn blink(&self) -> Micros {
-        self.min_visible_flight()
-    }
-}

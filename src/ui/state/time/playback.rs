@@ -279,23 +279,3 @@ fn first_election(cluster: &Cluster) -> Option<Time> {
     let timers = cluster.settings.timers && !cluster.is_replay();
     cluster.machines.values().filter_map(|machine| Some(machine.election_due().filter(|_| timers)?.0)).min()
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Playback {
-    pub fn slowed(&self) -> u32 {
-        self.slowdown()
-    }
-
-    pub fn moves(&self) -> bool {
-        self.is_advancing()
-    }
-
-    pub fn glides(&self, player: &Player) -> Option<f64> {
-        self.steady_rate(player)
-    }
-
-    pub fn keep_the_pace(&mut self) {
-        self.end_fast_forward()
-    }
-}

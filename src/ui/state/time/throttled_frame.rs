@@ -49,15 +49,3 @@ impl ThrottledFrame {
         (INTERVAL - self.age).max(0.0)
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl ThrottledFrame {
-    pub fn follow(&mut self, frame: &Rc<Frame>, wall: Option<f64>, is_dragged: bool) {
-        self.update(frame, wall, is_dragged)
-    }
-
-    pub fn stays(&self) -> f64 {
-        self.until_next_update()
-    }
-}

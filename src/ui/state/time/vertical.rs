@@ -121,14 +121,6 @@ fn term_after(lane: &Lane, event: EventId) -> Option<Term> {
     lane.spans[..begun].last().and_then(|span| span.term)
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl VerticalHistory {
-    pub fn follow(&mut self, player: &Player) {
-        self.sync(player)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

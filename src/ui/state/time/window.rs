@@ -281,31 +281,3 @@ impl Window {
 fn max_span(latest: Time) -> f64 {
     (latest.0 as f64 / PLAYHEAD_FRACTION).max(MIN_AND_DEFAULT_SPAN.1)
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Window {
-    pub fn take(&mut self, now: Time) {
-        self.begin_drag(now)
-    }
-
-    pub fn give_back(&mut self) -> Option<Time> {
-        self.take_drag_start()
-    }
-
-    pub fn whole(&mut self, now: Time, latest: Time) {
-        self.toggle_whole_run(now, latest)
-    }
-
-    pub fn away(&self, now: Time) -> Option<Direction> {
-        self.offscreen_side(now)
-    }
-
-    pub fn shows(&self, now: Time) -> HistoryOffset {
-        self.offsets_at(now)
-    }
-
-    pub fn seen(&self) -> (f64, f64) {
-        self.visible_range()
-    }
-}

@@ -149,19 +149,3 @@ pub(crate) struct UndoStep {
     pub run_name: String,
     pub text_hash: Option<TextHash>,
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Branches {
-    pub fn is_first(&mut self) {
-        self.clear_undo_stack()
-    }
-
-    pub fn as_kept(&self) -> Branches {
-        self.without_undo()
-    }
-
-    pub fn can(&self) -> (bool, bool) {
-        self.can_undo_and_redo()
-    }
-}

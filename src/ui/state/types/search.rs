@@ -129,15 +129,3 @@ pub fn with_separators(number: u64) -> String {
         _ => format!("{},{:03}", with_separators(number / 1_000), number % 1_000),
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl SearchState {
-    pub fn is_on(&self) -> bool {
-        self.is_running()
-    }
-
-    pub fn told(&self) -> String {
-        self.describe()
-    }
-}

@@ -197,14 +197,6 @@ impl Case {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Case {
-    pub fn end(&self) -> Option<Cluster> {
-        self.final_cluster()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -232,22 +232,6 @@ impl Drag {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Drag {
-    pub fn carried(&self) -> Option<DraggedMessage> {
-        self.dragged_message()
-    }
-
-    pub fn pulled(&self) -> Option<(ServerId, Point)> {
-        self.dragged_server()
-    }
-
-    pub fn meaning(&self, stage: &Stage) -> Gesture {
-        self.gesture(stage)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

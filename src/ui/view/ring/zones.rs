@@ -124,14 +124,6 @@ pub fn view(zones: &Zones, pointer: Point, held: bool) -> Html {
     html! { <g class="zones" aria-hidden="true">{ for Zone::ALL.iter().enumerate().map(one) }</g> }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Zones {
-    pub fn lie_under(&self, corners: (Point, Point)) -> bool {
-        self.overlap(corners)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

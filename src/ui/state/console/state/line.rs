@@ -124,11 +124,3 @@ pub fn sync(console: &mut Rc<ConsoleState>, frame: &Frame, now: Time) {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Line {
-    pub fn is_behind(&self, now: Time, event: EventId) -> bool {
-        self.is_after(now, event)
-    }
-}

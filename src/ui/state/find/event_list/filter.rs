@@ -110,11 +110,3 @@ fn term_of(note: &Note) -> Option<Term> {
         _ => None,
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Filter {
-    pub fn lets_through(&self, event: &Event) -> bool {
-        self.matches(event)
-    }
-}

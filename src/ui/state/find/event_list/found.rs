@@ -190,11 +190,3 @@ fn row(event: &Event) -> ListedRow {
     let is_note = note_of(event).is_some();
     ListedRow { event: event.id, at: event.at, text, weight, is_note, place: RowPosition::Past }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl EventMatches {
-    pub fn follow(&mut self, player: &Player, filter: &Filter, may_replay: bool) -> Option<EventList> {
-        self.sync(player, filter, may_replay)
-    }
-}

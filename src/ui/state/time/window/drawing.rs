@@ -159,11 +159,3 @@ fn has_too_many_messages(player: &Player, from: f64, to: f64) -> bool {
         sent > MAX_MESSAGE_LINES
     })
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-impl Window {
-    pub fn follow(&mut self, player: &Player, frame: &Rc<Frame>, now: Time, latest: Time) {
-        self.update(player, frame, now, latest)
-    }
-}
