@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{cargo, command, find, output_of, root, run};
+use crate::command::{built_program, cargo, command, find, output_of, root, run};
 use crate::page;
 
 const MANIFEST: [&str; 3] = ["--locked", "--manifest-path", "benches/Cargo.toml"];
@@ -17,7 +17,7 @@ const TARGET_FOLDER: &str = "target/benches";
 pub fn measure_core(words: &[&str]) -> Outcome {
     let protoc = protoc()?;
     run(build(&["--bins"]).env("PROTOC", protoc))?;
-    let mut bench = command(&artifact_path("release/raftarium-benches"));
+    let mut bench = command(artifact_path("release/raftarium-benches"));
     bench.args(words);
     if find("node").is_some() {
         run(&mut build(&["--lib", "--target", "wasm32-unknown-unknown"]))?;
@@ -41,7 +41,7 @@ pub fn measure_page(others: &[&str]) -> Outcome {
     let browser = Browser::find()?;
     let folder = root().join("target/given");
     page::build_release_into(&folder)?;
-    let mut bench = cargo(&["run", "--locked", "--package", "journeys", "--bin", "bench-ui", "--"]);
+    let mut bench = command(built_program("bench-ui"));
     browser.configure(bench.args(others).env("RAFTARIUM_PAGE", folder))?;
     run(&mut bench)
 }
@@ -51,7 +51,7 @@ pub fn measure_page_load() -> Outcome {
     let browser = Browser::find()?;
     let folder = root().join("target/given");
     page::build_release_into(&folder)?;
-    let mut bench = cargo(&["run", "--locked", "--package", "journeys", "--bin", "bench-load"]);
+    let mut bench = command(built_program("bench-load"));
     browser.configure(bench.env("RAFTARIUM_PAGE", folder))?;
     run(&mut bench)
 }

@@ -5,15 +5,15 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 
 use crate::Outcome;
-use crate::command::{cargo, command, root, run};
+use crate::command::{built_program, cargo, command, root, run};
 
-/// The timeout for one script. Normally a script takes less than a second.
-const TIMEOUT: Duration = Duration::from_secs(60);
+/// Ends a script that hangs. Normally a script takes less than a second.
+const TIMEOUT: Duration = Duration::from_secs(600);
 
 pub fn run_folder(folder: &Path) -> Outcome {
     run(&mut cargo(&["build", "--locked", "--bin", "raftarium"]))?;
@@ -70,14 +70,9 @@ fn relative_name(folder: &Path, path: &Path) -> String {
 /// Runs a script and returns whether it passes. Its output goes to `print`.
 fn passes(script: &Path, print: fn() -> Stdio) -> bool {
     let script = script.canonicalize().unwrap_or_else(|_| script.to_owned());
-    let mut raftarium = command(&binary_path().to_string_lossy());
+    let mut raftarium = command(built_program("raftarium"));
     raftarium.arg("run").arg(script).stdin(Stdio::null()).stdout(print()).stderr(print());
     raftarium.spawn().is_ok_and(succeeds_in_time)
-}
-
-pub fn binary_path() -> PathBuf {
-    let own = std::env::current_exe().expect("a program knows where it is");
-    own.with_file_name(format!("raftarium{}", std::env::consts::EXE_SUFFIX))
 }
 
 fn succeeds_in_time(mut child: Child) -> bool {

@@ -25,17 +25,28 @@ pub fn program_folders() -> [PathBuf; 2] {
 }
 
 /// Creates a command that runs in the repository's root, with our tools first on the path.
-pub fn command(program: &str) -> Command {
-    let mut command = Command::new(find(program).unwrap_or_else(|| program.into()));
+pub fn command(program: impl AsRef<Path>) -> Command {
+    let program = program.as_ref();
+    let mut command = Command::new(find(&program.to_string_lossy()).unwrap_or_else(|| program.into()));
     command.current_dir(root()).env("PATH", search_path());
     command
 }
 
 /// Creates a command for the cargo that started this program.
 pub fn cargo(arguments: &[&str]) -> Command {
-    let mut cargo = command(&env::var("CARGO").unwrap_or_else(|_| "cargo".into()));
+    let mut cargo = command(env::var("CARGO").unwrap_or_else(|_| "cargo".into()));
     cargo.args(arguments);
     cargo
+}
+
+/// Returns the path of a program of this workspace. Cargo builds them all next to this one.
+pub fn built_program(name: &str) -> PathBuf {
+    let this = env::current_exe().expect("a program knows where it is");
+    this.with_file_name(executable_name(name))
+}
+
+pub fn executable_name(program: &str) -> String {
+    format!("{program}{}", env::consts::EXE_SUFFIX)
 }
 
 /// Runs a command with visible output.

@@ -2,26 +2,18 @@
 //!
 //! Splitting profiles the page in a browser. Without a browser, the module stays in one part.
 
-use std::env;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{cargo, command, output_of, root, run};
+use crate::command::{built_program, command, output_of, root, run};
 use crate::page::copy;
 
 /// Makes the linker emit relocations, which splitting the data needs. wasm-opt's warning about them is harmless: they
 /// are read from the linker's output and not shipped.
 pub const EMIT_RELOCATIONS_FLAG: &str = "-C link-arg=--emit-relocs";
-
-/// Builds the splitting tools one at a time. Built together, their features would unify and recompile dependencies.
-pub fn build_tools() -> Outcome {
-    let build = |what: [&str; 2]| run(cargo(&["build", "--locked", "--quiet", "--package"]).args(what));
-    build(["split", "--bins"])?;
-    build(["journeys", "--bin=needed"])
-}
 
 pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
     join_styles(page)?;
@@ -115,8 +107,8 @@ fn split_wasm(page: &Path, browser: &Browser) -> Outcome {
     fs::rename(&wasm, &whole).map_err(|error| format!("{}: {error}", wasm.display()))?;
 
     println!("xtask: Profiling the page's start, to split its WebAssembly");
-    run(split_command("trace")?.arg(&whole).arg(work.join("page").join(format!("{built}_bg.wasm"))))?;
-    let mut look = tool_command("needed")?;
+    run(split_command("trace").arg(&whole).arg(work.join("page").join(format!("{built}_bg.wasm"))))?;
+    let mut look = command(built_program("needed"));
     browser.configure(look.env("RAFTARIUM_PAGE", work.join("page")))?;
     run(look.arg(&needed))?;
 
@@ -124,12 +116,8 @@ fn split_wasm(page: &Path, browser: &Browser) -> Outcome {
     let name = format!("app-{}", digest(&format!("{built} {}", read(&needed)?)));
     let part = |end: &str| page.join(format!("{name}_{end}.wasm"));
     let linked = root().join("target/wasm32-unknown-unknown/web/app.wasm");
-    run(split_command("divide")?
-        .arg(&whole)
-        .arg(linked)
-        .arg(&needed)
-        .args(["bg", "more", "rest"].map(part)))?;
-    let imports = output_of(split_command("imports")?.arg(&whole)).ok_or("`split imports` failed")?;
+    run(split_command("divide").arg(&whole).arg(linked).arg(&needed).args(["bg", "more", "rest"].map(part)))?;
+    let imports = output_of(split_command("imports").arg(&whole)).ok_or("`split imports` failed")?;
     let js = page.join(format!("{built}.js"));
     write(&page.join(format!("{name}.js")), &adapt_bindings(&read(&js)?, &imports)?)?;
     fs::remove_file(&js).map_err(|error| format!("{built}.js: {error}"))?;
@@ -156,16 +144,10 @@ fn adapt_bindings(script: &str, imports: &str) -> Outcome<String> {
 }
 
 /// Creates a command for `xtask/split`.
-fn split_command(what: &str) -> Outcome<Command> {
-    let mut split = tool_command("split")?;
+fn split_command(what: &str) -> Command {
+    let mut split = command(built_program("split"));
     split.arg(what);
-    Ok(split)
-}
-
-/// Creates a command for a tool that [`build_tools`] built next to this program.
-fn tool_command(name: &str) -> Outcome<Command> {
-    let this = env::current_exe().map_err(|error| format!("where xtask is: {error}"))?;
-    Ok(command(&this.with_file_name(name).to_string_lossy()))
+    split
 }
 
 /// Returns the file that an attribute of the page names.

@@ -1,21 +1,28 @@
-//! Packages the command line with the page, and tests installing it from the package and from git.
+//! Packages the command line with the page, and tests the ways to install it and to build the page with Trunk.
 
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{cargo, command, root, run};
-use crate::page;
-use crate::tools;
+use crate::command::{cargo, command, executable_name, root, run};
+use crate::{journeys, page, tools};
 
-/// The build folder for test installations. It is inside `target/`, so `cargo clean` removes it.
+/// The build folder for test installations. It is inside `target/`, so `cargo clean` removes it. It must not be `target/`
+/// itself: cargo takes its git checkout and our sources for one package, and would mix up what it built from them.
 const TARGET_FOLDER: &str = "target/installed";
+
+/// The folder of the page that Trunk builds.
+pub const TRUNK_FOLDER: &str = "target/trunk";
+
+/// What the README writes in place of the repository's address.
+const URL_PLACEHOLDER: &str = "URL";
 
 /// Builds the page and packs it with the command line. Returns the packed crate.
 pub fn package() -> Outcome<PathBuf> {
-    page::build_release_into(&root().join("dist"))?;
+    page::publish_into(&root().join("dist"))?;
     pack()
 }
 
@@ -29,54 +36,90 @@ fn pack() -> Outcome<PathBuf> {
     Ok(folder.join(name))
 }
 
-/// Installs the packed crate, and the last commit by its git URL, into empty folders. Each must show a simulated and a
-/// real cluster in a browser.
-pub fn test(browser: &Browser, page: &str) -> Outcome {
+/// Installs the last commit with the README's command, and tests the program. The browser starts on the page in `page`.
+pub fn test_from_git(browser: &Browser, page: &str) -> Outcome {
     tools::add_target()?;
+    let readme = read("README.md")?;
+    let url = format!("file://{}", root().display());
+    let words = install_arguments(&readme)?.map(|word| if word == URL_PLACEHOLDER { &url } else { word });
+    in_empty_folder(|empty| install_and_open(browser, page, cargo(&[]).args(words), empty))
+}
+
+/// Returns the arguments of the README's `cargo install --git`.
+fn install_arguments(readme: &str) -> Outcome<impl Iterator<Item = &str>> {
+    let line = readme.split('`').find(|code| code.starts_with("cargo install") && code.contains("--git"));
+    Ok(line.ok_or("README.md has no `cargo install --git`")?.split_whitespace().skip(1))
+}
+
+/// Packs the crate with the page in this folder, installs it as the release workflow does, and tests the program.
+pub fn test_from_crate(browser: &Browser, page: &str) -> Outcome {
     let dist = root().join("dist");
     let _ = fs::remove_dir_all(&dist);
     page::copy(&root().join(page), &dist)?;
     let packed = pack()?;
+    in_empty_folder(|empty| {
+        run(command("tar").arg("-xzmf").arg(&packed).arg("-C").arg(empty))?;
+        let unpacked = empty.join(packed.file_stem().unwrap_or_default());
+        install_and_open(browser, page, cargo(&["install", "--locked", "--path"]).arg(unpacked), empty)
+    })
+}
 
+/// Checks that Trunk builds a page that opens, from `Trunk.toml`.
+pub fn test_trunk(browser: &Browser) -> Outcome {
+    tools::set_up()?;
+    let mut trunk = command("trunk");
+    trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env_remove("NO_COLOR"); // trunk 0.21 refuses NO_COLOR=1
+    run(unoptimised(&mut trunk, "PAGE").args(["build", "--dist", TRUNK_FOLDER]))?;
+    run(journeys::in_chromium(browser, TRUNK_FOLDER)?.arg("the_remaining_code_loads_when_idle"))
+}
+
+fn in_empty_folder(test: impl FnOnce(&Path) -> Outcome) -> Outcome {
     let empty = env::temp_dir().join(format!("raftarium-installed-{}", std::process::id()));
     fs::create_dir_all(&empty).map_err(|error| format!("{}: {error}", empty.display()))?;
-    let outcome = install_and_open(browser, &packed, &empty);
+    let outcome = test(&empty);
     let _ = fs::remove_dir_all(&empty);
     outcome
 }
 
-fn install_and_open(browser: &Browser, packed: &Path, empty: &Path) -> Outcome {
-    run(command("tar").arg("-xzf").arg(packed).arg("-C").arg(empty))?;
-    let unpacked = empty.join(packed.file_stem().unwrap_or_default());
-    let url = format!("file://{}", root().display());
-    let from_crate = install(&empty.join("from-crate"), &["--path", &unpacked.to_string_lossy()])?;
-    let from_git = install(&empty.join("from-git"), &["--git", &url, "raftarium"])?;
-    for program in [from_crate, from_git] {
-        let mut journey =
-            cargo(&["test", "--locked", "--package", "journeys", "--", "--ignored", "--test-threads", "1"]);
-        journey.args(["installed::", "live::"]);
-        browser.configure(
-            journey.env("RAFTARIUM_INSTALLED", program).env("RAFTARIUM_PAGE", root().join("dist")),
-        )?;
-        run(&mut journey)?;
-    }
-    Ok(())
+/// Installs into a folder. The program must show a simulated and a real cluster in a browser.
+///
+/// Variables choose the folders and the optimiser, so that the command stays the one that people type.
+fn install_and_open(browser: &Browser, page: &str, install: &mut Command, folder: &Path) -> Outcome {
+    let target = root().join(TARGET_FOLDER);
+    install.env("CARGO_INSTALL_ROOT", folder).env("CARGO_TARGET_DIR", &target);
+    install.env("RAFTARIUM_PAGE_TARGET", target.join("page"));
+    run(["RELEASE", "WEB", "DEV"].into_iter().fold(install, unoptimised))?;
+    let mut journeys = journeys::in_chromium(browser, page)?;
+    journeys.args(["--ignored", "installed::", "live::"]);
+    run(journeys.env("RAFTARIUM_INSTALLED", folder.join("bin").join(executable_name("raftarium"))))
 }
 
-/// Installs the command line into a folder. Returns the program.
-fn install(folder: &Path, from: &[&str]) -> Outcome<PathBuf> {
-    let mut install = cargo(&["install", "--locked", "--debug", "--target-dir"]);
-    install.arg(root().join(TARGET_FOLDER)).arg("--root").arg(folder).args(from);
-    install.env("RAFTARIUM_PAGE_TARGET", root().join("target"));
-    run(&mut install)?;
-    Ok(folder.join("bin").join(format!("raftarium{}", env::consts::EXE_SUFFIX)))
+/// Switches the optimiser off in a profile. These tests check what goes into a build, not how fast it runs.
+fn unoptimised<'a>(command: &'a mut Command, profile: &str) -> &'a mut Command {
+    let settings = [("OPT_LEVEL", "0"), ("LTO", "off"), ("CODEGEN_UNITS", "16"), ("DEBUG", "false")];
+    command.envs(settings.map(|(name, value)| (format!("CARGO_PROFILE_{profile}_{name}"), value)))
+}
+
+fn read(file: &str) -> Outcome<String> {
+    fs::read_to_string(root().join(file)).map_err(|error| format!("{file}: {error}"))
 }
 
 /// Returns the version that `Cargo.toml` names.
 fn version() -> Outcome<String> {
-    let text =
-        fs::read_to_string(root().join("Cargo.toml")).map_err(|error| format!("Cargo.toml: {error}"))?;
+    let text = read("Cargo.toml")?;
     let line = text.lines().find_map(|line| line.strip_prefix("version = \""));
     line.map(|version| version.trim_end_matches('"').to_owned())
         .ok_or_else(|| "Cargo.toml has no version".to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_readme_names_the_package_and_the_lock_file() {
+        let readme = read("README.md").unwrap();
+        let words: Vec<&str> = install_arguments(&readme).unwrap().collect();
+        assert_eq!(words, ["install", "--locked", "--git", URL_PLACEHOLDER, "raftarium"]);
+    }
 }

@@ -4,7 +4,7 @@
 //! or shell scripts.
 //!
 //! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds and
-//! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] tests, [`cases`] runs scripts by the folder,
+//! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] tests, [`journeys`] drives the page, [`cases`] runs scripts by the folder,
 //! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`bench`] measures.
 
 mod bench;
@@ -14,6 +14,7 @@ mod command;
 mod finish;
 mod histories;
 mod installed;
+mod journeys;
 mod page;
 mod pins;
 mod test;
@@ -31,7 +32,9 @@ const USAGE: &str = "\
 cargo xtask serve [--release] [--port N] [--open]   set up what is missing, build the page, serve it
 cargo xtask build [--release]                       set up what is missing, build the page into dist/
 cargo xtask build --release --dist FOLDER           the same, into another folder
-cargo xtask test [--no-browser]                     every test; --no-browser leaves out what needs one
+cargo xtask test                                    the native tests, which need only Rust
+cargo xtask test --browser [--no-native]            also the WebAssembly tests and the journeys, in Chromium and Firefox
+cargo xtask test --all [--no-native]                also the installations and Trunk
 cargo xtask firefox                                 all journeys that work in Firefox
 cargo xtask screens [--update]                      compare screenshots with tests/screens, or update them
 cargo xtask lessons                                 render the lessons into dist/
@@ -45,6 +48,7 @@ cargo xtask histories FOLDER                        judge the recorded histories
 cargo xtask bench [WORD...]                         measure the core (against raft-rs) and the simulator
 cargo xtask bench seek [SECONDS]                    record an hour, and measure its memory and seek times
 cargo xtask bench servers                           measure real servers beside etcd
+cargo xtask bench histories FOLDER                  time the judging of the recorded histories in FOLDER
 cargo xtask bench-load                              measure what a first visit of the page weighs and how long it takes
 cargo xtask bench-ui [WORD...] [ADDRESS...]         measure the page's frames and memory in headless Chromium";
 
@@ -69,23 +73,24 @@ fn run(words: &[&str]) -> Outcome {
         ["serve", flags @ ..] => page::serve(&page::ServeOptions::parse(flags)?),
         ["build"] => page::build(Profile::Dev),
         ["build", "--release"] => page::build(Profile::Release),
-        ["build", "--release", "--dist", folder] => page::build_release_into(&root().join(folder)),
-        ["test"] => test::run_all(test::Browser::Needed),
-        ["test", "--no-browser"] => test::run_all(test::Browser::Skipped),
-        ["firefox"] => test::all_in_firefox(),
-        ["screens"] => test::compare_screenshots(false),
-        ["screens", "--update"] => test::compare_screenshots(true),
+        ["build", "--release", "--dist", folder] => page::publish_into(&root().join(folder)),
+        ["build-for-tests"] => page::build_release_into(&root().join(journeys::RELEASE_FOLDER)),
+        ["test", flags @ ..] => test::run_tiers(&test::Tiers::parse(flags)?),
+        ["firefox"] => journeys::test_in_firefox(),
+        ["screens"] => journeys::compare_screenshots(false),
+        ["screens", "--update"] => journeys::compare_screenshots(true),
         ["lessons"] => page::render_lessons(),
-        ["pictures"] => test::take_readme_pictures(),
+        ["pictures"] => journeys::take_readme_pictures(),
         ["package"] => installed::package().map(drop),
         ["installed"] => test::test_installation(),
-        ["trunk"] => test::test_trunk_build(),
+        ["trunk"] => installed::test_trunk(&browser::Browser::find_for_tests()?),
         ["setup"] => {
             tools::set_up()?;
             tools::print_path_hint();
             Ok(())
         }
         ["bench", "servers"] => bench::measure_servers(),
+        ["bench", "histories", folder] => histories::measure_folder(folder.as_ref()),
         ["bench", "seek"] => bench::measure_seeking("3600"),
         ["bench", "seek", seconds] => bench::measure_seeking(seconds),
         ["bench", words @ ..] => bench::measure_core(words),

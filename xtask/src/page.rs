@@ -8,7 +8,7 @@ use std::time::SystemTime;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{cargo, replace_process, root, run};
+use crate::command::{built_program, cargo, command, replace_process, root, run};
 use crate::finish;
 use crate::pins;
 use crate::tools::{self, Profile};
@@ -49,7 +49,7 @@ fn parse_port(word: Option<&str>) -> Outcome<u16> {
 pub fn build(profile: Profile) -> Outcome {
     let dist = root().join("dist");
     if profile == Profile::Release {
-        return build_release_into(&dist);
+        return publish_into(&dist);
     }
     tools::add_target()?;
     println!("xtask: Building the page into dist/ (about three minutes the first time, on two cores)");
@@ -100,28 +100,37 @@ pub fn copy(from: &Path, to: &Path) -> Outcome {
     Ok(())
 }
 
-/// Builds the page with release settings but the debug profile, for the journeys of `cargo xtask test`.
+/// Builds the page with release settings but the debug profile, for screenshots.
 pub fn build_for_journeys(folder: &Path) -> Outcome {
     tools::add_target()?;
-    run(page_command(&["make", "--given", "--to"]).arg(folder))?;
+    tools::build_own_tools()?;
+    run(command(built_program("page")).args(["make", "--given", "--to"]).arg(folder))?;
     render_lessons_into(folder, true)
 }
 
-/// Builds the release page.
+/// Builds the release page for publishing: its version names the commit.
+pub fn publish_into(folder: &Path) -> Outcome {
+    build_release(folder, &[("RAFTARIUM_RELEASE", "1")])
+}
+
+/// Builds the release page for tests and benchmarks. It doesn't name the commit, so a commit doesn't recompile it.
 pub fn build_release_into(folder: &Path) -> Outcome {
+    build_release(folder, &[])
+}
+
+fn build_release(folder: &Path, variables: &[(&str, &str)]) -> Outcome {
     tools::add_target()?;
-    println!("xtask: Building the release page (about five minutes the first time, on two cores)");
+    println!("xtask: Building the release page (about ten minutes the first time, on two cores)");
     let browser = Browser::find_for_tests();
-    let mut make = page_command(&["make", "--release"]);
-    add_wasm_opt_argument(&mut make)?.arg("--to").arg(folder);
+    let mut make = page_command(&[]);
     if browser.is_ok() {
+        tools::build_own_tools()?;
+        make = command(built_program("page"));
         make.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", finish::EMIT_RELOCATIONS_FLAG);
     }
-    run(&mut make)?;
+    make.args(["make", "--release", "--to"]).arg(folder).envs(variables.iter().copied());
+    run(add_wasm_opt_argument(&mut make)?)?;
     render_lessons_into(folder, false)?;
-    if browser.is_ok() {
-        finish::build_tools()?;
-    }
     finish::post_process(folder, browser)
 }
 

@@ -1,225 +1,193 @@
-//! Runs all tests in sections, continuing after a failed one.
+//! Runs the tiers of `cargo xtask test` in sections, continuing after a failed one.
 
-use std::env;
 use std::fs;
 use std::process::Command;
 use std::time::Instant;
 
 use crate::Outcome;
-use crate::browser;
-use crate::command::{BackgroundJob, cargo, command, root, run, run_in_background};
-use crate::installed;
-use crate::page;
-use crate::tools;
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Browser {
-    Needed,
-    Skipped,
-}
+use crate::browser::{self, Browser};
+use crate::command::{BackgroundJob, built_program, cargo, command, root, run, run_in_background};
+use crate::journeys::{self, AXE, RELEASE_FOLDER};
+use crate::{installed, page, tools};
 
 /// The seeds for `raftarium fuzz` in every test run.
 const FUZZ_SEEDS: &str = "0..2000";
 
-const BROWSER_SECTIONS: [&str; 2] = [
-    "the WebAssembly build's tests (tests/web.rs)",
-    "the journeys over the page, its looks and axe (tests/journeys)",
-];
+/// The accessibility journeys that run after Firefox, so that both browsers finish at about the same time.
+const AXE_IN_BACKGROUND: [&str; 2] = ["axe::the_desktop_layout", "axe::the_presenter_view"];
 
-pub fn run_all(browser: Browser) -> Outcome {
-    let mut sections = Sections::default();
-    match browser {
-        Browser::Skipped => {
-            test_scripts(&mut sections);
-            unit_tests(&mut sections);
-            BROWSER_SECTIONS.iter().for_each(|what| println!("\n== Skipped: {what}"));
-        }
-        Browser::Needed => {
-            let found = browser::Browser::find_for_tests().map_err(|why| {
-                let [tests, journeys] = BROWSER_SECTIONS;
-                format!("{why}. `--no-browser` tests without it and skips {tests} and {journeys}")
-            })?;
-            tools::add_target()?;
-            let is_optimized = tools::add_wasm_opt()?.is_some();
-            // The linker and wasm-opt use one core, so tests can run meanwhile.
-            let page = start_release_build();
-            test_scripts(&mut sections);
-            sections.run_section("Chromium: the WebAssembly build", || run(&mut web_tests(&found)?));
-            // Run the unit tests last, when the page build no longer occupies a CPU core.
-            unit_tests(&mut sections);
-            sections.run_section("The release page, built in the background", || page?.wait());
-            // A browser is idle much of the time, so run two in parallel.
-            let beside = start_parallel_tests(&found);
-            sections
-                .run_section("Chromium: journeys on the release page", || test_release(&found, is_optimized));
-            sections.run_section("Beside them: the same in Firefox, then axe in Chromium", || beside?.wait());
-            sections.run_section("Installed from the packed crate, and from a git URL", || {
-                installed::test(&found, RELEASE_FOLDER)
-            });
-        }
+/// The tiers to run.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Tiers {
+    native: bool,
+    browser: bool,
+    installations: bool,
+}
+
+impl Tiers {
+    pub fn parse(flags: &[&str]) -> Outcome<Tiers> {
+        let (native, browser, installations) = match flags {
+            [] | ["--no-browser"] => (true, false, false),
+            ["--browser"] => (true, true, false),
+            ["--all"] => (true, true, true),
+            ["--browser", "--no-native"] | ["--no-native", "--browser"] => (false, true, false),
+            ["--all", "--no-native"] | ["--no-native", "--all"] => (false, true, true),
+            _ => {
+                let flags = flags.join(" ");
+                return Err(format!(
+                    "test takes --browser or --all, and with these --no-native; not `{flags}`"
+                ));
+            }
+        };
+        Ok(Tiers { native, browser, installations })
+    }
+
+    /// Names the tiers that don't run, each with the command that runs it.
+    fn left_out(&self) -> Vec<&'static str> {
+        let tiers = [
+            (self.native, "the native tests: `cargo xtask test`"),
+            (
+                self.browser,
+                "the WebAssembly tests, the journeys and the page builder's tests: `cargo xtask test --browser`",
+            ),
+            (self.installations, "installing with cargo, and building with Trunk: `cargo xtask test --all`"),
+            (false, "format, Clippy and the documentation: `.ci/run`"),
+        ];
+        tiers.into_iter().filter(|(runs, _)| !runs).map(|(_, what)| what).collect()
+    }
+}
+
+pub fn run_tiers(tiers: &Tiers) -> Outcome {
+    let browser = tiers.browser.then(Browser::find_for_tests).transpose();
+    let browser = browser.map_err(|why| format!("{why}. Plain `cargo xtask test` needs no browser"))?;
+    let mut sections = Sections { left_out: tiers.left_out(), ..Sections::default() };
+    if tiers.native {
+        test_natively(&mut sections);
+    }
+    if let Some(browser) = &browser {
+        test_in_browsers(&mut sections, browser, tiers.installations)?;
     }
     sections.print_summary()
 }
 
-fn test_scripts(sections: &mut Sections) {
-    // Build the command line first, because the page build needs it too. Leave out the UI, which is slowest to compile.
-    sections.run_section("Native: scripts, properties, the command line", || {
-        run(&mut cargo(&["test", "--locked", "--bins", "--test", "*"]))?;
+fn test_natively(sections: &mut Sections) {
+    sections.run_section("Compiling the library and its integration tests", || {
+        run(&mut cargo(&["test", "--locked", "--bins", "--test", "*", "--no-run"]))
+    });
+    // Real servers mostly wait, so their tests run while the unit tests are compiled.
+    let servers = cargo(&["test", "--locked", "--test", "servers"]);
+    let servers = run_in_background(vec![servers], "target/servers.log");
+    sections.run_section("Scripts, properties, the command line", || {
+        let targets = other_integration_tests()?.into_iter().flat_map(|name| ["--test".to_owned(), name]);
+        run(cargo(&["test", "--locked", "--no-fail-fast", "--bins"]).args(targets))?;
         run(&mut cargo(&["test", "--locked", "--doc"]))
     });
-    sections.run_section("Native: random worlds", || {
+    sections.run_section("Random worlds", || {
         run(&mut cargo(&["run", "--locked", "--", "fuzz", "--seeds", FUZZ_SEEDS]))
     });
-}
-
-fn unit_tests(sections: &mut Sections) {
-    sections.run_section("xtask", || {
-        let packages = ["--package", "xtask", "--package", "page", "--package", "split"];
-        run(cargo(&["test", "--locked"]).args(packages))
+    sections.run_section("Unit tests: core, store, simulator, script, the interface's logic", || {
+        run(&mut cargo(&["unit", "--locked"]))
     });
-    sections.run_section("Native: core, store, simulator, script, the interface's logic", || {
-        run(unoptimised(&mut cargo(&["test", "--locked", "--features", "app", "--lib"])))
+    sections.run_section("xtask", || run(&mut cargo(&["test", "--locked", "--package", "xtask"])));
+    sections.run_section("Real servers and the kill tests, in the background", || servers?.wait());
+}
+
+/// Returns the names of the test programs in `tests/`, as cargo finds them, except `servers`.
+fn other_integration_tests() -> Outcome<Vec<String>> {
+    let entries = fs::read_dir(root().join("tests")).map_err(|error| format!("tests: {error}"))?;
+    let paths = entries.flatten().map(|entry| entry.path());
+    let programs = paths
+        .filter(|path| path.extension().is_some_and(|end| end == "rs") || path.join("main.rs").is_file());
+    let names = programs.filter_map(|path| Some(path.file_stem()?.to_string_lossy().into_owned()));
+    Ok(names.filter(|name| name != "servers").collect())
+}
+
+fn test_in_browsers(sections: &mut Sections, browser: &Browser, with_installations: bool) -> Outcome {
+    tools::add_target()?;
+    let is_optimized = tools::add_wasm_opt()?.is_some();
+    sections.run_section("The page builder and the other tools", || {
+        tools::build_own_tools()?;
+        run(tools::cargo_for_own_tools("test").args(["--lib", "--bins"]))?;
+        run(tools::cargo_for_own_tools("test").args(["--test", "journeys", "--no-run"]))
     });
+    // The linker and wasm-opt use one core, so other sections run meanwhile.
+    let page = start_release_build();
+    sections.run_section("Chromium: the WebAssembly build", || run(&mut web_tests(browser)?));
+    if with_installations {
+        sections.run_section("The page, built by Trunk", || installed::test_trunk(browser));
+        sections.run_section("Installed from a git URL", || {
+            installed::test_from_git(browser, installed::TRUNK_FOLDER)
+        });
+    }
+    sections.run_section("The release page, built in the background", || page?.wait());
+    test_journeys(sections, browser, is_optimized)?;
+    if with_installations {
+        sections.run_section("Installed from the packed crate", || {
+            installed::test_from_crate(browser, RELEASE_FOLDER)
+        });
+    }
+    Ok(())
 }
-
-/// Turns off optimisation for our crate, which then compiles five times as fast.
-fn unoptimised(cargo: &mut Command) -> &mut Command {
-    cargo.args(["opt-level=0", "debug=0"].map(|set| format!("--config=profile.test.package.raftarium.{set}")))
-}
-
-/// The folder of the page that the journeys test.
-const RELEASE_FOLDER: &str = "target/given";
 
 /// Deletes the previous page, and starts the release build in the background.
 fn start_release_build() -> Outcome<BackgroundJob> {
     let _ = fs::remove_dir_all(root().join(RELEASE_FOLDER));
-    let this = env::current_exe().map_err(|error| format!("where xtask is: {error}"))?;
-    let mut build = command(&this.to_string_lossy());
-    build.args(["build", "--release", "--dist", RELEASE_FOLDER]);
+    let mut build = command(built_program("xtask"));
+    build.arg("build-for-tests");
     run_in_background(vec![build], "target/given.log")
 }
 
-/// Runs the journeys on the release page, with its security policy, parts and service worker.
-fn test_release(browser: &browser::Browser, is_optimized: bool) -> Outcome {
-    let mut journeys = journeys(browser, RELEASE_FOLDER)?;
-    journeys.args(AXE_IN_BACKGROUND.iter().flat_map(|journey| ["--skip", journey]));
-    match tools::install_axe()? {
-        Some(axe) => drop(journeys.env("RAFTARIUM_AXE", axe)),
-        None => {
-            println!("\nxtask: Skipped: axe, which npm would fetch, and there is no npm on the path");
-            journeys.args(["--skip", AXE]);
-        }
-    }
-    if !is_optimized {
-        println!("xtask: Skipped: the size limits, which need wasm-opt");
-        journeys.args(["--skip", "bytes"]);
-    }
-    run(&mut in_one_browser(&journeys))
-}
-
-/// The accessibility journeys. Some run after Firefox, so that both browsers finish at about the same time.
-const AXE: &str = "axe::";
-const AXE_IN_BACKGROUND: [&str; 2] = ["axe::the_desktop_layout", "axe::the_presenter_view"];
-
-/// Starts the tests that run in parallel with the Chromium journeys.
-fn start_parallel_tests(browser: &browser::Browser) -> Outcome<BackgroundJob> {
-    let mut commands = Vec::new();
+/// Runs the journeys on the release page, with its security policy, parts and service worker. A browser is idle much of
+/// the time, so two run in parallel.
+fn test_journeys(sections: &mut Sections, browser: &Browser, is_optimized: bool) -> Outcome {
+    let mut chromium = journeys::in_chromium(browser, RELEASE_FOLDER)?;
+    let mut beside = Vec::new();
     match browser::has_firefox() {
-        true => commands.push(firefox_command()?),
-        false => println!("\n== Skipped: the journeys in Firefox, which is not on the path"),
+        true => beside.push(journeys::in_firefox()?),
+        false => sections.left_out.push("the journeys in Firefox, which is not on the path"),
     }
     if let Some(axe) = tools::install_axe()? {
-        let mut journeys = journeys(browser, RELEASE_FOLDER)?;
-        journeys.args(AXE_IN_BACKGROUND).env("RAFTARIUM_AXE", axe);
-        commands.push(in_one_browser(&journeys));
+        let mut second = journeys::in_chromium(browser, RELEASE_FOLDER)?;
+        beside.push(journeys::in_one_browser(second.args(AXE_IN_BACKGROUND).env("RAFTARIUM_AXE", &axe)));
+        journeys::skip(&mut chromium, &AXE_IN_BACKGROUND).env("RAFTARIUM_AXE", axe);
+    } else {
+        sections.left_out.push("axe, which needs npm on the path");
+        journeys::skip(&mut chromium, &[AXE]);
     }
-    run_in_background(commands, "target/beside.log")
-}
-
-/// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling) or only count bytes.
-const NOT_IN_FIREFOX: [&str; 7] =
-    [AXE, "screens::", "touch::", "gestures::touch_", "gestures::mouse_", "slow", "bytes"];
-
-/// Creates the command that runs the journeys in Firefox.
-fn firefox_command() -> Outcome<Command> {
-    let mut journeys = journeys_command(RELEASE_FOLDER);
-    journeys.args(NOT_IN_FIREFOX.iter().flat_map(|journey| ["--skip", journey]));
-    journeys.env("GECKODRIVER", tools::install_geckodriver()?);
-    Ok(in_one_browser(&journeys))
-}
-
-/// Makes the journeys share one browser, because starting it takes longer than most of them.
-fn in_one_browser(journeys: &Command) -> Command {
-    let mut one =
-        cargo(&["run", "--locked", "--quiet", "--package", "journeys", "--bin", "in-one-browser", "--"]);
-    one.arg(journeys.get_program()).args(journeys.get_args());
-    one.envs(journeys.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    one
-}
-
-/// Runs all journeys that work in Firefox.
-pub fn all_in_firefox() -> Outcome {
-    page::build_release_into(&root().join(RELEASE_FOLDER))?;
-    run(&mut firefox_command()?)
+    if !is_optimized {
+        sections.left_out.push("the size limits, which need wasm-opt");
+        journeys::skip(&mut chromium, &["bytes"]);
+    }
+    let beside = run_in_background(beside, "target/beside.log");
+    sections.run_section("Chromium: journeys on the release page", || {
+        run(&mut journeys::in_one_browser(&chromium))
+    });
+    sections.run_section("Beside them: the same in Firefox, then axe in Chromium", || beside?.wait());
+    Ok(())
 }
 
 /// Tests installing the command line, with the last release page.
 pub fn test_installation() -> Outcome {
+    let browser = Browser::find_for_tests()?;
     if !root().join(RELEASE_FOLDER).join("index.html").is_file() {
         page::build_release_into(&root().join(RELEASE_FOLDER))?;
     }
-    installed::test(&browser::Browser::find_for_tests()?, RELEASE_FOLDER)
+    installed::test_from_crate(&browser, RELEASE_FOLDER)?;
+    installed::test_from_git(&browser, RELEASE_FOLDER)
 }
 
-/// Checks that Trunk can build the page from `Trunk.toml`.
-pub fn test_trunk_build() -> Outcome {
-    tools::set_up()?;
-    let mut trunk = command("trunk");
-    trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env_remove("NO_COLOR"); // trunk 0.21 refuses NO_COLOR=1
-    run(trunk.args(["build", "--dist", "target/trunk"]))?;
-    let browser = browser::Browser::find_for_tests()?;
-    run(journeys(&browser, "target/trunk")?.arg("the_remaining_code_loads_when_idle"))
-}
-
-/// Compares screenshots with those in `tests/screens`, or updates them.
-pub fn compare_screenshots(update: bool) -> Outcome {
-    let browser = browser::Browser::find_for_tests()?;
-    page::build_for_journeys(&root().join("target/journeys"))?;
-    let mut journeys = journeys(&browser, "target/journeys")?;
-    if update {
-        journeys.env("RAFTARIUM_UPDATE_SCREENS", "1");
-    }
-    run(journeys.arg("screens::"))
-}
-
-/// Takes the README's pictures.
-pub fn take_readme_pictures() -> Outcome {
-    let browser = browser::Browser::find()?;
-    let folder = root().join("target/journeys");
-    page::build_for_journeys(&folder)?;
-    let mut pictures = cargo(&["run", "--locked", "--package", "journeys", "--bin", "pictures"]);
-    browser.configure(pictures.env("RAFTARIUM_PAGE", folder))?;
-    run(&mut pictures)
-}
-
-/// Creates the command for the browser tests. It omits `--quiet`, which the runner rejects.
-fn web_tests(browser: &browser::Browser) -> Outcome<Command> {
+/// Creates the command for the WebAssembly tests. It omits `--quiet`, which the runner rejects.
+fn web_tests(browser: &Browser) -> Outcome<Command> {
     let mut cargo = cargo(&["test", "--locked", "--target", "wasm32-unknown-unknown"]);
     cargo.args(["--no-default-features", "--features", "app", "--test", "web"]);
-    unoptimised(&mut cargo).env("WASM_BINDGEN_TEST_TIMEOUT", "300"); // seconds; the default of 20 is too short on a busy machine
-    browser.configure(&mut cargo).map(|()| cargo)
-}
-
-/// Creates the command for the journeys. They run in sequence, because parallel browsers cause timeouts.
-fn journeys_command(page: &str) -> Command {
-    let mut cargo = cargo(&["test", "--locked", "--package", "journeys", "--", "--test-threads", "1"]);
-    cargo.env("RAFTARIUM_PAGE", root().join(page));
     cargo
-}
-
-fn journeys(browser: &browser::Browser, page: &str) -> Outcome<Command> {
-    let mut journeys = journeys_command(page);
-    browser.configure(&mut journeys).map(|()| journeys)
+        .args(["opt-level=0", "debug=0"].map(|set| format!("--config=profile.test.package.raftarium.{set}")));
+    // The runner of `.cargo/config.toml` would compile its dependencies again.
+    let runner = built_program("runner");
+    let runner = runner.strip_prefix(root()).unwrap_or(&runner);
+    cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner);
+    cargo.env("WASM_BINDGEN_TEST_TIMEOUT", "600"); // seconds; it only ends tests that hang
+    browser.configure(&mut cargo).map(|()| cargo)
 }
 
 /// The sections run so far, and their failures.
@@ -228,6 +196,7 @@ struct Sections {
     passed: usize,
     times: Vec<String>,
     failed: Vec<String>,
+    left_out: Vec<&'static str>,
 }
 
 impl Sections {
@@ -248,9 +217,52 @@ impl Sections {
     fn print_summary(self) -> Outcome {
         println!("\n== All sections\n{}", self.times.join("\n"));
         println!("sections: {} passed, {} failed", self.passed, self.failed.len());
+        println!("\n== Left out\n{}", self.left_out.join("\n"));
         match self.failed.is_empty() {
             true => Ok(()),
             false => Err(self.failed.join("\n       ")),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::command::output_of;
+
+    #[test]
+    fn each_tier_names_the_ones_that_it_leaves_out() {
+        let left_out = |flags: &[&str]| Tiers::parse(flags).unwrap().left_out().join("\n");
+        assert!(left_out(&[]).contains("test --browser") && left_out(&[]).contains("test --all"));
+        assert!(
+            !left_out(&["--browser"]).contains("test --browser")
+                && left_out(&["--browser"]).contains("--all")
+        );
+        assert!(!left_out(&["--all"]).contains("xtask"));
+        assert!(left_out(&["--all", "--no-native"]).contains("native"));
+        assert_eq!(Tiers::parse(&["--no-browser"]), Tiers::parse(&[]));
+        assert!(Tiers::parse(&["--no-native"]).is_err());
+    }
+
+    #[test]
+    fn ci_runs_the_test_command_of_the_readme() {
+        let lines = |file: &str| -> Vec<String> {
+            let text = fs::read_to_string(root().join(file)).unwrap();
+            text.lines().filter_map(|line| Some(line.split('#').next()?.trim().to_owned())).collect()
+        };
+        let command = lines("README.md").into_iter().find(|line| line.starts_with("cargo xtask test"));
+        assert!(lines(".ci/run").contains(&command.unwrap()));
+    }
+
+    /// If a dev-dependency added a feature to a dependency, the library would be compiled twice after each edit.
+    #[test]
+    fn tests_and_the_command_line_share_their_dependencies() {
+        let tree = |edges: &str| {
+            let mut tree = cargo(&["tree", "--locked", "--prefix=none", "--no-dedupe", "--format={p} {f}"]);
+            output_of(tree.args(["--edges", edges])).unwrap()
+        };
+        let (for_program, for_tests) = (tree("normal"), tree("normal,dev"));
+        let is_shared = |line: &&str| for_tests.lines().any(|other| other == *line);
+        assert_eq!(for_program.lines().find(|line| !is_shared(line)), None);
     }
 }

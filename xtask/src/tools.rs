@@ -3,12 +3,15 @@
 //! A missing tool goes where `cargo install` puts it. If another version is installed, ours goes into `.tools/`, which
 //! git ignores. wasm-opt always goes there.
 
+use std::env;
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::Outcome;
-use crate::command::{cargo, command, find, output_of, program_folders, root, run, tools_folder};
+use crate::command::{built_program, cargo, command, executable_name, find, output_of};
+use crate::command::{program_folders, root, run, tools_folder};
 use crate::pins;
 
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -29,8 +32,22 @@ pub fn set_up() -> Outcome {
     let pins = pins::read()?;
     add_target()?;
     add_wasm_opt()?;
-    install("wasm-bindgen-cli", "wasm-bindgen", &pins.wasm_bindgen, "2 to 4 minutes")?;
-    install("trunk", "trunk", &pins.trunk, "4 to 7 minutes")
+    if !is_installed("wasm-bindgen", &pins.wasm_bindgen) {
+        build_own_tools()?;
+        copy_program(&built_program("bindgen"), "wasm-bindgen", install_root("wasm-bindgen").as_deref())?;
+    }
+    install("trunk", &pins.trunk, "4 to 7 minutes")
+}
+
+/// Creates a cargo command for all of our own tools. If each were built alone, cargo would choose other features for
+/// each, and compile the dependencies that they share several times.
+pub fn cargo_for_own_tools(action: &str) -> Command {
+    cargo(&[action, "--locked", "--workspace", "--exclude", "raftarium"])
+}
+
+/// Builds `page`, `split`, `runner`, `bindgen` and the journeys' programs. See [`built_program`].
+pub fn build_own_tools() -> Outcome {
+    run(cargo_for_own_tools("build").args(["--exclude", "xtask"]))
 }
 
 /// Installs the WebAssembly target if it is missing.
@@ -44,21 +61,28 @@ pub fn add_target() -> Outcome {
     run(command("rustup").args(["target", "add", TARGET]))
 }
 
-/// Installs a crate's programs, if `program` is not there in this version.
-fn install(package: &str, program: &str, version: &str, time: &str) -> Outcome {
+/// Installs a crate's program of the same name, if it is not there in this version.
+fn install(program: &str, version: &str, time: &str) -> Outcome {
     if is_installed(program, version) {
         return Ok(());
     }
-    let wanted = format!("{package}@{version}");
-    let install_root = if find(program).is_some() { Some(tools_folder()) } else { None };
-    if fetch_prebuilt(&wanted, install_root.as_deref()).is_none() {
+    let (wanted, install_root) = (format!("{program}@{version}"), install_root(program));
+    let install_root = install_root.as_deref();
+    let fetched = fetch_with_binstall(&wanted, install_root)
+        .or_else(|| fetch_from_conda(program, version, install_root));
+    if fetched.is_none() {
         report(&format!("Compiling {wanted}, once; takes {time} on two cores"));
-        compile(&wanted, install_root.as_deref())?;
+        compile(&wanted, install_root)?;
     }
     match is_installed(program, version) {
         true => Ok(()),
         false => Err(format!("{wanted} was installed, yet `{program} --version` does not say {version}")),
     }
+}
+
+/// Returns `.tools/` if another version of the program must not be replaced, or `None` for cargo's own folder.
+fn install_root(program: &str) -> Option<PathBuf> {
+    find(program).map(|_| tools_folder())
 }
 
 /// Returns whether this version of a program is installed.
@@ -68,11 +92,39 @@ fn is_installed(program: &str, version: &str) -> bool {
 }
 
 /// Downloads prebuilt binaries, if `cargo binstall` is available.
-fn fetch_prebuilt(wanted: &str, install_root: Option<&Path>) -> Option<()> {
+fn fetch_with_binstall(wanted: &str, install_root: Option<&Path>) -> Option<()> {
     find("cargo-binstall")?;
     report(&format!("Downloading {wanted} with cargo binstall"));
     let mut binstall = cargo(&["binstall", "--no-confirm", "--disable-strategies", "compile"]);
     run(binstall.args(root_option(install_root)).arg(wanted)).ok()
+}
+
+/// Downloads conda-forge's build, if micromamba is available and the program runs outside its environment.
+fn fetch_from_conda(program: &str, version: &str, install_root: Option<&Path>) -> Option<()> {
+    find("micromamba")?;
+    report(&format!("Downloading {program} {version} with micromamba"));
+    let prefix = tools_folder().join("conda");
+    let mut create = command("micromamba");
+    create.args(["create", "--quiet", "--yes", "--channel", "conda-forge", "--prefix"]).arg(&prefix);
+    let copy = run(create.arg(format!("{program}={version}"))).and_then(|()| {
+        copy_program(&prefix.join("bin").join(executable_name(program)), program, install_root)
+    });
+    let _ = fs::remove_dir_all(&prefix);
+    let copy = copy.ok()?;
+    is_installed(program, version).then_some(()).or_else(|| {
+        let _ = fs::remove_file(copy);
+        None
+    })
+}
+
+/// Copies a program to where `cargo install` would put it, and returns the copy.
+fn copy_program(program: &Path, name: &str, install_root: Option<&Path>) -> Outcome<PathBuf> {
+    let cargo_home = env::var_os("CARGO_HOME").map_or_else(tools_folder, PathBuf::from);
+    let folder = install_root.unwrap_or(&cargo_home).join("bin");
+    let copy = folder.join(executable_name(name));
+    let copied = fs::create_dir_all(&folder).and_then(|()| fs::copy(program, &copy));
+    copied.map_err(|error| format!("{}: {error}", copy.display()))?;
+    Ok(copy)
 }
 
 /// Returns the `--root` option for an install folder, if one is given.
@@ -109,7 +161,7 @@ pub fn add_wasm_opt() -> Outcome<Option<PathBuf>> {
 
 /// Installs geckodriver if necessary, and returns its path.
 pub fn install_geckodriver() -> Outcome<PathBuf> {
-    install("geckodriver", "geckodriver", GECKODRIVER_VERSION, "2 to 4 minutes")?;
+    install("geckodriver", GECKODRIVER_VERSION, "2 to 4 minutes")?;
     find("geckodriver").ok_or_else(|| "geckodriver was installed, yet is not found".to_owned())
 }
 
@@ -141,9 +193,9 @@ fn npm_install(package: &str, what: &str) -> Option<()> {
 
 /// Prints how to add the installed tools to the path, if that is needed.
 pub fn print_path_hint() {
-    let given = std::env::var_os("PATH").unwrap_or_default();
+    let given = env::var_os("PATH").unwrap_or_default();
     let [bin, npm] = program_folders();
-    let reached = std::env::split_paths(&given).any(|folder| folder == bin);
+    let reached = env::split_paths(&given).any(|folder| folder == bin);
     let is_ours = |program: &&str| find(program).is_some_and(|path| path.starts_with(&bin));
     if reached || !["trunk", "wasm-bindgen"].iter().any(is_ours) {
         return;

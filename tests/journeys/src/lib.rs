@@ -3,7 +3,7 @@
 //! A journey is an async function of a [`Page`]. It types and clicks like a user. Instead of sleeping, it
 //! polls for what it expects until a deadline. The benchmarks in `src/bin` use the same helpers.
 //!
-//! `cargo xtask test` builds the page and runs the journeys. To run only them, install Chromium and
+//! `cargo xtask test --browser` builds the page and runs the journeys. To run only them, install Chromium and
 //! chromedriver, then run `cargo xtask build` and `cargo test -p journeys`.
 
 mod devtools;

@@ -160,8 +160,8 @@ async fn check_first_screen(page: &Page, screen: &Screen) -> Vec<String> {
 }
 
 async fn inject_axe(page: &Page) {
-    let source =
-        std::fs::read_to_string(axe_script_path()).expect("axe-core, as `cargo xtask test` fetches it");
+    let source = std::fs::read_to_string(axe_script_path())
+        .expect("axe-core, as `cargo xtask test --browser` fetches it");
     let _: Value = page.eval(&source, vec![]).await;
 }
 

@@ -32,7 +32,7 @@ impl Drop for OpenProcess {
 }
 
 #[test]
-#[ignore = "`cargo xtask test` installs the program first"]
+#[ignore = "`cargo xtask test --all` installs the program first"]
 fn a_leader_is_elected_and_the_lessons_are_there() {
     journey("installed", async |page: Page| {
         let opened = OpenProcess::start();

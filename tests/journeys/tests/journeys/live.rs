@@ -62,7 +62,7 @@ async fn wait_for_running_servers(page: &Page, count: usize) {
 }
 
 #[test]
-#[ignore = "`cargo xtask test` installs the program first"]
+#[ignore = "`cargo xtask test --all` installs the program first"]
 fn a_double_click_kills_the_real_leader_except_in_a_simulated_branch() {
     journey_allowing_errors("real servers", async |page: Page| {
         let port =

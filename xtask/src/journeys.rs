@@ -1,0 +1,78 @@
+//! Runs the journeys, the end-to-end tests in `tests/journeys`, on a built page.
+
+use std::process::Command;
+
+use crate::Outcome;
+use crate::browser::Browser;
+use crate::command::{built_program, command, root, run};
+use crate::{page, tools};
+
+/// The folder of the release page that the journeys test.
+pub const RELEASE_FOLDER: &str = "target/given";
+
+/// The accessibility journeys.
+pub const AXE: &str = "axe::";
+
+/// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling) or only count bytes.
+const NOT_IN_FIREFOX: [&str; 7] =
+    [AXE, "screens::", "touch::", "gestures::touch_", "gestures::mouse_", "slow", "bytes"];
+
+/// Creates the command for the journeys. They run in sequence, because parallel browsers cause timeouts.
+fn on_page(page: &str) -> Command {
+    let mut cargo = tools::cargo_for_own_tools("test");
+    cargo.args(["--test", "journeys", "--", "--test-threads", "1"]).env("RAFTARIUM_PAGE", root().join(page));
+    cargo
+}
+
+pub fn in_chromium(browser: &Browser, page: &str) -> Outcome<Command> {
+    let mut journeys = on_page(page);
+    browser.configure(&mut journeys).map(|()| journeys)
+}
+
+/// Creates the command for all journeys that work in Firefox, on the release page.
+pub fn in_firefox() -> Outcome<Command> {
+    let mut journeys = on_page(RELEASE_FOLDER);
+    skip(&mut journeys, &NOT_IN_FIREFOX).env("GECKODRIVER", tools::install_geckodriver()?);
+    Ok(in_one_browser(&journeys))
+}
+
+/// Leaves out the journeys whose names contain one of these texts.
+pub fn skip<'a>(journeys: &'a mut Command, names: &[&str]) -> &'a mut Command {
+    journeys.args(names.iter().flat_map(|name| ["--skip", name]))
+}
+
+/// Makes the journeys share one browser, because starting it takes longer than most of them.
+pub fn in_one_browser(journeys: &Command) -> Command {
+    let mut one = command(built_program("in-one-browser"));
+    one.arg(journeys.get_program()).args(journeys.get_args());
+    one.envs(journeys.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    one
+}
+
+/// Builds the release page, and runs all journeys that work in Firefox.
+pub fn test_in_firefox() -> Outcome {
+    tools::build_own_tools()?;
+    page::build_release_into(&root().join(RELEASE_FOLDER))?;
+    run(&mut in_firefox()?)
+}
+
+/// Compares screenshots with those in `tests/screens`, or updates them.
+pub fn compare_screenshots(update: bool) -> Outcome {
+    let browser = Browser::find_for_tests()?;
+    page::build_for_journeys(&root().join("target/journeys"))?;
+    let mut journeys = in_chromium(&browser, "target/journeys")?;
+    if update {
+        journeys.env("RAFTARIUM_UPDATE_SCREENS", "1");
+    }
+    run(journeys.arg("screens::"))
+}
+
+/// Takes the README's pictures.
+pub fn take_readme_pictures() -> Outcome {
+    let browser = Browser::find()?;
+    let folder = root().join("target/journeys");
+    page::build_for_journeys(&folder)?;
+    let mut pictures = command(built_program("pictures"));
+    browser.configure(pictures.env("RAFTARIUM_PAGE", folder))?;
+    run(&mut pictures)
+}
