@@ -41,7 +41,8 @@ jobs:
           - { system: ubuntu-24.04-arm, name: linux-aarch64, target: aarch64-unknown-linux-musl }
           - { system: macos-15, name: macos-aarch64, target: aarch64-apple-darwin }
           - { system: macos-15-intel, name: macos-x86_64, target: x86_64-apple-darwin }
-          - { system: windows-2025, name: windows-x86_64, target: x86_64-pc-windows-msvc }
+          # A clean Windows lacks VCRUNTIME140.dll, so the C runtime is linked in.
+          - { system: windows-2025, name: windows-x86_64, target: x86_64-pc-windows-msvc, flags: -Ctarget-feature=+crt-static }
     runs-on: ${{ matrix.system }}
     timeout-minutes: 45
     defaults:
@@ -50,6 +51,7 @@ jobs:
     env:
       NAME: raftarium-${{ matrix.name }}
       TARGET: ${{ matrix.target }}
+      RUSTFLAGS: ${{ matrix.flags }}
     steps:
       - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
@@ -70,8 +72,10 @@ jobs:
           kill $!
       - run: |
           mkdir made
-          cp source/LICENSE-* "$NAME/bin"
-          tar -czf "made/$NAME.tar.gz" -C "$NAME/bin" .
+          mv "$NAME"/bin/* "$NAME"
+          rm -r "$NAME/bin" "$NAME"/.crates*
+          cp source/LICENSE-* "$NAME"
+          tar -czf "made/$NAME.tar.gz" "$NAME"
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: ${{ matrix.name }}
