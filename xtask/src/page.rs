@@ -8,10 +8,14 @@ use std::time::SystemTime;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{built_program, cargo, command, replace_process, root, run};
+use crate::command::{built_program, cargo, command, replace_process, root, run, run_in_background};
 use crate::finish;
 use crate::pins;
 use crate::tools::{self, Profile};
+
+/// The arguments with which the builder has cargo compile the development page. It reads them from `index.html`.
+const PAGE_ARGUMENTS: &str =
+    "--locked --target wasm32-unknown-unknown --bin app --profile page --features app --no-default-features";
 
 /// The options of `cargo xtask serve`.
 pub struct ServeOptions {
@@ -52,7 +56,7 @@ pub fn build(profile: Profile) -> Outcome {
         return publish_into(&dist);
     }
     tools::add_target()?;
-    println!("xtask: Building the page into dist/ (about three minutes the first time, on two cores)");
+    println!("xtask: Building the page into dist/ (about six minutes the first time, on two cores)");
     run(page_command(&["make", "--to"]).arg(&dist))?;
     render_lessons_into(&dist, true)
 }
@@ -70,7 +74,7 @@ fn render_lessons_into(page: &Path, working: bool) -> Outcome {
         ["lessons", "src/lesson", "src/cli/lesson"].map(|folder| latest_change(&root().join(folder)));
     if !working || changed.iter().max() >= Some(&latest_change(&rendered)) {
         println!(
-            "xtask: Rendering the lessons (about a minute the first time: it compiles the command line)"
+            "xtask: Rendering the lessons (about four minutes the first time, on two cores: it compiles the command line)"
         );
         let _ = fs::remove_dir_all(&rendered);
         run(cargo(&["run", "--locked", "--quiet", "--", "lesson", "build", "lessons"]).arg(&rendered))?;
@@ -138,15 +142,27 @@ fn build_release(folder: &Path, variables: &[(&str, &str)]) -> Outcome {
 pub fn serve(options: &ServeOptions) -> Outcome {
     tools::add_target()?;
     let port = options.port.map_or_else(|| pins::read().map(|pins| pins.port), Ok)?;
-    println!(
-        "xtask: Compiling the page builder (about a minute, once), then the page (about two, the first time)"
-    );
+    println!("xtask: Compiling the page and its builder (about five minutes the first time, on two cores)");
+    if options.profile == Profile::Dev {
+        compile_page_and_builder()?;
+    }
     let mut serve = page_command(&["serve", "--to", "dist", "--port", &port.to_string()]);
     serve.args(options.open.then_some("--open"));
     if options.profile == Profile::Release {
         add_wasm_opt_argument(serve.arg("--release"))?;
     }
     replace_process(&mut serve)
+}
+
+/// Compiles both at once, because the page's crate leaves a core idle for a minute. The builder then finds its work done.
+fn compile_page_and_builder() -> Outcome {
+    let jobs = std::thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
+    let mut builder = cargo(&["build", "--locked", "--quiet", "--package", "page", "--jobs"]);
+    builder.arg(jobs.to_string());
+    let builder = run_in_background(vec![builder], "target/builder.log")?;
+    // The builder reports errors in the page, and then waits for a change.
+    let _ = run(cargo(&["build"]).args(PAGE_ARGUMENTS.split(' ')));
+    builder.wait()
 }
 
 /// Passes the path of wasm-opt, if it is available.

@@ -74,22 +74,25 @@ fn test_natively(sections: &mut Sections) {
     sections.run_section("Compiling the library and its integration tests", || {
         run(&mut cargo(&["test", "--locked", "--bins", "--test", "*", "--no-run"]))
     });
-    // Real servers mostly wait, so their tests run while the unit tests are compiled.
-    let servers = cargo(&["test", "--locked", "--test", "servers"]);
-    let servers = run_in_background(vec![servers], "target/servers.log");
-    sections.run_section("Scripts, properties, the command line", || {
-        let targets = other_integration_tests()?.into_iter().flat_map(|name| ["--test".to_owned(), name]);
-        run(cargo(&["test", "--locked", "--no-fail-fast", "--bins"]).args(targets))?;
-        run(&mut cargo(&["test", "--locked", "--doc"]))
-    });
-    sections.run_section("Random worlds", || {
-        run(&mut cargo(&["run", "--locked", "--", "fuzz", "--seeds", FUZZ_SEEDS]))
-    });
+    // Real servers mostly wait, and compiling the unit tests leaves a core idle for a while. So all three run at once.
+    let servers =
+        run_in_background(vec![cargo(&["test", "--locked", "--test", "servers"])], "target/servers.log");
+    let others = integration_commands().and_then(|commands| run_in_background(commands, "target/others.log"));
+    sections.run_section("xtask", || run(&mut cargo(&["test", "--locked", "--package", "xtask"])));
     sections.run_section("Unit tests: core, store, simulator, script, the interface's logic", || {
         run(&mut cargo(&["unit", "--locked"]))
     });
-    sections.run_section("xtask", || run(&mut cargo(&["test", "--locked", "--package", "xtask"])));
-    sections.run_section("Real servers and the kill tests, in the background", || servers?.wait());
+    sections
+        .run_section("Beside them: scripts, properties, the command line, random worlds", || others?.wait());
+    sections.run_section("Beside them: real servers and the kill tests", || servers?.wait());
+}
+
+/// Creates the commands for the integration tests without real servers, the doctests and the fuzzer.
+fn integration_commands() -> Outcome<Vec<Command>> {
+    let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--bins"]);
+    tests.args(other_integration_tests()?.iter().flat_map(|name| ["--test", name]));
+    let fuzz = cargo(&["run", "--locked", "--", "fuzz", "--seeds", FUZZ_SEEDS]);
+    Ok(vec![tests, cargo(&["test", "--locked", "--doc"]), fuzz])
 }
 
 /// Returns the names of the test programs in `tests/`, as cargo finds them, except `servers`.
