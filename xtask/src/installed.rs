@@ -87,6 +87,7 @@ fn in_empty_folder(test: impl FnOnce(&Path) -> Outcome) -> Outcome {
 fn install_and_open(browser: &Browser, page: &str, install: &mut Command, folder: &Path) -> Outcome {
     let target = root().join(TARGET_FOLDER);
     install.env("CARGO_INSTALL_ROOT", folder).env("CARGO_TARGET_DIR", &target);
+    install.env("CARGO_PROFILE_WEB_CODEGEN_UNITS", "16");
     install.env("RAFTARIUM_PAGE_TARGET", target.join("page"));
     run(["RELEASE", "WEB", "DEV"].into_iter().fold(install, unoptimised))?;
     let mut journeys = journeys::in_chromium(browser, page)?;
@@ -95,8 +96,8 @@ fn install_and_open(browser: &Browser, page: &str, install: &mut Command, folder
 }
 
 /// Switches the optimiser off in a profile. These tests check what goes into a build, not how fast it runs.
-fn unoptimised<'a>(command: &'a mut Command, profile: &str) -> &'a mut Command {
-    let settings = [("OPT_LEVEL", "0"), ("LTO", "off"), ("CODEGEN_UNITS", "16"), ("DEBUG", "false")];
+pub fn unoptimised<'a>(command: &'a mut Command, profile: &str) -> &'a mut Command {
+    let settings = [("OPT_LEVEL", "0"), ("LTO", "off"), ("DEBUG", "false")];
     command.envs(settings.map(|(name, value)| (format!("CARGO_PROFILE_{profile}_{name}"), value)))
 }
 

@@ -183,8 +183,8 @@ pub fn test_installation() -> Outcome {
 fn web_tests(browser: &Browser) -> Outcome<Command> {
     let mut cargo = cargo(&["test", "--locked", "--target", "wasm32-unknown-unknown"]);
     cargo.args(["--no-default-features", "--features", "app", "--test", "web"]);
-    cargo
-        .args(["opt-level=0", "debug=0"].map(|set| format!("--config=profile.test.package.raftarium.{set}")));
+    // Trunk and Clippy use this profile too, so its dependencies are compiled once.
+    installed::unoptimised(&mut cargo, "PAGE").args(["--profile", "page"]);
     // The runner of `.cargo/config.toml` would compile its dependencies again.
     let runner = built_program("runner");
     let runner = runner.strip_prefix(root()).unwrap_or(&runner);
