@@ -74,7 +74,7 @@ fn run(words: &[&str]) -> Outcome {
         ["build"] => page::build(Profile::Dev),
         ["build", "--release"] => page::build(Profile::Release),
         ["build", "--release", "--dist", folder] => page::publish_into(&root().join(folder)),
-        ["build-for-tests"] => page::build_release_into(&root().join(journeys::RELEASE_FOLDER)),
+        ["build-for-tests"] => page::build_release(&root().join(journeys::RELEASE_FOLDER), &[]),
         ["test", flags @ ..] => test::run_tiers(&test::Tiers::parse(flags)?),
         ["firefox"] => journeys::test_in_firefox(),
         ["screens"] => journeys::compare_screenshots(false),

@@ -114,21 +114,27 @@ pub fn build_for_journeys(folder: &Path) -> Outcome {
 
 /// Builds the release page for publishing: its version names the commit.
 pub fn publish_into(folder: &Path) -> Outcome {
+    build_tools_for_splitting()?;
     build_release(folder, &[("RAFTARIUM_RELEASE", "1")])
 }
 
 /// Builds the release page for tests and benchmarks. It doesn't name the commit, so a commit doesn't recompile it.
 pub fn build_release_into(folder: &Path) -> Outcome {
+    build_tools_for_splitting()?;
     build_release(folder, &[])
 }
 
-fn build_release(folder: &Path, variables: &[(&str, &str)]) -> Outcome {
+fn build_tools_for_splitting() -> Outcome {
+    if Browser::find().is_ok() { tools::build_own_tools() } else { Ok(()) }
+}
+
+/// Builds the release page with these environment variables. If there is a browser, our tools must have been built.
+pub fn build_release(folder: &Path, variables: &[(&str, &str)]) -> Outcome {
     tools::add_target()?;
     println!("xtask: Building the release page (about ten minutes the first time, on two cores)");
     let browser = Browser::find_for_tests();
     let mut make = page_command(&[]);
     if browser.is_ok() {
-        tools::build_own_tools()?;
         make = command(built_program("page"));
         make.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", finish::EMIT_RELOCATIONS_FLAG);
     }
