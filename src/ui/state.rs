@@ -12,10 +12,12 @@ pub(crate) mod live;
 pub mod model;
 pub mod msg;
 pub mod notice;
+mod pace;
 pub mod picture;
 pub mod run;
 pub mod screen;
 pub(crate) mod startup;
+pub(crate) mod statements;
 #[cfg(test)]
 mod tests;
 pub mod time;

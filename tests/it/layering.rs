@@ -1,5 +1,6 @@
 //! Checks the layering rules of ARCHITECTURE.md against the source code.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -42,6 +43,30 @@ const UI_LAYERS: &[(&str, &[&str])] = &[
     ("view", &["view", "browser", "state", "draw", "base"]),
     ("page", &["page", "view", "browser", "state", "draw", "base"]),
 ];
+
+/// The features of `ui/state` in their order, each with its modules. A module belongs to the longest name that it is
+/// in. A feature may use only itself and earlier ones.
+const FEATURES: &[&[&str]] = &[
+    &["model"],
+    &["time"],
+    &["run", "run::runs::autosave"],
+    &["lesson"],
+    &["screen"],
+    &["live"],
+    &["statements"],
+    &["picture"],
+    &["find"],
+    &["console"],
+    &["run::runs", "run::scenario", "run::sharing"],
+    &["find::search"],
+    &["guide"],
+    &["stage"],
+    &["pace", "startup", "typing"],
+    &["update"],
+];
+
+/// The maximum number of files that may all reach each other through their imports.
+const MAX_CYCLE_FILES: usize = 20;
 
 /// Sources of nondeterminism and platform dependencies, which are banned from [`MODULES`].
 const BANNED: &[&str] = &[
@@ -100,6 +125,44 @@ fn layers_of_the_user_interface_point_one_way() {
 }
 
 #[test]
+fn features_of_the_state_use_only_earlier_ones() {
+    let imports = imports_in("ui");
+    // A module that can't reach the model holds plain values, which every feature may use.
+    let takes_model = |module: &str| reachable(&imports, module).contains("ui::state::model");
+    let mut faults = Vec::new();
+    for (module, used) in imports.iter().filter(|(module, _)| module.starts_with("ui::state::")) {
+        for used in used.iter().filter(|used| takes_model(used)) {
+            if feature_position(used) > feature_position(module) {
+                faults.push(format!("{module} may not use {used}"));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "return what changed, and let a later feature act:\n{}", faults.join("\n"));
+}
+
+#[test]
+fn import_cycles_are_small() {
+    for top in MODULES.iter().map(|(module, _)| *module).chain(WITH_IO) {
+        let imports = imports_in(top);
+        let reach: BTreeMap<&str, BTreeSet<&str>> =
+            imports.keys().map(|module| (module.as_str(), reachable(&imports, module))).collect();
+        for (module, reached) in &reach {
+            let cycle: Vec<_> = reached.iter().filter(|other| reach[*other].contains(module)).collect();
+            assert!(cycle.len() <= MAX_CYCLE_FILES, "{} files import each other: {cycle:#?}", cycle.len());
+        }
+    }
+}
+
+#[test]
+fn imports_are_found_in_every_spelling() {
+    let code = "use crate::a::{self, b::{C, d as e}};\npub use super::f;\nfn g() { e::h(); crate::i::J::new(); k::l() }";
+    let paths = paths_in("m::n", code);
+    for path in ["a", "a::b::C", "a::b::d", "m::f", "a::b::d::h", "i::J::new", "m::n::k::l"] {
+        assert!(paths.iter().any(|found| found == path), "{path} is not among {paths:?}");
+    }
+}
+
+#[test]
 fn state_types_do_not_depend_on_the_model() {
     for (file, text) in files_of("ui/state/types") {
         for banned in ["state::model", "state::msg", "state::update"] {
@@ -133,6 +196,108 @@ fn the_checker_counts_its_own_majorities() {
     for (file, text) in files_of("check") {
         assert!(!text.contains("Quorum"), "{}: the checker must not reuse the core's code", file.display());
     }
+}
+
+/// Returns the position in [`FEATURES`] of a module of `ui::state`.
+fn feature_position(module: &str) -> usize {
+    let names =
+        FEATURES.iter().enumerate().flat_map(|(row, names)| names.iter().map(move |name| (row, name)));
+    let around = names.filter(|(_, name)| format!("{module}::").starts_with(&format!("ui::state::{name}::")));
+    let found = around.max_by_key(|(_, name)| name.len());
+    found.unwrap_or_else(|| panic!("{module} uses the model, so it needs a place in FEATURES")).0
+}
+
+/// For each module that has a file, the others that it names.
+type Imports = BTreeMap<String, BTreeSet<String>>;
+
+/// Returns the imports among the files of a top-level module.
+fn imports_in(top: &str) -> Imports {
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let name = |file: &Path| {
+        let path = file.strip_prefix(&source).unwrap().with_extension("");
+        path.iter().map(|part| part.to_str().unwrap()).collect::<Vec<_>>().join("::")
+    };
+    let files: BTreeMap<String, String> =
+        files_of(top).into_iter().map(|(file, code)| (name(&file), code)).collect();
+    let file_of = |path: &String| {
+        let mut outwards = std::iter::successors(Some(path.as_str()), |path| parent(path));
+        outwards.find(|module| files.contains_key(*module)).map(String::from)
+    };
+    let used = |module: &str, code: &str| paths_in(module, code).iter().filter_map(file_of).collect();
+    files.iter().map(|(module, code)| (module.clone(), used(module, code))).collect()
+}
+
+/// Returns `from` and all modules that it imports, directly or through others.
+fn reachable<'a>(imports: &'a Imports, from: &'a str) -> BTreeSet<&'a str> {
+    let (mut seen, mut waiting) = (BTreeSet::new(), vec![from]);
+    while let Some(module) = waiting.pop() {
+        if seen.insert(module) {
+            waiting.extend(imports[module].iter().map(String::as_str));
+        }
+    }
+    seen
+}
+
+/// Returns the paths that a module's code names, each from the root of the crate. A path of another crate looks like
+/// an item of the module itself.
+fn paths_in(module: &str, code: &str) -> Vec<String> {
+    let (mut imported, mut other_code) = (Vec::new(), String::new());
+    let is_visibility = |text: &str| matches!(text, "" | "pub" | "pub(crate)" | "pub(super)");
+    let mut lines = code.lines();
+    while let Some(line) = lines.next() {
+        match line.split_once("use ").filter(|(before, _)| is_visibility(before.trim())) {
+            Some((_, start)) => {
+                let mut tree = start.to_owned();
+                while !tree.contains(';') {
+                    tree += lines.next().expect("an import ends with a semicolon");
+                }
+                imported.extend(flatten_import(&tree));
+            }
+            None => other_code.extend([line, "\n"]),
+        }
+    }
+    let mut names: BTreeMap<String, String> = BTreeMap::new();
+    let mut paths = Vec::new();
+    for import in &imported {
+        let path = resolve(module, &names, import.split(" as ").next().unwrap());
+        names.insert(import.rsplit([':', ' ']).next().unwrap().into(), path.clone());
+        paths.push(path);
+    }
+    let words = other_code.split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':');
+    paths.extend(words.filter(|word| word.contains("::")).map(|path| resolve(module, &names, path)));
+    paths
+}
+
+/// Turns `a::{self, b::C};` into `a` and `a::b::C`.
+fn flatten_import(tree: &str) -> Vec<String> {
+    let (mut prefixes, mut paths) = (Vec::new(), Vec::new());
+    for piece in tree.split_inclusive(['{', '}', ',', ';']) {
+        let name = piece.trim_end_matches(['{', '}', ',', ';']).trim();
+        if piece.ends_with('{') {
+            prefixes.push(name);
+        } else if !name.is_empty() {
+            paths.push((prefixes.concat() + name).replace("::self ", " ").trim_end_matches("::self").into());
+        }
+        if piece.ends_with('}') {
+            prefixes.pop();
+        }
+    }
+    paths
+}
+
+/// Returns a path from the root of the crate. `names` has the paths of the names that `module` imports.
+fn resolve(module: &str, names: &BTreeMap<String, String>, path: &str) -> String {
+    match path.split_once("::") {
+        Some(("crate", rest)) => rest.into(),
+        Some(("self", rest)) => format!("{module}::{rest}"),
+        Some(("super", rest)) => resolve(parent(module).unwrap_or_default(), &BTreeMap::new(), rest),
+        Some((first, rest)) if names.contains_key(first) => format!("{}::{rest}", names[first]),
+        _ => format!("{module}::{path}"),
+    }
+}
+
+fn parent(path: &str) -> Option<&str> {
+    path.rsplit_once("::").map(|(parent, _)| parent)
 }
 
 fn first_word(text: &str) -> &str {

@@ -10,9 +10,9 @@ use crate::ui::state::lesson::requests::fit_to_task;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::apply::apply_from_ui;
 use crate::ui::state::run::runs::{self, RunsMsg};
-use crate::ui::state::screen::{self, Dialog, Panel, Rail};
+use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::panes::Pane;
 
@@ -37,20 +37,6 @@ pub(crate) fn run_button_action(model: &mut Model, action: Action) {
             (model.selection, model.asked) = (None, None);
         }
     }
-}
-
-/// Updates the guide after a statement from the user.
-pub(crate) fn record_statement(model: &mut Model, statement: &Statement) {
-    model.guide.tried.record(statement);
-    // On a phone the inspector would hide the lesson's feedback.
-    if model.learning.link.is_some()
-        && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)
-    {
-        model.screen.show_rail(Rail::Learn);
-    }
-    (model.guide.shortens_waits, model.guide.has_only_auto_write) = (false, false);
-    model.guide.statement_event = model.player.events().last().map(|event| event.id);
-    model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
 }
 
 /// Clears the guide's state from the previous run.

@@ -7,16 +7,16 @@
 use Group::{Between, Clusters, Console, Lessons, Screen, Servers, Time};
 
 use crate::ui::base::direction::Direction;
-use crate::ui::state::console::editing::Edit;
-use crate::ui::state::find::event_list::EventListMsg;
-use crate::ui::state::find::explain::ExplainMsg;
-use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::{Msg, SelectableKind, UserAction};
-use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::screen::{Dialog, Rail};
+use crate::ui::state::types::branches::BranchMsg;
+use crate::ui::state::types::editing::Edit;
+use crate::ui::state::types::event_list::EventListMsg;
+use crate::ui::state::types::explain::ExplainMsg;
+use crate::ui::state::types::lesson::LessonMsg;
 use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::screen::{Dialog, Rail};
+use crate::ui::state::types::sharing::ShareMsg;
 
 pub use crate::ui::state::types::press::{Focus, KeyPress};
 

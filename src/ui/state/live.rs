@@ -13,6 +13,8 @@ pub(crate) mod tracking;
 use std::rc::Rc;
 
 use crate::recording::Feed;
+use crate::sim::event::EventId;
+use crate::sim::statement::Statement;
 use crate::story::{Step, Suggestion};
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
@@ -38,9 +40,18 @@ pub(crate) fn open(model: &mut Model) {
     tracking::start(model);
 }
 
+/// Work that a message about the real cluster leaves to other features.
+pub(crate) enum Handover {
+    /// Apply these statements to a simulated branch.
+    Simulate(Vec<Statement>),
+    /// Answer *Why?* for this event.
+    Explain(EventId),
+}
+
+/// Handles a report from the cluster or a press on its bar. Returns what is left to do, if anything.
 #[inline(never)]
-pub(crate) fn update(model: &mut Model, msg: LiveMsg) {
-    let Some(live) = &mut model.live else { return };
+pub(crate) fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
+    let live = model.live.as_mut()?;
     match msg {
         LiveMsg::Run(text) => live.begin(&text),
         LiveMsg::More(text) => drop(live.receive(&text)),
@@ -58,11 +69,14 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) {
             live.connection = if is_busy { busy } else { Connection::Lost };
             model.errands.push(SideEffect::Connect { after_millis: RECONNECT_MILLIS });
         }
-        LiveMsg::Answered(statement, reply) => orders::on_reply(model, statement, reply),
+        LiveMsg::Answered(statement, reply) => {
+            return orders::on_reply(model, statement, reply).map(Handover::Simulate);
+        }
         LiveMsg::Return => tracking::start(model),
         LiveMsg::ReplayHighlight => highlight::replay(model),
-        LiveMsg::ExplainHighlight => highlight::explain(model),
+        LiveMsg::ExplainHighlight => return highlight::explain(model).map(Handover::Explain),
     }
+    None
 }
 
 /// Handles the messages that mean something else with a real cluster. Returns false for the others.

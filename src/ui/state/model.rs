@@ -175,6 +175,11 @@ impl Model {
         self.dragged_to().map_or_else(|| self.player.moment(), Moment::end_of)
     }
 
+    /// Returns whether the open script is running its remaining lines.
+    pub(crate) fn runs_script(&self) -> bool {
+        self.stepping.as_ref().is_some_and(|stepping| stepping.goes)
+    }
+
     /// Returns the selected server, or the owner of the selected entry.
     pub fn selected_server(&self) -> Option<ServerId> {
         match self.selection {

@@ -6,8 +6,8 @@ pub mod assignment;
 pub mod branches;
 pub mod compare_runs;
 pub mod embed;
+pub(crate) mod loading;
 pub(crate) mod notes;
-pub mod origins;
 pub mod plan;
 pub mod presets;
 pub mod runs;
@@ -16,3 +16,5 @@ pub(crate) mod scenario;
 pub mod set_button;
 pub mod sharing;
 pub mod zone;
+
+pub use crate::ui::state::time::origins;

@@ -1,13 +1,10 @@
 //! Opens and closes panes, tabs and dialogs, and switches the theme.
 
-use std::rc::Rc;
-
-use crate::ui::state::find::palette::Palette;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::runs;
+use crate::ui::state::run::runs::autosave;
 use crate::ui::state::types::panes::{Pane, Panes};
 
 pub use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
@@ -99,16 +96,12 @@ pub(crate) fn open_panel(model: &mut Model, panel: Panel) {
     }
 }
 
-/// Opens a dialog.
+/// Opens a dialog. The palette has its own `open`, which also fills it.
 pub(crate) fn open_dialog(model: &mut Model, dialog: Dialog) {
     // Clear the old status message, which would be misleading in a new dialog.
     model.runs.said.clear();
-    model.runs.is_too_large = !runs::is_storable(model);
+    model.runs.is_too_large = !autosave::is_storable(model);
     model.screen.dialog = Some(dialog);
-    if dialog == Dialog::Palette {
-        lesson::request_index(model);
-        model.palette = Rc::new(Palette::of(model));
-    }
 }
 
 /// Notes that the browser closed a dialog; another one may be open already.

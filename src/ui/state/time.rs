@@ -2,8 +2,8 @@
 
 pub mod lost;
 pub(crate) mod notes;
+pub mod origins;
 pub mod overview;
-pub(crate) mod pace;
 pub mod picture;
 pub mod playback;
 pub(crate) mod scrubbing;

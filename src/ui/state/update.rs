@@ -17,14 +17,14 @@ use crate::ui::state::find::{explain, palette, reads, search};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{self, LessonState, preview};
 use crate::ui::state::live::banner::Banner;
-use crate::ui::state::live::{self, orders, tracking};
+use crate::ui::state::live::{self, Handover, orders, tracking};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::apply::{apply_from_ui, perform};
 use crate::ui::state::run::scenario;
 use crate::ui::state::run::{assignment, branches, compare_runs, origins, runs, sharing};
-use crate::ui::state::screen::{self, Panel};
+use crate::ui::state::screen::{self, Dialog, Panel};
+use crate::ui::state::statements::{self, apply_from_ui, perform};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::scrubbing;
@@ -32,6 +32,7 @@ use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::{guide, typing};
+use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
 /// render.
@@ -190,10 +191,10 @@ fn dispatch(model: &mut Model, msg: Msg) {
             scenario::leave(model);
         }
         Msg::Linked(fragment) => sharing::open(model, &fragment),
-        Msg::Learn(learn) => lesson::update(model, learn),
+        Msg::Learn(learn) => update_course(model, |model| lesson::update(model, learn)),
         Msg::Page(direction) => on_page_key(model, direction),
         Msg::Lines(lines) => script_runner::update(model, lines),
-        Msg::Draft(draft) => preview::update(model, draft),
+        Msg::Draft(draft) => update_course(model, |model| preview::update(model, draft)),
         Msg::OpenNotes => model.errands.push(SideEffect::OpenNotes),
         Msg::NoNotes(text) => model.notice = Some(Notice { text, offer: None }),
         Msg::Notes(request) => request.msg().into_iter().for_each(|msg| apply_message(model, msg)),
@@ -214,7 +215,11 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Measured { width, height } => model.window.measured(width, height),
         Msg::Grab { x, y } => scrubbing::press(model, x, y),
         Msg::Drag(x) => scrubbing::drag(model, x),
-        Msg::LetGo => scrubbing::release(model),
+        Msg::LetGo => {
+            if let Some(event) = scrubbing::release(model) {
+                select(model, Some(Selection::Event(event)));
+            }
+        }
         Msg::Leave => scrubbing::cancel_press(model),
         Msg::Zoom { factor, x } => scrubbing::zoom(model, factor, x),
         Msg::Pan(pixels) => scrubbing::pan(model, pixels),
@@ -224,6 +229,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Rail(rail) => screen::open_rail(model, rail),
         Msg::Panel(panel) => screen::open_panel(model, panel),
         Msg::Fold => model.screen.folded = !model.screen.folded,
+        Msg::Show(Dialog::Palette) => palette::open(model),
         Msg::Show(dialog) => screen::open_dialog(model, dialog),
         Msg::CloseDialog => model.screen.dialog = None,
         Msg::Closed(dialog) => screen::on_dialog_closed(model, dialog),
@@ -241,8 +247,28 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Remedy(statements) => guide::apply_remedy(model, statements),
         Msg::Toggle(pane) => screen::toggle(model, pane),
         Msg::Close(pane) => screen::close(model, pane),
-        Msg::Live(msg) => live::update(model, msg),
+        Msg::Live(msg) => update_live(model, msg),
         Msg::Key { press, at } => typing::press(model, &press, at, apply_unless_locked),
+    }
+}
+
+/// Runs a handler that may load the list of lessons, and passes a new list to the open palette.
+fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
+    let before = model.learning.index.clone();
+    handle(model);
+    if model.learning.index != before {
+        palette::rebuild(model);
+    }
+}
+
+/// Handles a message about the real cluster, and passes on what it leaves to other features.
+fn update_live(model: &mut Model, msg: LiveMsg) {
+    match live::update(model, msg) {
+        Some(Handover::Simulate(all)) => all.into_iter().for_each(|one| statements::simulate(model, one)),
+        Some(Handover::Explain(event)) => {
+            explain::update(model, explain::ExplainMsg::Of(Subject::Event(event)))
+        }
+        None => {}
     }
 }
 

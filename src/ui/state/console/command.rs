@@ -15,9 +15,9 @@ use crate::ui::state::console::state::line::{ErrorSpan, LineContent};
 use crate::ui::state::find::palette;
 use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
-use crate::ui::state::run::apply::apply_statement;
 use crate::ui::state::run::branches;
 use crate::ui::state::screen::Rail;
+use crate::ui::state::statements::apply_statement;
 use crate::ui::state::time::seek::{seek_towards, sync_with_player};
 
 pub use crate::ui::state::types::last_statement::LastStatement;

@@ -5,13 +5,16 @@
 
 use std::rc::Rc;
 
+use crate::recording::Recording;
+use crate::script::Script;
 use crate::ui::state::console::command;
-use crate::ui::state::find::search::with_separators;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::{branches, runs};
+use crate::ui::state::run::branches;
+use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::search::with_separators;
 
 pub use crate::ui::state::types::script_runner::{Cases, ScriptMsg, ScriptRunner};
 
@@ -50,12 +53,35 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
         ScriptMsg::Case(place) => {
             let Some((cases, _)) = &stepping.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
-            let _ = branches::replace_run(model, |model| runs::open_script_case(model, &cases.text, place));
+            let _ = branches::replace_run(model, |model| open_script_case(model, &cases.text, place));
         }
         ScriptMsg::Next if model.goal.is_some() => {} // Wait until the current seek has finished.
         ScriptMsg::Next => drop(run_next_line(model)),
         ScriptMsg::Rest => run_remaining(model),
     }
+}
+
+/// Opens a script and runs its case number `case_index` line by line.
+pub(crate) fn open_script_case(model: &mut Model, text: &str, case_index: usize) -> Result<(), String> {
+    let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
+    let lines = script.cases.get(case_index).map_or(&[][..], |case| &case.lines);
+    let mut beginning = Recording::default();
+    let sources = lines.iter().map(|at| &script.lines[*at]);
+    let begins = |recording: &mut Recording, case_index: usize| {
+        script.lines[lines[case_index]].line.as_ref().is_ok_and(|line| recording.apply_setup_line(line))
+    };
+    let first =
+        (0..lines.len()).find(|case_index| !begins(&mut beginning, *case_index)).unwrap_or(lines.len());
+    model.begin(beginning.setup).map_err(|refused| refused.to_string())?;
+    Rc::make_mut(&mut model.talk).clear();
+    model.playback.playing = false;
+    let setup = model.player.recording().setup.clone();
+    let said: Vec<(usize, String)> =
+        sources.skip(first).map(|source| (source.number, source.text.clone())).collect();
+    let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();
+    let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), case_index));
+    open_and_run(model, ScriptRunner { cases, ..ScriptRunner::of(setup, said) });
+    Ok(())
 }
 
 /// Opens a script and runs it. Asks first if it is very long.
@@ -80,14 +106,14 @@ fn run_remaining(model: &mut Model) {
 
 /// Returns whether a script is running.
 pub fn is_running(model: &Model) -> bool {
-    model.stepping.as_ref().is_some_and(|stepping| stepping.goes)
+    model.runs_script()
 }
 
 /// Stops the running script, if there is one.
 pub fn stop(model: &mut Model) {
     if is_running(model) {
         model.stepping.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = false);
-        runs::schedule_save(model);
+        autosave::schedule_save(model);
     }
 }
 

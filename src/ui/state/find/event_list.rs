@@ -12,11 +12,13 @@ pub use crate::ui::state::find::event_list::filter::{Filter, servers};
 pub use crate::ui::state::find::event_list::found::EventMatches;
 pub use crate::ui::state::find::event_list::kind::{Kind, note_of};
 
+use crate::sim::statement::Statement;
 use crate::ui::state::find::explain::{self, ExplainMsg};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::notes;
 use crate::ui::state::screen::Rail;
+use crate::ui::state::statements::apply_from_ui;
 use crate::why::Subject;
 
 pub use crate::ui::state::types::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
@@ -34,13 +36,19 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
             explain::update(model, ExplainMsg::Go(event));
             explain::update(model, ExplainMsg::Of(Subject::Event(event)));
         }
-        EventListMsg::Note(text) => notes::pause_and_add(model, text.trim()),
+        EventListMsg::Note(text) => pause_and_add(model, text.trim()),
         EventListMsg::Forget(event) => notes::delete(model, event),
         EventListMsg::Write => {
             model.screen.show_rail(Rail::Events);
             model.errands.push(SideEffect::FocusNote);
         }
     }
+}
+
+/// Pauses and adds a note at the playhead. An empty note is a bookmark.
+fn pause_and_add(model: &mut Model, text: &str) {
+    model.playback.playing = false;
+    apply_from_ui(model, Statement::Note(text.into()));
 }
 
 /// Updates the event list for the current time, if its panel is open.

@@ -9,8 +9,10 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::{apply, branches, runs};
+use crate::ui::state::run::branches;
+use crate::ui::state::run::runs::autosave;
 use crate::ui::state::screen::{Dialog, Panel};
+use crate::ui::state::statements;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::why::{self, Subject};
 use crate::words;
@@ -106,10 +108,10 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
         model.playback.playing = false;
         model.player.seek_event(EventId(event.0.saturating_sub(1)));
         sync_with_player(model);
-        return apply::apply_from_ui(model, Statement::Break(vec![rule]));
+        return statements::apply_from_ui(model, Statement::Break(vec![rule]));
     }
     let latest = model.latest;
-    if !runs::branch_off(model, &format!("without {}", rule.id())) {
+    if !autosave::branch_off(model, &format!("without {}", rule.id())) {
         return;
     }
     model.playback.playing = false;

@@ -12,10 +12,11 @@ use std::rc::Rc;
 pub use crate::ui::state::find::palette::items::Item;
 
 use crate::ui::base::direction::Direction;
+use crate::ui::state::lesson;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
-use crate::ui::state::screen::{Dialog, Rail};
+use crate::ui::state::screen::{self, Dialog, Rail};
 
 pub use crate::ui::state::types::palette::PaletteMsg;
 
@@ -46,6 +47,13 @@ impl Palette {
             Direction::Back => (self.chosen + count - 1) % count,
         };
     }
+}
+
+/// Opens the palette with the actions that are available now.
+pub(crate) fn open(model: &mut Model) {
+    screen::open_dialog(model, Dialog::Palette);
+    lesson::request_index(model);
+    model.palette = Rc::new(Palette::of(model));
 }
 
 /// Returns the name of the best match for `typed`, ignoring hints.

@@ -9,7 +9,6 @@ use crate::script::{Line, parse_line};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::statement::{ClientId, Statement};
-use crate::ui::state::console::script_runner;
 use crate::ui::state::lesson::data::{Sheet, Task};
 use crate::ui::state::lesson::show::{self, Stretch};
 use crate::ui::state::lesson::stage::Moment;
@@ -106,7 +105,7 @@ fn has_settled(cluster: &Cluster) -> bool {
 
 /// Shows the effect of a statement that just ran. `before` is the last event before it.
 pub(crate) fn show_effect(model: &mut Model, statement: &Statement, before: EventId) {
-    let is_busy = model.playback.playing || model.hurries || script_runner::is_running(model);
+    let is_busy = model.playback.playing || model.hurries || model.runs_script();
     let learning = &model.learning;
     if is_busy || learning.lesson.is_none() && learning.sheet.is_none() {
         return;

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::lesson::data::ALL_CHALLENGES;
-use crate::ui::state::find::palette;
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::{data, results, review, state_mut, steps};
 use crate::ui::state::model::Model;
@@ -40,7 +39,6 @@ pub(crate) fn on_file_loaded(model: &mut Model, file: &str, text: Result<String,
     match file {
         "index" => {
             state_mut(model).index = load(text, data::index);
-            palette::rebuild(model);
             review::open_daily_if_wanted(model);
         }
         "glossary" => state_mut(model).glossary = load(text, data::definitions),

@@ -8,9 +8,12 @@ use crate::ui::state::lesson::{LessonState, state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::sharing::LESSONS_FRAGMENT;
-use crate::ui::state::run::{assignment, runs};
-use crate::ui::state::screen::Rail;
+use crate::ui::state::run::assignment;
+use crate::ui::state::run::runs::autosave;
+use crate::ui::state::types::screen::Rail;
+
+/// The fragment of the list of lessons.
+pub(crate) const LESSONS_FRAGMENT: &str = "#lessons";
 
 /// Shows the panel, and loads the list if it is not there.
 pub(crate) fn show_panel(model: &mut Model) {
@@ -49,7 +52,7 @@ pub fn open(model: &mut Model, link: Link) {
 
 /// Puts the learner's own run aside and clears the panel. Returns `false`, with a notice, if that run would be lost.
 pub(crate) fn set_own_run_aside(model: &mut Model) -> bool {
-    if !runs::may_leave(model) {
+    if !autosave::may_leave(model) {
         model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
         return false;
     }
@@ -67,7 +70,7 @@ fn save_own_run(model: &mut Model) {
     if model.learning.own_run.is_some() {
         return;
     }
-    let before = runs::set_aside(model);
+    let before = autosave::set_aside(model);
     state_mut(model).own_run = Some(before);
 }
 
@@ -92,7 +95,7 @@ pub(crate) fn leave(model: &mut Model) {
     };
     model.errands.push(SideEffect::Learn(LessonEffect::Address(list)));
     if let Some((name, text)) = before {
-        runs::restore(model, name, &text);
+        autosave::restore(model, name, &text);
     }
 }
 
@@ -123,5 +126,5 @@ pub(crate) fn adopt_run(model: &mut Model) {
     model.player.wait_for(Vec::new());
     model.runs.name = model.runs.unique_name(&adopted_run_name(&model.learning));
     model.runs.seen.set(None);
-    runs::schedule_save(model);
+    autosave::schedule_save(model);
 }

@@ -7,8 +7,8 @@ use crate::sim::statement::{ClientId, Statement};
 use crate::store::Command;
 use crate::story::{Action, Offer};
 use crate::ui::base::label::command_label;
-use crate::ui::state::lesson::LessonState;
 use crate::ui::state::lesson::data::Part;
+use crate::ui::state::types::lesson::LessonState;
 
 /// A client request that a step's text mentions but that has not been sent yet.
 #[derive(Clone, Debug, PartialEq, Eq)]

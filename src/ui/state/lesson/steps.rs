@@ -19,7 +19,8 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{LessonState, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::{assignment, runs};
+use crate::ui::state::run::assignment;
+use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::seek;
 
 /// Handles a message for the open lesson or challenge.
@@ -274,7 +275,7 @@ fn return_to_step(model: &mut Model) {
     if !model.learning.at.away {
         return;
     }
-    runs::set_aside(model);
+    autosave::set_aside(model);
     let at = &mut state_mut(model).at;
     if let AnswerState::Told(chosen, _) = at.answer {
         at.answer = AnswerState::Given(chosen);

@@ -14,7 +14,7 @@ use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::{LessonState, answers, consequence, state_mut};
 use crate::ui::state::model::Model;
-use crate::ui::state::screen::{Panel, Rail};
+use crate::ui::state::types::screen::{Panel, Rail};
 
 /// Updates the step's state from the run.
 pub fn sync_step(model: &mut Model) {

@@ -11,11 +11,10 @@ use crate::recording::timeline::Category;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::statement::Statement;
 use crate::store::text;
-use crate::ui::state::find::explain::{self, ExplainMsg};
 use crate::ui::state::model::Model;
 use crate::ui::state::time::seek::{self, sync_with_player};
 use crate::ui::state::types::live::{Highlight, HighlightKind};
-use crate::why::{self, Subject};
+use crate::why;
 
 /// The longest time that a replay may take, in microseconds.
 const MAX_REPLAY: u64 = 20_000_000;
@@ -119,14 +118,14 @@ pub(super) fn stop_at_end(model: &mut Model) {
     }
 }
 
-/// Goes to the end of the highlight, and answers *Why?* for it.
-pub(super) fn explain(model: &mut Model) {
-    let Some(highlight) = latest(model) else { return };
+/// Goes to the end of the highlight, and returns the event to explain; `None` if there is no highlight.
+pub(super) fn explain(model: &mut Model) -> Option<EventId> {
+    let highlight = latest(model)?;
     // The events that led to it may no longer be in memory.
     model.player.seek(Time(highlight.began.0.saturating_sub(1)));
     model.player.run_to(highlight.ended);
     show_end(model, &highlight);
-    explain::update(model, ExplainMsg::Of(Subject::Event(highlight.event)));
+    Some(highlight.event)
 }
 
 fn show_end(model: &mut Model, highlight: &Highlight) {

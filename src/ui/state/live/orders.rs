@@ -9,7 +9,7 @@ use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::live::print;
 use crate::ui::state::model::{LastKey, Model};
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::apply::{refuse, simulate};
+use crate::ui::state::run::apply::refuse;
 use crate::ui::state::types::live::{Live, Reply, Tracking};
 
 /// How long a shortcut's statement is held back, in microseconds, because its key may begin a word.
@@ -66,15 +66,16 @@ pub(crate) fn take_back_shortcut(model: &mut Model, mut current: Box<Live>) {
     model.live = Some(current);
 }
 
-pub(super) fn on_reply(model: &mut Model, statement: Statement, reply: Reply) {
+/// Shows the cluster's answer. If only the simulator can do the statement, returns it with those that wait behind it.
+pub(super) fn on_reply(model: &mut Model, statement: Statement, reply: Reply) -> Option<Vec<Statement>> {
     let is_live = model.is_live();
-    let Some(live) = &mut model.live else { return };
+    let live = model.live.as_mut()?;
     live.outbox.sent.take_if(|sent| *sent == statement);
     let line = match reply {
         Reply::OnlySimulated(why) if is_live => {
             let rest = std::mem::take(&mut live.outbox.queue);
             print(model, LineContent::Remark(why));
-            return [statement].into_iter().chain(rest).for_each(|statement| simulate(model, statement));
+            return Some([statement].into_iter().chain(rest).collect());
         }
         Reply::Done(answer) => {
             let is_sentence = matches!(Order::of(&statement), Some(Order::Process(..)));
@@ -90,6 +91,7 @@ pub(super) fn on_reply(model: &mut Model, statement: Statement, reply: Reply) {
         }
     };
     print(model, line);
+    None
 }
 
 /// Says why a statement has opened a simulated branch of a real run.

@@ -12,7 +12,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::branches::{self, BranchMsg};
-use crate::ui::state::run::runs;
+use crate::ui::state::run::runs::autosave;
 use crate::ui::state::screen::{self, Rail};
 use crate::ui::state::time::playback::REAL_TIME;
 use crate::ui::state::time::seek::sync_with_player;
@@ -108,7 +108,7 @@ pub(super) fn shows_real_run(model: &Model) -> bool {
 
 /// Leaves whatever is open for the cluster's present.
 pub(super) fn start(model: &mut Model) {
-    if !runs::may_leave(model) {
+    if !autosave::may_leave(model) {
         return warn(model, model.runs.said.clone());
     }
     if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
@@ -167,7 +167,7 @@ pub(crate) fn advance(model: &mut Model, wall: f64) {
 fn show_loaded(model: &mut Model, player: Player) {
     let (before, was_real) = (UndoStep::of(model), shows_real_run(model));
     let is_same_run = was_real && before.run.setup == player.recording().setup;
-    let is_worth_keeping = !before.branches.is_empty() || runs::needs_saving(model);
+    let is_worth_keeping = !before.branches.is_empty() || autosave::needs_saving(model);
     let kept = (model.notice.take(), model.selection, model.guide.tried.clone(), model.window.clone());
     let mut branches = take(&mut model.branches);
     model.begin_with(player);

@@ -3,13 +3,13 @@
 
 use crate::recording::link::locks::{Lock, Locks};
 use crate::sim::statement::Statement;
-use crate::ui::state::console::editing::Edit;
 use crate::ui::state::lesson::progress::Progress;
-use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::types::editing::Edit;
+use crate::ui::state::types::lesson::LessonMsg;
+use crate::ui::state::types::runs::RunsMsg;
 
 /// The fragment parameter that lists the locks in a link to a lesson or challenge.
 const LOCKS_PARAMETER: &str = "locks=";

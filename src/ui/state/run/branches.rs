@@ -16,7 +16,7 @@ use crate::ui::base::clock;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::branches::undo::{load_state, redo, undo};
-use crate::ui::state::run::runs;
+use crate::ui::state::run::runs::autosave;
 
 pub use crate::ui::state::types::branches::{Branch, BranchMsg, Branches};
 use crate::ui::state::types::branches::{UndoStep, branch, unique_name};
@@ -92,7 +92,7 @@ fn rename(model: &mut Model, id: u32, name: &str) {
     if let Some(branch) = model.branches.get_mut(id) {
         branch.name = new;
     }
-    runs::schedule_save(model);
+    autosave::schedule_save(model);
 }
 
 /// Deletes a branch unless it is open. Its children are kept.
@@ -102,7 +102,7 @@ fn delete(model: &mut Model, id: u32) {
     }
     push_step(model);
     tree::remove_branch(Rc::make_mut(&mut model.branches.all), id);
-    runs::schedule_save(model);
+    autosave::schedule_save(model);
 }
 
 fn remark(model: &mut Model, text: String) {

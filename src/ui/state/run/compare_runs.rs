@@ -12,10 +12,10 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
-use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::picture::Canvas;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::window::{LABEL_HEIGHT, Margins};
+use crate::ui::state::types::screen::Dialog;
 use crate::words;
 
 pub use crate::ui::state::types::compare_runs::{CompareMsg, RunComparison};

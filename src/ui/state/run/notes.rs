@@ -2,18 +2,12 @@
 
 use crate::recording::Moment;
 use crate::sim::event::EventId;
-use crate::sim::statement::{Refused, Statement};
+use crate::sim::statement::Refused;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
-use crate::ui::state::run::apply::apply_from_ui;
-use crate::ui::state::run::{branches, runs};
+use crate::ui::state::run::branches;
+use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::seek::{rebuild_timeline, sync_with_player};
-
-/// Pauses and adds a note at the playhead. An empty note is a bookmark.
-pub(crate) fn pause_and_add(model: &mut Model, text: &str) {
-    model.playback.playing = false;
-    apply_from_ui(model, Statement::Note(text.into()));
-}
 
 /// Inserts a note into the recording at the playhead.
 ///
@@ -42,7 +36,7 @@ pub(crate) fn delete(model: &mut Model, event: EventId) {
         branches::discard_step(model);
     }
     refresh_after_renumbering(model, now);
-    runs::schedule_save(model);
+    autosave::schedule_save(model);
     sync_with_player(model);
     if was_removed {
         branches::record_playhead(model);

@@ -6,10 +6,9 @@ pub(crate) mod opening;
 
 use std::rc::Rc;
 
+pub(crate) use crate::ui::state::run::runs::autosave::may_leave;
 pub use crate::ui::state::run::runs::autosave::{branch_off, needs_saving, schedule_save};
-pub(crate) use crate::ui::state::run::runs::autosave::{is_storable, may_leave, restore, set_aside};
 pub use crate::ui::state::run::runs::opening::resume;
-pub(crate) use crate::ui::state::run::runs::opening::{open_recording, open_script_case};
 
 use crate::export::{self, Form};
 use crate::sim::statement::Setup;

@@ -10,7 +10,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
-use crate::ui::state::run::runs::{self, RunsMsg};
+use crate::ui::state::run::runs::{self, RunsMsg, autosave};
 use crate::ui::state::screen::{self, Dialog, Rail};
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
@@ -54,7 +54,7 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     }
     let (run_before, speed_before) = match model.guide.scenario.take() {
         Some(open) => (open.run_before, open.speed_before),
-        None => (runs::needs_saving(model).then(|| runs::set_aside(model)), model.playback.stop),
+        None => (runs::needs_saving(model).then(|| autosave::set_aside(model)), model.playback.stop),
     };
     let (recording, end) = Recording::of_text(scenario.script).expect("a test opens every scenario");
     model.begin_with(Player::open(recording).expect("a test opens every scenario"));
@@ -72,7 +72,7 @@ pub(crate) fn open(model: &mut Model, id: &str) {
 pub(crate) fn leave(model: &mut Model) {
     match model.guide.scenario.as_mut().map(|open| open.run_before.take()) {
         Some(Some((name, text))) => {
-            runs::restore(model, name, &text);
+            autosave::restore(model, name, &text);
             model.playback.playing = !model.is_workbench();
         }
         Some(None) => runs::change(model, RunsMsg::New),

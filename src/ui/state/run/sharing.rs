@@ -8,6 +8,7 @@ use crate::ui::state::find::highlight;
 use crate::ui::state::find::selection::select;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::link::Link as Goal;
+use crate::ui::state::lesson::opening::LESSONS_FRAGMENT;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::live;
 use crate::ui::state::model::Model;
@@ -15,7 +16,7 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::embed::SIZES;
 use crate::ui::state::run::saved_run::SavedRun;
-use crate::ui::state::run::{assignment, branches, runs, scenario};
+use crate::ui::state::run::{assignment, branches, loading, runs, scenario};
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::types::panes::Pane;
@@ -136,9 +137,6 @@ fn restore_view(model: &mut Model, view: &View) {
     }
 }
 
-/// The fragment of the list of lessons.
-pub(crate) const LESSONS_FRAGMENT: &str = "#lessons";
-
 /// Opens the run, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
 pub fn open(model: &mut Model, fragment: &str) {
     if fragment == live::FRAGMENT {
@@ -175,7 +173,7 @@ fn open_link(model: &mut Model, Link { recording, end, now, options, view }: Lin
         let why = model.runs.said.clone();
         return show_error(model, why);
     }
-    match branches::replace_run(model, |model| runs::open_recording(model, kept, origin)) {
+    match branches::replace_run(model, |model| loading::open_recording(model, kept, origin)) {
         Ok(()) => {
             model.runs.name = model.runs.unique_name("Shared run");
             model.screen.dialog = None;

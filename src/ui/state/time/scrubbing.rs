@@ -2,8 +2,6 @@
 
 use crate::raft::Time;
 use crate::sim::event::EventId;
-use crate::ui::base::selection::Selection;
-use crate::ui::state::find::selection::select;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::seek::{continue_seek, sync_with_player};
 
@@ -51,12 +49,15 @@ pub(crate) fn cancel_press(model: &mut Model) {
     model.window.pressed = None;
 }
 
-/// Ends a drag, or seeks to the event that was pressed.
-pub(crate) fn release(model: &mut Model) {
+/// Ends a drag, or seeks to the event that was pressed and returns it.
+pub(crate) fn release(model: &mut Model) -> Option<EventId> {
     model.window.hold(None);
-    if let Some(event) = model.window.pressed.take() {
-        seek_and_select(model, event);
-    }
+    let event = model.window.pressed.take()?;
+    model.playback.playing = false;
+    model.goal = None;
+    model.player.seek_event(event);
+    sync_with_player(model);
+    Some(event)
 }
 
 /// Drags the playhead to `x`, once the pointer has passed the drag threshold.
@@ -88,14 +89,6 @@ pub(crate) fn press(model: &mut Model, x: f64, y: f64) {
             continue_seek(model, goal);
         }
     }
-}
-
-fn seek_and_select(model: &mut Model, event: EventId) {
-    model.playback.playing = false;
-    model.goal = None;
-    model.player.seek_event(event);
-    sync_with_player(model);
-    select(model, Some(Selection::Event(event)));
 }
 
 /// Returns the time at `x`, limited to the end of the run.

@@ -12,8 +12,8 @@ use crate::ui::state::console::state;
 use crate::ui::state::find::palette::places::{self, SeekTarget};
 use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::origins;
 use crate::ui::state::time::lost::{LostMark, lost_in};
+use crate::ui::state::time::origins;
 
 /// How far past the end of the run to search for a turning point.
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);

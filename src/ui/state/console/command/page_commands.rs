@@ -15,9 +15,10 @@ use crate::ui::state::find::highlight;
 use crate::ui::state::find::palette::places::{self, Destination};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::UserAction;
+use crate::ui::state::run::actions;
 use crate::ui::state::run::branches::{self, BranchMsg};
-use crate::ui::state::run::{actions, apply};
 use crate::ui::state::screen::{self, Dialog};
+use crate::ui::state::statements;
 use crate::ui::state::time::seek;
 
 /// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
@@ -54,7 +55,7 @@ fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
     let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
     let statement = actions::statement_for_server(&model.frame.cluster, id, UserAction::Isolate)?;
     print_line(model, LineContent::Asked(text.into()));
-    apply::apply_from_ui(model, statement);
+    statements::apply_from_ui(model, statement);
     Some(true)
 }
 

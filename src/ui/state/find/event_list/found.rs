@@ -8,7 +8,7 @@ use crate::recording::Player;
 use crate::sim::event::{Event, EventId};
 use crate::ui::state::find::event_list::filter::Filter;
 use crate::ui::state::find::event_list::kind::note_of;
-use crate::ui::state::find::event_list::{EventList, ListedRow, RowPosition, ScanStatus};
+use crate::ui::state::types::event_list::{EventList, ListedRow, RowPosition, ScanStatus};
 use crate::words;
 
 /// Number of rows rendered.

@@ -1,11 +1,11 @@
 //! Palette items for exports, pictures and share links.
 
 use crate::export::Form;
-use crate::ui::state::find::palette::items::Item;
+use crate::ui::state::items::Item;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::{Format, VIEWS};
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::run::sharing::{LinkOption, ShareMsg};
+use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::sharing::{LinkOption, ShareMsg};
 
 /// Returns the items that are not already in the table of actions.
 pub fn all() -> Vec<Item> {

@@ -9,17 +9,17 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::USAGES;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::console::editing::Edit;
 use crate::ui::state::find::palette::{PaletteMsg, files, links, places, starting_points};
-use crate::ui::state::find::search::SearchMsg;
 use crate::ui::state::find::worker::protected_invariant;
 use crate::ui::state::keys::{ACTIONS, Action, Group, label};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::run::actions;
-use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::{Preferences, Theme};
 use crate::ui::state::time::playback::SPEEDS;
+use crate::ui::state::types::editing::Edit;
+use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::search::SearchMsg;
 
 pub use crate::ui::state::items::Item;
 

@@ -5,7 +5,7 @@ use crate::recording::Player;
 use crate::recording::timeline::{Category, Kind};
 use crate::sim::event::EventId;
 use crate::ui::base::direction::Direction;
-use crate::ui::state::find::palette::items::Item;
+use crate::ui::state::items::Item;
 use crate::ui::state::msg::Msg;
 
 pub use crate::ui::state::types::place::SeekTarget;

@@ -14,7 +14,7 @@ use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
 use crate::ui::state::run::presets::PRESETS;
-use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::types::runs::RunsMsg;
 
 /// Returns the items. Lessons are included once their index has loaded.
 pub fn all(model: &Model) -> Vec<Item> {

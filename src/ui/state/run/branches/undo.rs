@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::ui::state::model::Model;
 use crate::ui::state::run::branches::remark;
-use crate::ui::state::run::runs::{self};
+use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
 
 use crate::ui::state::types::branches::{MAX_UNDO_STEPS, UndoStep};
@@ -143,5 +143,5 @@ pub(crate) fn load_state(model: &mut Model, state: &UndoStep) {
     sync_with_player(model);
     model.trails.0.borrow_mut().sync(model.player.events());
     model.window.redraw();
-    runs::schedule_save(model);
+    autosave::schedule_save(model);
 }

@@ -1,12 +1,10 @@
 //! Saves the open run automatically and prevents closing it unsaved.
 
 use crate::recording::Recording;
-use crate::ui::state::console::script_runner;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::runs::opening::open;
-use crate::ui::state::run::runs::{SavedRunInfo, hash_text};
-use crate::ui::state::run::saved_run;
+use crate::ui::state::run::{loading, saved_run};
+use crate::ui::state::types::runs::{SavedRunInfo, hash_text};
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
 const MAX_REAL_RUN_BYTES: usize = 300_000;
@@ -15,10 +13,7 @@ const REAL_LINE_BYTES: usize = 45;
 
 /// Schedules a save after a change. A running script is saved only when it stops.
 pub fn schedule_save(model: &mut Model) {
-    if !script_runner::is_running(model)
-        && !model.errands.contains(&SideEffect::KeepRun)
-        && needs_saving(model)
-    {
+    if !model.runs_script() && !model.errands.contains(&SideEffect::KeepRun) && needs_saving(model) {
         model.errands.push(SideEffect::KeepRun);
     }
 }
@@ -85,7 +80,7 @@ pub(crate) fn set_aside(model: &mut Model) -> (String, String) {
 /// Reopens a run that [`set_aside`] returned.
 pub(crate) fn restore(model: &mut Model, name: String, text: &str) {
     // We serialized this text ourselves, so it should always open.
-    if open(model, text).is_ok() {
+    if saved_run::read(text).is_ok_and(|kept| loading::open_saved_run(model, kept, text).is_ok()) {
         model.runs.name = name;
         model.runs.seen.set(Some(hash_text(text)));
     }

@@ -1,14 +1,8 @@
 //! Opens a text as a saved run or as a script. On an error the current run stays open.
 
-use std::rc::Rc;
-
+use crate::recording::ReadError;
 use crate::recording::link::is_link;
-use crate::recording::{Origin, Player, ReadError, Recording};
-use crate::script::Script;
-use crate::sim::event::{Event, EventId, Trigger};
-use crate::sim::statement::Statement;
-use crate::ui::base::clock;
-use crate::ui::state::console::script_runner::{self, Cases, ScriptRunner};
+use crate::ui::state::console::script_runner::open_script_case;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::progress::Progress;
@@ -17,12 +11,8 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
 use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo, hash_text, print_line};
-use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
-use crate::ui::state::run::{branches, sharing};
-use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
-
-/// Number of a run's last statements that are shown in the console when it opens.
-const MAX_ECHOED_STATEMENTS: usize = 30;
+use crate::ui::state::run::saved_run::{self, LoadError};
+use crate::ui::state::run::{branches, loading, sharing};
 
 /// Reopens the run from the last visit, if there is one.
 pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, String)>) {
@@ -109,12 +99,9 @@ pub(crate) fn warn(model: &mut Model, text: String) {
 }
 
 /// Opens a text as a run. On an error, the model is unchanged.
-pub(crate) fn open(model: &mut Model, text: &str) -> Result<(), String> {
+fn open(model: &mut Model, text: &str) -> Result<(), String> {
     match saved_run::read(text) {
-        Ok(kept) => {
-            let origin = Origin::of_script(text).unwrap_or_else(Origin::current);
-            open_recording(model, kept, origin)
-        }
+        Ok(kept) => loading::open_saved_run(model, kept, text),
         Err(LoadError::CutShort) => Err("it is cut short, its end is missing".into()),
         Err(LoadError::NoText) => {
             Err("it is no text; a run is saved as a .raft file, or sent as a link".into())
@@ -127,71 +114,4 @@ pub(crate) fn open(model: &mut Model, text: &str) -> Result<(), String> {
         }
         Err(LoadError::Unread(ReadError::OnlyScript(_))) => open_script_case(model, text, 0),
     }
-}
-
-/// Opens a recording that was made by the version in `origin`.
-pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) -> Result<(), String> {
-    let mut player = Player::open(kept.recording).map_err(|refused| refused.to_string())?;
-    player.set_origin(origin);
-    model.begin_with(player);
-    Rc::make_mut(&mut model.talk).clear();
-    model.playback.playing = false;
-    model.playback.stop = kept.stop.unwrap_or(model.playback.stop);
-    restore_playhead(model, kept.now, kept.end);
-    sync_with_player(model);
-    model.branches = kept.branches;
-    let acts = &model.player.recording().acts;
-    let talk = Rc::make_mut(&mut model.talk);
-    let known = model.player.kept_events();
-    let by_hand = acts.iter().filter(|act| !matches!(act.statement, Statement::Real(_)));
-    let echoed: Vec<_> = by_hand.rev().take(MAX_ECHOED_STATEMENTS).collect();
-    for act in echoed.into_iter().rev() {
-        let said = |event: &&Event| matches!(&event.trigger, Trigger::Act(said) if **said == act.statement);
-        let since = &known[known.partition_point(|event| event.at < act.at)..];
-        talk.append(act.at, LineContent::Clicked(act.statement.to_string()));
-        // If the event is no longer in memory, the line's time is precise enough.
-        talk.link_to_event(
-            since
-                .iter()
-                .take_while(|event| event.at == act.at)
-                .find(said)
-                .map_or(EventId(0), |event| event.id),
-        );
-    }
-    let statements = if acts.len() == 1 { "statement" } else { "statements" };
-    let talk = format!("Continues where it was left, with {} {statements}.", acts.len());
-    print_line(model, LineContent::Remark(talk));
-    if let Some((at, statement, why)) = &model.player.timeline().refused
-        && !model.player.is_foreign()
-    {
-        let when = clock::seconds(*at);
-        let text =
-            format!("Altered since it was recorded? `{statement}` at {when} could not be done: {why}.");
-        model.notice = Some(Notice { text: text.clone(), offer: None });
-        print_line(model, LineContent::Refused(text));
-    }
-    Ok(())
-}
-
-/// Opens a script and runs its case number `case_index` line by line.
-pub(crate) fn open_script_case(model: &mut Model, text: &str, case_index: usize) -> Result<(), String> {
-    let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
-    let lines = script.cases.get(case_index).map_or(&[][..], |case| &case.lines);
-    let mut beginning = Recording::default();
-    let sources = lines.iter().map(|at| &script.lines[*at]);
-    let begins = |recording: &mut Recording, case_index: usize| {
-        script.lines[lines[case_index]].line.as_ref().is_ok_and(|line| recording.apply_setup_line(line))
-    };
-    let first =
-        (0..lines.len()).find(|case_index| !begins(&mut beginning, *case_index)).unwrap_or(lines.len());
-    model.begin(beginning.setup).map_err(|refused| refused.to_string())?;
-    Rc::make_mut(&mut model.talk).clear();
-    model.playback.playing = false;
-    let setup = model.player.recording().setup.clone();
-    let said: Vec<(usize, String)> =
-        sources.skip(first).map(|source| (source.number, source.text.clone())).collect();
-    let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();
-    let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), case_index));
-    script_runner::open_and_run(model, ScriptRunner { cases, ..ScriptRunner::of(setup, said) });
-    Ok(())
 }

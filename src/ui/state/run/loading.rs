@@ -1,0 +1,65 @@
+//! Replaces the run with a recording from storage, a file or a link.
+
+use std::rc::Rc;
+
+use crate::recording::{Origin, Player};
+use crate::sim::event::{Event, EventId, Trigger};
+use crate::sim::statement::Statement;
+use crate::ui::base::clock;
+use crate::ui::state::console::state::line::LineContent;
+use crate::ui::state::model::Model;
+use crate::ui::state::notice::Notice;
+use crate::ui::state::run::saved_run::SavedRun;
+use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
+
+/// Number of a run's last statements that are shown in the console when it opens.
+const MAX_ECHOED_STATEMENTS: usize = 30;
+
+/// Opens a run that was parsed from `text`, which says what version made it.
+pub(crate) fn open_saved_run(model: &mut Model, kept: SavedRun, text: &str) -> Result<(), String> {
+    open_recording(model, kept, Origin::of_script(text).unwrap_or_else(Origin::current))
+}
+
+/// Opens a recording that was made by the version in `origin`.
+pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) -> Result<(), String> {
+    let mut player = Player::open(kept.recording).map_err(|refused| refused.to_string())?;
+    player.set_origin(origin);
+    model.begin_with(player);
+    Rc::make_mut(&mut model.talk).clear();
+    model.playback.playing = false;
+    model.playback.stop = kept.stop.unwrap_or(model.playback.stop);
+    restore_playhead(model, kept.now, kept.end);
+    sync_with_player(model);
+    model.branches = kept.branches;
+    let acts = &model.player.recording().acts;
+    let talk = Rc::make_mut(&mut model.talk);
+    let known = model.player.kept_events();
+    let by_hand = acts.iter().filter(|act| !matches!(act.statement, Statement::Real(_)));
+    let echoed: Vec<_> = by_hand.rev().take(MAX_ECHOED_STATEMENTS).collect();
+    for act in echoed.into_iter().rev() {
+        let said = |event: &&Event| matches!(&event.trigger, Trigger::Act(said) if **said == act.statement);
+        let since = &known[known.partition_point(|event| event.at < act.at)..];
+        talk.append(act.at, LineContent::Clicked(act.statement.to_string()));
+        // If the event is no longer in memory, the line's time is precise enough.
+        talk.link_to_event(
+            since
+                .iter()
+                .take_while(|event| event.at == act.at)
+                .find(said)
+                .map_or(EventId(0), |event| event.id),
+        );
+    }
+    let statements = if acts.len() == 1 { "statement" } else { "statements" };
+    let talk = format!("Continues where it was left, with {} {statements}.", acts.len());
+    Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(talk));
+    if let Some((at, statement, why)) = &model.player.timeline().refused
+        && !model.player.is_foreign()
+    {
+        let when = clock::seconds(*at);
+        let text =
+            format!("Altered since it was recorded? `{statement}` at {when} could not be done: {why}.");
+        model.notice = Some(Notice { text: text.clone(), offer: None });
+        Rc::make_mut(&mut model.talk).append(model.now, LineContent::Refused(text));
+    }
+    Ok(())
+}

@@ -1,0 +1,104 @@
+//! Takes every statement, typed or clicked, to the real cluster or the simulated run, and passes what it changed to
+//! the guide, the autosave, the console and the lesson.
+
+use std::rc::Rc;
+
+use crate::sim::statement::Statement;
+use crate::ui::state::console::state::line::LineContent;
+use crate::ui::state::lesson;
+use crate::ui::state::live::orders;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::{Msg, UserAction};
+use crate::ui::state::notice::Notice;
+use crate::ui::state::run::apply::{self, Fork, RunChange, refuse};
+use crate::ui::state::run::runs::autosave;
+use crate::ui::state::run::{actions, assignment, branches};
+use crate::ui::state::screen::{Dialog, Panel, Rail};
+use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::branches::BranchMsg;
+use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
+
+/// Applies the statement that a button or shortcut stands for, or says why there is none.
+pub(crate) fn perform(model: &mut Model, action: UserAction) {
+    model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
+    match actions::statement(model, action) {
+        Ok(statement) => apply_from_ui(model, statement),
+        Err(why) => {
+            Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(why.into()));
+            model.telling.refuse(model.now, why);
+        }
+    }
+}
+
+/// Applies a statement from a button or gesture, and echoes it in the console.
+pub(crate) fn apply_from_ui(model: &mut Model, statement: Statement) {
+    let text = statement.to_string();
+    model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
+    Rc::make_mut(&mut model.talk).append(model.now, LineContent::Clicked(text));
+    apply_statement(model, statement);
+}
+
+/// Applies a statement to the real cluster if the page shows one live, and else to the simulated one.
+pub(crate) fn apply_statement(model: &mut Model, statement: Statement) {
+    let allowed = assignment::allows(model, &statement);
+    if let Err(why) = allowed.and_then(|()| lesson::sync::before_action(model, &statement)) {
+        return refuse(model, &why);
+    }
+    if !(model.live.is_some() && orders::take(model, &statement)) {
+        simulate(model, statement);
+    }
+}
+
+/// Applies a statement to the simulated run, and brings the other features up to date.
+pub(crate) fn simulate(model: &mut Model, statement: Statement) {
+    let RunChange { before, fork } = match apply::simulate(model, &statement) {
+        Ok(change) => change,
+        Err(why) => return refuse(model, &why),
+    };
+    // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
+    record_statement(model, &statement);
+    autosave::schedule_save(model);
+    if let Some(fork) = fork {
+        announce_fork(model, &statement, &fork);
+    }
+    update_transcript(model, &statement);
+    sync_with_player(model);
+    lesson::sync::after_action(model, &statement, before);
+}
+
+/// Updates the guide after a statement from the user.
+fn record_statement(model: &mut Model, statement: &Statement) {
+    model.guide.tried.record(statement);
+    // On a phone the inspector would hide the lesson's feedback.
+    if model.learning.link.is_some()
+        && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)
+    {
+        model.screen.show_rail(Rail::Learn);
+    }
+    (model.guide.shortens_waits, model.guide.has_only_auto_write) = (false, false);
+    model.guide.statement_event = model.player.events().last().map(|event| event.id);
+    model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
+}
+
+/// Says that a statement has opened a branch, and offers to undo it.
+fn announce_fork(model: &mut Model, statement: &Statement, fork: &Fork) {
+    let description = match fork.was_real {
+        true => orders::describe_fork(model, statement),
+        false => branches::describe_fork(model.now, &fork.name),
+    };
+    let console = Rc::make_mut(&mut model.talk);
+    console.undo_after(model.now);
+    console.append(model.now, LineContent::Remark(description.clone()));
+    model.asked = None;
+    model.notice = Some(Notice::new(description, "Undo", Msg::Fork(BranchMsg::Undo)));
+}
+
+/// Links the statement's line to its event, and adds a line for the answer to a client's request.
+fn update_transcript(model: &mut Model, statement: &Statement) {
+    let console = Rc::make_mut(&mut model.talk);
+    console.link_to_event(last_event_id(&model.player));
+    if let Statement::Ask { client, .. } = statement {
+        model.heard.asker = Some(*client);
+        console.await_answer(model.now, &model.player.checked().cluster, *client);
+    }
+}
