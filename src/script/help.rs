@@ -1,5 +1,10 @@
 //! Builds the `help` texts from the tables.
 
+mod subjects;
+
+pub(crate) use subjects::subject_names;
+
+use self::subjects::Subject;
 use super::conditions::CONDITIONS;
 use super::fields::FIELDS;
 use super::settings::{SETTINGS, SettingInfo};
@@ -44,13 +49,17 @@ pub fn help(topic: Option<&str>) -> Result<String, String> {
     let setting = SettingInfo::named(topic)
         .map(|info| format!("set {}={}\n  {} ({})", info.name, info.default, info.summary, info.allowed()));
     let found: Vec<String> = [statement, command, rule, setting].into_iter().flatten().collect();
-    if found.is_empty() { Err(unknown_topic_message(topic)) } else { Ok(found.join("\n\n")) }
+    if found.is_empty() {
+        return Subject::named(topic).map(Subject::help).ok_or_else(|| unknown_topic_message(topic));
+    }
+    Ok(found.join("\n\n"))
 }
 
 fn unknown_topic_message(topic: &str) -> String {
     let topic = crate::store::text::name(topic.as_bytes());
     format!(
-        "no help on {topic}: there is help on every statement, command, setting and rule, and on {}",
+        "no help on {topic}: there is help on every statement, command, setting and rule, and on {}, {}",
+        subject_names().join(", "),
         TOPICS.join(", ")
     )
 }

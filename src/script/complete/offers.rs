@@ -2,7 +2,7 @@
 
 use super::super::KnownNames;
 use super::super::fields::FIELDS;
-use super::super::help::{TOPICS, skip_words};
+use super::super::help::{TOPICS, skip_words, subject_names};
 use super::super::line::{ExpectedFate, Item};
 use super::super::parse::condition::{ERROR_CODES, ONE_WORD_CONDITIONS};
 use super::super::parse::setup::GIVEN_FIELDS;
@@ -116,7 +116,8 @@ impl CandidateSource<'_> {
             },
             ArgumentKind::Topic if rest.is_empty() => {
                 let statements = STATEMENTS.iter().map(|info| Candidate::of(info.name));
-                statements.chain(command::names()).chain(to_candidates(&TOPICS)).collect()
+                let topics = TOPICS.into_iter().chain(subject_names()).map(Candidate::of);
+                statements.chain(command::names()).chain(topics).collect()
             }
             ArgumentKind::Topic => Vec::new(),
         }

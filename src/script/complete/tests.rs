@@ -50,6 +50,7 @@ fn the_last_word_is_completed_from_the_tables() {
     check("load c1 ", &["off", "rate=", "mix=", "keys="]);
     check("frob ", &[]);
     check("help ru", &["run", "rules"]);
+    check("help has", &["hashes"]);
     check("help run ", &[]);
 }
 
