@@ -22,6 +22,8 @@ pub enum Axis {
 pub struct AutoScroll {
     pub node: NodeRef,
     pub onscroll: Callback<Event>,
+    /// Scrolls to the end even if the reader has scrolled away.
+    pub(crate) return_to_end: Callback<()>,
 }
 
 /// The scroll state of a box.
@@ -40,6 +42,15 @@ impl ScrollState {
             go_to_end(axis, element);
         }
         self.position = Some(scroll_position(axis, element));
+    }
+
+    /// Forgets where the reader has scrolled to, and scrolls to the end.
+    fn return_to_end(&mut self, axis: Axis, element: &Element) {
+        self.is_scrolled_away = false;
+        if is_shown(element) {
+            element.set_scroll_top(0);
+            self.auto_scroll(axis, element);
+        }
     }
 
     /// Handles a scroll event. Ignores those caused by auto-scrolling or by hiding the box.
@@ -73,13 +84,21 @@ pub fn use_auto_scroll<T: PartialEq + 'static>(
             }
         })
     };
+    let return_to_end = {
+        let (node, reader) = (node.clone(), reader.clone());
+        Callback::from(move |()| {
+            if let Some(element) = node.cast::<Element>() {
+                reader.borrow_mut().return_to_end(axis, &element);
+            }
+        })
+    };
     let target = node.clone();
     use_effect_with(content, move |_| {
         if let Some(element) = target.cast::<Element>().filter(is_shown) {
             reader.borrow_mut().auto_scroll(axis, &element);
         }
     });
-    AutoScroll { node, onscroll }
+    AutoScroll { node, onscroll, return_to_end }
 }
 
 /// Keeps a box at its end when it is resized.
@@ -126,12 +145,14 @@ fn is_at_end(axis: Axis, element: &Element) -> bool {
 fn go_to_end(axis: Axis, element: &Element) {
     match axis {
         Axis::Right => element.set_scroll_left(content_end(axis, element) - element.client_width()),
-        Axis::Down => element.set_scroll_top(content_end(axis, element) - element.client_height()),
+        // Never scroll up, because the reader may be in the middle of a long help text.
+        Axis::Down => element
+            .set_scroll_top(element.scroll_top().max(content_end(axis, element) - element.client_height())),
     }
 }
 
-/// Returns the end of the content: the column marked `data-end`, or the bottom. Long help text is shown from its
-/// start.
+/// Returns the end of the content: the column marked `data-end`, or the bottom. A long text that is marked
+/// `data-beginning` is shown from there.
 fn content_end(axis: Axis, element: &Element) -> i32 {
     let marked = || element.query_selector("[data-end]").ok()??.dyn_into::<HtmlElement>().ok();
     match axis {
@@ -142,11 +163,8 @@ fn content_end(axis: Axis, element: &Element) -> i32 {
         }
         Axis::Down => {
             let top = |element: &Element| element.get_bounding_client_rect().top() as i32;
-            let help = element
-                .query_selector("[role=log] > :last-child > .help, .welcome:has(+ :empty)")
-                .ok()
-                .flatten();
-            let begins = help.map(|help| element.scroll_top() + top(&help) - top(element));
+            let text = element.query_selector("[data-beginning]").ok().flatten();
+            let begins = text.map(|text| element.scroll_top() + top(&text) - top(element));
             let whole = element.scroll_height();
             begins.map_or(whole, |begins| whole.min(begins + element.client_height()))
         }

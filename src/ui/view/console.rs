@@ -34,18 +34,29 @@ impl PartialEq for Props {
 pub fn Console(props: &Props) -> Html {
     let Props { talk, send } = props;
     let follow = use_auto_scroll(Axis::Down, (talk.gone, talk.lines.clone()), Callback::noop());
+    let return_to_end = follow.return_to_end;
+    use_effect_with(last_entered_line(talk), move |_| return_to_end.emit(()));
+    let draw_line = |(index, line): (usize, &Line)| {
+        transcript_line(talk.gone + index, line, index + 1 == talk.lines.len())
+    };
     html! {
         <div class="console">
             { toolbar(talk, send) }
             <div class="output" role="group" aria-label="Console" tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
                 if talk.lines.is_empty() { { welcome(send) } }
-                <div role="log">{ for talk.lines.iter().enumerate().map(|(index, line)| transcript_line(talk.gone + index, line)) }</div>
+                <div role="log">{ for talk.lines.iter().enumerate().map(draw_line) }</div>
             </div>
             { line::suggestion_list(talk, send) }
             <p class="usage" id="usage">{ line::usage(talk) }</p>
             <CommandLine input={talk.input.clone()} offered={talk.offers.are_open()} chosen={talk.offers.chosen} send={send.clone()} />
         </div>
     }
+}
+
+/// Returns the number of the latest line that the user entered, or `None` if the transcript has none.
+fn last_entered_line(talk: &ConsoleState) -> Option<usize> {
+    let is_entered = |line: &Line| matches!(line.words, LineContent::Typed { .. } | LineContent::Asked(_));
+    talk.lines.iter().rposition(is_entered).map(|index| talk.gone + index)
 }
 
 /// Renders the console's toolbar.
@@ -69,10 +80,10 @@ fn welcome(send: &Callback<Msg>) -> Html {
     let examples =
         [("SET x 1", " writes a value."), ("GET x", " reads it."), ("kill leader", " crashes the leader.")];
     let example = |(line, effect): (&str, &str)| html! { <li>{ button("try", line, Msg::Try(line.into()), send) }{ effect }</li> };
-    html! { <div class="welcome"><b>{ "Commands to try" }</b><ul>{ for examples.into_iter().map(example) }</ul></div> }
+    html! { <div class="welcome" data-beginning=""><b>{ "Commands to try" }</b><ul>{ for examples.into_iter().map(example) }</ul></div> }
 }
 
-fn transcript_line(number: usize, line: &Line) -> Html {
+fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
     let undone = line.undone.then_some("undone");
     let later = line.later.then_some("later");
     match &line.words {
@@ -96,7 +107,7 @@ fn transcript_line(number: usize, line: &Line) -> Html {
             html! {
                 <key={number}>
                     <p class="out-of-sight">{ "The help is in the console." }</p>
-                    <div class="help" aria-live="off">{ for text.lines().enumerate().map(help_line) }</div>
+                    <div class="help" aria-live="off" data-beginning={is_last.then_some("")}>{ for text.lines().enumerate().map(help_line) }</div>
                 </>
             }
         }

@@ -2,6 +2,7 @@
 
 mod axe;
 mod cluster;
+mod console;
 mod earlier_release;
 mod embed;
 mod files;
