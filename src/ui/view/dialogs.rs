@@ -110,7 +110,6 @@ fn content(props: &Props) -> Html {
     let (said, way_out) = match open {
         Dialog::NewRun => (sentence(&props.runs.said), "Cancel"),
         Dialog::Branches => (sentence(&props.said), "Close"),
-        Dialog::Share => (sentence(&props.sharing.said), "Close"),
         _ => (Html::default(), "Close"),
     };
     html! {

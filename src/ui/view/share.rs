@@ -13,10 +13,23 @@ use crate::words;
 
 /// Renders the dialog's content.
 pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
+    html! { <Share sharing={sharing.clone()} {in_lesson} send={send.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    sharing: Sharing,
+    in_lesson: bool,
+    send: Callback<Msg>,
+}
+
+#[component]
+fn Share(props: &Props) -> Html {
+    let Props { sharing, in_lesson, send } = props;
+    let last_copy = use_state(|| ShareMsg::Copy);
     let whole = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     let page = embed::base_url(&whole);
     let address = format!("{page}{}", sharing.fragment);
-    let copy = send.reform(|_: MouseEvent| Msg::Share(ShareMsg::Copy));
     let file = send.reform(|_: MouseEvent| Msg::Runs(RunsMsg::Export));
     if let Some(why) = sharing.refusal {
         return html! {
@@ -27,20 +40,34 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
         };
     }
     let long = sharing.is_long();
+    let copy_button = |label: &'static str, copy: ShareMsg, is_primary: bool| {
+        let status = if *last_copy == copy { sharing.said.clone() } else { String::new() };
+        let last_copy = last_copy.clone();
+        let onclick = send.reform(move |_: MouseEvent| {
+            last_copy.set(copy.clone());
+            Msg::Share(copy.clone())
+        });
+        html! {
+            <>
+                <p role="status">{ status }</p>
+                <button class={classes!("btn", is_primary.then_some("primary"))} autofocus={is_primary} {onclick}>{ label }</button>
+            </>
+        }
+    };
     html! {
         <div class="share">
             <p>{ description(sharing) }{ " " }{ modified_tag() }</p>
-            <textarea id="share-address" aria-label="Link" readonly=true rows="2" value={address} />
+            <input id="share-address" type="text" aria-label="Link" readonly=true value={address} />
             if long {
                 <p>{ format!("This link is longer than {} kB, and some programs would cut it off. Send the file instead.", MAX_LINK_LENGTH / 1_000) }</p>
             }
             <div class="row">
-                <button class={classes!("btn", if long { "primary" } else { "plain" })} onclick={file}>{ "Save as a file" }</button>
-                <button class={classes!("btn", (!long).then_some("primary"))} onclick={copy}>{ "Copy link" }</button>
+                <button class={classes!("btn", if long { "primary" } else { "plain" })} autofocus={long} onclick={file}>{ "Save as a file" }</button>
+                { copy_button("Copy link", ShareMsg::Copy, !long) }
             </div>
             <details>
                 <summary>{ "How it opens" }</summary>
-                if in_lesson { { link_target(sharing, send) } }
+                if *in_lesson { { link_target(sharing, send) } }
                 if !sharing.of_lesson {
                     <fieldset>
                         <legend>{ "It opens" }</legend>
@@ -49,7 +76,11 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
                 }
                 { digest(sharing) }
             </details>
-            <details><summary>{ "Embed it in a page or a slide" }</summary>{ snippet(sharing, page, send) }</details>
+            <details>
+                <summary>{ "Embed it in a page or a slide" }</summary>
+                { snippet(sharing, page, send) }
+                <div class="row">{ copy_button("Copy snippet", ShareMsg::CopySnippet, false) }</div>
+            </details>
             <details open={sharing.is_assignment}><summary>{ "Make it an assignment" }</summary>{ assignment(sharing, send) }</details>
         </div>
     }
@@ -58,7 +89,9 @@ pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
 fn description(sharing: &Sharing) -> &'static str {
     match sharing.of_lesson {
         true => "This link opens what you have open now.",
-        false => "This link contains the whole run. The part after # never leaves the browser.",
+        false => {
+            "Anyone who opens this link sees your run. All of it is in the link, so nothing is uploaded."
+        }
     }
 }
 
@@ -104,7 +137,6 @@ fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
 /// Renders the `<iframe>` snippet and its size options.
 fn snippet(sharing: &Sharing, page: &str, send: &Callback<Msg>) -> Html {
     let text = embed::snippet(page, &sharing.fragment, embed::SIZES[sharing.size]);
-    let copy = send.reform(|_: MouseEvent| Msg::Share(ShareMsg::CopySnippet));
     let size = |(at, (width, height)): (usize, &(u32, u32))| {
         let choose = send.reform(move |_: Event| Msg::Share(ShareMsg::Size(at)));
         html! {
@@ -120,7 +152,6 @@ fn snippet(sharing: &Sharing, page: &str, send: &Callback<Msg>) -> Html {
                 { for embed::SIZES.iter().enumerate().map(size) }
             </fieldset>
             <textarea aria-label="Snippet to embed it" readonly=true rows="3" value={text} />
-            <div class="row"><button class="btn" onclick={copy}>{ "Copy snippet" }</button></div>
         </>
     }
 }
