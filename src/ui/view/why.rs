@@ -15,7 +15,7 @@ use crate::ui::state::find::explain::{ExplainMsg, OpenExplanation};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
 use crate::ui::view::console;
-use crate::why::{Step, Subject, code};
+use crate::why::{Step, Subject, Why, code};
 use crate::words;
 
 /// Renders the answer, or the button that asks for it.
@@ -56,7 +56,8 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
             <p>{ begun.unwrap_or_default() }</p>
             { event_list("What came together", &why.parts, 0, None, send) }
             { all_effects(news) }
-            { rule_section(why.rule, &why.unruled, &why.beside, cluster, send) }
+            { rule_section(why.rule, &why.unruled, cluster, send) }
+            { sources(why) }
         </section>
     }
 }
@@ -140,33 +141,47 @@ fn all_effects(news: &[String]) -> Html {
     }
 }
 
-fn rule_section(
-    rule: Option<Rule>,
-    unruled: &str,
-    beside: &[Rule],
-    cluster: &Cluster,
-    send: &Callback<Msg>,
-) -> Html {
+/// Renders the deciding rule in words, or `unruled` if no rule decided.
+fn rule_section(rule: Option<Rule>, unruled: &str, cluster: &Cluster, send: &Callback<Msg>) -> Html {
     let Some(rule) = rule else {
         return html! { <p class="no-rule">{ unruled }</p> };
     };
-    let also: Vec<&str> = beside.iter().map(|rule| rule.id()).collect();
-    let also =
-        if also.is_empty() { String::new() } else { format!("It also relies on {}.", also.join(", ")) };
     html! {
         <>
-            <h3><span>{ "The rule" }</span><span>{ words::rule_citation(rule) }</span></h3>
-            <p class="rule"><b>{ rule.id() }</b>{ " " }{ sentence(rule.info().text) }</p>
-            <p>{ describe_protection(rule) }</p>
-            <p class="code">{ "In the code " }<code>{ for code::function(rule).split_inclusive("::").map(|part| html! { <>{ part }<wbr /></> }) }</code></p>
-            <p class="also">{ also }</p>
+            <h3><span>{ "The rule" }</span></h3>
+            <p class="rule">{ rule.info().text }{ "." }</p>
             { what_if_button(rule, cluster, send) }
         </>
     }
 }
 
-fn sentence(text: &str) -> String {
-    format!("{text}.")
+/// Renders what a beginner doesn't need, folded: the rule's id, source and function. While it is unfolded, the
+/// stylesheet also shows the section of each event.
+fn sources(why: &Why) -> Html {
+    let has_sections = why.steps.iter().chain(&why.parts).any(|step| step.section.is_some());
+    if why.rule.is_none() && !has_sections {
+        return html! {};
+    }
+    html! {
+        <details class="sources">
+            <summary>{ "In the paper and the code" }</summary>
+            { for why.rule.map(|rule| rule_sources(rule, &why.beside)) }
+            <p><small>{ "§ and Figure refer to the Raft paper, D to the dissertation." }</small></p>
+        </details>
+    }
+}
+
+fn rule_sources(rule: Rule, beside: &[Rule]) -> Html {
+    let also: Vec<&str> = beside.iter().map(|rule| rule.id()).collect();
+    let also =
+        if also.is_empty() { String::new() } else { format!("It also relies on {}.", also.join(", ")) };
+    html! {
+        <>
+            <p>{ "The rule is " }<code>{ rule.id() }</code>{ format!(" ({}). {}", words::rule_citation(rule), describe_protection(rule)) }</p>
+            <p class="code">{ "In the code " }<code>{ for code::function(rule).split_inclusive("::").map(|part| html! { <>{ part }<wbr /></> }) }</code></p>
+            <p class="also">{ also }</p>
+        </>
+    }
 }
 
 /// Describes what a rule protects, or what goes wrong without it.
