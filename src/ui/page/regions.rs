@@ -24,7 +24,7 @@ use crate::ui::view::legend::Legend;
 use crate::ui::view::logs::Logs;
 use crate::ui::view::rail::Rail as LeftRail;
 use crate::ui::view::ring::Ring;
-use crate::ui::view::transport::{Actions, PlaybackButtons, clock_and_slowdown};
+use crate::ui::view::transport::{PlaybackButtons, branch_button, clock_and_slowdown};
 use crate::ui::view::{self, embed, health, notice};
 
 /// The parts of the stage that describe the whole cluster, as they were drawn last.
@@ -201,7 +201,7 @@ impl App {
                         if screen.present {
                             { dock::presenter(&notes::slide(model), has_history, send) }
                         } else if has_history && model.learning.link.is_none() {
-                            <Actions next_set={NextSetCommand::of(model)} branch={model.branches.name().to_string()} send={send.clone()} />
+                            { branch_button(model.branches.name(), send) }
                         }
                         <Dock {panes} panel={screen.panel} in_lesson={model.learning.link.is_some()} send={send.clone()} />
                     }

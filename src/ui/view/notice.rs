@@ -1,4 +1,4 @@
-//! The banner for notices. It overlays the stage and disappears with the next action.
+//! The banner for notices. It is below the stage and disappears with the next action.
 
 use yew::prelude::*;
 

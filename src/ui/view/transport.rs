@@ -1,4 +1,4 @@
-//! The playback controls: play, step, speed and clock, and the buttons for branches and writing.
+//! The playback controls: play, step, speed and clock, and the button for branches.
 
 pub mod reels;
 
@@ -10,7 +10,7 @@ use crate::ui::base::clock::seconds;
 use crate::ui::base::direction::Direction;
 use crate::ui::draw::icons;
 use crate::ui::state::keys::tooltip;
-use crate::ui::state::msg::{Msg, UserAction};
+use crate::ui::state::msg::Msg;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::playback::{Pace, SPEEDS};
@@ -108,23 +108,20 @@ fn describe_pace(pace: Pace, slowdown: u32) -> String {
 
 #[derive(Properties, PartialEq)]
 pub struct ActionProps {
-    /// The request that the `SET x …` button sends.
+    /// Has no effect.
     pub next_set: NextSetCommand,
     /// The branch that is open.
     pub branch: AttrValue,
     pub send: Callback<Msg>,
 }
 
-/// Draws the Branches button, and a write button that doesn't resume playback.
+/// Draws the button that names the open branch.
 #[component]
 pub fn Actions(props: &ActionProps) -> Html {
-    let send = &props.send;
-    html! {
-        <>
-            { button("btn plain branch", &format!("Branch: {}", props.branch), Msg::Show(Dialog::Branches), send) }
-            <button class="btn plain set" title={props.next_set.title()} onclick={send_on_click(Msg::Do(UserAction::SetX), send)}>
-                { props.next_set.statement().to_string() }
-            </button>
-        </>
-    }
+    branch_button(&props.branch, &props.send)
+}
+
+/// Draws the button that names the open branch and opens the list of branches.
+pub(crate) fn branch_button(branch: &str, send: &Callback<Msg>) -> Html {
+    button("btn plain branch", &format!("Branch: {branch}"), Msg::Show(Dialog::Branches), send)
 }
