@@ -68,6 +68,8 @@ pub struct Model {
     pub pointed: Option<Selection>,
     /// The open answer to "Why?", if there is one.
     pub asked: Option<Rc<OpenExplanation>>,
+    /// Whether the run is paused only because that answer is open.
+    pub(crate) is_paused_by_explanation: bool,
     /// The steps of each client operation.
     pub trails: operation_log::SharedOperationLog,
     /// The latest comparison of the four read modes.

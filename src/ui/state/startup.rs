@@ -43,6 +43,7 @@ impl Model {
             found: EventMatches::default(),
             pointed: None,
             asked: None,
+            is_paused_by_explanation: false,
             lost: Rc::default(),
             trails: operation_log::SharedOperationLog::default(),
             comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),

@@ -29,6 +29,7 @@ use crate::ui::state::time::notes;
 use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
+use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::{guide, typing};
@@ -139,8 +140,13 @@ fn apply_message(model: &mut Model, msg: Msg) {
     if needs_history(&msg) && !model.screen.present && model.learning.link.is_none() {
         model.screen.open.set(Pane::History, true);
     }
+    model.is_paused_by_explanation &= !(is_seek(&msg) || msg == Msg::PlayOrPause);
+    let may_resume = model.asked.is_some() && closes_explanation(&msg);
     if !(model.live.is_some() && live::intercept(model, &msg)) {
         dispatch(model, msg);
+    }
+    if may_resume {
+        explain::resume_if_closed(model);
     }
     if model.live.is_some() {
         tracking::sync(model);
@@ -340,6 +346,17 @@ fn is_seek(msg: &Msg) -> bool {
             | Msg::GoTo(_)
             | Msg::Grab { .. }
             | Msg::BeforeViolation
+    )
+}
+
+/// Returns whether the message is one of the ways to close the answer to *Why?* and do nothing else.
+fn closes_explanation(msg: &Msg) -> bool {
+    matches!(
+        msg,
+        Msg::Ask(ExplainMsg::Close | ExplainMsg::Selected)
+            | Msg::Escape
+            | Msg::Close(Pane::Inspector)
+            | Msg::Toggle(Pane::Inspector)
     )
 }
 

@@ -71,6 +71,8 @@ fn show_explanation(model: &mut Model, subject: Subject) {
     let event = why.event.and_then(|id| why::find(events, id));
     let news = event
         .map_or_else(Vec::new, |event| event.news.iter().map(|news| words::sentence(news).text).collect());
+    model.is_paused_by_explanation =
+        model.playback.playing || (model.asked.is_some() && model.is_paused_by_explanation);
     model.asked = Some(Rc::new(OpenExplanation { why, news }));
     if let Subject::Event(id) = subject {
         model.selection = Some(Selection::Event(id));
@@ -85,6 +87,13 @@ fn close(model: &mut Model) {
     model.asked = None;
     if matches!(model.selection, Some(Selection::Event(_))) {
         model.selection = None;
+    }
+}
+
+/// Lets the run go on if the answer that paused it is no longer open.
+pub(crate) fn resume_if_closed(model: &mut Model) {
+    if model.asked.is_none() {
+        model.playback.playing |= std::mem::take(&mut model.is_paused_by_explanation);
     }
 }
 

@@ -3,6 +3,7 @@
 use super::*;
 use crate::raft::rules::Rule;
 use crate::sim::statement::{ClientId, Ends};
+use crate::ui::state::types::panes::Pane;
 use crate::why::Subject;
 
 fn ask(model: &mut Model, msg: ExplainMsg) {
@@ -37,6 +38,27 @@ fn why_explains_the_caption_without_a_selection() {
     ask(&mut model, ExplainMsg::Told);
     update(&mut model, Msg::Escape);
     assert!(model.asked.is_none() && model.selection.is_none());
+}
+
+#[test]
+fn closing_the_answer_resumes_only_a_run_that_it_paused() {
+    let plays_after = |was_playing: bool, messages: &[Msg]| {
+        let (mut model, leader) = with_a_leader();
+        model.playback.playing = was_playing;
+        ask(&mut model, ExplainMsg::Of(Subject::Role(leader)));
+        ask(&mut model, ExplainMsg::Told);
+        assert!(model.asked.is_some() && !model.playback.playing);
+        for msg in messages {
+            update(&mut model, msg.clone());
+        }
+        assert!(model.asked.is_none(), "{messages:?}");
+        model.playback.playing
+    };
+    for close in [Msg::Ask(ExplainMsg::Close), Msg::Escape, Msg::Close(Pane::Inspector)] {
+        assert!(plays_after(true, std::slice::from_ref(&close)), "{close:?}");
+        assert!(!plays_after(false, std::slice::from_ref(&close)), "{close:?}");
+        assert!(!plays_after(true, &[Msg::Step(Direction::Onward), close]), "stepping pauses too");
+    }
 }
 
 #[test]
