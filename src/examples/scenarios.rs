@@ -10,7 +10,7 @@ pub struct Scenario {
     pub text: &'static str,
     /// What to look for, in a sentence.
     pub what_to_watch: &'static str,
-    /// The slow-motion factor, chosen so that playback takes about a minute at most.
+    /// The slow-motion factor, chosen so that playback takes a minute and a half at most.
     pub slowdown: u32,
     /// The run, with a note at each turning point.
     pub script: &'static str,
@@ -38,8 +38,8 @@ pub const SCENARIOS: &[Scenario] = &[
         id: "six-hour-outage",
         title: "The six-hour outage",
         text: "One link fails, and no leader keeps the job.",
-        what_to_watch: "Watch the crown come and go.",
-        slowdown: 10,
+        what_to_watch: "Watch the crown, and the client that waits.",
+        slowdown: 30,
         script: include_str!("scenarios/six-hour-outage.raft"),
     },
     Scenario {
@@ -60,8 +60,8 @@ pub const SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         id: "figure-8",
-        title: "Stored, yet lost (Figure 8)",
-        text: "Three of five servers have an entry, and it still gets lost.",
+        title: "Copied, yet lost (Figure 8)",
+        text: "Three of five servers have a copy, and it still gets lost.",
         what_to_watch: "Watch who was told that it was saved.",
         slowdown: 30,
         script: include_str!("scenarios/figure-8.raft"),
@@ -132,12 +132,39 @@ mod tests {
         }
     }
 
+    /// Runs a scenario up to the line that starts with `end`, without `setting`, and then the lines of `ending`.
+    fn check_without(id: &str, setting: &str, end: &str, ending: &str) {
+        let script = Scenario::find_by_id(id).expect("it is there").script;
+        let (beginning, _) = script.split_once(&format!("\n{end}")).expect("it has that line");
+        assert!(beginning.contains(setting), "{id}");
+        let script = Script::parse(&format!("{}\n{ending}", beginning.replace(setting, ""))).unwrap();
+        let failures = run(&script, &mut EventLog::default()).failures;
+        assert!(failures.is_empty(), "{}", failures[0].explain(id));
+    }
+
+    #[test]
+    fn without_the_cure_the_outage_goes_on() {
+        let ending = "run until S3 role=follower within 300ms\nrun 800ms\nexpect reply pending";
+        check_without(
+            "six-hour-outage",
+            "set prevote=on stickiness=on",
+            "run until S1 role=precandidate",
+            ending,
+        );
+    }
+
+    #[test]
+    fn without_local_reads_the_old_leader_stays_silent() {
+        let ending = "run 400ms\nexpect c3 reply pending\nexpect safe";
+        check_without("stale-read", "set reads=local", "run until c3 reply", ending);
+    }
+
     #[test]
     fn leader_changes_match_the_scenario_text() {
         let elected = |id: &str| play(Scenario::find_by_id(id).expect("it is there")).elected;
         assert_eq!(elected("crash"), ["S1", "S3"]);
         assert_eq!(elected("split-brain"), ["S1", "S3"]);
         assert_eq!(elected("slow-disk"), ["S1", "S3"]);
-        assert!(elected("six-hour-outage").len() >= 4, "{:?}", elected("six-hour-outage"));
+        assert_eq!(elected("six-hour-outage"), ["S3", "S3", "S3"]);
     }
 }

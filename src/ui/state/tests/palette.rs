@@ -185,7 +185,7 @@ fn likeliest_match_comes_first() {
         ("share", "Share this run"),
         ("partition", "Partition: group the servers, then press again to split"),
         ("pre-vote", "set prevote=on"),
-        ("figure 8", "Scenario: Stored, yet lost (Figure 8)"),
+        ("figure 8", "Scenario: Copied, yet lost (Figure 8)"),
         ("export", "Export the run as a .raft file"),
         ("speed", "Speed: 1/1000"),
         ("real time", "Speed: real time"),

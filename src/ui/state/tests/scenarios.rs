@@ -7,6 +7,9 @@ use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::time::notes::slide;
 
+/// How long a step of a scenario may stand, with the time to read its note.
+const MAX_STEP_SECONDS: u32 = 15;
+
 fn open_fragment(fragment: &str) -> Model {
     Model::new(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
 }
@@ -22,6 +25,8 @@ fn every_scenario_plays_from_its_link_and_leaves_time_to_read_each_note() {
             seconds[slide(&model).number] += 1;
         }
         assert!(seconds[1..].iter().all(|shown| *shown >= 2), "{}: {seconds:?}", scenario.id);
+        let before_last = &seconds[..seconds.len() - 1];
+        assert!(before_last.iter().all(|shown| *shown <= MAX_STEP_SECONDS), "{}: {seconds:?}", scenario.id);
         assert!(!runs::needs_saving(&model));
         update(&mut model, Msg::Share(ShareMsg::Show));
         assert_eq!(model.sharing.fragment, scenario.fragment());
