@@ -1,4 +1,4 @@
-//! Finds Chromium, chromedriver and Firefox.
+//! Finds Chromium, chromedriver, Firefox and WebKit.
 //!
 //! `CHROME` and `CHROMEDRIVER` override the search on the path. The driver finds a standard installation by itself.
 
@@ -66,6 +66,11 @@ impl Browser {
 /// Returns whether Firefox is installed.
 pub fn has_firefox() -> bool {
     ["firefox", "firefox-esr"].iter().any(|name| find(name).is_some())
+}
+
+/// Returns WebKit's driver, or `None` unless it and `xvfb-run`, which gives it a display, are installed.
+pub fn find_webkit_driver() -> Option<PathBuf> {
+    find("xvfb-run").and(find("WebKitWebDriver"))
 }
 
 fn is_installed(named: Option<&PathBuf>) -> bool {

@@ -1,5 +1,6 @@
 //! Runs the journeys, the end-to-end tests in `tests/journeys`, on a built page.
 
+use std::path::Path;
 use std::process::Command;
 
 use crate::Outcome;
@@ -16,6 +17,9 @@ pub const AXE: &str = "axe::";
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling) or only count bytes.
 const NOT_IN_FIREFOX: [&str; 7] =
     [AXE, "screens::", "touch::", "gestures::touch_", "gestures::mouse_", "slow", "bytes"];
+
+/// The journeys that also run in WebKit.
+const IN_WEBKIT: &str = "free_play::";
 
 /// Creates the command for the journeys. They run in sequence, because parallel browsers cause timeouts.
 fn on_page(page: &str) -> Command {
@@ -36,6 +40,16 @@ pub fn in_firefox() -> Outcome<Command> {
     Ok(in_one_browser(&journeys))
 }
 
+/// Creates the command for the journeys of free play in WebKit, on the release page. WebKit has no headless mode, so it
+/// gets a virtual display.
+pub fn in_webkit(driver: &Path) -> Command {
+    let mut journeys = on_page(RELEASE_FOLDER);
+    journeys.arg(IN_WEBKIT).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
+    let mut display = command("xvfb-run");
+    display.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
+    wrap(display, &journeys)
+}
+
 /// Leaves out the journeys whose names contain one of these texts.
 pub fn skip<'a>(journeys: &'a mut Command, names: &[&str]) -> &'a mut Command {
     journeys.args(names.iter().flat_map(|name| ["--skip", name]))
@@ -43,10 +57,14 @@ pub fn skip<'a>(journeys: &'a mut Command, names: &[&str]) -> &'a mut Command {
 
 /// Makes the journeys share one browser, because starting it takes longer than most of them.
 pub fn in_one_browser(journeys: &Command) -> Command {
-    let mut one = command(built_program("in-one-browser"));
-    one.arg(journeys.get_program()).args(journeys.get_args());
-    one.envs(journeys.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    one
+    wrap(command(built_program("in-one-browser")), journeys)
+}
+
+/// Makes `wrapper` run the journeys, with their arguments and environment.
+fn wrap(mut wrapper: Command, journeys: &Command) -> Command {
+    wrapper.arg(journeys.get_program()).args(journeys.get_args());
+    wrapper.envs(journeys.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    wrapper
 }
 
 /// Builds the release page, and runs all journeys that work in Firefox.

@@ -33,7 +33,7 @@ cargo xtask serve [--release] [--port N] [--open]   set up what is missing, buil
 cargo xtask build [--release]                       set up what is missing, build the page into dist/
 cargo xtask build --release --dist FOLDER           the same, into another folder
 cargo xtask test                                    the native tests, which need only Rust
-cargo xtask test --browser [--no-native]            also the WebAssembly tests and the journeys, in Chromium and Firefox
+cargo xtask test --browser [--no-native]            also the WebAssembly tests and the journeys, in Chromium, Firefox and WebKit
 cargo xtask test --all [--no-native]                also the installations and Trunk
 cargo xtask firefox                                 all journeys that work in Firefox
 cargo xtask screens [--update]                      compare screenshots with tests/screens, or update them

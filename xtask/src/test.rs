@@ -149,6 +149,12 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, is_optimized: bool)
         true => beside.push(journeys::in_firefox()?),
         false => sections.left_out.push("the journeys in Firefox, which is not on the path"),
     }
+    match browser::find_webkit_driver() {
+        Some(driver) => beside.push(journeys::in_webkit(&driver)),
+        None => sections
+            .left_out
+            .push("free play in WebKit, which needs Debian's webkit2gtk-driver, xvfb and xauth"),
+    }
     if let Some(axe) = tools::install_axe()? {
         let mut second = journeys::in_chromium(browser, RELEASE_FOLDER)?;
         beside.push(journeys::in_one_browser(second.args(AXE_IN_BACKGROUND).env("RAFTARIUM_AXE", &axe)));
@@ -165,7 +171,10 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, is_optimized: bool)
     sections.run_section("Chromium: journeys on the release page", || {
         run(&mut journeys::in_one_browser(&chromium))
     });
-    sections.run_section("Beside them: the same in Firefox, then axe in Chromium", || beside?.wait());
+    sections
+        .run_section("Beside them: the same in Firefox, free play in WebKit, then axe in Chromium", || {
+            beside?.wait()
+        });
     Ok(())
 }
 

@@ -32,7 +32,7 @@ impl Page {
         let key = if key == "Space" { " " } else { key };
         match Browser::from_environment() {
             Browser::Chromium => self.press_via_devtools(held, key).await,
-            Browser::Firefox => self.press_via_webdriver(held, key).await,
+            Browser::Firefox | Browser::WebKit => self.press_via_webdriver(held, key).await,
         }
         // Wait for a frame, because a dialog's `close` event fires after the dialog has gone.
         self.eval_async::<()>(WAIT_FOR_FRAME, vec![]).await;
@@ -89,7 +89,7 @@ impl Page {
     pub async fn type_text(&self, text: &str) {
         match Browser::from_environment() {
             Browser::Chromium => drop(self.devtools("Input.insertText", json!({ "text": text })).await),
-            Browser::Firefox => {
+            Browser::Firefox | Browser::WebKit => {
                 let down = |value| [KeyAction::Down { value }, KeyAction::Up { value }];
                 self.perform_key_actions(text.chars().flat_map(down)).await;
             }

@@ -97,10 +97,10 @@ impl Page {
         &self.client
     }
 
-    /// Returns the errors in the browser's console. Always empty in Firefox, whose driver does not report
-    /// them.
+    /// Returns the errors in the browser's console. Always empty in Firefox and WebKit, whose drivers do not
+    /// report them.
     pub(crate) async fn console_errors(&self) -> Vec<String> {
-        if Browser::from_environment() == Browser::Firefox {
+        if Browser::from_environment() != Browser::Chromium {
             return Vec::new();
         }
         let log = self.client.issue_cmd(ConsoleLog).await.expect("the console can be read");
@@ -335,6 +335,8 @@ fn capabilities(wasm: bool) -> Capabilities {
     let mut settings = match Browser::from_environment() {
         Browser::Firefox => firefox_capabilities(wasm),
         Browser::Chromium => chromium_capabilities(wasm),
+        // The driver knows where its browser is.
+        Browser::WebKit => Capabilities::new(),
     };
     settings.insert("timeouts".into(), json!({ "script": WAIT_TIMEOUT.as_millis() as u64 }));
     settings

@@ -9,7 +9,7 @@ use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, 
 
 /// Returns the animation of the last digit: one turn per 10 ms of the run.
 fn last_digit_animation() -> Animation {
-    let values = vec!["translateY(0em)".into(), "translateY(-13em)".into()];
+    let values = vec!["translateY(0%)".into(), "translateY(-100%)".into()];
     Animation { times: (Time(0), Time(10_000)), values, beyond: None, leaps: Some(10), again: true }
 }
 

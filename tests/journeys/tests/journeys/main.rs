@@ -7,6 +7,7 @@ mod earlier_release;
 mod embed;
 mod files;
 mod first_visit;
+mod free_play;
 mod gestures;
 mod hostile;
 mod installed;
