@@ -4,6 +4,9 @@ use yew::prelude::*;
 
 use crate::ui::state::time::picture::parts::Picture;
 
+/// Pixels between the start of a bracket and its label. They leave room for the flag of a note at the same moment.
+const LABEL_INDENT: f64 = 14.0;
+
 /// Renders a bracket for each cut that began before `end`. The latest is always labelled, earlier ones only
 /// if the label fits.
 ///
@@ -17,11 +20,11 @@ pub fn brackets(Picture { cuts, letter, .. }: &Picture, shift: f64, end: f64) ->
     for (index, (from, to, text)) in cuts[..done].iter().enumerate().rev() {
         let (start, to) = ((from + shift).round(), (to + shift).round());
         let latest = index + 1 == done;
-        let begin = start.max(0.0) + 4.0;
+        let begin = (start + LABEL_INDENT).max(4.0);
         let left = begin.min(if latest { room - text_width(text) } else { f64::MAX }).max(4.0);
         let fits = latest || left + text_width(text) <= room.min(to);
         room = room.min(if fits { left } else { start } - 8.0);
-        let moves = start > 0.0 && left == begin;
+        let moves = begin > 4.0 && left == begin;
         let word = |x: f64| html! { <text key={index} class="cut" x={x.round().to_string()} y="12">{ if fits { text } else { "" } }</text> };
         scrolling.push(html! {
             <g key={index}>
