@@ -1,19 +1,34 @@
-//! Guides a new visitor: provides the three action buttons, a plain-language narration, and suggestions for what to try
-//! next.
+//! Guides a new visitor: provides the three action buttons, a plain-language narration, the card about the visitor's
+//! last action, and suggestions for what to try next.
 //!
 //! The actions *Write x = 1*, *Crash the leader* and *Split the network* work in any order, because their statements
 //! depend on the cluster's state. For example, crashed servers are restarted before a split, so that one side keeps a
 //! majority. The UI calls [`offers`] for the buttons, [`narrate`] for the text and [`next()`] for a suggestion. After
 //! each event it calls [`prompt_retry`], which times out clients that are waiting for a dead server.
+//!
+//! Four words have one meaning each. An entry is *copied* to a server when it is in that server's log. The leader has
+//! a *receipt* when its matchIndex for that server has reached the entry; its own counts once the entry is on its
+//! disk. The entry is *saved* when it is committed, and *applied* when a server's store has carried it out.
 
 mod action;
+#[doc(hidden)]
+pub mod audit;
+pub(crate) mod card;
+mod headline;
+mod health;
 mod insight;
+pub(crate) mod last_action;
 mod narration;
 mod next;
 mod portrait;
 mod scene;
+mod standing;
+mod trace;
 mod writes;
 
+#[cfg(feature = "app")]
+pub(crate) use action::describe_side;
+pub(crate) use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};

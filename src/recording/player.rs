@@ -122,6 +122,12 @@ impl Player {
         &self.events[..self.played_events]
     }
 
+    /// Returns the number of recorded statements that were executed up to now.
+    #[cfg(feature = "app")]
+    pub(crate) fn executed_statement_count(&self) -> usize {
+        self.executed_statements
+    }
+
     /// Returns the summary of the run up to the farthest moment reached.
     pub fn timeline(&self) -> &Timeline {
         &self.timeline

@@ -1,13 +1,13 @@
 //! Chooses the statements for the buttons under the ring, so that each button makes sense in any state of the
 //! cluster.
 
-use super::scene::{Scene, running_servers};
+use super::scene::Scene;
 use super::writes::{latest_value, uncommitted_commands};
 use crate::raft::ServerId;
-use crate::raft::server::Role;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
+use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
 /// Something that a newcomer can do.
@@ -56,7 +56,7 @@ fn build_offer(cluster: &Cluster, scene: &Scene, action: Action) -> Offer {
     let (title, hint, statements) = match action {
         Action::Write => write_button(cluster, scene),
         Action::Crash => crash_button(scene),
-        Action::Split => split_button(scene),
+        Action::Split => split_button(cluster, scene),
         Action::Start => start_button(scene),
         Action::Heal => (phrase!("story.heal"), phrase!("story.heal.hint"), vec![Statement::Heal(None)]),
     };
@@ -67,11 +67,14 @@ type ButtonParts = (Phrase, Phrase, Vec<Statement>);
 
 /// Builds the write button. In a split network the first write goes to the old leader, to show that it cannot
 /// commit. Later writes go to the leader that can.
+///
+/// The write is addressed whenever a server leads. Otherwise its client would send it again after the healing, and it
+/// would overwrite a newer value.
 fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let value = latest_value(cluster).saturating_add(1);
     let title = phrase!("story.write", value = value);
     let tries = |id: &ServerId| scene.is_split() && uncommitted_commands(cluster, *id).next().is_none();
-    let target = scene.old_leader.filter(tries).or(scene.working_leader());
+    let target = scene.old_leader.filter(tries).or(scene.leader);
     let hint = match target {
         Some(target) if scene.is_split() => phrase!("story.write.split", s = target),
         Some(_) => phrase!("story.write.hint"),
@@ -79,17 +82,14 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     };
     // A real server chooses the client, and finds the leader on its side of the network.
     let client = if cluster.is_replay() { ClientId(1) } else { idle_client(cluster) };
-    let at = target.filter(|target| match cluster.is_replay() {
-        true => scene.is_split(),
-        false => !reaches_leader(cluster, client, *target),
-    });
+    let at = target.filter(|_| scene.is_split() || !cluster.is_replay());
     let command = Command::Set { key: b"x".to_vec(), value: value.to_string().into_bytes(), ttl: None };
     let operation = Operation { command, at, how: ReadMode::AsSet, revision: None };
     (title, hint, vec![Statement::Ask { client, operation }])
 }
 
 /// Returns the first client that has no open request and no automatic load.
-fn idle_client(cluster: &Cluster) -> ClientId {
+pub(crate) fn idle_client(cluster: &Cluster) -> ClientId {
     let is_busy = |id: &ClientId| {
         let waits = cluster.clients.get(id).is_some_and(|client| client.open.is_some());
         waits || cluster.loads.contains_key(id)
@@ -97,11 +97,12 @@ fn idle_client(cluster: &Cluster) -> ClientId {
     (1..).map(ClientId).find(|id| !is_busy(id)).unwrap_or(ClientId(1))
 }
 
-/// Returns whether the client would first ask `leader`, or a follower that redirects to it.
-fn reaches_leader(cluster: &Cluster, client: ClientId, leader: ServerId) -> bool {
-    let asks = cluster.clients.get(&client).map_or(ServerId(1), |client| client.believes);
-    let knows = |role: &Role| matches!(role, Role::Follower { leader: Some(known) } if *known == leader);
-    asks == leader || running_servers(cluster).any(|server| server.id == asks && knows(&server.role))
+/// Returns `to S5` for a write that goes to one side of a split network.
+#[cfg(feature = "app")]
+pub(crate) fn describe_side(cluster: &Cluster, write: &Offer) -> Option<Phrase> {
+    let [Statement::Ask { operation, .. }] = &write.statements[..] else { return None };
+    let target = operation.at.filter(|_| cluster.network.any_cut())?;
+    Scene::of(cluster).is_split().then(|| phrase!("story.write.side", s = target))
 }
 
 /// Builds the crash button. It revives the other servers first if too few would remain to elect a leader.
@@ -119,7 +120,7 @@ fn crash_button(scene: &Scene) -> ButtonParts {
 
 /// Builds the split button. It revives all servers and separates the leader and one neighbour from the
 /// majority.
-fn split_button(scene: &Scene) -> ButtonParts {
+fn split_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let title = phrase!("story.split");
     let voters = &scene.voters;
     let minority = (voters.len() - scene.majority_size()).min(2);
@@ -130,7 +131,9 @@ fn split_button(scene: &Scene) -> ButtonParts {
     let first = scene.leader.or(scene.down.first().copied());
     let position = voters.iter().position(|id| Some(*id) == first).unwrap_or(0);
     let small: Vec<ServerId> = voters.iter().cycle().skip(position).take(minority).copied().collect();
-    let large: Vec<ServerId> = voters.iter().filter(|id| !small.contains(id)).copied().collect();
+    let learners = words::configuration(cluster).into_iter().flat_map(|members| &members.learners);
+    let large: Vec<ServerId> =
+        voters.iter().chain(learners).filter(|id| !small.contains(id)).copied().collect();
     let mut statements = revive(scene);
     statements.push(Statement::Partition(vec![small, large]));
     let hint = match &scene.startable[..] {

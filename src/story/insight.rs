@@ -1,9 +1,11 @@
 //! Explains the current situation: what to notice after an action, and the short answer to *Why?*.
 
 use super::action::Action;
+use super::narration::current_problem;
 use super::scene::Scene;
-use super::writes;
+use super::{standing, writes};
 use crate::check::Violation;
+use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::Statement;
@@ -52,6 +54,9 @@ pub fn insight(cluster: &Cluster, latest: Action) -> Insight {
 
 /// Answers *Why?* for the whole cluster. Explains its most serious problem or, if it has none, the current situation.
 pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Reason {
+    if let Some(removed) = standing::disturber(cluster).filter(|_| violations.is_empty()) {
+        return explain_disturber(removed);
+    }
     let scene = Scene::of(cluster);
     let waiting = cluster.clients.values().filter(|client| client.open.is_some());
     let mut suspects = scene
@@ -59,14 +64,23 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
         .map(Subject::Role)
         .into_iter()
         .chain(waiting.map(|client| Subject::Client(client.id)));
-    let trouble = why::explain_main_problem(cluster, violations, events)
+    let trouble = current_problem(cluster, violations, events)
         .or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
     trouble.map(Reason::from).unwrap_or_else(|| {
-        let writing =
-            scene.working_leader().and_then(|leader| writes::describe_pending_write(cluster, leader));
+        let writing = scene.working_leader().and_then(|leader| writes::pending_write(cluster, leader));
         let (cause, consequence) = title_and_text(&scene, writing.map(|_| Action::Write));
         Reason { cause: format!("{cause}."), consequence: consequence.to_string(), ..Reason::default() }
     })
+}
+
+/// Explains what a removed server does to the others while it runs.
+fn explain_disturber(removed: ServerId) -> Reason {
+    Reason {
+        cause: phrase!("idea.disturbs", s = removed).to_string(),
+        consequence: phrase!("card.topples.text").to_string(),
+        advice: phrase!("idea.disturbs.helps", s = removed).to_string(),
+        remedy: vec![Statement::Kill(removed)],
+    }
 }
 
 /// Returns a title and its explanation.
@@ -76,7 +90,7 @@ fn title_and_text(scene: &Scene, latest: Option<Action>) -> (Phrase, Phrase) {
         return (phrase!("idea.stuck"), phrase!("idea.stuck.text", half = half));
     }
     if scene.is_split() {
-        let has_two_leaders = scene.working_leader().is_some() && scene.old_leader.is_some();
+        let has_two_leaders = scene.working_leader().is_some() && scene.stale_leader().is_some();
         let title = if has_two_leaders { phrase!("idea.split.two") } else { phrase!("idea.split") };
         return (title, phrase!("idea.split.text", half = half));
     }

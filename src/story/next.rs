@@ -1,4 +1,4 @@
-//! What to try next: first the three actions, then the scenarios, then the course.
+//! What to try next: first the three actions, which make up the tour, then the scenarios, then the course.
 
 use std::collections::BTreeSet;
 
@@ -80,18 +80,16 @@ pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
     let scene = Scene::of(cluster);
     let step = suggest_step(cluster, &scene, tried);
     let text = match step {
-        Step::Act(Action::Write)
-            if scene.is_split()
-                && scene
-                    .old_leader
-                    .is_some_and(|old| uncommitted_commands(cluster, old).next().is_some()) =>
-        {
-            phrase!("next.write.other")
-        }
-        Step::Act(Action::Write) if scene.is_split() => phrase!("next.write.split"),
-        Step::Act(Action::Write) => phrase!("next.write"),
+        Step::Act(Action::Write) => match scene.old_leader.filter(|_| scene.is_split()) {
+            Some(old) if uncommitted_commands(cluster, old).next().is_some() => phrase!("next.write.other"),
+            Some(old) => phrase!("next.write.split", s = old),
+            None => phrase!("next.write"),
+        },
         Step::Act(Action::Crash) => phrase!("next.crash"),
         Step::Act(Action::Split) => phrase!("next.split"),
+        Step::Act(Action::Start) if scene.startable.is_empty() && !scene.paused.is_empty() => {
+            phrase!("next.resume")
+        }
         Step::Act(Action::Start) => phrase!("next.start"),
         Step::Act(Action::Heal) if !scene.is_split() => phrase!("next.heal.links"),
         Step::Act(Action::Heal) => phrase!("next.heal"),

@@ -7,6 +7,10 @@ use crate::raft::quorum::majority;
 use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
 use crate::words;
+use crate::words::language::{Slot, phrase};
+
+/// Maximum number of servers that a sentence names. More are counted.
+const MAX_NAMED_SERVERS: usize = 3;
 
 /// The voters of a cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,6 +91,16 @@ impl Scene {
         self.leader.filter(|_| self.reachable_voters >= self.majority_size())
     }
 
+    /// Returns the old leader, unless it is a working leader that has removed itself from the voters.
+    pub(super) fn stale_leader(&self) -> Option<ServerId> {
+        self.old_leader.filter(|old| Some(*old) != self.working_leader())
+    }
+
+    /// Returns the number of voters that are neither crashed nor paused.
+    pub(super) fn running_voters(&self) -> usize {
+        self.voters.len() - self.down.len() - self.paused.len()
+    }
+
     /// Returns the leader if it is on the majority side, but cut links keep it from reaching a majority directly.
     pub(super) fn stuck_leader(&self) -> Option<ServerId> {
         let is_stuck = (1..self.majority_size()).contains(&self.reachable_voters);
@@ -96,6 +110,14 @@ impl Scene {
 
 fn is_among(side: Option<&[ServerId]>, id: ServerId) -> bool {
     side.is_some_and(|side| side.contains(&id))
+}
+
+/// Names a few servers, or counts many: `S1 and S2`, `7 servers`.
+pub(super) fn name_servers(servers: &[ServerId]) -> Slot {
+    match servers.len() {
+        0..=MAX_NAMED_SERVERS => Slot::list(servers),
+        n => phrase!("count.servers", n = n).into(),
+    }
 }
 
 /// Returns the running servers.

@@ -1,10 +1,14 @@
-//! Tests the three actions in every order on simulated clusters.
+//! Tests the three actions in every order, and the card, on simulated clusters.
 
+use std::collections::BTreeSet;
+
+use super::card::Card;
+use super::last_action::LastAction;
 use super::*;
 use crate::check::CheckedCluster;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Event;
+use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::{Setup, Statement};
 
 const ORDERS: [[Action; 3]; 6] = [
@@ -72,6 +76,55 @@ impl Visit {
         offer
     }
 
+    /// Runs a line of the script language.
+    fn enter(&mut self, line: &str) {
+        let crate::script::Line::Act(statement) = crate::script::parse_line(line).unwrap().unwrap() else {
+            panic!("{line} is no statement")
+        };
+        self.act(&statement);
+    }
+
+    fn card(&self) -> Card {
+        let acts = self.events.iter().rev().filter_map(|event| match &event.trigger {
+            Trigger::Act(statement) => Some((event.at, &**statement)),
+            _ => None,
+        });
+        let action = LastAction::find(self.cluster(), &acts.collect::<Vec<_>>(), &self.events).unwrap();
+        Card::of(self.cluster(), &action, &next(self.cluster(), &TriedActions::of(&self.events)))
+    }
+
+    /// Returns the card's title, and then its steps or its status, and its buttons.
+    fn read_card(&self) -> String {
+        let card = self.card();
+        let progress = match &card.milestones {
+            Some(steps) => steps.iter().map(|step| format!("{} {}", step.name, step.detail)).collect(),
+            None => vec![card.status.to_string()],
+        };
+        let buttons = card.buttons.iter().map(|button| format!("[{}]", button.label));
+        [vec![card.title.to_string()], progress, buttons.collect()].concat().join(" / ")
+    }
+
+    #[track_caller]
+    fn wait_for_card(&mut self, wanted: &str) {
+        let (end, mut seen) = (self.cluster().now + Micros::millis(4_000), vec![self.read_card()]);
+        while self.read_card() != wanted {
+            assert!(self.cluster().now < end, "no card says {wanted:?}: {seen:#?}");
+            self.step();
+            seen.push(self.read_card());
+            seen.dedup();
+        }
+    }
+
+    #[track_caller]
+    fn press_on_card(&mut self, label: &str) {
+        let button = self.card().buttons.into_iter().find(|button| button.label.to_string() == label);
+        self.act(&button.unwrap_or_else(|| panic!("no {label}: {}", self.read_card())).statement);
+    }
+
+    fn value_of_x(&self, id: ServerId) -> Option<&[u8]> {
+        Some(self.cluster().machines[&id].host.as_ref()?.store.get(b"x")?.value.string()?)
+    }
+
     fn is_saved(&self) -> bool {
         narrate(self.cluster()).write.is_some_and(|write| write.contains("is saved"))
     }
@@ -132,25 +185,19 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
         );
         assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Act(Action::Write));
         let first = visit.press(Action::Write);
-        assert_eq!(
-            (first.title.as_str(), first.hint),
-            ("Write x = 1", format!("Send it to {old}. Is it saved?"))
-        );
+        assert_eq!((first.title.as_str(), first.hint), ("Write x = 1", format!("Send it to {old}")));
         visit.run(Micros::millis(100));
         let write = narrate(visit.cluster()).write.unwrap();
         assert!(
             write.starts_with(&format!(
-                "x = 1 is not saved: only {}",
+                "x = 1 is not saved yet: only {}",
                 first_server_of_minority(visit.cluster(), old)
             )),
             "{write}"
         );
         assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Act(Action::Write));
         let second = visit.press(Action::Write);
-        assert_eq!(
-            (second.title.as_str(), second.hint),
-            ("Write x = 2", format!("Send it to {new}. Is it saved?"))
-        );
+        assert_eq!((second.title.as_str(), second.hint), ("Write x = 2", format!("Send it to {new}")));
         visit.run(Micros::millis(200));
         assert_eq!(narrate(visit.cluster()).write.as_deref(), Some("x = 2 is saved."));
         assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Act(Action::Heal));
@@ -207,9 +254,7 @@ fn a_client_that_asks_the_next_server_gets_its_write_saved_after_all() {
     visit.press(Action::Write);
     visit.wait_for(|cluster| narrate(cluster).write.is_some_and(|write| write == "x = 1 is saved."));
     visit.press(Action::Split);
-    let line = crate::script::parse_line("SET x 2").unwrap().unwrap();
-    let crate::script::Line::Act(ask) = line else { panic!("{line:?}") };
-    visit.act(&ask);
+    visit.enter("SET x 2");
     visit.run(Micros::millis(100));
     assert!(narrate(visit.cluster()).write.unwrap().starts_with("x = 2 is not saved"));
     visit.run(Micros::millis(4_000));
@@ -273,5 +318,185 @@ fn offered_actions_work_in_random_worlds() {
                 assert!(watched.clone().act(&statement).is_ok(), "{statement}");
             }
         }
+    }
+}
+
+/// Returns five servers at rest, of which S1 leads.
+fn at_rest() -> Visit {
+    let mut visit = Visit::new(5, 1);
+    visit.run(Micros::millis(200));
+    assert_eq!(visit.cluster().leader(), Some(ServerId(1)));
+    visit
+}
+
+#[test]
+fn the_write_behind_the_wall_is_lost_however_soon_the_network_is_healed() {
+    for millis in [0, 100, 400, 2_000] {
+        let mut visit = at_rest();
+        visit.press(Action::Split);
+        visit.wait_for(|cluster| narrate(cluster).can_save);
+        visit.press(Action::Write);
+        visit.wait_for_card("A write is saved at 3 receipts / x = 1 is not saved yet: 2 receipts, needs 3.");
+        visit.press(Action::Write);
+        visit.wait_for_card("Saved, but S1 and S2 can't hear of it / x = 2 is saved.");
+        visit.run(Micros::millis(millis));
+        visit.press(Action::Heal);
+        visit.run(Micros::millis(3_000));
+        assert_eq!(
+            visit.card().text.to_string(),
+            "x = 1 is gone. It was never saved, so it never reached the data."
+        );
+        assert!((1..=5).all(|id| visit.value_of_x(ServerId(id)) == Some(&b"2"[..])), "after {millis} ms");
+        visit.press_on_card("Send again");
+        visit.run(Micros::millis(200));
+        assert_eq!(visit.value_of_x(ServerId(1)), Some(&b"1"[..]));
+    }
+}
+
+#[test]
+fn a_write_is_saved_if_the_network_is_healed_before_an_election() {
+    let mut visit = at_rest();
+    visit.press(Action::Split);
+    visit.press(Action::Write);
+    visit.run(Micros::millis(30));
+    visit.press(Action::Heal);
+    assert!(visit.card().text.to_string().starts_with("x = 1 is not saved yet"), "{:?}", visit.card());
+    visit.run(Micros::millis(200));
+    assert_eq!(visit.read_card(), "The newest leader wins / S1 has the newest term, so it stays leader.");
+    assert_eq!(visit.value_of_x(ServerId(5)), Some(&b"1"[..]));
+}
+
+#[test]
+fn a_write_whose_leader_crashes_is_not_sent_again_without_a_press() {
+    let mut visit = at_rest();
+    visit.press(Action::Write);
+    visit.press(Action::Crash);
+    visit.wait_for(|cluster| narrate(cluster).write.is_some_and(|write| write.starts_with("x = 1 is gone")));
+    let call = visit.cluster().clients.values().next().and_then(|client| client.latest()).unwrap();
+    assert!(
+        call.attempts == 1 && visit.cluster().now - call.invoked_at < visit.cluster().settings.client_timeout
+    );
+}
+
+#[test]
+fn the_card_counts_copies_receipts_and_data_for_any_write() {
+    let mut visit = at_rest();
+    visit.enter("HSET pet kind:cat");
+    visit.wait_for_card(
+        "A write is saved at 3 receipts / Copied into 5 of 5 logs / Saving 2 receipts, needs 3 / Applied nowhere yet",
+    );
+    assert_eq!(narrate(visit.cluster()).headline, "All have a copy of HSET pet. S1 doesn't know yet.");
+    visit.wait_for_card(
+        "First the log, then the data / Copied into 5 of 5 logs / Saved more than half sent receipts / \
+         Applied to the data on 5 of 5 servers",
+    );
+    visit.enter("HGETALL pet");
+    visit.wait_for_card(
+        "A read adds nothing to the log / S1 checked that it still leads, and answered from its data.",
+    );
+    visit.enter("INCR pet");
+    visit.wait_for_card("First the log, then the data / INCR pet failed, and changed no data.");
+    visit.enter(&format!("SET name {} @S2", "a".repeat(500)));
+    visit.wait_for_card(
+        "This write was not saved / name = aaaaaaaa… is not saved, and never will be. / [Send again]",
+    );
+}
+
+#[test]
+fn the_card_speaks_of_each_fault() {
+    let cases = [
+        ("kill S4", "S4 is down. Four are enough / S1 leads, and can save. / [Start S4]"),
+        ("pause S4", "S4 is paused. Its messages wait / S1 leads, and can save. / [Resume S4]"),
+        ("kill S1", "One leader puts all writes in one order / Nobody leads right now."),
+        ("cut S3 - S4", "S3 and S4 can't talk / Both still hear the leader."),
+        ("cut S1 -> S4", "S4 can't hear S1 / S4 can't hear S1, the leader."),
+        ("cut S4 -> S1", "S1 can't hear S4 / S1, the leader, gets no receipts from S4."),
+        (
+            "partition S1 S2 | S3 S4 S5",
+            "Only one side can save / S1 leads, but too few servers can answer it.",
+        ),
+        ("link S1 - S2 latency=100ms", "The link between S1 and S2 is slow / S1 leads, and can save."),
+        ("snapshot S2", "You ran snapshot S2 / S1 leads, and can save."),
+    ];
+    for (line, card) in cases {
+        let mut visit = at_rest();
+        visit.enter(line);
+        assert_eq!(visit.read_card(), card);
+    }
+}
+
+#[test]
+fn after_healing_the_card_says_why_there_is_a_new_leader() {
+    let mut visit = at_rest();
+    visit.enter("partition S1 S2 S3 | S4 S5");
+    visit.run(Micros::millis(1_500));
+    visit.press(Action::Heal);
+    assert_eq!(narrate(visit.cluster()).verdict, "The leader is changing.");
+    visit.run(Micros::millis(1_500));
+    let leader = visit.cluster().leader().unwrap();
+    assert_eq!(
+        visit.read_card(),
+        format!("The newest leader wins / There was a new vote, and {leader} won it.")
+    );
+    assert_eq!(narrate_run(visit.cluster(), &[], &visit.events).verdict, "Healthy.");
+}
+
+#[test]
+fn a_new_server_joins_copies_and_votes() {
+    let mut visit = at_rest();
+    visit.enter("add S6");
+    let narration = narrate(visit.cluster());
+    assert_eq!(narration.headline, "S6 is catching up. S1 sends it the log.");
+    assert_eq!(narration.meaning, "S6 has no vote yet, so saving still takes 3 of 5 servers.");
+    visit.wait_for_card(
+        "S6 starts empty / S6 joins without a vote / S6 copies the leader's log / S6 votes like the others",
+    );
+    visit.enter("transfer S6");
+    visit.wait_for(|cluster| cluster.leader() == Some(ServerId(6)));
+    assert!(visit.read_card().starts_with("S1 hands over to S6 / "), "{}", visit.read_card());
+}
+
+#[test]
+fn a_removed_server_topples_leaders_until_it_is_switched_off_or_ignored() {
+    for cure in ["Switch it off", "Have it ignored"] {
+        let mut visit = at_rest();
+        visit.enter("remove S3");
+        assert_eq!(visit.read_card(), "S3 is leaving / The removal of S3 is not saved yet.");
+        visit.wait_for(|cluster| narrate(cluster).headline == "S1 leads. S3 has left the cluster.");
+        visit.enter("kill S3");
+        assert_eq!(
+            visit.read_card(),
+            "S3 is removed, and switched off / What if S3 keeps running? / [Switch it on and see]"
+        );
+        visit.press_on_card("Switch it on and see");
+        visit.wait_for_card(
+            "S3 keeps toppling the leader / S3 topples leaders. Two cures: / [Switch it off] / [Have it ignored]",
+        );
+        for _ in 0..20 {
+            visit.run(Micros::millis(50));
+            assert_eq!(narrate(visit.cluster()).verdict, "S3 disturbs the others.");
+        }
+        assert_eq!(reason(visit.cluster(), &[], &visit.events).remedy, [Statement::Kill(ServerId(3))]);
+        visit.press_on_card(cure);
+        visit.run(Micros::millis(2_000));
+        assert_eq!(narrate_run(visit.cluster(), &[], &visit.events).verdict, "Healthy.", "{cure}");
+    }
+}
+
+#[test]
+fn the_kill_that_follows_a_removal_does_not_take_over_the_card() {
+    let mut visit = at_rest();
+    visit.enter("remove S3");
+    visit.enter("GET x");
+    visit.wait_for(|cluster| narrate(cluster).headline.ends_with("S3 has left the cluster."));
+    visit.enter("kill S3");
+    assert_eq!(visit.card().title.to_string(), "A read adds nothing to the log");
+}
+
+/// The integration tests play thousands of seeds.
+#[test]
+fn every_sentence_is_true_in_a_few_random_visits() {
+    for seed in 0..30 {
+        audit::play(seed, &mut BTreeSet::new()).unwrap_or_else(|fault| panic!("{fault}"));
     }
 }

@@ -1,17 +1,16 @@
 //! Describes what happened to recent writes, claiming no more than the logs show.
 
-use super::scene::{Scene, running_servers};
+use super::scene::{Scene, name_servers, running_servers};
+use super::trace::{Trace, WriteState, request_in};
 use crate::raft::log::{Entry, Payload};
 use crate::raft::{Index, ServerId};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
-use crate::sim::fate::Fate;
 use crate::sim::packet::{Body, Packet};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
-use crate::store::wire::client_and_sequence;
 use crate::store::{Command, Value};
-use crate::words::language::{Phrase, Slot, phrase};
+use crate::words::language::{Phrase, phrase};
 
 /// Maximum number of recent calls examined per client. It bounds the cost in long runs.
 const MAX_CALLS: usize = 64;
@@ -57,53 +56,48 @@ pub(super) fn uncommitted_commands(cluster: &Cluster, id: ServerId) -> impl Iter
     })
 }
 
-/// Returns the latest calls that write a value, newest first. Automatic clients are left out.
-fn recent_writes(cluster: &Cluster) -> Vec<(&Client, &Call)> {
-    let mut writes: Vec<(&Client, &Call)> = Vec::new();
+/// Returns each client's two latest writes, newest first. Automatic clients are left out.
+pub(super) fn recent_writes(cluster: &Cluster) -> Vec<(ClientId, &Call)> {
+    let mut writes: Vec<(ClientId, &Call)> = Vec::new();
     for client in cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id)) {
-        let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call)).take(2);
-        for call in calls.filter(|call| matches!(call.operation.command, Command::Set { .. })) {
+        for call in recent_calls(client).filter(|call| !call.operation.command.reads_only()).take(2) {
             let position = writes.partition_point(|(_, other)| other.invoked_in > call.invoked_in);
-            writes.insert(position, (client, call));
+            writes.insert(position, (client.id, call));
         }
     }
     writes
 }
 
-fn latest_write(cluster: &Cluster) -> Option<(&Client, &Call)> {
-    recent_writes(cluster).first().copied()
+/// Returns a client's latest calls, newest first.
+pub(super) fn recent_calls(client: &Client) -> impl Iterator<Item = &Call> {
+    client.open.iter().chain(client.closed.iter().rev().map(|call| &**call)).take(MAX_CALLS)
+}
+
+/// Traces the latest write; `None` if nothing was written yet.
+pub(super) fn latest_write(cluster: &Cluster) -> Option<Trace<'_>> {
+    recent_writes(cluster).first().map(|(client, call)| Trace::of(cluster, *client, call))
 }
 
 /// Returns whether the latest write is travelling to a server, or being copied by this leader.
 pub(super) fn is_under_way(cluster: &Cluster, leader: ServerId) -> bool {
-    let is_sent = |(client, call): (&Client, &Call)| {
-        call.applied.is_none() && has_message_in_flight(cluster, client.id)
-    };
-    latest_write(cluster).is_some_and(is_sent) || describe_pending_write(cluster, leader).is_some()
+    latest_write(cluster).is_some_and(|write| {
+        write.state == WriteState::Pending && (is_in_flight(cluster, &write) || write.is_copied_to(leader))
+    })
 }
 
-/// Returns whether the latest write was applied.
+/// Returns whether the latest write is committed.
 pub(super) fn is_saved(cluster: &Cluster) -> bool {
-    latest_write(cluster).is_some_and(|(_, call)| call.applied.is_some())
+    latest_write(cluster).is_some_and(|write| write.state == WriteState::Saved)
 }
 
-/// Describes the latest write if this leader is still replicating it.
-pub(super) fn describe_pending_write(cluster: &Cluster, leader: ServerId) -> Option<String> {
-    let (client, call) = latest_write(cluster)?;
-    let under_way =
-        call.applied.is_none() && servers_with_request(cluster, client.id, call).contains(&leader);
-    describe(call).filter(|_| under_way)
-}
-
-/// Formats a write as `x = 1`.
-fn describe(call: &Call) -> Option<String> {
-    let Command::Set { key, value, .. } = &call.operation.command else { return None };
-    Some(format!("{} = {}", String::from_utf8_lossy(key), String::from_utf8_lossy(value)))
+/// Returns the latest write if this leader is still replicating it.
+pub(super) fn pending_write(cluster: &Cluster, leader: ServerId) -> Option<Trace<'_>> {
+    latest_write(cluster).filter(|write| write.state == WriteState::Pending && write.is_copied_to(leader))
 }
 
 /// Says what became of the latest write; `None` if nothing was written yet.
 pub(super) fn describe_latest_write(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
-    describe_outcome(cluster, scene, latest_write(cluster)?)
+    Some(describe_outcome(cluster, scene, &latest_write(cluster)?))
 }
 
 /// Describes the outcome of the second-latest write. Returns `None` if there is none, or if it completed before the
@@ -114,67 +108,67 @@ pub(super) fn describe_previous_write(cluster: &Cluster, scene: &Scene) -> Optio
         .end
         .as_ref()
         .is_some_and(|end| matches!(end.outcome, Outcome::Answered(_)) && end.at <= latest.invoked_at);
-    describe_outcome(cluster, scene, (client, call)).filter(|_| !is_over)
+    (!is_over).then(|| describe_outcome(cluster, scene, &Trace::of(cluster, client, call)))
 }
 
-fn describe_outcome(cluster: &Cluster, scene: &Scene, (client, call): (&Client, &Call)) -> Option<Phrase> {
-    let written = describe(call)?;
-    let what = || written.clone();
-    let holders = servers_with_request(cluster, client.id, call);
-    let stored = || {
-        let (needed, servers) = (scene.majority_size(), Slot::list(holders.iter().copied()));
-        match holders.len() >= needed {
-            true => phrase!("story.stored.enough", what = what(), servers = servers),
-            false if scene.old_leader.is_some_and(|old| holders.contains(&old)) => phrase!(
-                "story.stored.apart",
-                what = what(),
-                servers = servers,
-                n = holders.len(),
-                needed = needed
-            ),
-            false => {
-                phrase!("story.stored", what = what(), servers = servers, n = holders.len(), needed = needed)
+/// Says what became of a write. Only a lost or refused one is "not saved" without a "yet".
+pub(super) fn describe_outcome(cluster: &Cluster, scene: &Scene, write: &Trace) -> Phrase {
+    let (what, call) = (write.label(), write.call);
+    match write.state {
+        WriteState::Saved => match &call.end {
+            Some(end) if end.outcome == Outcome::Unknown => phrase!("story.saved.unheard", what = what),
+            Some(end) if call.attempts > 1 && end.at - call.invoked_at >= cluster.settings.client_timeout => {
+                phrase!("story.saved.after_all", what = what, s = call.asked)
             }
-        }
-    };
-    let Some(end) = &call.end else {
-        return Some(match is_unresponsive(cluster, call.asked) {
-            _ if call.applied.is_some() => phrase!("story.saved", what = what()),
-            _ if !holders.is_empty() => stored(),
-            true => phrase!("story.asks_in_vain", what = what(), s = call.asked),
-            false if !has_message_in_flight(cluster, client.id) => phrase!("story.nowhere", what = what()),
-            false => phrase!("story.on_its_way", what = what()),
-        });
-    };
-    let waited = end.at - call.invoked_at >= cluster.settings.client_timeout;
-    Some(match (&end.outcome, call.fate) {
-        (Outcome::Answered(_), _) if waited => {
-            phrase!("story.saved.after_all", what = what(), s = call.asked)
-        }
-        (Outcome::Answered(_), _) => phrase!("story.saved", what = what()),
-        (Outcome::Unknown, Some(Fate::Happened(_))) => phrase!("story.saved.unheard", what = what()),
-        (Outcome::Unknown, Some(Fate::CannotHappen)) => phrase!("story.gone", what = what()),
-        (Outcome::Unknown, None) if !holders.is_empty() => stored(),
-        // A real client may send its request again, so the simulator never rules it out.
-        (Outcome::Unknown, None)
-            if cluster.is_replay() && !cluster.holds_request(client.id, call.sequence) =>
-        {
-            phrase!("story.in_no_log", what = what())
-        }
-        (Outcome::Unknown, None) => phrase!("story.unknown", what = what()),
-        (Outcome::NotLeader | Outcome::Busy, _) => phrase!("story.refused", what = what(), s = call.asked),
-    })
+            Some(_) | None => phrase!("story.saved", what = what),
+        },
+        WriteState::Refused => phrase!("story.refused", what = what, s = call.asked),
+        WriteState::Lost if write.holders().is_empty() => phrase!("story.gone", what = what),
+        WriteState::Lost => phrase!("story.doomed", what = what),
+        WriteState::Pending if write.holders().is_empty() => describe_uncopied(cluster, write),
+        WriteState::Pending => describe_copies(scene, write),
+    }
 }
 
-/// Returns the servers that have a request in the uncommitted part of their log.
-fn servers_with_request(cluster: &Cluster, client: ClientId, call: &Call) -> Vec<ServerId> {
-    let asked = (client.0, call.sequence);
-    let is_it = |entry: &Entry| match &entry.payload {
-        Payload::Command(bytes) => client_and_sequence(bytes) == Some(asked),
-        Payload::Noop | Payload::Configuration(_) => false,
-    };
-    let holds = |id: &&ServerId| uncommitted_commands(cluster, **id).any(|(_, entry)| is_it(entry));
-    cluster.machines.keys().filter(holds).copied().collect()
+/// Describes a pending write that is in no log.
+pub(super) fn describe_uncopied(cluster: &Cluster, write: &Trace) -> Phrase {
+    let (what, call) = (write.label(), write.call);
+    match call.end {
+        // A real client may send its request again, so the simulator never rules it out.
+        Some(_) if cluster.is_replay() && !cluster.holds_request(write.client, call.sequence) => {
+            phrase!("story.in_no_log", what = what)
+        }
+        Some(_) => phrase!("story.unknown", what = what),
+        None if is_unresponsive(cluster, call.asked) => {
+            phrase!("story.asks_in_vain", what = what, s = call.asked)
+        }
+        None if is_in_flight(cluster, write) => phrase!("story.on_its_way", what = what),
+        None => phrase!("story.nowhere", what = what),
+    }
+}
+
+/// Describes a pending write that is in some logs.
+fn describe_copies(scene: &Scene, write: &Trace) -> Phrase {
+    let (what, holders, needed) = (write.label(), write.holders(), scene.majority_size());
+    let (servers, n) = (name_servers(&holders), holders.len());
+    if n >= needed {
+        phrase!("story.stored.enough", what = what, servers = servers)
+    } else if scene.stale_leader().is_some_and(|old| write.is_copied_to(old)) {
+        phrase!("story.stored.apart", what = what, servers = servers, n = n, needed = needed)
+    } else {
+        phrase!("story.stored", what = what, servers = servers, n = n, needed = needed)
+    }
+}
+
+/// Returns whether a write's client still waits, and its request or an answer is in flight.
+pub(super) fn is_in_flight(cluster: &Cluster, write: &Trace) -> bool {
+    write.call.end.is_none() && has_message_in_flight(cluster, write.client)
+}
+
+/// Returns whether a server that is up has a request in the uncommitted part of its log.
+fn is_uncommitted_somewhere(cluster: &Cluster, client: ClientId, call: &Call) -> bool {
+    let mut entries = cluster.machines.keys().flat_map(|id| uncommitted_commands(cluster, *id));
+    entries.any(|(_, entry)| request_in(entry) == Some((client.0, call.sequence)))
 }
 
 /// Returns whether a server is crashed, paused or blocked by its disk.
@@ -183,17 +177,20 @@ fn is_unresponsive(cluster: &Cluster, id: ServerId) -> bool {
 }
 
 /// Returns a `timeout` statement for a client that is waiting for a server that will not answer, if a working
-/// leader exists. Call it after each event, so that no client waits for a dead server.
+/// leader exists. Call it after each event, so that no client waits for a dead server. A client that addressed one
+/// server then gives up, and any other asks the next server.
 pub fn prompt_retry(cluster: &Cluster) -> Option<Statement> {
     Scene::of(cluster).working_leader()?;
     let waits_in_vain = |client: &&Client| {
         let Some(call) = &client.open else { return false };
         let leads = running_servers(cluster).any(|server| server.id == call.asked && server.is_leader());
-        let free = call.operation.at.is_none() && call.operation.how == ReadMode::AsSet;
+        let is_plain =
+            call.operation.how == ReadMode::AsSet && (call.operation.at.is_none() || !cluster.is_replay());
         let may_answer = leads && !is_unresponsive(cluster, call.asked);
-        free && !may_answer
+        is_plain
+            && !may_answer
             && !has_message_in_flight(cluster, client.id)
-            && servers_with_request(cluster, client.id, call).is_empty()
+            && !is_uncommitted_somewhere(cluster, client.id, call)
     };
     let clients = cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id));
     { clients }.find(waits_in_vain).map(|client| Statement::Timeout(client.id.into()))

@@ -1,10 +1,13 @@
-//! Checks that every script under `tests/scripts/` passes.
+//! Checks that every script under `tests/scripts/` passes, and that every sentence of the stage is true.
 
+use std::collections::BTreeSet;
 use std::fs;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use raftarium::script::run::NoObserver;
 use raftarium::script::{Script, parse_line, run};
+use raftarium::story::audit;
 
 /// All scripts, those in folders too, in order.
 pub fn scripts() -> Vec<(String, String)> {
@@ -60,4 +63,34 @@ fn every_script_line_round_trips() {
             assert_eq!(parse_line(&line.to_string()), Ok(Some(line)), "{name}");
         }
     }
+}
+
+/// Plays random visits, and checks that they reach the situations that are hardest to describe.
+fn audit_visits(seeds: Range<u64>) {
+    let mut shown = BTreeSet::new();
+    for seed in seeds {
+        audit::play(seed, &mut shown).unwrap_or_else(|fault| panic!("{fault}"));
+    }
+    let wanted = [
+        "card.topples",
+        "card.ignored",
+        "card.add.done",
+        "card.heal.elected",
+        "idea.split.two",
+        "story.gone",
+    ];
+    for name in wanted {
+        assert!(shown.contains(name), "no visit showed {name}");
+    }
+}
+
+// Two tests, so that they run side by side.
+#[test]
+fn every_sentence_is_true_in_a_thousand_random_visits() {
+    audit_visits(0..1_000);
+}
+
+#[test]
+fn every_sentence_is_true_in_another_thousand() {
+    audit_visits(1_000..2_000);
 }

@@ -26,6 +26,7 @@ use crate::ui::view::rail::Rail as LeftRail;
 use crate::ui::view::ring::Ring;
 use crate::ui::view::transport::{PlaybackButtons, branch_button, clock_and_slowdown};
 use crate::ui::view::{self, embed, health, notice};
+use crate::words::language::phrase;
 
 /// The parts of the stage that describe the whole cluster, as they were drawn last.
 #[derive(Default)]
@@ -124,13 +125,20 @@ impl App {
             && model.stepping.is_none();
         let next =
             is_guided.then(|| live::adapt_suggestion(model, story::next(&frame.cluster, &model.guide.tried)));
+        let card = next.as_ref().and_then(|next| guide::card(model, next));
+        let next = next
+            .map(|next| next.step)
+            .filter(|_| !card.as_ref().is_some_and(|card| card.has_primary_button()));
+        let offers = story::offers(&frame.cluster).map(|offer| requests::fit_to_task(&model.learning, offer));
+        let side =
+            story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
         Story {
             health: health::line((!model.learning.is_asking()).then_some(&telling), frame, send),
-            action_buttons: html! { <ActionButtons offers={story::offers(&frame.cluster).map(|offer| requests::fit_to_task(&model.learning, offer))} next={next.as_ref().map(|next| next.step)} send={send.clone()} /> },
-            guide: view::guide::view(model, next.as_ref(), send),
+            action_buttons: html! { <ActionButtons {offers} {side} {next} send={send.clone()} /> },
+            guide: view::guide::view(model, is_guided, card.as_ref(), send),
             is_troubled: !telling.is_healthy,
             headline: if model.learning.is_asking() {
-                "What do you think?".into()
+                phrase!("story.question").to_string().into()
             } else if is_modified(&frame.cluster) {
                 // The headline assumes that all of Raft's rules are on.
                 telling.verdict.into()

@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
-use crate::story::{self, Action, Scene, TriedActions};
+use crate::story::card::Card;
+use crate::story::last_action::{LastAction, MAX_STATEMENTS};
+use crate::story::{self, Action, Scene, Suggestion, TriedActions};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::requests::fit_to_task;
 use crate::ui::state::model::Model;
@@ -79,6 +81,34 @@ pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
     (model.screen.dialog, model.asked) = (None, None);
     statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
     model.playback.playing = true;
+}
+
+/// Returns the card about the user's last action before the playhead; `None` if there was none.
+pub(crate) fn card(model: &Model, next: &Suggestion) -> Option<Card> {
+    let cluster = &model.frame.cluster;
+    // A lesson's set-up isn't the learner's doing, and the card might answer its question.
+    if model.learning.link.is_some() && (model.guide.is_untouched() || model.learning.is_asking()) {
+        return None;
+    }
+    if cluster.is_replay() {
+        return Some(Card::of(cluster, &LastAction::of_button(cluster, model.guide.tried.latest?), next));
+    }
+    let acts = &model.player.recording().acts;
+    let executed = usize::from(begins_with_idle_write(model))..model.player.executed_statement_count();
+    let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));
+    let statements: Vec<_> = latest.map(|act| (act.at, &act.statement)).collect();
+    Some(Card::of(cluster, &LastAction::find(cluster, &statements, model.player.events())?, next))
+}
+
+/// Returns whether the page made the run's first statement by itself. A recording doesn't say so, but the user is
+/// unlikely to begin with the same write.
+fn begins_with_idle_write(model: &Model) -> bool {
+    let acts = &model.player.recording().acts;
+    let Some(first @ Statement::Ask { operation, .. }) = acts.get(0).map(|act| &act.statement) else {
+        return false;
+    };
+    (model.guide.has_only_auto_write || acts.len() > 1)
+        && operation.at.is_some_and(|leader| *first == story::first_write(leader))
 }
 
 /// Returns the leader beside which a suggestion is shown; `None` unless the visitor has only watched for a while.

@@ -7,11 +7,14 @@ use crate::story::{Action, Offer, Step};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
+use crate::words::language::phrase;
 
 /// What the buttons show.
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub offers: [Offer; 3],
+    /// The side of a split network that gets the write, such as `to S5`. It is shown where the hints have no room.
+    pub side: Option<AttrValue>,
     /// The best next step, whose button is black; `None` if nothing is suggested.
     pub next: Option<Step>,
     pub send: Callback<Msg>,
@@ -24,13 +27,17 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
         let class = classes!("act", (props.next == Some(Step::Act(offer.action))).then_some("primary"));
         // Unlike a disabled button, it keeps the focus while it has nothing to do.
         let idle = offer.statements.is_empty().then_some("true");
+        let side = props.side.clone().filter(|_| offer.action == Action::Write);
         html! {
             <button {class} aria-disabled={idle} onclick={send_on_click(Msg::Act(offer.action), &props.send)}>
-                { icon(offer.action).view() }<b>{ &offer.title }</b><small>{ &offer.hint }</small>
+                { icon(offer.action).view() }
+                <b>{ &offer.title } if let Some(side) = side { <span class="act-side">{ " " }{ side }</span> }</b>
+                <small>{ &offer.hint }</small>
             </button>
         }
     };
-    html! { <div class="acts" role="group" aria-label="Try it">{ for props.offers.iter().map(act) }</div> }
+    let name = phrase!("story.buttons").to_string();
+    html! { <div class="acts" role="group" aria-label={name}>{ for props.offers.iter().map(act) }</div> }
 }
 
 fn icon(action: Action) -> OutlineIcon {
@@ -45,5 +52,6 @@ fn icon(action: Action) -> OutlineIcon {
 
 /// Draws the suggestion that appears beside the leader.
 pub(crate) fn suggestion(leader: ServerId, send: &Callback<Msg>) -> Html {
-    html! { <>{ format!("What if {leader} crashes? ") }{ button("", "Try it", Msg::Act(Action::Crash), send) }</> }
+    let try_it = button("", &phrase!("story.crash.try").to_string(), Msg::Act(Action::Crash), send);
+    html! { <>{ phrase!("story.crash.invitation", s = leader).to_string() }{ " " }{ try_it }</> }
 }

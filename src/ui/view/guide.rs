@@ -1,57 +1,92 @@
-//! The strip under the action buttons. It shows scenario cards, a hint about the last action, or a scenario's notes.
+//! The strip under the action buttons. It shows scenario cards, the card about the last action, or a scenario's notes.
 
 use yew::prelude::*;
 
 use crate::examples::scenarios::{SCENARIOS, Scenario};
-use crate::story::{self, Action, Insight, Step, Suggestion};
+use crate::story::card::{Card, CardButton, Milestone, MilestoneState};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes::{self, Slide};
+use crate::ui::state::types::editing::Edit;
 use crate::ui::view::button::button;
 use crate::ui::view::lesson::review;
 use crate::ui::view::scenarios::Featured;
+use crate::words::language::phrase;
 
-/// Draws the strip. `next` is `None` where the visitor needs no guide; only a scenario's notes are shown then.
-pub(crate) fn view(model: &Model, next: Option<&Suggestion>, send: &Callback<Msg>) -> Html {
-    let content = match (model.guide.unmodified_scenario(), next, model.guide.tried.latest) {
-        (Some(scenario), ..) => narration(scenario, notes::slide(model), send),
-        (None, None, _) => return Html::default(),
-        (None, Some(next), Some(action)) => {
-            what_to_notice(story::insight(&model.frame.cluster, action), action, next, send)
-        }
-        (None, Some(_), None) => {
-            review::view(&model.learning, send).unwrap_or_else(|| html! { <Featured send={send.clone()} /> })
-        }
+/// Draws the strip. Unless `is_guided`, only a scenario's notes are shown.
+pub(crate) fn view(model: &Model, is_guided: bool, card: Option<&Card>, send: &Callback<Msg>) -> Html {
+    let content = match model.guide.unmodified_scenario() {
+        Some(scenario) => narration(scenario, notes::slide(model), send),
+        None if !is_guided => return Html::default(),
+        None => review::view(&model.learning, send)
+            .filter(|_| card.is_none() || model.guide.is_untouched())
+            .or_else(|| card.map(|card| card_view(card, send)))
+            .unwrap_or_else(|| html! { <Featured send={send.clone()} /> }),
     };
-    html! { <section class="guide" aria-label="What to notice">{ content }</section> }
+    html! { <section class="guide" aria-label={phrase!("card.name").to_string()}>{ content }</section> }
 }
 
-fn what_to_notice(
-    Insight { title, text, writes }: Insight,
-    action: Action,
-    next: &Suggestion,
-    send: &Callback<Msg>,
-) -> Html {
-    let is_old_news = !matches!(action, Action::Write | Action::Heal);
-    let learn = |class| button(class, "Learn how it works", Msg::Learn(LessonMsg::Show), send);
-    let onward = match next.step {
-        Step::Watch(scenario) => {
-            html! { <>{ scenario_button("Watch it", scenario, send) }{ learn("btn") }</> }
-        }
-        Step::Learn => learn("btn primary"),
-        Step::Act(_) | Step::Wait => Html::default(),
+fn card_view(card: &Card, send: &Callback<Msg>) -> Html {
+    let remedy = |CardButton { label, statement, is_primary }: &CardButton| {
+        let class = if *is_primary { "btn primary" } else { "btn" };
+        button(class, &label.to_string(), Msg::Remedy(vec![statement.clone()]), send)
     };
+    let write_name = card.is_your_turn.then(|| {
+        let begin_command = Msg::Edit(Edit::Draft("SET name ".into()));
+        button("btn primary", &phrase!("card.turn.name").to_string(), begin_command, send)
+    });
+    let class = classes!("guide-note", "action-card", card.is_your_turn.then_some("your-turn"));
     html! {
-        <div key="notice" class="guide-note" data-announce="">
-            <div><h2>{ title }</h2><p>{ text }</p></div>
-            <div class="guide-now" data-quiet={(next.step == Step::Wait).then_some("")}>
-                { for writes.into_iter().map(|write| html! { <p data-quiet={is_old_news.then_some("")}>{ write }</p> }) }
-                <p><b>{ "Next: " }{ &next.text }</b></p>
-            </div>
-            <div class="guide-buttons">{ onward }</div>
+        <div key="card" {class} data-announce="">
+            <div><h2>{ card.title.to_string() }</h2><p>{ card.text.to_string() }</p></div>
+            <div class="guide-now">{ if card.is_your_turn { your_turn(send) } else { progress(card) } }</div>
+            <div class="guide-buttons">{ write_name.unwrap_or_default() }{ for card.buttons.iter().map(remedy) }</div>
         </div>
+    }
+}
+
+/// Draws how far the action has come. A screen reader announces only the sentence, and not while it keeps changing.
+fn progress(card: &Card) -> Html {
+    let is_changing =
+        card.milestones.as_ref().is_some_and(|[_, second, _]| second.state != MilestoneState::Done);
+    let class = classes!("card-status", card.milestones.is_some().then_some("has-milestones"));
+    html! {
+        <>
+            <p {class} data-quiet={is_changing.then_some("")}>{ card.status.to_string() }</p>
+            if let Some(milestones) = &card.milestones {
+                <ol class="milestones" data-quiet="">{ for milestones.iter().map(milestone) }</ol>
+            }
+            if let Some(next) = &card.next {
+                <p><b>{ next.to_string() }</b></p>
+            }
+        </>
+    }
+}
+
+fn milestone(Milestone { name, detail, state }: &Milestone) -> Html {
+    let class = match state {
+        MilestoneState::Done => "done",
+        MilestoneState::UnderWay => "under-way",
+        MilestoneState::Later => "later",
+    };
+    let current = (*state == MilestoneState::UnderWay).then_some("step");
+    html! { <li {class} aria-current={current}><b>{ name.to_string() }</b>{ " " }<span>{ detail.to_string() }</span></li> }
+}
+
+/// Draws the invitation at the end of the tour.
+fn your_turn(send: &Callback<Msg>) -> Html {
+    let scenarios = phrase!("card.turn.scenarios").to_string();
+    html! {
+        <>
+            <h2>{ phrase!("card.turn").to_string() }</h2>
+            <p>
+                <span>{ phrase!("card.turn.text").to_string() }{ " " }</span>
+                { button("link-button", &scenarios, Msg::Show(Dialog::Scenarios), send) }
+            </p>
+        </>
     }
 }
 

@@ -16,26 +16,31 @@ use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
 use crate::ui::view::header::rules_off;
 use crate::words;
+use crate::words::language::{Phrase, phrase};
 
 /// Draws the health line. `narration` is `None` while a lesson asks a question that the line might answer.
 pub(crate) fn line(narration: Option<&Narration>, frame: &Frame, send: &Callback<Msg>) -> Html {
     let (icon, verdict, meaning) = match narration {
-        None => (OutlineIcon::QUESTION, "Your turn.", "The run goes on when you answer."),
-        Some(Narration { verdict, meaning, is_healthy: true, .. }) => {
-            (OutlineIcon::HEALTHY, &**verdict, &**meaning)
+        None => (
+            OutlineIcon::QUESTION,
+            phrase!("story.question.verdict").to_string(),
+            phrase!("story.question.means").to_string(),
+        ),
+        Some(Narration { verdict, meaning, is_healthy, .. }) => {
+            let icon = if *is_healthy { OutlineIcon::HEALTHY } else { OutlineIcon::WARNING };
+            (icon, verdict.clone(), meaning.clone())
         }
-        Some(Narration { verdict, meaning, .. }) => (OutlineIcon::WARNING, &**verdict, &**meaning),
     };
     let broken = frame.violations.first().map(|violation| violation.invariant);
     let alarm = broken.filter(|_| narration.is_some());
     html! {
         <>
             <button class={classes!("health", alarm.map(|_| "broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
-                title="Show the details" disabled={narration.is_none()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
+                title={phrase!("health.show").to_string()} disabled={narration.is_none()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
                 { icon.view() }
-                <span>{ rules_off(&frame.cluster) }<b>{ verdict }</b>{ " " }{ sentence(meaning) }</span>
+                <span>{ rules_off(&frame.cluster) }<b>{ &verdict }</b>{ " " }{ sentence(&meaning) }</span>
             </button>
-            <span class="out-of-sight" role="alert">{ alarm.map_or("", |_| verdict) }</span>
+            <span class="out-of-sight" role="alert">{ alarm.map_or("", |_| verdict.as_str()) }</span>
         </>
     }
 }
@@ -44,21 +49,26 @@ pub(crate) fn line(narration: Option<&Narration>, frame: &Frame, send: &Callback
 pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {
     let cluster = &frame.cluster;
     let settings: Vec<String> = changed_settings(&cluster.settings).iter().map(ToString::to_string).collect();
+    let leader =
+        cluster.leader().map_or_else(|| phrase!("health.leader.none").to_string(), |id| id.to_string());
+    let settings =
+        if settings.is_empty() { phrase!("health.settings.default").to_string() } else { settings.join(" ") };
+    let rules = words::modified(cluster.rules).unwrap_or_else(|| phrase!("health.rules.all").to_string());
     let facts = [
-        ("Servers", words::state(cluster)),
-        ("Leader", cluster.leader().map_or("none".into(), |id| id.to_string())),
-        ("Term", highest_term(cluster).to_string()),
-        ("Majority", majority(cluster)),
-        ("Settings", if settings.is_empty() { "default".into() } else { settings.join(" ") }),
-        ("Rules", words::modified(cluster.rules).unwrap_or("all on".into())),
+        (phrase!("health.servers"), words::state(cluster)),
+        (phrase!("health.leader"), leader),
+        (phrase!("health.term"), highest_term(cluster).to_string()),
+        (phrase!("health.majority"), majority(cluster).to_string()),
+        (phrase!("health.settings"), settings),
+        (phrase!("health.rules"), rules),
     ];
     let concerns =
         words::concerns(cluster).into_iter().filter(|concern| concern.grave).map(|concern| concern.text);
     html! {
         <div class="health-details">
-            <dl tabindex="-1" autofocus=true>{ for facts.into_iter().map(|(name, value)| html! { <><dt>{ name }</dt><dd>{ value }</dd></> }) }</dl>
+            <dl tabindex="-1" autofocus=true>{ for facts.into_iter().map(|(name, value)| html! { <><dt>{ name.to_string() }</dt><dd>{ value }</dd></> }) }</dl>
             { for words::no_majority(cluster).into_iter().chain(concerns).map(|text| html! { <p>{ sentence(&text) }</p> }) }
-            <h3>{ "Guarantees (invariants), checked after every event" }</h3>
+            <h3>{ phrase!("health.guarantees").to_string() }</h3>
             <ul>{ for Invariant::ALL.into_iter().map(|invariant| guarantee(invariant, frame, send)) }</ul>
         </div>
     }
@@ -66,24 +76,24 @@ pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {
 
 fn guarantee(invariant: Invariant, frame: &Frame, send: &Callback<Msg>) -> Html {
     let Some(violation) = frame.violations.iter().find(|violation| violation.invariant == invariant) else {
-        let state = unbroken_state(invariant, frame.linearizable);
-        return html! { <li><b>{ invariant.name() }{ " " }{ state }</b><p>{ invariant.text() }</p></li> };
+        let state = describe_unbroken(invariant, frame.linearizable).to_string();
+        return html! { <li><b>{ state }</b><p>{ invariant.text() }</p></li> };
     };
     let (at, send) = (violation.at, send.clone());
     let go = move |_| [Msg::CloseDialog, Msg::Seek(at)].into_iter().for_each(|msg| send.emit(msg));
     html! {
         <li class="broken">
-            <b>{ invariant.name() }{ " is broken" }</b><p>{ &violation.text }</p>
-            <button class="btn" onclick={go}>{ "Go to that moment" }</button>
+            <b>{ phrase!("health.broken", name = invariant.name()).to_string() }</b><p>{ &violation.text }</p>
+            <button class="btn" onclick={go}>{ phrase!("health.go").to_string() }</button>
         </li>
     }
 }
 
 /// Describes an invariant that isn't known to be broken.
-fn unbroken_state(invariant: Invariant, linearizable: Verdict) -> &'static str {
+fn describe_unbroken(invariant: Invariant, linearizable: Verdict) -> Phrase {
     match invariant == Invariant::Linearizability && matches!(linearizable, Verdict::NotDecided) {
-        true => "is not decided: too many calls at once",
-        false => "holds",
+        true => phrase!("health.undecided", name = invariant.name()),
+        false => phrase!("health.holds", name = invariant.name()),
     }
 }
 
@@ -96,11 +106,13 @@ fn highest_term(cluster: &Cluster) -> Term {
 }
 
 /// Describes the majority of the newest configuration, such as `3 of 5`.
-fn majority(cluster: &Cluster) -> String {
-    let Some(configuration) = words::configuration(cluster) else { return "none: no server runs".into() };
+fn majority(cluster: &Cluster) -> Phrase {
+    let Some(configuration) = words::configuration(cluster) else { return phrase!("health.majority.none") };
     let voters = configuration.voters.len();
-    let joint = if configuration.is_joint() { ", in both the old and the new voters" } else { "" };
-    format!("{} of {voters}{joint}", quorum::majority(voters))
+    match configuration.is_joint() {
+        true => phrase!("health.majority.joint", needed = quorum::majority(voters), voters = voters),
+        false => phrase!("health.majority.of", needed = quorum::majority(voters), voters = voters),
+    }
 }
 
 #[cfg(test)]
@@ -109,10 +121,9 @@ mod tests {
 
     #[test]
     fn an_undecided_invariant_is_not_shown_as_holding() {
-        assert_eq!(unbroken_state(Invariant::Linearizability, Verdict::Linearizable), "holds");
-        assert!(
-            unbroken_state(Invariant::Linearizability, Verdict::NotDecided).starts_with("is not decided")
-        );
-        assert_eq!(unbroken_state(Invariant::ElectionSafety, Verdict::NotDecided), "holds");
+        let describe = |invariant, verdict| describe_unbroken(invariant, verdict).to_string();
+        assert!(describe(Invariant::Linearizability, Verdict::Linearizable).ends_with(" holds"));
+        assert!(describe(Invariant::Linearizability, Verdict::NotDecided).contains(" is not decided"));
+        assert!(describe(Invariant::ElectionSafety, Verdict::NotDecided).ends_with(" holds"));
     }
 }

@@ -2,24 +2,24 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::*;
 
-/// The modules that use phrases.
-const MODULES: [&str; 3] = ["src/words", "src/why", "src/story"];
+/// Returns the source code in a folder, without the files of tests.
+fn sources(folder: &Path) -> Vec<String> {
+    let paths = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
+    let read = |path: PathBuf| match path.extension() {
+        None => sources(&path),
+        Some(end) if end == "rs" => vec![fs::read_to_string(path).unwrap()],
+        Some(_) => Vec::new(),
+    };
+    paths.filter(|path| path.file_stem().is_some_and(|name| name != "tests")).flat_map(read).collect()
+}
 
 /// Finds every `phrase!` in the source code, and returns its name and slots.
 fn used_phrases() -> Vec<(String, BTreeSet<String>)> {
-    let mut texts = Vec::new();
-    for module in MODULES.map(|module| Path::new(env!("CARGO_MANIFEST_DIR")).join(module)) {
-        texts.push(fs::read_to_string(module.with_extension("rs")).unwrap());
-        for file in fs::read_dir(module).unwrap().flatten().filter(|file| file.path().is_file()) {
-            if file.file_name() != "tests.rs" {
-                texts.push(fs::read_to_string(file.path()).unwrap());
-            }
-        }
-    }
+    let texts = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
     let code: Vec<String> = texts
         .iter()
         .map(|text| {

@@ -18,6 +18,10 @@ fn health(model: &Model) -> String {
     format!("{} {}", telling.verdict, telling.meaning)
 }
 
+fn card(model: &Model) -> Option<story::card::Card> {
+    guide::card(model, &story::next(&model.frame.cluster, &model.guide.tried))
+}
+
 #[test]
 fn panes_open_when_needed_and_stay_open_for_the_next_visit() {
     let (mut model, _) = with_a_leader();
@@ -53,6 +57,7 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
     watch(&mut model, 20);
     assert_eq!((statements(&model).len(), guide::suggestion(&model)), (1, Some(ServerId(1))));
     assert!(!runs::needs_saving(&model), "the next visit starts fresh");
+    assert_eq!(card(&model), None);
     update(&mut model, Msg::Seek(Time(220_000)));
     update(&mut model, Msg::Act(Action::Crash));
     assert!(guide::suggestion(&model).is_none() && runs::needs_saving(&model));
@@ -97,6 +102,26 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
     assert_eq!(pressed, [Write, Crash, Start, Split, Write, Write, Heal]);
     assert!(matches!(story::next(&model.frame.cluster, &model.guide.tried).step, Step::Watch(_)));
     assert!(health(&model).starts_with("Healthy."), "{}", health(&model));
+    let last = card(&model).unwrap();
+    assert!(last.is_your_turn && last.text.to_string().starts_with("x = 2 is gone."), "{last:?}");
+    run_lines(&mut model, &["SET name Ada", "run 1s"]);
+    assert!(card(&model).is_some_and(|card| !card.is_your_turn && card.milestones.is_some()));
+}
+
+#[test]
+fn the_card_speaks_of_the_last_action_before_the_playhead() {
+    let mut model = new_model();
+    watch(&mut model, 12);
+    let mut moments = vec![(model.now, None)];
+    for (line, title) in [("kill S4", "S4 is down. Four are enough"), ("cut S2 - S3", "S2 and S3 can't talk")]
+    {
+        run_lines(&mut model, &["run 10ms", line, "run 10ms"]);
+        moments.push((model.now, Some(title.to_string())));
+    }
+    for (at, title) in moments {
+        update(&mut model, Msg::Seek(at));
+        assert_eq!(card(&model).map(|card| card.title.to_string()), title);
+    }
 }
 
 #[test]

@@ -36,6 +36,11 @@ pub(crate) struct OpenScenario {
 }
 
 impl Guide {
+    /// Returns whether the visitor has done nothing to the cluster since its run was opened.
+    pub fn is_untouched(&self) -> bool {
+        self.tried.latest.is_none() && self.statement_event.is_none()
+    }
+
     /// Returns the open scenario, unless the user has changed its run.
     pub fn unmodified_scenario(&self) -> Option<&'static Scenario> {
         self.scenario.as_ref().filter(|open| !open.is_changed).map(|open| open.scenario)

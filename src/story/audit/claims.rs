@@ -1,0 +1,368 @@
+//! What each phrase of the stage claims about the cluster.
+
+use super::facts::{Facts, Request, log};
+use crate::raft::ServerId;
+use crate::raft::server::Role;
+use crate::sim::event::Outcome;
+use crate::store::Response;
+use crate::words::language::{Phrase, Slot};
+
+/// The phrases that are true of every cluster, or that only name a button or a step.
+const GENERAL: &[&str] = &[
+    "card.add.again",
+    "card.add.copies",
+    "card.add.copies.detail",
+    "card.add.joins.detail",
+    "card.add.votes",
+    "card.add.votes.done",
+    "card.add.votes.later",
+    "card.cut.text",
+    "card.election",
+    "card.election.text",
+    "card.failed.text",
+    "card.heal.vote",
+    "card.ignore",
+    "card.leaving.text",
+    "card.paused.text",
+    "card.read.text",
+    "card.resume",
+    "card.resumed.text",
+    "card.rule",
+    "card.saved",
+    "card.saved.apart.text",
+    "card.saved.text",
+    "card.start",
+    "card.started.text",
+    "card.step.applied",
+    "card.step.copied",
+    "card.switch_off",
+    "card.switch_on",
+    "card.topples.text",
+    "card.transfer.asks",
+    "card.transfer.asks.detail",
+    "card.transfer.copies.detail",
+    "card.transfer.leads",
+    "card.transfer.leads.detail",
+    "card.transfer.text",
+    "card.try_again",
+    "card.nowhere",
+    "card.other",
+    "card.send_again",
+    "count.servers",
+    "idea.heal",
+    "idea.start",
+];
+
+/// Returns whether a phrase is true, or `None` if its claim isn't known here.
+pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
+    let slots = Slots(phrase);
+    let is_about_request = || {
+        // A sentence names a write by its label, which a repeated write shares. Otherwise it means the latest.
+        let mut requests = facts.record.requests.iter().rev();
+        let verdict = about_request(facts, requests.clone().next()?, &slots)?;
+        Some(match slots.get("what") {
+            Some(Slot::Word(what)) => requests
+                .any(|request| request.label == *what && about_request(facts, request, &slots) == Some(true)),
+            _ => verdict,
+        })
+    };
+    about_leader(facts, &slots)
+        .or_else(|| about_faults(facts, &slots))
+        .or_else(|| about_members(facts, &slots))
+        .or_else(is_about_request)
+        .or_else(|| {
+            (GENERAL.contains(&phrase.name) || phrase.name.starts_with("card.number.")).then_some(true)
+        })
+}
+
+fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
+    let s = slots.server("s");
+    let is_candidate =
+        |id| facts.server(id).is_some_and(|server| matches!(server.role, Role::Candidate { .. }));
+    let is_elected_since = || facts.record.elected_in.get(&s) >= Some(&facts.record.changed_in);
+    let hands_over =
+        |leader| facts.leadership(leader).and_then(|state| state.transfer).map(|transfer| transfer.to);
+    let is_stale = |id| facts.leadership(id).is_some() && !facts.can_save(id);
+    Some(match slots.0.name {
+        "story.leads" => facts.is_unchallenged(s) && facts.voters.iter().all(|id| facts.talk(s, *id)),
+        "story.leads.some" | "card.leads" => facts.is_unchallenged(s),
+        "story.leads.alone" => facts.can_save(s) && facts.voters == [s],
+        "story.leads.stuck" => facts.leader() == Some(s) && !facts.can_save(s),
+        "story.apart.means" | "story.links.means" => facts.can_save(s),
+        "story.apart.old" => is_stale(s),
+        "card.won" => facts.leader() == Some(s),
+        "story.hands_over" => hands_over(s) == Some(slots.server("to")),
+        "story.changing.handover" => hands_over(s).is_some(),
+        "story.rival" | "story.changing.rival" => {
+            facts.can_save(s) && facts.is_newer(slots.server("rival"), s)
+        }
+        "story.changing" => facts.leader().is_some_and(|leader| !facts.is_unchallenged(leader)),
+        "story.asks" => is_candidate(s),
+        "story.asks.several" => {
+            slots.names_all("servers", facts.cluster.machines.keys().copied(), is_candidate)
+        }
+        "story.timers" => {
+            !facts.anyone_can_save() && !facts.running.iter().any(|server| is_candidate(server.id))
+        }
+        "card.no_leader" => facts.leader().is_none(),
+        "story.no_leader" | "story.no_leader.means" => facts.leader().is_none() && facts.anyone_can_win(),
+        "story.split.no_leader" => !facts.anyone_can_save() && facts.anyone_can_win(),
+        "card.heal.elected" | "card.heal.elected.status" => facts.is_unchallenged(s) && is_elected_since(),
+        "card.heal.stays" | "card.heal.stays.status" => facts.is_unchallenged(s) && !is_elected_since(),
+        "card.split.two" => facts.can_save(s) && is_stale(slots.server("old")),
+        "card.transfer" => facts.record.handover == Some((s, slots.server("to"))),
+        "card.transfer.failed" => facts.leader() != Some(slots.server("to")),
+        _ => return None,
+    })
+}
+
+fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
+    let (s, a, b, other) = (slots.server("s"), slots.server("a"), slots.server("b"), slots.server("other"));
+    let voters = || facts.voters.iter().copied();
+    let (running, needed) = (facts.running_voters(), facts.needed());
+    let is_quorum_right = || (slots.number("needed"), slots.number("voters")) == (needed, facts.voters.len());
+    let has_cuts = || facts.cluster.network.any_cut();
+    let is_apart = |id| facts.side_of(id).len() < needed;
+    Some(match slots.0.name {
+        "story.healthy" => {
+            facts.leader().is_some_and(|leader| facts.is_unchallenged(leader))
+                && running == facts.voters.len()
+                && !has_cuts()
+                && !facts.has_disturber()
+        }
+        "story.spare.none" => running <= needed,
+        "story.spare.pair" | "card.removed.pair" => facts.voters.len() == 2,
+        "story.spare.more" => running > needed && !has_cuts(),
+        "story.spare.one" => running == needed + 1,
+        "story.spare.two" => running == needed + 2,
+        "story.spare.three" => running == needed + 3,
+        "story.spare" => running == needed + slots.number("n"),
+        "story.crashed" | "story.away" => slots.names_all("servers", voters(), |id| facts.is_down(id)),
+        "story.away.paused" => slots.names_all("servers", voters(), |id| facts.is_paused(id)),
+        "story.away.both" => {
+            slots.names_all("down", voters(), |id| facts.is_down(id))
+                && slots.names_all("paused", voters(), |id| facts.is_paused(id))
+        }
+        "story.none_runs" => facts.running.is_empty(),
+        "story.too_few" => {
+            (slots.number("n"), slots.number("voters")) == (running, facts.voters.len()) && running < needed
+        }
+        "story.too_few.links" => has_cuts() && !facts.anyone_can_save() && !facts.anyone_can_win(),
+        "story.stuck" => !facts.anyone_can_save(),
+        "story.stuck.means" | "card.stuck.text" | "card.down.text" | "card.split.text" | "card.slow.text" => {
+            is_quorum_right()
+        }
+        "story.split.one" => facts.is_split() && facts.can_save(s),
+        "story.split.elects" => facts.is_split() && !facts.anyone_can_save() && facts.anyone_can_win(),
+        "story.split.none" => facts.is_split() && !facts.anyone_can_save() && !facts.anyone_can_win(),
+        "idea.stuck" => !facts.anyone_can_win(),
+        "idea.split" => facts.is_split() && facts.anyone_can_win(),
+        "idea.split.two" => {
+            facts.anyone_can_save() && facts.running.iter().filter(|server| server.is_leader()).count() > 1
+        }
+        "story.apart" => slots.names_all("servers", voters(), is_apart),
+        "story.links" | "card.cut.some" => has_cuts(),
+        "story.links.deaf" => {
+            facts.leader() == Some(s) && slots.names_only("servers", |id| facts.is_cut(s, id))
+        }
+        "card.down" => facts.is_down(s),
+        "card.down.enough" => facts.is_down(s) && slots.number("count") == running && facts.anyone_can_win(),
+        "card.down.too_few" => facts.is_down(s) && slots.number("count") == running && running < needed,
+        "card.paused" => facts.is_paused(s),
+        "card.resumed" => facts.runs(s),
+        "card.cut" => facts.is_cut(a, b) && facts.is_cut(b, a),
+        "card.cut.one_way" => facts.is_cut(a, b),
+        "card.cut.unheard" => facts.leader() == Some(s) && facts.is_cut(other, s),
+        "card.cut.harmless" => facts.record.cut.zip(facts.leader()).is_some_and(|(ends, leader)| {
+            ends.iter().all(|id| *id != leader && facts.runs(*id) && !facts.is_cut(leader, *id))
+        }),
+        "card.heal.link" => !facts.is_cut(a, b),
+        "card.slow" => facts.cluster.network.link_settings(a.into(), b.into()).is_some(),
+        "card.unreached" => facts.leader() == Some(s) && !facts.talk(s, other),
+        "card.caught_up" => facts.is_up_to_date(s) || !facts.is_commit_known(),
+        "card.catches_up" => {
+            !facts.is_up_to_date(s) && facts.leader().is_some_and(|leader| facts.talk(leader, s))
+        }
+        _ => return None,
+    })
+}
+
+fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
+    let (s, other) = (slots.server("s"), slots.server("other"));
+    let change = || facts.leadership(facts.leader()?)?.catch_up.as_ref();
+    let is_joining = |id| change().is_some_and(|change| change.servers.contains(&id));
+    let is_leaving = |id| !facts.is_member(id) && (!facts.is_out(id) || !facts.is_commit_known());
+    let has_saved_vote = || {
+        facts.record.configuration.as_ref().map_or(facts.voters.contains(&s), |members| members.is_voter(s))
+    };
+    let (voters, needed) = (facts.voters.len(), facts.needed());
+    Some(match slots.0.name {
+        "story.catches_up" => {
+            facts.is_unchallenged(s)
+                && slots
+                    .names_only("servers", |id| facts.talk(s, id) && (is_joining(id) || facts.lags(id, s)))
+        }
+        "story.learners" => {
+            slots.names_all("servers", facts.learners.iter().copied(), |_| true)
+                && (slots.number("needed"), slots.number("voters")) == (needed, voters)
+        }
+        "story.leads.leaving" => facts.can_save(s) && is_leaving(s),
+        "story.leads.leaves" => facts.can_save(s) && is_leaving(other),
+        "story.leads.left" => facts.can_save(s) && facts.is_out(other),
+        "story.leaving" => is_leaving(s),
+        "story.leaving.means" => facts.cluster.machines.keys().any(|id| is_leaving(*id)),
+        "story.disturbs" | "card.switch_off.named" | "card.removed.runs.status" | "card.topples.status" => {
+            facts.disturbs(s)
+        }
+        "story.disturbs.means" | "card.removed.runs.text" => {
+            facts.running.iter().any(|server| facts.disturbs(server.id))
+        }
+        "card.topples" => {
+            facts.disturbs(s)
+                && facts.server(s).is_some_and(|server| server.current_term > server.log.last_term())
+        }
+        "card.add" => log(facts.cluster, s).prefix.configuration.voters.is_empty(),
+        "card.add.text" => {
+            let with_it = facts.voters.iter().filter(|id| **id != s).count() + 1;
+            (slots.number("needed"), slots.number("voters")) == (with_it / 2 + 1, with_it)
+        }
+        "card.add.joins" => facts.is_member(s),
+        "card.add.copying" => facts.learners.contains(&s) && is_joining(s),
+        "card.add.saving" => facts.voters.contains(&s) && (!has_saved_vote() || !facts.is_commit_known()),
+        "card.add.done" => facts.voters.contains(&s) && has_saved_vote(),
+        "card.add.interrupted" | "card.add.given_up" => {
+            let is_new = facts.leader().and_then(|leader| facts.record.elected_in.get(&leader))
+                > Some(&facts.record.changed_in);
+            !facts.voters.contains(&s) && !is_joining(s) && is_new == (slots.0.name == "card.add.interrupted")
+        }
+        "card.leaving" | "card.leaving.status" => {
+            is_leaving(s) || change().is_some_and(|change| !change.voters.contains(&s))
+        }
+        "card.stays" | "card.stays.status" => facts.is_member(s) || !facts.is_out(s),
+        "card.removed" | "card.removed.status" => facts.is_out(s) && facts.is_down(s),
+        "card.removed.runs" => facts.is_out(s) && !facts.is_down(s),
+        "card.removed.quiet" => !facts.disturbs(s),
+        "card.removed.alone" => voters == 1,
+        "card.removed.text" => {
+            (slots.number("count"), slots.number("needed"), slots.number("spare"))
+                == (voters, needed, voters - needed)
+        }
+        "card.ignored" | "card.ignored.text" => {
+            facts.is_out(s) && facts.runs(s) && facts.cluster.settings.server.stickiness
+        }
+        _ => return None,
+    })
+}
+
+fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool> {
+    let (s, n, needed) = (slots.server("s"), slots.number("n"), slots.number("needed"));
+    let (is_saved, is_unsaved) = (request.committed_at.is_some(), facts.is_unsaved(request));
+    let has_copy = |id| facts.copy_on(id, request).is_some();
+    let has_applied = |id| request.applied_on.contains(&id);
+    let all_receipts = || facts.running.iter().filter_map(|server| facts.receipts(server.id, request));
+    let is_with_leader = || facts.running.iter().any(|server| server.is_leader() && has_copy(server.id));
+    let is_count_right = |has_it: &dyn Fn(ServerId) -> bool| {
+        (n, slots.number("all"))
+            == (facts.members().filter(|id| has_it(*id)).count(), facts.members().count())
+    };
+    let (outcome, answerer) = request.end.as_ref().map_or((None, None), |(outcome, by)| (Some(outcome), *by));
+    let is_answered = matches!(outcome, Some(Outcome::Answered(_)));
+    Some(match slots.0.name {
+        "story.saved" | "card.step.saved" | "card.saved.receipts" => is_saved,
+        "story.tells" => {
+            is_saved
+                && facts.can_save(s)
+                && facts.voters.iter().any(|id| facts.talk(s, *id) && !has_applied(*id))
+        }
+        "story.sends" => is_unsaved && facts.can_save(s) && has_copy(s),
+        "story.copied" => {
+            facts.voters.iter().all(|id| has_copy(*id))
+                && facts.receipts(s, request).is_some_and(|(got, needed)| got < needed)
+        }
+        "story.receipts" => is_unsaved && facts.receipts(s, request) == Some((n, needed)) && n < needed,
+        "card.saving.receipts" => all_receipts().any(|receipts| receipts == (n, needed)) && n < needed,
+        "card.saving.recount" => is_unsaved && all_receipts().any(|(got, needed)| got >= needed),
+        "card.write" => needed == facts.needed() || all_receipts().any(|receipts| receipts.1 == needed),
+        "card.write.text" => facts.receipts(s, request).is_some_and(|receipts| receipts.1 == needed),
+        "card.write.pending" | "card.write.receipts" | "card.step.saving" | "story.unknown" => is_unsaved,
+        "card.saving.older" => is_with_leader() && all_receipts().next().is_none(),
+        "card.saving.no_leader" => !is_with_leader(),
+        "card.copies" => is_count_right(&has_copy),
+        "card.applied" => is_count_right(&has_applied),
+        "story.on_its_way" => is_unsaved && facts.is_travelling(request),
+        "story.asks_in_vain" => is_unsaved && request.asked == s && !facts.runs(s),
+        "story.nowhere" => is_unsaved && facts.holders(request).is_empty(),
+        "story.stored" | "story.stored.apart" | "story.stored.enough" => {
+            is_unsaved && slots.names_all("servers", facts.cluster.machines.keys().copied(), has_copy)
+        }
+        "card.saved.soon" => is_saved && slots.names_only("servers", |id| facts.runs(id) && !has_applied(id)),
+        "card.saved.apart" => {
+            is_saved
+                && slots.names_only("servers", |id| !has_copy(id) && facts.side_of(id).len() < facts.needed())
+        }
+        "card.saved.apart.stuck" => {
+            let holders = facts.holders(request);
+            is_unsaved
+                && holders.len() < facts.needed()
+                && slots.names_all("servers", holders.into_iter(), |_| true)
+        }
+        "card.failed" => matches!(outcome, Some(Outcome::Answered(Response::Error(_)))),
+        "card.lost" | "card.lost.status" | "story.doomed" => facts.is_hopeless(request),
+        "story.gone" => facts.is_hopeless(request) && facts.holders(request).is_empty(),
+        "story.refused" => facts.is_hopeless(request) && answerer == Some(s),
+        "card.read" => facts.holders(request).is_empty(),
+        "card.read.waits" => outcome.is_none() && request.asked == s,
+        "card.read.checked" => is_answered && answerer == Some(s),
+        "card.read.failed" => outcome.is_some() && !is_answered && request.asked == s,
+        _ => return None,
+    })
+}
+
+/// Reads the slots of a phrase. A missing slot gives a value that makes no claim true.
+struct Slots<'a>(&'a Phrase);
+
+impl Slots<'_> {
+    fn get(&self, name: &str) -> Option<&Slot> {
+        self.0.slots.iter().find(|(known, _)| *known == name).map(|(_, slot)| slot)
+    }
+
+    fn server(&self, name: &str) -> ServerId {
+        if let Some(Slot::Word(word)) = self.get(name) { parse_server(word) } else { ServerId(0) }
+    }
+
+    /// Returns a number, a spelled number, or a count of servers.
+    fn number(&self, name: &str) -> usize {
+        match self.get(name) {
+            Some(Slot::Number(number)) => *number as usize,
+            Some(Slot::List(names)) => names.len(),
+            Some(Slot::Phrase(inner)) => match inner.name.strip_prefix("card.number.") {
+                Some(digit) => digit.parse().unwrap_or(usize::MAX),
+                None => Slots(inner).number("n"),
+            },
+            Some(Slot::Word(_) | Slot::Rule(_)) | None => usize::MAX,
+        }
+    }
+
+    /// Returns whether a slot names only servers that fit. Servers that are merely counted can't be checked.
+    fn names_only(&self, name: &str, fits: impl Fn(ServerId) -> bool) -> bool {
+        match self.get(name) {
+            Some(Slot::List(names)) => !names.is_empty() && names.iter().all(|name| fits(parse_server(name))),
+            other => other.is_some(),
+        }
+    }
+
+    /// Returns whether a slot names or counts exactly the servers that fit.
+    fn names_all(
+        &self,
+        name: &str,
+        among: impl Iterator<Item = ServerId>,
+        fits: impl Fn(ServerId) -> bool,
+    ) -> bool {
+        let fitting: Vec<ServerId> = among.filter(|id| fits(*id)).collect();
+        self.number(name) == fitting.len() && self.names_only(name, |id| fitting.contains(&id))
+    }
+}
+
+fn parse_server(name: &str) -> ServerId {
+    ServerId(name.strip_prefix('S').and_then(|number| number.parse().ok()).unwrap_or(0))
+}

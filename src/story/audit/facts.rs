@@ -1,0 +1,380 @@
+//! What is true of a cluster, read from its events and its fields without the code that writes the sentences.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::raft::configuration::Configuration;
+use crate::raft::log::{Log, Payload};
+use crate::raft::note::{CommittedBy, Note};
+use crate::raft::progress::Leader;
+use crate::raft::server::{Role, Server};
+use crate::raft::{Index, ServerId};
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
+use crate::sim::packet::Body;
+use crate::sim::statement::{ClientId, Ends, Party, Statement};
+use crate::store::wire::client_and_sequence;
+use crate::story::trace::label;
+use crate::words;
+
+/// What the events of a run have reported.
+#[derive(Default)]
+pub(super) struct Record {
+    /// All calls, oldest first.
+    pub requests: Vec<Request>,
+    /// The highest index that a leader has committed.
+    committed: Index,
+    /// The latest committed configuration; `None` before the first change.
+    pub configuration: Option<Configuration>,
+    /// The event in which each server was last elected.
+    pub elected_in: BTreeMap<ServerId, EventId>,
+    /// The event of the latest `heal`, `partition` or `add`.
+    pub changed_in: EventId,
+    /// The two ends of the link that was cut last.
+    pub cut: Option<[ServerId; 2]>,
+    /// The latest handover: from and to.
+    pub handover: Option<(ServerId, ServerId)>,
+}
+
+/// One call of a client.
+pub(super) struct Request {
+    pub key: (u32, u64),
+    pub label: String,
+    pub committed_at: Option<Index>,
+    /// Whether any server has ever applied it.
+    pub was_applied: bool,
+    /// The servers that have applied it since their last crash.
+    pub applied_on: BTreeSet<ServerId>,
+    /// The server that was asked last.
+    pub asked: ServerId,
+    /// How it ended, and the server whose answer ended it.
+    pub end: Option<(Outcome, Option<ServerId>)>,
+}
+
+impl Record {
+    /// Takes note of the event that has just happened.
+    pub fn add(&mut self, cluster: &Cluster, event: &Event) {
+        if let Trigger::Act(statement) = &event.trigger {
+            self.add_statement(event.id, statement);
+        }
+        for news in &event.news {
+            if let EventDetail::Server(id, note) = news {
+                self.add_note(cluster, event.id, *id, note);
+            } else {
+                self.add_detail(event, news);
+            }
+        }
+    }
+
+    fn add_statement(&mut self, event: EventId, statement: &Statement) {
+        match statement {
+            Statement::Heal(_) | Statement::Add { .. } | Statement::Partition(_) => self.changed_in = event,
+            Statement::Cut(Ends { from: Party::Server(from), to: Party::Server(to), .. }) => {
+                self.cut = Some([*from, *to])
+            }
+            _ => {}
+        }
+    }
+
+    fn add_note(&mut self, cluster: &Cluster, event: EventId, id: ServerId, note: &Note) {
+        match note {
+            Note::Committed { index, by: CommittedBy::Majority } => self.commit(log(cluster, id), *index),
+            Note::Elected { .. } => drop(self.elected_in.insert(id, event)),
+            Note::TransferStarted { to } => self.handover = Some((id, *to)),
+            _ => {}
+        }
+    }
+
+    fn commit(&mut self, log: &Log, last: Index) {
+        while self.committed < last {
+            self.committed = self.committed.next();
+            let (index, payload) = (self.committed, log.get(self.committed).map(|entry| &entry.payload));
+            if let Some(Payload::Configuration(configuration)) = payload {
+                self.configuration = Some(Configuration::clone(configuration));
+            }
+            if let Some(request) = self.find(payload.and_then(request_key)) {
+                request.committed_at.get_or_insert(index);
+            }
+        }
+    }
+
+    fn add_detail(&mut self, event: &Event, news: &EventDetail) {
+        match news {
+            EventDetail::Invoked { client, sequence, command } => self.requests.push(Request {
+                key: (client.0, *sequence),
+                label: label(command),
+                committed_at: None,
+                was_applied: false,
+                applied_on: BTreeSet::new(),
+                asked: ServerId(0),
+                end: None,
+            }),
+            EventDetail::Asked { client, sequence, server, .. } => {
+                self.find(Some((client.0, *sequence)))
+                    .into_iter()
+                    .for_each(|request| request.asked = *server);
+            }
+            EventDetail::Closed { client, sequence, outcome, .. } => {
+                if let Some(request) = self.find(Some((client.0, *sequence))) {
+                    request.end = Some((outcome.clone(), sender(event)));
+                }
+            }
+            EventDetail::Applied { server, payload, .. } => {
+                if let Some(request) = self.find(request_key(payload)) {
+                    request.was_applied = true;
+                    request.applied_on.insert(*server);
+                }
+            }
+            EventDetail::Crashed { server, .. } => {
+                self.requests.iter_mut().for_each(|request| request.applied_on.retain(|id| id != server));
+            }
+            _ => {}
+        }
+    }
+
+    fn find(&mut self, key: Option<(u32, u64)>) -> Option<&mut Request> {
+        self.requests.iter_mut().find(|request| Some(request.key) == key)
+    }
+
+    /// Returns whether the committed configuration lacks this server.
+    pub fn is_removed(&self, id: ServerId) -> bool {
+        self.configuration.as_ref().is_some_and(|members| !members.contains(id))
+    }
+}
+
+/// The cluster at one moment.
+pub(super) struct Facts<'a> {
+    pub cluster: &'a Cluster,
+    pub record: &'a Record,
+    /// The running servers.
+    pub running: Vec<&'a Server>,
+    /// The voters and learners, as the ring draws them.
+    pub voters: Vec<ServerId>,
+    pub learners: Vec<ServerId>,
+}
+
+impl<'a> Facts<'a> {
+    pub fn of(cluster: &'a Cluster, record: &'a Record) -> Facts<'a> {
+        let hosts =
+            cluster.machines.values().filter(|machine| !machine.paused).flat_map(|machine| &machine.host);
+        let (voters, learners) = match words::configuration(cluster) {
+            Some(members) => {
+                (members.voters.iter().copied().collect(), members.learners.iter().copied().collect())
+            }
+            None => (cluster.machines.keys().copied().collect(), Vec::new()),
+        };
+        Facts { cluster, record, running: hosts.map(|host| &host.server).collect(), voters, learners }
+    }
+
+    pub fn needed(&self) -> usize {
+        self.voters.len() / 2 + 1
+    }
+
+    pub fn members(&self) -> impl Iterator<Item = ServerId> {
+        self.voters.iter().chain(&self.learners).copied()
+    }
+
+    pub fn is_member(&self, id: ServerId) -> bool {
+        self.members().any(|member| member == id)
+    }
+
+    pub fn server(&self, id: ServerId) -> Option<&'a Server> {
+        self.running.iter().copied().find(|server| server.id == id)
+    }
+
+    pub fn runs(&self, id: ServerId) -> bool {
+        self.server(id).is_some()
+    }
+
+    pub fn running_voters(&self) -> usize {
+        self.voters.iter().filter(|id| self.runs(**id)).count()
+    }
+
+    pub fn is_down(&self, id: ServerId) -> bool {
+        self.cluster.machines[&id].host.is_none()
+    }
+
+    pub fn is_paused(&self, id: ServerId) -> bool {
+        self.cluster.machines[&id].paused
+    }
+
+    pub fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
+        from != to && self.cluster.network.is_cut(from.into(), to.into())
+    }
+
+    pub fn talk(&self, one: ServerId, other: ServerId) -> bool {
+        self.runs(one) && self.runs(other) && !self.is_cut(one, other) && !self.is_cut(other, one)
+    }
+
+    /// Returns the state of a running server that believes it leads.
+    pub fn leadership(&self, id: ServerId) -> Option<&'a Leader> {
+        if let Role::Leader(leader) = &self.server(id)?.role { Some(leader) } else { None }
+    }
+
+    /// Returns the running leader of the highest term.
+    pub fn leader(&self) -> Option<ServerId> {
+        let leaders = self.running.iter().filter(|server| server.is_leader());
+        leaders.max_by_key(|server| server.current_term).map(|server| server.id)
+    }
+
+    pub fn reaches_majority(&self, id: ServerId) -> bool {
+        self.voters.iter().filter(|voter| self.talk(id, **voter)).count() >= self.needed()
+    }
+
+    /// Returns whether this server is the newest leader, and reaches a majority.
+    pub fn can_save(&self, id: ServerId) -> bool {
+        self.leader() == Some(id) && self.reaches_majority(id)
+    }
+
+    pub fn anyone_can_save(&self) -> bool {
+        self.leader().is_some_and(|leader| self.reaches_majority(leader))
+    }
+
+    pub fn anyone_can_win(&self) -> bool {
+        self.voters.iter().any(|id| self.reaches_majority(*id))
+    }
+
+    pub fn is_newer(&self, id: ServerId, than: ServerId) -> bool {
+        self.server(id)
+            .zip(self.server(than))
+            .is_some_and(|(one, other)| one.current_term > other.current_term)
+    }
+
+    /// Returns whether this leader can save, and no member that it reaches will make it step down.
+    pub fn is_unchallenged(&self, leader: ServerId) -> bool {
+        self.can_save(leader)
+            && self.leadership(leader).is_some_and(|state| state.transfer.is_none())
+            && !self.members().any(|id| self.talk(leader, id) && self.is_newer(id, leader))
+    }
+
+    /// Returns the voters that a chain of links joins to this one.
+    pub fn side_of(&self, id: ServerId) -> Vec<ServerId> {
+        let mut side = vec![id];
+        while let Some(next) = self.voters.iter().find(|voter| {
+            !side.contains(voter)
+                && side.iter().any(|near| !self.is_cut(*near, **voter) || !self.is_cut(**voter, *near))
+        }) {
+            side.push(*next);
+        }
+        side
+    }
+
+    pub fn is_split(&self) -> bool {
+        self.side_of(self.voters[0]).len() < self.voters.len()
+    }
+
+    /// Returns whether a server is in neither the drawn nor the committed configuration.
+    pub fn is_out(&self, id: ServerId) -> bool {
+        let was_first = !log(self.cluster, id).prefix.configuration.voters.is_empty();
+        !self.is_member(id)
+            && self.record.configuration.as_ref().map_or(!was_first, |members| !members.contains(id))
+    }
+
+    /// Returns whether a server is out, but runs, believes that it may stand for election, and would be heard.
+    pub fn disturbs(&self, id: ServerId) -> bool {
+        let Some(server) = self.server(id).filter(|_| self.is_out(id)) else { return false };
+        let own = server.configuration();
+        let is_unsure =
+            !own.voters.is_empty() && !own.contains(id) && server.configuration_index() > server.commit_index;
+        let is_heard =
+            own.voters.iter().any(|to| self.is_member(*to) && self.runs(*to) && !self.is_cut(id, *to));
+        (own.voters.contains(&id) || is_unsure) && is_heard && !self.cluster.settings.server.stickiness
+    }
+
+    /// Returns whether a server disturbs whose removal is known, and not being undone.
+    pub fn has_disturber(&self) -> bool {
+        let is_back = |id: ServerId| {
+            let mut logs = self.cluster.machines.keys().map(|other| log(self.cluster, *other));
+            logs.any(|log| {
+                let (index, latest) = log.configuration_at(log.last_index());
+                index > self.record.committed && latest.contains(id)
+            })
+        };
+        self.running
+            .iter()
+            .any(|server| self.disturbs(server.id) && self.is_commit_known() && !is_back(server.id))
+    }
+
+    /// Returns false if only a leader that has crashed since knew of the latest commit.
+    pub fn is_commit_known(&self) -> bool {
+        let mut hosts = self.cluster.machines.values().flat_map(|machine| &machine.host);
+        self.cluster.highest_applied() >= self.record.committed
+            || hosts.any(|host| host.server.commit_index >= self.record.committed)
+    }
+
+    /// Returns whether a server has applied every committed entry.
+    pub fn is_up_to_date(&self, id: ServerId) -> bool {
+        let host = self.cluster.machines[&id].host.as_ref();
+        host.is_some_and(|host| host.store.applied() >= self.record.committed.0)
+    }
+
+    /// Returns whether a server's log lacks an entry that this leader has committed.
+    pub fn lags(&self, id: ServerId, leader: ServerId) -> bool {
+        let committed = self.server(leader).map_or(Index(0), |server| server.commit_index);
+        log(self.cluster, id).get(committed) != log(self.cluster, leader).get(committed)
+    }
+
+    /// Returns the index of a request in a server's log. Once it is applied, a repeat at another index doesn't count.
+    pub fn copy_on(&self, id: ServerId, request: &Request) -> Option<Index> {
+        let mut entries = log(self.cluster, id).iter();
+        let counts = |index| !request.was_applied || request.committed_at == Some(index);
+        entries
+            .find(|(index, entry)| counts(*index) && request_key(&entry.payload) == Some(request.key))
+            .map(|(index, _)| index)
+    }
+
+    pub fn holders(&self, request: &Request) -> Vec<ServerId> {
+        self.cluster.machines.keys().copied().filter(|id| self.copy_on(*id, request).is_some()).collect()
+    }
+
+    /// Returns whether a request isn't committed, as far as any server can know.
+    pub fn is_unsaved(&self, request: &Request) -> bool {
+        request.committed_at.is_none() || !request.was_applied && !self.is_commit_known()
+    }
+
+    /// Returns whether a write can never be committed: its client has given up, and no copy is in a message or beyond
+    /// the committed part of a log.
+    pub fn is_hopeless(&self, request: &Request) -> bool {
+        let is_open =
+            |id: &ServerId| self.copy_on(*id, request).is_some_and(|index| index > self.record.committed);
+        request.committed_at.is_none()
+            && request.end.is_some()
+            && !self.cluster.machines.keys().any(is_open)
+            && !self.cluster.holds_request(ClientId(request.key.0), request.key.1)
+    }
+
+    /// Returns the number of voters' receipts that a leader has for a request, and how many it needs. Returns `None`
+    /// unless the entry is from the leader's own term.
+    pub fn receipts(&self, leader: ServerId, request: &Request) -> Option<(usize, usize)> {
+        let (server, state, index) =
+            (self.server(leader)?, self.leadership(leader)?, self.copy_on(leader, request)?);
+        let entry = server.log.get(index).filter(|entry| entry.term == server.current_term)?;
+        let has_receipt = |id: &&ServerId| match state.progress.get(*id) {
+            Some(progress) => progress.match_index >= index,
+            None => self.cluster.machines[&leader].disk.durable.log.get(index) == Some(entry),
+        };
+        let voters = &server.configuration().voters;
+        Some((voters.iter().filter(has_receipt).count(), voters.len() / 2 + 1))
+    }
+
+    /// Returns whether a request of this client, or an answer to it, is in flight.
+    pub fn is_travelling(&self, request: &Request) -> bool {
+        let client = Party::Client(ClientId(request.key.0));
+        let mut packets = self.cluster.network.in_flight.values().map(|flight| &flight.packet);
+        packets.any(|packet| packet.from == client || packet.to == client)
+    }
+}
+
+pub(super) fn log(cluster: &Cluster, id: ServerId) -> &Log {
+    let machine = &cluster.machines[&id];
+    machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
+}
+
+fn request_key(payload: &Payload) -> Option<(u32, u64)> {
+    if let Payload::Command(bytes) = payload { client_and_sequence(bytes) } else { None }
+}
+
+/// Returns the server whose answer to a client arrived in this event.
+fn sender(event: &Event) -> Option<ServerId> {
+    let Trigger::Arrival(packet) = &event.trigger else { return None };
+    if let (Party::Server(id), Body::Reply(_)) = (packet.from, &packet.body) { Some(id) } else { None }
+}

@@ -1,0 +1,217 @@
+//! The card under the three buttons. It speaks of the user's last action: on the left why, and on the right how far it
+//! has come or what to do next.
+
+mod changes;
+mod network;
+mod requests;
+mod servers;
+
+use super::headline::describe_succession;
+use super::last_action::{ActionKind, LastAction};
+use super::next::{Step, Suggestion};
+use super::scene::{Scene, running_servers};
+use super::standing::{self, committed_index, running_server};
+use crate::raft::{ServerId, Time};
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::Statement;
+use crate::store::text;
+use crate::words::language::{Phrase, Slot, phrase};
+
+/// Maximum number of characters of a statement in a title.
+const MAX_STATEMENT_CHARS: usize = 32;
+
+/// What the card shows.
+///
+/// A phone shows only `status`, `next` and `buttons`, so these make sense without the rest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Card {
+    pub title: Phrase,
+    /// The reason behind the title, in two lines.
+    pub text: Phrase,
+    /// How far the action has come, in one sentence.
+    pub status: Phrase,
+    /// The same in three steps, which replace `status` where there is room.
+    pub milestones: Option<[Milestone; 3]>,
+    /// The next step of the tour.
+    pub next: Option<Phrase>,
+    pub buttons: Vec<CardButton>,
+    /// Whether the tour has ended, so that an invitation to play replaces `status`.
+    pub is_your_turn: bool,
+}
+
+/// One step of an action, such as *Copied* `into 3 of 5 logs`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Milestone {
+    pub name: Phrase,
+    pub detail: Phrase,
+    pub state: MilestoneState,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MilestoneState {
+    Done,
+    UnderWay,
+    Later,
+}
+
+/// A button that runs one statement.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct CardButton {
+    pub label: Phrase,
+    pub statement: Statement,
+    /// Whether it is the best next step, instead of one of the three buttons.
+    pub is_primary: bool,
+}
+
+/// The moment that a card describes.
+struct Situation<'a> {
+    cluster: &'a Cluster,
+    scene: Scene,
+    /// When the user acted.
+    since: Time,
+    next: &'a Suggestion,
+}
+
+impl Card {
+    /// Builds the card for the user's last action. `next` is the tour's suggestion.
+    pub fn of(cluster: &Cluster, action: &LastAction, next: &Suggestion) -> Card {
+        let now = Situation { cluster, scene: Scene::of(cluster), since: action.at, next };
+        let mut card = match action.kind {
+            ActionKind::Request(client, call) => requests::card(&now, client, call),
+            ActionKind::Stop(id) => servers::stopped(&now, id),
+            ActionKind::Start(id) => servers::started(&now, id),
+            ActionKind::Resume(id) => servers::resumed(&now, id),
+            ActionKind::Cut(link) => network::cut(&now, link),
+            ActionKind::Heal { link, cut_at } => network::healed(&now, link, cut_at),
+            ActionKind::SlowDown(link) => network::slowed(&now, link),
+            ActionKind::Add { server, is_new } => changes::added(&now, server, is_new),
+            ActionKind::Remove(id) => changes::removed(&now, id),
+            ActionKind::Transfer { from, to } => changes::handed_over(&now, from, to),
+            ActionKind::Other(statement) => other_card(&now, statement),
+        };
+        // The cure stays one press away, whatever the user does meanwhile.
+        if let Some(removed) = standing::disturber(cluster).filter(|_| card.buttons.is_empty()) {
+            card.next = None;
+            card = card
+                .with_primary_button(phrase!("card.switch_off.named", s = removed), Statement::Kill(removed));
+        }
+        card
+    }
+
+    /// Returns whether the card has the best next step, so that none of the three buttons is highlighted.
+    pub fn has_primary_button(&self) -> bool {
+        self.is_your_turn || self.buttons.iter().any(|button| button.is_primary)
+    }
+
+    fn new(title: Phrase, text: Phrase, status: Phrase) -> Card {
+        Card { title, text, status, milestones: None, next: None, buttons: Vec::new(), is_your_turn: false }
+    }
+
+    fn with_button(mut self, label: Phrase, statement: Statement) -> Card {
+        self.buttons.push(CardButton { label, statement, is_primary: false });
+        self
+    }
+
+    fn with_primary_button(mut self, label: Phrase, statement: Statement) -> Card {
+        self.buttons.push(CardButton { label, statement, is_primary: true });
+        self
+    }
+
+    /// Adds the tour's next step, if it has one.
+    fn with_next_step(mut self, now: &Situation) -> Card {
+        let is_in_tour = matches!(now.next.step, Step::Act(_) | Step::Wait);
+        self.next = is_in_tour.then(|| phrase!("card.next", step = &now.next.text));
+        self
+    }
+
+    /// Adds the tour's next step or, at its end, the invitation to play.
+    fn with_next_step_or_your_turn(self, now: &Situation) -> Card {
+        Card { is_your_turn: now.is_your_turn(), ..self.with_next_step(now) }
+    }
+}
+
+impl Milestone {
+    /// Creates three milestones, of which the first `done` are done and the next one is under way.
+    fn in_order(done: usize, texts: [(Phrase, Phrase); 3]) -> [Milestone; 3] {
+        let mut states = std::iter::repeat_n(MilestoneState::Done, done).chain([MilestoneState::UnderWay]);
+        texts.map(|(name, detail)| Milestone {
+            name,
+            detail,
+            state: states.next().unwrap_or(MilestoneState::Later),
+        })
+    }
+}
+
+impl Situation<'_> {
+    /// Returns the leader that reaches a majority and isn't about to step down.
+    fn settled_leader(&self) -> Option<ServerId> {
+        self.scene.working_leader().filter(|leader| describe_succession(self.cluster, *leader).is_none())
+    }
+
+    /// Returns whether this leader was elected after the user's action.
+    fn is_elected_since(&self, leader: ServerId) -> bool {
+        let clock = &self.cluster.machines[&leader].clock;
+        standing::leadership(self.cluster, leader)
+            .is_some_and(|state| clock.simulation_time(state.led_since) > self.since)
+    }
+
+    /// Says who leads, and whether that server can save.
+    fn describe_leader(&self) -> Phrase {
+        match (self.scene.working_leader(), self.scene.leader) {
+            (Some(leader), _) => {
+                describe_succession(self.cluster, leader).unwrap_or_else(|| phrase!("card.leads", s = leader))
+            }
+            (None, Some(leader)) => phrase!("story.leads.stuck", s = leader),
+            (None, None) => phrase!("card.no_leader"),
+        }
+    }
+
+    /// Returns whether a running server has applied all committed entries.
+    fn has_caught_up(&self, id: ServerId) -> bool {
+        let host = self.cluster.machines.get(&id).and_then(|machine| machine.host.as_ref());
+        host.is_some_and(|host| host.store.applied() >= committed_index(self.cluster).0)
+    }
+
+    /// Returns whether the tour is over, the cluster is at rest, and the user hasn't written a name yet.
+    fn is_your_turn(&self) -> bool {
+        let Some(leader) = self.settled_leader() else { return false };
+        let is_at_rest = |id: &ServerId| {
+            self.has_caught_up(*id)
+                && running_server(self.cluster, *id).is_some_and(|server| server.leader() == Some(leader))
+        };
+        let has_name = |id: ServerId| {
+            self.cluster.machines[&id].host.as_ref().is_some_and(|host| host.store.get(b"name").is_some())
+        };
+        matches!(self.next.step, Step::Watch(_) | Step::Learn)
+            && self.scene.voters.iter().all(is_at_rest)
+            && !running_servers(self.cluster).any(|server| has_name(server.id))
+            && standing::disturber(self.cluster).is_none()
+    }
+}
+
+/// Builds the card for a statement that has none of its own.
+fn other_card(now: &Situation, statement: Option<&Statement>) -> Card {
+    let title = match statement {
+        Some(statement) => {
+            phrase!("card.other", statement = text::cut(&statement.to_string(), MAX_STATEMENT_CHARS))
+        }
+        None => phrase!("card.write", needed = now.scene.majority_size()),
+    };
+    Card::new(title, phrase!("card.rule"), now.describe_leader()).with_next_step(now)
+}
+
+/// Spells a small number, for the beginning of a sentence.
+fn spell(number: usize) -> Slot {
+    Slot::Phrase(match number {
+        0 => phrase!("card.number.0"),
+        1 => phrase!("card.number.1"),
+        2 => phrase!("card.number.2"),
+        3 => phrase!("card.number.3"),
+        4 => phrase!("card.number.4"),
+        5 => phrase!("card.number.5"),
+        6 => phrase!("card.number.6"),
+        7 => phrase!("card.number.7"),
+        8 => phrase!("card.number.8"),
+        _ => return number.into(),
+    })
+}

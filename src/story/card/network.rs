@@ -1,0 +1,107 @@
+//! The cards for cut, slow and healed links.
+
+use super::requests::offer_to_send_again;
+use super::{Card, Situation};
+use crate::raft::{ServerId, Time};
+use crate::story::last_action::ServerLink;
+use crate::story::scene::name_servers;
+use crate::story::standing::running_server;
+use crate::story::trace::{Trace, WriteState};
+use crate::story::writes::{describe_outcome, recent_writes};
+use crate::words::language::{Phrase, phrase};
+
+/// Builds the card for a cut link or, if `link` is `None`, a partition.
+pub(super) fn cut(now: &Situation, link: Option<ServerLink>) -> Card {
+    let card = match link {
+        _ if now.scene.is_split() => split_card(now),
+        Some(link @ ServerLink { from, to, both }) => {
+            let title = if both {
+                phrase!("card.cut", a = from, b = to)
+            } else {
+                phrase!("card.cut.one_way", a = from, b = to)
+            };
+            let status = describe_ends(now, link).unwrap_or_else(|| now.describe_leader());
+            Card::new(title, phrase!("card.cut.text"), status)
+        }
+        None if now.cluster.network.any_cut() => {
+            Card::new(phrase!("card.cut.some"), phrase!("card.cut.text"), now.describe_leader())
+        }
+        None => return healed(now, None, now.since),
+    };
+    card.with_next_step(now)
+}
+
+fn split_card(now: &Situation) -> Card {
+    let scene = &now.scene;
+    let (needed, voters) = (scene.majority_size(), scene.voters.len());
+    if scene.majority_side.is_none() {
+        let text = phrase!("card.stuck.text", needed = needed, voters = voters);
+        return Card::new(phrase!("idea.stuck"), text, now.describe_leader());
+    }
+    let (title, status) = match scene.working_leader().zip(scene.stale_leader()) {
+        Some((new, old)) => (phrase!("idea.split.two"), phrase!("card.split.two", s = new, old = old)),
+        None => (phrase!("idea.split"), now.describe_leader()),
+    };
+    Card::new(title, phrase!("card.split.text", needed = needed, voters = voters), status)
+}
+
+/// Says what a cut link means for its two servers; `None` unless both are running members with a leader.
+fn describe_ends(now: &Situation, ServerLink { from, to, .. }: ServerLink) -> Option<Phrase> {
+    let leader = now.settled_leader()?;
+    let members = running_server(now.cluster, leader)?.configuration();
+    if ![from, to].iter().all(|id| members.contains(*id) && running_server(now.cluster, *id).is_some()) {
+        return None;
+    }
+    let is_deaf = |id: &ServerId| *id != leader && now.cluster.network.is_cut(leader.into(), (*id).into());
+    Some(match &[from, to].into_iter().filter(is_deaf).collect::<Vec<_>>()[..] {
+        [] if to == leader => phrase!("card.cut.unheard", s = leader, other = from),
+        [] => phrase!("card.cut.harmless"),
+        deaf => phrase!("story.links.deaf", servers = name_servers(deaf), s = leader),
+    })
+}
+
+/// Builds the card for a link that was made slower.
+pub(super) fn slowed(now: &Situation, ServerLink { from, to, .. }: ServerLink) -> Card {
+    let text = phrase!("card.slow.text", needed = now.scene.majority_size(), voters = now.scene.voters.len());
+    Card::new(phrase!("card.slow", a = from, b = to), text, now.describe_leader())
+}
+
+/// Builds the card for one healed link or for all. The links were first cut at `cut_at`.
+pub(super) fn healed(now: &Situation, link: Option<ServerLink>, cut_at: Time) -> Card {
+    if let Some(ServerLink { from, to, .. }) = link.filter(|_| now.cluster.network.any_cut()) {
+        let title = phrase!("card.heal.link", a = from, b = to);
+        return Card::new(title, phrase!("card.cut.text"), now.describe_leader()).with_next_step(now);
+    }
+    let (text, status) = match now.settled_leader() {
+        None => (phrase!("card.heal.vote"), now.describe_leader()),
+        Some(leader) if now.is_elected_since(leader) => {
+            (phrase!("card.heal.elected", s = leader), phrase!("card.heal.elected.status", s = leader))
+        }
+        Some(leader) => {
+            (phrase!("card.heal.stays", s = leader), phrase!("card.heal.stays.status", s = leader))
+        }
+    };
+    let card = Card::new(phrase!("idea.heal"), text, status).with_next_step_or_your_turn(now);
+    let Some(write) = unsaved_write(now, cut_at) else { return card };
+    let card = Card { text: describe_outcome(now.cluster, &now.scene, &write), ..card };
+    match write.state {
+        WriteState::Lost => {
+            let status = phrase!("card.lost.status", what = write.label());
+            offer_to_send_again(Card { status, ..card }, now, write.call)
+        }
+        WriteState::Pending | WriteState::Saved | WriteState::Refused => card,
+    }
+}
+
+/// Returns the latest write since `cut_at` that is pending or lost, and wasn't sent again.
+fn unsaved_write<'a>(now: &Situation<'a>, cut_at: Time) -> Option<Trace<'a>> {
+    let writes = recent_writes(now.cluster);
+    let recent = writes.iter().enumerate().take_while(|(_, (_, call))| call.invoked_at >= cut_at);
+    let mut last_tries = recent.filter(|(position, (_, call))| {
+        writes[..*position].iter().all(|(_, newer)| newer.operation.command != call.operation.command)
+    });
+    last_tries.find_map(|(_, &(client, call))| {
+        Some(Trace::of(now.cluster, client, call))
+            .filter(|write| matches!(write.state, WriteState::Pending | WriteState::Lost))
+    })
+}

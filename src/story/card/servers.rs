@@ -1,0 +1,85 @@
+//! The cards for a server that crashes, pauses or comes back.
+
+use super::{Card, Situation, spell};
+use crate::raft::ServerId;
+use crate::sim::statement::Statement;
+use crate::story::standing::running_server;
+use crate::words::language::{Phrase, phrase};
+
+/// Builds the card for a crash or a pause.
+pub(super) fn stopped(now: &Situation, id: ServerId) -> Card {
+    let machine = now.cluster.machines.get(&id);
+    let is_paused = machine.is_some_and(|machine| machine.paused);
+    let needs_election = is_replaced_leader(now, id) && now.scene.majority_side.is_some();
+    let card = match (needs_election, is_paused) {
+        (true, _) => election_card(now),
+        (false, true) => {
+            Card::new(phrase!("card.paused", s = id), phrase!("card.paused.text"), now.describe_leader())
+        }
+        (false, false) => crash_card(now, id),
+    };
+    if is_paused {
+        card.with_button(phrase!("card.resume", s = id), Statement::Resume(id))
+    } else if needs_election || machine.is_none_or(|machine| machine.disk.wiped || machine.host.is_some()) {
+        card.with_next_step(now)
+    } else {
+        card.with_button(phrase!("card.start", s = id), Statement::Start(id))
+    }
+}
+
+/// Returns whether a stopped server led or wanted to lead, and no leader of its term works now.
+fn is_replaced_leader(now: &Situation, id: ServerId) -> bool {
+    let Some(disk) = now.cluster.machines.get(&id).map(|machine| &machine.disk.durable) else { return false };
+    let leader = now.scene.working_leader().and_then(|leader| running_server(now.cluster, leader));
+    disk.voted_for == Some(id) && leader.is_none_or(|leader| leader.current_term > disk.current_term)
+}
+
+fn election_card(now: &Situation) -> Card {
+    let status = match now.settled_leader() {
+        Some(leader) => phrase!("card.won", s = leader),
+        None => now.describe_leader(),
+    };
+    Card::new(phrase!("card.election"), phrase!("card.election.text"), status)
+}
+
+fn crash_card(now: &Situation, id: ServerId) -> Card {
+    let (running, needed, voters) =
+        (now.scene.running_voters(), now.scene.majority_size(), now.scene.voters.len());
+    let stuck = || phrase!("card.stuck.text", needed = needed, voters = voters);
+    let (title, text) = if running < needed {
+        (phrase!("card.down.too_few", s = id, count = spell(running), n = running), stuck())
+    } else if now.scene.majority_side.is_none() {
+        (phrase!("card.down", s = id), stuck())
+    } else {
+        let title = phrase!("card.down.enough", s = id, count = spell(running), n = running);
+        (title, phrase!("card.down.text", needed = needed, voters = voters))
+    };
+    Card::new(title, text, now.describe_leader())
+}
+
+/// Builds the card for a restart.
+pub(super) fn started(now: &Situation, id: Option<ServerId>) -> Card {
+    let status = id.map_or_else(|| now.describe_leader(), |id| describe_catching_up(now, id));
+    Card::new(phrase!("idea.start"), phrase!("card.started.text"), status).with_next_step_or_your_turn(now)
+}
+
+/// Builds the card for the end of a pause.
+pub(super) fn resumed(now: &Situation, id: ServerId) -> Card {
+    Card::new(phrase!("card.resumed", s = id), phrase!("card.resumed.text"), describe_catching_up(now, id))
+        .with_next_step(now)
+}
+
+fn describe_catching_up(now: &Situation, id: ServerId) -> Phrase {
+    let is_sent_to = |leader: &ServerId| {
+        *leader != id
+            && running_server(now.cluster, *leader).is_some_and(|server| server.configuration().contains(id))
+    };
+    match now.settled_leader().filter(is_sent_to) {
+        None => now.describe_leader(),
+        Some(leader) if !now.cluster.can_talk(leader, id) => {
+            phrase!("card.unreached", other = id, s = leader)
+        }
+        Some(_) if now.has_caught_up(id) => phrase!("card.caught_up", s = id),
+        Some(_) => phrase!("card.catches_up", s = id),
+    }
+}

@@ -1,0 +1,136 @@
+//! The sentence on top of the stage, which says what the servers are doing.
+
+use super::scene::{Scene, name_servers, running_servers};
+use super::standing::{self, Standing, leadership, running_server};
+use super::trace::WriteState;
+use super::writes::latest_write;
+use crate::raft::ServerId;
+use crate::raft::server::{Role, Server};
+use crate::sim::cluster::Cluster;
+use crate::words::language::{Phrase, phrase};
+
+/// Returns the headline.
+pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
+    if let Some(leader) = scene.stuck_leader() {
+        return phrase!("story.leads.stuck", s = leader);
+    }
+    match (scene.working_leader(), scene.majority_side.is_some()) {
+        (Some(leader), _) if !cluster.machines[&leader].is_responsive() => {
+            phrase!("story.leads.blocked", s = leader)
+        }
+        (Some(leader), _) if scene.is_split() => phrase!("story.split.one", s = leader),
+        (None, true) if scene.is_split() => phrase!("story.split.elects"),
+        (None, false) if scene.is_split() => phrase!("story.split.none"),
+        (Some(leader), _) => leader_headline(cluster, scene, leader),
+        (None, true) => election_headline(cluster, scene),
+        (None, false) => match scene.running_voters() {
+            0 if running_servers(cluster).next().is_none() => phrase!("story.none_runs"),
+            run if run >= scene.majority_size() => phrase!("story.too_few.links"),
+            run => phrase!("story.too_few", n = run, voters = scene.voters.len()),
+        },
+    }
+}
+
+/// Returns the headline for a connected cluster whose leader reaches a majority.
+fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase {
+    let news = running_server(cluster, leader).and_then(|server| {
+        describe_succession(cluster, leader)
+            .or_else(|| describe_write(cluster, scene, leader))
+            .or_else(|| describe_catch_up(cluster, server))
+            .or_else(|| describe_removal(cluster, server))
+    });
+    match news {
+        Some(news) => news,
+        None if scene.voters.len() == 1 => phrase!("story.leads.alone", s = leader),
+        None if cluster.network.any_cut() || scene.running_voters() < scene.voters.len() => {
+            phrase!("story.leads.some", s = leader)
+        }
+        None => phrase!("story.leads", s = leader),
+    }
+}
+
+/// Says why a leader's term is about to end, if it is.
+pub(super) fn describe_succession(cluster: &Cluster, leader: ServerId) -> Option<Phrase> {
+    match leadership(cluster, leader)?.transfer {
+        Some(transfer) => Some(phrase!("story.hands_over", s = leader, to = transfer.to)),
+        None => {
+            standing::rival(cluster, leader).map(|rival| phrase!("story.rival", s = leader, rival = rival))
+        }
+    }
+}
+
+/// Describes the latest write until the voters that the leader reaches have applied it.
+fn describe_write(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option<Phrase> {
+    let write = latest_write(cluster).filter(|write| write.is_copied_to(leader) && scene.voters.len() > 1)?;
+    let what = write.label();
+    match write.state {
+        WriteState::Pending => {
+            let waits_for_receipts = scene.voters.iter().all(|id| write.is_copied_to(*id))
+                && write.receipts(cluster).is_some_and(|got| got.leader == leader && got.are_too_few());
+            Some(match waits_for_receipts {
+                true => phrase!("story.copied", s = leader, what = what),
+                false => phrase!("story.sends", s = leader, what = what),
+            })
+        }
+        WriteState::Saved => {
+            // A server that restarts later applies the write again, which is no news about the write.
+            let heartbeat = cluster.settings.server.heartbeat;
+            let is_recent =
+                write.call.end.as_ref().is_none_or(|end| cluster.now < end.at + heartbeat + heartbeat);
+            let waits = |id: &ServerId| {
+                *id != leader && cluster.can_talk(leader, *id) && !write.is_applied_on(cluster, *id)
+            };
+            (is_recent && scene.voters.iter().any(waits))
+                .then(|| phrase!("story.tells", s = leader, what = what))
+        }
+        WriteState::Lost | WriteState::Refused => None,
+    }
+}
+
+/// Names the servers to which the leader sends the log, because they are new or have missed committed entries.
+fn describe_catch_up(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
+    let state = leadership(cluster, leader.id)?;
+    let is_new = |id| state.catch_up.as_ref().is_some_and(|change| change.servers.contains(&id));
+    let is_catching_up = |server: &&Server| {
+        let Some(progress) = state.progress.get(&server.id) else { return false };
+        let lacks =
+            |index| server.log.prefix.index < index && server.log.term(index) != leader.log.term(index);
+        // The slowest follower often gets an entry just after it is committed.
+        let is_far_behind =
+            progress.probing || server.leader() != Some(leader.id) || lacks(leader.commit_index.previous());
+        cluster.can_talk(leader.id, server.id)
+            && (is_new(server.id) || lacks(leader.commit_index) && is_far_behind)
+    };
+    let behind: Vec<ServerId> =
+        running_servers(cluster).filter(is_catching_up).map(|server| server.id).collect();
+    (!behind.is_empty()).then(|| {
+        phrase!("story.catches_up", servers = name_servers(&behind), n = behind.len(), s = leader.id)
+    })
+}
+
+/// Names a server that is leaving or has just left.
+fn describe_removal(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
+    match standing::first_with(cluster, Standing::Leaving) {
+        Some(other) if other == leader.id => Some(phrase!("story.leads.leaving", s = leader.id)),
+        Some(other) => Some(phrase!("story.leads.leaves", s = leader.id, other = other)),
+        None => standing::just_removed(cluster, leader)
+            .map(|other| phrase!("story.leads.left", s = leader.id, other = other)),
+    }
+}
+
+/// Returns the headline for a cluster that has no leader but can elect one.
+fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
+    let asks = |role: &Role| matches!(role, Role::Candidate { .. } | Role::PreCandidate { .. });
+    let candidates: Vec<ServerId> =
+        running_servers(cluster).filter(|server| asks(&server.role)).map(|server| server.id).collect();
+    let asks = match candidates.first() {
+        Some(_) if candidates.len() > 1 => phrase!("story.asks.several", servers = name_servers(&candidates)),
+        Some(candidate) => phrase!("story.asks", s = *candidate),
+        None if !cluster.settings.timers => phrase!("story.timers.off"),
+        None => phrase!("story.timers"),
+    };
+    match &scene.down[..] {
+        [] => asks,
+        down => phrase!("story.crashed", servers = name_servers(down), n = down.len(), then = asks),
+    }
+}

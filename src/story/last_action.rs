@@ -1,0 +1,208 @@
+//! Finds the last thing that the user did to the cluster among a run's latest statements.
+
+use super::scene::running_servers;
+use super::standing::{Standing, standing};
+use super::writes::recent_calls;
+use crate::raft::note::Note;
+use crate::raft::{ServerId, Time};
+use crate::sim::client::Call;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::Event;
+use crate::sim::machine::Machine;
+use crate::sim::settings::Setting;
+use crate::sim::statement::{ClientId, Ends, Operation, Party, Statement};
+
+/// Maximum number of statements that [`LastAction::find`] needs. It bounds the cost in long runs.
+pub(crate) const MAX_STATEMENTS: usize = 64;
+
+/// The action that the card speaks of.
+#[derive(Clone, Debug)]
+pub(crate) struct LastAction<'a> {
+    pub(super) at: Time,
+    pub(super) kind: ActionKind<'a>,
+}
+
+/// The actions that have a card of their own.
+#[derive(Clone, Debug)]
+pub(super) enum ActionKind<'a> {
+    /// A write or a read.
+    Request(ClientId, &'a Call),
+    /// A crash or a pause.
+    Stop(ServerId),
+    /// A restart; `None` if the server isn't known.
+    Start(Option<ServerId>),
+    Resume(ServerId),
+    /// One cut link, or `None` for a partition.
+    Cut(Option<ServerLink>),
+    /// One healed link, or `None` for all. `cut_at` is when the links were first cut.
+    Heal {
+        link: Option<ServerLink>,
+        cut_at: Time,
+    },
+    SlowDown(ServerLink),
+    /// `is_new` is false if the server has had a log before.
+    Add {
+        server: ServerId,
+        is_new: bool,
+    },
+    /// A removal, or a cure for a removed server that still runs.
+    Remove(ServerId),
+    /// A handover; `from` is `None` if its event is no longer kept.
+    Transfer {
+        from: Option<ServerId>,
+        to: ServerId,
+    },
+    /// Any other statement; `None` if it isn't known.
+    Other(Option<&'a Statement>),
+}
+
+/// A link between two servers, in one direction or both.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ServerLink {
+    pub from: ServerId,
+    pub to: ServerId,
+    pub both: bool,
+}
+
+/// Statements with their times, newest first.
+type History<'a, 'b> = &'b [(Time, &'a Statement)];
+
+impl<'a> LastAction<'a> {
+    /// Finds the last action among the latest `statements`, which are given newest first. Returns `None` if there is
+    /// none. Statements that the page makes by itself don't count.
+    pub fn find(
+        cluster: &'a Cluster,
+        statements: History<'a, '_>,
+        events: &[Event],
+    ) -> Option<LastAction<'a>> {
+        statements.iter().enumerate().find_map(|(position, &(at, statement))| {
+            let before = &statements[position + 1..];
+            let is_by_user = !is_automatic(cluster, at, statement, before);
+            is_by_user.then(|| {
+                let kind = classify(cluster, at, statement, before, events);
+                LastAction { at, kind: kind.unwrap_or(ActionKind::Other(Some(statement))) }
+            })
+        })
+    }
+
+    /// Returns the action for a button that was pressed on real servers. Their recording has only its effects.
+    #[cfg(feature = "app")]
+    pub fn of_button(cluster: &'a Cluster, action: super::Action) -> LastAction<'a> {
+        use super::{Action, Scene, writes};
+        let kind = match action {
+            Action::Write => writes::recent_writes(cluster)
+                .first()
+                .map(|(client, call)| ActionKind::Request(*client, call)),
+            Action::Crash => Scene::of(cluster).down.first().map(|id| ActionKind::Stop(*id)),
+            Action::Start => Some(ActionKind::Start(None)),
+            Action::Split => cluster.network.any_cut().then_some(ActionKind::Cut(None)),
+            Action::Heal => Some(ActionKind::Heal { link: None, cut_at: Time(0) }),
+        };
+        LastAction { at: cluster.now, kind: kind.unwrap_or(ActionKind::Other(None)) }
+    }
+}
+
+/// Returns whether a statement is no action of the user: a note, a client's timeout, or the `kill` that follows a
+/// removal.
+fn is_automatic(cluster: &Cluster, at: Time, statement: &Statement, before: History) -> bool {
+    let Statement::Kill(id) = statement else {
+        return matches!(
+            statement,
+            Statement::Note(_) | Statement::Real(_) | Statement::Timeout(Party::Client(_))
+        );
+    };
+    let mut recent =
+        before.iter().take_while(|(then, _)| at - *then < cluster.settings.server.election_timeout.0);
+    standing(cluster, *id) == Standing::Removed
+        && recent.any(|(_, earlier)| matches!(earlier, Statement::Remove { server, .. } if server == id))
+}
+
+/// Returns the kind of a statement that has a card of its own.
+fn classify<'a>(
+    cluster: &'a Cluster,
+    at: Time,
+    statement: &Statement,
+    before: History,
+    events: &[Event],
+) -> Option<ActionKind<'a>> {
+    Some(match statement {
+        Statement::Ask { client, operation } => {
+            ActionKind::Request(*client, find_call(cluster, *client, operation, at)?)
+        }
+        Statement::Kill(id) | Statement::Pause(id) | Statement::Start(id) | Statement::Resume(id)
+            if standing(cluster, *id) == Standing::Removed =>
+        {
+            ActionKind::Remove(*id)
+        }
+        Statement::Kill(id) | Statement::Pause(id) => ActionKind::Stop(*id),
+        Statement::Start(id) => ActionKind::Start(Some(*id)),
+        Statement::Resume(id) => ActionKind::Resume(*id),
+        Statement::Partition(_) => ActionKind::Cut(None),
+        Statement::Cut(ends) => ActionKind::Cut(Some(server_link(ends)?)),
+        Statement::Heal(ends) => ActionKind::Heal {
+            link: ends.as_ref().and_then(server_link),
+            cut_at: first_cut(before).unwrap_or(at),
+        },
+        Statement::Link(ends, settings) if settings.iter().any(|setting| is_slower(cluster, setting)) => {
+            ActionKind::SlowDown(server_link(ends)?)
+        }
+        Statement::Add { server, learner: false, .. } => {
+            ActionKind::Add { server: *server, is_new: is_new(cluster, *server, before) }
+        }
+        Statement::Remove { server, .. } => ActionKind::Remove(*server),
+        Statement::Set(settings) if settings.contains(&Setting::Stickiness(true)) => {
+            let mut running = running_servers(cluster).map(|server| server.id);
+            ActionKind::Remove(running.find(|id| standing(cluster, *id) == Standing::Removed)?)
+        }
+        Statement::Transfer { to, .. } => {
+            ActionKind::Transfer { from: leader_that_handed_over(events, at), to: *to }
+        }
+        _ => return None,
+    })
+}
+
+/// Returns the call for an operation that was asked for at this time; `None` while it waits behind another.
+fn find_call<'a>(
+    cluster: &'a Cluster,
+    client: ClientId,
+    operation: &Operation,
+    at: Time,
+) -> Option<&'a Call> {
+    let client = cluster.clients.get(&client).filter(|client| client.waiting.is_empty())?;
+    recent_calls(client).find(|call| call.invoked_at >= at && *call.operation == *operation)
+}
+
+fn server_link(ends: &Ends) -> Option<ServerLink> {
+    let (Party::Server(from), Party::Server(to)) = (ends.from, ends.to) else { return None };
+    Some(ServerLink { from, to, both: ends.both })
+}
+
+/// Returns the time of the first cut since all links were last healed.
+fn first_cut(before: History) -> Option<Time> {
+    let since_healing = before.iter().take_while(|(_, statement)| **statement != Statement::Heal(None));
+    let cuts = since_healing
+        .filter(|(_, statement)| matches!(statement, Statement::Cut(_) | Statement::Partition(_)));
+    cuts.map(|(at, _)| *at).min()
+}
+
+fn is_slower(cluster: &Cluster, setting: &Setting) -> bool {
+    matches!(setting, Setting::Latency(shortest, _) if *shortest > cluster.settings.link.latency.1)
+}
+
+/// Returns whether a server was neither one of the first, nor added before.
+fn is_new(cluster: &Cluster, id: ServerId, before: History) -> bool {
+    let began_empty = |machine: &Machine| {
+        let prefix = &machine.disk.durable.log.prefix;
+        prefix.index.0 > 0 || prefix.configuration.voters.is_empty()
+    };
+    let names_it = |statement: &Statement| matches!(statement, Statement::Add { server, .. } | Statement::Remove { server, .. } if *server == id);
+    cluster.machines.get(&id).is_some_and(began_empty)
+        && !before.iter().any(|(_, statement)| names_it(statement))
+}
+
+/// Returns the leader that began the last handover at this time.
+fn leader_that_handed_over(events: &[Event], at: Time) -> Option<ServerId> {
+    let until_then = &events[..events.partition_point(|event| event.at <= at)];
+    let mut notes = until_then.iter().rev().take_while(|event| event.at == at).flat_map(Event::notes);
+    notes.find(|(_, note)| matches!(note, Note::TransferStarted { .. })).map(|(leader, _)| leader)
+}
