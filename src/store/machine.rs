@@ -142,6 +142,20 @@ impl Store {
         self.records.iter().map(|(key, record)| (key.as_slice(), record.as_ref()))
     }
 
+    /// Iterates over the keys that begin with `prefix` and their records, sorted by key.
+    pub fn records_with_prefix<'a>(
+        &'a self,
+        prefix: &'a [u8],
+    ) -> impl Iterator<Item = (&'a [u8], &'a Record)> {
+        let from = self.records.range(prefix.to_vec()..).take_while(move |(key, _)| key.starts_with(prefix));
+        from.map(|(key, record)| (key.as_slice(), record.as_ref()))
+    }
+
+    /// Returns the number of keys.
+    pub fn key_count(&self) -> usize {
+        self.records.len()
+    }
+
     /// Iterates over all sessions, sorted by client.
     pub fn sessions(&self) -> impl Iterator<Item = (u32, &Session)> {
         self.sessions.iter().map(|(client, session)| (*client, session))
