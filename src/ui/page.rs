@@ -96,14 +96,15 @@ struct OuterRegions {
     live_bar: Option<Html>,
     before: Html,
     time: Html,
-    below: Html,
+    store: Html,
+    members: Html,
     after: Html,
 }
 
 /// A group of views that is rendered together.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RegionGroup {
-    /// The logs.
+    /// The command field, the logs and the data.
     Logs,
     /// The transport and the history.
     Timeline,
@@ -360,12 +361,13 @@ impl App {
         });
         for part in &due {
             match part {
-                RegionGroup::Logs => self.outer_regions.below = self.below_the_ring(),
+                RegionGroup::Logs => self.outer_regions.store = self.store(),
                 RegionGroup::Timeline => {
                     (self.outer_regions.picture, self.outer_regions.time) = (picture.clone(), self.time())
                 }
                 RegionGroup::Panels => {
                     self.outer_regions.story = self.story();
+                    self.outer_regions.members = view::stage::members::view(&self.model, &self.send);
                     self.outer_regions.live_bar =
                         Banner::of(&self.model).map(|banner| view::live::view(&banner, &self.send));
                     (self.outer_regions.before, self.outer_regions.after) =

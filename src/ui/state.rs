@@ -16,6 +16,7 @@ mod pace;
 pub mod picture;
 pub mod run;
 pub mod screen;
+pub(crate) mod stage;
 pub(crate) mod startup;
 pub(crate) mod statements;
 #[cfg(test)]

@@ -39,5 +39,6 @@ pub mod save_picture;
 pub(crate) mod scenarios;
 pub mod script_runner;
 pub mod share;
+pub(crate) mod stage;
 pub mod transport;
 pub mod why;

@@ -38,10 +38,10 @@ fn write(file: &Path, text: &str) -> Outcome {
 }
 
 /// Stylesheets that are not needed until the cluster moves.
-const DEFERRED_STYLESHEETS: [&str; 23] = [
+const DEFERRED_STYLESHEETS: [&str; 24] = [
     "logs", "frame", "phone", "story", "touch", "console", "dialogs", "dials", "embed", "events", "faults",
     "figures", "history", "lesson", "live", "marks", "new-run", "palette", "panels", "present", "rules",
-    "why", "card",
+    "why", "card", "store",
 ];
 
 /// Joins the stylesheets into a small one for the first screen and a complete one that replaces it. This saves requests

@@ -40,9 +40,9 @@ fn configuration_label(Configuration { voters, outgoing, learners }: &Configurat
         (Some(added), Some(removed), _) => format!("{added} for {removed}"),
         (Some(added), None, _) => format!("add {added}"),
         (None, Some(removed), _) => format!("drop {removed}"),
-        (None, None, Some(learner)) if learners.len() == 1 => format!("{learner} learns"),
-        (None, None, Some(learners)) => format!("{learners} learn"),
-        (None, None, None) => format!("voters: {}", voters.len()),
+        (None, None, Some(learner)) if learners.len() == 1 => format!("{learner} joins"),
+        (None, None, Some(learners)) => format!("{learners} join"),
+        (None, None, None) => format!("{} voters", voters.len()),
     }
 }
 
@@ -69,9 +69,9 @@ mod tests {
             let learners = learner.into_iter().map(ServerId).collect();
             configuration_label(&Configuration { outgoing, learners, ..Configuration::of_voters(voters) })
         };
-        assert_eq!(label(5, None, Some(6)), "S6 learns");
+        assert_eq!(label(5, None, Some(6)), "S6 joins");
         assert_eq!(label(6, Some(5), None), "add S6");
-        assert_eq!(label(6, None, None), "voters: 6");
+        assert_eq!(label(6, None, None), "6 voters");
         assert_eq!(label(5, Some(6), None), "drop S6");
     }
 }

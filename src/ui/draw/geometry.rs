@@ -9,6 +9,7 @@ pub mod ellipse;
 pub(crate) mod label;
 pub mod lane;
 pub mod layout;
+pub(crate) mod popup;
 pub mod rect;
 #[cfg(test)]
 mod tests;
@@ -118,6 +119,8 @@ impl Anchor {
 const BASE_RADIUS: f64 = 31.0;
 /// Narrow boxes below this height show clients without text.
 const MIN_HEIGHT_FOR_TEXT: f64 = 230.0;
+/// A narrower ring is on a phone.
+pub(crate) const MIN_LAPTOP_WIDTH: f64 = 500.0;
 /// The radius of the timer ring, relative to the disc's.
 pub const TIMER_RADIUS: f64 = 1.2;
 /// The minimum size of a touch target.
@@ -149,7 +152,7 @@ impl Scale {
     fn shrunk(size: Size, servers: usize, present: bool, by: f64) -> Scale {
         let share = if present { 0.105 } else { 0.095 };
         let radius = (size.height.min(size.width * 0.74) * share).clamp(21.0, 84.0) * by;
-        let min_font = match (present, size.width < 500.0) {
+        let min_font = match (present, size.width < MIN_LAPTOP_WIDTH) {
             (_, true) => 13.0,
             (true, false) => 20.0,
             (false, false) => 14.0,

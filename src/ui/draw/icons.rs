@@ -71,6 +71,17 @@ impl OutlineIcon {
     pub const LEGEND: OutlineIcon = OutlineIcon("M3 5h4v4H3zM3 15h4v4H3zM11 7h10M11 17h10");
     pub const LOGS: OutlineIcon = OutlineIcon("M3 5h18v14H3zM3 12h18M9 5v14M15 5v14");
     pub const BOOK: OutlineIcon = OutlineIcon("M12 6v14M12 6L3 4v14l9 2 9-2V4z");
+    pub const PAUSE: OutlineIcon = OutlineIcon("M9 5v14M15 5v14");
+    pub const SCISSORS: OutlineIcon = OutlineIcon(
+        "M3 6a3 3 0 1 0 6 0a3 3 0 1 0-6 0M3 18a3 3 0 1 0 6 0a3 3 0 1 0-6 0M8.5 8L21 19M8.5 16L21 5",
+    );
+    pub const ONE_WAY: OutlineIcon = OutlineIcon("M3 12h13M12 8l4 4-4 4M20 6v12");
+    pub const CLOCK: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M12 7v5l3.5 2");
+    pub const CROWN: OutlineIcon = OutlineIcon("M4 18V8l4.5 4L12 6l3.5 6L20 8v10z");
+    pub const MINUS: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 12h8");
+    pub const PLUS: OutlineIcon = OutlineIcon("M12 5v14M5 12h14");
+    pub const EQUAL: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 10h8M8 14h8");
+    pub const TICK: OutlineIcon = OutlineIcon("M5 12.5l4.5 4.5L19 7");
     pub const MENU: OutlineIcon = OutlineIcon("M4 7h16M4 12h16M4 17h16");
     pub const SEARCH: OutlineIcon =
         OutlineIcon("M4 10.5a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0-13 0M15.5 15.5L21 21");

@@ -12,7 +12,7 @@ use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::screen::{Dialog, Rail};
 use crate::ui::state::time::notes;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::{guide, lesson, live};
+use crate::ui::state::{guide, lesson, live, stage};
 use crate::ui::view::action_buttons::{self, ActionButtons};
 use crate::ui::view::caption::Caption;
 use crate::ui::view::dialogs::Dialogs;
@@ -23,7 +23,9 @@ use crate::ui::view::inspector::Inspector;
 use crate::ui::view::legend::Legend;
 use crate::ui::view::logs::Logs;
 use crate::ui::view::rail::Rail as LeftRail;
-use crate::ui::view::ring::Ring;
+use crate::ui::view::ring::{Omissions, Ring};
+use crate::ui::view::stage::data::DataSheet;
+use crate::ui::view::stage::field;
 use crate::ui::view::transport::{PlaybackButtons, branch_button, clock_and_slowdown};
 use crate::ui::view::{self, embed, health, notice};
 use crate::words::language::phrase;
@@ -47,7 +49,7 @@ impl App {
     pub(super) fn layout_classes(&self) -> Classes {
         let model = &self.model;
         let (screen, panes, in_lesson) = (&model.screen, model.panes(), model.learning.link.is_some());
-        let is_pinned = screen.open.has(Pane::Inspector) && !screen.folded;
+        let is_pinned = screen.open.has(Pane::Inspector) && !screen.folded && model.is_workbench();
         let classes = [
             ("app", true),
             ("has-console", panes.has(Pane::Console)),
@@ -55,7 +57,8 @@ impl App {
             ("has-inspector", panes.has(Pane::Inspector)),
             ("has-legend", panes.has(Pane::Legend)),
             ("bench", model.is_workbench()),
-            ("stacked", model.is_workbench() || is_pinned),
+            ("stacked", model.is_workbench()),
+            ("has-menu", model.has_menu()),
             ("pinned", is_pinned),
             ("embedded", screen.embedded),
             ("asks", model.asked.is_some()),
@@ -92,9 +95,8 @@ impl App {
         let (model, send, panes) = (&self.model, &self.send, self.model.panes());
         let open = model.screen.dialog;
         let server = model.selected_server().filter(|id| model.selection == Some(Selection::Server(*id)));
-        let is_newcomer = model.screen.open.iter().all(|pane| pane == Pane::Legend) && !model.is_workbench();
         let portrait = server
-            .filter(|_| is_newcomer)
+            .filter(|_| panes.has(Pane::Inspector) && !model.is_workbench())
             .map(|id| story::portrait(&model.frame.cluster, model.player.events(), id));
         html! {
             <>
@@ -155,6 +157,9 @@ impl App {
             || model.guide.unmodified_scenario().is_some() && model.playback.playing;
         let suggestion =
             guide::suggestion(model).map(|leader| (leader, action_buttons::suggestion(leader, send)));
+        let is_free_play =
+            model.has_stage_field() && !model.is_workbench() && model.guide.unmodified_scenario().is_none();
+        let omissions = Omissions { servers: stage::cleared_servers(model), idle_clients: is_free_play };
         html! {
             <main class="stage">
                 <section class="now" aria-label="What is happening">
@@ -165,6 +170,7 @@ impl App {
                     { story.health.clone() }
                 </section>
                 <div class="cluster">
+                    <ContextProvider<Omissions> context={omissions}>
                     <Ring frame={model.frame.clone()} now={model.now} selection={model.selection} select={self.select.clone()}
                         say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
                         lost={model.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
@@ -172,21 +178,26 @@ impl App {
                         playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
                         picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
                         next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} />
+                    </ContextProvider<Omissions>>
                 </div>
+                { self.outer_regions.members.clone() }
                 { story.action_buttons.clone() }
-                { self.outer_regions.below.clone() }
                 { story.guide.clone() }
+                { self.outer_regions.store.clone() }
             </main>
         }
     }
 
-    /// Draws the logs, and the history that takes their place on a phone.
-    pub(super) fn below_the_ring(&self) -> Html {
-        let model = &self.model;
+    /// Draws the store: command, log and data. On a phone the history may take its place.
+    pub(super) fn store(&self) -> Html {
+        let (model, send, quiz) = (&self.model, &self.send, self.model.learning.is_asking());
         html! {
             <>
-                <Logs moment={self.moment()} selection={model.selection} plain={!model.is_workbench()}
-                    quiz={model.learning.is_asking()} send={self.send.clone()} />
+                <div class="store">
+                    { field::view(model, send) }
+                    <Logs moment={self.moment()} selection={model.selection} plain={!model.is_workbench()} {quiz} send={send.clone()} />
+                    <DataSheet moment={self.moment()} {quiz} />
+                </div>
                 { vertical::view(model, &self.send) }
             </>
         }

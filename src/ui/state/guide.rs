@@ -30,15 +30,26 @@ pub(crate) fn run_button_action(model: &mut Model, action: Action) {
     for statement in fit_to_task(&model.learning, story::offer(&model.frame.cluster, action)).statements {
         apply_from_ui(model, statement);
     }
-    model.guide.statement_event = None;
+    resume(model);
+}
+
+/// Lets time run after an action on the stage, so that its result can be watched.
+pub(crate) fn resume(model: &mut Model) {
+    keep_watching(model);
     // A lesson controls playback itself, and counts every statement as an action.
     if model.learning.link.is_none() {
-        (model.playback.playing, model.guide.shortens_waits) = (true, true);
+        model.playback.playing = true;
         // The inspector may be covering the logs.
         if !model.screen.open.has(Pane::Inspector) {
             (model.selection, model.asked) = (None, None);
         }
     }
+}
+
+/// Keeps the headline and the short waits, which a statement from elsewhere ends.
+pub(crate) fn keep_watching(model: &mut Model) {
+    model.guide.statement_event = None;
+    model.guide.shortens_waits = model.learning.link.is_none();
 }
 
 /// Clears the guide's state from the previous run.

@@ -108,7 +108,7 @@ pub(crate) fn adapt_suggestion(model: &Model, usual: Suggestion) -> Suggestion {
     let text = match usual.step {
         _ if model.live.is_none() || !model.frame.cluster.is_replay() => return usual,
         _ if !model.is_live() => "Press \"Back to live\" to act on the real servers.",
-        Step::Watch(_) | Step::Learn => "Press a server to pause or remove it. The menu adds one.",
+        Step::Watch(_) | Step::Learn => "Press a server to pause or remove it. The seat adds one.",
         Step::Act(_) | Step::Wait => return usual,
     };
     Suggestion { step: Step::Wait, text: text.into() }

@@ -34,6 +34,7 @@ use crate::ui::state::types::screen::{Preferences, Screen};
 use crate::ui::state::types::script_runner::ScriptRunner;
 use crate::ui::state::types::search::SearchState;
 use crate::ui::state::types::sharing::Sharing;
+use crate::ui::state::types::stage::Stage;
 use crate::ui::state::types::stretch::Stretch;
 
 /// The state of the whole interface.
@@ -116,6 +117,7 @@ pub struct Model {
     /// Side effects for the browser layer to run, in order.
     pub errands: Vec<SideEffect>,
     pub(crate) guide: Guide,
+    pub(crate) stage: Stage,
     /// Returns the page's time in milliseconds, to limit the work in one frame. It is constant in tests.
     pub(crate) stopwatch: fn() -> f64,
     /// The real cluster; `None` unless the page watches one.

@@ -23,6 +23,7 @@ use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail};
 use crate::ui::state::types::script_runner::ScriptMsg;
 use crate::ui::state::types::sharing::ShareMsg;
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::types::{palette, presenter, search};
 
 /// The kinds of items that a shortcut can cycle through.
@@ -251,6 +252,8 @@ pub enum Msg {
         press: KeyPress,
         at: f64,
     },
+    /// An action at the stage's field, its seat or its menus.
+    Stage(StageMsg),
 }
 
 /// A side effect that the model asks the browser layer to run.

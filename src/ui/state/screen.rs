@@ -1,5 +1,7 @@
 //! Opens and closes panes, tabs and dialogs, and switches the theme.
 
+use crate::sim::statement::{Ends, Party};
+use crate::ui::base::selection::Selection;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
@@ -14,7 +16,8 @@ impl Model {
     pub(crate) fn panes(&self) -> Panes {
         let screen = &self.screen;
         let mut panes = screen.open;
-        let inspects = self.asked.is_some() || (self.selection.is_some() && !screen.present);
+        let inspects =
+            self.asked.is_some() || (self.selection.is_some() && !screen.present && !self.has_menu());
         panes.set(
             Pane::Inspector,
             (panes.has(Pane::Inspector) || inspects) && !screen.folded && !screen.embedded,
@@ -24,6 +27,27 @@ impl Model {
             panes.set(Pane::History, screen.lesson_history);
         }
         panes
+    }
+
+    /// Returns whether the selected server or link has its menu open. In the dense layout, or with the inspector open,
+    /// it is inspected instead.
+    pub(crate) fn has_menu(&self) -> bool {
+        let is_pressable = matches!(
+            self.selection,
+            Some(
+                Selection::Server(_)
+                    | Selection::Link(Ends { from: Party::Server(_), to: Party::Server(_), .. })
+            )
+        );
+        let is_inspected =
+            self.asked.is_some() || self.screen.open.has(Pane::Inspector) && !self.screen.folded;
+        is_pressable && !is_inspected && !self.is_workbench() && !self.screen.embedded && !self.screen.parting
+    }
+
+    /// Returns whether the command line is on the stage. There is only one, and the console or a lesson may have it.
+    pub(crate) fn has_stage_field(&self) -> bool {
+        let has_console = self.panes().has(Pane::Console) && self.screen.rail == Rail::Console;
+        !has_console && self.learning.link.is_none() && !self.screen.embedded
     }
 
     fn has_lesson_history(&self) -> bool {
@@ -47,7 +71,7 @@ pub(crate) fn toggle(model: &mut Model, pane: Pane) {
             return model.screen.show_rail(Rail::Console);
         }
         Pane::Console if model.learning.link.is_some() => return model.screen.show_rail(Rail::Learn),
-        Pane::Inspector if opens => model.screen.folded = false,
+        Pane::Inspector if opens => (model.screen.folded, model.screen.panel) = (false, Panel::Server),
         Pane::Console | Pane::History | Pane::Inspector | Pane::Legend => {}
     }
     match opens {
@@ -141,7 +165,17 @@ pub(crate) fn apply_preferences(model: &mut Model, look: Preferences) {
     model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
 }
 
+/// Focuses the command line, on the stage if it is there.
 pub(crate) fn go_to_command(model: &mut Model) {
+    if !model.has_stage_field() {
+        return go_to_console(model);
+    }
+    model.screen.panel = Panel::Logs;
+    model.errands.push(SideEffect::FocusCommand);
+}
+
+/// Opens the console, and focuses its command line.
+pub(crate) fn go_to_console(model: &mut Model) {
     if model.screen.embedded {
         return;
     }

@@ -26,6 +26,7 @@ use crate::ui::state::types::live::Tracking;
 use crate::ui::state::types::runs::Runs;
 use crate::ui::state::types::screen::{Panel, Screen};
 use crate::ui::state::types::sharing::Sharing;
+use crate::ui::state::types::stage::Stage;
 
 impl Model {
     /// Creates the model. It opens the run in the URL or the last saved one, or else a new cluster of five
@@ -70,6 +71,7 @@ impl Model {
             runs: Runs::default(),
             errands: Vec::new(),
             guide: Guide { idle_time: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
+            stage: Stage::default(),
             live: None,
             stopwatch: || 0.0,
             last_key: None,
@@ -113,6 +115,7 @@ impl Model {
         bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
         lesson::on_run_replaced(self);
         guide::reset(self);
+        self.stage = Stage::default();
         self.branches.begin();
         self.stepping = None;
         (self.beside, self.notice, self.goal, self.is_large) = (None, None, None, false);

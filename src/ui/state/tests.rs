@@ -17,6 +17,7 @@ mod scenarios;
 pub(crate) mod script_runner;
 pub(crate) mod searching;
 pub(crate) mod specimens;
+mod stage;
 pub(crate) mod transcript;
 mod typing;
 

@@ -21,4 +21,5 @@ pub mod screen;
 pub mod script_runner;
 pub mod search;
 pub mod sharing;
+pub mod stage;
 pub mod stretch;

@@ -1,4 +1,4 @@
-//! Typing outside the command line: single keys are shortcuts, and words go to the console.
+//! Typing outside the command line: single keys are shortcuts, and words go to the command line.
 //!
 //! A shortcut acts at once. If the next letter shows that a word was meant, the model from before the shortcut comes back.
 

@@ -32,7 +32,7 @@ use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::{guide, typing};
+use crate::ui::state::{guide, stage, typing};
 use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
@@ -140,6 +140,7 @@ fn apply_message(model: &mut Model, msg: Msg) {
     if needs_history(&msg) && !model.screen.present && model.learning.link.is_none() {
         model.screen.open.set(Pane::History, true);
     }
+    stage::before_message(model, &msg);
     model.is_paused_by_explanation &= !(is_seek(&msg) || msg == Msg::PlayOrPause);
     let may_resume = model.asked.is_some() && closes_explanation(&msg);
     if !(model.live.is_some() && live::intercept(model, &msg)) {
@@ -148,6 +149,7 @@ fn apply_message(model: &mut Model, msg: Msg) {
     if may_resume {
         explain::resume_if_closed(model);
     }
+    stage::queue::run_due(model);
     if model.live.is_some() {
         tracking::sync(model);
     }
@@ -254,6 +256,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Toggle(pane) => screen::toggle(model, pane),
         Msg::Close(pane) => screen::close(model, pane),
         Msg::Live(msg) => update_live(model, msg),
+        Msg::Stage(msg) => stage::update(model, msg),
         Msg::Key { press, at } => typing::press(model, &press, at, apply_unless_locked),
     }
 }

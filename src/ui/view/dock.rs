@@ -41,7 +41,7 @@ pub(crate) fn Dock(props: &Props) -> Html {
             <div class="dock wide-only" role="group" aria-label="Panels">{ for Pane::ALL.into_iter().map(toggle) }</div>
             <div class="phone-tabs" role="group" aria-label="Panel">
                 if props.in_lesson { { choose((OutlineIcon::BOOK, "Lesson"), Panel::Learn) } }
-                { choose((OutlineIcon::LOGS, "Logs"), Panel::Logs) }
+                { choose((OutlineIcon::LOGS, "Data"), Panel::Logs) }
                 { for Pane::ALL.into_iter().map(|pane| choose(label(pane), Panel::of(pane))) }
             </div>
         </>

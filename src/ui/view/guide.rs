@@ -10,7 +10,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes::{self, Slide};
-use crate::ui::state::types::editing::Edit;
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::button;
 use crate::ui::view::lesson::review;
 use crate::ui::view::scenarios::Featured;
@@ -35,8 +35,7 @@ fn card_view(card: &Card, send: &Callback<Msg>) -> Html {
         button(class, &label.to_string(), Msg::Remedy(vec![statement.clone()]), send)
     };
     let write_name = card.is_your_turn.then(|| {
-        let begin_command = Msg::Edit(Edit::Draft("SET name ".into()));
-        button("btn primary", &phrase!("card.turn.name").to_string(), begin_command, send)
+        button("btn primary", &phrase!("card.turn.name").to_string(), Msg::Stage(StageMsg::AskName), send)
     });
     let class = classes!("guide-note", "action-card", card.is_your_turn.then_some("your-turn"));
     html! {

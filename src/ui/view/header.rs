@@ -11,6 +11,7 @@ use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::words;
+use crate::words::language::phrase;
 
 #[derive(Properties)]
 pub struct Props {
@@ -44,7 +45,7 @@ pub fn Header(props: &Props) -> Html {
         <header class="top">
             <a class="btn skip" href="#play">{ "Skip to Play and Pause" }</a>
             <h1>{ "Raftarium" }</h1>
-            <p class="purpose">{ "See how servers keep the same data, even when some fail" }</p>
+            <p class="purpose">{ phrase!("stage.purpose").to_string() }</p>
             <button class={classes!("run-name", (!props.kept).then_some("unkept"))} hidden={props.plain && props.kept}
                 title="Open, rename, export or import runs" onclick={send_on_click(Msg::Show(Dialog::Runs), send)}>
                 <span>{ &props.run }</span>{ if props.kept { " ▾" } else { " not saved ▾" } }

@@ -1,7 +1,6 @@
 //! The inspector, which shows the details of the selected item under the headings of Figure 2.
 
 pub(crate) mod annotated;
-mod brief;
 pub(crate) mod entry;
 pub(crate) mod link;
 pub(crate) mod packet;
@@ -33,7 +32,7 @@ pub struct Props {
     /// The current "Why?" question and its answer.
     #[prop_or_default]
     pub asked: Option<Rc<OpenExplanation>>,
-    /// The selected server in plain words, shown before its fields; `None` shows the fields at once.
+    /// The selected server in plain words, shown before its fields; `None` shows only the fields.
     #[prop_or_default]
     pub portrait: Option<ServerDescription>,
     pub send: Callback<Msg>,
@@ -48,19 +47,18 @@ pub fn Inspector(props: &Props) -> Html {
     use_effect_with(props.selection, move |_| {
         scrolled.cast::<Element>().iter().for_each(|scrolled| scrolled.set_scroll_top(0));
     });
-    let shows_all = use_state(|| false);
-    let portrait = props.portrait.as_ref().filter(|_| !*shows_all && props.asked.is_none());
-    let brief =
-        portrait.and_then(|portrait| Some((portrait, props.moment.cluster.machines.get(&portrait.server)?)));
+    let portrait = props.portrait.as_ref().filter(|_| props.asked.is_none());
     html! {
         <aside class="side" aria-label="Inspector">
             <div ref={node} class="why-scroll" tabindex="0" role="region" aria-label="Selected, and why">
-                if let Some((portrait, machine)) = brief {
-                    { brief::view(portrait, machine, Callback::from(move |_| shows_all.set(true)), &props.send) }
-                } else {
-                    { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }
-                    { selection_view(props) }
+                if let Some(portrait) = portrait {
+                    <div class="brief">
+                        <p>{ &portrait.text }</p>
+                        { for portrait.commit_problem.iter().map(|trouble| why::reason_view(trouble, &props.send)) }
+                    </div>
                 }
+                { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }
+                { selection_view(props) }
             </div>
             <button class="btn plain square side-close" aria-label="Close" onclick={close}>{ icons::close() }</button>
         </aside>

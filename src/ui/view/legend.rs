@@ -109,7 +109,7 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
             (running(RoleMark::Leader), "leader"),
             (drawing(heartbeat()), "heartbeat"),
             (drawing(value_box("x=1")), "sends data"),
-            (drawing(append_reply_shape(true)), "has it"),
+            (drawing(append_reply_shape(true)), "a receipt"),
         ],
         Topic::Election => vec![
             (running(RoleMark::Candidate(votes)), "candidate"),
@@ -119,18 +119,16 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         Topic::Learner => vec![(running(RoleMark::Learner), "learner, no vote")],
         Topic::Paused => vec![(server(RoleMark::Follower, StateMark::Paused, None), "paused")],
         Topic::Crashed => vec![(server(RoleMark::None, StateMark::Crashed, None), "crashed")],
-        Topic::Entries => {
-            vec![(entry("stored"), "stored, not saved yet"), (entry("committed"), "saved (committed)")]
-        }
+        Topic::Entries => vec![
+            (entry("stored"), "copied, not saved"),
+            (entry("committed"), "saved (committed)"),
+            (entry("applied"), "saved and applied"),
+        ],
         Topic::Noop => vec![(
             html! { <span class="entry">{ if plain { crown() } else { "∅".into() } }</span> },
             "a leader’s first entry",
         )],
-        Topic::Bookkeeping => vec![
-            (entry("applied"), "applied"),
-            (pointer("next"), "nextIndex"),
-            (pointer("match"), "matchIndex"),
-        ],
+        Topic::Bookkeeping => vec![(pointer("next"), "nextIndex"), (pointer("match"), "matchIndex")],
         Topic::Conflict => vec![(entry("stored conflict"), "differs from the leader’s")],
         Topic::Snapshot => vec![(entry("compacted"), "in a snapshot")],
         Topic::Cut => vec![(

@@ -1,6 +1,6 @@
 //! The logs: a table with a row for each server and a column for each index.
 //!
-//! An entry's pattern shows its state, so `commitIndex` and `lastApplied` are where the pattern changes.
+//! An entry is striped until it is saved, outlined until its server applies it, and then solid.
 
 pub(crate) mod row;
 
@@ -21,7 +21,9 @@ use crate::ui::state::picture::cells::{Columns, Row, Table, VisibleColumns};
 use crate::ui::state::picture::saved::SavedEntries;
 use crate::ui::state::picture::sides::{Side, sides};
 use crate::ui::view::logs::row::LogRow;
+use crate::ui::view::stage::log::Log;
 use crate::words;
+use crate::words::language::phrase;
 
 /// The measured box of the table.
 #[derive(Clone, Copy, PartialEq)]
@@ -54,42 +56,47 @@ pub struct Props {
 /// Draws the log table.
 #[component]
 pub fn Logs(props: &Props) -> Html {
+    let Props { moment, selection, quiz, send, .. } = props;
+    match props.plain {
+        true => html! { <Log moment={moment.clone()} send={send.clone()} /> },
+        false => {
+            html! { <IndexedLogs moment={moment.clone()} selection={*selection} quiz={*quiz} send={send.clone()} /> }
+        }
+    }
+}
+
+/// Draws the logs with their indexes, terms and the leader's bookkeeping.
+#[component]
+fn IndexedLogs(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let viewport = use_state_eq(|| Viewport { visible: VisibleColumns::end(12), columns: 4 });
-    // The column after the last entry is for nextIndex, which plain logs don't show.
-    let spare = u64::from(!props.plain);
-    let mut table = Table::padded(cluster, viewport.visible, viewport.columns, spare);
+    let mut table = Table::padded(cluster, viewport.visible, viewport.columns);
     if props.quiz {
         let cells = table.rows.iter_mut().flat_map(|row| &mut row.cells);
         cells.filter_map(|cell| cell.entry.as_mut()).for_each(|entry| entry.conflict = false);
     }
+    let saved = SavedEntries::of(cluster);
+    table.rows.iter_mut().for_each(|row| saved.mark(row));
     let set_viewport = viewport.setter();
     let on_scrolled =
         Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));
     let follow =
         use_auto_scroll(Axis::Right, (table.columns, table.end, viewport.visible.width), on_scrolled);
-    let saved = (props.plain && !props.quiz).then(|| SavedEntries::of(cluster));
     let sides = sides(cluster);
     let class = classes!(
         "logs",
-        props.plain.then_some("plain-logs"),
         (table.rows.len() > 5).then_some("many"),
         (table.rows.len() > 9).then_some("crowd"),
         (table.columns.hidden != (0, 0)).then_some("long"),
     );
-    let head = heading(&table, viewport.visible.width, spare);
-    let first = table.columns.first.0 - table.columns.hidden.0;
-    let has_older = viewport.visible.from.is_none() && table.end.0 >= first + viewport.columns;
-    let foot = saved.as_ref().filter(|_| sides.is_empty()).map(|saved| footer(table.columns, saved));
+    let head = heading(&table, viewport.visible.width);
     html! {
         <section {class} aria-label="Logs">
-            <h2 hidden={!props.plain}>{ "What each server has stored " }<small hidden={!has_older}>{ "← scroll for older" }</small></h2>
             <div class="log-scroll" ref={follow.node} onscroll={follow.onscroll} tabindex="0" role="group" aria-label="Log table, scrolls">
                 <div class="cell-probe"></div>
-                <table>
+                <table aria-label={phrase!("log.title").to_string()}>
                     <thead>{ head }</thead>
-                    <tbody onclick={select_entry(&props.send)}>{ rows(props, table, &sides, saved.as_ref()) }</tbody>
-                    <tfoot>{ for foot }</tfoot>
+                    <tbody onclick={select_entry(&props.send)}>{ rows(props, table, &sides) }</tbody>
                 </table>
             </div>
         </section>
@@ -115,15 +122,7 @@ fn fit_columns(scroller: &Element, at_end: bool) -> Viewport {
 }
 
 /// Draws a row for each server. In a split the rows of each side stay together, with a wall between the sides.
-fn rows(
-    props: &Props,
-    Table { columns, mut rows, .. }: Table,
-    sides: &[Side],
-    saved: Option<&SavedEntries>,
-) -> Html {
-    if let Some(saved) = saved {
-        rows.iter_mut().for_each(|row| saved.simplify(row));
-    }
+fn rows(props: &Props, Table { columns, mut rows, .. }: Table, sides: &[Side]) -> Html {
     let span = 1 + columns.drawn() + u64::from(columns.hidden.0 > 0) + u64::from(columns.hidden.1 > 0);
     let across = |class: &'static str, nth: usize, content: Html| {
         html! { <tr key={format!("{class}{nth}")} {class}><td colspan={span.to_string()}>{ content }</td></tr> }
@@ -141,28 +140,12 @@ fn rows(
             rows.extract_if(.., |row| side.servers.contains(&row.server))
                 .map(|row| log_row(props, columns, row)),
         );
-        if let Some((verdict, reason)) = saved.map(|saved| saved.describe_side(side)) {
-            drawn.push(across("log-verdict", nth, html! { <p><b>{ verdict }</b>{ " " }{ reason }</p> }));
-        }
     }
     drawn.into_iter().chain(rows.into_iter().map(|row| log_row(props, columns, row))).collect()
 }
 
-/// Draws `saved` or `2 of 3` under each column.
-fn footer(columns: Columns, saved: &SavedEntries) -> Html {
-    let needed = saved.needed();
-    let skipped = (columns.hidden.0 > 0).then_some(None);
-    let cells = skipped.into_iter().chain(columns.indexes().map(|index| saved.describe_column(index)));
-    html! {
-        <tr>
-            <th scope="row">{ format!("Saving takes {needed}\u{a0}{}", if needed == 1 { "server" } else { "servers" }) }</th>
-            { for cells.map(|words| html! { <td>{ words.unwrap_or_default() }</td> }) }
-        </tr>
-    }
-}
-
 /// Returns the one click handler for all cells, which selects the clicked entry.
-fn select_entry(send: &Callback<Msg>) -> Callback<MouseEvent> {
+pub(crate) fn select_entry(send: &Callback<Msg>) -> Callback<MouseEvent> {
     let send = send.clone();
     Callback::from(move |event: MouseEvent| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -183,7 +166,7 @@ fn parse_server_and_index(place: &str) -> Option<(ServerId, Index)> {
 /// Draws a static table without selection or scrolling.
 pub fn static_view(cluster: &Cluster) -> Html {
     let table = Table::of(cluster);
-    let head = heading(&table, 0, 1);
+    let head = heading(&table, 0);
     let row = |row: Row| {
         let (server, role) = (row.server, words::role_in(cluster, row.server));
         html! { <LogRow key={server.to_string()} columns={table.columns} {row} {role} selection={None} send={Callback::noop()} /> }
@@ -195,11 +178,11 @@ pub fn static_view(cluster: &Cluster) -> Html {
     }
 }
 
-fn heading(table: &Table, width: u64, spare: u64) -> Html {
+fn heading(table: &Table, width: u64) -> Html {
     let corner = html! { <th key="corner"><span class="out-of-sight">{ "Server" }</span></th> };
     let Columns { hidden, .. } = table.columns;
     let column = |index: Index| {
-        let end = (index.0 == (table.end.0 + spare).max(1)).then_some("");
+        let end = (index.0 == table.end.0 + 1).then_some("");
         let class = (index > table.columns.needed).then_some("beyond");
         html! { <th {class} key={table.columns.key(index).to_string()} scope="col" data-end={end}>{ index.to_string() }</th> }
     };
@@ -214,13 +197,10 @@ fn heading(table: &Table, width: u64, spare: u64) -> Html {
 
 fn log_row(props: &Props, columns: Columns, row: Row) -> Html {
     let server = row.server;
-    let role = match words::role_in(&props.moment.cluster, server) {
-        "follower" | "candidate" | "pre-candidate" if props.plain => "",
-        role => role,
-    };
+    let role = words::role_in(&props.moment.cluster, server);
     let of_this = |selection: &Selection| matches!(selection, Selection::Server(id) | Selection::Entry(id, _) if *id == server);
     html! {
-        <LogRow key={server.to_string()} {columns} {row} {role} plain={props.plain} selection={props.selection.filter(of_this)} send={props.send.clone()} />
+        <LogRow key={server.to_string()} {columns} {row} {role} selection={props.selection.filter(of_this)} send={props.send.clone()} />
     }
 }
 
@@ -228,8 +208,8 @@ fn log_row(props: &Props, columns: Columns, row: Row) -> Html {
 pub fn legend_items() -> Html {
     html! {
         <>
-            <li><span class="entry hue-4 stored"></span>{ "stored" }</li>
-            <li><span class="entry hue-4"></span>{ "committed" }</li>
+            <li><span class="entry hue-4 stored"></span>{ "copied" }</li>
+            <li><span class="entry hue-4 committed"></span>{ "saved (committed)" }</li>
             <li><span class="entry hue-4 applied"></span>{ "applied" }</li>
             <li><span class="entry hue-3 stored conflict"></span>{ "conflict" }</li>
             <li><span class="entry missing"></span>{ "missing" }</li>

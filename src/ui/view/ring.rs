@@ -36,7 +36,7 @@ use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::layout::LayoutInput;
-use crate::ui::draw::geometry::{Point, Size};
+use crate::ui::draw::geometry::{MIN_LAPTOP_WIDTH, Point, Size};
 use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::lesson::requests::UpcomingRequest;
@@ -134,6 +134,14 @@ impl PartialEq for Props {
     }
 }
 
+/// What the ring leaves out in free play. It is a context, so that the ring also works without one.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Omissions {
+    pub servers: Vec<ServerId>,
+    /// Whether only waiting clients are drawn, because the answers are under the field.
+    pub idle_clients: bool,
+}
+
 /// Draws the ring.
 #[component]
 pub fn Ring(props: &Props) -> Html {
@@ -209,7 +217,11 @@ pub fn Ring(props: &Props) -> Html {
 /// Lays out the scene in a box of this size.
 #[hook]
 fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
-    let sides = use_memo(Moment(props.frame.clone()), |moment| sides(&moment.cluster));
+    let sides = use_memo((Moment(props.frame.clone()), scene.server_ids()), |(moment, drawn)| {
+        let mut sides = sides(&moment.cluster);
+        sides.iter_mut().for_each(|side| side.servers.retain(|id| drawn.contains(id)));
+        sides
+    });
     let asked = |client: &ClientMark| {
         let next = props
             .upcoming
@@ -220,13 +232,22 @@ fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
         next.or_else(latest).or_else(|| sides.last()?.servers.first().copied())
     };
     let side_of = |server: ServerId| sides.iter().position(|side| side.servers.contains(&server));
+    // On a phone a split leaves no room for clients.
+    let omits_clients = use_context::<Omissions>().is_some_and(|omitted| omitted.idle_clients);
+    let has_room = !omits_clients || sides.is_empty() || size.width >= MIN_LAPTOP_WIDTH;
     let cast = LayoutInput {
-        client_groups: scene.clients.iter().filter_map(asked).filter_map(side_of).collect(),
+        client_groups: scene
+            .clients
+            .iter()
+            .filter(|_| has_room)
+            .filter_map(asked)
+            .filter_map(side_of)
+            .collect(),
         size,
         presenting: props.present,
         client_cards: props.plain,
         servers: scene.server_ids(),
-        clients: scene.client_ids(),
+        clients: if has_room { scene.client_ids() } else { Vec::new() },
         groups: sides.iter().map(|side| side.servers.clone()).collect(),
     };
     use_scenery(cast, &sides)
@@ -236,11 +257,19 @@ fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
 #[hook]
 fn use_scene(props: &Props, wording: Wording) -> Rc<Scene> {
     let cache = use_mut_ref(SceneCache::default);
+    let omitted = use_context::<Omissions>().unwrap_or_default();
     use_memo(
-        (Moment(props.frame.clone()), wording, props.blink, props.upcoming.clone()),
-        |(moment, wording, blink, upcoming)| {
+        (Moment(props.frame.clone()), wording, props.blink, props.upcoming.clone(), omitted),
+        |(moment, wording, blink, upcoming, omitted)| {
             let mut scene = cache.borrow_mut().update(&moment.cluster, *wording, *blink > Micros(0));
             upcoming.iter().for_each(|request| scene.add_upcoming(request, *wording));
+            let is_idle = |mark: &ClientMark| !mark.open && !moment.cluster.loads.contains_key(&mark.id);
+            if omitted.idle_clients && scene.clients.iter().any(is_idle) {
+                Rc::make_mut(&mut scene.clients).retain(|mark| !is_idle(mark));
+            }
+            for id in &omitted.servers {
+                Rc::make_mut(&mut scene.servers).retain(|mark| mark.id != *id);
+            }
             scene
         },
     )

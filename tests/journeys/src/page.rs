@@ -257,11 +257,15 @@ impl Page {
 
     /// Enters a command in the console, opening the console first if necessary.
     pub async fn run_command(&self, line: &str) {
-        if self.count("#command").await == 0 {
-            self.send_shortcut("/").await;
-            self.wait_for("the command line", async |page| (page.count("#command").await == 1).then_some(()))
-                .await;
-        }
+        let open = "if (document.querySelector('.rail #command')) return true;
+            [...document.querySelectorAll('.dock button')].find(e => e.textContent === 'Console')?.click();
+            return false";
+        self.wait_for("the console", async |page| page.eval::<bool>(open, vec![]).await.then_some(())).await;
+        self.enter_line(line).await;
+    }
+
+    /// Types a line into the command line, wherever that is, and presses Enter.
+    pub async fn enter_line(&self, line: &str) {
         let input = self.client.find(Locator::Css("[aria-label=Command]")).await;
         let typed = input.expect("there is a command line").send_keys(line).await;
         typed.expect("it takes keys");
@@ -292,7 +296,7 @@ impl Page {
     /// Clicks the button of that name.
     pub async fn click_button(&self, name: &str) {
         let button =
-            format!("//button[normalize-space(.)='{name}' or @aria-label='{name}' or .//b='{name}']");
+            format!("//button[normalize-space(.)='{name}' or @aria-label='{name}' or .//b/text()='{name}']");
         self.click(Locator::XPath(&button)).await;
     }
 

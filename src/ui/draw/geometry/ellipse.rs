@@ -21,7 +21,19 @@ struct Ring {
 /// Returns evenly spaced places for this many servers.
 pub fn server_positions(size: Size, scale: Scale, servers: usize) -> Vec<ServerPosition> {
     let shares: Vec<f64> = (0..servers).map(|i| i as f64 / servers as f64).collect();
-    positions_on_rim(size, scale, &shares)
+    let mut places = positions_on_rim(size, scale, &shares);
+    // In a low, narrow box the seat and a client take the upper corners. Five servers leave room below the outer two.
+    if let [_, right, _, _, left] = &mut places[..] {
+        let is_in_a_corner = right.at.y + right.label.at.y < 4.0 * scale.font;
+        if scale.roles && !scale.beside && is_in_a_corner {
+            for (place, outwards) in [(right, 1.0), (left, -1.0)] {
+                place.label = label(scale, FRAC_PI_2, Point::default());
+                let room = place.at.x.min(size.width - place.at.x) - scale.font * MAX_LABEL_WIDTH_EM / 2.0;
+                place.label.at.x = outwards * room.min(2.0 * scale.font);
+            }
+        }
+    }
+    places
 }
 
 /// Returns the positions at these fractions of the perimeter, clockwise from the top.

@@ -8,7 +8,7 @@ use crate::sim::statement::ClientId;
 use crate::ui::draw::geometry::label::label_box;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, THICKNESS, Wall};
-use crate::ui::draw::geometry::{Lane, Plan, Point, Scale, Size, TIMER_RADIUS, curve};
+use crate::ui::draw::geometry::{Lane, MIN_LAPTOP_WIDTH, Plan, Point, Scale, Size, TIMER_RADIUS, curve};
 
 /// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
 const MAX_SIGNS: usize = 5;
@@ -93,7 +93,7 @@ impl Layout {
 
     /// Puts a client's card on the side of the group it talks to, so that its messages don't cross a wall.
     fn add_client(&mut self, client: ClientId, group: usize) {
-        let (Plan { size: field, scale, .. }, floor) = (&*self.plan, &self.floors[group]);
+        let (Plan { size: field, scale, servers, .. }, floor) = (&*self.plan, &self.floors[group]);
         let centre = wall::centre(floor);
         let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
         let grid = (0..=24).flat_map(|x| (0..=16).map(move |y| (f64::from(x) / 24.0, f64::from(y) / 16.0)));
@@ -115,7 +115,21 @@ impl Layout {
                     scale.radius,
                 )
             });
+            // The line to the server that it asks must not run through a sign.
+            let signs = self.verdict_boxes.iter();
+            let crossed = signs.flat_map(|sign| floor.iter().map(|to| sign.line_overlap(start, *to, 6.0)));
+            // Nor through a label, or so close to another server that it has to curve.
+            let in_the_way = floor.iter().flat_map(|to| {
+                servers.values().map(move |place| {
+                    let reach = if place.at == *to { 0.0 } else { 2.0 * scale.radius };
+                    let disc = Rect { center: place.at, size: Size::default() };
+                    disc.line_overlap(start, *to, reach)
+                        + label_box(place, *scale, servers.len()).line_overlap(start, *to, 4.0)
+                })
+            });
             f64::from(u8::from(is_blocked)) * 9_000.0
+                + 10.0 * in_the_way.sum::<f64>()
+                + 100.0 * crossed.sum::<f64>()
                 + 10.0 * in_line.sum::<f64>()
                 + 30.0 * self.overlap_depth(card)
                 + 5.0
@@ -214,7 +228,11 @@ impl Layout {
         let tags = self.plan.clients.values().filter(|_| self.cards.is_empty());
         let tags =
             tags.map(|at| rect.circle_overlap(*at, scale.font * if self.plan.worded { 5.0 } else { 2.0 }));
-        let boxes = self.cards.iter().chain(&self.verdict_boxes).map(|other| 5.0 * rect.overlap(*other));
+        // A phone hides the seat during a split.
+        let seat =
+            (self.walls.is_empty() || self.plan.size.width >= MIN_LAPTOP_WIDTH).then(|| seat_box(scale));
+        let boxes =
+            self.cards.iter().chain(&self.verdict_boxes).chain(&seat).map(|other| 5.0 * rect.overlap(*other));
         let walls =
             self.walls.iter().map(|wall| 2.0 * rect.line_overlap(wall.from, wall.to, THICKNESS * scale.k));
         servers.chain(tags).chain(boxes).chain(walls).sum()
@@ -231,6 +249,12 @@ fn floor_overlap(rect: Rect, floor: &[Point], scale: Scale) -> f64 {
     edges.map(|(from, to)| rect.line_overlap(*from, *to, scale.floor_radius())).fold(0.0, f64::max)
 }
 
+/// Returns the box of the seat that adds a server. The stylesheet puts it into the upper left corner.
+fn seat_box(scale: Scale) -> Rect {
+    let size = Size { width: scale.font * if scale.beside { 13.0 } else { 7.0 }, height: 3.5 * scale.font };
+    Rect { center: Point { x: size.width / 2.0, y: size.height / 2.0 }, size }
+}
+
 fn card_size(scale: Scale) -> Size {
     let (width, height) = if scale.beside { (9.6, 3.2) } else { (7.6, 2.6) };
     Size { width: width * scale.font, height: height * scale.font }
@@ -244,15 +268,19 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let inset = (field.width / 2.0 - field.height * 0.95).max(field.width * 0.025) + size.width / 2.0;
     let top = size.height / 2.0 + if scale.beside { scale.font } else { 0.0 };
     let corners =
-        [top, field.height].into_iter().flat_map(|y| [inset, field.width - inset].map(|x| Point { x, y }));
+        [top, field.height].into_iter().flat_map(|y| [field.width - inset, inset].map(|x| Point { x, y }));
     let is_free = |card: &Rect| {
-        plan.servers.values().all(|place| card.circle_overlap(place.at, scale.radius * TIMER_RADIUS) == 0.0)
+        card.overlap(seat_box(scale)) == 0.0
+            && plan
+                .servers
+                .values()
+                .all(|place| card.circle_overlap(place.at, scale.radius * TIMER_RADIUS) == 0.0)
     };
-    let cards: Vec<Rect> = corners
-        .map(|at| Rect { center: at, size }.clamped_to(field))
-        .filter(is_free)
-        .take(plan.clients.len())
-        .collect();
+    let mut cards: Vec<Rect> =
+        corners.map(|at| Rect { center: at, size }.clamped_to(field)).filter(is_free).collect();
+    let labels = || plan.servers.values().map(|place| label_box(place, scale, plan.servers.len()));
+    cards.sort_by_key(|card| labels().map(|label| card.overlap(label)).sum::<f64>() as u64);
+    cards.truncate(plan.clients.len());
     if cards.len() < plan.clients.len() {
         return Vec::new();
     }

@@ -25,18 +25,12 @@ use crate::ui::state::types::last_statement::MAX_STATEMENT_EVENTS;
 
 /// Runs a line or prints its error. Returns whether it succeeded.
 pub fn run_command_line(model: &mut Model, text: &str) -> bool {
-    // Users often type `/`, the shortcut that opens the command line, into it.
-    let text = text.strip_prefix('/').filter(|rest| !rest.starts_with('/')).unwrap_or(text);
+    let text = without_slash(text);
     if let Some(succeeded) = page_commands::run(model, text) {
         return succeeded;
     }
     let lines_before = model.talk.total_lines();
-    let parsed = script::parse_lines(text).and_then(|lines| {
-        let known = known_names(&model.player.checked().cluster);
-        lines.iter().try_for_each(|line| known.check(line, text))?;
-        Ok(lines)
-    });
-    match parsed {
+    match parse(&model.player.checked().cluster, text) {
         Ok(lines) if lines.is_empty() => {}
         Ok(lines) => {
             print_line(model, LineContent::Typed { text: text.into(), fault: None });
@@ -62,6 +56,18 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
         }
     }
     model.talk.has_no_error_since(lines_before)
+}
+
+/// Removes a leading `/`. People often type the shortcut that opens the command line into it.
+pub(crate) fn without_slash(text: &str) -> &str {
+    text.strip_prefix('/').filter(|rest| !rest.starts_with('/')).unwrap_or(text)
+}
+
+/// Parses a line, and checks that the servers and clients that it names exist.
+pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, script::Error> {
+    let (lines, known) = (script::parse_lines(text)?, known_names(cluster));
+    lines.iter().try_for_each(|line| known.check(line, text))?;
+    Ok(lines)
 }
 
 fn execute(model: &mut Model, line: Line) {

@@ -9,7 +9,7 @@ use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::console::suggestions::Suggestions;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::screen::go_to_command;
+use crate::ui::state::screen::{go_to_command, go_to_console};
 use crate::words;
 
 pub use crate::ui::state::types::editing::Edit;
@@ -45,7 +45,7 @@ pub fn edit(model: &mut Model, edit: Edit) {
         }
         Edit::Hear(text) => {
             command::run_command_line(model, &text);
-            go_to_command(model);
+            go_to_console(model);
         }
         Edit::Copy => {
             console.copied = true;

@@ -142,15 +142,15 @@ impl Table {
 
     /// Returns the visible part of long logs, or all of short ones.
     pub fn seen(cluster: &Cluster, sight: VisibleColumns) -> Table {
-        Table::padded(cluster, sight, MIN_COLUMNS, 1)
+        Table::padded(cluster, sight, MIN_COLUMNS)
     }
 
-    /// Like [`Table::seen`], with at least `min_columns` columns and `spare` empty ones after the last entry.
-    pub(crate) fn padded(cluster: &Cluster, sight: VisibleColumns, min_columns: u64, spare: u64) -> Table {
+    /// Like [`Table::seen`], with at least `min_columns` columns. The one after the last entry is for nextIndex.
+    pub(crate) fn padded(cluster: &Cluster, sight: VisibleColumns, min_columns: u64) -> Table {
         let end = highest_index(cluster).0;
         let compacted =
             cluster.machines.values().map(|machine| log(machine).prefix.index.0).min().unwrap_or(0);
-        let all = (end + spare - compacted).max(min_columns);
+        let all = (end + 1 - compacted).max(min_columns);
         let drawn = if all <= MAX_SHORT_LOG { all } else { sight.columns.min(all) };
         let before = sight.from.unwrap_or(all).min(all - drawn);
         let first = compacted + before + 1;

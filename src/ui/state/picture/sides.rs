@@ -7,6 +7,7 @@ use crate::raft::log::Log;
 use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
 use crate::ui::state::picture::cells::log;
+use crate::words;
 
 /// A group of servers whose links to all other servers are cut in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,13 +40,23 @@ pub(crate) fn newest_log<'a>(cluster: &'a Cluster, servers: &[ServerId]) -> Opti
 fn connected_groups(cluster: &Cluster) -> Vec<Vec<ServerId>> {
     let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
     let mut groups: Vec<Vec<ServerId>> = Vec::new();
-    for &id in cluster.machines.keys() {
+    // A server that was removed and switched off neither joins two sides nor is one.
+    let is_gone = |id: &ServerId| cluster.machines[id].host.is_none() && !words::is_member(cluster, *id);
+    let (gone, present): (Vec<ServerId>, Vec<ServerId>) = cluster.machines.keys().copied().partition(is_gone);
+    for id in present {
         let is_linked =
             |group: &mut Vec<ServerId>| group.iter().any(|to| !is_cut(id, *to) || !is_cut(*to, id));
         let mut merged: Vec<ServerId> = groups.extract_if(.., is_linked).flatten().chain([id]).collect();
         merged.sort();
         groups.insert(groups.partition_point(|group| group[0] < merged[0]), merged);
     }
+    for id in gone {
+        let nearest = |group: &&mut Vec<ServerId>| group.iter().map(|other| other.0.abs_diff(id.0)).min();
+        if let Some(group) = groups.iter_mut().min_by_key(nearest) {
+            group.insert(group.partition_point(|other| *other < id), id);
+        }
+    }
+    groups.sort();
     groups
 }
 
@@ -103,6 +114,13 @@ mod tests {
             ["S1 Can’t save: 1 of 3 connected", alone]
         );
         assert_eq!(verdicts("partition S1 | S2 | S3").len(), 3);
+    }
+
+    #[test]
+    fn a_removed_server_that_is_off_makes_no_side_and_bridges_none() {
+        let removed = "set timers=off fsync=0ms\ntimeout S1\nsettle\nremove S3\nsettle\nkill S3";
+        assert_eq!(verdicts(&format!("{removed}\npartition S1 | S2")).len(), 2);
+        assert_eq!(verdicts(&format!("{removed}\ncut S1 - S2")).len(), 2);
     }
 
     #[test]

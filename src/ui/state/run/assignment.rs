@@ -10,6 +10,7 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::lesson::LessonMsg;
 use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::stage::StageMsg;
 
 /// The fragment parameter that lists the locks in a link to a lesson or challenge.
 const LOCKS_PARAMETER: &str = "locks=";
@@ -79,6 +80,7 @@ fn forbidding_lock(msg: &Msg) -> Option<Lock> {
         Msg::Learn(LessonMsg::Hint) => Some(Lock::Hints),
         Msg::Learn(LessonMsg::Solution) => Some(Lock::Solutions),
         Msg::Edit(Edit::Enter | Edit::Paste(_) | Edit::Hear(_)) | Msg::Try(_) => Some(Lock::Console),
+        Msg::Stage(StageMsg::Submit) => Some(Lock::Console),
         _ => None,
     }
 }

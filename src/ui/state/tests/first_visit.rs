@@ -25,7 +25,7 @@ fn card(model: &Model) -> Option<story::card::Card> {
 #[test]
 fn panes_open_when_needed_and_stay_open_for_the_next_visit() {
     let (mut model, _) = with_a_leader();
-    assert_eq!(model.panes().write(), "inspector", "a server is selected");
+    assert!(model.has_menu() && model.panes() == Panes::default(), "a server is selected");
     update(&mut model, Msg::Escape);
     assert_eq!((model.panes(), model.screen.panel), (Panes::default(), Panel::Logs));
     update(&mut model, Msg::Step(Direction::Back));

@@ -182,7 +182,7 @@ fn an_election_is_replayed_slowly_and_explained() {
     assert!(adapt_suggestion(&page.model, usual.clone()).text.contains("Back to live"));
     page.live(LiveMsg::Return);
     page.advance(1);
-    assert!(adapt_suggestion(&page.model, usual).text.contains("The menu adds one"));
+    assert!(adapt_suggestion(&page.model, usual).text.contains("The seat adds one"));
 }
 
 #[test]

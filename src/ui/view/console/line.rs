@@ -65,6 +65,19 @@ pub struct Props {
 
 #[component]
 pub fn CommandLine(props: &Props) -> Html {
+    let input = use_input(props, "Command".into(), "SET x 1, or help".into(), true);
+    html! {
+        <div class="ask">
+            <span aria-hidden="true">{ "c1›" }</span>
+            { input }
+            <kbd aria-hidden="true">{ "/" }</kbd>
+        </div>
+    }
+}
+
+/// Draws the text field of the command line. `has_usage` says whether the usage hint is on the page.
+#[hook]
+pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_usage: bool) -> Html {
     let send = &props.send;
     let chosen = props.chosen.map(|index| format!("offer-{index}"));
     use_effect_with(chosen.clone(), |chosen| {
@@ -100,13 +113,9 @@ pub fn CommandLine(props: &Props) -> Html {
     };
     let rows = props.input.lines().count().clamp(1, MAX_ROWS);
     html! {
-        <div class="ask">
-            <span aria-hidden="true">{ "c1›" }</span>
-            <textarea id={COMMAND_LINE_ID} rows={rows.to_string()} aria-label="Command" aria-describedby="usage" aria-autocomplete="list"
-                aria-controls="offers" aria-activedescendant={chosen} value={props.input.clone()} placeholder="SET x 1, or help"
-                autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" {oninput} {onkeydown} {onpaste} />
-            <kbd aria-hidden="true">{ "/" }</kbd>
-        </div>
+        <textarea id={COMMAND_LINE_ID} rows={rows.to_string()} aria-label={name} aria-describedby={has_usage.then_some("usage")}
+            aria-autocomplete="list" aria-controls="offers" aria-activedescendant={chosen} value={props.input.clone()} {placeholder}
+            autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="send" {oninput} {onkeydown} {onpaste} />
     }
 }
 

@@ -26,7 +26,7 @@ pub fn top_bar(learning: &LessonState, send: &Callback<Msg>) -> Html {
                 <p class="lesson-name">{ name(learning) }</p>
             }
             if learning.link.is_some() {
-                <label class="btn plain show-logs"><input type="checkbox" />{ "Show logs" }</label>
+                <label class="btn plain show-logs"><input type="checkbox" />{ "Log and data" }</label>
             }
             <button class="btn plain leave" aria-label="All lessons" onclick={leave}><span>{ "All lessons" }</span></button>
             if let Some(lesson) = lesson {

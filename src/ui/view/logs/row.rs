@@ -18,17 +18,6 @@ use crate::words;
 /// The number of letters that fit into a column of a long log.
 const MAX_LETTERS: usize = 10;
 
-/// How much room a label gets.
-#[derive(Clone, Copy, PartialEq)]
-enum LabelFit {
-    /// `x = 1`
-    Spaced,
-    /// `x=1`
-    Compact,
-    /// At most [`MAX_LETTERS`].
-    Cut,
-}
-
 /// What a row shows.
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -38,7 +27,7 @@ pub struct Props {
     pub row: Row,
     /// What the server is doing, in one word.
     pub role: &'static str,
-    /// Whether the stage uses everyday words.
+    /// Has no effect; the stage has a log of its own.
     #[prop_or_default]
     pub plain: bool,
     /// What is selected, if it is this server or one of its entries.
@@ -55,19 +44,11 @@ pub fn LogRow(props: &Props) -> Html {
         Some(to) => Some(snapshot_cell(*columns, to)),
         None => (columns.hidden.0 > 0).then(|| html! { <td key="before"></td> }),
     };
-    let fit = match columns.hidden {
-        (0, 0) if props.plain => LabelFit::Spaced,
-        (0, 0) => LabelFit::Compact,
-        _ => LabelFit::Cut,
-    };
-    let mut last_term = None;
+    let is_cut = columns.hidden != (0, 0);
     let cells = row.cells.iter().map(|cell| {
-        // Scripts fill logs with no-ops. Only the first in a term is the one that a new leader appends.
-        let first_of_term = |entry: &Stored| last_term.replace(entry.term) != Some(entry.term) && entry.payload == Payload::Noop;
-        let is_first_of_term = props.plain && cell.entry.as_ref().is_some_and(first_of_term);
         let chosen = *selection == Some(Selection::Entry(row.server, cell.index));
         let is_padding = cell.index > columns.needed;
-        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {is_padding} {is_first_of_term} {fit} /> }
+        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {is_padding} {is_cut} /> }
     });
     html! {
         <tr class={selection.is_some().then_some("chosen-row")}>
@@ -103,8 +84,8 @@ struct CellProps {
     cell: Cell,
     chosen: bool,
     is_padding: bool,
-    is_first_of_term: bool,
-    fit: LabelFit,
+    /// Whether the label has at most [`MAX_LETTERS`].
+    is_cut: bool,
 }
 
 /// Draws one cell. It is a component so that unchanged cells are skipped.
@@ -121,10 +102,7 @@ fn LogCell(props: &CellProps) -> Html {
     }
 }
 
-fn entry_cell(
-    CellProps { server, cell, chosen, fit, is_first_of_term, .. }: &CellProps,
-    entry: &Stored,
-) -> Html {
+fn entry_cell(CellProps { server, cell, chosen, is_cut, .. }: &CellProps, entry: &Stored) -> Html {
     let place = format!("{server}:{}", cell.index);
     let description = AttrValue::from(describe_entry(cell.index, entry));
     let status = if entry.conflict { "conflict" } else { entry.status.name() };
@@ -140,7 +118,7 @@ fn entry_cell(
     html! {
         <td data-entry={place} data-term={entry.term.to_string()} data-status={status}
             aria-label={description.clone()} title={description}>
-            <div {class}><small>{ entry.term.to_string() }</small>{ if *is_first_of_term { crown() } else { label(&entry.payload, *fit) } }{ index_markers(cell) }</div>
+            <div {class}><small>{ entry.term.to_string() }</small>{ label(&entry.payload, *is_cut) }{ index_markers(cell) }</div>
         </td>
     }
 }
@@ -158,14 +136,9 @@ fn index_markers(cell: &Cell) -> Html {
     }
 }
 
-fn label(payload: &Payload, fit: LabelFit) -> Html {
-    let label = entry_label(payload);
-    let label = match fit {
-        LabelFit::Spaced => label,
-        LabelFit::Compact => compact(&label),
-        LabelFit::Cut => text::cut(&compact(&label), MAX_LETTERS),
-    };
-    html! { <b>{ label }</b> }
+fn label(payload: &Payload, is_cut: bool) -> Html {
+    let label = compact(&entry_label(payload));
+    html! { <b>{ if is_cut { text::cut(&label, MAX_LETTERS) } else { label } }</b> }
 }
 
 /// Draws the mark of the empty entry with which a leader starts.

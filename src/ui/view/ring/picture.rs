@@ -118,12 +118,15 @@ pub fn Picture(props: &Props) -> Html {
             </svg>
             <svg class="air" aria-hidden="true">
                 <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} {cards} {plain} />
-                <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} {plain} groups={groups.clone()} />
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
             <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
                 selected={message} playing={props.playing} {plain} carried={*carried} />
+            // Above the messages, so that none hides a server's name.
+            <svg class="air" aria-hidden="true">
+                <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} {plain} groups={groups.clone()} />
+            </svg>
             <svg class="air" aria-hidden="true">
                 <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} />
                 <path class="stroke" d={path(&props.stroke)} />

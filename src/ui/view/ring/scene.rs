@@ -3,6 +3,7 @@
 //! Most events change little. Unchanged parts keep their `Rc`, so their components are skipped.
 
 use std::cell::LazyCell;
+use std::cmp::Reverse;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -30,6 +31,9 @@ use crate::words;
 
 /// The maximum length of a command or an answer beside a client.
 const MAX_CLIENT_LETTERS: usize = 24;
+
+/// The number of clients that the plain stage has corners for. It draws those that wait, and then the latest.
+const MAX_PLAIN_CLIENTS: usize = 3;
 
 /// Everything on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -268,7 +272,14 @@ fn is_slow(network: &Network, usual: &LinkSettings, (from, to): (Party, Party)) 
 fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
     // Only needed if an outcome is unknown.
     let fates = LazyCell::new(|| Fates::of(cluster));
-    drawn_clients(cluster).filter_map(|asking| client(asking, wording, || fates.clone())).collect()
+    let mut drawn: Vec<&Client> = drawn_clients(cluster).collect();
+    if wording.plain && cluster.loads.is_empty() {
+        drawn
+            .sort_by_key(|client| Reverse(client.latest().map(|call| (call.end.is_none(), call.invoked_in))));
+        drawn.truncate(MAX_PLAIN_CLIENTS);
+        drawn.sort_by_key(|client| client.id);
+    }
+    drawn.into_iter().filter_map(|asking| client(asking, wording, || fates.clone())).collect()
 }
 
 fn client(client: &Client, wording: Wording, fates: impl Fn() -> Fates) -> Option<ClientMark> {

@@ -25,6 +25,8 @@ impl Wording {
         match words::role_in(cluster, id) {
             "leader" if !self.quiz => self.leader(cluster, id),
             "follower" if self.plain => "",
+            "learner" if self.plain => "no vote yet",
+            "crashed" if !words::is_member(cluster, id) => "removed",
             "candidate" | "pre-candidate" if self.plain => "wants to lead",
             word => word,
         }

@@ -147,7 +147,7 @@ async fn check_first_screen(page: &Page, screen: &Screen) -> Vec<String> {
     page.wait_for_text("Healthy.").await;
     page.click_button("Pause").await;
     // Where the messages are depends on the moment of the pause.
-    let around_the_ring = ".top, .now, .acts, .logs, .guide, .time";
+    let around_the_ring = ".top, .now, .seat, .acts, .store, .guide, .time";
     let mut violations =
         violations_in(page, around_the_ring, &format!("{}, the first screen", screen.name)).await;
     for button in ["Split the network", "One slow disk"] {

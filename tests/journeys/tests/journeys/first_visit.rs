@@ -25,7 +25,7 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
             assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "{button}");
         }
         page.select("S2").await;
-        page.click_button("All values and actions").await;
+        page.click_button("Details").await;
         page.wait_for_text("currentTerm").await;
         assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "with the inspector");
     });
@@ -62,7 +62,7 @@ fn the_back_button_leads_out_of_a_scenario() {
 }
 
 #[test]
-fn a_word_typed_anywhere_goes_to_the_console_which_stays_open() {
+fn a_word_typed_anywhere_goes_to_the_field_and_the_run_is_kept() {
     journey("typing anywhere", async |page: Page| {
         page.wait_for("all of the page", async |page| (page.count("[data-whole]").await == 1).then_some(()))
             .await;
@@ -77,14 +77,11 @@ fn a_word_typed_anywhere_goes_to_the_console_which_stays_open() {
         page.type_text("rtition S1 S2 | S3 S4 S5").await;
         page.press_key("Enter").await;
         page.wait_for_text("The network is split").await;
-        assert_eq!(page.count("[data-mode=present]").await, 0);
+        assert_eq!(page.count("[data-mode=present], .rail").await, 0);
         let address = page.address().await;
         page.navigate("about:blank").await;
         page.navigate(&address).await;
-        page.wait_for("the console", async |page| {
-            page.console_text().await.contains("partition").then_some(())
-        })
-        .await;
+        page.wait_for_text("The network is split").await;
     });
 }
 
@@ -128,7 +125,7 @@ async fn split_and_heal_with_a_selection(page: &Page) {
     page.wait_for_text("Healthy.").await;
     for (server, button) in [("S2", "Split the network"), ("S3", "Heal the network")] {
         page.select(server).await;
-        page.wait_for_text("Isolate").await;
+        page.wait_for("its actions", async |page| (page.count(".stage-bar").await == 1).then_some(())).await;
         page.click_button(button).await;
     }
     page.wait_for_text("Split the network").await;

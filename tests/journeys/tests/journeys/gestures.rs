@@ -41,6 +41,9 @@ fn actions_keep_the_focus() {
             ("1", &["Why?", "Crash", "Start", "Isolate"]),
         ] {
             page.press_key(key).await;
+            if key == "1" {
+                page.click_button("Details").await;
+            }
             for word in words {
                 press_in_the_inspector(&page, word).await;
             }

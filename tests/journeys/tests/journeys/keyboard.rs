@@ -71,6 +71,7 @@ async fn a_server_is_crashed_and_started(page: &Page, id: &str) {
 }
 
 async fn a_command_is_completed_and_answered(page: &Page) {
+    page.open_panes(&["Console"]).await;
     page.press_key("/").await;
     page.wait_for("the command line with the focus", async |page| {
         (page.focused_label().await == "Command").then_some(())

@@ -22,4 +22,5 @@ mod panic_recovery;
 mod release_build;
 mod screen_reader;
 mod screens;
+mod stage;
 mod touch;

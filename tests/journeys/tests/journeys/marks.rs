@@ -65,13 +65,13 @@ fn no_frame_shows_a_message_in_the_corner() {
 fn a_partition_is_drawn_in_the_ring_and_in_the_logs() {
     journey("the wall", async |page: Page| {
         page.wait_for("a leader", async |page| page.leader().await).await;
-        let marks = ".walls .wall, .log-wall, .sign";
+        let marks = ".walls .wall, .log .walled, .sign";
         page.run_command("partition S1 S3 | S2 S4 S5").await;
         page.wait_for("two walls and two verdicts", async |page| {
             (page.count(marks).await == 4).then_some(())
         })
         .await;
-        let rows = "return [...document.querySelectorAll('.row-head, .log-wall')].map(row => row.dataset.of ?? '|').join(' ')";
+        let rows = "return [...document.querySelectorAll('.log [data-of], .log .walled')].map(row => row.dataset.of ?? '|').join(' ')";
         assert_eq!(page.eval::<String>(rows, vec![]).await, "S1 S3 | S2 S4 S5");
         assert_eq!(page.count(".picture[aria-label*='S2, S4, S5. Can save: 3 of 5']").await, 1);
         page.run_command("heal").await;

@@ -1,0 +1,53 @@
+//! Places a menu inside the ring.
+
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::{Point, Size};
+
+/// The number of steps in which each side of the field is searched.
+const STEPS: u8 = 32;
+
+/// Returns the place for a box that is near the pressed servers and covers as few servers as possible. The pressed ones
+/// matter most, because a double press must still reach them.
+pub(crate) fn place(size: Size, field: Size, pressed: &[Rect], servers: &[Rect]) -> Rect {
+    let anchor = pressed.first().zip(pressed.last()).map(|(one, other)| one.center.toward(other.center, 0.5));
+    let (anchor, middle) =
+        (anchor.unwrap_or_default(), Point { x: field.width / 2.0, y: field.height / 2.0 });
+    let covered = |rect: Rect, discs: &[Rect]| -> f64 {
+        // Grazing two discs is better than hiding the name on one.
+        discs.iter().map(|disc| rect.circle_overlap(disc.center, disc.size.width / 2.0 + 4.0).powi(2)).sum()
+    };
+    let cost = |rect: &Rect| {
+        let distance = rect.nearest(anchor).distance(anchor) + rect.center.distance(middle) / 8.0;
+        (2.0 * covered(*rect, pressed) + covered(*rect, servers) + distance) as u64
+    };
+    let share = |step: u8| f64::from(step) / f64::from(STEPS);
+    let grid = (0..=STEPS).flat_map(|x| (0..=STEPS).map(move |y| (share(x), share(y))));
+    let places = grid.map(|(x, y)| Rect { center: Point { x: x * field.width, y: y * field.height }, size });
+    places.map(|rect| rect.clamped_to(field)).min_by_key(cost).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::ServerId;
+    use crate::ui::draw::geometry::Plan;
+
+    #[test]
+    fn a_menu_is_beside_its_server_and_hides_no_name() {
+        let field = Size { width: 770.0, height: 395.0 };
+        for count in 1..=7 {
+            let plan = Plan::new(field, false, &(1..=count).map(ServerId).collect::<Vec<_>>(), &[]);
+            let size = Size { width: 2.0 * plan.scale.radius, height: 2.0 * plan.scale.radius };
+            let discs: Vec<Rect> = plan.servers.values().map(|it| Rect { center: it.at, size }).collect();
+            for pressed in &discs {
+                let menu = place(Size { width: 344.0, height: 92.0 }, field, &[*pressed], &discs);
+                let distance = |disc: &Rect| menu.nearest(disc.center).distance(disc.center);
+                assert!(
+                    discs.iter().all(|disc| distance(disc) >= plan.scale.radius / 2.0),
+                    "{count}: {menu:?}"
+                );
+                assert!((1.0..4.0).contains(&(distance(pressed) / plan.scale.radius)), "{count}: {menu:?}");
+            }
+        }
+    }
+}

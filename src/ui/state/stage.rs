@@ -1,0 +1,126 @@
+//! The stage's store and members: the command field with its answers, the log, the data, the seat and the menus.
+//!
+//! Every button here is a command. Unlike the console, the stage takes care of it: it chooses a free client and a leader,
+//! lets a command wait for its turn, and switches a removed server off.
+
+pub(crate) mod answers;
+pub(crate) mod data;
+pub(crate) mod log;
+pub(crate) mod menu;
+mod mistakes;
+pub(crate) mod queue;
+
+use std::rc::Rc;
+
+use crate::raft::ServerId;
+use crate::script::{self, Line};
+use crate::sim::statement::Statement;
+use crate::ui::state::console::command::{self, page_commands};
+use crate::ui::state::console::editing::{self, Edit};
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
+use crate::words;
+
+/// The beginning of the command that stores the visitor's name.
+const NAME_COMMAND: &str = "SET name ";
+
+/// Returns the servers that the ring leaves out.
+pub(crate) fn cleared_servers(model: &Model) -> Vec<ServerId> {
+    let cluster = &model.frame.cluster;
+    let is_off = |id: &ServerId| cluster.machines.get(id).is_some_and(|machine| machine.host.is_none());
+    model.stage.cleared.iter().copied().filter(|id| is_off(id) && !words::is_member(cluster, *id)).collect()
+}
+
+/// Handles an action on the stage.
+pub(crate) fn update(model: &mut Model, msg: StageMsg) {
+    match msg {
+        StageMsg::Submit => submit(model),
+        StageMsg::Run(lines) => {
+            if model.stage.mistake.is_some() {
+                Rc::make_mut(&mut model.talk).take_input();
+            }
+            model.selection = model.selection.filter(|_| !model.has_menu());
+            lines.lines().for_each(|line| run_line(model, line));
+        }
+        StageMsg::AddServer => {
+            let seat = queue::next_server(model);
+            seat.into_iter().for_each(|server| run_line(model, &format!("add {server}")));
+        }
+        StageMsg::Cancel(statement) => model.stage.queue.retain(|waiting| *waiting != statement),
+        StageMsg::ClearAway(server) => {
+            model.stage.cleared.push(server);
+            model.selection = None;
+        }
+        StageMsg::AskName => {
+            editing::edit(model, Edit::Draft(NAME_COMMAND.into()));
+            model.stage.asks_name = true;
+        }
+        StageMsg::Target(leader) => model.stage.target = Some(leader),
+    }
+}
+
+/// Closes the help and forgets the mistake, if this message ends them.
+pub(crate) fn before_message(model: &mut Model, msg: &Msg) {
+    if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
+        (model.stage.help, model.stage.mistake) = (None, None);
+    }
+}
+
+/// Runs the line in the field. A mistake stays there, so that it can be corrected.
+fn submit(model: &mut Model) {
+    if model.talk.input.trim().contains('\n') {
+        return editing::edit(model, Edit::Enter);
+    }
+    let console = Rc::make_mut(&mut model.talk);
+    let line = console.take_input();
+    console.add_to_history(&line);
+    run_line(model, &line);
+    let is_name = std::mem::take(&mut model.stage.asks_name) && line.starts_with(NAME_COMMAND);
+    if let Some(quoted) = model.stage.mistake.clone().filter(|_| is_name).and_then(|mistake| mistake.offer) {
+        run_line(model, &quoted);
+    }
+    if model.stage.mistake.is_some() {
+        Rc::make_mut(&mut model.talk).type_in(line);
+    }
+    model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
+}
+
+fn run_line(model: &mut Model, text: &str) {
+    (model.stage.help, model.stage.mistake) = (None, None);
+    let text = command::without_slash(text);
+    if page_commands::run(model, text).is_some() {
+        return;
+    }
+    let cluster = &model.frame.cluster;
+    let lines = match command::parse(cluster, text) {
+        Ok(lines) => lines,
+        Err(error) => return model.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error)),
+    };
+    match &lines[..] {
+        [Line::Help(topic)] => open_help(model, topic.as_deref()),
+        [Line::Act(statement)] => match mistakes::of_type(cluster, statement) {
+            Some(mistake) => model.stage.mistake = Some(mistake),
+            None => queue::enter(model, statement.clone(), names_client(text, statement)),
+        },
+        _ => drop(command::run_command_line(model, text)),
+    }
+}
+
+/// Returns whether a line begins with its client, as `c2: GET x` does.
+fn names_client(text: &str, statement: &Statement) -> bool {
+    let begins_with = |name: String| text.trim_start().to_lowercase().starts_with(&name);
+    matches!(statement, Statement::Ask { client, .. } if begins_with(client.to_string()))
+}
+
+fn open_help(model: &mut Model, topic: Option<&str>) {
+    let text = match topic {
+        None => return model.stage.help = Some(Help::Overview),
+        Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::PAGE_HELP.into()),
+        Some(topic) => script::help(Some(topic)),
+    };
+    match text {
+        Ok(text) => model.stage.help = Some(Help::Topic(text)),
+        Err(reason) => model.stage.mistake = Some(Mistake { offer: None, reason }),
+    }
+}

@@ -1,0 +1,255 @@
+//! The answers under the stage's field: what became of the latest commands, as of the playhead.
+
+use crate::raft::ServerId;
+use crate::script::{self, Line};
+use crate::sim::client::Call;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{EventId, Outcome};
+use crate::sim::fate::Fate;
+use crate::sim::statement::Statement;
+use crate::store::{Command, Kind, Response, text};
+use crate::story::Scene;
+use crate::ui::state::console::state::line::{self, LineContent};
+use crate::ui::state::model::Model;
+use crate::ui::state::picture::saved::SavedEntries;
+use crate::ui::state::stage::{mistakes, queue};
+use crate::ui::state::types::stage::StageMsg;
+use crate::words::language::{Phrase, phrase};
+
+/// The number of answers that are shown.
+const MAX_ANSWERS: usize = 2;
+/// The number of commands among which one that hangs or has failed is looked for.
+const MAX_RECENT_COMMANDS: usize = 4;
+
+/// A command and what became of it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Answer {
+    pub command: String,
+    /// The outcome in a few words, such as `OK.`; empty if the picture shows it.
+    pub result: String,
+    /// What follows the result, such as `Saved.`
+    pub detail: String,
+    /// Whether the outcome is still open.
+    pub is_pending: bool,
+    pub has_failed: bool,
+    /// The label and the action of a button for the next step.
+    pub offer: Option<(String, StageMsg)>,
+}
+
+/// Returns the latest answers, newest first. Commands that wait come before all others, and one that hangs or has failed
+/// stays in second place for a while.
+pub(crate) fn latest(model: &Model) -> Vec<Answer> {
+    let waiting = model.stage.queue.iter().rev().map(|statement| waiting(&model.frame.cluster, statement));
+    let lines = &model.talk.lines;
+    // The lines of an earlier run have no event.
+    let is_current =
+        |nth: &usize| !lines[*nth].later && !lines[*nth].undone && lines[*nth].event > EventId(0);
+    let run = (0..lines.len()).rev().filter(is_current).filter_map(|nth| answer(model, &lines[nth..]));
+    let mut answers: Vec<Answer> = waiting.chain(run).take(MAX_RECENT_COMMANDS).collect();
+    let needs_attention = |answer: &Answer| answer.is_pending || answer.has_failed;
+    if let Some(nth) = answers.iter().skip(1).position(needs_attention) {
+        answers.swap(1, nth + 1);
+    }
+    answers.truncate(MAX_ANSWERS);
+    answers
+}
+
+fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
+    let detail = match queue::is_change(statement) && Scene::of(cluster).working_leader().is_some() {
+        true => phrase!("result.waits.turn"),
+        false => phrase!("result.waits.leader"),
+    };
+    Answer {
+        command: without_client(statement),
+        detail: detail.to_string(),
+        is_pending: true,
+        offer: Some((phrase!("result.cancel").to_string(), StageMsg::Cancel(statement.clone()))),
+        ..Answer::default()
+    }
+}
+
+fn without_client(statement: &Statement) -> String {
+    match statement {
+        Statement::Ask { operation, .. } => operation.command.to_string(),
+        other => other.to_string(),
+    }
+}
+
+/// Returns the answer to the first line, which the following ones contain; `None` if it is no command.
+fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
+    let (first, later) = lines.split_first()?;
+    let typed = command_in(first)?;
+    let statement = match script::parse_line(typed) {
+        Ok(Some(Line::Act(statement))) => Some(statement),
+        _ => None,
+    };
+    let command = statement.as_ref().map_or_else(|| typed.into(), without_client);
+    let cluster = &model.frame.cluster;
+    let own = later.iter().take_while(|line| command_in(line).is_none());
+    let outcome = real_outcome(cluster, statement.as_ref(), later)
+        .or_else(|| own.clone().find_map(|line| request_or_refusal(cluster, line)))
+        .or_else(|| reopened_request(cluster, statement.as_ref()?, first.event))
+        .or_else(|| change(cluster, statement.as_ref()?, later))
+        .or_else(|| own.clone().find_map(remark));
+    Some(Answer { command, ..outcome.unwrap_or_else(|| result(phrase!("result.done"))) })
+}
+
+fn command_in(line: &line::Line) -> Option<&str> {
+    match &line.words {
+        LineContent::Typed { text, .. } | LineContent::Clicked(text) | LineContent::Asked(text) => Some(text),
+        LineContent::Answer { .. }
+        | LineContent::Refused(_)
+        | LineContent::Error(_)
+        | LineContent::Help(_)
+        | LineContent::Remark(_) => None,
+    }
+}
+
+fn result(phrase: Phrase) -> Answer {
+    Answer { result: phrase.to_string(), ..Answer::default() }
+}
+
+fn pending(phrase: Phrase) -> Answer {
+    Answer { detail: phrase.to_string(), is_pending: true, ..Answer::default() }
+}
+
+fn remark(line: &line::Line) -> Option<Answer> {
+    let LineContent::Remark(text) = &line.words else { return None };
+    Some(Answer { detail: text.clone(), ..Answer::default() })
+}
+
+/// Finds what real servers answered to a request. The transcript gets that later, as `SET x 1 → OK`.
+fn real_outcome(cluster: &Cluster, statement: Option<&Statement>, later: &[line::Line]) -> Option<Answer> {
+    let request = statement.filter(|it| cluster.is_replay() && matches!(it, Statement::Ask { .. }))?;
+    let prefix = format!("{request} → ");
+    let reply = later.iter().find_map(|line| match &line.words {
+        LineContent::Remark(text) | LineContent::Refused(text) => text.strip_prefix(&prefix),
+        _ => None,
+    });
+    let answered = |reply: &str| Answer { result: reply.into(), ..Answer::default() };
+    Some(reply.map_or_else(|| pending(phrase!("result.none")), answered))
+}
+
+/// Describes a request of a run that was opened from a file, whose transcript has no answers.
+fn reopened_request(cluster: &Cluster, statement: &Statement, event: EventId) -> Option<Answer> {
+    let Statement::Ask { client, .. } = statement else { return None };
+    let call = cluster.clients.get(client).and_then(|client| {
+        let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
+        calls.take(MAX_RECENT_COMMANDS).find(|call| call.invoked_in == event)
+    });
+    Some(call.map_or_else(Answer::default, of_call))
+}
+
+fn request_or_refusal(cluster: &Cluster, line: &line::Line) -> Option<Answer> {
+    match &line.words {
+        LineContent::Answer { whose: Some((client, sequence)), .. } => {
+            let call = cluster.clients.get(client).and_then(|client| client.call(*sequence));
+            Some(call.map_or_else(|| pending(phrase!("result.none")), of_call))
+        }
+        LineContent::Refused(why) | LineContent::Error(why) => {
+            Some(Answer { detail: why.clone(), ..result(phrase!("result.refused")) })
+        }
+        _ => None,
+    }
+}
+
+/// Describes a request. "Not saved" is said only of what can no longer happen.
+fn of_call(call: &Call) -> Answer {
+    let command = &call.operation.command;
+    let Some(end) = &call.end else {
+        let is_saved = call.applied.is_some() && !command.reads_only();
+        return pending(if is_saved { phrase!("result.saved.unanswered") } else { phrase!("result.none") });
+    };
+    let failed = |detail: Phrase| Answer {
+        has_failed: true,
+        detail: detail.to_string(),
+        offer: Some((phrase!("result.again").to_string(), StageMsg::Run(command.to_string()))),
+        ..result(if command.reads_only() { phrase!("result.not_read") } else { phrase!("result.not_saved") })
+    };
+    match (&end.outcome, call.fate) {
+        (_, Some(Fate::Happened(_))) => {
+            Answer { detail: phrase!("result.unheard").to_string(), ..result(phrase!("result.saved")) }
+        }
+        (_, Some(Fate::CannotHappen)) => failed(phrase!("result.gone")),
+        _ if call.is_unknown() => pending(phrase!("result.none")),
+        (Outcome::Answered(response), None) => of_response(command, response),
+        (Outcome::Unknown, None) => failed(phrase!("result.silent", s = call.asked)),
+        (Outcome::NotLeader, None) => failed(phrase!("result.not_leader", s = call.asked)),
+        (Outcome::Busy, None) => failed(phrase!("result.busy", s = call.asked)),
+    }
+}
+
+fn of_response(command: &Command, response: &Response) -> Answer {
+    let count = |count: &i64| count.unsigned_abs();
+    let words = match (command, response) {
+        (_, Response::Error(error)) => {
+            return Answer { detail: error.sentence.clone(), ..result(phrase!("result.refused")) };
+        }
+        (Command::SetIf { .. } | Command::Cas { .. }, Response::No | Response::Nil) => {
+            return result(phrase!("result.unchanged"));
+        }
+        (_, Response::Ok) => phrase!("result.ok").to_string(),
+        (Command::HGet { .. }, Response::Nil) => phrase!("result.no_field").to_string(),
+        (_, Response::Nil) => return result(phrase!("result.no_key")),
+        (Command::HSet { .. }, Response::Count(n)) => phrase!("result.fields", n = count(n)).to_string(),
+        (Command::SSet { .. }, Response::Count(n)) => phrase!("result.members", n = count(n)).to_string(),
+        (Command::Del { .. } | Command::HDel { .. } | Command::SDel { .. }, Response::Count(n)) => {
+            phrase!("result.deleted", n = count(n)).to_string()
+        }
+        (Command::HGetAll { .. } | Command::SMembers { .. }, Response::List(items)) if items.is_empty() => {
+            phrase!("result.no_key").to_string()
+        }
+        (_, Response::Value(value)) if !value.is_empty() => text::escaped(value),
+        (_, other) => other.to_string(),
+    };
+    let written = match command {
+        Command::Set { .. } => Some(Kind::String),
+        Command::HSet { .. } => Some(Kind::Hash),
+        Command::SSet { .. } => Some(Kind::Set),
+        _ => None,
+    };
+    let read = written.map(|kind| mistakes::read_of(kind, command.key()).to_string());
+    let detail = if command.reads_only() { String::new() } else { phrase!("result.saved").to_string() };
+    Answer {
+        result: words,
+        detail,
+        offer: read.map(|read| (read.clone(), StageMsg::Run(read))),
+        ..Answer::default()
+    }
+}
+
+/// Describes a change of members or of the leader; `None` for other statements, and once another command came after it.
+fn change(cluster: &Cluster, statement: &Statement, later: &[line::Line]) -> Option<Answer> {
+    let is_voter = |id: ServerId| {
+        let saved = SavedEntries::of(cluster);
+        saved.newest.is_some_and(|log| log.configuration_at(saved.last_index()).1.voters.contains(&id))
+    };
+    let (is_done, done, under_way) = match *statement {
+        Statement::Add { server, learner: false, .. } | Statement::Promote { server, .. } => {
+            (is_voter(server), phrase!("result.votes", s = server), phrase!("result.catches_up"))
+        }
+        Statement::Remove { server, .. } if server != ServerId::LEADER => {
+            (queue::has_left(cluster, server), phrase!("result.removed"), phrase!("result.leaves"))
+        }
+        Statement::Transfer { to, .. } => {
+            (cluster.leader() == Some(to), phrase!("result.leads", s = to), phrase!("result.hands_over"))
+        }
+        Statement::Kill(server) if queue::has_left(cluster, server) => {
+            return Some(result(phrase!("result.off")));
+        }
+        _ => return None,
+    };
+    let is_latest = later.iter().all(|line| line.later || line.undone || command_in(line).is_none());
+    let again = (phrase!("result.retry").to_string(), StageMsg::Run(statement.to_string()));
+    Some(match queue::settled_leader(cluster) {
+        _ if is_done => result(done),
+        // A later command may have undone it, so its absence proves nothing.
+        Some(_) if !is_latest => Answer::default(),
+        Some(_) if !cluster.is_replay() => Answer {
+            detail: phrase!("result.given_up.why").to_string(),
+            offer: Some(again),
+            ..result(phrase!("result.given_up"))
+        },
+        _ => pending(under_way),
+    })
+}

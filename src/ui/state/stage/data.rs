@@ -1,0 +1,306 @@
+//! What each server's store holds, and whether they agree.
+//!
+//! A value is listed once, with the servers that hold it. The work doesn't grow with the number of keys: recent keys are
+//! read from the end of the log, and only the first few others from the stores.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use crate::raft::log::{Log, Payload};
+use crate::raft::{Index, Micros, ServerId};
+use crate::sim::cluster::Cluster;
+use crate::store::{self, Bytes, Command, Record, Store, Value, text};
+use crate::ui::state::picture::saved::SavedEntries;
+use crate::ui::state::picture::sides::sides;
+use crate::words;
+use crate::words::language::{Phrase, Slot, phrase};
+
+/// The number of entries at the end of the log that are read for recent keys and for writes that aren't applied.
+const MAX_READ_ENTRIES: usize = 64;
+/// The number of keys of a store that are compared besides the recent ones.
+const MAX_OTHER_KEYS: usize = 64;
+/// The number of characters of a value in its line, and when it is opened.
+const MAX_VALUE_LETTERS: [usize; 2] = [60, 4_000];
+
+/// The data of a cluster at one moment.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Data {
+    /// The members. In a split network there is one group for each side.
+    pub groups: Vec<Vec<ServerId>>,
+    /// The members that have crashed, and so hold no data.
+    pub down: Vec<ServerId>,
+    pub agreement: Agreement,
+    pub verdict: String,
+    pub lines: Vec<DataLine>,
+    /// The number of keys in the store that is furthest ahead.
+    pub key_count: usize,
+    /// Whether there are more lines than were asked for.
+    pub has_more: bool,
+}
+
+/// Whether the stores are the same.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Agreement {
+    Agree,
+    /// Some have not applied all saved writes.
+    Behind,
+    /// Two hold other data at the same index, which breaks a guarantee.
+    Disagree,
+}
+
+/// One value of one key.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct DataLine {
+    pub key: Bytes,
+    /// The value as text; `None` if the key is deleted.
+    pub value: Option<String>,
+    /// Its type, its time to live, and whether it is old.
+    pub remark: String,
+    /// Whether a line with a newer value of the key comes before it.
+    pub is_old: bool,
+    pub holders: Vec<ServerId>,
+}
+
+/// Which lines to list.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Sight {
+    /// The number of lines that fit.
+    pub lines: usize,
+    /// What the keys must begin with.
+    pub prefix: String,
+    /// The key whose whole value is shown, if there is one.
+    pub opened: Option<Bytes>,
+}
+
+/// The members that are up, with their stores. The one that is furthest ahead comes first.
+struct Stores<'a> {
+    all: Vec<(ServerId, &'a Store)>,
+    /// Whether a guarantee is broken. Otherwise equal revisions mean equal values, which saves comparing large ones.
+    is_suspect: bool,
+}
+
+impl Data {
+    /// Summarizes the stores. `is_suspect` says whether the judge has found a broken guarantee.
+    pub fn of(cluster: &Cluster, is_suspect: bool, sight: &Sight) -> Data {
+        let saved = SavedEntries::of(cluster);
+        let members = saved.members();
+        let store = |id: &ServerId| Some((*id, &cluster.machines[id].host.as_ref()?.store));
+        let mut stores = Stores { all: members.iter().filter_map(store).collect(), is_suspect };
+        stores.all.sort_by_key(|(_, store)| Reverse(store.applied()));
+        let down: Vec<ServerId> = members.iter().copied().filter(|id| store(id).is_none()).collect();
+        let writes = saved.newest.map_or_else(Vec::new, |log| recent_writes(log, saved.last_index()));
+        let (agreement, verdict) = stores.judge(cluster, &writes, &down);
+        let (lines, has_more) = stores.lines(cluster, &writes, sight);
+        let mut groups: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
+        groups.iter_mut().for_each(|group| group.retain(|id| members.contains(id)));
+        groups.retain(|group| !group.is_empty());
+        let groups = if groups.is_empty() { vec![members] } else { groups };
+        let key_count = stores.all.first().map_or(0, |(_, store)| store.key_count());
+        Data { groups, down, agreement, verdict: verdict.to_string(), lines, key_count, has_more }
+    }
+}
+
+/// Returns the latest saved writes, newest first.
+fn recent_writes(log: &Log, last_saved: Index) -> Vec<(Index, Command)> {
+    let indexes = (1..=last_saved.0).rev().take(MAX_READ_ENTRIES).map(Index);
+    let commands = indexes.filter_map(|index| match &log.get(index)?.payload {
+        Payload::Command(bytes) => Some((index, store::decode_command(bytes).ok()?.0.command)),
+        Payload::Noop | Payload::Configuration(_) => None,
+    });
+    commands.filter(|(_, command)| !command.reads_only()).collect()
+}
+
+impl Stores<'_> {
+    fn judge(
+        &self,
+        cluster: &Cluster,
+        writes: &[(Index, Command)],
+        down: &[ServerId],
+    ) -> (Agreement, Phrase) {
+        if let Some((one, other)) = self.find_disagreement() {
+            return (Agreement::Disagree, phrase!("data.disagree", servers = Slot::list([one, other])));
+        }
+        let Some((_, first)) = self.all.first() else { return (Agreement::Behind, phrase!("data.all_down")) };
+        // The revisions also count expired keys, and writes that are too far back to be read.
+        let lag = |store: &Store| {
+            let unapplied = writes.iter().filter(|(index, _)| index.0 > store.applied()).count();
+            (unapplied as u64).max(first.revision().saturating_sub(store.revision()))
+        };
+        let behind: BTreeMap<ServerId, u64> =
+            self.all.iter().map(|(id, store)| (*id, lag(store))).filter(|(_, lag)| *lag > 0).collect();
+        let Some(&most) = behind.values().max() else {
+            return (Agreement::Agree, self.agreement(cluster, down));
+        };
+        let (n, who) = (behind.len(), Slot::list(behind.keys()));
+        let who = if n <= 2 { who } else { phrase!("count.servers", n = n).into() };
+        let verdict = match behind.values().all(|lag| *lag == most) {
+            true => phrase!("data.behind", who = who, n = n, count = spelled(most), writes = most),
+            false => phrase!("data.behind.up_to", who = who, count = spelled(most)),
+        };
+        (Agreement::Behind, verdict)
+    }
+
+    fn agreement(&self, cluster: &Cluster, down: &[ServerId]) -> Phrase {
+        let is_any_paused = self.all.iter().any(|(id, _)| cluster.machines[id].paused);
+        let count = spelled(self.all.len() as u64);
+        match (&self.all[..], down.is_empty()) {
+            ([(only, _)], _) => phrase!("data.alone", s = *only),
+            ([_, _], true) => phrase!("data.agree.both"),
+            (_, true) => phrase!("data.agree", count = count),
+            (_, false) if is_any_paused || self.all.len() == 2 => phrase!("data.agree.up", count = count),
+            (_, false) => phrase!("data.agree.running", count = count),
+        }
+    }
+
+    fn find_disagreement(&self) -> Option<(ServerId, ServerId)> {
+        let differ = |pair: &&[(ServerId, &Store)]| {
+            let [one, other] =
+                [pair[0].1, pair[1].1].map(|store| store.records().map(|(key, it)| (key, &it.value)));
+            self.is_suspect && pair[0].1.applied() == pair[1].1.applied() && !one.eq(other)
+        };
+        self.all.windows(2).find(differ).map(|pair| (pair[0].0, pair[1].0))
+    }
+
+    /// Returns the lines that fit, and whether there are more. Keys that differ are chosen first, then the most recently
+    /// written. New keys are listed on top, and then keep their place.
+    fn lines(&self, cluster: &Cluster, writes: &[(Index, Command)], sight: &Sight) -> (Vec<DataLine>, bool) {
+        let prefix = sight.prefix.as_bytes();
+        // The first and the last index at which each key was recently written; zero if it wasn't.
+        let mut keys: BTreeMap<&[u8], (u64, u64)> = BTreeMap::new();
+        for (index, command) in writes {
+            for key in command.keys().into_iter().filter(|key| key.starts_with(prefix)) {
+                keys.entry(key).or_insert((index.0, index.0)).0 = index.0;
+            }
+        }
+        for (_, store) in self.all.first().into_iter().chain(self.all.last()) {
+            for (key, _) in store.records_with_prefix(prefix).take(MAX_OTHER_KEYS.max(sight.lines + 1)) {
+                keys.entry(key).or_default();
+            }
+        }
+        let mut keys: Vec<_> =
+            keys.into_iter().map(|(key, written)| (key, written, self.versions(key))).collect();
+        keys.retain(|(_, _, versions)| versions.iter().any(|version| version.record.is_some()));
+        keys.sort_by_key(|(_, (_, last), versions)| (versions.len() == 1, Reverse(*last)));
+        let (mut chosen, mut count, mut has_more) = (Vec::new(), 0, false);
+        for (key, (first, _), versions) in keys {
+            has_more = count >= sight.lines;
+            if has_more {
+                break;
+            }
+            let mut lines = lines_of(cluster, key, versions, sight.opened.as_deref() == Some(key));
+            has_more = count + lines.len() > sight.lines;
+            lines.truncate(sight.lines - count);
+            count += lines.len();
+            chosen.push((Reverse(first), key, lines));
+        }
+        chosen.sort_by_key(|(first, key, _)| (*first, *key));
+        (chosen.into_iter().flat_map(|(_, _, lines)| lines).collect(), has_more)
+    }
+
+    /// Returns the different values of a key, newest first.
+    fn versions(&self, key: &[u8]) -> Vec<Version<'_>> {
+        let is_same = |one: Option<&Record>, other: Option<&Record>| match one.zip(other) {
+            Some((one, other)) if !self.is_suspect && one.revision == other.revision => true,
+            Some((one, other)) => one.deadline == other.deadline && one.value == other.value,
+            None => one.is_none() && other.is_none(),
+        };
+        let mut versions: Vec<Version> = Vec::new();
+        for (id, store) in &self.all {
+            let record = store.get(key);
+            match versions.iter_mut().find(|version| is_same(version.record, record)) {
+                Some(version) => version.holders.push(*id),
+                None => versions.push(Version { record, store, holders: vec![*id] }),
+            }
+        }
+        versions.iter_mut().for_each(|version| version.holders.sort());
+        versions
+    }
+}
+
+/// A key's value on some servers.
+struct Version<'a> {
+    /// `None` if they don't have the key.
+    record: Option<&'a Record>,
+    /// The store that is furthest ahead among theirs.
+    store: &'a Store,
+    holders: Vec<ServerId>,
+}
+
+/// Returns a line for each value. Servers that don't have the key yet need none.
+fn lines_of(cluster: &Cluster, key: &[u8], versions: Vec<Version>, is_opened: bool) -> Vec<DataLine> {
+    let newest = versions.first().map(|version| version.store.applied());
+    let line = |(nth, Version { record, store, holders }): (usize, Version)| {
+        let age = match nth {
+            0 => record.is_none().then(|| phrase!("data.deleted")),
+            _ if Some(store.applied()) == newest => Some(phrase!("data.other")),
+            _ => Some(phrase!("data.old")),
+        };
+        let kind = record.and_then(|record| kind(&record.value));
+        let time = record.and_then(|record| time_left(cluster, record, store));
+        let remark: Vec<String> = [age, kind, time].iter().flatten().map(Phrase::to_string).collect();
+        let value = record.map(|record| print(&record.value, MAX_VALUE_LETTERS[usize::from(is_opened)]));
+        DataLine { key: key.to_vec(), value, remark: remark.join(", "), is_old: nth > 0, holders }
+    };
+    versions
+        .into_iter()
+        .enumerate()
+        .filter(|(nth, version)| *nth == 0 || version.record.is_some())
+        .map(line)
+        .collect()
+}
+
+fn kind(value: &Value) -> Option<Phrase> {
+    match value {
+        Value::String(_) => None,
+        Value::Hash(fields) => Some(phrase!("data.hash", n = fields.len())),
+        Value::Set(members) => Some(phrase!("data.set", n = members.len())),
+    }
+}
+
+/// Returns what `TTL` would answer, which moves only with the log.
+fn time_left(cluster: &Cluster, record: &Record, store: &Store) -> Option<Phrase> {
+    let deadline = record.deadline?;
+    let leader = cluster.leader().map(|id| &cluster.machines[&id]);
+    Some(match leader.is_some_and(|leader| leader.clock.local_time(cluster.now).0 >= deadline) {
+        true => phrase!("data.overdue"),
+        false => phrase!("data.left", time = words::span(Micros(deadline.saturating_sub(store.clock())))),
+    })
+}
+
+/// Prints the beginning of a value, without reading the rest.
+fn print(value: &Value, max_letters: usize) -> String {
+    // A character has at most four bytes.
+    let begin = |bytes: &Bytes| text::escaped(&bytes[..bytes.len().min(4 * (max_letters + 1))]);
+    let items: Box<dyn Iterator<Item = String>> = match value {
+        Value::String(bytes) if bytes.is_empty() => return text::quoted(bytes),
+        Value::String(bytes) => Box::new([begin(bytes)].into_iter()),
+        Value::Hash(fields) => {
+            Box::new(fields.iter().map(|(name, it)| format!("{}:{}", begin(name), begin(it))))
+        }
+        Value::Set(members) => Box::new(members.iter().map(begin)),
+    };
+    let mut printed = String::new();
+    for item in items {
+        printed += &format!("{}{item}", if printed.is_empty() { "" } else { ", " });
+        if printed.len() > 4 * max_letters {
+            break;
+        }
+    }
+    text::cut(&printed, max_letters)
+}
+
+/// Writes a small number as a word.
+fn spelled(number: u64) -> Slot {
+    Slot::Phrase(match number {
+        1 => phrase!("number.1"),
+        2 => phrase!("number.2"),
+        3 => phrase!("number.3"),
+        4 => phrase!("number.4"),
+        5 => phrase!("number.5"),
+        6 => phrase!("number.6"),
+        7 => phrase!("number.7"),
+        8 => phrase!("number.8"),
+        9 => phrase!("number.9"),
+        _ => return Slot::Number(number),
+    })
+}

@@ -1,0 +1,135 @@
+//! Finds the command that a mistaken line was meant to be.
+
+use crate::script::{self, Error};
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::Statement;
+use crate::store::{Command, Kind, text};
+use crate::ui::state::console::command;
+use crate::ui::state::types::stage::Mistake;
+use crate::words::language::phrase;
+
+/// The length from which an unknown name after `set` may be a misspelt setting.
+const MIN_MISSPELT_SETTING: usize = 5;
+
+/// A corrected line, and the reason for the correction.
+type Correction = (String, String);
+
+/// Explains a line that doesn't parse. A correction is offered only if it parses itself.
+pub(super) fn of_syntax(cluster: &Cluster, line: &str, error: &Error) -> Mistake {
+    let (first, rest) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
+    let corrections = match first.to_lowercase().as_str() {
+        "set" => [misspelt(line, error), assignment(rest), unquoted(rest)],
+        "hset" => [misspelt(line, error), hash_with_equals(rest), None],
+        _ => [setting(line), assignment(line), misspelt(line, error)],
+    };
+    // `set x=1` is more likely a write than a misspelt setting, unless its name is long enough to tell.
+    let is_short = first.eq_ignore_ascii_case("set") && error.length < MIN_MISSPELT_SETTING;
+    let mut corrections = corrections.into_iter().skip(usize::from(is_short)).flatten();
+    match corrections.find(|(line, _)| command::parse(cluster, line).is_ok()) {
+        Some((line, reason)) => Mistake { offer: Some(line), reason },
+        None => Mistake { offer: None, reason: error.message.clone() },
+    }
+}
+
+/// Explains a read of a whole value that uses the command for another type; `None` for any other statement.
+pub(super) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistake> {
+    let Statement::Ask { operation, .. } = statement else { return None };
+    let command = &operation.command;
+    let reads_whole =
+        matches!(command, Command::Get { .. } | Command::HGetAll { .. } | Command::SMembers { .. });
+    let leader = cluster.machines.get(&cluster.leader()?)?.host.as_ref()?;
+    let record = leader.store.get(command.key()).filter(|_| reads_whole && operation.revision.is_none())?;
+    let (right, key) = (read_of(record.value.kind(), command.key()), text::name(command.key()));
+    let reason = match record.value.kind() {
+        Kind::String => phrase!("mistake.is_string", key = key),
+        Kind::Hash => phrase!("mistake.is_hash", key = key),
+        Kind::Set => phrase!("mistake.is_set", key = key),
+    };
+    (right != *command).then(|| Mistake { offer: Some(right.to_string()), reason: reason.to_string() })
+}
+
+/// Returns the command that reads a whole value of this type.
+pub(super) fn read_of(kind: Kind, key: &[u8]) -> Command {
+    let key = key.to_vec();
+    match kind {
+        Kind::String => Command::Get { key },
+        Kind::Hash => Command::HGetAll { key },
+        Kind::Set => Command::SMembers { key },
+    }
+}
+
+/// Corrects `loss = 10%`.
+fn setting(line: &str) -> Option<Correction> {
+    let (name, value) = line.split_once('=')?;
+    Some((format!("set {}={}", name.trim(), value.trim()), phrase!("mistake.setting").to_string()))
+}
+
+/// Corrects `name = Ada` and `x=1`.
+fn assignment(line: &str) -> Option<Correction> {
+    let (key, value) = line.split_once('=').map(|(key, value)| (key.trim(), value.trim()))?;
+    let reason = if value.contains(' ') { phrase!("mistake.both") } else { phrase!("mistake.assignment") };
+    (!key.contains(' ') && !value.is_empty()).then(|| (write(key, value), reason.to_string()))
+}
+
+/// Corrects the arguments of `SET name Sam Lee`. A time to live or a server among them is meant as such.
+fn unquoted(arguments: &str) -> Option<Correction> {
+    let (key, value) = arguments.trim().split_once(' ')?;
+    let is_option =
+        |word: &str| word.starts_with('@') || ["TTL", "EX", "PX"].contains(&&*word.to_uppercase());
+    let is_text = !value.split(' ').skip(1).any(is_option);
+    is_text.then(|| (write(key, value.trim()), phrase!("mistake.quotes").to_string()))
+}
+
+fn write(key: &str, value: &str) -> String {
+    let bare = |word: &str| text::word(word.trim_matches(['"', '\'', '“', '”', '‘', '’']).as_bytes());
+    format!("SET {} {}", bare(key), bare(value))
+}
+
+/// Corrects the arguments of `HSET pet kind=cat`.
+fn hash_with_equals(arguments: &str) -> Option<Correction> {
+    let fields = arguments.replace(" = ", ":").replace('=', ":");
+    Some((format!("HSET {fields}"), phrase!("mistake.fields").to_string()))
+}
+
+/// Replaces the word at fault with the one that the parser suggests.
+fn misspelt(line: &str, error: &Error) -> Option<Correction> {
+    let (reason, meant) = error.message.split_once("; did you mean ")?;
+    let (meant, _) = meant.split_once('?')?;
+    let before: String = line.chars().take(error.column - 1).collect();
+    let after: String = line.chars().skip(error.column - 1 + error.length).collect();
+    let corrected = format!("{before}{}{after}", meant.trim_matches('`'));
+    script::parse_line(&corrected).is_ok().then(|| (corrected, reason.into()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::state::picture::cells::tests::cluster;
+
+    #[test]
+    fn a_mistake_offers_the_right_command() {
+        let cluster = cluster("timeout S1");
+        let offer =
+            |line: &str| of_syntax(&cluster, line, &command::parse(&cluster, line).unwrap_err()).offer;
+        let cases = [
+            ("name = Ada", Some("SET name Ada")),
+            ("name=Sam Lee", Some("SET name \"Sam Lee\"")),
+            ("name = “Sam Lee”", Some("SET name \"Sam Lee\"")),
+            ("set x=1", Some("SET x 1")),
+            ("set los=1", Some("SET los 1")),
+            ("SET name Sam Lee", Some("SET name \"Sam Lee\"")),
+            ("HSET pet kind=cat", Some("HSET pet kind:cat")),
+            ("GTE name", Some("GET name")),
+            ("kil S1", Some("kill S1")),
+            ("loss = 10%", Some("set loss=10%")),
+            ("set latancy=20ms", Some("set latency=20ms")),
+            ("SET code 42 TTL soon", None),
+            ("kill S9", None),
+            ("=", None),
+        ];
+        assert_eq!(
+            cases.map(|(line, _)| (line, offer(line))),
+            cases.map(|(line, it)| (line, it.map(String::from)))
+        );
+    }
+}

@@ -1,0 +1,154 @@
+//! Runs the stage's statements, each when its turn has come.
+//!
+//! The queue is the page's own: a statement is recorded only when it is run, so runs replay without it.
+
+use crate::raft::ServerId;
+use crate::raft::log::Log;
+use crate::raft::server::{Role, Server};
+use crate::sim::cluster::Cluster;
+use crate::sim::setup::MAX_SERVERS;
+use crate::sim::statement::{ReadMode, Statement};
+use crate::story::{self, Scene};
+use crate::ui::state::guide;
+use crate::ui::state::model::Model;
+use crate::ui::state::picture::saved::SavedEntries;
+use crate::ui::state::statements::apply_from_ui;
+use crate::words;
+
+/// The number of servers from which adding one has to be typed.
+const MAX_SEATED_SERVERS: usize = 9;
+
+/// Runs a statement now, or queues it. A request whose line names its client is run as it is.
+pub(super) fn enter(model: &mut Model, statement: Statement, names_client: bool) {
+    // Real servers choose the client and find the leader themselves, and their orders have a queue of their own.
+    if names_client || model.frame.cluster.is_replay() {
+        apply_from_ui(model, statement);
+    } else if is_due(model, &statement, &model.stage.queue) {
+        run(model, statement);
+    } else if !(is_change(&statement) && model.stage.queue.contains(&statement)) {
+        model.stage.queue.push(statement);
+    }
+    guide::resume(model);
+}
+
+/// Runs what has become due. Nothing is run in the past, where it would open a branch.
+pub(crate) fn run_due(model: &mut Model) {
+    let is_idle = model.stage.queue.is_empty() && model.stage.leaving.is_empty();
+    if is_idle || model.now < model.latest || model.goal.is_some() {
+        return;
+    }
+    let has_run = switch_off_removed(model) | run_queued(model);
+    if has_run {
+        guide::keep_watching(model);
+    }
+}
+
+fn run_queued(model: &mut Model) -> bool {
+    let queue = &model.stage.queue;
+    let due = (0..queue.len()).find(|nth| is_due(model, &queue[*nth], &queue[..*nth]));
+    let statement = due.map(|nth| model.stage.queue.remove(nth));
+    statement.map(|statement| run(model, statement)).is_some()
+}
+
+/// Switches off a server whose removal is saved, and forgets those whose removal was given up.
+fn switch_off_removed(model: &mut Model) -> bool {
+    let cluster = &model.frame.cluster;
+    let is_over = |id: &mut ServerId| has_left(cluster, *id) || settled_leader(cluster).is_some();
+    let over: Vec<ServerId> = model.stage.leaving.extract_if(.., is_over).collect();
+    let is_up = |id: &ServerId| cluster.machines.get(id).is_some_and(|machine| machine.host.is_some());
+    let removed: Vec<ServerId> = over.into_iter().filter(|id| has_left(cluster, *id) && is_up(id)).collect();
+    removed.iter().for_each(|id| apply_from_ui(model, Statement::Kill(*id)));
+    !removed.is_empty()
+}
+
+/// Returns whether a saved configuration is without this server, and no later one has it back.
+pub(super) fn has_left(cluster: &Cluster, id: ServerId) -> bool {
+    let saved = SavedEntries::of(cluster);
+    let is_in = |log: &Log| log.configuration_at(saved.last_index()).1.contains(id);
+    !saved.newest.is_some_and(is_in) && !words::is_member(cluster, id)
+}
+
+fn run(model: &mut Model, mut statement: Statement) {
+    if let Statement::Ask { client, operation } = &mut statement {
+        *client = story::idle_client(&model.frame.cluster);
+        // A client never repeats a request that names its server.
+        if operation.how == ReadMode::AsSet {
+            operation.at = operation.at.or(target(model));
+        }
+    }
+    let leaving = match statement {
+        Statement::Remove { server: ServerId::LEADER, .. } => model.frame.cluster.leader(),
+        Statement::Remove { server, .. } => Some(server),
+        _ => None,
+    };
+    apply_from_ui(model, statement);
+    model.stage.leaving.extend(leaving.filter(|_| model.heard.refused.is_none()));
+}
+
+/// Returns whether a statement can be run now, with these waiting before it.
+fn is_due(model: &Model, statement: &Statement, before: &[Statement]) -> bool {
+    match statement {
+        Statement::Ask { operation, .. } if operation.at.is_none() && operation.how == ReadMode::AsSet => {
+            target(model).is_some() && before.iter().all(is_change)
+        }
+        change if is_change(change) => {
+            settled_leader(&model.frame.cluster).is_some() && !before.iter().any(is_change)
+        }
+        _ => true,
+    }
+}
+
+/// Returns whether a statement asks the leader, whichever it is, to change the members or to hand over.
+pub(super) fn is_change(statement: &Statement) -> bool {
+    matches!(
+        statement,
+        Statement::Add { at: None, .. }
+            | Statement::Remove { at: None, .. }
+            | Statement::Promote { at: None, .. }
+            | Statement::Demote { at: None, .. }
+            | Statement::Reconfigure { at: None, .. }
+            | Statement::Transfer { at: None, .. }
+    )
+}
+
+/// Returns the leader if it can save and has no change under way, so that it would take another.
+pub(crate) fn settled_leader(cluster: &Cluster) -> Option<&Server> {
+    let server = &cluster.machines.get(&Scene::of(cluster).working_leader()?)?.host.as_ref()?.server;
+    let Role::Leader(leader) = &server.role else { return None };
+    let is_changing = server.configuration_index() > server.commit_index || server.configuration().is_joint();
+    let awaits_own_commit = server.log.last_term() == server.current_term
+        && server.log.term(server.commit_index) != Some(server.current_term);
+    let is_busy = leader.catch_up.is_some() || leader.transfer.is_some();
+    (!is_changing && !awaits_own_commit && !is_busy).then_some(server)
+}
+
+/// Returns the server that a command is sent to; `None` while it has to wait for an election. If none can be won, a
+/// leader that can't save still takes it.
+pub(crate) fn target(model: &Model) -> Option<ServerId> {
+    let scene = Scene::of(&model.frame.cluster);
+    let chosen = model.stage.target.filter(|id| scene.old_leader == Some(*id));
+    let is_electing = scene
+        .majority_side
+        .as_ref()
+        .is_some_and(|side| scene.leader.is_none_or(|leader| !side.contains(&leader)));
+    chosen.or(scene.working_leader()).or(scene.leader.filter(|_| !is_electing))
+}
+
+/// Returns the leader that commands could go to instead; `None` unless there are two.
+pub(crate) fn other_target(model: &Model) -> Option<ServerId> {
+    let scene = Scene::of(&model.frame.cluster);
+    let leaders = [scene.working_leader()?, scene.old_leader?];
+    leaders.into_iter().find(|id| Some(*id) != target(model) && !model.frame.cluster.is_replay())
+}
+
+/// Returns the server that the seat adds; `None` if there is no room for one.
+pub(crate) fn next_server(model: &Model) -> Option<ServerId> {
+    let queued = model.stage.queue.iter().filter_map(|statement| match statement {
+        Statement::Add { server, .. } => Some(*server),
+        _ => None,
+    });
+    let all: Vec<ServerId> = model.frame.cluster.machines.keys().copied().chain(queued).collect();
+    let next = ServerId(all.iter().max()?.0 + 1);
+    let drawn = all.len() - super::cleared_servers(model).len();
+    (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
+}

@@ -1,0 +1,220 @@
+//! The stage's field, seat and menus, played as on the page.
+
+mod random;
+mod tables;
+
+use super::*;
+use crate::story::Action;
+use crate::ui::state::console::editing::Edit;
+use crate::ui::state::stage::{self, answers, menu, queue};
+use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::stage::{Help, StageMsg};
+
+/// Returns a playing model whose first leader, S1, has saved its first entry.
+fn settled() -> Model {
+    let mut model = new_model();
+    update(&mut model, Msg::Escape);
+    play_until(&mut model, |model| model.frame.cluster.highest_applied().0 > 0);
+    model
+}
+
+fn enter(model: &mut Model, line: &str) {
+    update(model, Msg::Edit(Edit::Type(line.into())));
+    update(model, Msg::Stage(StageMsg::Submit));
+}
+
+/// Returns the answers as `SET x 1 → OK. Saved. [GET x]`.
+fn replies(model: &Model) -> Vec<String> {
+    let print = |answer: answers::Answer| {
+        let offer = answer.offer.map_or_else(String::new, |(label, _)| format!("[{label}]"));
+        let parts = [answer.command, "→".into(), answer.result, answer.detail, offer];
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+    };
+    answers::latest(model).into_iter().map(print).collect()
+}
+
+/// Plays until an answer reads like this, and returns the seconds on screen.
+#[track_caller]
+fn await_reply(model: &mut Model, expected: &str) -> f64 {
+    for frame in 0..2_400 {
+        if replies(model).iter().any(|reply| reply == expected) {
+            return f64::from(frame) / 20.0;
+        }
+        update(model, Msg::Tick(50_000.0));
+    }
+    panic!("no {expected:?} in {:?} after {:?}", replies(model), statements(model));
+}
+
+fn press_offer(model: &mut Model, label: &str) {
+    let offers = answers::latest(model).into_iter().filter_map(|answer| answer.offer);
+    let (_, msg) = { offers }.find(|(text, _)| text == label).expect(label);
+    update(model, Msg::Stage(msg));
+}
+
+fn press_menu(model: &mut Model, server: u16, label: &str) {
+    update(model, Msg::Select(Some(Selection::Server(ServerId(server)))));
+    let item = menu::open(model).unwrap().items.into_iter().find(|item| item.label == label).expect(label);
+    update(model, Msg::Stage(item.action));
+}
+
+#[test]
+fn each_type_is_written_and_offers_its_read() {
+    let mut model = settled();
+    for (write, answer, read, value) in [
+        ("SET name Ada", "OK.", "GET name", "Ada"),
+        ("HSET pet kind:cat age:3", "2 new fields.", "HGETALL pet", "\"age\" \"3\" \"kind\" \"cat\""),
+        ("SSET likes chess", "1 new member.", "SMEMBERS likes", "\"chess\""),
+    ] {
+        enter(&mut model, write);
+        assert_eq!(replies(&model)[0], format!("{write} → No answer yet."));
+        await_reply(&mut model, &format!("{write} → Saved, but the OK hasn't arrived yet."));
+        await_reply(&mut model, &format!("{write} → {answer} Saved. [{read}]"));
+        press_offer(&mut model, read);
+        await_reply(&mut model, &format!("{read} → {value}"));
+    }
+    enter(&mut model, "GET nothing");
+    await_reply(&mut model, "GET nothing → No such key.");
+    assert!(model.panes().iter().next().is_none(), "no pane has opened");
+}
+
+#[test]
+fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
+    let mut model = settled();
+    enter(&mut model, "HSET pet kind:cat");
+    await_reply(&mut model, "HSET pet kind:cat → 1 new field. Saved. [HGETALL pet]");
+    for (line, offer) in [("GET pet", "HGETALL pet"), ("name = Sam Lee", "SET name \"Sam Lee\"")] {
+        let before = statements(&model);
+        enter(&mut model, line);
+        assert_eq!((&*model.talk.input, statements(&model)), (line, before));
+        assert_eq!(model.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
+        update(&mut model, Msg::Stage(StageMsg::Run(offer.into())));
+        assert_eq!((&*model.talk.input, &model.stage.mistake), ("", &None));
+        assert!(replies(&model)[0].starts_with(offer));
+    }
+}
+
+#[test]
+fn help_opens_on_the_stage_and_escape_closes_it() {
+    let mut model = settled();
+    enter(&mut model, "help");
+    assert_eq!(model.stage.help, Some(Help::Overview));
+    enter(&mut model, "help HSET");
+    assert!(matches!(&model.stage.help, Some(Help::Topic(text)) if text.contains("HSET")));
+    update(&mut model, Msg::Escape);
+    assert_eq!(model.stage.help, None);
+}
+
+#[test]
+fn an_answer_comes_in_about_five_seconds_after_the_old_leader_is_back() {
+    let mut model = settled();
+    enter(&mut model, "kill S1");
+    play_until(&mut model, |model| queue::settled_leader(&model.frame.cluster).is_some());
+    watch(&mut model, 10);
+    enter(&mut model, "start S1");
+    enter(&mut model, "SET y 2");
+    let seconds = await_reply(&mut model, "SET y 2 → OK. Saved. [GET y]");
+    assert!(seconds < 6.5, "{seconds}");
+}
+
+#[test]
+fn a_command_waits_for_the_election_and_can_be_cancelled() {
+    let mut model = settled();
+    ["kill S1", "SET x 1", "SET y 2"].iter().for_each(|line| enter(&mut model, line));
+    assert_eq!(replies(&model)[0], "SET y 2 → Waits for a leader. [Cancel]");
+    press_offer(&mut model, "Cancel");
+    await_reply(&mut model, "SET x 1 → OK. Saved. [GET x]");
+    assert_eq!(statements(&model).len(), 2);
+}
+
+#[test]
+fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
+    for seconds_before_healing in [0, 40] {
+        let mut model = settled();
+        update(&mut model, Msg::Act(Action::Split));
+        while queue::other_target(&model).is_none() {
+            watch(&mut model, 1);
+        }
+        update(&mut model, Msg::Stage(StageMsg::Target(ServerId(1))));
+        enter(&mut model, "SET x 2");
+        let other = queue::other_target(&model).unwrap();
+        update(&mut model, Msg::Stage(StageMsg::Target(other)));
+        enter(&mut model, "SET x 3");
+        await_reply(&mut model, "SET x 3 → OK. Saved. [GET x]");
+        watch(&mut model, seconds_before_healing);
+        assert_eq!(replies(&model)[1], "SET x 2 → No answer yet.");
+        update(&mut model, Msg::Act(Action::Heal));
+        await_reply(&mut model, "SET x 2 → Not saved. No copy is left. [Send again]");
+        watch(&mut model, 20);
+        enter(&mut model, "GET x");
+        await_reply(&mut model, "GET x → 3");
+    }
+}
+
+#[test]
+fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
+    let mut model = settled();
+    update(&mut model, Msg::Stage(StageMsg::AddServer));
+    update(&mut model, Msg::Stage(StageMsg::AddServer));
+    press_menu(&mut model, 3, "Remove");
+    assert_eq!(statements(&model), ["add S6"]);
+    assert_eq!(
+        replies(&model),
+        ["remove S3", "add S7"].map(|it| format!("{it} → Waits for its turn. [Cancel]"))
+    );
+    await_reply(&mut model, "kill S3 → Switched off.");
+    assert_eq!(statements(&model), ["add S6", "add S7", "remove S3", "kill S3"]);
+    let voters = &queue::settled_leader(&model.frame.cluster).unwrap().configuration().voters;
+    assert_eq!(voters.iter().map(|id| id.0).collect::<Vec<_>>(), [1, 2, 4, 5, 6, 7]);
+}
+
+#[test]
+fn a_removed_leader_is_switched_off_too() {
+    let mut model = settled();
+    enter(&mut model, "remove leader");
+    await_reply(&mut model, "kill S1 → Switched off.");
+    press_menu(&mut model, 1, "Clear away");
+    assert_eq!(stage::cleared_servers(&model), [ServerId(1)]);
+    enter(&mut model, "start S1");
+    assert_eq!(stage::cleared_servers(&model), [], "a server that runs is always drawn");
+}
+
+#[test]
+fn a_name_that_the_card_asks_for_needs_no_quotes() {
+    let mut model = settled();
+    update(&mut model, Msg::Stage(StageMsg::AskName));
+    let line = format!("{}Sam Lee", model.talk.input);
+    enter(&mut model, &line);
+    assert_eq!(statements(&model), ["SET name \"Sam Lee\" @S1"]);
+}
+
+#[test]
+fn in_the_console_remove_does_only_what_it_says() {
+    let mut model = settled();
+    update(&mut model, Msg::Toggle(Pane::Console));
+    assert!(!model.has_stage_field());
+    update(&mut model, Msg::Edit(Edit::Type("remove S3".into())));
+    update(&mut model, Msg::Edit(Edit::Enter));
+    watch(&mut model, 30);
+    assert_eq!(statements(&model), ["remove S3"]);
+}
+
+#[test]
+fn nothing_leaves_the_queue_in_the_past() {
+    let mut model = settled();
+    let before = model.now;
+    watch(&mut model, 2);
+    ["kill S1", "SET x 1"].iter().for_each(|line| enter(&mut model, line));
+    update(&mut model, Msg::Seek(before));
+    assert_eq!((statements(&model), model.stage.queue.len()), (vec!["kill S1".into()], 1));
+}
+
+#[test]
+fn details_opens_the_inspector_in_the_place_of_the_menu() {
+    let (mut model, _) = with_a_leader();
+    let labels = |model: &Model| {
+        menu::open(model).map(|it| it.items.into_iter().map(|it| it.label).collect::<Vec<_>>())
+    };
+    assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
+    update(&mut model, Msg::Toggle(Pane::Inspector));
+    assert_eq!((labels(&model), model.panes().write()), (None, "inspector".into()));
+}

@@ -1,0 +1,157 @@
+//! The log and the data in chosen situations.
+
+use crate::raft::Index;
+use crate::sim::cluster::Cluster;
+use crate::ui::state::picture::cells::tests::cluster;
+use crate::ui::state::stage::data::{Data, DataLine, Sight};
+use crate::ui::state::stage::log::{LogCell, LogLine, LogTable, Room};
+
+const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle";
+/// Lets the followers hear what is saved.
+const HEARD: &str = "settle\nbeat S1\nsettle";
+const ROOM: Room = Room { letters: 60, rows: 12, until: None };
+
+fn after(lines: &str) -> Cluster {
+    cluster(&format!("{ELECTED}\n{lines}"))
+}
+
+/// Returns the verdict, and the lines as `x=1 (old value) S2 S3`.
+fn data(cluster: &Cluster, sight: &Sight) -> Vec<String> {
+    let data = Data::of(cluster, false, sight);
+    let print = |line: DataLine| {
+        let holders: String = line.holders.iter().map(|id| format!(" {id}")).collect();
+        format!(
+            "{}={} ({}){holders}",
+            String::from_utf8_lossy(&line.key),
+            line.value.unwrap_or_default(),
+            line.remark
+        )
+    };
+    [data.verdict].into_iter().chain(data.lines.into_iter().map(print)).collect()
+}
+
+fn lines(lines: usize) -> Sight {
+    Sight { lines, ..Sight::default() }
+}
+
+/// Returns the rows, with `s`tored, `c`ommitted or `a`pplied after each label, and the words under each group.
+fn log(cluster: &Cluster, room: Room) -> Vec<String> {
+    let cell = |cell: &LogCell| match cell {
+        LogCell::Entry { label, status, .. } => {
+            format!(" [{}]{}", label.as_deref().unwrap_or(""), &status.name()[..1])
+        }
+        LogCell::Missing => " .".into(),
+        LogCell::InSnapshot => " #".into(),
+    };
+    let row = |row: &LogLine| {
+        let servers: String = row.servers.iter().map(ToString::to_string).collect();
+        format!(
+            "{servers}{}{}",
+            row.cells.iter().map(cell).collect::<String>(),
+            if row.has_receipt { " ✓" } else { "" }
+        )
+    };
+    let groups = LogTable::of(cluster, room).groups;
+    let under = |saved, waiting| format!("{saved} saved; {waiting}");
+    groups.iter().flat_map(|it| it.rows.iter().map(row).chain([under(it.saved, &it.waiting)])).collect()
+}
+
+#[test]
+fn a_value_is_listed_once_with_its_holders_and_new_keys_come_first() {
+    let cluster = after(&format!("SET x 1\nSSET likes b a\nHSET pet kind:cat\nSET x 2\n{HEARD}"));
+    let expected = [
+        "All three agree",
+        "pet=kind:cat (hash of 1) S1 S2 S3",
+        "likes=a, b (set of 2) S1 S2 S3",
+        "x=2 () S1 S2 S3",
+    ];
+    assert_eq!(data(&cluster, &lines(9)), expected);
+}
+
+#[test]
+fn old_and_deleted_values_get_a_line_of_their_own() {
+    let cluster = after(&format!("SET x 1\nSET y 1\n{HEARD}\npartition S1 S2 | S3\nSET x 2\nDEL y\n{HEARD}"));
+    let expected = [
+        "S3 is two writes behind",
+        "y= (deleted) S1 S2",
+        "y=1 (old value) S3",
+        "x=2 () S1 S2",
+        "x=1 (old value) S3",
+    ];
+    assert_eq!(data(&cluster, &lines(9)), expected);
+}
+
+#[test]
+fn the_verdict_counts_only_writes_and_only_servers_that_are_up() {
+    let verdict = |lines: &str| data(&after(lines), &Sight::default()).remove(0);
+    assert_eq!(verdict(""), "All three agree", "a crown is no write");
+    assert_eq!(verdict("SET x 1\nsettle"), "S2 and S3 are one write behind");
+    assert_eq!(verdict(&format!("kill S3\nSET x 1\n{HEARD}")), "The two that are up agree");
+    assert_eq!(verdict("kill S2\nkill S3"), "Only S1 holds data");
+    let restarted = "SET x 1\nsettle\nkill S1\nstart S1";
+    assert_eq!(verdict(restarted), "3 servers are one write behind");
+}
+
+#[test]
+fn other_data_at_the_same_index_is_a_disagreement() {
+    let lines = "break majority-elects majority-commits\nset timers=off fsync=0ms\npartition S1 | S2 | S3\n\
+                 timeout S1\ntimeout S2\nc1: SET x 1 @S1\nc2: SET x 2 @S2\nsettle";
+    assert_eq!(Data::of(&cluster(lines), true, &Sight::default()).verdict, "S1 and S2 disagree");
+}
+
+#[test]
+fn of_many_keys_those_that_differ_are_shown_and_any_can_be_found() {
+    let writes: String = (0..200).map(|n| format!("SET k{n:03} {n}\nsettle\n")).collect();
+    let cluster = after(&format!("{writes}{HEARD}\npartition S1 S2 | S3\nSET k100 new\n{HEARD}"));
+    let expected =
+        ["S3 is one write behind", "k100=new () S1 S2", "k100=100 (old value) S3", "k199=199 () S1 S2 S3"];
+    assert_eq!(data(&cluster, &lines(3)), expected);
+    assert_eq!(data(&cluster, &Sight { prefix: "k099".into(), ..lines(3) })[1..], ["k099=99 () S1 S2 S3"]);
+    let Data { key_count, has_more, .. } = Data::of(&cluster, false, &lines(3));
+    assert_eq!((key_count, has_more), (200, true));
+}
+
+#[test]
+fn a_time_to_live_is_shown_as_ttl_answers_it() {
+    let cluster = after(&format!("SET code 42 TTL 2s\n{HEARD}"));
+    assert_eq!(data(&cluster, &lines(1))[1], "code=42 (2 s left) S1 S2 S3");
+}
+
+#[test]
+fn copies_do_not_save_a_write_but_receipts_do() {
+    let copied = "SET x 1\ndeliver c1 -> S1\ndeliver S1 -> S2\ndeliver S1 -> S3";
+    let expected = ["S1 []a [x = 1]s ✓", "S2 []a [x = 1]s", "S3 []a [x = 1]s", "1 saved; 1 receipt, needs 2"];
+    assert_eq!(log(&after(copied), ROOM), expected);
+    let expected = ["S1 []a [x = 1]a", "S2 []a [x = 1]c", "S3 []a [x = 1]c", "2 saved; "];
+    assert_eq!(log(&after(&format!("{copied}\ndeliver S2 -> S1")), ROOM), expected);
+}
+
+#[test]
+fn a_doomed_entry_is_never_under_the_brace() {
+    let cluster = after("partition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\nsettle\nheal");
+    let expected =
+        ["S2 []a []a", "S3 []c []c", "2 saved; ", "S1 []a [x = 1]s ✓", "1 saved; 1 receipt, needs 2"];
+    assert_eq!(log(&cluster, ROOM), expected);
+}
+
+#[test]
+fn whole_entries_fit_and_equal_rows_are_shared_when_room_is_short() {
+    let cluster = after(&format!("SET x 1\nSET y 2\nSET z 3\n{HEARD}"));
+    let room = Room { letters: 17, rows: 3, until: None };
+    assert_eq!(log(&cluster, room), ["S1 [y = 2]a [z = 3]a", "S2S3 [y = 2]a [z = 3]a", "2 saved; "]);
+    assert_eq!(LogTable::of(&cluster, Room { until: Some(Index(2)), ..room }).hidden, (0, 2));
+}
+
+#[test]
+fn a_change_of_members_is_named() {
+    let cluster = after("add S4\nsettle\nbeat S1\nsettle\nremove S2\nsettle\nbeat S1\nsettle");
+    let row = log(&cluster, Room { letters: 99, ..ROOM }).remove(0);
+    assert_eq!(row, "S1 []a [S4 joins]a [S4 votes]a [S2 leaves]a");
+}
+
+#[test]
+fn a_change_of_members_reads_the_same_in_the_log_of_the_new_server() {
+    let rows = log(&after(&format!("add S4\n{HEARD}\n{HEARD}\n{HEARD}")), ROOM);
+    assert_eq!(rows[3], "S4 []a [S4 joins]a [S4 votes]a");
+    assert_eq!(rows[0][2..], rows[3][2..]);
+}

@@ -1,0 +1,60 @@
+//! The state of the stage's command field and of the commands that wait for their turn.
+
+use crate::raft::ServerId;
+use crate::sim::statement::Statement;
+
+/// What the stage remembers besides the run. Its answers are read from the console's transcript.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Stage {
+    /// The commands that wait for a leader or for another change, oldest first. They aren't in the run yet.
+    pub queue: Vec<Statement>,
+    /// The servers to switch off once their removal is saved.
+    pub leaving: Vec<ServerId>,
+    /// The removed servers that the ring leaves out, as long as they are off.
+    pub cleared: Vec<ServerId>,
+    /// Whether the field asks for a name, which then needs no quotes.
+    pub asks_name: bool,
+    /// Why the line in the field wasn't run; `None` once it is edited.
+    pub mistake: Option<Mistake>,
+    /// The open help, if there is one.
+    pub help: Option<Help>,
+    /// The leader that was chosen while there are two; `None` for the one that can save.
+    pub target: Option<ServerId>,
+}
+
+/// A line that can't be run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Mistake {
+    /// The command that was probably meant, if there is one.
+    pub offer: Option<String>,
+    pub reason: String,
+}
+
+/// What `help` has opened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Help {
+    /// Five lines of examples.
+    Overview,
+    /// The text of one topic.
+    Topic(String),
+}
+
+/// An action at the stage's field, its seat or its menus.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum StageMsg {
+    /// Runs the line in the field.
+    Submit,
+    /// Runs the commands of a button, one on each line.
+    Run(String),
+    /// Adds the next server.
+    AddServer,
+    /// Takes a command out of the queue.
+    Cancel(Statement),
+    /// Hides a server that was removed and switched off.
+    ClearAway(ServerId),
+    /// Begins the command that stores the visitor's name.
+    AskName,
+    /// Sends further commands to this leader.
+    Target(ServerId),
+}

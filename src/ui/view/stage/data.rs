@@ -1,0 +1,146 @@
+//! The data: each value once, with a dot for every server that holds it, under one verdict.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::raft::ServerId;
+use crate::store::{Bytes, text};
+use crate::ui::base::moment::Moment;
+use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::stage::data::{Agreement, Data, DataLine, Sight};
+use crate::ui::view::stage::{count_fitting, use_measure};
+use crate::words::language::phrase;
+
+/// The number of columns of dots that the width of the verdict and the values takes.
+const RESERVED_COLUMNS: usize = 8;
+/// The number of servers from which dots always become counts.
+const MIN_COUNTED_SERVERS: usize = 10;
+/// The number of holders that are named instead of counted.
+const MAX_NAMED_HOLDERS: usize = 2;
+/// The number of characters of a key.
+const MAX_KEY_LETTERS: usize = 14;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub moment: Moment,
+    /// Whether a lesson's question is open, so that the verdict might give its answer away.
+    pub quiz: bool,
+}
+
+/// Draws the data. The stylesheet sizes two probes: the room for the lines, and one dot's cell.
+#[component]
+pub(crate) fn DataSheet(Props { moment, quiz }: &Props) -> Html {
+    let ((room_probe, room), (dot_probe, dot)) = (use_measure(), use_measure());
+    let (prefix, opened) = (use_state_eq(String::new), use_state_eq(|| None::<Bytes>));
+    let lines = count_fitting(room.1, dot.1, 4).max(1);
+    let sight = Sight { lines, prefix: (*prefix).clone(), opened: (*opened).clone() };
+    let data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
+    let servers = data.groups.concat().len();
+    let has_dots =
+        servers < MIN_COUNTED_SERVERS && servers + RESERVED_COLUMNS <= count_fitting(room.0, dot.0, 99);
+    let toggle =
+        Callback::from(move |key: Bytes| opened.set(Some(key).filter(|key| opened.as_ref() != Some(key))));
+    let line = |it: &DataLine| line(it, &data, has_dots, sight.opened.as_ref() == Some(&it.key), &toggle);
+    let title = phrase!("data.title").to_string();
+    html! {
+        <section class="data">
+            <header>
+                <h2>{ &title }</h2>
+                if data.has_more || !prefix.is_empty() {
+                    { finder(&prefix, data.key_count) }
+                } else {
+                    <span>{ phrase!("data.subtitle").to_string() }</span>
+                }
+            </header>
+            <i class="room-probe" ref={room_probe}></i><i class="dot-probe" ref={dot_probe}></i>
+            <div class="sheet">
+                <table aria-label={title}>
+                    <thead><tr>{ verdict(&data, *quiz) }{ heads(&data, has_dots) }</tr></thead>
+                    <tbody>{ for data.lines.iter().map(line) }</tbody>
+                </table>
+                if data.lines.is_empty() {
+                    <p>{ if prefix.is_empty() { phrase!("data.empty") } else { phrase!("data.not_found") }.to_string() }</p>
+                }
+            </div>
+        </section>
+    }
+}
+
+fn verdict(data: &Data, quiz: bool) -> Html {
+    let (icon, state) = match data.agreement {
+        _ if quiz => (OutlineIcon::QUESTION, "hidden"),
+        Agreement::Agree => (OutlineIcon::EQUAL, "agree"),
+        Agreement::Behind => (OutlineIcon::CLOCK, "behind"),
+        Agreement::Disagree => (OutlineIcon::WARNING, "disagree"),
+    };
+    let text = if quiz { phrase!("data.quiz").to_string() } else { data.verdict.clone() };
+    html! { <th scope="col" class="agreement" data-agreement={state}><div>{ icon.view() }<b>{ text }</b></div></th> }
+}
+
+/// Calls `draw` for each server, and says whether a wall is to its left.
+fn for_each_server(data: &Data, draw: impl Fn(ServerId, Option<&'static str>) -> Html) -> Html {
+    let groups = data.groups.iter().enumerate();
+    let servers = groups
+        .flat_map(|(side, group)| group.iter().enumerate().map(move |(nth, id)| (*id, side > 0 && nth == 0)));
+    servers.map(|(id, is_walled)| draw(id, is_walled.then_some("walled"))).collect()
+}
+
+fn heads(data: &Data, has_dots: bool) -> Html {
+    if !has_dots {
+        return html! { <th scope="col" class="count">{ phrase!("data.held_by").to_string() }</th> };
+    }
+    for_each_server(
+        data,
+        |id, class| html! { <th scope="col" {class}><b data-of={id.to_string()}>{ id.to_string() }</b></th> },
+    )
+}
+
+fn line(line: &DataLine, data: &Data, has_dots: bool, is_open: bool, toggle: &Callback<Bytes>) -> Html {
+    let (name, key) = (text::escaped(&line.key), line.key.clone());
+    let value = line.value.clone().unwrap_or_default();
+    let class = classes!(line.is_old.then_some("old"), is_open.then_some("open"));
+    html! {
+        // A new value is a new row, which lights up.
+        <tr key={format!("{name} {value} {}", if line.is_old { line.holders[0].0 } else { 0 })} {class} data-key={name.clone()}>
+            <th scope="row">
+                <button aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_| key.clone())}>
+                    <span class="key">{ if is_open { name } else { text::cut(&name, MAX_KEY_LETTERS) } }</span>
+                    if line.value.is_some() { <i>{ " = " }</i><b>{ value }</b> }
+                    { " " }<small>{ &line.remark }</small>
+                </button>
+            </th>
+            { if has_dots { for_each_server(data, |id, class| dot(line, data, id, class)) } else { count(line, data) } }
+        </tr>
+    }
+}
+
+fn dot(line: &DataLine, data: &Data, id: ServerId, class: Option<&'static str>) -> Html {
+    let (look, name) = match line.holders.contains(&id) {
+        true => ("dot", phrase!("data.has")),
+        false if data.down.contains(&id) => ("dot down", phrase!("log.crashed")),
+        false => ("dot lacking", phrase!("data.lacks")),
+    };
+    html! { <td {class}><i class={look} role="img" aria-label={name.to_string()}></i></td> }
+}
+
+fn count(line: &DataLine, data: &Data) -> Html {
+    let (n, all) = (line.holders.len(), data.groups.concat().len() - data.down.len());
+    let text = match n {
+        _ if n == all => phrase!("data.held_by.all", n = n).to_string(),
+        ..=MAX_NAMED_HOLDERS => line.holders.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", "),
+        _ => phrase!("data.held_by.some", n = n, all = all).to_string(),
+    };
+    html! { <td class="count">{ text }</td> }
+}
+
+fn finder(prefix: &UseStateHandle<String>, key_count: usize) -> Html {
+    let (name, set) = (phrase!("data.find").to_string(), prefix.setter());
+    let oninput = move |event: InputEvent| set.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    html! {
+        <label class="key-finder">
+            <span>{ phrase!("data.keys", n = key_count).to_string() }</span>
+            { OutlineIcon::SEARCH.view() }
+            <input aria-label={name.clone()} placeholder={name} value={(**prefix).clone()} autocapitalize="off" spellcheck="false" {oninput} />
+        </label>
+    }
+}

@@ -1,0 +1,192 @@
+//! The stage's command field, with its examples, answers, mistakes and help.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::raft::ServerId;
+use crate::ui::base::ids::COMMAND_LINE_ID;
+use crate::ui::browser::document;
+use crate::ui::state::console::editing::Edit;
+use crate::ui::state::console::state::ConsoleState;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::screen::Rail;
+use crate::ui::state::stage::answers::{self, Answer};
+use crate::ui::state::stage::queue;
+use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
+use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::console::{line, sentence};
+use crate::ui::view::stage::command_button;
+use crate::words::language::phrase;
+
+/// The examples above the field: the label, and the command with the part to select in brackets.
+const EXAMPLES: [(&str, &str); 4] = [
+    ("SET name Ada", "SET name [Ada]"),
+    ("GET name", "GET [name]"),
+    ("HSET", "HSET pet [kind:cat age:3]"),
+    ("SSET", "SSET likes [chess maths]"),
+];
+
+/// An answer with more characters than this may not fit, and offers the console.
+const MAX_ANSWER_LETTERS: usize = 50;
+
+/// Draws the field with all that belongs to it; nothing while the console or a lesson has the command line.
+pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    if !model.has_stage_field() {
+        return Html::default();
+    }
+    let targets = queue::target(model).zip(queue::other_target(model));
+    let example = |(label, command): &(&str, &'static str)| example(label, command, send);
+    // A phone shows the examples only while the field has the focus, so a press on one must not take it.
+    let keep_focus = |event: MouseEvent| event.prevent_default();
+    let below = match &model.stage.mistake {
+        Some(it) => mistake(it, send),
+        None => {
+            answers::latest(model).iter().enumerate().map(|(nth, it)| answer(it, nth == 0, send)).collect()
+        }
+    };
+    html! {
+        <div class="command">
+            <h2>{ phrase!("field.title").to_string() }</h2>
+            <div class="chips" role="group" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}>
+                { for EXAMPLES.iter().map(example) }
+                { button("", "help", Msg::Stage(StageMsg::Run("help".into())), send) }
+            </div>
+            <Field talk={model.talk.clone()} {targets} send={send.clone()} />
+            <div class="replies" data-announce="">{ below }</div>
+            { for model.stage.help.iter().map(|it| help(it, send)) }
+        </div>
+    }
+}
+
+#[derive(Properties)]
+struct Props {
+    talk: Rc<ConsoleState>,
+    /// The leader that commands go to, and the other one; `None` unless there are two.
+    targets: Option<(ServerId, ServerId)>,
+    send: Callback<Msg>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        (&self.talk.input, &self.talk.offers, self.targets)
+            == (&other.talk.input, &other.talk.offers, other.targets)
+    }
+}
+
+/// Draws the field. Completions appear only after Tab, so that they don't cover the answers.
+#[component]
+fn Field(Props { talk, targets, send }: &Props) -> Html {
+    let chosen = talk.offers.chosen;
+    let is_listing = chosen.is_some() || talk.offers.of_history;
+    let edit = send.reform(move |msg| match msg {
+        Msg::Edit(Edit::Enter) if chosen.is_none() => Msg::Stage(StageMsg::Submit),
+        other => other,
+    });
+    let props = line::Props { input: talk.input.clone(), offered: is_listing, chosen, send: edit };
+    let (name, placeholder) = (phrase!("field.title").to_string(), phrase!("field.placeholder").to_string());
+    let input = line::use_input(&props, name, placeholder, false);
+    let target = targets.map(|(now, other)| {
+        let hint = phrase!("field.target.hint", s = now, other = other).to_string();
+        let choose = send_on_click(Msg::Stage(StageMsg::Target(other)), send);
+        html! { <button class="btn" title={hint} onclick={choose}>{ phrase!("field.target", s = now).to_string() }{ " ⇄" }</button> }
+    });
+    let no_list = ConsoleState::default();
+    html! {
+        <div class="ask">
+            <span aria-hidden="true">{ "›" }</span>
+            { input }
+            { for target }
+            if !talk.input.trim().is_empty() {
+                { button("btn", &phrase!("field.send").to_string(), Msg::Stage(StageMsg::Submit), send) }
+            }
+            { line::suggestion_list(if is_listing { talk } else { &no_list }, send) }
+        </div>
+    }
+}
+
+/// Draws a button that puts a command into the field, and selects the part that is in brackets.
+fn example(label: &str, command: &'static str, send: &Callback<Msg>) -> Html {
+    let fill = send.reform(move |_: MouseEvent| {
+        let text = command.replace(['[', ']'], "");
+        // A phone opens its keyboard only if the focus moves during the press.
+        if let Some(field) = document().get_element_by_id(COMMAND_LINE_ID) {
+            let field: HtmlTextAreaElement = field.unchecked_into();
+            field.set_value(&text);
+            let _ = field.focus();
+            let _ =
+                field.set_selection_range(command.find('[').unwrap_or(text.len()) as u32, text.len() as u32);
+        }
+        Msg::Edit(Edit::Type(text))
+    });
+    html! { <button onclick={fill}>{ label }</button> }
+}
+
+fn answer(
+    Answer { command, result, detail, is_pending, offer, .. }: &Answer,
+    is_newest: bool,
+    send: &Callback<Msg>,
+) -> Html {
+    // Only the newest answer offers to read its value back.
+    let offer = offer.as_ref().filter(|(label, msg)| is_newest || *msg != StageMsg::Run(label.clone()));
+    let is_long = result.chars().count() + detail.chars().count() > MAX_ANSWER_LETTERS;
+    html! {
+        <p data-quiet={(*is_pending || !is_newest).then_some("")}>
+            <code title={command.clone()}>{ command }</code>
+            <span title={format!("{result} {detail}")}>
+                if !(result.is_empty() && detail.is_empty()) { <i aria-hidden="true">{ "→ " }</i> }
+                <b>{ result }</b>{ " " }{ sentence(detail) }
+            </span>
+            if let Some((label, msg)) = offer {
+                { button("offer", label, Msg::Stage(msg.clone()), send) }
+            } else if is_long {
+                { button("link-button", &phrase!("field.more").to_string(), Msg::Rail(Rail::Console), send) }
+            }
+        </p>
+    }
+}
+
+fn mistake(Mistake { offer, reason }: &Mistake, send: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            if let Some(command) = offer {
+                <p class="meant"><b>{ phrase!("mistake.offer").to_string() }</b>{ " " }{ command_button(command, send) }</p>
+            }
+            <p class="reason">{ sentence(reason) }</p>
+        </>
+    }
+}
+
+fn help(help: &Help, send: &Callback<Msg>) -> Html {
+    let content = match help {
+        Help::Overview => overview(send),
+        Help::Topic(text) => text.lines().map(|line| html! { <p>{ sentence(line) }</p> }).collect(),
+    };
+    let title = phrase!("help.title").to_string();
+    html! { <div class="help-sheet" role="group" aria-label={title} tabindex="0" data-announce="">{ content }</div> }
+}
+
+fn overview(send: &Callback<Msg>) -> Html {
+    let topics: [(_, &[&'static str]); 5] = [
+        (phrase!("help.values"), &["SET name [Ada]", "GET [name]", "DEL [name]"]),
+        (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),
+        (phrase!("help.sets"), &["SSET likes [chess]", "SMEMBERS [likes]"]),
+        (phrase!("help.expiry"), &["SET code 42 TTL [2s]", "TTL [code]"]),
+        (phrase!("help.servers"), &["add [S6]", "kill [S1]", "start [S1]", "heal"]),
+    ];
+    let topic = |(title, commands): (_, &[&'static str])| {
+        let buttons = commands.iter().map(|command| example(&command.replace(['[', ']'], ""), command, send));
+        html! { <><dt>{ ToString::to_string(&title) }</dt><dd class="chips">{ for buttons }</dd></> }
+    };
+    let all =
+        button("link-button", &phrase!("help.all").to_string(), Msg::Edit(Edit::Hear("help".into())), send);
+    html! {
+        <>
+            <dl>{ for topics.into_iter().map(topic) }</dl>
+            <p>{ sentence(&phrase!("help.more").to_string()) }{ " " }{ all }</p>
+        </>
+    }
+}

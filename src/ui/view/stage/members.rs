@@ -1,0 +1,130 @@
+//! The empty seat that adds a server, and the menu of a pressed server or link.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::raft::ServerId;
+use crate::sim::statement::Statement;
+use crate::ui::browser::document;
+use crate::ui::draw::geometry::popup;
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::{Point, Size};
+use crate::ui::draw::glyph::px;
+use crate::ui::draw::icons::{self, OutlineIcon};
+use crate::ui::draw::motion::AnimatedStyle;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::stage::menu::{self, Menu, MenuItem, Symbol};
+use crate::ui::state::stage::queue;
+use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::stage::use_measure;
+use crate::words::language::phrase;
+
+/// Draws the seat and the open menu.
+pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let has_seat = !model.is_workbench() && !model.screen.embedded && queue::next_server(model).is_some();
+    let waiting = model.stage.queue.iter().filter(|it| matches!(it, Statement::Add { .. })).count();
+    let name = phrase!("seat.add").to_string();
+    let servers = model.frame.cluster.machines.len();
+    html! {
+        <>
+            if has_seat {
+                <button class="seat" aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
+                    <i>{ OutlineIcon::PLUS.view() }</i>
+                    if waiting > 0 {
+                        <span>{ phrase!("seat.waiting", n = waiting).to_string() }</span>
+                    } else {
+                        <span class="wide-only">{ name }</span><span class="narrow-only">{ phrase!("seat.add.short").to_string() }</span>
+                    }
+                </button>
+            }
+            { for menu::open(model).map(|menu| html! { <PressMenu {menu} {servers} send={send.clone()} /> }) }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    menu: Menu,
+    /// The number of servers, with which their places change.
+    servers: usize,
+    send: Callback<Msg>,
+}
+
+/// Draws the menu beside what was pressed.
+#[component]
+fn PressMenu(Props { menu, send, .. }: &Props) -> Html {
+    let (area, _) = use_measure();
+    let node = use_node_ref();
+    let placed = (area.clone(), node.clone(), menu.servers.clone());
+    use_effect(move || place(&placed.0, &placed.1, &placed.2).unwrap_or_default());
+    use_effect_with((node.clone(), menu.servers.clone()), |(node, _)| borrow_focus(node));
+    let item = |MenuItem { symbol, label, action }: &MenuItem| {
+        let run = send_on_click(Msg::Stage(action.clone()), send);
+        html! { <button onclick={run}>{ icon(*symbol).view() }{ label }</button> }
+    };
+    html! {
+        <div class="menu-area" ref={area}>
+            <div class="press-menu" role="group" aria-label={menu.title.clone()} ref={node}>
+                <div class="menu-items">{ for menu.items.iter().map(item) }</div>
+                <div class="menu-head">
+                    <span><b>{ &menu.title }</b>{ " " }{ &menu.state }</span>
+                    { button("link-button", &phrase!("menu.details").to_string(), Msg::Toggle(Pane::Inspector), send) }
+                    { icon_button("btn plain square", icons::close(), "Close", Msg::Select(None), send) }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+/// Moves the menu to where it covers as few servers as possible.
+fn place(area: &NodeRef, menu: &NodeRef, pressed: &[ServerId]) -> Option<()> {
+    let field = area.cast::<Element>()?.get_bounding_client_rect();
+    let rect_of = |element: &Element| {
+        let it = element.get_bounding_client_rect();
+        let center =
+            Point { x: it.x() + it.width() / 2.0 - field.x(), y: it.y() + it.height() / 2.0 - field.y() };
+        Rect { center, size: Size { width: it.width(), height: it.height() } }
+    };
+    let all = document().query_selector_all(".hit[data-server]").ok()?;
+    let all: Vec<Element> = (0..all.length()).filter_map(|nth| all.item(nth)?.dyn_into().ok()).collect();
+    let is_pressed =
+        |it: &&Element| pressed.iter().any(|id| it.get_attribute("data-server") == Some(id.to_string()));
+    let pressed: Vec<Rect> = all.iter().filter(is_pressed).map(rect_of).collect();
+    let discs: Vec<Rect> = all.iter().map(rect_of).collect();
+    let size = Size { width: field.width(), height: field.height() };
+    let corner = popup::place(rect_of(&menu.cast()?).size, size, &pressed, &discs).corner();
+    AnimatedStyle::of(menu, "--x")?.set(format!("{}px", px(corner.x)));
+    AnimatedStyle::of(menu, "--y")?.set(format!("{}px", px(corner.y)));
+    Some(())
+}
+
+/// Moves the keyboard's focus from the ring into the menu. Returns what gives it back when the menu closes.
+fn borrow_focus(menu: &NodeRef) -> impl FnOnce() + use<> {
+    let focus = |element: Element| drop(element.unchecked_into::<HtmlElement>().focus());
+    let opener = document().active_element().filter(|it| it.matches(".hit:focus-visible").unwrap_or(false));
+    let first = menu.cast::<Element>().and_then(|menu| menu.query_selector("button").ok()?);
+    first.filter(|_| opener.is_some()).into_iter().for_each(focus);
+    move || {
+        let is_lost =
+            document().active_element().is_none_or(|it| it.matches("body, .press-menu *").unwrap_or(false));
+        opener.filter(|_| is_lost).into_iter().for_each(focus);
+    }
+}
+
+fn icon(symbol: Symbol) -> OutlineIcon {
+    match symbol {
+        Symbol::Crash => OutlineIcon::BOLT,
+        Symbol::Start => OutlineIcon::POWER,
+        Symbol::Pause => OutlineIcon::PAUSE,
+        Symbol::Cut => OutlineIcon::SCISSORS,
+        Symbol::OneWay => OutlineIcon::ONE_WAY,
+        Symbol::Heal => OutlineIcon::JOINED,
+        Symbol::Slow => OutlineIcon::CLOCK,
+        Symbol::Leader => OutlineIcon::CROWN,
+        Symbol::Remove => OutlineIcon::MINUS,
+    }
+}

@@ -1,0 +1,130 @@
+//! Free play on the stage: the field, the data, the seat and the menus, and that nothing there overlaps.
+
+use journeys::{Page, Screen, THEMES, journey};
+use serde_json::json;
+
+const FIND_FAULTS: &str = include_str!("stage/faults.js");
+
+const SCREENS: [Screen; 3] = [
+    Screen { name: "laptop", size: (1366, 768), phone: false, presenter_view: false },
+    Screen { name: "small laptop", size: (1280, 720), phone: false, presenter_view: false },
+    Screen { name: "phone", size: (390, 844), phone: true, presenter_view: false },
+];
+
+const SEEDS: [u32; 3] = [1, 2, 3];
+const ACTIONS_PER_RUN: u32 = 14;
+
+async fn wait_for_data(page: &Page, text: &str) {
+    let script = "return document.querySelector('table[aria-label=Data]').innerText.replace(/\\s+/g, ' ')";
+    page.wait_for(text, async |page| page.eval::<String>(script, vec![]).await.contains(text).then_some(()))
+        .await;
+}
+
+#[test]
+fn a_name_is_stored_and_read_back() {
+    journey("a name", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.send_shortcut("]").await;
+        page.click_button("SET name Ada").await;
+        page.type_text("Sam Lee").await;
+        page.press_key("Enter").await;
+        page.wait_for_text("Did you mean").await;
+        page.click_button("SET name \"Sam Lee\"").await;
+        wait_for_data(&page, "name = Sam Lee").await;
+        page.wait_for_text("OK. Saved.").await;
+        page.eval::<()>("document.querySelector('.replies .offer').click()", vec![]).await;
+        page.wait_for_text("→ Sam Lee").await;
+        wait_for_data(&page, "All five agree").await;
+        assert_eq!(page.count(".data .dot:not(.lacking)").await, 5);
+        assert_eq!(page.count(".rail, .side").await, 0, "no pane has opened");
+    });
+}
+
+#[test]
+fn the_cluster_grows_to_seven_and_loses_one_in_four_presses() {
+    journey("members", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.send_shortcut("]").await;
+        page.click_button("Add a server").await;
+        page.click_button("Add a server").await;
+        page.select("S3").await;
+        page.click_button("Remove").await;
+        page.wait_for_text("Switched off.").await;
+        wait_for_data(&page, "All six agree S1 S2 S4 S5 S6 S7").await;
+        assert_eq!(page.count("[data-server=S3][data-member=false][data-state=crashed]").await, 1);
+    });
+}
+
+#[test]
+fn a_menu_takes_the_keyboard_and_gives_it_back() {
+    journey("a menu by keyboard", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.press_key("Tab").await;
+        page.eval::<()>("document.querySelector('.hit[data-server=S2]').focus()", vec![]).await;
+        for (key, label) in [("Enter", "Crash"), ("Escape", "S2"), ("Enter", "Crash"), ("Enter", "S2")] {
+            page.press_key(key).await;
+            page.wait_for(label, async |page| page.focused_label().await.starts_with(label).then_some(()))
+                .await;
+        }
+        wait_for_data(&page, "All four running servers agree").await;
+    });
+}
+
+/// Enters a line at once, and waits until it is drawn.
+const ENTER: &str = "const [line, done] = arguments, field = document.querySelector('#command');
+    const drawn = () => new Promise(then => requestAnimationFrame(() => setTimeout(then)));
+    field.value = line;
+    field.dispatchEvent(new Event('input', { bubbles: true }));
+    drawn().then(() => field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true })))
+        .then(drawn).then(drawn).then(() => done(document.getAnimations().forEach(it => it.finish()) ?? null))";
+
+/// Returns a statement that the stage's buttons or its field can run.
+fn random_action(below: &mut impl FnMut(u32) -> u32) -> String {
+    let (one, step) = (1 + below(5), 1 + below(4));
+    let other = 1 + (one + step - 1) % 5;
+    let rest: Vec<String> = (1..=7).filter(|n| *n != one && *n != other).map(|n| format!("S{n}")).collect();
+    match below(12) {
+        0 => format!("c{}: SET x {step} @leader", 1 + below(3)),
+        1 => "c1: HSET pet kind:cat age:3 @leader".into(),
+        2 => "c2: SET a-rather-long-key \"and a value that is longer still\" TTL 9s @leader".into(),
+        3 => "c1: GET x @leader".into(),
+        4 => "kill leader".into(),
+        5 => format!("start S{one}"),
+        6 => format!("partition S{one} S{other} | {}", rest[..3].join(" ")),
+        7 => format!("cut S{one} - S{other}"),
+        8 => "heal".into(),
+        9 => format!("add S{}", 6 + below(2)),
+        10 => format!("remove S{one}"),
+        _ => format!("pause S{one}"),
+    }
+}
+
+/// Time is paused and moved by commands, so that every machine sees the same pictures.
+#[test]
+fn no_text_is_cut_off_or_crossed_in_random_play() {
+    journey("random play", async |page: Page| {
+        let mut faults = Vec::new();
+        for (screen, seed) in SCREENS.iter().flat_map(|screen| SEEDS.map(|seed| (screen, seed))) {
+            page.reload_on_screen(screen, THEMES[0]).await;
+            page.wait_for("the field", async |page| (page.count("#command").await == 1).then_some(())).await;
+            page.eval_async::<()>(ENTER, vec![json!("pause")]).await;
+            page.wait_until_idle().await;
+            let mut state = seed;
+            let mut below = move |limit: u32| {
+                state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+                (state >> 16) % limit
+            };
+            for nth in 0..ACTIONS_PER_RUN {
+                let line = format!("at {}ms {}", 1_000 + 400 * nth, random_action(&mut below));
+                for line in [&line, &format!("run {}ms", 5 + below(390))] {
+                    page.eval_async::<()>(ENTER, vec![json!(line)]).await;
+                }
+                let found: Vec<String> = page.eval(FIND_FAULTS, vec![]).await;
+                faults.extend(
+                    found.iter().map(|fault| format!("{}, seed {seed}, {line}: {fault}", screen.name)),
+                );
+            }
+        }
+        assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    });
+}
