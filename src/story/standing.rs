@@ -1,4 +1,4 @@
-//! Where a server stands in a change of members, and which servers unsettle a leader.
+//! The progress of a server in a change of members, and which servers disturb a leader.
 
 use super::scene::running_servers;
 use crate::raft::configuration::Configuration;

@@ -66,7 +66,7 @@ pub(crate) fn take_back_shortcut(model: &mut Model, mut current: Box<Live>) {
     model.live = Some(current);
 }
 
-/// Shows the cluster's answer. If only the simulator can do the statement, returns it with those that wait behind it.
+/// Shows the cluster's answer. If only the simulator can run the statement, returns it and those queued after it.
 pub(super) fn on_reply(model: &mut Model, statement: Statement, reply: Reply) -> Option<Vec<Statement>> {
     let is_live = model.is_live();
     let live = model.live.as_mut()?;
