@@ -14,28 +14,36 @@ mod action;
 #[doc(hidden)]
 pub mod audit;
 pub(crate) mod card;
+pub(crate) mod data;
 mod headline;
 mod health;
 mod insight;
 pub(crate) mod last_action;
+pub(crate) mod log;
 mod narration;
 mod next;
 mod portrait;
+pub(crate) mod saved;
 mod scene;
+pub(crate) mod sides;
 mod standing;
 mod trace;
 mod writes;
 
-#[cfg(feature = "app")]
-pub(crate) use action::describe_side;
 pub(crate) use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
+#[cfg(feature = "app")]
+pub(crate) use action::{describe_side, redirect_write};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
 pub use next::{Step, Suggestion, TriedActions, next};
 pub use portrait::{ServerDescription, portrait};
 pub use scene::Scene;
+#[cfg(feature = "app")]
+pub(crate) use standing::is_old_leader;
 pub use writes::{first_write, prompt_retry};
 
 #[cfg(test)]
-mod tests;
+mod table_tests;
+#[cfg(test)]
+pub(crate) mod tests;

@@ -88,6 +88,19 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     (title, hint, vec![Statement::Ask { client, operation }])
 }
 
+/// Sends the write of a button to the leader that the user has chosen, as long as there are two.
+#[cfg(feature = "app")]
+pub(crate) fn redirect_write(cluster: &Cluster, mut offer: Offer, chosen: Option<ServerId>) -> Offer {
+    if let (Some(leader), [Statement::Ask { operation, .. }]) = (chosen, &mut offer.statements[..]) {
+        let scene = Scene::of(cluster);
+        if scene.old_leader.is_some() && [scene.old_leader, scene.working_leader()].contains(&chosen) {
+            operation.at = chosen;
+            offer.hint = phrase!("story.write.split", s = leader).to_string();
+        }
+    }
+    offer
+}
+
 /// Returns the first client that has no open request and no automatic load.
 pub(crate) fn idle_client(cluster: &Cluster) -> ClientId {
     let is_busy = |id: &ClientId| {

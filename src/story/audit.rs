@@ -1,5 +1,5 @@
 //! Checks that every sentence of the stage is true: plays random sequences of the stage's own actions, and compares
-//! headline, health line and card with the cluster after each event.
+//! headline, health line, card, log, data and signs with the cluster after each event.
 //!
 //! This is test code. It is part of the library so that the integration tests, which are optimised, can play thousands
 //! of sequences and still read the private types of `story`. To check another part of the stage, add a function to
@@ -7,6 +7,7 @@
 
 mod claims;
 mod facts;
+mod tables;
 mod visitor;
 
 use std::collections::BTreeSet;
@@ -34,7 +35,8 @@ const MAX_LINE_CHARS: usize = 46;
 type Check = fn(&Moment) -> Result<(), String>;
 
 /// What is checked after each event.
-const CHECKS: [Check; 3] = [check_sentences, check_health, check_card];
+const CHECKS: [Check; 6] =
+    [check_sentences, check_health, check_card, tables::check_log, tables::check_data, tables::check_signs];
 
 /// The stage after one event.
 struct Moment<'a> {

@@ -1,8 +1,9 @@
 //! The progress of a server in a change of members, and which servers disturb a leader.
 
+use super::saved::log_of;
 use super::scene::running_servers;
 use crate::raft::configuration::Configuration;
-use crate::raft::log::{Log, Payload};
+use crate::raft::log::Payload;
 use crate::raft::progress::Leader;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId};
@@ -99,6 +100,15 @@ pub(super) fn rival(cluster: &Cluster, leader: ServerId) -> Option<ServerId> {
     running_servers(cluster).find(is_rival).map(|other| other.id)
 }
 
+/// Returns whether a server believes that it leads, although a later leader was elected.
+pub(crate) fn is_old_leader(cluster: &Cluster, id: ServerId) -> bool {
+    let leader_term = |machine: &Machine| {
+        Some(&machine.host.as_ref()?.server).filter(|server| server.is_leader()).map(|it| it.current_term)
+    };
+    let Some(own) = cluster.machines.get(&id).and_then(leader_term) else { return false };
+    cluster.machines.values().any(|other| leader_term(other).unwrap_or(log_of(other).last_term()) > own)
+}
+
 /// Returns a server if it is up and not paused.
 pub(super) fn running_server(cluster: &Cluster, id: ServerId) -> Option<&Server> {
     let machine = cluster.machines.get(&id).filter(|machine| machine.is_running())?;
@@ -109,11 +119,6 @@ pub(super) fn running_server(cluster: &Cluster, id: ServerId) -> Option<&Server>
 pub(super) fn leadership(cluster: &Cluster, id: ServerId) -> Option<&Leader> {
     let Role::Leader(leader) = &running_server(cluster, id)?.role else { return None };
     Some(leader)
-}
-
-/// Returns the log in a server's memory or, after a crash, on its disk.
-pub(super) fn log_of(machine: &Machine) -> &Log {
-    machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
 }
 
 /// Returns the highest index that is known to be committed.

@@ -7,6 +7,8 @@ use super::last_action::LastAction;
 use super::*;
 use crate::check::CheckedCluster;
 use crate::raft::{Micros, ServerId};
+use crate::recording::Player;
+use crate::script;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::{Setup, Statement};
@@ -19,6 +21,23 @@ const ORDERS: [[Action; 3]; 6] = [
     [Action::Split, Action::Write, Action::Crash],
     [Action::Split, Action::Crash, Action::Write],
 ];
+
+/// Returns the cluster after running these lines.
+pub(crate) fn cluster(lines: &str) -> Cluster {
+    let mut setup = Setup::default();
+    let mut player = None;
+    for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        match script::parse_line(line).unwrap().unwrap() {
+            script::Line::Given(given) => setup.given.push(given),
+            script::Line::Act(statement) => {
+                let player = player.get_or_insert_with(|| Player::new(setup.clone()).unwrap());
+                player.act(statement).unwrap();
+            }
+            other => panic!("{other:?}"),
+        }
+    }
+    player.unwrap().checked().cluster.clone()
+}
 
 /// A run that is driven by the three buttons.
 struct Visit {
@@ -78,7 +97,7 @@ impl Visit {
 
     /// Runs a line of the script language.
     fn enter(&mut self, line: &str) {
-        let crate::script::Line::Act(statement) = crate::script::parse_line(line).unwrap().unwrap() else {
+        let script::Line::Act(statement) = script::parse_line(line).unwrap().unwrap() else {
             panic!("{line} is no statement")
         };
         self.act(&statement);

@@ -1,6 +1,7 @@
 //! Finds out how far one write has come: where it is copied, whether it is saved, and who has applied it.
 
-use super::standing::{leadership, log_of, running_server};
+use super::saved::log_of;
+use super::standing::{leadership, running_server};
 use crate::raft::log::{Entry, Payload};
 use crate::raft::quorum::Quorum;
 use crate::raft::{Index, ServerId};

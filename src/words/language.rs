@@ -173,6 +173,15 @@ impl Language {
 }
 
 impl Phrase {
+    /// Returns the text of a phrase that has no slots, in the current language.
+    pub(crate) fn text(&self) -> &'static str {
+        let parts = Language::current().phrases.get(self.name).or_else(|| ENGLISH.phrases.get(self.name));
+        match parts.map(Vec::as_slice) {
+            Some([Part::Text(text)]) => text,
+            _ => "",
+        }
+    }
+
     fn slot(&self, name: &str) -> Option<&Slot> {
         self.slots.iter().find(|(known, _)| *known == name).map(|(_, slot)| slot)
     }

@@ -7,11 +7,12 @@ use crate::raft::log::{Log, Payload};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::progress::Leader;
 use crate::raft::server::{Role, Server};
-use crate::raft::{Index, ServerId};
+use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::packet::Body;
 use crate::sim::statement::{ClientId, Ends, Party, Statement};
+use crate::store::decode_command;
 use crate::store::wire::client_and_sequence;
 use crate::story::trace::label;
 use crate::words;
@@ -23,6 +24,10 @@ pub(super) struct Record {
     pub requests: Vec<Request>,
     /// The highest index that a leader has committed.
     committed: Index,
+    /// The term of each committed entry.
+    pub committed_terms: BTreeMap<Index, Term>,
+    /// The indexes of the committed writes.
+    pub committed_writes: Vec<Index>,
     /// The latest committed configuration; `None` before the first change.
     pub configuration: Option<Configuration>,
     /// The event in which each server was last elected.
@@ -88,6 +93,12 @@ impl Record {
         while self.committed < last {
             self.committed = self.committed.next();
             let (index, payload) = (self.committed, log.get(self.committed).map(|entry| &entry.payload));
+            self.committed_terms.extend(log.term(index).map(|term| (index, term)));
+            if let Some(Payload::Command(bytes)) = payload
+                && decode_command(bytes).is_ok_and(|(request, _)| !request.command.reads_only())
+            {
+                self.committed_writes.push(index);
+            }
             if let Some(Payload::Configuration(configuration)) = payload {
                 self.configuration = Some(Configuration::clone(configuration));
             }

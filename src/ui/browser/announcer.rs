@@ -26,7 +26,12 @@ pub(super) fn start() -> Option<()> {
     let region = document().get_element_by_id("announcer")?;
     let (mut announcements, mut age) = (Announcements::default(), 0);
     let check = move || {
-        let text = visible_lines().map(|lines| announcements.update(lines)).unwrap_or_default();
+        let text = visible_lines().map(|lines| {
+            let verdict = document().query_selector(".agreement").ok().flatten();
+            let verdict = verdict.and_then(|it| announcements.update_verdict(it.text_content()?));
+            format!("{} {}", announcements.update(lines), verdict.unwrap_or_default()).trim().to_owned()
+        });
+        let text = text.unwrap_or_default();
         age = if text.is_empty() { age + 1 } else { 0 };
         if age == 0 || age == MAX_POLLS_BEFORE_CLEARING {
             region.set_text_content(Some(&text));

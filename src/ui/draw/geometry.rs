@@ -275,6 +275,13 @@ impl Point {
         (other.x - self.x).hypot(other.y - self.y)
     }
 
+    /// Returns the distance to the nearest point between `from` and `to`.
+    fn distance_to_line(self, from: Point, to: Point) -> f64 {
+        let (x, y) = (to.x - from.x, to.y - from.y);
+        let share = ((self.x - from.x) * x + (self.y - from.y) * y) / (x * x + y * y).max(1.0);
+        from.toward(to, share.clamp(0.0, 1.0)).distance(self)
+    }
+
     /// Interpolates between this point and another.
     pub fn toward(self, other: Point, share: f64) -> Point {
         Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }

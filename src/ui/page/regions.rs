@@ -23,9 +23,9 @@ use crate::ui::view::inspector::Inspector;
 use crate::ui::view::legend::Legend;
 use crate::ui::view::logs::Logs;
 use crate::ui::view::rail::Rail as LeftRail;
-use crate::ui::view::ring::{Omissions, Ring};
+use crate::ui::view::ring::{FreePlay, Ring};
 use crate::ui::view::stage::data::DataSheet;
-use crate::ui::view::stage::field;
+use crate::ui::view::stage::{field, mark_pointed_key};
 use crate::ui::view::transport::{PlaybackButtons, branch_button, clock_and_slowdown};
 use crate::ui::view::{self, embed, health, notice};
 use crate::words::language::phrase;
@@ -35,6 +35,7 @@ use crate::words::language::phrase;
 pub(super) struct Story {
     headline: AttrValue,
     is_troubled: bool,
+    is_your_turn: bool,
     health: Html,
     action_buttons: Html,
     guide: Html,
@@ -105,7 +106,7 @@ impl App {
                         <Inspector moment={self.moment()} trails={model.trails.clone()} selection={model.selection}
                             asked={model.asked.clone()} {portrait} send={send.clone()} />
                     }
-                    if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={!model.is_workbench()} /> }
+                    if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={model.is_plain()} /> }
                 </div>
                 <Dialogs {open} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look}
                     branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()}
@@ -131,13 +132,14 @@ impl App {
         let next = next
             .map(|next| next.step)
             .filter(|_| !card.as_ref().is_some_and(|card| card.has_primary_button()));
-        let offers = story::offers(&frame.cluster).map(|offer| requests::fit_to_task(&model.learning, offer));
+        let offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(model, offer));
         let side =
             story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
         Story {
             health: health::line((!model.learning.is_asking()).then_some(&telling), frame, send),
             action_buttons: html! { <ActionButtons {offers} {side} {next} send={send.clone()} /> },
             guide: view::guide::view(model, is_guided, card.as_ref(), send),
+            is_your_turn: card.as_ref().is_some_and(|card| card.is_your_turn),
             is_troubled: !telling.is_healthy,
             headline: if model.learning.is_asking() {
                 phrase!("story.question").to_string().into()
@@ -157,12 +159,16 @@ impl App {
             || model.guide.unmodified_scenario().is_some() && model.playback.playing;
         let suggestion =
             guide::suggestion(model).map(|leader| (leader, action_buttons::suggestion(leader, send)));
-        let is_free_play =
-            model.has_stage_field() && !model.is_workbench() && model.guide.unmodified_scenario().is_none();
-        let omissions = Omissions { servers: stage::cleared_servers(model), idle_clients: is_free_play };
+        let play = FreePlay {
+            cleared: stage::cleared_servers(model),
+            // The page's own write has no answer under the field, so its client stays and says what it did.
+            omits_idle_clients: stage::is_free_play(model) && !model.guide.has_only_auto_write,
+            has_hints: story.is_your_turn && !model.has_menu(),
+            filling: stage::filling_servers(model),
+        };
         html! {
             <main class="stage">
-                <section class="now" aria-label="What is happening">
+                <section class="now" aria-label={phrase!("stage.now").text()}>
                     if self.second_part_listener.is_none() {
                         <Caption told={model.reading.told.clone()} headline={guide::shows_headline(model).then(|| story.headline.clone())}
                             troubled={story.is_troubled} {quiet} playing={model.playback.playing} send={send.clone()} />
@@ -170,15 +176,15 @@ impl App {
                     { story.health.clone() }
                 </section>
                 <div class="cluster">
-                    <ContextProvider<Omissions> context={omissions}>
+                    <ContextProvider<FreePlay> context={play}>
                     <Ring frame={model.frame.clone()} now={model.now} selection={model.selection} select={self.select.clone()}
                         say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
                         lost={model.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
-                        plain={!model.is_workbench() || model.learning.is_for_beginners()} quiz={model.learning.is_asking()} {suggestion}
+                        plain={model.is_plain()} quiz={model.learning.is_asking()} {suggestion}
                         playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
                         picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
                         next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} />
-                    </ContextProvider<Omissions>>
+                    </ContextProvider<FreePlay>>
                 </div>
                 { self.outer_regions.members.clone() }
                 { story.action_buttons.clone() }
@@ -193,9 +199,9 @@ impl App {
         let (model, send, quiz) = (&self.model, &self.send, self.model.learning.is_asking());
         html! {
             <>
-                <div class="store">
+                <div class="store" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                     { field::view(model, send) }
-                    <Logs moment={self.moment()} selection={model.selection} plain={!model.is_workbench()} {quiz} send={send.clone()} />
+                    <Logs moment={self.moment()} selection={model.selection} plain={model.is_plain()} {quiz} send={send.clone()} />
                     <DataSheet moment={self.moment()} {quiz} />
                 </div>
                 { vertical::view(model, &self.send) }

@@ -6,7 +6,7 @@ use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
-use crate::story::{self, Action, Scene, Suggestion, TriedActions};
+use crate::story::{self, Action, Offer, Scene, Suggestion, TriedActions};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::requests::fit_to_task;
 use crate::ui::state::model::Model;
@@ -27,10 +27,16 @@ const MAX_FRAME_DURATION: f64 = 120_000.0;
 
 /// Runs the action of the Write, Crash or Split button, and resumes playback.
 pub(crate) fn run_button_action(model: &mut Model, action: Action) {
-    for statement in fit_to_task(&model.learning, story::offer(&model.frame.cluster, action)).statements {
+    model.stage.target.take_if(|_| action == Action::Split);
+    for statement in adapt_offer(model, story::offer(&model.frame.cluster, action)).statements {
         apply_from_ui(model, statement);
     }
     resume(model);
+}
+
+/// Fits a button to the side that the user has chosen, and to a lesson's task.
+pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
+    fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target))
 }
 
 /// Lets time run after an action on the stage, so that its result can be watched.

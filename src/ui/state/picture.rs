@@ -5,7 +5,6 @@ pub mod chart;
 pub mod charts;
 pub mod logs;
 pub mod palette;
-pub(crate) mod saved;
 pub mod sides;
 
 use crate::ui::base::clock;

@@ -50,6 +50,11 @@ impl Model {
         !has_console && self.learning.link.is_none() && !self.screen.embedded
     }
 
+    /// Returns whether ring and log use everyday words and marks.
+    pub(crate) fn is_plain(&self) -> bool {
+        !self.is_workbench() || self.learning.is_for_beginners()
+    }
+
     fn has_lesson_history(&self) -> bool {
         self.learning.link.is_some() && !self.screen.present
     }

@@ -1,11 +1,9 @@
-//! The stage's store and members: the command field with its answers, the log, the data, the seat and the menus.
+//! The stage's controls: the command field with its answers, the seat and the menus.
 //!
 //! Every button here is a command. Unlike the console, the stage takes care of it: it chooses a free client and a leader,
 //! lets a command wait for its turn, and switches a removed server off.
 
 pub(crate) mod answers;
-pub(crate) mod data;
-pub(crate) mod log;
 pub(crate) mod menu;
 mod mistakes;
 pub(crate) mod queue;
@@ -15,6 +13,8 @@ use std::rc::Rc;
 use crate::raft::ServerId;
 use crate::script::{self, Line};
 use crate::sim::statement::Statement;
+use crate::story::saved::highest_index;
+use crate::story::sides::{is_gone, sides};
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::model::Model;
@@ -25,11 +25,27 @@ use crate::words;
 /// The beginning of the command that stores the visitor's name.
 const NAME_COMMAND: &str = "SET name ";
 
-/// Returns the servers that the ring leaves out.
+/// Returns the removed servers that the ring leaves out. In a split they would seem to count for a side.
 pub(crate) fn cleared_servers(model: &Model) -> Vec<ServerId> {
     let cluster = &model.frame.cluster;
-    let is_off = |id: &ServerId| cluster.machines.get(id).is_some_and(|machine| machine.host.is_none());
-    model.stage.cleared.iter().copied().filter(|id| is_off(id) && !words::is_member(cluster, *id)).collect()
+    let is_cleared =
+        |id: &ServerId| model.stage.cleared.contains(id) || is_free_play(model) && !sides(cluster).is_empty();
+    cluster.machines.keys().copied().filter(|id| is_gone(cluster, *id)).filter(is_cleared).collect()
+}
+
+/// Returns the learners that lack a part of the log, each with the percentage that it has.
+pub(crate) fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
+    let cluster = &model.frame.cluster;
+    let percent = |id: &ServerId| {
+        let held = cluster.machines.get(id)?.host.as_ref()?.server.log.last_index();
+        Some((*id, 100 * held.0 / highest_index(cluster).0.max(1))).filter(|(_, percent)| *percent < 100)
+    };
+    words::configuration(cluster).into_iter().flat_map(|it| &it.learners).filter_map(percent).collect()
+}
+
+/// Returns whether the stage shows the user's own run, outside lessons, scenarios and the workbench.
+pub(crate) fn is_free_play(model: &Model) -> bool {
+    model.has_stage_field() && !model.is_workbench() && model.guide.unmodified_scenario().is_none()
 }
 
 /// Handles an action on the stage.

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::story::card::{Card, CardButton, Milestone, MilestoneState};
+use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
@@ -43,7 +44,20 @@ fn card_view(card: &Card, send: &Callback<Msg>) -> Html {
             <div><h2>{ card.title.to_string() }</h2><p>{ card.text.to_string() }</p></div>
             <div class="guide-now">{ if card.is_your_turn { your_turn(send) } else { progress(card) } }</div>
             <div class="guide-buttons">{ write_name.unwrap_or_default() }{ for card.buttons.iter().map(remedy) }</div>
+            <ExplainButton />
         </div>
+    }
+}
+
+/// Draws the button with which a phone opens the left half of the card. The stylesheet reads its state.
+#[component]
+fn ExplainButton() -> Html {
+    let is_open = use_state(|| false);
+    let (expanded, name) = (is_open.to_string(), phrase!("card.explain").text());
+    html! {
+        <button class="explain" aria-label={name} aria-expanded={expanded} onclick={move |_| is_open.set(!*is_open)}>
+            { OutlineIcon::CHEVRON.view() }
+        </button>
     }
 }
 
@@ -96,21 +110,21 @@ fn narration(
 ) -> Html {
     let mut later = SCENARIOS.iter().skip_while(|other| other.id != scenario.id).skip(1);
     let onward = match later.next() {
-        _ if number < count => button("btn", "Skip ahead", Msg::SkipToNote, send),
-        Some(next) => scenario_button("Next scenario", next, send),
-        None => button("btn primary", "Learn how it works", Msg::Learn(LessonMsg::Show), send),
+        _ if number < count => button("btn", phrase!("scenarios.skip").text(), Msg::SkipToNote, send),
+        Some(next) => scenario_button(phrase!("scenarios.next").text(), next, send),
+        None => button("btn primary", phrase!("scenarios.learn").text(), Msg::Learn(LessonMsg::Show), send),
     };
     html! {
         <div key="narration" class="guide-note narration" data-announce="">
             <div><h2>{ scenario.title }</h2><p>{ scenario.text }{ " " }{ scenario.what_to_watch }</p></div>
             <div class="guide-now">
-                <small>{ format!("Step {} of {}", number + 1, count + 1) }</small>
-                <p><b>{ text.unwrap_or("First the servers choose a leader and get to work.".into()) }</b></p>
+                <small>{ phrase!("scenarios.step", n = number + 1, all = count + 1).to_string() }</small>
+                <p><b>{ text.unwrap_or_else(|| phrase!("scenarios.start").to_string()) }</b></p>
             </div>
             <div class="guide-buttons">
                 { onward }
-                { button("btn", "Replay", Msg::Runs(RunsMsg::Scenario(scenario.id)), send) }
-                { button("btn", "Leave", Msg::LeaveScenario, send) }
+                { button("btn", phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id)), send) }
+                { button("btn", phrase!("scenarios.leave").text(), Msg::LeaveScenario, send) }
             </div>
         </div>
     }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::raft::log::Payload;
 use crate::raft::{ServerId, Term};
 use crate::sim::cluster::Cluster;
+use crate::story::sides::sides;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::geometry::{Point, Scale};
 use crate::ui::draw::glyph::hue;
@@ -15,7 +16,6 @@ use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::state::picture::cells::{Stored, Table, VisibleColumns};
-use crate::ui::state::picture::sides::sides;
 use crate::ui::view::logs::row::crown;
 use crate::words;
 

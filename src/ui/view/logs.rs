@@ -12,14 +12,14 @@ use yew::prelude::*;
 
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
+use crate::story::saved::SavedEntries;
+use crate::story::sides::{Side, sides};
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::auto_scroll::{Axis, use_auto_scroll};
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::cells::{Columns, Row, Table, VisibleColumns};
-use crate::ui::state::picture::saved::SavedEntries;
-use crate::ui::state::picture::sides::{Side, sides};
 use crate::ui::view::logs::row::LogRow;
 use crate::ui::view::stage::log::Log;
 use crate::words;
@@ -58,7 +58,7 @@ pub struct Props {
 pub fn Logs(props: &Props) -> Html {
     let Props { moment, selection, quiz, send, .. } = props;
     match props.plain {
-        true => html! { <Log moment={moment.clone()} send={send.clone()} /> },
+        true => html! { <Log moment={moment.clone()} quiz={*quiz} send={send.clone()} /> },
         false => {
             html! { <IndexedLogs moment={moment.clone()} selection={*selection} quiz={*quiz} send={send.clone()} /> }
         }
@@ -76,7 +76,7 @@ fn IndexedLogs(props: &Props) -> Html {
         cells.filter_map(|cell| cell.entry.as_mut()).for_each(|entry| entry.conflict = false);
     }
     let saved = SavedEntries::of(cluster);
-    table.rows.iter_mut().for_each(|row| saved.mark(row));
+    table.rows.iter_mut().for_each(|row| row.mark_saved(&saved));
     let set_viewport = viewport.setter();
     let on_scrolled =
         Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));

@@ -8,6 +8,7 @@ pub mod buttons;
 pub mod gesture;
 pub mod groups;
 pub(crate) mod handlers;
+mod hints;
 pub mod layers;
 pub mod menu;
 pub mod message_dots;
@@ -33,6 +34,7 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
 use crate::sim::event::{Event as Happened, EventId};
 use crate::sim::statement::Statement;
+use crate::story::sides::sides;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::layout::LayoutInput;
@@ -41,7 +43,6 @@ use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::lesson::requests::UpcomingRequest;
 use crate::ui::state::msg;
-use crate::ui::state::picture::sides::sides;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::time::lost::LostMark;
 use crate::ui::view::ring::bar::bar;
@@ -134,12 +135,17 @@ impl PartialEq for Props {
     }
 }
 
-/// What the ring leaves out in free play. It is a context, so that the ring also works without one.
+/// How the ring differs in free play. It is a context, so that the ring also works without one.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct Omissions {
-    pub servers: Vec<ServerId>,
+pub(crate) struct FreePlay {
+    /// The servers that are left out.
+    pub cleared: Vec<ServerId>,
     /// Whether only waiting clients are drawn, because the answers are under the field.
-    pub idle_clients: bool,
+    pub omits_idle_clients: bool,
+    /// Whether to show what can be pressed and dragged.
+    pub has_hints: bool,
+    /// The new servers that lack a part of the log, each with the percentage that it has.
+    pub filling: Vec<(ServerId, u64)>,
 }
 
 /// Draws the ring.
@@ -233,7 +239,7 @@ fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
     };
     let side_of = |server: ServerId| sides.iter().position(|side| side.servers.contains(&server));
     // On a phone a split leaves no room for clients.
-    let omits_clients = use_context::<Omissions>().is_some_and(|omitted| omitted.idle_clients);
+    let omits_clients = use_context::<FreePlay>().is_some_and(|play| play.omits_idle_clients);
     let has_room = !omits_clients || sides.is_empty() || size.width >= MIN_LAPTOP_WIDTH;
     let cast = LayoutInput {
         client_groups: scene
@@ -257,17 +263,17 @@ fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
 #[hook]
 fn use_scene(props: &Props, wording: Wording) -> Rc<Scene> {
     let cache = use_mut_ref(SceneCache::default);
-    let omitted = use_context::<Omissions>().unwrap_or_default();
+    let play = use_context::<FreePlay>().unwrap_or_default();
     use_memo(
-        (Moment(props.frame.clone()), wording, props.blink, props.upcoming.clone(), omitted),
-        |(moment, wording, blink, upcoming, omitted)| {
+        (Moment(props.frame.clone()), wording, props.blink, props.upcoming.clone(), play),
+        |(moment, wording, blink, upcoming, play)| {
             let mut scene = cache.borrow_mut().update(&moment.cluster, *wording, *blink > Micros(0));
             upcoming.iter().for_each(|request| scene.add_upcoming(request, *wording));
             let is_idle = |mark: &ClientMark| !mark.open && !moment.cluster.loads.contains_key(&mark.id);
-            if omitted.idle_clients && scene.clients.iter().any(is_idle) {
+            if play.omits_idle_clients && scene.clients.iter().any(is_idle) {
                 Rc::make_mut(&mut scene.clients).retain(|mark| !is_idle(mark));
             }
-            for id in &omitted.servers {
+            for id in &play.cleared {
                 Rc::make_mut(&mut scene.servers).retain(|mark| mark.id != *id);
             }
             scene

@@ -7,6 +7,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::{button, send_on_click};
+use crate::words::language::phrase;
 
 /// The scenarios on the first screen. They show what the Write, Crash and Split buttons can't.
 const FEATURED: [&str; 3] = ["six-hour-outage", "stale-read", "slow-disk"];
@@ -42,8 +43,8 @@ pub(crate) fn Featured(props: &Props) -> Html {
     html! {
         <>
             <div class="guide-head">
-                <h2>{ "Or watch what can go wrong" }</h2>
-                { button("link-button", "All scenarios", Msg::Show(Dialog::Scenarios), &props.send) }
+                <h2>{ phrase!("scenarios.featured").text() }</h2>
+                { button("link-button", phrase!("scenarios.all").text(), Msg::Show(Dialog::Scenarios), &props.send) }
             </div>
             { cards(|scenario| FEATURED.contains(&scenario.id), &props.send) }
         </>

@@ -15,6 +15,15 @@ const MAX_SIGNS: usize = 5;
 /// Maximum number of clients drawn as cards during a partition. With more, all are small tags in the corners.
 const MAX_CARDS: usize = 4;
 
+/// The fractions of the width that a split leaves free on each side, in the order tried, until its verdicts and cards
+/// have room.
+const RING_INSETS: [f64; 5] = [0.0, 0.05, 0.1, 0.15, 0.2];
+/// The factors by which a verdict or a card shrinks until it has room, and the smallest type that it may have then.
+const SHRINK_FACTORS: [f64; 4] = [1.0, 0.92, 0.8, 0.65];
+const MIN_FONT: f64 = 12.0;
+/// What a place costs if it collides with something: more than any place that is merely far away or on the wrong side.
+const COLLISION_COST: f64 = 100_000.0;
+
 /// Everything that a layout depends on.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutInput {
@@ -45,66 +54,65 @@ pub struct Layout {
     pub walls: Vec<Wall>,
     /// The centres of each group's servers, clockwise.
     pub floors: Vec<Vec<Point>>,
-    /// The box of each group's verdict; empty if there are too many groups.
+    /// The box of each group's verdict; empty if there are too many groups. A box has no size if it found no room.
     pub verdict_boxes: Vec<Rect>,
 }
 
 impl Layout {
     /// Lays out a stage.
-    pub fn new(
-        LayoutInput {
-            size,
-            presenting: present,
-            client_cards: plain,
-            servers,
-            clients,
-            groups,
-            client_groups,
-        }: &LayoutInput,
-    ) -> Layout {
+    pub fn new(input: &LayoutInput) -> Layout {
+        let LayoutInput { size, presenting, client_cards, servers, clients, groups, client_groups } = input;
         if groups.is_empty() {
-            let mut plan = Plan::new(*size, *present, servers, clients);
-            let cards = if *plain && !clients.is_empty() { place_cards(&mut plan) } else { Vec::new() };
-            return Layout {
-                plan: Rc::new(plan),
-                cards,
-                walls: Vec::new(),
-                floors: Vec::new(),
-                verdict_boxes: Vec::new(),
-            };
+            let mut plan = Plan::new(*size, *presenting, servers, clients);
+            let cards =
+                if *client_cards && !clients.is_empty() { place_cards(&mut plan) } else { Vec::new() };
+            let (walls, floors, verdict_boxes) = Default::default();
+            return Layout { plan: Rc::new(plan), cards, walls, floors, verdict_boxes };
         }
-        let Split { scale, positions: places, floors, walls } =
-            wall::arrange(*size, Scale::of(*size, servers.len(), *present), servers, groups);
         let has_cards = clients.len() <= MAX_CARDS && clients.len() == client_groups.len();
-        let plan = Plan::with_places(*size, scale, places, if has_cards { &[] } else { clients });
-        let mut layout =
-            Layout { plan: Rc::new(plan), cards: Vec::new(), walls, floors, verdict_boxes: Vec::new() };
-        for group in (0..groups.len()).filter(|_| groups.len() <= MAX_SIGNS) {
-            let sign = layout.place_sign(&layout.floors[group]);
-            layout.verdict_boxes.push(sign);
-        }
-        for (client, group) in clients.iter().zip(client_groups).filter(|_| has_cards) {
-            layout.add_client(*client, *group);
-        }
+        let attempt = |inset| Layout::with_signs(input, if has_cards { &[] } else { clients }, inset);
+        let add_cards = |mut layout: Layout| {
+            let cards = clients.iter().zip(client_groups).filter(|_| has_cards);
+            let misfits = cards.filter(|(client, group)| !layout.add_client(**client, **group)).count();
+            (layout, misfits == 0)
+        };
+        let has_all_signs = |layout: &Layout| layout.verdict_boxes.iter().all(|sign| sign.size.width > 0.0);
+        let mut attempts = RING_INSETS.into_iter().map(attempt).filter(has_all_signs).map(add_cards);
+        let (mut layout, _) = attempts.find(|(_, fits)| *fits).unwrap_or_else(|| add_cards(attempt(0.0)));
         layout.move_signs_off_cards();
         layout.route_links();
         layout
     }
 
-    /// Puts a client's card on the side of the group it talks to, so that its messages don't cross a wall.
-    fn add_client(&mut self, client: ClientId, group: usize) {
+    /// Lays out a split without cards. `inset` is the fraction of the width that the ring leaves free on each side.
+    fn with_signs(input: &LayoutInput, tags: &[ClientId], inset: f64) -> Layout {
+        let LayoutInput { size, servers, groups, .. } = input;
+        let scale = Scale::of(*size, servers.len(), input.presenting);
+        let inner = Size { width: size.width * (1.0 - 2.0 * inset), ..*size };
+        let Split { scale, positions, floors, walls } =
+            wall::arrange(inner, scale, servers, groups).moved_right(size.width * inset);
+        let plan = Rc::new(Plan::with_places(*size, scale, positions, tags));
+        let mut layout = Layout { plan, cards: Vec::new(), walls, floors, verdict_boxes: Vec::new() };
+        layout.route_links();
+        for group in (0..groups.len()).filter(|_| groups.len() <= MAX_SIGNS) {
+            let sign = layout.place_sign(&layout.floors[group]);
+            layout.verdict_boxes.push(sign);
+        }
+        layout
+    }
+
+    /// Puts a client's card on the side of the group it talks to, so that its messages don't cross a wall. Returns
+    /// whether it found a free place.
+    fn add_client(&mut self, client: ClientId, group: usize) -> bool {
         let (Plan { size: field, scale, servers, .. }, floor) = (&*self.plan, &self.floors[group]);
         let centre = wall::centre(floor);
         let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
-        let grid = (0..=24).flat_map(|x| (0..=16).map(move |y| (f64::from(x) / 24.0, f64::from(y) / 16.0)));
-        let cards = grid.map(|(x, y)| {
-            Rect { center: Point { x: x * field.width, y: y * field.height }, size: card_size(*scale) }
-                .clamped_to(*field)
-        });
+        let links = self.links();
         let cost = |card: Rect| {
             let start = card.nearest(centre);
+            let mut lines = floor.iter().map(|to| (start, *to)).chain([(card.center, centre)]);
             let is_blocked =
-                floor.iter().any(|to| self.walls.iter().any(|wall| wall.crossing(start, *to).is_some()));
+                lines.any(|(from, to)| self.walls.iter().any(|wall| wall.crossing(from, to).is_some()));
             // A message needs some distance to be seen in flight.
             let too_near: f64 = floor.iter().map(|at| card.circle_overlap(*at, 3.0 * scale.radius)).sum();
             // In line with a wall, a card would seem to belong to neither side.
@@ -127,7 +135,9 @@ impl Layout {
                         + label_box(place, *scale, servers.len()).line_overlap(start, *to, 4.0)
                 })
             });
-            f64::from(u8::from(is_blocked)) * 9_000.0
+            f64::from(u8::from(is_blocked)) * 3.0 * COLLISION_COST
+                + f64::from(u8::from(self.is_taken(card))) * 2.0 * COLLISION_COST
+                + f64::from(u8::from(crosses(card, &links))) * 1_000.0
                 + 10.0 * in_the_way.sum::<f64>()
                 + 100.0 * crossed.sum::<f64>()
                 + 10.0 * in_line.sum::<f64>()
@@ -138,9 +148,13 @@ impl Layout {
                         + card.circle_overlap(middle, field.height / 3.0))
                 + start.distance(centre)
         };
-        let card = cheapest(cards, cost);
+        let best = |size| cheapest(self.boxes_everywhere(size), cost);
+        let mut places = shrinking(card_size(*scale), *scale).map(best);
+        let free = places.find(|card| cost(*card) < COLLISION_COST);
+        let card = free.unwrap_or_else(|| best(card_size(*scale)));
         self.cards.push(card);
         Rc::make_mut(&mut self.plan).clients.insert(client, card.nearest(centre));
+        free.is_some()
     }
 
     /// Moves any group's sign that a client's card overlaps.
@@ -183,11 +197,10 @@ impl Layout {
 
     fn place_sign(&self, floor: &[Point]) -> Rect {
         let scale = self.plan.scale;
-        let (width, height) = if scale.beside { (9.0, 2.9) } else { (8.4, 2.5) };
-        let size = Size { width: width * scale.font, height: height * scale.font };
         let centre = wall::centre(floor);
         // Messages fly through the middle of the ring.
         let middle = wall::centre(&self.floors.concat());
+        let links = self.links();
         let cost = |rect: Rect| {
             let extended = self.walls.iter().map(|wall| {
                 let back = if self.walls.len() == 1 { -9.0 } else { 0.0 };
@@ -195,15 +208,86 @@ impl Layout {
             });
             let walls_between = extended.filter_map(|wall| wall.crossing(centre, rect.center)).count();
             let on_links = floor_overlap(rect, floor, scale);
-            2_000.0 * walls_between as f64
+            let is_bad = walls_between > 0 || self.is_taken(rect) || crosses(rect, &links);
+            f64::from(u8::from(is_bad)) * COLLISION_COST
                 + 30.0 * self.overlap_depth(rect)
                 + 5.0 * (on_links + rect.circle_overlap(middle, self.plan.size.height / 4.0))
                 + rect.center.distance(centre)
         };
-        let near = |at: &Point| {
-            [4.0, 24.0, 48.0, 80.0].map(|far| self.boxes_around(*at, size, scale.floor_radius() + far))
+        let best = |size| {
+            let near = |at: &Point| {
+                [4.0, 24.0, 48.0, 80.0].map(|far| self.boxes_around(*at, size, scale.floor_radius() + far))
+            };
+            cheapest(floor.iter().flat_map(near).flatten().chain(self.boxes_everywhere(size)), cost)
         };
-        cheapest(floor.iter().flat_map(near).flatten(), cost)
+        shrinking(sign_size(scale), scale)
+            .map(best)
+            .find(|sign| cost(*sign) < COLLISION_COST)
+            .unwrap_or_default()
+    }
+
+    /// Returns boxes all over the stage, and clear of its sides.
+    fn boxes_everywhere(&self, size: Size) -> impl Iterator<Item = Rect> + use<> {
+        let field = self.plan.size;
+        let inset = size.width / 2.0 + if self.plan.scale.beside { self.plan.scale.font } else { 0.0 };
+        let grid = (0..=24).flat_map(|x| (0..=16).map(move |y| (f64::from(x) / 24.0, f64::from(y) / 16.0)));
+        grid.map(move |(x, y)| {
+            let center = Point { x: inset + x * (field.width - 2.0 * inset), y: y * field.height };
+            Rect { center, size }.clamped_to(field)
+        })
+    }
+
+    /// Returns the links within each group as straight pieces.
+    fn links(&self) -> Vec<(Point, Point)> {
+        let ids = || self.plan.servers.keys().copied();
+        let pairs =
+            ids().flat_map(|one| ids().filter(move |other| one < *other).map(move |other| (one, other)));
+        let links = pairs.filter_map(|(one, other)| self.plan.link(one.into(), other.into()));
+        let links =
+            links.filter(|link| self.walls.iter().all(|wall| wall.crossing(link.start, link.end).is_none()));
+        let pieces = |link: Lane| {
+            let count = if link.is_straight() { 1 } else { 6 };
+            let at = move |step: u8| link.at(f64::from(step) / f64::from(count));
+            (0..count).map(move |step| (at(step), at(step + 1)))
+        };
+        links.flat_map(pieces).collect()
+    }
+
+    /// Returns SVG path data for a client's line. It has gaps where it would cross a verdict, the seat, or the label of
+    /// a server that `has_label`.
+    pub(crate) fn path_around_texts(&self, line: &Lane, has_label: impl Fn(ServerId) -> bool) -> String {
+        let Plan { scale, servers, .. } = &*self.plan;
+        let labelled = servers.iter().filter(|(id, _)| has_label(**id));
+        let labels = labelled.map(|(_, place)| label_box(place, *scale, servers.len()));
+        let texts: Vec<Rect> = labels.chain(self.verdict_boxes.iter().copied()).chain(self.seat()).collect();
+        let share = |step: u8| f64::from(step) / 48.0;
+        let steps: Vec<(u8, bool)> = (0..48)
+            .map(|step| (step, [(line.at(share(step)), line.at(share(step + 1)))]))
+            .map(|(step, piece)| (step, texts.iter().any(|text| crosses(*text, &piece))))
+            .collect();
+        let stretches = steps.chunk_by(|one, next| one.1 == next.1).filter(|stretch| !stretch[0].1);
+        stretches.map(|it| line.path(share(it[0].0), share(it[it.len() - 1].0 + 1))).collect()
+    }
+
+    /// Returns the box of the seat; `None` where it is hidden, which is during a split on a phone.
+    fn seat(&self) -> Option<Rect> {
+        (self.walls.is_empty() || self.plan.size.width >= MIN_LAPTOP_WIDTH).then(|| seat_box(self.plan.scale))
+    }
+
+    /// Returns whether a box touches a server, a label, a wall, a card, a verdict or the seat.
+    fn is_taken(&self, rect: Rect) -> bool {
+        let Plan { scale, servers, .. } = &*self.plan;
+        let labels = servers.values().map(|place| label_box(place, *scale, servers.len()));
+        let mut boxes =
+            labels.chain(self.cards.iter().chain(&self.verdict_boxes).copied()).chain(self.seat());
+        boxes.any(|other| rect.overlap(other) > 0.0)
+            || servers
+                .values()
+                .any(|place| rect.circle_overlap(place.at, scale.radius * TIMER_RADIUS + 1.0) > 0.0)
+            || self
+                .walls
+                .iter()
+                .any(|wall| rect.line_overlap(wall.from, wall.to, THICKNESS * scale.k * 0.6) > 0.0)
     }
 
     /// Returns boxes all around a point, at this distance from it where the stage allows.
@@ -228,9 +312,7 @@ impl Layout {
         let tags = self.plan.clients.values().filter(|_| self.cards.is_empty());
         let tags =
             tags.map(|at| rect.circle_overlap(*at, scale.font * if self.plan.worded { 5.0 } else { 2.0 }));
-        // A phone hides the seat during a split.
-        let seat =
-            (self.walls.is_empty() || self.plan.size.width >= MIN_LAPTOP_WIDTH).then(|| seat_box(scale));
+        let seat = self.seat();
         let boxes =
             self.cards.iter().chain(&self.verdict_boxes).chain(&seat).map(|other| 5.0 * rect.overlap(*other));
         let walls =
@@ -241,6 +323,10 @@ impl Layout {
 
 fn cheapest(candidates: impl Iterator<Item = Rect>, cost: impl Fn(Rect) -> f64) -> Rect {
     candidates.min_by_key(|rect| cost(*rect) as u64).unwrap_or_default()
+}
+
+fn crosses(rect: Rect, lines: &[(Point, Point)]) -> bool {
+    lines.iter().any(|(from, to)| rect.line_overlap(*from, *to, 2.0) > 0.0)
 }
 
 /// Returns how deep a box reaches into the links around a group, where messages fly.
@@ -255,7 +341,22 @@ fn seat_box(scale: Scale) -> Rect {
     Rect { center: Point { x: size.width / 2.0, y: size.height / 2.0 }, size }
 }
 
-fn card_size(scale: Scale) -> Size {
+/// Returns a size, and then smaller ones whose type can still be read.
+fn shrinking(size: Size, scale: Scale) -> impl Iterator<Item = Size> {
+    let factors = SHRINK_FACTORS
+        .into_iter()
+        .filter(move |factor| *factor == 1.0 || scale.font * factor >= MIN_FONT - 0.1);
+    factors.map(move |factor| Size { width: size.width * factor, height: size.height * factor })
+}
+
+/// Returns the size of a verdict that has room.
+pub(crate) fn sign_size(scale: Scale) -> Size {
+    let (width, height) = if scale.beside { (9.0, 2.9) } else { (8.4, 2.5) };
+    Size { width: width * scale.font, height: height * scale.font }
+}
+
+/// Returns the size of a client's card that has room.
+pub(crate) fn card_size(scale: Scale) -> Size {
     let (width, height) = if scale.beside { (9.6, 3.2) } else { (7.6, 2.6) };
     Size { width: width * scale.font, height: height * scale.font }
 }
@@ -292,147 +393,4 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::ui::draw::geometry::{Anchor, ServerPosition};
-
-    /// Lays out servers that are grouped by one letter each.
-    fn split_layout((width, height): (f64, f64), letters: &str) -> Layout {
-        let servers: Vec<ServerId> = (1..=letters.len() as u16).map(ServerId).collect();
-        let group = |letter| {
-            servers.iter().zip(letters.chars()).filter(|(_, own)| *own == letter).map(|(id, _)| *id).collect()
-        };
-        let groups = ('a'..='e').map(group).filter(|group: &Vec<_>| !group.is_empty()).collect();
-        Layout::new(&LayoutInput {
-            size: Size { width, height },
-            servers,
-            groups,
-            clients: vec![ClientId(1), ClientId(2)],
-            client_groups: vec![0, 1],
-            ..LayoutInput::default()
-        })
-    }
-
-    #[test]
-    fn walls_separate_exactly_the_groups_and_touch_no_server() {
-        let many = [format!("a{}", "b".repeat(24)), "ab".repeat(12), "abc".repeat(3)];
-        let few = ["ab", "abb", "aba", "abc", "abab", "aabbb", "abbba", "ababa", "abbbb", "abccc", "abcde"];
-        for size in [(896.0, 457.0), (768.0, 300.0), (362.0, 270.0)] {
-            for letters in few.into_iter().chain(many.iter().map(String::as_str)) {
-                let Layout { plan, walls, .. } = split_layout(size, letters);
-                let servers = || plan.servers.values().map(|place| place.at).zip(letters.chars());
-                for (at, group) in servers() {
-                    assert!(
-                        walls.iter().all(|wall| wall.distance(at) > plan.scale.radius * TIMER_RADIUS),
-                        "{letters} in {size:?}"
-                    );
-                    for (other, other_group) in servers() {
-                        let is_walled = walls.iter().any(|wall| wall.crossing(at, other).is_some());
-                        assert_eq!(is_walled, group != other_group, "{letters} in {size:?}");
-                    }
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn a_client_reaches_its_side_without_crossing_the_wall() {
-        for size in [(896.0, 457.0), (390.0, 280.0)] {
-            for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba", "abb"] {
-                let Layout { plan, walls, floors, .. } = split_layout(size, letters);
-                assert_eq!(plan.clients.len(), 2);
-                for (client, floor) in plan.clients.values().zip(&floors) {
-                    assert!(
-                        floor.iter().all(|at| walls[0].crossing(*client, *at).is_none()),
-                        "{letters} in {size:?}"
-                    );
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn a_verdict_is_on_its_own_side_and_covers_no_server() {
-        for size in [(896.0, 457.0), (362.0, 280.0)] {
-            for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba"] {
-                let Layout { plan, walls, floors, verdict_boxes, .. } = split_layout(size, letters);
-                assert_eq!(verdict_boxes.len(), 2);
-                for (sign, floor) in verdict_boxes.iter().zip(&floors) {
-                    assert_eq!(walls[0].crossing(sign.center, floor[0]), None, "{letters} in {size:?}");
-                    let covers =
-                        |place: &ServerPosition| sign.circle_overlap(place.at, plan.scale.radius) > 0.0;
-                    assert!(!plan.servers.values().any(covers), "{letters} in {size:?}");
-                }
-            }
-        }
-    }
-
-    /// Returns points on the outline of a candidate's label: `wants to lead`, its pips and its count.
-    fn candidate_outline(
-        ServerPosition { at, label }: &ServerPosition,
-        scale: Scale,
-        servers: usize,
-    ) -> Vec<Point> {
-        let (word, pips) = (6.4, 0.86 * (servers + 1) as f64);
-        let (width, lines) = match label.anchor {
-            Anchor::Middle => (if scale.beside { word + pips } else { word }, 0.0),
-            Anchor::Start | Anchor::End => (word, 2.4),
-        };
-        let point = |step: u8, y: f64| Point {
-            x: at.x
-                + label.at.x
-                + scale.font * (width * f64::from(step) / 16.0 - word * label.anchor.share()),
-            y: at.y + label.at.y + scale.font * y,
-        };
-        (0..=16).flat_map(|step| [point(step, -0.75), point(step, lines)]).collect()
-    }
-
-    #[test]
-    fn walls_and_verdicts_keep_clear_of_labels_and_votes() {
-        let mut touched = Vec::new();
-        for size in [
-            (1300.0, 600.0),
-            (980.0, 457.0),
-            (870.0, 360.0),
-            (920.0, 240.0),
-            (600.0, 380.0),
-            (390.0, 264.0),
-            (390.0, 228.0),
-        ] {
-            for letters in ["abb", "aba", "aab", "aabbb", "abbaa", "aabba", "aaabb", "abbba", "abbbb"] {
-                let Layout { plan, walls, verdict_boxes, .. } = split_layout(size, letters);
-                for (id, place) in &plan.servers {
-                    let outline = candidate_outline(place, plan.scale, letters.len());
-                    if outline.iter().any(|at| walls[0].distance(*at) < THICKNESS * plan.scale.k / 2.0) {
-                        touched.push(format!("the wall and {id} of {letters} in {size:?}"));
-                    }
-                    if outline.iter().any(|at| verdict_boxes.iter().any(|sign| sign.nearest(*at) == *at)) {
-                        touched.push(format!("a verdict and {id} of {letters} in {size:?}"));
-                    }
-                }
-            }
-        }
-        assert!(touched.is_empty(), "{touched:#?}");
-    }
-
-    #[test]
-    fn two_cards_on_the_small_side_leave_its_verdict_visible() {
-        for (width, height) in [(675.0, 461.0), (684.0, 461.0), (704.0, 461.0), (1030.0, 700.0)] {
-            let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
-            let Layout { cards, verdict_boxes, .. } = Layout::new(&LayoutInput {
-                size: Size { width, height },
-                presenting: true,
-                client_cards: true,
-                groups: vec![servers[..2].to_vec(), servers[2..].to_vec()],
-                servers,
-                clients: vec![ClientId(1), ClientId(2)],
-                client_groups: vec![0, 0],
-            });
-            assert_eq!(
-                cards.iter().filter(|card| card.overlap(verdict_boxes[0]) < 2.0).count(),
-                2,
-                "{width}"
-            );
-        }
-    }
-}
+mod tests;

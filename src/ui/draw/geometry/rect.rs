@@ -30,8 +30,22 @@ impl Rect {
 
     /// Returns how deep a thick line reaches into it; zero if they don't touch.
     pub(super) fn line_overlap(self, from: Point, to: Point, half_width: f64) -> f64 {
-        let points = (0..=24).map(|step| from.toward(to, f64::from(step) / 24.0));
-        points.map(|at| self.circle_overlap(at, half_width)).fold(0.0, f64::max)
+        let (Point { x, y }, Size { width, height }) = (self.corner(), self.size);
+        let corners =
+            [(x, y), (x + width, y), (x, y + height), (x + width, y + height)].map(|(x, y)| Point { x, y });
+        let is_left = |at: &Point| (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x);
+        let spans = |low: f64, length: f64, one: f64, other: f64| {
+            one.min(other) <= low + length && low <= one.max(other)
+        };
+        let passes_through = spans(x, width, from.x, to.x)
+            && spans(y, height, from.y, to.y)
+            && corners.iter().any(|at| is_left(at) != is_left(&corners[0]));
+        if passes_through {
+            return half_width;
+        }
+        let at_corners = corners.map(|at| half_width - at.distance_to_line(from, to));
+        let at_ends = [from, to].map(|end| self.circle_overlap(end, half_width));
+        at_corners.into_iter().chain(at_ends).fold(0.0, f64::max)
     }
 
     /// Returns how deep another rectangle reaches into it; zero if they don't touch.

@@ -30,9 +30,7 @@ pub struct Wall {
 impl Wall {
     /// Returns the distance from its centre line to a point.
     pub fn distance(self, point: Point) -> f64 {
-        let (x, y) = (self.to.x - self.from.x, self.to.y - self.from.y);
-        let share = ((point.x - self.from.x) * x + (point.y - self.from.y) * y) / (x * x + y * y).max(1.0);
-        self.from.toward(self.to, share.clamp(0.0, 1.0)).distance(point)
+        point.distance_to_line(self.from, self.to)
     }
 
     /// Returns whether it touches none of these boxes.
@@ -85,6 +83,15 @@ pub(super) fn arrange(size: Size, scale: Scale, servers: &[ServerId], groups: &[
 }
 
 impl Split {
+    /// Returns it with everything moved to the right.
+    pub fn moved_right(mut self, by: f64) -> Split {
+        let centres =
+            self.positions.values_mut().map(|place| &mut place.at).chain(self.floors.iter_mut().flatten());
+        let ends = self.walls.iter_mut().flat_map(|wall| [&mut wall.from, &mut wall.to]);
+        centres.chain(ends).for_each(|point| point.x += by);
+        self
+    }
+
     /// Returns whether the walls are clear of every group's shaded area.
     fn has_room(&self) -> bool {
         let room = self.scale.floor_radius() + THICKNESS * self.scale.k * 0.7;

@@ -53,8 +53,8 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, select
     html! {
         <g key={mark.id.to_string()} {class} transform={svg_translate(rect.corner())}>
             <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
-            <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px(font * 0.95)}>{ text::cut(title, (room / font) as usize) }</text>
-            <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ text::cut(&mark.told, (room / size).round() as usize) }</text>
+            <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px((font * 0.95).max(12.0))}>{ text::cut(title, (room / font) as usize) }</text>
+            <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ shorten(&mark.told, (room / size).round() as usize) }</text>
         </g>
     }
 }
@@ -83,9 +83,9 @@ fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
     }
 }
 
-/// Shortens a text to `room` letters, preferably at a colon or comma.
+/// Shortens a text to `room` letters, preferably at a colon, a comma or an equals sign.
 fn shorten(text: &str, room: usize) -> String {
-    let head = text.split([':', ',']).next().unwrap_or_default();
+    let head = text.split([':', ',', '=']).next().unwrap_or_default().trim_end();
     let is_long = text.chars().count() > room;
     text::cut(if is_long && head.chars().count() <= room { head } else { text }, room)
 }
@@ -100,6 +100,7 @@ mod tests {
         check("asks S1", "asks S1");
         check("unknown: still open", "unknown");
         check("asks S1, attempt 2", "asks S1");
+        check("writes name = Ada", "writes name");
         check("SET greeting hello", "SET greetin…");
     }
 }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::sim::statement::{Ends, Party};
 use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::px;
+use crate::words::language::phrase;
 
 /// The visible state of a link in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,13 +33,13 @@ impl LinkMark {
     pub fn accessible_name(&self) -> String {
         let (a, b) = self.ends;
         let state = match self.cut {
-            (true, true) => "cut both ways".into(),
-            (true, false) => format!("cut from {a} to {b}"),
-            (false, true) => format!("cut from {b} to {a}"),
-            (false, false) if self.slow => "slow".into(),
-            (false, false) => "works".to_string(),
+            (true, true) => phrase!("ring.link.cut"),
+            (true, false) => phrase!("ring.link.one_way", from = a, to = b),
+            (false, true) => phrase!("ring.link.one_way", from = b, to = a),
+            (false, false) if self.slow => phrase!("ring.link.slow"),
+            (false, false) => phrase!("ring.link.works"),
         };
-        format!("Link {a} – {b}, {state}")
+        phrase!("ring.link", a = a, b = b, state = state).to_string()
     }
 
     fn dashes(&self) -> Option<&'static str> {

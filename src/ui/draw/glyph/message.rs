@@ -10,6 +10,7 @@ use crate::store::text::cut;
 use crate::ui::base::label::{command_label, compact, entry_label};
 use crate::ui::draw::geometry::Point;
 use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, px, svg_translate};
+use crate::words::language::phrase;
 
 /// An AppendEntries with more entries shows the first one and the number of the others.
 const MAX_CELLS: usize = 2;
@@ -35,36 +36,36 @@ pub(crate) fn shape_for_wording(packet: &Packet, plain: bool) -> Html {
         Body::Server(message) => raft_message_shape(message, plain),
         Body::Request(asked) => value_box(&compact(&command_label(&asked.operation.command))),
         Body::Reply(answered) => reply_pill(&answer_label(&answered.answer), None),
-        Body::Watch(_) => request_pill("watch", None),
-        Body::News(_) => reply_pill("news", None),
+        Body::Watch(_) => request_pill(phrase!("pill.watch").text(), None),
+        Body::News(_) => reply_pill(phrase!("pill.news").text(), None),
     }
 }
 
 fn raft_message_shape(message: &Message, plain: bool) -> Html {
-    let vote = |granted| if granted { "yes" } else { "no" };
+    let vote = |granted| if granted { phrase!("pill.yes").text() } else { phrase!("pill.no").text() };
     match message {
-        Message::RequestVote(_) => request_pill("vote?", None),
-        Message::PreVote(_) => request_pill("pre-vote?", Some("3 3")),
+        Message::RequestVote(_) => request_pill(phrase!("pill.vote").text(), None),
+        Message::PreVote(_) => request_pill(phrase!("pill.prevote").text(), Some("3 3")),
         Message::RequestVoteReply(m) => reply_pill(vote(m.vote_granted), None),
         Message::PreVoteReply(m) => reply_pill(vote(m.vote_granted), Some("5 3")),
         Message::AppendEntries(m) if m.entries.is_empty() => heartbeat(),
         Message::AppendEntries(m) => entries(&m.entries, m.term, plain),
         Message::AppendEntriesReply(m) => append_reply_shape(m.success),
-        Message::InstallSnapshot(_) => request_pill("snapshot", None),
-        Message::InstallSnapshotReply(_) => reply_pill("snapshot", None),
-        Message::TimeoutNow(_) => request_pill("take over", None),
-        Message::ReadIndex(_) => request_pill("read?", None),
-        Message::ReadIndexReply(_) => reply_pill("read", None),
+        Message::InstallSnapshot(_) => request_pill(phrase!("pill.snapshot").text(), None),
+        Message::InstallSnapshotReply(_) => reply_pill(phrase!("pill.snapshot").text(), None),
+        Message::TimeoutNow(_) => request_pill(phrase!("pill.take_over").text(), None),
+        Message::ReadIndex(_) => request_pill(phrase!("pill.read").text(), None),
+        Message::ReadIndexReply(_) => reply_pill(phrase!("pill.read.reply").text(), None),
     }
 }
 
 fn answer_label(answer: &Answer) -> String {
     match answer {
         Answer::Done(response) => cut(&response.to_string(), MAX_LETTERS),
-        Answer::NotLeader(Some(leader)) => format!("ask {leader}"),
-        Answer::NotLeader(None) => "not me".into(),
-        Answer::LeadershipLost(_) => "unsure".into(),
-        Answer::Busy => "busy".into(),
+        Answer::NotLeader(Some(leader)) => phrase!("pill.redirect", s = *leader).to_string(),
+        Answer::NotLeader(None) => phrase!("pill.not_me").to_string(),
+        Answer::LeadershipLost(_) => phrase!("pill.unsure").to_string(),
+        Answer::Busy => phrase!("pill.busy").to_string(),
     }
 }
 

@@ -6,6 +6,7 @@ use crate::raft::{ServerId, Term};
 use crate::ui::draw::geometry::{Anchor, Label, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::votes::{Votes, pips};
 use crate::ui::draw::glyph::{CROWN, hue, px, svg_translate, svg_translate_and_scale};
+use crate::words::language::phrase;
 
 /// The visible state of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,25 +89,28 @@ pub(crate) const MIN_RADIUS_FOR_WORD: f64 = 24.0;
 
 /// Draws a server with its name, term and role.
 pub fn server(mark: &ServerMark, place: ServerPosition, scale: Scale, selected: bool) -> Html {
-    labelled_server(mark, place, scale, selected, true)
+    labelled_server(mark, place, scale, selected, true, None)
 }
 
-/// Draws a server, with or without its term.
+/// Draws a server, with or without its term. `fill` is the percentage of the log that a new server has.
 pub(crate) fn labelled_server(
     mark: &ServerMark,
     place: ServerPosition,
     scale: Scale,
     selected: bool,
     with_term: bool,
+    fill: Option<u64>,
 ) -> Html {
     let crashed = mark.state == StateMark::Crashed;
-    let class =
+    let mut class =
         classes!("server", hue(mark.term), (!mark.member).then_some("outside"), crashed.then_some("crashed"));
+    class.push(fill.map(|_| "filling"));
     let term = Some(mark.term).filter(|_| with_term && !crashed);
     let fits = scale.radius >= MIN_RADIUS_FOR_TERM;
     html! {
         <g key={mark.id.to_string()} {class} transform={svg_translate(place.at)}>
             { body(mark, scale, selected) }
+            <g>{ for fill.map(|percent| empty_part(percent, scale.radius - scale.k)) }</g>
             { name(mark.id, term.filter(|_| fits), scale.radius) }
             { badges(mark, scale) }
             if mark.has_slow_disk { { slow_disk_badge(place.label, scale) } }
@@ -132,6 +136,13 @@ fn body(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
     }
 }
 
+/// Covers the disc from the top down to the level that it is filled to.
+fn empty_part(percent: u64, radius: f64) -> Html {
+    let level = radius * (1.0 - percent.clamp(1, 99) as f64 / 50.0);
+    let (x, r, is_large) = (px((radius * radius - level * level).sqrt()), px(radius), u8::from(level > 0.0));
+    html! { <path class="paper" d={format!("M-{x} {y}A{r} {r} 0 {is_large} 1 {x} {y}Z", y = px(level))} /> }
+}
+
 /// Returns the dash pattern of the outline; `None` for a voting follower or a leader.
 fn outline_dashes(mark: &ServerMark) -> Option<&'static str> {
     match (&mark.role, mark.state) {
@@ -154,8 +165,9 @@ fn name(id: ServerId, term: Option<Term>, radius: f64) -> Html {
     let y = large * 0.36 - if term.is_some() { small * 0.55 } else { 0.0 };
     let term = term.map(|term| {
         let digits = f64::from(term.0.max(1).ilog10());
-        let word = if digits < 3.0 && radius >= MIN_RADIUS_FOR_WORD + 4.0 * digits { "term " } else { "t" };
-        html! { <text class="term" y={px(y + small * 0.6 + large * 0.36)} font-size={px(small)}>{ format!("{word}{term}") }</text> }
+        let has_room = digits < 3.0 && radius >= MIN_RADIUS_FOR_WORD + 4.0 * digits;
+        let word = if has_room { phrase!("label.term", term = term).to_string() } else { format!("t{term}") };
+        html! { <text class="term" y={px(y + small * 0.6 + large * 0.36)} font-size={px(small)}>{ word }</text> }
     });
     html! { <g><text class="disc-name" y={px(y)} font-size={px(large)}>{ name }</text>{ for term }</g> }
 }
@@ -234,7 +246,7 @@ fn slow_disk_badge(label: Label, scale: Scale) -> Html {
     html! {
         <g transform={svg_translate_and_scale(Point { x: 0.0, y }, k)}>
             <rect class="badge" x="-33" y="-9.5" width="66" height="19" rx="9.5" />
-            <text class="on-badge" y="4.2" font-size="12" text-anchor="middle">{ "slow disk" }</text>
+            <text class="on-badge" y="4.2" font-size="12" text-anchor="middle">{ phrase!("label.slow_disk").text() }</text>
         </g>
     }
 }

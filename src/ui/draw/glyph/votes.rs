@@ -6,6 +6,7 @@ use crate::ui::draw::geometry::label::PIP_SPACING;
 use crate::ui::draw::geometry::{Anchor, Label, Scale};
 use crate::ui::draw::glyph::px;
 use crate::ui::draw::glyph::server::label_width;
+use crate::words::language::phrase;
 
 /// The votes of a candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +24,10 @@ pub struct Votes {
 impl Votes {
     /// Returns `2 of 3 votes`.
     pub(crate) fn describe(self) -> String {
-        format!("{} of {} {}", self.got, self.needed, if self.pre { "pre-votes" } else { "votes" })
+        match self.pre {
+            true => phrase!("label.prevotes", n = self.got, needed = self.needed).to_string(),
+            false => phrase!("label.votes", n = self.got, needed = self.needed).to_string(),
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::ui::draw::geometry::layout::sign_size;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{THICKNESS, Wall};
 use crate::ui::draw::geometry::{Lane, Point, Scale};
@@ -45,8 +46,9 @@ pub fn floor(corners: &[Point], scale: Scale, shaded: bool) -> Html {
 
 /// Draws a tick or a cross, the verdict, and its reason below.
 pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reason: &str) -> Html {
-    let large = scale.font * if scale.beside { 1.28 } else { 1.08 };
-    let (small, x) = (scale.font * 0.94, large * 1.4);
+    let font = scale.font * rect.size.width / sign_size(scale).width;
+    let large = font * if scale.beside { 1.28 } else { 1.08 };
+    let (small, x) = ((font * 0.94).max(12.0), large * 1.4);
     html! {
         <g class="sign" transform={svg_translate(rect.corner())}>
             <g transform={svg_translate_and_scale(Point { x: large * 0.58, y: large * 0.64 }, large / 21.0)}>

@@ -9,6 +9,9 @@ use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
+use crate::story::saved::SavedEntries;
+
+pub use crate::story::saved::{Status, highest_index, log_of as log};
 
 /// The default minimum number of columns.
 const MIN_COLUMNS: u64 = 8;
@@ -102,33 +105,6 @@ pub struct Stored {
     pub unsynced: bool,
 }
 
-/// The progress of an entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
-    /// In the log, but not known to be committed.
-    Stored,
-    /// Committed, but not applied yet.
-    Committed,
-    /// Applied to the store.
-    Applied,
-}
-
-impl Status {
-    /// Returns the name used in classes and for screen readers.
-    pub fn name(self) -> &'static str {
-        match self {
-            Status::Stored => "stored",
-            Status::Committed => "committed",
-            Status::Applied => "applied",
-        }
-    }
-}
-
-/// Returns the last index at which any server holds an entry.
-pub fn highest_index(cluster: &Cluster) -> Index {
-    cluster.machines.values().map(|machine| log(machine).last_index()).max().unwrap_or_default()
-}
-
 /// Returns whether the logs are too long to draw in full.
 pub fn are_logs_long(cluster: &Cluster) -> bool {
     highest_index(cluster).0 > MAX_SHORT_LOG
@@ -199,9 +175,16 @@ impl Columns {
     }
 }
 
-/// Returns a server's log: from memory if it runs, otherwise from its disk.
-pub fn log(machine: &Machine) -> &Log {
-    machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
+impl Row {
+    /// Marks the saved entries as committed, even if the server hasn't heard.
+    pub(crate) fn mark_saved(&mut self, saved: &SavedEntries) {
+        for cell in &mut self.cells {
+            let copied = cell.entry.as_mut().filter(|entry| entry.status == Status::Stored);
+            if let Some(entry) = copied.filter(|entry| saved.contains(cell.index, entry.term)) {
+                entry.status = Status::Committed;
+            }
+        }
+    }
 }
 
 /// The cluster-wide facts that a cell's state depends on.
@@ -327,26 +310,7 @@ fn format_id_ranges(ids: impl Iterator<Item = ServerId>) -> String {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use crate::recording::Player;
-    use crate::script;
-    use crate::sim::statement::Setup;
-
-    /// Returns the cluster after running these lines.
-    pub(crate) fn cluster(lines: &str) -> Cluster {
-        let mut setup = Setup::default();
-        let mut player = None;
-        for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
-            match script::parse_line(line).unwrap().unwrap() {
-                script::Line::Given(given) => setup.given.push(given),
-                script::Line::Act(statement) => {
-                    let player = player.get_or_insert_with(|| Player::new(setup.clone()).unwrap());
-                    player.act(statement).unwrap();
-                }
-                other => panic!("{other:?}"),
-            }
-        }
-        player.unwrap().checked().cluster.clone()
-    }
+    pub(crate) use crate::story::tests::cluster;
 
     fn table(lines: &str) -> Table {
         Table::of(&cluster(lines))

@@ -4,6 +4,7 @@ use crate::raft::Micros;
 use crate::sim::packet::{Packet, Pattern};
 use crate::sim::statement::Statement;
 use crate::ui::state::msg::UserAction;
+use crate::words::language::phrase;
 
 /// A drop zone and its action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,12 +54,12 @@ impl Zone {
     /// Returns the zone's label.
     pub fn word(self, held: bool) -> &'static str {
         match self {
-            Zone::Deliver => "Deliver",
-            Zone::Delay => "Delay",
-            Zone::Hold if held => "Release",
-            Zone::Hold => "Hold",
-            Zone::Copy => "Copy",
-            Zone::Drop => "Drop",
+            Zone::Deliver => phrase!("zone.deliver").text(),
+            Zone::Delay => phrase!("zone.delay").text(),
+            Zone::Hold if held => phrase!("zone.release").text(),
+            Zone::Hold => phrase!("zone.hold").text(),
+            Zone::Copy => phrase!("zone.copy").text(),
+            Zone::Drop => phrase!("zone.drop").text(),
         }
     }
 }

@@ -9,9 +9,10 @@ use crate::sim::fate::Fate;
 use crate::sim::statement::Statement;
 use crate::store::{Command, Kind, Response, text};
 use crate::story::Scene;
+use crate::story::saved::SavedEntries;
+use crate::story::sides::is_gone;
 use crate::ui::state::console::state::line::{self, LineContent};
 use crate::ui::state::model::Model;
-use crate::ui::state::picture::saved::SavedEntries;
 use crate::ui::state::stage::{mistakes, queue};
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Phrase, phrase};
@@ -44,7 +45,9 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     // The lines of an earlier run have no event.
     let is_current =
         |nth: &usize| !lines[*nth].later && !lines[*nth].undone && lines[*nth].event > EventId(0);
-    let run = (0..lines.len()).rev().filter(is_current).filter_map(|nth| answer(model, &lines[nth..]));
+    let run = (0..lines.len()).rev().filter(is_current);
+    let run =
+        run.filter(|nth| !completes_removal(&lines[..=*nth])).filter_map(|nth| answer(model, &lines[nth..]));
     let mut answers: Vec<Answer> = waiting.chain(run).take(MAX_RECENT_COMMANDS).collect();
     let needs_attention = |answer: &Answer| answer.is_pending || answer.has_failed;
     if let Some(nth) = answers.iter().skip(1).position(needs_attention) {
@@ -52,6 +55,16 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     }
     answers.truncate(MAX_ANSWERS);
     answers
+}
+
+/// Returns whether the last line switches off a server that was just removed. The answer to `remove` covers it.
+fn completes_removal(lines: &[line::Line]) -> bool {
+    let Some((last, earlier)) = lines.split_last() else { return false };
+    let LineContent::Clicked(text) = &last.words else { return false };
+    let Some(server) = text.strip_prefix("kill ") else { return false };
+    let commands = earlier.iter().rev().filter_map(command_in).take(MAX_RECENT_COMMANDS);
+    let mut verbs = commands.filter_map(|command| command.strip_suffix(server));
+    verbs.next() == Some("remove ")
 }
 
 fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
@@ -81,6 +94,8 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
     let typed = command_in(first)?;
     let statement = match script::parse_line(typed) {
         Ok(Some(Line::Act(statement))) => Some(statement),
+        // Scripts pass time with these, and the clock shows the result.
+        Ok(Some(Line::At { line: None, .. } | Line::Run(_))) => return None,
         _ => None,
     };
     let command = statement.as_ref().map_or_else(|| typed.into(), without_client);
@@ -226,7 +241,13 @@ fn change(cluster: &Cluster, statement: &Statement, later: &[line::Line]) -> Opt
     };
     let (is_done, done, under_way) = match *statement {
         Statement::Add { server, learner: false, .. } | Statement::Promote { server, .. } => {
-            (is_voter(server), phrase!("result.votes", s = server), phrase!("result.catches_up"))
+            (is_voter(server), phrase!("result.votes"), phrase!("result.catches_up"))
+        }
+        Statement::Remove { server, .. } if queue::has_left(cluster, server) && is_gone(cluster, server) => {
+            return Some(Answer {
+                detail: phrase!("result.off").to_string(),
+                ..result(phrase!("result.removed"))
+            });
         }
         Statement::Remove { server, .. } if server != ServerId::LEADER => {
             (queue::has_left(cluster, server), phrase!("result.removed"), phrase!("result.leaves"))

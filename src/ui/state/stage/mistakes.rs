@@ -1,6 +1,6 @@
 //! Finds the command that a mistaken line was meant to be.
 
-use crate::script::{self, Error};
+use crate::script::{self, Error, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::{Command, Kind, text};
@@ -10,6 +10,9 @@ use crate::words::language::phrase;
 
 /// The length from which an unknown name after `set` may be a misspelt setting.
 const MIN_MISSPELT_SETTING: usize = 5;
+
+/// The number of characters of an unknown word that are repeated.
+const MAX_WORD_LETTERS: usize = 16;
 
 /// A corrected line, and the reason for the correction.
 type Correction = (String, String);
@@ -27,6 +30,9 @@ pub(super) fn of_syntax(cluster: &Cluster, line: &str, error: &Error) -> Mistake
     let mut corrections = corrections.into_iter().skip(usize::from(is_short)).flatten();
     match corrections.find(|(line, _)| command::parse(cluster, line).is_ok()) {
         Some((line, reason)) => Mistake { offer: Some(line), reason },
+        None if error.message.ends_with(script::NO_SUGGESTION) => {
+            Mistake { offer: None, reason: unknown(first) }
+        }
         None => Mistake { offer: None, reason: error.message.clone() },
     }
 }
@@ -98,7 +104,17 @@ fn misspelt(line: &str, error: &Error) -> Option<Correction> {
     let before: String = line.chars().take(error.column - 1).collect();
     let after: String = line.chars().skip(error.column - 1 + error.length).collect();
     let corrected = format!("{before}{}{after}", meant.trim_matches('`'));
-    script::parse_line(&corrected).is_ok().then(|| (corrected, reason.into()))
+    let first = line.split_whitespace().next().filter(|_| before.trim().is_empty());
+    let reason = first.map_or_else(|| reason.into(), unknown);
+    match script::parse_line(&corrected).ok()? {
+        // Commands of the store are written in capitals everywhere else on the stage.
+        Some(request @ Line::Act(Statement::Ask { .. })) => Some((request.to_string(), reason)),
+        _ => Some((corrected, reason)),
+    }
+}
+
+fn unknown(word: &str) -> String {
+    phrase!("mistake.unknown", word = text::cut(word, MAX_WORD_LETTERS)).to_string()
 }
 
 #[cfg(test)]
@@ -120,6 +136,7 @@ mod tests {
             ("SET name Sam Lee", Some("SET name \"Sam Lee\"")),
             ("HSET pet kind=cat", Some("HSET pet kind:cat")),
             ("GTE name", Some("GET name")),
+            ("gte name", Some("GET name")),
             ("kil S1", Some("kill S1")),
             ("loss = 10%", Some("set loss=10%")),
             ("set latancy=20ms", Some("set latency=20ms")),

@@ -8,10 +8,10 @@ use crate::raft::server::{Role, Server};
 use crate::sim::cluster::Cluster;
 use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::{ReadMode, Statement};
+use crate::story::saved::SavedEntries;
 use crate::story::{self, Scene};
 use crate::ui::state::guide;
 use crate::ui::state::model::Model;
-use crate::ui::state::picture::saved::SavedEntries;
 use crate::ui::state::statements::apply_from_ui;
 use crate::words;
 
@@ -76,11 +76,11 @@ fn run(model: &mut Model, mut statement: Statement) {
             operation.at = operation.at.or(target(model));
         }
     }
-    let leaving = match statement {
-        Statement::Remove { server: ServerId::LEADER, .. } => model.frame.cluster.leader(),
-        Statement::Remove { server, .. } => Some(server),
-        _ => None,
-    };
+    let mut leaving = None;
+    if let Statement::Remove { server, .. } = &mut statement {
+        *server = model.frame.cluster.leader().filter(|_| *server == ServerId::LEADER).unwrap_or(*server);
+        leaving = Some(*server);
+    }
     apply_from_ui(model, statement);
     model.stage.leaving.extend(leaving.filter(|_| model.heard.refused.is_none()));
 }
@@ -141,13 +141,18 @@ pub(crate) fn other_target(model: &Model) -> Option<ServerId> {
     leaders.into_iter().find(|id| Some(*id) != target(model) && !model.frame.cluster.is_replay())
 }
 
-/// Returns the server that the seat adds; `None` if there is no room for one.
-pub(crate) fn next_server(model: &Model) -> Option<ServerId> {
-    let queued = model.stage.queue.iter().filter_map(|statement| match statement {
+/// Returns the servers that wait to be added, in order.
+pub(crate) fn waiting_servers(model: &Model) -> impl Iterator<Item = ServerId> {
+    model.stage.queue.iter().filter_map(|statement| match statement {
         Statement::Add { server, .. } => Some(*server),
         _ => None,
-    });
-    let all: Vec<ServerId> = model.frame.cluster.machines.keys().copied().chain(queued).collect();
+    })
+}
+
+/// Returns the server that the seat adds; `None` if there is no room for one.
+pub(crate) fn next_server(model: &Model) -> Option<ServerId> {
+    let all: Vec<ServerId> =
+        model.frame.cluster.machines.keys().copied().chain(waiting_servers(model)).collect();
     let next = ServerId(all.iter().max()?.0 + 1);
     let drawn = all.len() - super::cleared_servers(model).len();
     (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)

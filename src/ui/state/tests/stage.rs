@@ -1,8 +1,5 @@
 //! The stage's field, seat and menus, played as on the page.
 
-mod random;
-mod tables;
-
 use super::*;
 use crate::story::Action;
 use crate::ui::state::console::editing::Edit;
@@ -161,7 +158,8 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
         replies(&model),
         ["remove S3", "add S7"].map(|it| format!("{it} → Waits for its turn. [Cancel]"))
     );
-    await_reply(&mut model, "kill S3 → Switched off.");
+    await_reply(&mut model, "remove S3 → Removed. Switched off.");
+    assert_eq!(replies(&model)[1], "add S7 → Joined, with a vote.");
     assert_eq!(statements(&model), ["add S6", "add S7", "remove S3", "kill S3"]);
     let voters = &queue::settled_leader(&model.frame.cluster).unwrap().configuration().voters;
     assert_eq!(voters.iter().map(|id| id.0).collect::<Vec<_>>(), [1, 2, 4, 5, 6, 7]);
@@ -171,11 +169,40 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
 fn a_removed_leader_is_switched_off_too() {
     let mut model = settled();
     enter(&mut model, "remove leader");
-    await_reply(&mut model, "kill S1 → Switched off.");
+    await_reply(&mut model, "remove S1 → Removed. Switched off.");
     press_menu(&mut model, 1, "Clear away");
     assert_eq!(stage::cleared_servers(&model), [ServerId(1)]);
     enter(&mut model, "start S1");
     assert_eq!(stage::cleared_servers(&model), [], "a server that runs is always drawn");
+}
+
+#[test]
+fn a_removed_server_is_left_out_while_the_network_is_split() {
+    let mut model = settled();
+    enter(&mut model, "remove S5");
+    await_reply(&mut model, "remove S5 → Removed. Switched off.");
+    for (action, hidden) in [(Action::Split, vec![ServerId(5)]), (Action::Heal, vec![])] {
+        update(&mut model, Msg::Act(action));
+        assert_eq!(stage::cleared_servers(&model), hidden);
+    }
+    ["start S5", "kill S5"].iter().for_each(|line| enter(&mut model, line));
+    assert_eq!(replies(&model)[0], "kill S5 → Switched off.");
+}
+
+#[test]
+fn the_write_button_goes_to_the_chosen_side() {
+    let mut model = settled();
+    update(&mut model, Msg::Act(Action::Split));
+    while queue::other_target(&model).is_none() {
+        watch(&mut model, 1);
+    }
+    let new_leader = queue::target(&model).unwrap();
+    for (value, leader) in [(1, new_leader), (2, ServerId(1)), (3, ServerId(1))] {
+        update(&mut model, Msg::Stage(StageMsg::Target(leader)));
+        update(&mut model, Msg::Act(Action::Write));
+        assert!(statements(&model).pop().unwrap().ends_with(&format!("SET x {value} @{leader}")));
+        watch(&mut model, 2);
+    }
 }
 
 #[test]

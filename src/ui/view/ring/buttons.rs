@@ -17,6 +17,7 @@ use crate::ui::draw::glyph::px;
 use crate::ui::draw::glyph::server::ServerMark;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::Scene;
+use crate::words::language::phrase;
 
 const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 
@@ -63,9 +64,9 @@ pub fn Buttons(props: &Props) -> Html {
     // Without a role an SVG is a document of its own, and Orca is silent when the focus enters or leaves it.
     html! {
         <svg class="hits" role="none">
-            <g role="group" aria-label="Servers">{ for props.scene.servers.iter().filter_map(|mark| server_button(props, mark)) }</g>
-            <g role="group" aria-label="Links">{ for link_button(props, &at) }</g>
-            <g role="group" aria-label="Clients">{ for props.scene.clients.iter().enumerate().filter_map(|(nth, mark)| client_button(props, mark, props.cards.get(nth))) }</g>
+            <g role="group" aria-label={phrase!("ring.servers").text()}>{ for props.scene.servers.iter().filter_map(|mark| server_button(props, mark)) }</g>
+            <g role="group" aria-label={phrase!("ring.links").text()}>{ for link_button(props, &at) }</g>
+            <g role="group" aria-label={phrase!("ring.clients").text()}>{ for props.scene.clients.iter().enumerate().filter_map(|(nth, mark)| client_button(props, mark, props.cards.get(nth))) }</g>
         </svg>
     }
 }
@@ -110,7 +111,7 @@ fn link_button(props: &Props, at: &UseStateHandle<usize>) -> Option<Html> {
     });
     let pressed = props.selection == Some(selection);
     let label =
-        format!("{}, {} of {count}; arrows up and down for the others", mark.accessible_name(), index + 1);
+        phrase!("ring.link.button", link = mark.accessible_name(), n = index + 1, all = count).to_string();
     let button = html! {
         <button xmlns={XHTML_NAMESPACE} class="hit link-hit" aria-label={label} aria-pressed={pressed.to_string()} onclick={press} onkeydown={walk}>
             { format!("{} – {}", mark.ends.0, mark.ends.1) }

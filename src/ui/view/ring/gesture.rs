@@ -12,6 +12,7 @@ use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::zones::Zones;
 use crate::ui::view::ring::{message_drag, stroke};
 use crate::words;
+use crate::words::language::{Slot, phrase};
 
 /// Movement below this many pixels counts as a press.
 const MIN_DRAG: f64 = 6.0;
@@ -156,41 +157,29 @@ impl Drag {
             return None;
         }
         let hint = match (self.target, &statements[..]) {
-            (DragTarget::Message(_), []) => "Pull it back to delay it, aside to drop it.".into(),
-            (DragTarget::Server(id), []) => {
-                format!("Pull {id} away to separate it from the others, or onto one to join it.")
-            }
-            (_, []) => "Draw across links to cut them, around a server to isolate it.".into(),
+            (DragTarget::Message(_), []) => phrase!("drag.message"),
+            (DragTarget::Server(id), []) => phrase!("drag.server", s = id),
+            (_, []) => phrase!("drag.stroke"),
             (DragTarget::Message(id), [only]) => {
-                format!("Let go: {}.", message_drag::describe_drop(only, stage.scene.receiver(id)))
+                phrase!("drag.drop", what = message_drag::describe_drop(only, stage.scene.receiver(id)))
             }
             (DragTarget::Server(id), [Statement::Partition(groups)]) => {
-                let with: Vec<&ServerId> = groups
-                    .iter()
-                    .filter(|group| group.contains(&id))
-                    .flatten()
-                    .filter(|other| **other != id)
-                    .collect();
-                match with.is_empty() {
-                    true => format!("Let go: {id} is cut off from the others."),
-                    false => {
-                        format!(
-                            "Let go: {id} joins {}.",
-                            words::format_list(with.iter().map(ToString::to_string))
-                        )
-                    }
+                let own = groups.iter().filter(|group| group.contains(&id)).flatten();
+                match own.filter(|other| **other != id).collect::<Vec<_>>() {
+                    others if others.is_empty() => phrase!("drag.isolates", s = id),
+                    others => phrase!("drag.joins", s = id, others = Slot::list(others)),
                 }
             }
-            (_, [only]) => format!("Let go: {}", words::act(only).text),
+            (_, [only]) => phrase!("drag.does", what = words::act(only).text),
             (_, cuts) => {
                 let ends = cuts.iter().filter_map(|cut| match cut {
                     Statement::Cut(ends) => Some(format!("{} – {}", ends.from, ends.to)),
                     _ => None,
                 });
-                format!("Let go: cuts {}.", words::format_list(ends))
+                phrase!("drag.cuts", links = Slot::list(ends))
             }
         };
-        Some(hint)
+        Some(hint.to_string())
     }
 
     /// Returns the partition for a dragged server. On another server it joins that group; far from all it is

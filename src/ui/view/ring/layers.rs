@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Ends};
+use crate::ui::draw::geometry::layout::card_size;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::client::{ClientMark, card, client};
@@ -17,9 +18,11 @@ use crate::ui::draw::glyph::server::{MIN_RADIUS_FOR_WORD, ServerMark, group_lett
 use crate::ui::draw::glyph::timer::{dash_offset, moving_arc, track};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::{AnimatedStyles, DisplayTime, children, use_motion};
+use crate::ui::view::ring::FreePlay;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::TimerMark;
 use crate::ui::view::ring::scenery::Scenery;
+use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]
 pub struct LinksProps {
@@ -68,14 +71,16 @@ pub struct ServersProps {
 #[component]
 pub fn Servers(props: &ServersProps) -> Html {
     let plan = &props.plan;
+    let filling = use_context::<FreePlay>().map(|play| play.filling).unwrap_or_default();
     let with_term = !props.plain
         || plan.scale.radius >= MIN_RADIUS_FOR_WORD && props.servers.iter().any(|mark| mark.term.0 > 1);
     let one = |mark: &ServerMark| {
         let place = plan.servers.get(&mark.id)?;
         // The screen reader's name changes with every entry, but is not drawn.
         let (id, mark) = (mark.id, ServerMark { name: String::new(), ..*mark });
+        let fill = filling.iter().find(|(server, _)| *server == id).map(|(_, percent)| *percent);
         Some(
-            html! { <Disc key={id.0} {mark} place={*place} scale={plan.scale} selected={props.selected == Some(id)} {with_term} /> },
+            html! { <Disc key={id.0} {mark} {fill} place={*place} scale={plan.scale} selected={props.selected == Some(id)} {with_term} /> },
         )
     };
     let letter = |mark: &ServerMark| {
@@ -97,12 +102,13 @@ struct DiscProps {
     scale: Scale,
     selected: bool,
     with_term: bool,
+    fill: Option<u64>,
 }
 
 /// Draws one server, and only when it has changed.
 #[component]
 fn Disc(props: &DiscProps) -> Html {
-    labelled_server(&props.mark, props.place, props.scale, props.selected, props.with_term)
+    labelled_server(&props.mark, props.place, props.scale, props.selected, props.with_term, props.fill)
 }
 
 #[derive(Properties, PartialEq)]
@@ -125,11 +131,12 @@ pub fn Clients(props: &ClientsProps) -> Html {
         let selected = props.selected == Some(mark.id);
         if let Some(rect) = props.cards.get(nth) {
             let title = match (props.plain, props.clients.len()) {
-                (true, 1) => "A client".into(),
-                (true, _) => format!("Client {}", mark.id),
+                (true, 1) => phrase!("call.client").to_string(),
+                (true, _) => phrase!("call.client.named", c = mark.id).to_string(),
                 (false, _) => format!("{}: {}", mark.id, mark.wants),
             };
-            return Some(card(mark, &title, *rect, props.plan.scale.font, selected));
+            let font = props.plan.scale.font * rect.size.width / card_size(props.plan.scale).width;
+            return Some(card(mark, &title, *rect, font, selected));
         }
         let at = props.plan.clients.get(&mark.id)?;
         Some(client(mark, *at, &props.plan, selected))

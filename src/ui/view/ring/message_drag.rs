@@ -14,6 +14,7 @@ use crate::ui::state::run::zone::Zone;
 use crate::ui::view::ring::gesture::Stage;
 use crate::ui::view::ring::scene::FlightMark;
 use crate::words;
+use crate::words::language::phrase;
 
 /// A message released farther than this from its path is lost.
 const MAX_DISTANCE: f64 = MIN_TOUCH_SIZE;
@@ -49,20 +50,17 @@ pub fn drop_action(mark: &FlightMark, from: Point, to: Point, stage: &Stage) -> 
 
 /// Describes what releasing the message would do. `to` is the state of the receiving server.
 pub fn describe_drop(statement: &Statement, to: Option<StateMark>) -> String {
-    match statement {
-        Statement::Deliver(_) if to == Some(StateMark::Crashed) => {
-            "it is lost, because its receiver is down".into()
-        }
-        Statement::Deliver(_) if to == Some(StateMark::Paused) => {
-            "it waits until its receiver resumes".into()
-        }
-        Statement::Deliver(_) => "it arrives now".into(),
-        Statement::Delay(_, by) => format!("it arrives {} later", words::span(*by)),
-        Statement::Hold(_) => "it is held in flight".into(),
-        Statement::Release(_) => "it goes on".into(),
-        Statement::Duplicate(_) => "it is copied".into(),
-        _ => "it is lost".into(),
-    }
+    let phrase = match statement {
+        Statement::Deliver(_) if to == Some(StateMark::Crashed) => phrase!("drop.down"),
+        Statement::Deliver(_) if to == Some(StateMark::Paused) => phrase!("drop.paused"),
+        Statement::Deliver(_) => phrase!("drop.now"),
+        Statement::Delay(_, by) => phrase!("drop.later", time = words::span(*by)),
+        Statement::Hold(_) => phrase!("drop.held"),
+        Statement::Release(_) => phrase!("drop.released"),
+        Statement::Duplicate(_) => phrase!("drop.copied"),
+        _ => phrase!("drop.lost"),
+    };
+    phrase.to_string()
 }
 
 /// Returns the delay of a message that has covered only `share` of its path by now.

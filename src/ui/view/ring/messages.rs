@@ -23,6 +23,7 @@ use crate::ui::view::ring::message_dots::MessageDots;
 use crate::ui::view::ring::scene::{FlightMark, TimerMark};
 use crate::ui::view::ring::scenery::Scenery;
 use crate::words;
+use crate::words::language::phrase;
 
 /// The length of a tail, as a fraction of the path.
 const TAIL_FRACTION: f64 = 0.24;
@@ -88,7 +89,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
     html! {
         <>
             <svg class="air" aria-hidden="true"><g>{ for arrows }</g></svg>
-            <div class="air" role="group" aria-label="Messages in flight" data-flights={props.flights.len().to_string()}>
+            <div class="air" role="group" aria-label={phrase!("ring.messages").text()} data-flights={props.flights.len().to_string()}>
                 <div ref={bodies}>{ for drawn }</div>
                 { for crowd }
             </div>

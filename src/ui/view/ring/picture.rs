@@ -11,11 +11,12 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::selection::Selection;
-use crate::ui::draw::geometry::{Plan, Point};
+use crate::ui::draw::geometry::{Lane, Plan, Point};
 use crate::ui::draw::glyph::px;
 use crate::ui::state::time::lost::LostMark;
 use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::groups::Groups;
+use crate::ui::view::ring::hints::Hints;
 use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers};
 use crate::ui::view::ring::messages::{Flights, Losses};
 use crate::ui::view::ring::scene::Scene;
@@ -96,7 +97,12 @@ pub fn Picture(props: &Props) -> Html {
     let timers: Vec<_> = scene.timers.iter().filter(|mark| on_canvas && mark.runs).copied().collect();
     let calls =
         props.calls.iter().filter_map(|(client, server)| plan.link((*client).into(), (*server).into()));
-    let calls: String = calls.map(|link| link.path(0.0, 1.0)).collect();
+    let has_label = |id| scene.servers.iter().any(|mark| mark.id == id && !mark.word.is_empty());
+    let path_of = |line: Lane| match scenery {
+        Some(scenery) => scenery.layout.path_around_texts(&line, has_label),
+        None => line.path(0.0, 1.0),
+    };
+    let calls: String = calls.map(path_of).collect();
     let (mut server, mut message, mut link, mut client) = (None, None, None, None);
     match props.selection {
         Some(Selection::Server(id) | Selection::Entry(id, _)) => server = Some(id),
@@ -129,6 +135,7 @@ pub fn Picture(props: &Props) -> Html {
             </svg>
             <svg class="air" aria-hidden="true">
                 <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} />
+                <Hints servers={scene.servers.clone()} plan={plan.clone()} />
                 <path class="stroke" d={path(&props.stroke)} />
                 <g>{ props.pulled.map(|(id, at)| ghost(id, at, plan)).unwrap_or_default() }</g>
                 <g>{ props.hint.as_ref().map(|(at, text)| hint(*at, text, plan, carried.map(|_| &*props.zones))).unwrap_or_default() }</g>

@@ -28,6 +28,7 @@ use crate::ui::state::find::fate::Fates;
 use crate::ui::state::lesson::requests::UpcomingRequest;
 use crate::ui::view::ring::wording::{Wording, describe_call};
 use crate::words;
+use crate::words::language::phrase;
 
 /// The maximum length of a command or an answer beside a client.
 const MAX_CLIENT_LETTERS: usize = 24;
@@ -118,7 +119,7 @@ impl Scene {
         UpcomingRequest { client, command, server }: &UpcomingRequest,
         wording: Wording,
     ) {
-        let told = server.map_or("about to ask".into(), |server| format!("will ask {server}"));
+        let told = server.map_or(phrase!("call.soon"), |it| phrase!("call.soon.at", s = it)).to_string();
         let name = format!("{client}, {command}, {told}");
         let clients = Rc::make_mut(&mut self.clients);
         clients.retain(|mark| mark.id != *client);

@@ -6,13 +6,14 @@ use yew::prelude::*;
 
 use crate::raft::ServerId;
 use crate::sim::statement::Party;
+use crate::story::sides::Side;
 use crate::ui::draw::geometry::layout::{Layout, LayoutInput};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Lane, Size, TIMER_RADIUS};
 use crate::ui::draw::glyph::wall::{floor, sign, wall};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::AnimatedStyle;
-use crate::ui::state::picture::sides::Side;
+use crate::words::language::phrase;
 
 /// The layout of the stage and the sides that it shows.
 #[derive(Clone, Debug)]
@@ -47,7 +48,7 @@ impl Scenery {
         let describe = |side: &Side| {
             let names: Vec<String> = side.servers.iter().map(ServerId::to_string).collect();
             let verdict = if quiz { String::new() } else { format!(" {}: {}.", side.verdict, side.reason) };
-            format!(" One side of the split: {}.{verdict}", names.join(", "))
+            format!(" {}{verdict}", phrase!("side.members", servers = names.join(", ")))
         };
         self.sides.iter().map(describe).collect()
     }
@@ -93,7 +94,7 @@ pub(crate) fn Split(SplitProps { scenery, quiz }: &SplitProps) -> Html {
         .iter()
         .zip(sides)
         .map(|(corners, side)| floor(corners, scale, !quiz && !side.has_majority));
-    let signs = layout.verdict_boxes.iter().zip(sides).filter(|_| !quiz);
+    let signs = layout.verdict_boxes.iter().zip(sides).filter(|(rect, _)| !quiz && rect.size.width > 0.0);
     html! {
         <g key={*generation}>
             <g class="demolished">{ for previous.as_deref().map(walls) }</g>

@@ -6,9 +6,11 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
 use crate::store::{Command, Response, text};
+use crate::story::is_old_leader;
 use crate::ui::base::label::command_label;
 use crate::ui::state::picture::cells::log;
 use crate::words;
+use crate::words::language::{Phrase, phrase};
 
 /// Which words the stage uses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,32 +24,34 @@ pub struct Wording {
 impl Wording {
     /// Returns the word beside a server; empty for a follower on the plain stage.
     pub(crate) fn role(self, cluster: &Cluster, id: ServerId) -> &'static str {
-        match words::role_in(cluster, id) {
-            "leader" if !self.quiz => self.leader(cluster, id),
-            "follower" if self.plain => "",
-            "learner" if self.plain => "no vote yet",
-            "crashed" if !words::is_member(cluster, id) => "removed",
-            "candidate" | "pre-candidate" if self.plain => "wants to lead",
-            word => word,
-        }
+        let phrase = match words::role_in(cluster, id) {
+            "leader" if self.quiz => phrase!("role.leader"),
+            "leader" => self.leader(cluster, id),
+            "follower" if self.plain => return "",
+            "learner" if self.plain => phrase!("label.learner"),
+            "crashed" if words::is_member(cluster, id) => phrase!("log.crashed"),
+            "crashed" | "removed" => phrase!("log.removed"),
+            "paused" => phrase!("log.paused"),
+            "candidate" | "pre-candidate" if self.plain => phrase!("label.candidate"),
+            word => return word,
+        };
+        phrase.text()
     }
 
     /// Returns a leader's label. It is "old" once a later leader exists. It is "new" while an old one still leads and,
     /// in plain wording, until its first write.
-    fn leader(self, cluster: &Cluster, id: ServerId) -> &'static str {
-        let Some(own) = cluster.machines[&id].host.as_ref().map(|host| &host.server) else { return "leader" };
-        let servers = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server));
-        let mut leader_terms = servers.filter(|server| server.is_leader()).map(|server| server.current_term);
-        let log_terms = cluster.machines.values().map(|machine| log(machine).last_term());
-        let last = own.log.last_index();
-        let just_took_over =
-            last.0 > 1 && own.log.get(last).is_some_and(|entry| entry.payload == Payload::Noop);
-        if leader_terms.clone().chain(log_terms).any(|term| term > own.current_term) {
-            "old leader"
-        } else if self.plain && just_took_over || leader_terms.any(|term| term < own.current_term) {
-            "new leader"
+    fn leader(self, cluster: &Cluster, id: ServerId) -> Phrase {
+        let own = log(&cluster.machines[&id]);
+        let last = own.last_index();
+        let just_took_over = last.0 > 1 && own.get(last).is_some_and(|entry| entry.payload == Payload::Noop);
+        if is_old_leader(cluster, id) {
+            phrase!("label.old_leader")
+        } else if self.plain && just_took_over
+            || cluster.machines.keys().any(|it| is_old_leader(cluster, *it))
+        {
+            phrase!("label.new_leader")
         } else {
-            "leader"
+            phrase!("role.leader")
         }
     }
 }
@@ -57,19 +61,22 @@ pub(crate) fn describe_call(call: &Call) -> String {
     let command = &call.operation.command;
     let is_write = matches!(command, Command::Set { .. });
     let read_key = matches!(command, Command::Get { .. }).then(|| text::escaped(command.key()));
-    match (call.end.as_ref().map(|end| &end.outcome), read_key) {
-        (None, Some(key)) => format!("reads {key}"),
-        (None, None) if is_write => format!("writes {}", command_label(command)),
-        (None, None) => format!("sends {}", command.name()),
-        (Some(Outcome::Answered(Response::Ok)), _) if is_write => format!("wrote {}", command_label(command)),
-        (Some(Outcome::Answered(Response::Value(value))), Some(key)) => {
-            format!("read {key} = {}", text::escaped(value))
+    let phrase = match (call.end.as_ref().map(|end| &end.outcome), read_key) {
+        (None, Some(key)) => phrase!("call.reads", key = key),
+        (None, None) if is_write => phrase!("call.writes", what = command_label(command)),
+        (None, None) => phrase!("call.sends", name = command.name()),
+        (Some(Outcome::Answered(Response::Ok)), _) if is_write => {
+            phrase!("call.wrote", what = command_label(command))
         }
-        (Some(Outcome::Answered(response)), _) => format!("got {response}"),
-        (Some(Outcome::NotLeader), _) => "found no leader".into(),
-        (Some(Outcome::Busy), _) => "was refused".into(),
-        (Some(Outcome::Unknown), _) => "got no OK".into(),
-    }
+        (Some(Outcome::Answered(Response::Value(value))), Some(key)) => {
+            phrase!("call.read", key = key, value = text::escaped(value))
+        }
+        (Some(Outcome::Answered(response)), _) => phrase!("call.got", answer = response),
+        (Some(Outcome::NotLeader), _) => phrase!("call.no_leader"),
+        (Some(Outcome::Busy), _) => phrase!("call.busy"),
+        (Some(Outcome::Unknown), _) => phrase!("call.unknown"),
+    };
+    phrase.to_string()
 }
 
 #[cfg(test)]

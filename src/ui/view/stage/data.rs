@@ -5,10 +5,11 @@ use yew::prelude::*;
 
 use crate::raft::ServerId;
 use crate::store::{Bytes, text};
+use crate::story::data::{Agreement, Data, DataLine, Sight};
+use crate::story::log::key_name;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::stage::data::{Agreement, Data, DataLine, Sight};
-use crate::ui::view::stage::{count_fitting, use_measure};
+use crate::ui::view::stage::{count_fitting, move_focus_with_arrows, tab_index, use_measure};
 use crate::words::language::phrase;
 
 /// The number of columns of dots that the width of the verdict and the values takes.
@@ -40,7 +41,10 @@ pub(crate) fn DataSheet(Props { moment, quiz }: &Props) -> Html {
         servers < MIN_COUNTED_SERVERS && servers + RESERVED_COLUMNS <= count_fitting(room.0, dot.0, 99);
     let toggle =
         Callback::from(move |key: Bytes| opened.set(Some(key).filter(|key| opened.as_ref() != Some(key))));
-    let line = |it: &DataLine| line(it, &data, has_dots, sight.opened.as_ref() == Some(&it.key), &toggle);
+    let line = |(nth, it): (usize, &DataLine)| {
+        let head = line_head(it, sight.opened.as_ref() == Some(&it.key), tab_index(nth), &toggle);
+        line(it, head, &data, has_dots)
+    };
     let title = phrase!("data.title").to_string();
     html! {
         <section class="data">
@@ -56,7 +60,7 @@ pub(crate) fn DataSheet(Props { moment, quiz }: &Props) -> Html {
             <div class="sheet">
                 <table aria-label={title}>
                     <thead><tr>{ verdict(&data, *quiz) }{ heads(&data, has_dots) }</tr></thead>
-                    <tbody>{ for data.lines.iter().map(line) }</tbody>
+                    <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().enumerate().map(line) }</tbody>
                 </table>
                 if data.lines.is_empty() {
                     <p>{ if prefix.is_empty() { phrase!("data.empty") } else { phrase!("data.not_found") }.to_string() }</p>
@@ -95,22 +99,29 @@ fn heads(data: &Data, has_dots: bool) -> Html {
     )
 }
 
-fn line(line: &DataLine, data: &Data, has_dots: bool, is_open: bool, toggle: &Callback<Bytes>) -> Html {
-    let (name, key) = (text::escaped(&line.key), line.key.clone());
-    let value = line.value.clone().unwrap_or_default();
-    let class = classes!(line.is_old.then_some("old"), is_open.then_some("open"));
+fn line(line: &DataLine, head: Html, data: &Data, has_dots: bool) -> Html {
+    let (name, value) = (text::escaped(&line.key), line.value.as_deref().unwrap_or_default());
     html! {
         // A new value is a new row, which lights up.
-        <tr key={format!("{name} {value} {}", if line.is_old { line.holders[0].0 } else { 0 })} {class} data-key={name.clone()}>
-            <th scope="row">
-                <button aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_| key.clone())}>
-                    <span class="key">{ if is_open { name } else { text::cut(&name, MAX_KEY_LETTERS) } }</span>
-                    if line.value.is_some() { <i>{ " = " }</i><b>{ value }</b> }
-                    { " " }<small>{ &line.remark }</small>
-                </button>
-            </th>
+        <tr key={format!("{name} {value} {}", if line.is_old { line.holders[0].0 } else { 0 })}
+            class={line.is_old.then_some("old")} data-key={name.clone()} data-about={key_name(&line.key)}>
+            { head }
             { if has_dots { for_each_server(data, |id, class| dot(line, data, id, class)) } else { count(line, data) } }
         </tr>
+    }
+}
+
+/// Draws the key and its value, as a button that shows them whole.
+fn line_head(line: &DataLine, is_open: bool, tabindex: &'static str, toggle: &Callback<Bytes>) -> Html {
+    let (name, key) = (text::escaped(&line.key), line.key.clone());
+    html! {
+        <th scope="row" class={is_open.then_some("open")}>
+            <button {tabindex} aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_| key.clone())}>
+                <span class="key">{ if is_open { name } else { text::cut(&name, MAX_KEY_LETTERS) } }</span>
+                if let Some(value) = &line.value { <i>{ " = " }</i><b>{ value }</b> }
+                { " " }<small>{ &line.remark }</small>
+            </button>
+        </th>
     }
 }
 

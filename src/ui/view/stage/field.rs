@@ -19,7 +19,7 @@ use crate::ui::state::stage::queue;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{line, sentence};
-use crate::ui::view::stage::command_button;
+use crate::ui::view::stage::{command_button, move_focus_with_arrows, tab_index};
 use crate::words::language::phrase;
 
 /// The examples above the field: the label, and the command with the part to select in brackets.
@@ -39,7 +39,9 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         return Html::default();
     }
     let targets = queue::target(model).zip(queue::other_target(model));
-    let example = |(label, command): &(&str, &'static str)| example(label, command, send);
+    let example = |(nth, (label, command)): (usize, &(&str, &'static str))| {
+        example(label, command, tab_index(nth), send)
+    };
     // A phone shows the examples only while the field has the focus, so a press on one must not take it.
     let keep_focus = |event: MouseEvent| event.prevent_default();
     let below = match &model.stage.mistake {
@@ -51,9 +53,10 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="command">
             <h2>{ phrase!("field.title").to_string() }</h2>
-            <div class="chips" role="group" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}>
-                { for EXAMPLES.iter().map(example) }
-                { button("", "help", Msg::Stage(StageMsg::Run("help".into())), send) }
+            <div class="chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
+                onkeydown={move_focus_with_arrows(".command > .chips button")}>
+                { for EXAMPLES.iter().enumerate().map(example) }
+                <button tabindex="-1" onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button>
             </div>
             <Field talk={model.talk.clone()} {targets} send={send.clone()} />
             <div class="replies" data-announce="">{ below }</div>
@@ -109,7 +112,7 @@ fn Field(Props { talk, targets, send }: &Props) -> Html {
 }
 
 /// Draws a button that puts a command into the field, and selects the part that is in brackets.
-fn example(label: &str, command: &'static str, send: &Callback<Msg>) -> Html {
+fn example(label: &str, command: &'static str, tabindex: &'static str, send: &Callback<Msg>) -> Html {
     let fill = send.reform(move |_: MouseEvent| {
         let text = command.replace(['[', ']'], "");
         // A phone opens its keyboard only if the focus moves during the press.
@@ -122,7 +125,7 @@ fn example(label: &str, command: &'static str, send: &Callback<Msg>) -> Html {
         }
         Msg::Edit(Edit::Type(text))
     });
-    html! { <button onclick={fill}>{ label }</button> }
+    html! { <button {tabindex} onclick={fill}>{ label }</button> }
 }
 
 fn answer(
@@ -178,7 +181,8 @@ fn overview(send: &Callback<Msg>) -> Html {
         (phrase!("help.servers"), &["add [S6]", "kill [S1]", "start [S1]", "heal"]),
     ];
     let topic = |(title, commands): (_, &[&'static str])| {
-        let buttons = commands.iter().map(|command| example(&command.replace(['[', ']'], ""), command, send));
+        let buttons =
+            commands.iter().map(|command| example(&command.replace(['[', ']'], ""), command, "0", send));
         html! { <><dt>{ ToString::to_string(&title) }</dt><dd class="chips">{ for buttons }</dd></> }
     };
     let all =

@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use crate::raft::{Index, ServerId};
+use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
+use crate::story::saved::Status;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::term::hue;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::cells::Status;
-use crate::ui::state::stage::log::{LogCell, LogGroup, LogLine, LogTable, Room};
 use crate::ui::view::logs::row::crown;
 use crate::ui::view::logs::select_entry;
 use crate::ui::view::stage::{count_fitting, use_measure};
@@ -23,16 +23,18 @@ const RESERVED_LETTERS: usize = 15;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub moment: Moment,
+    /// Whether a lesson's question is open.
+    pub quiz: bool,
     pub send: Callback<Msg>,
 }
 
 /// Draws the log. The stylesheet sizes two probes: all the room that it may take, and one character of its lowest row.
 #[component]
-pub(crate) fn Log(Props { moment, send }: &Props) -> Html {
+pub(crate) fn Log(Props { moment, quiz, send }: &Props) -> Html {
     let ((room_probe, room), (letter_probe, letter)) = (use_measure(), use_measure());
     let until = use_state_eq(|| None::<Index>);
     let letters = count_fitting(room.0, letter.0, 60).saturating_sub(RESERVED_LETTERS);
-    let room = Room { letters, rows: count_fitting(room.1, letter.1, 12), until: *until };
+    let room = Room { letters, rows: count_fitting(room.1, letter.1, 12), until: *until, is_quiz: *quiz };
     let table = LogTable::of(&moment.cluster, room);
     let node = use_node_ref();
     use_effect_with((node.clone(), table.height()), |(node, rows)| {
@@ -96,11 +98,11 @@ fn row(line: &LogLine, table: &LogTable) -> Html {
     let cells = table.columns.iter().zip(&line.cells).take(line.cells.len() - missing);
     let cells = match line.ends_at {
         Some(end) => bar(end, table),
-        None => cells.map(|(index, it)| cell(first, *index, it)).collect(),
+        None => cells.map(|(column, it)| cell(first, *column, it)).collect(),
     };
     html! {
-        <tr key={first.0}>
-            <th scope="row" title={names.join(", ")}><b data-of={(names.len() == 1).then(|| first.to_string())}>{ name }</b>{ " " }<small>{ &line.role }</small></th>
+        <tr key={first.0} class={(line.role == phrase!("role.leader").text()).then_some("leads")}>
+            <th scope="row" title={names.join(", ")}><b data-of={(names.len() == 1).then(|| first.to_string())}>{ name }</b>{ " " }<small>{ line.role }</small></th>
             <>{ cells }</>
             <td class="receipt" colspan={(missing + 1).to_string()}>{ for receipt }</td>
         </tr>
@@ -109,7 +111,7 @@ fn row(line: &LogLine, table: &LogTable) -> Html {
 
 /// Draws how much a log has that ends before the columns.
 fn bar(end: Index, table: &LogTable) -> Html {
-    let all = table.hidden.0 + table.columns.len() as u64 + table.hidden.1;
+    let all = table.columns.last().map_or(0, |last| last.index.0) + table.hidden.1;
     let text = phrase!("log.part", n = end.0, all = all).to_string();
     html! {
         <td colspan={table.columns.len().to_string()} class="part">
@@ -118,7 +120,7 @@ fn bar(end: Index, table: &LogTable) -> Html {
     }
 }
 
-fn cell(server: ServerId, index: Index, cell: &LogCell) -> Html {
+fn cell(server: ServerId, Column { index, count }: Column, cell: &LogCell) -> Html {
     let key = index.0;
     match cell {
         LogCell::Missing => html! { <td {key}><div class="entry missing"></div></td> },
@@ -126,8 +128,9 @@ fn cell(server: ServerId, index: Index, cell: &LogCell) -> Html {
             let name = phrase!("log.snapshot").to_string();
             html! { <td {key} aria-label={name.clone()} title={name}><div class="entry compacted"></div></td> }
         }
-        LogCell::Entry { term, label, status } => {
-            let what = label.clone().unwrap_or_else(|| phrase!("log.crown").to_string());
+        LogCell::Entry { term, label, key: about, status } => {
+            let crowns = || if count > 1 { phrase!("log.crowns", n = count) } else { phrase!("log.crown") };
+            let what = label.clone().unwrap_or_else(|| crowns().to_string());
             let name = AttrValue::from(
                 match status {
                     Status::Stored => phrase!("log.entry.copied", what = what),
@@ -138,9 +141,10 @@ fn cell(server: ServerId, index: Index, cell: &LogCell) -> Html {
             );
             html! {
                 <td {key} data-entry={format!("{server}:{index}")} data-term={term.to_string()} data-status={status.name()}
-                    aria-label={name.clone()} title={name}>
+                    data-about={about.clone()} aria-label={name.clone()} title={name}>
                     <div class={classes!("entry", hue(*term), status.name())}>
                         { label.as_ref().map_or_else(crown, |label| html! { <b>{ label }</b> }) }
+                        if count > 1 { <b>{ format!("×{count}") }</b> }
                     </div>
                 </td>
             }

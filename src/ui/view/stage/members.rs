@@ -5,7 +5,6 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::raft::ServerId;
-use crate::sim::statement::Statement;
 use crate::ui::browser::document;
 use crate::ui::draw::geometry::popup;
 use crate::ui::draw::geometry::rect::Rect;
@@ -20,22 +19,26 @@ use crate::ui::state::stage::queue;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
-use crate::ui::view::stage::use_measure;
+use crate::ui::view::stage::{find_all, use_measure};
 use crate::words::language::phrase;
+
+/// With more servers than this, a phone has no room for the seat's label.
+const MAX_ROOMY_SERVERS: usize = 5;
 
 /// Draws the seat and the open menu.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let has_seat = !model.is_workbench() && !model.screen.embedded && queue::next_server(model).is_some();
-    let waiting = model.stage.queue.iter().filter(|it| matches!(it, Statement::Add { .. })).count();
+    let waiting: Vec<ServerId> = queue::waiting_servers(model).collect();
     let name = phrase!("seat.add").to_string();
     let servers = model.frame.cluster.machines.len();
     html! {
         <>
             if has_seat {
-                <button class="seat" aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
+                <button class={classes!("seat", (servers > MAX_ROOMY_SERVERS).then_some("crowded"))} aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
                     <i>{ OutlineIcon::PLUS.view() }</i>
-                    if waiting > 0 {
-                        <span>{ phrase!("seat.waiting", n = waiting).to_string() }</span>
+                    if let Some(next) = waiting.first() {
+                        <b>{ next.to_string() }</b>
+                        <span class="wide-only">{ if waiting.len() == 1 { phrase!("seat.next") } else { phrase!("seat.more", n = waiting.len() - 1) }.to_string() }</span>
                     } else {
                         <span class="wide-only">{ name }</span><span class="narrow-only">{ phrase!("seat.add.short").to_string() }</span>
                     }
@@ -73,7 +76,7 @@ fn PressMenu(Props { menu, send, .. }: &Props) -> Html {
                 <div class="menu-head">
                     <span><b>{ &menu.title }</b>{ " " }{ &menu.state }</span>
                     { button("link-button", &phrase!("menu.details").to_string(), Msg::Toggle(Pane::Inspector), send) }
-                    { icon_button("btn plain square", icons::close(), "Close", Msg::Select(None), send) }
+                    { icon_button("btn plain square", icons::close(), phrase!("menu.close").text(), Msg::Select(None), send) }
                 </div>
             </div>
         </div>
@@ -89,8 +92,7 @@ fn place(area: &NodeRef, menu: &NodeRef, pressed: &[ServerId]) -> Option<()> {
             Point { x: it.x() + it.width() / 2.0 - field.x(), y: it.y() + it.height() / 2.0 - field.y() };
         Rect { center, size: Size { width: it.width(), height: it.height() } }
     };
-    let all = document().query_selector_all(".hit[data-server]").ok()?;
-    let all: Vec<Element> = (0..all.length()).filter_map(|nth| all.item(nth)?.dyn_into().ok()).collect();
+    let all = find_all(".hit[data-server]");
     let is_pressed =
         |it: &&Element| pressed.iter().any(|id| it.get_attribute("data-server") == Some(id.to_string()));
     let pressed: Vec<Rect> = all.iter().filter(is_pressed).map(rect_of).collect();

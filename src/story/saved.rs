@@ -5,9 +5,47 @@ use crate::raft::log::Log;
 use crate::raft::server::Server;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
-use crate::ui::state::picture::cells::{Row, Status};
-use crate::ui::state::picture::sides::newest_log;
+use crate::sim::machine::Machine;
 use crate::words;
+
+/// The progress of an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// In the log, but not known to be committed.
+    Stored,
+    /// Committed, but not applied yet.
+    Committed,
+    /// Applied to the store.
+    Applied,
+}
+
+#[cfg(any(feature = "app", test))]
+impl Status {
+    /// Returns the name used in classes and for screen readers.
+    pub fn name(self) -> &'static str {
+        match self {
+            Status::Stored => "stored",
+            Status::Committed => "committed",
+            Status::Applied => "applied",
+        }
+    }
+}
+
+/// Returns the last index at which any server holds an entry.
+pub fn highest_index(cluster: &Cluster) -> Index {
+    cluster.machines.values().map(|machine| log_of(machine).last_index()).max().unwrap_or_default()
+}
+
+/// Returns the log in a server's memory or, after a crash, on its disk.
+pub fn log_of(machine: &Machine) -> &Log {
+    machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
+}
+
+/// Returns the most up-to-date log among these servers (§5.4.1).
+pub(super) fn newest_log<'a>(cluster: &'a Cluster, servers: &[ServerId]) -> Option<&'a Log> {
+    let logs = servers.iter().filter_map(|id| cluster.machines.get(id)).map(log_of);
+    logs.max_by_key(|log| (log.last_term(), log.last_index()))
+}
 
 /// The saved entries of a cluster at one moment.
 pub(crate) struct SavedEntries<'a> {
@@ -31,16 +69,6 @@ impl<'a> SavedEntries<'a> {
         let has_it = |log: &Log| log.term(index) == Some(term);
         self.servers().any(|server| index <= server.commit_index && has_it(&server.log))
             || index <= self.applied && self.newest.is_some_and(has_it)
-    }
-
-    /// Marks the saved entries of a row as committed, even if its server hasn't heard.
-    pub fn mark(&self, row: &mut Row) {
-        for cell in &mut row.cells {
-            let copied = cell.entry.as_mut().filter(|entry| entry.status == Status::Stored);
-            if let Some(entry) = copied.filter(|entry| self.contains(cell.index, entry.term)) {
-                entry.status = Status::Committed;
-            }
-        }
     }
 
     /// Returns the index of the last saved entry; zero if there is none.
@@ -69,7 +97,7 @@ impl<'a> SavedEntries<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::picture::cells::tests::cluster;
+    use crate::story::tests::cluster;
 
     const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle";
 

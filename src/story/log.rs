@@ -1,37 +1,51 @@
 //! The stage's log: the newest entries of each server, which of them are saved, and the receipts for the last one.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
+use super::saved::{SavedEntries, Status, highest_index, log_of as log};
+use super::sides::sides;
+use super::standing::is_old_leader;
+use super::trace;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Log, Payload};
 use crate::raft::quorum::majority;
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
 use crate::store::{self, Command, text};
-use crate::ui::base::label::command_label;
-use crate::ui::state::picture::cells::{Status, highest_index, log};
-use crate::ui::state::picture::saved::SavedEntries;
-use crate::ui::state::picture::sides::sides;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
-/// The number of characters of an entry.
-const MAX_LABEL_LETTERS: usize = 16;
 /// The width of a crown, and what an entry needs beside its label, in characters.
 const CROWN_LETTERS: usize = 2;
 const PADDING_LETTERS: usize = 3;
+/// The numbers of crowns in a row that share one column, and the characters that their count needs.
+const MERGED_CROWNS: RangeInclusive<usize> = 3..=99;
+const COUNT_LETTERS: usize = 3;
+/// The number of bytes by which keys are told apart when one is pointed at.
+const MAX_KEY_BYTES: usize = 64;
 /// From this number of servers on, equal logs always share a row.
 const MIN_GROUPED_SERVERS: usize = 10;
 
 /// The visible part of all logs.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct LogTable {
-    /// The indexes in sight, oldest first.
-    pub columns: Vec<Index>,
+    /// The columns in sight, oldest first.
+    pub columns: Vec<Column>,
     /// The number of entries before and after them.
     pub hidden: (u64, u64),
     pub groups: Vec<LogGroup>,
+}
+
+/// One index, or several crowns in a row that look the same in every log.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Column {
+    /// The last index, whose entries are drawn.
+    pub index: Index,
+    /// The number of indexes.
+    pub count: u64,
 }
 
 /// Logs that don't conflict, on one side of a wall.
@@ -50,7 +64,7 @@ pub(crate) struct LogGroup {
 pub(crate) struct LogLine {
     pub servers: Vec<ServerId>,
     /// Its role or state; empty for a follower.
-    pub role: String,
+    pub role: &'static str,
     /// One for each column.
     pub cells: Vec<LogCell>,
     /// The index of its last entry, if its log ends before the columns.
@@ -67,6 +81,8 @@ pub(crate) enum LogCell {
     Entry {
         term: Term,
         label: Option<String>,
+        /// The beginning of the key that it writes or reads; `None` if it has no command.
+        key: Option<String>,
         status: Status,
     },
 }
@@ -80,6 +96,8 @@ pub(crate) struct Room {
     pub rows: usize,
     /// The last index to show; `None` for the newest.
     pub until: Option<Index>,
+    /// Whether a lesson's question is open, which "old leader" might answer.
+    pub is_quiz: bool,
 }
 
 impl LogTable {
@@ -89,20 +107,20 @@ impl LogTable {
         let is_shown = |id: &ServerId| members.contains(id) || cluster.machines[id].host.is_some();
         let servers: Vec<ServerId> = cluster.machines.keys().copied().filter(is_shown).collect();
         let end = highest_index(cluster);
-        let columns =
-            fit_columns(cluster, &servers, room.until.map_or(end, |until| until.min(end)), room.letters);
+        let mut builder = Builder { cluster, saved, columns: Vec::new(), is_quiz: room.is_quiz };
+        let last = room.until.map_or(end, |until| until.min(end));
+        builder.columns = builder.fit_columns(&servers, last, room.letters);
         let mut sides: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
         sides.iter_mut().for_each(|side| side.retain(is_shown));
         sides.retain(|side| !side.is_empty());
         let sides = if sides.is_empty() { vec![servers.clone()] } else { sides };
-        let builder = Builder { cluster, saved, columns };
         let mut groups = Vec::new();
         for (nth, side) in sides.iter().enumerate() {
             let of_side = without_conflicts(cluster, side).into_iter().enumerate();
             groups.extend(of_side.map(|(within, servers)| builder.group(&servers, nth > 0 && within == 0)));
         }
         let (first, last) = (builder.columns.first(), builder.columns.last());
-        let hidden = first.zip(last).map_or((0, 0), |(first, last)| (first.0 - 1, end.0 - last.0));
+        let hidden = first.zip(last).map_or((0, 0), |(first, last)| (first.before().0, end.0 - last.index.0));
         let mut table = LogTable { columns: builder.columns, hidden, groups };
         if table.height() > room.rows || servers.len() >= MIN_GROUPED_SERVERS {
             table.groups.iter_mut().for_each(LogGroup::share_rows);
@@ -116,30 +134,11 @@ impl LogTable {
     }
 }
 
-/// Returns the indexes up to `last` that fit, and at least one. Those that every server has compacted are left out.
-fn fit_columns(cluster: &Cluster, servers: &[ServerId], last: Index, letters: usize) -> Vec<Index> {
-    let logs: Vec<&Log> = servers.iter().map(|id| log(&cluster.machines[id])).collect();
-    let width = |index: Index| {
-        let mut terms = BTreeSet::new();
-        let different =
-            logs.iter().filter(|log| log.get(index).is_some_and(|entry| terms.insert(entry.term)));
-        let widths = different
-            .map(|log| label(cluster, log, index).map_or(CROWN_LETTERS, |label| label.chars().count()));
-        Some(widths.max()? + PADDING_LETTERS)
-    };
-    let (mut columns, mut used) = (Vec::new(), 0);
-    for index in (1..=last.0).rev().map(Index) {
-        let Some(width) = width(index) else {
-            columns.extend(columns.is_empty().then_some(index));
-            break;
-        };
-        used += width;
-        if used > letters && !columns.is_empty() {
-            break;
-        }
-        columns.insert(0, index);
+impl Column {
+    /// Returns the index before its first.
+    fn before(self) -> Index {
+        Index(self.index.0 - self.count)
     }
-    columns
 }
 
 /// Divides servers into groups whose logs don't conflict. Each group begins with its most up-to-date log.
@@ -162,10 +161,68 @@ fn without_conflicts(cluster: &Cluster, servers: &[ServerId]) -> Vec<Vec<ServerI
 struct Builder<'a> {
     cluster: &'a Cluster,
     saved: SavedEntries<'a>,
-    columns: Vec<Index>,
+    columns: Vec<Column>,
+    is_quiz: bool,
 }
 
 impl Builder<'_> {
+    /// Returns the columns up to `last` that fit, and at least one. What every server has compacted is left out.
+    fn fit_columns(&self, servers: &[ServerId], last: Index, letters: usize) -> Vec<Column> {
+        let machines: Vec<&Machine> = servers.iter().map(|id| &self.cluster.machines[id]).collect();
+        let (mut columns, mut used, mut index) = (Vec::new(), 0, last);
+        while index.0 > 0 {
+            let Some(width) = self.width(&machines, index) else {
+                columns.extend(columns.is_empty().then_some(Column { index, count: 1 }));
+                break;
+            };
+            let column = Column { index, count: self.count_crowns(&machines, index) };
+            used += width + if column.count > 1 { COUNT_LETTERS } else { 0 };
+            if used > letters && !columns.is_empty() {
+                break;
+            }
+            columns.insert(0, column);
+            index = column.before();
+        }
+        columns
+    }
+
+    /// Returns the characters that the entries at an index need; `None` if no log has one.
+    fn width(&self, machines: &[&Machine], index: Index) -> Option<usize> {
+        let mut terms = BTreeSet::new();
+        let logs = machines.iter().map(|machine| log(machine));
+        let different = logs.filter(|log| log.get(index).is_some_and(|entry| terms.insert(entry.term)));
+        let widths = different
+            .map(|log| label(self.cluster, log, index).map_or(CROWN_LETTERS, |label| label.chars().count()));
+        Some(widths.max()? + PADDING_LETTERS)
+    }
+
+    /// Returns the number of indexes that share the column which ends at `last`.
+    fn count_crowns(&self, machines: &[&Machine], last: Index) -> u64 {
+        // `None` stands for anything but a crown or a missing entry.
+        let look = |machine: &Machine, index: Index| match log(machine).get(index) {
+            Some(entry) if entry.payload == Payload::Noop => {
+                Some(Some(self.status(machine, index, entry.term)))
+            }
+            None if index > log(machine).prefix.index => Some(None),
+            Some(_) | None => None,
+        };
+        let is_alike = |index: &Index| {
+            machines
+                .iter()
+                .all(|machine| look(machine, *index).is_some_and(|it| Some(it) == look(machine, last)))
+        };
+        let count = (1..=last.0).rev().map(Index).take(*MERGED_CROWNS.end()).take_while(is_alike).count();
+        if MERGED_CROWNS.contains(&count) { count as u64 } else { 1 }
+    }
+
+    fn status(&self, machine: &Machine, index: Index, term: Term) -> Status {
+        match machine.host.as_ref().is_some_and(|host| index.0 <= host.store.applied()) {
+            true => Status::Applied,
+            false if self.saved.contains(index, term) => Status::Committed,
+            false => Status::Stored,
+        }
+    }
+
     fn group(&self, servers: &[ServerId], follows_wall: bool) -> LogGroup {
         let newest = log(&self.cluster.machines[&servers[0]]);
         let is_saved = |index: Index| {
@@ -173,12 +230,14 @@ impl Builder<'_> {
                 || newest.term(index).is_some_and(|term| self.saved.contains(index, term))
         };
         let (waiting, receipts) = match newest.last_index() {
-            last if is_saved(last) || !self.columns.contains(&last) => (None, Vec::new()),
+            last if is_saved(last) || !self.columns.iter().any(|column| column.index == last) => {
+                (None, Vec::new())
+            }
             _ => self.count_receipts(servers, newest),
         };
         let mut rows: Vec<LogLine> = servers.iter().map(|id| self.row(*id, receipts.contains(id))).collect();
         rows.sort_by_key(|row| row.servers[0]);
-        let saved = self.columns.iter().take_while(|index| is_saved(**index)).count();
+        let saved = self.columns.iter().take_while(|column| is_saved(column.index)).count();
         LogGroup {
             follows_wall,
             rows,
@@ -221,37 +280,41 @@ impl Builder<'_> {
 
     fn row(&self, id: ServerId, has_receipt: bool) -> LogLine {
         let machine = &self.cluster.machines[&id];
-        let (log, applied) = (log(machine), machine.host.as_ref().map_or(0, |host| host.store.applied()));
-        let cell = |index: &Index| match log.get(*index) {
-            None if *index <= log.prefix.index => LogCell::InSnapshot,
-            None => LogCell::Missing,
-            Some(entry) => {
-                let status = match self.saved.contains(*index, entry.term) {
-                    _ if index.0 <= applied => Status::Applied,
-                    true => Status::Committed,
-                    false => Status::Stored,
-                };
-                LogCell::Entry { term: entry.term, label: label(self.cluster, log, *index), status }
-            }
-        };
-        let role = match words::role_in(self.cluster, id) {
-            "leader" => phrase!("role.leader").to_string(),
-            "crashed" => phrase!("log.crashed").to_string(),
-            "paused" => phrase!("log.paused").to_string(),
-            "removed" => phrase!("log.removed").to_string(),
-            _ if self.saved.configuration().is_some_and(|it| !it.is_voter(id)) => {
-                phrase!("log.new").to_string()
-            }
-            _ => String::new(),
-        };
-        let ends_before = self.columns.first().is_some_and(|first| first.0 > 1 && log.last_index() < *first);
-        let ends_at = ends_before.then(|| log.last_index());
+        let end = log(machine).last_index();
+        let ends_before =
+            self.columns.first().is_some_and(|first| first.before().0 > 0 && end <= first.before());
         LogLine {
             servers: vec![id],
-            role,
-            cells: self.columns.iter().map(cell).collect(),
-            ends_at,
+            role: self.role(id).map_or("", |role| role.text()),
+            cells: self.columns.iter().map(|column| self.cell(machine, column.index)).collect(),
+            ends_at: ends_before.then_some(end),
             has_receipt,
+        }
+    }
+
+    fn cell(&self, machine: &Machine, index: Index) -> LogCell {
+        let log = log(machine);
+        match log.get(index) {
+            None if index <= log.prefix.index => LogCell::InSnapshot,
+            None => LogCell::Missing,
+            Some(entry) => LogCell::Entry {
+                term: entry.term,
+                label: label(self.cluster, log, index),
+                key: command(&entry.payload).map(|command| key_name(command.key())),
+                status: self.status(machine, index, entry.term),
+            },
+        }
+    }
+
+    /// Returns the word beside a server's name; `None` for a follower.
+    fn role(&self, id: ServerId) -> Option<Phrase> {
+        match words::role_in(self.cluster, id) {
+            "leader" if !self.is_quiz && is_old_leader(self.cluster, id) => Some(phrase!("label.old_leader")),
+            "leader" => Some(phrase!("role.leader")),
+            "crashed" => Some(phrase!("log.crashed")),
+            "paused" => Some(phrase!("log.paused")),
+            "removed" => Some(phrase!("log.removed")),
+            _ => self.saved.configuration().filter(|it| !it.is_voter(id)).map(|_| phrase!("log.new")),
         }
     }
 }
@@ -269,15 +332,22 @@ impl LogGroup {
     }
 }
 
+/// Returns the name by which an entry and a line of the data are matched.
+pub(crate) fn key_name(key: &[u8]) -> String {
+    text::escaped(&key[..key.len().min(MAX_KEY_BYTES)])
+}
+
+fn command(payload: &Payload) -> Option<Command> {
+    let Payload::Command(bytes) = payload else { return None };
+    Some(store::decode_command(bytes).ok()?.0.command)
+}
+
 /// Returns the words on an entry; `None` for a no-op.
 fn label(cluster: &Cluster, own: &Log, index: Index) -> Option<String> {
     let entry = own.get(index)?;
     let label = match &entry.payload {
         Payload::Noop => return None,
-        Payload::Command(bytes) => match store::decode_command(bytes).ok()?.0.command {
-            command @ Command::Set { .. } => command_label(&command),
-            command => format!("{} {}", command.name(), text::escaped(command.key())),
-        },
+        Payload::Command(_) => trace::label(&command(&entry.payload)?),
         Payload::Configuration(new) => {
             // A server that joined later doesn't know the first configuration, but its entry must read the same.
             let logs = cluster.machines.values().map(log);
@@ -286,7 +356,7 @@ fn label(cluster: &Cluster, own: &Log, index: Index) -> Option<String> {
             describe_change(before.max_by_key(|old| old.voters.len())?, new).to_string()
         }
     };
-    Some(text::cut(label.trim_end(), MAX_LABEL_LETTERS))
+    Some(label)
 }
 
 fn describe_change(old: &Configuration, new: &Configuration) -> Phrase {

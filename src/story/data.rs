@@ -6,12 +6,12 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use super::saved::SavedEntries;
+use super::sides::sides;
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::store::{self, Bytes, Command, Record, Store, Value, text};
-use crate::ui::state::picture::saved::SavedEntries;
-use crate::ui::state::picture::sides::sides;
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 

@@ -1,15 +1,15 @@
 //! The log and the data in chosen situations.
 
+use super::data::{Data, DataLine, Sight};
+use super::log::{LogCell, LogLine, LogTable, Room};
+use super::tests::cluster;
 use crate::raft::Index;
 use crate::sim::cluster::Cluster;
-use crate::ui::state::picture::cells::tests::cluster;
-use crate::ui::state::stage::data::{Data, DataLine, Sight};
-use crate::ui::state::stage::log::{LogCell, LogLine, LogTable, Room};
 
 const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle";
 /// Lets the followers hear what is saved.
 const HEARD: &str = "settle\nbeat S1\nsettle";
-const ROOM: Room = Room { letters: 60, rows: 12, until: None };
+const ROOM: Room = Room { letters: 60, rows: 12, until: None, is_quiz: false };
 
 fn after(lines: &str) -> Cluster {
     cluster(&format!("{ELECTED}\n{lines}"))
@@ -137,7 +137,7 @@ fn a_doomed_entry_is_never_under_the_brace() {
 #[test]
 fn whole_entries_fit_and_equal_rows_are_shared_when_room_is_short() {
     let cluster = after(&format!("SET x 1\nSET y 2\nSET z 3\n{HEARD}"));
-    let room = Room { letters: 17, rows: 3, until: None };
+    let room = Room { letters: 17, rows: 3, ..ROOM };
     assert_eq!(log(&cluster, room), ["S1 [y = 2]a [z = 3]a", "S2S3 [y = 2]a [z = 3]a", "2 saved; "]);
     assert_eq!(LogTable::of(&cluster, Room { until: Some(Index(2)), ..room }).hidden, (0, 2));
 }
@@ -154,4 +154,26 @@ fn a_change_of_members_reads_the_same_in_the_log_of_the_new_server() {
     let rows = log(&after(&format!("add S4\n{HEARD}\n{HEARD}\n{HEARD}")), ROOM);
     assert_eq!(rows[3], "S4 []a [S4 joins]a [S4 votes]a");
     assert_eq!(rows[0][2..], rows[3][2..]);
+}
+
+#[test]
+fn crowns_in_a_row_share_a_column_while_they_look_the_same() {
+    let elections = format!("timeout S2\n{}", "settle\ntimeout S3\nsettle\ntimeout S2\n".repeat(2));
+    let counts = |lines: &str| {
+        let table = LogTable::of(&after(&format!("SET x 1\nsettle\n{elections}{lines}")), ROOM);
+        (table.hidden, table.columns.iter().map(|column| column.count).collect::<Vec<_>>())
+    };
+    assert_eq!(counts("settle\nbeat S2\nsettle"), ((0, 0), vec![1, 1, 5]));
+    assert_eq!(counts("settle"), ((0, 0), vec![1, 1, 3, 1, 1]), "only S2 has applied the last two");
+}
+
+#[test]
+fn only_the_earlier_of_two_leaders_is_old_and_no_question_is_given_away() {
+    let cluster = after("partition S1 | S2 S3\ntimeout S2\nsettle");
+    let roles = |is_quiz| {
+        let groups = LogTable::of(&cluster, Room { is_quiz, ..ROOM }).groups;
+        groups.into_iter().flat_map(|group| group.rows).map(|row| row.role).collect::<Vec<_>>()
+    };
+    assert_eq!(roles(false), ["old leader", "leader", ""]);
+    assert_eq!(roles(true), ["leader", "leader", ""]);
 }

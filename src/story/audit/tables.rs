@@ -1,0 +1,124 @@
+//! Compares the log, the data and the signs of a split with what the events have reported.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::facts::{Facts, log};
+use super::{Moment, require};
+use crate::raft::{Index, ServerId};
+use crate::store::Store;
+use crate::story::data::{Agreement, Data, Sight};
+use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
+use crate::story::saved::Status;
+use crate::story::sides::sides;
+use crate::words::language::phrase;
+
+const ROOM: Room = Room { letters: 30, rows: usize::MAX, until: None, is_quiz: false };
+const NUMBERS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+
+/// Checks the look of each entry, the brace, the receipts and the word "old leader".
+pub(super) fn check_log(Moment { facts, .. }: &Moment) -> Result<(), String> {
+    // Nobody can know of a commit whose only witness has crashed.
+    if !facts.is_commit_known() {
+        return Ok(());
+    }
+    let table = LogTable::of(facts.cluster, ROOM);
+    table.groups.iter().try_for_each(|group| {
+        check_receipts(group)?;
+        group.rows.iter().try_for_each(|row| check_row(facts, &table.columns, group, row))
+    })
+}
+
+fn check_receipts(group: &LogGroup) -> Result<(), String> {
+    let ticks: usize = group.rows.iter().filter(|row| row.has_receipt).map(|row| row.servers.len()).sum();
+    let numbers: Vec<usize> = group.waiting.split(' ').filter_map(|word| word.parse().ok()).collect();
+    let is_true = match numbers[..] {
+        [has, needs] => has < needs && ticks <= has,
+        _ => ticks == 0 || !group.waiting.is_empty(),
+    };
+    require(is_true, || format!("wrong receipts: {group:?}"))
+}
+
+fn check_row(facts: &Facts, columns: &[Column], group: &LogGroup, row: &LogLine) -> Result<(), String> {
+    let id = row.servers[0];
+    for (nth, (column, cell)) in columns.iter().zip(&row.cells).enumerate() {
+        let shown = if let LogCell::Entry { status, .. } = cell { Some(*status) } else { None };
+        let mut indexes = (0..column.count).map(|back| Index(column.index.0 - back));
+        require(indexes.all(|index| status(facts, id, index) == shown), || format!("{column:?} of {row:?}"))?;
+        let is_braced = nth < group.saved;
+        require(shown.is_none_or(|it| (it != Status::Stored) == is_braced), || {
+            format!("brace of {group:?}")
+        })?;
+    }
+    let elected_in = |id: ServerId| facts.record.elected_in.get(&id);
+    let is_true = match row.role {
+        role if role == phrase!("role.leader").text() => facts.leader() == Some(id),
+        role if role == phrase!("label.old_leader").text() => {
+            facts.leadership(id).is_some() && facts.record.elected_in.values().max() != elected_in(id)
+                || facts.leader() != Some(id)
+        }
+        _ => true,
+    };
+    require(is_true, || format!("{id} is not the {}", row.role))
+}
+
+/// Returns how far a server's entry has come; `None` if it has none.
+fn status(facts: &Facts, id: ServerId, index: Index) -> Option<Status> {
+    let entry = log(facts.cluster, id).get(index)?;
+    Some(match facts.cluster.machines[&id].host.as_ref() {
+        Some(host) if index.0 <= host.store.applied() => Status::Applied,
+        _ if facts.record.committed_terms.get(&index) == Some(&entry.term) => Status::Committed,
+        _ => Status::Stored,
+    })
+}
+
+/// Checks the dots, the values and the verdict.
+pub(super) fn check_data(Moment { facts, .. }: &Moment) -> Result<(), String> {
+    let data = Data::of(facts.cluster, false, &Sight { lines: 99, ..Sight::default() });
+    let store = |id: &ServerId| facts.cluster.machines[id].host.as_ref().map(|host| (*id, &host.store));
+    let stores: BTreeMap<ServerId, &Store> = data.groups.concat().iter().filter_map(store).collect();
+    let held = stores.iter().flat_map(|(id, store)| store.records().map(|(key, _)| (key, *id)));
+    let lines = data.lines.iter().filter(|line| line.value.is_some());
+    let dots = lines.clone().flat_map(|line| line.holders.iter().map(|id| (&line.key[..], *id)));
+    require(held.collect::<BTreeSet<_>>() == dots.collect(), || format!("dots of {data:?}"))?;
+    for line in lines {
+        let value = |id: &ServerId| stores[id].get(&line.key).map(|record| &record.value);
+        let text = value(&line.holders[0]).and_then(|value| value.string());
+        let is_true = line.holders.iter().all(|id| value(id) == value(&line.holders[0]))
+            && text.is_none_or(|text| line.value.as_ref().is_some_and(|shown| shown.as_bytes() == &text[..]));
+        require(is_true, || format!("wrong value: {line:?}"))?;
+    }
+    require(is_verdict_true(facts, &data, &stores), || format!("false: {}", data.verdict))
+}
+
+fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Store>) -> bool {
+    let lag =
+        |store: &Store| facts.record.committed_writes.iter().filter(|it| it.0 > store.applied()).count();
+    let behind: Vec<&ServerId> =
+        stores.iter().filter(|(_, store)| lag(store) > 0).map(|(id, _)| id).collect();
+    let are_equal =
+        stores.values().zip(stores.values().skip(1)).all(|(one, other)| one.records().eq(other.records()));
+    let is_named = |id: &&ServerId| data.verdict.contains(&id.to_string());
+    match (data.agreement, stores.values().map(|store| lag(store)).max()) {
+        (agreement, _) if !facts.is_commit_known() => agreement != Agreement::Agree || are_equal,
+        (Agreement::Behind, None) => true,
+        (Agreement::Agree, Some(0)) => are_equal,
+        (Agreement::Behind, Some(most @ 1..)) => {
+            let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
+            let are_named =
+                behind.iter().all(is_named) || data.verdict.starts_with(&behind.len().to_string());
+            are_named && data.verdict.contains(&format!(" {count} write"))
+        }
+        (Agreement::Agree | Agreement::Behind | Agreement::Disagree, _) => false,
+    }
+}
+
+/// Checks that no link joins two sides, and that the leader that can save isn't on a side that says it can't.
+pub(super) fn check_signs(Moment { facts, .. }: &Moment) -> Result<(), String> {
+    let sides = sides(facts.cluster);
+    sides.iter().try_for_each(|side| {
+        let mut outside = facts.running.iter().filter(|server| !side.servers.contains(&server.id));
+        let is_apart = outside.all(|other| side.servers.iter().all(|id| !facts.talk(*id, other.id)));
+        let saves = side.servers.iter().any(|id| facts.is_unchallenged(*id) && facts.is_member(*id));
+        require(is_apart && (side.has_majority || !saves), || format!("wrong sign: {side:?}"))
+    })
+}

@@ -1,0 +1,134 @@
+//! The sides of a network partition, and which of them can commit.
+
+use std::collections::BTreeSet;
+
+use super::saved::newest_log;
+use crate::raft::ServerId;
+use crate::raft::quorum::majority;
+use crate::sim::cluster::Cluster;
+use crate::words;
+use crate::words::language::phrase;
+
+/// A group of servers whose links to all other servers are cut in both directions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Side {
+    /// Its servers in order, including crashed ones.
+    pub servers: Vec<ServerId>,
+    /// Whether one of them reaches a majority of running voters.
+    pub has_majority: bool,
+    /// The label that says whether this side can commit, such as `Can save`.
+    pub verdict: &'static str,
+    /// The count behind the verdict: `3 of 5 servers`.
+    pub reason: String,
+}
+
+/// Returns the sides in the order of their first servers; empty unless the network is split.
+pub fn sides(cluster: &Cluster) -> Vec<Side> {
+    let groups = if cluster.network.any_cut() { connected_groups(cluster) } else { Vec::new() };
+    if groups.len() < 2 {
+        return Vec::new();
+    }
+    groups.into_iter().filter_map(|servers| judge_side(cluster, servers)).collect()
+}
+
+/// Returns whether a server was removed and switched off. It neither joins two sides nor is one.
+pub(crate) fn is_gone(cluster: &Cluster, id: ServerId) -> bool {
+    cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none()) && !words::is_member(cluster, id)
+}
+
+fn connected_groups(cluster: &Cluster) -> Vec<Vec<ServerId>> {
+    let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
+    let mut groups: Vec<Vec<ServerId>> = Vec::new();
+    let (gone, present): (Vec<ServerId>, Vec<ServerId>) =
+        cluster.machines.keys().partition(|id| is_gone(cluster, **id));
+    for id in present {
+        let is_linked =
+            |group: &mut Vec<ServerId>| group.iter().any(|to| !is_cut(id, *to) || !is_cut(*to, id));
+        let mut merged: Vec<ServerId> = groups.extract_if(.., is_linked).flatten().chain([id]).collect();
+        merged.sort();
+        groups.insert(groups.partition_point(|group| group[0] < merged[0]), merged);
+    }
+    for id in gone {
+        let nearest = |group: &&mut Vec<ServerId>| group.iter().map(|other| other.0.abs_diff(id.0)).min();
+        if let Some(group) = groups.iter_mut().min_by_key(nearest) {
+            group.insert(group.partition_point(|other| *other < id), id);
+        }
+    }
+    groups.sort();
+    groups
+}
+
+/// Decides whether a side has a majority. Uses the side's own configuration, because it can't learn of a later one.
+fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
+    let newest = newest_log(cluster, &servers)?;
+    let configuration = newest.configuration_at(newest.last_index()).1;
+    let reached = |from: ServerId, voters: &BTreeSet<ServerId>| {
+        voters.iter().filter(|to| cluster.can_talk(from, **to)).count()
+    };
+    let voters_here = || servers.iter().copied().filter(|id| configuration.is_voter(*id));
+    // A joint configuration needs both majorities, so the weaker one decides.
+    let weakest = |id| {
+        let sets = [&configuration.voters].into_iter().chain(&configuration.outgoing);
+        let counts = sets.map(|voters| (reached(id, voters), voters));
+        counts.map(|(count, voters)| (count >= majority(voters.len()), count, voters)).min()
+    };
+    let (has_majority, count, voters) =
+        voters_here().filter_map(weakest).max().unwrap_or((false, 0, &configuration.voters));
+    let present = || servers.iter().filter(|id| voters.contains(id));
+    let (n, all) = (count, voters.len());
+    let reason = match count {
+        _ if count == servers.iter().filter(|id| !is_gone(cluster, **id)).count() => {
+            phrase!("side.servers", n = n, all = all)
+        }
+        _ if count == present().count() => phrase!("side.voters", n = n, all = all),
+        _ if count == present().filter(|id| cluster.machines[id].is_running()).count() => {
+            phrase!("side.running", n = n, all = all)
+        }
+        _ => phrase!("side.connected", n = n, all = all),
+    };
+    // With a rule switched off or a faulty disk, the count alone doesn't decide.
+    let is_faulty = |id: &ServerId| cluster.machines[id].disk.fault.is_some();
+    let verdict = match (has_majority, cluster.rules.are_modified()) {
+        (true, false) if !servers.iter().any(is_faulty) => phrase!("side.can_save"),
+        (true, _) => phrase!("side.majority"),
+        (false, false) => phrase!("side.cannot_save"),
+        (false, true) => phrase!("side.no_majority"),
+    };
+    Some(Side { has_majority, verdict: verdict.text(), reason: reason.to_string(), servers })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::story::tests::cluster;
+
+    fn verdicts(lines: &str) -> Vec<String> {
+        let describe = |side: &Side| format!("{} {}: {}", side.servers[0], side.verdict, side.reason);
+        sides(&cluster(lines)).iter().map(describe).collect()
+    }
+
+    #[test]
+    fn only_a_running_majority_can_save() {
+        let alone = "S2 Can’t save: 1 of 3 servers";
+        assert_eq!(verdicts("partition S2 | S1 S3"), ["S1 Can save: 2 of 3 servers", alone]);
+        assert_eq!(verdicts("partition S2 | S1 S3\nkill S3"), ["S1 Can’t save: 1 of 3 running", alone]);
+        assert_eq!(
+            verdicts("partition S2 | S1 S3\ncut S1 -> S3"),
+            ["S1 Can’t save: 1 of 3 connected", alone]
+        );
+        assert_eq!(verdicts("partition S1 | S2 | S3").len(), 3);
+    }
+
+    #[test]
+    fn a_removed_server_that_is_off_makes_no_side_and_bridges_none() {
+        let removed = "set timers=off fsync=0ms\ntimeout S1\nsettle\nremove S3\nsettle\nkill S3";
+        assert_eq!(verdicts(&format!("{removed}\npartition S1 | S2")).len(), 2);
+        assert_eq!(verdicts(&format!("{removed}\ncut S1 - S2")).len(), 2);
+    }
+
+    #[test]
+    fn cuts_that_leave_a_path_are_no_split() {
+        assert!(verdicts("cut S1 - S2").is_empty());
+        assert!(verdicts("cut S1 - S2\ncut S1 -> S3").is_empty());
+    }
+}

@@ -1,0 +1,185 @@
+//! Checks that walls, verdicts and clients have room in every kind of split.
+
+use super::*;
+use crate::ui::draw::geometry::{Anchor, ServerPosition};
+
+/// Lays out servers that are grouped by one letter each.
+fn split_layout((width, height): (f64, f64), letters: &str) -> Layout {
+    let servers: Vec<ServerId> = (1..=letters.len() as u16).map(ServerId).collect();
+    let group = |letter| {
+        servers.iter().zip(letters.chars()).filter(|(_, own)| *own == letter).map(|(id, _)| *id).collect()
+    };
+    let groups = ('a'..='e').map(group).filter(|group: &Vec<_>| !group.is_empty()).collect();
+    Layout::new(&LayoutInput {
+        size: Size { width, height },
+        servers,
+        groups,
+        clients: vec![ClientId(1), ClientId(2)],
+        client_groups: vec![0, 1],
+        ..LayoutInput::default()
+    })
+}
+
+#[test]
+fn walls_separate_exactly_the_groups_and_touch_no_server() {
+    let many = [format!("a{}", "b".repeat(24)), "ab".repeat(12), "abc".repeat(3)];
+    let few = ["ab", "abb", "aba", "abc", "abab", "aabbb", "abbba", "ababa", "abbbb", "abccc", "abcde"];
+    for size in [(896.0, 457.0), (768.0, 300.0), (362.0, 270.0)] {
+        for letters in few.into_iter().chain(many.iter().map(String::as_str)) {
+            let Layout { plan, walls, .. } = split_layout(size, letters);
+            let servers = || plan.servers.values().map(|place| place.at).zip(letters.chars());
+            for (at, group) in servers() {
+                assert!(
+                    walls.iter().all(|wall| wall.distance(at) > plan.scale.radius * TIMER_RADIUS),
+                    "{letters} in {size:?}"
+                );
+                for (other, other_group) in servers() {
+                    let is_walled = walls.iter().any(|wall| wall.crossing(at, other).is_some());
+                    assert_eq!(is_walled, group != other_group, "{letters} in {size:?}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_client_reaches_its_side_without_crossing_the_wall() {
+    for size in [(896.0, 457.0), (390.0, 280.0)] {
+        for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba", "abb"] {
+            let Layout { plan, walls, floors, .. } = split_layout(size, letters);
+            assert_eq!(plan.clients.len(), 2);
+            for (client, floor) in plan.clients.values().zip(&floors) {
+                assert!(
+                    floor.iter().all(|at| walls[0].crossing(*client, *at).is_none()),
+                    "{letters} in {size:?}"
+                );
+            }
+        }
+    }
+}
+
+/// The rings of free play on two laptops, a phone and a projector: width, height, and whether it is presented.
+const STAGES: [(f64, f64, bool); 4] =
+    [(851.0, 385.0, false), (797.0, 355.0, false), (390.0, 204.0, false), (667.0, 457.0, true)];
+
+/// Returns the layout of every split of neighbours from the rest, with a client on each side except on a phone.
+fn every_split() -> impl Iterator<Item = (String, Layout)> {
+    let splits = [3, 5, 7]
+        .into_iter()
+        .flat_map(|all| (1..=all / 2).flat_map(move |few| (0..all).map(move |turn| (all, few, turn))));
+    splits.flat_map(|(all, few, turn): (u16, u16, u16)| {
+        STAGES.map(|(width, height, presenting)| {
+            let servers: Vec<ServerId> = (1..=all).map(ServerId).collect();
+            let (small, large): (Vec<_>, Vec<_>) = servers.iter().partition(|id| (id.0 + turn) % all < few);
+            let mut groups = vec![small, large];
+            groups.sort();
+            let count = if width < MIN_LAPTOP_WIDTH { 0 } else { 2 };
+            let name = format!("{groups:?} in {width}");
+            let (clients, client_groups) = (0..count).map(|nth| (ClientId(nth as u32 + 1), nth)).unzip();
+            let size = Size { width, height };
+            let input =
+                LayoutInput { size, presenting, client_cards: true, servers, clients, groups, client_groups };
+            (name, Layout::new(&input))
+        })
+    })
+}
+
+#[test]
+fn in_every_split_verdicts_and_clients_are_on_their_side_and_touch_nothing() {
+    let mut faults = Vec::new();
+    for (name, Layout { plan, walls, floors, verdict_boxes, cards }) in every_split() {
+        let signs = verdict_boxes.iter().zip(&floors).filter(|(sign, _)| sign.size.width > 0.0);
+        if plan.servers.len() <= 5 && signs.clone().count() < 2 {
+            faults.push(format!("a verdict is missing: {name}"));
+        }
+        let boxes: Vec<_> = signs.chain(cards.iter().zip(&floors)).collect();
+        for (nth, (rect, floor)) in boxes.iter().enumerate() {
+            let mut along_wall =
+                (0..=99).map(|step| walls[0].from.toward(walls[0].to, f64::from(step) / 99.0));
+            let touches_server = |place: &ServerPosition| {
+                rect.circle_overlap(place.at, plan.scale.radius * TIMER_RADIUS) > 0.0
+                    || rect.overlap(label_box(place, plan.scale, plan.servers.len())) > 0.0
+            };
+            let is_bad = walls[0].crossing(rect.center, wall::centre(floor)).is_some()
+                || along_wall.any(|at| rect.circle_overlap(at, THICKNESS * plan.scale.k / 2.0) > 0.0)
+                || plan.servers.values().any(touches_server)
+                || boxes[..nth].iter().any(|(other, _)| rect.overlap(**other) > 0.0);
+            faults.extend(is_bad.then(|| format!("box {nth} of {name}")));
+        }
+    }
+    assert!(faults.is_empty(), "{} faults: {faults:#?}", faults.len());
+}
+
+#[test]
+fn the_line_of_a_client_has_a_gap_where_it_would_cross_a_verdict() {
+    let layout = split_layout((851.0, 385.0), "aabbb");
+    let pieces = |y: f64| {
+        let Point { x, .. } = layout.verdict_boxes[0].center;
+        let line = Lane::new(Point { x: x - 100.0, y }, Point { x: x + 100.0, y }, 0.0, 0.0, 0.0);
+        layout.path_around_texts(&line, |_| false).matches('M').count()
+    };
+    assert_eq!([layout.verdict_boxes[0].center.y, -50.0].map(pieces), [2, 1]);
+}
+
+/// Returns points on the outline of a candidate's label: `wants to lead`, its pips and its count.
+fn candidate_outline(
+    ServerPosition { at, label }: &ServerPosition,
+    scale: Scale,
+    servers: usize,
+) -> Vec<Point> {
+    let (word, pips) = (6.4, 0.86 * (servers + 1) as f64);
+    let (width, lines) = match label.anchor {
+        Anchor::Middle => (if scale.beside { word + pips } else { word }, 0.0),
+        Anchor::Start | Anchor::End => (word, 2.4),
+    };
+    let point = |step: u8, y: f64| Point {
+        x: at.x + label.at.x + scale.font * (width * f64::from(step) / 16.0 - word * label.anchor.share()),
+        y: at.y + label.at.y + scale.font * y,
+    };
+    (0..=16).flat_map(|step| [point(step, -0.75), point(step, lines)]).collect()
+}
+
+#[test]
+fn walls_and_verdicts_keep_clear_of_labels_and_votes() {
+    let mut touched = Vec::new();
+    for size in [
+        (1300.0, 600.0),
+        (980.0, 457.0),
+        (870.0, 360.0),
+        (920.0, 240.0),
+        (600.0, 380.0),
+        (390.0, 264.0),
+        (390.0, 228.0),
+    ] {
+        for letters in ["abb", "aba", "aab", "aabbb", "abbaa", "aabba", "aaabb", "abbba", "abbbb"] {
+            let Layout { plan, walls, verdict_boxes, .. } = split_layout(size, letters);
+            for (id, place) in &plan.servers {
+                let outline = candidate_outline(place, plan.scale, letters.len());
+                if outline.iter().any(|at| walls[0].distance(*at) < THICKNESS * plan.scale.k / 2.0) {
+                    touched.push(format!("the wall and {id} of {letters} in {size:?}"));
+                }
+                if outline.iter().any(|at| verdict_boxes.iter().any(|sign| sign.nearest(*at) == *at)) {
+                    touched.push(format!("a verdict and {id} of {letters} in {size:?}"));
+                }
+            }
+        }
+    }
+    assert!(touched.is_empty(), "{touched:#?}");
+}
+
+#[test]
+fn two_cards_on_the_small_side_leave_its_verdict_visible() {
+    for (width, height) in [(675.0, 461.0), (684.0, 461.0), (704.0, 461.0), (1030.0, 700.0)] {
+        let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
+        let Layout { cards, verdict_boxes, .. } = Layout::new(&LayoutInput {
+            size: Size { width, height },
+            presenting: true,
+            client_cards: true,
+            groups: vec![servers[..2].to_vec(), servers[2..].to_vec()],
+            servers,
+            clients: vec![ClientId(1), ClientId(2)],
+            client_groups: vec![0, 0],
+        });
+        assert_eq!(cards.iter().filter(|card| card.overlap(verdict_boxes[0]) < 2.0).count(), 2, "{width}");
+    }
+}
