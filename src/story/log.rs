@@ -21,6 +21,8 @@ use crate::words::language::{Phrase, phrase};
 /// The width of a crown, and what an entry needs beside its label, in characters.
 const CROWN_LETTERS: usize = 2;
 const PADDING_LETTERS: usize = 3;
+/// The characters that "2 receipts, needs 3" takes under the entries that aren't saved.
+const WAITING_LETTERS: usize = 13;
 /// The numbers of crowns in a row that share one column, and the characters that their count needs.
 const MERGED_CROWNS: RangeInclusive<usize> = 3..=99;
 const COUNT_LETTERS: usize = 3;
@@ -177,6 +179,12 @@ impl Builder<'_> {
             };
             let column = Column { index, count: self.count_crowns(&machines, index) };
             used += width + if column.count > 1 { COUNT_LETTERS } else { 0 };
+            let is_unsaved = |machine: &&Machine| {
+                log(machine).get(index).is_some_and(|entry| !self.saved.contains(index, entry.term))
+            };
+            if machines.iter().any(is_unsaved) {
+                used = used.max(WAITING_LETTERS);
+            }
             if used > letters && !columns.is_empty() {
                 break;
             }

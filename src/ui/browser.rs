@@ -1,6 +1,7 @@
 //! The browser layer: runs the model's side effects and turns global DOM events into messages.
 
 mod announcer;
+pub(crate) mod article;
 pub(crate) mod clipboard;
 pub(crate) mod fetching;
 pub(crate) mod files;
@@ -54,12 +55,16 @@ pub(crate) fn document() -> Document {
 
 /// Reads the saved state and the system's preferences.
 pub fn startup_input() -> StartupInput {
-    let embedded = embed::is_requested(&window().location().search().unwrap_or_default());
+    let query = window().location().search().unwrap_or_default();
+    let embedded = embed::is_requested(&query);
+    let theme = embed::requested_theme(&query).filter(|_| embedded).map(String::from);
     // An embed neither restores nor saves the user's runs.
     let here = if embedded { None } else { run_storage::last_open_in_tab() };
     StartupInput {
         look: Preferences {
-            theme: load_setting(THEME_KEY).map_or(Theme::System, |theme| Theme::named(&theme)),
+            theme: theme
+                .or_else(|| load_setting(THEME_KEY))
+                .map_or(Theme::System, |theme| Theme::named(&theme)),
             letters: load_setting(LETTER_SHORTCUTS_KEY).is_none_or(|letters| letters != OFF),
         },
         dark_system: matches_media(DARK_THEME_QUERY),

@@ -141,6 +141,7 @@ impl Component for App {
         let mut listeners = browser::listen(&send, left);
         if model.screen.embedded {
             listeners.push(browser::on_fully_loaded(ctx.link().callback(|()| AppMsg::Loaded)));
+            listeners.extend(browser::article::listen(&send));
         }
         let mut app = App {
             model,
@@ -207,6 +208,7 @@ impl Component for App {
         if let Some(notes_sender) = &mut self.notes_sender {
             notes_sender.send_state(&self.model, is_asked);
         }
+        self.model.article.outbox.drain(..).for_each(|message| browser::article::post(&message));
         panic_backup::refresh(&self.model);
         match (self.model.runs.trouble.is_some(), &self.unload_listener) {
             (true, None) => self.unload_listener = Some(browser::ask_before_leaving()),

@@ -1,6 +1,7 @@
 //! All logic of the user interface: a message and a model give the next model. No Yew and no browser, so it is tested natively.
 
 pub(crate) mod announcements;
+mod article;
 pub mod caption;
 pub mod console;
 pub mod find;

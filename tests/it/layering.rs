@@ -60,7 +60,7 @@ const FEATURES: &[&[&str]] = &[
     &["run::runs", "run::scenario", "run::sharing"],
     &["find::search"],
     &["guide"],
-    &["stage"],
+    &["stage", "article"],
     &["pace", "startup", "typing"],
     &["update"],
 ];

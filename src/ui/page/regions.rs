@@ -136,7 +136,12 @@ impl App {
         let side =
             story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
         Story {
-            health: health::line((!model.learning.is_asking()).then_some(&telling), frame, send),
+            health: health::line(
+                (!model.learning.is_asking()).then_some(&telling),
+                frame,
+                model.learning.is_for_beginners(),
+                send,
+            ),
             action_buttons: html! { <ActionButtons {offers} {side} {next} send={send.clone()} /> },
             guide: view::guide::view(model, is_guided, card.as_ref(), send),
             is_your_turn: card.as_ref().is_some_and(|card| card.is_your_turn),

@@ -19,6 +19,7 @@ use crate::ui::state::time::playback::Playback;
 use crate::ui::state::time::throttled_frame::ThrottledFrame;
 use crate::ui::state::time::vertical::VerticalHistory;
 use crate::ui::state::time::window::Window;
+use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
 use crate::ui::state::types::compare_runs::RunComparison;
 use crate::ui::state::types::event_list::EventList;
@@ -118,6 +119,7 @@ pub struct Model {
     pub errands: Vec<SideEffect>,
     pub(crate) guide: Guide,
     pub(crate) stage: Stage,
+    pub(crate) article: Article,
     /// Returns the page's time in milliseconds, to limit the work in one frame. It is constant in tests.
     pub(crate) stopwatch: fn() -> f64,
     /// The real cluster; `None` unless the page watches one.

@@ -7,6 +7,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::find::worker::SearchRequest;
 use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::types::article::ArticleMsg;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::compare_runs::CompareMsg as Beside;
 use crate::ui::state::types::editing::Edit;
@@ -254,6 +255,8 @@ pub enum Msg {
     },
     /// An action at the stage's field, its seat or its menus.
     Stage(StageMsg),
+    /// A request from the article that embeds the page.
+    Article(ArticleMsg),
 }
 
 /// A side effect that the model asks the browser layer to run.

@@ -13,6 +13,7 @@ pub mod presets;
 pub mod runs;
 pub mod saved_run;
 pub(crate) mod scenario;
+mod script_link;
 pub mod set_button;
 pub mod sharing;
 pub mod zone;

@@ -24,7 +24,7 @@ impl Model {
         );
         panes.set(Pane::Console, panes.has(Pane::Console) && !screen.folded);
         if self.has_lesson_history() {
-            panes.set(Pane::History, screen.lesson_history);
+            panes.set(Pane::History, screen.lesson_history.unwrap_or(!self.learning.is_for_beginners()));
         }
         panes
     }
@@ -71,7 +71,7 @@ impl Model {
 pub(crate) fn toggle(model: &mut Model, pane: Pane) {
     let opens = !model.panes().has(pane);
     match pane {
-        Pane::History if model.has_lesson_history() => return model.screen.lesson_history = opens,
+        Pane::History if model.has_lesson_history() => return model.screen.lesson_history = Some(opens),
         Pane::Console if opens || model.screen.rail == Rail::Learn => {
             return model.screen.show_rail(Rail::Console);
         }

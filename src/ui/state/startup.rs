@@ -18,6 +18,7 @@ use crate::ui::state::time::playback::Playback;
 use crate::ui::state::time::throttled_frame::ThrottledFrame;
 use crate::ui::state::time::vertical::VerticalHistory;
 use crate::ui::state::time::window::Window;
+use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::last_statement::LastStatement;
@@ -72,6 +73,7 @@ impl Model {
             errands: Vec::new(),
             guide: Guide { idle_time: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
             stage: Stage::default(),
+            article: Article::default(),
             live: None,
             stopwatch: || 0.0,
             last_key: None,

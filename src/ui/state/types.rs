@@ -1,5 +1,6 @@
 //! The data types of the model and its messages. No function here takes a model.
 
+pub(crate) mod article;
 pub mod branches;
 pub mod compare_runs;
 pub mod editing;

@@ -32,7 +32,7 @@ use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::{guide, stage, typing};
+use crate::ui::state::{article, guide, stage, typing};
 use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
@@ -50,6 +50,7 @@ pub fn update(model: &mut Model, msg: Msg) -> bool {
     if model.screen.panes_to_save() != panes && !model.screen.embedded {
         model.errands.push(SideEffect::KeepPanes);
     }
+    article::report_changes(model);
     model.reading.edition += u32::from(needs_full_render);
     needs_full_render || !Rc::ptr_eq(&frame, &model.frame) || !Rc::ptr_eq(&told, &model.reading.told)
 }
@@ -257,6 +258,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Close(pane) => screen::close(model, pane),
         Msg::Live(msg) => update_live(model, msg),
         Msg::Stage(msg) => stage::update(model, msg),
+        Msg::Article(request) => article::update(model, request),
         Msg::Key { press, at } => typing::press(model, &press, at, apply_unless_locked),
     }
 }

@@ -14,12 +14,18 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
-use crate::ui::view::header::rules_off;
+use crate::ui::view::header::{modified_tag, rules_off};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
 /// Draws the health line. `narration` is `None` while a lesson asks a question that the line might answer.
-pub(crate) fn line(narration: Option<&Narration>, frame: &Frame, send: &Callback<Msg>) -> Html {
+/// A beginner isn't given the ids of the rules that are off.
+pub(crate) fn line(
+    narration: Option<&Narration>,
+    frame: &Frame,
+    is_for_beginners: bool,
+    send: &Callback<Msg>,
+) -> Html {
     let (icon, verdict, meaning) = match narration {
         None => (
             OutlineIcon::QUESTION,
@@ -31,6 +37,11 @@ pub(crate) fn line(narration: Option<&Narration>, frame: &Frame, send: &Callback
             (icon, verdict.clone(), meaning.clone())
         }
     };
+    let (tag, meaning) = match is_for_beginners && frame.cluster.rules.are_modified() {
+        true if narration.is_some() => (modified_tag(), phrase!("health.rules.some").to_string()),
+        true => (modified_tag(), meaning),
+        false => (rules_off(&frame.cluster), meaning),
+    };
     let broken = frame.violations.first().map(|violation| violation.invariant);
     let alarm = broken.filter(|_| narration.is_some());
     html! {
@@ -38,7 +49,7 @@ pub(crate) fn line(narration: Option<&Narration>, frame: &Frame, send: &Callback
             <button class={classes!("health", alarm.map(|_| "broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
                 title={phrase!("health.show").to_string()} disabled={narration.is_none()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
                 { icon.view() }
-                <span>{ rules_off(&frame.cluster) }<b>{ &verdict }</b>{ " " }{ sentence(&meaning) }</span>
+                <span>{ tag }<b>{ &verdict }</b>{ " " }{ sentence(&meaning) }</span>
             </button>
             <span class="out-of-sight" role="alert">{ alarm.map_or("", |_| verdict.as_str()) }</span>
         </>

@@ -4,10 +4,11 @@ use yew::prelude::*;
 
 use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
+use crate::ui::browser::clipboard;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::embed;
 use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::run::sharing::{LinkOption, ShareMsg, Sharing};
+use crate::ui::state::run::sharing::{LinkOption, ShareMsg, Sharing, describe_copy};
 use crate::ui::view::header::modified_tag;
 use crate::words;
 
@@ -78,11 +79,37 @@ fn Share(props: &Props) -> Html {
             </details>
             <details>
                 <summary>{ "Embed it in a page or a slide" }</summary>
+                <ElementSnippet text={embed::element_snippet(page, &sharing.fragment)} />
+                <p>{ "Where scripts aren't allowed, use a frame of a fixed size." }</p>
                 { snippet(sharing, page, send) }
                 <div class="row">{ copy_button("Copy snippet", ShareMsg::CopySnippet, false) }</div>
             </details>
             <details open={sharing.is_assignment}><summary>{ "Make it an assignment" }</summary>{ assignment(sharing, send) }</details>
         </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ElementProps {
+    text: String,
+}
+
+/// Renders the `<raft-cluster>` element for an article, with a button that copies it.
+#[component]
+fn ElementSnippet(ElementProps { text }: &ElementProps) -> Html {
+    let copied = use_state(|| None::<(String, bool)>);
+    let status = copied.as_ref().filter(|(old, _)| old == text).map(|(_, done)| describe_copy(*done));
+    let (own, report) = (text.clone(), copied.setter());
+    let onclick = move |_| {
+        let (text, report) = (own.clone(), report.clone());
+        clipboard::copy(&own, move |done| report.set(Some((text, done))));
+    };
+    html! {
+        <>
+            <p>{ "In an article, this element fits the column and takes on its colours." }</p>
+            <textarea aria-label="Element for an article" readonly=true rows="3" value={text.clone()} />
+            <div class="row"><p role="status">{ for status }</p><button class="btn" {onclick}>{ "Copy element" }</button></div>
+        </>
     }
 }
 

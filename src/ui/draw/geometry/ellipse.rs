@@ -28,8 +28,10 @@ pub fn server_positions(size: Size, scale: Scale, servers: usize) -> Vec<ServerP
         if scale.roles && !scale.beside && is_in_a_corner {
             for (place, outwards) in [(right, 1.0), (left, -1.0)] {
                 place.label = label(scale, FRAC_PI_2, Point::default());
-                let room = place.at.x.min(size.width - place.at.x) - scale.font * MAX_LABEL_WIDTH_EM / 2.0;
+                let room =
+                    place.at.x.min(size.width - place.at.x) - scale.font * (MAX_LABEL_WIDTH_EM / 2.0 + 0.3);
                 place.label.at.x = outwards * room.min(2.0 * scale.font);
+                place.label.at.y += 0.35 * scale.font;
             }
         }
     }
@@ -159,7 +161,7 @@ impl Scale {
 
     /// Returns the width of the longest label beside a disc.
     fn side_label_width(self) -> f64 {
-        self.font * if self.roles { MAX_LABEL_WIDTH_EM + 0.2 } else { 3.0 }
+        self.font * if self.roles { MAX_LABEL_WIDTH_EM + 0.8 } else { 3.0 }
     }
 }
 

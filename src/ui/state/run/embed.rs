@@ -14,6 +14,21 @@ pub fn is_requested(query: &str) -> bool {
     query.split('&').any(|pair| pair.split('=').next() == Some(EMBED))
 }
 
+/// Returns the value of `theme` in a URL's query.
+pub(crate) fn requested_theme(query: &str) -> Option<&str> {
+    query.split(['?', '&']).find_map(|pair| pair.strip_prefix("theme="))
+}
+
+/// Returns the `<raft-cluster>` element that embeds a link, after the script that defines it.
+pub(crate) fn element_snippet(page: &str, fragment: &str) -> String {
+    let folder = &page[..page.rfind('/').map_or(0, |slash| slash + 1)];
+    let attribute = match fragment.strip_prefix("#scenario=").filter(|id| !id.contains('&')) {
+        Some(id) => format!("scenario=\"{id}\""),
+        None => format!("link=\"{}\"", fragment.replace('&', "&amp;")),
+    };
+    format!("<script src=\"{folder}raft-cluster.js\"></script>\n<raft-cluster {attribute}></raft-cluster>")
+}
+
 /// Returns a URL without its query and fragment.
 pub fn base_url(address: &str) -> &str {
     address.split(['?', '#']).next().unwrap_or_default()
@@ -61,6 +76,17 @@ mod tests {
         for query in ["", "?", "?embedded", "?a=embed"] {
             assert!(!is_requested(query), "{query}");
         }
+    }
+
+    #[test]
+    fn the_element_names_its_scenario_or_link_and_loads_from_the_page_s_folder() {
+        let element = |fragment| element_snippet("https://example.org/raft/index.html", fragment);
+        let script = "<script src=\"https://example.org/raft/raft-cluster.js\"></script>\n";
+        assert_eq!(
+            element("#scenario=crash"),
+            format!("{script}<raft-cluster scenario=\"crash\"></raft-cluster>")
+        );
+        assert!(element("#lesson=a&step=b").contains(" link=\"#lesson=a&amp;step=b\">"));
     }
 
     #[test]

@@ -16,6 +16,7 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::embed::SIZES;
 use crate::ui::state::run::saved_run::SavedRun;
+use crate::ui::state::run::script_link::{self, ScriptLink};
 use crate::ui::state::run::{assignment, branches, loading, runs, scenario};
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::playback::SPEEDS;
@@ -48,11 +49,13 @@ pub fn update(model: &mut Model, share: ShareMsg) {
         ShareMsg::Copy => copy(model, None),
         ShareMsg::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
         ShareMsg::CopySnippet => copy(model, Some(SIZES[model.sharing.size])),
-        ShareMsg::Copied(true) => model.sharing.said = "Copied.".into(),
-        ShareMsg::Copied(false) => {
-            model.sharing.said = "The browser blocked copying. Select the text and copy it yourself.".into()
-        }
+        ShareMsg::Copied(done) => model.sharing.said = describe_copy(done).into(),
     }
+}
+
+/// Says whether a text was copied, or else what to do.
+pub(crate) fn describe_copy(done: bool) -> &'static str {
+    if done { "Copied." } else { "The browser blocked copying. Select the text and copy it yourself." }
 }
 
 fn show_dialog(model: &mut Model, locks: Locks) {
@@ -137,7 +140,7 @@ fn restore_view(model: &mut Model, view: &View) {
     }
 }
 
-/// Opens the run, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
+/// Opens the run, script, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
 pub fn open(model: &mut Model, fragment: &str) {
     if fragment == live::FRAGMENT {
         return live::open(model);
@@ -157,6 +160,9 @@ pub fn open(model: &mut Model, fragment: &str) {
         lesson::open(model, link);
         return assignment::lock(model, assignment::parse_locks(fragment));
     }
+    if let Some(script) = script_link::read(fragment) {
+        return script.and_then(|it| open_script(model, it)).unwrap_or_else(|why| show_error(model, why));
+    }
     // Other fragments are ordinary anchors in the page.
     if !has_link(fragment) {
         return;
@@ -165,6 +171,20 @@ pub fn open(model: &mut Model, fragment: &str) {
         Ok((link, origin)) => open_link(model, link, origin),
         Err(why) => show_error(model, why.to_string()),
     }
+}
+
+fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
+    let ScriptLink { recording, end, slowdown, warning } = script;
+    let kept = SavedRun { recording, end, now: Moment::default(), branches: Default::default(), stop: None };
+    if !runs::may_leave(model) {
+        return Err(model.runs.said.clone());
+    }
+    branches::replace_run(model, |model| loading::open_recording(model, kept, Origin::current()))?;
+    model.runs.name = model.runs.unique_name("Script");
+    model.playback.slow_down_by_at_most(slowdown);
+    model.playback.playing = true;
+    warning.into_iter().for_each(|why| show_error(model, why));
+    Ok(())
 }
 
 fn open_link(model: &mut Model, Link { recording, end, now, options, view }: Link, origin: Origin) {

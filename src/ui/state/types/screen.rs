@@ -26,8 +26,8 @@ pub struct Screen {
     pub open: Panes,
     /// While presenting, the panes that come back afterwards.
     pub(crate) open_before_presenting: Panes,
-    /// Whether lessons show the history. They do until it is closed, whatever is open outside them.
-    pub(crate) lesson_history: bool,
+    /// Whether lessons show the history, whatever is open outside them. `None` means that they do, except to beginners.
+    pub(crate) lesson_history: Option<bool>,
 }
 
 /// The user's preferences, which are saved between visits.
@@ -131,7 +131,7 @@ impl Screen {
             parting: false,
             open: Panes::default(),
             open_before_presenting: Panes::default(),
-            lesson_history: true,
+            lesson_history: None,
         }
     }
 

@@ -1,5 +1,6 @@
 //! The stage's log: whole entries in everyday words, under the brace "saved".
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::raft::{Index, ServerId};
@@ -38,7 +39,8 @@ pub(crate) fn Log(Props { moment, quiz, send }: &Props) -> Html {
     let table = LogTable::of(&moment.cluster, room);
     let node = use_node_ref();
     use_effect_with((node.clone(), table.height()), |(node, rows)| {
-        AnimatedStyle::of(node, "--rows").inspect(|style| style.set(rows.to_string()));
+        let store = node.cast::<Element>().and_then(|log| log.parent_element());
+        store.into_iter().for_each(|store| AnimatedStyle::new(store, "--rows").set(rows.to_string()));
     });
     let turn = |label: String, to: Option<Index>| {
         let until = until.clone();

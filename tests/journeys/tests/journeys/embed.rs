@@ -1,4 +1,4 @@
-//! The embedded page fits its frame, ignores keys outside it, and doesn't trap the focus.
+//! The embedded page fits its frame, ignores keys outside it, and doesn't trap the focus. `<raft-cluster>` wraps it.
 
 use journeys::{Page, journey};
 
@@ -24,7 +24,7 @@ const OVERFLOW: &str = "const root = document.documentElement;
 fn the_embedded_page_fits_each_frame_size() {
     journey("it fits into each frame", async |page: Page| {
         let home = page.address().await;
-        for (width, height) in [(480, 360), (640, 480), (960, 540)] {
+        for (width, height) in [(350, 640), (480, 360), (640, 480), (960, 540)] {
             open_host_page(&page, &home, width, height).await;
             page.enter_frame(0).await;
             page.wait_for("a leader", async |page| page.leader().await).await;
@@ -71,5 +71,72 @@ fn the_embedded_page_does_not_trap_focus_or_capture_outside_keys() {
         page.enter_frame(0).await;
         let mode = page.eval::<String>("return document.documentElement.dataset.mode", vec![]).await;
         assert_eq!(mode, "desk", "a key outside is none of its own");
+    });
+}
+
+/// Writes an article with a script at its top and a scenario far below, loads the element, and records its events.
+const SHOW_ARTICLE: &str = "const [home, done] = arguments;
+    document.body.innerHTML = `<raft-cluster id=near style='width: 350px'>cluster 3\\nat 300ms SET x 1</raft-cluster>
+        <p style='height: 9000px'></p><raft-cluster id=far scenario=split-brain></raft-cluster>`;
+    document.body.style.color = 'black';
+    const heard = document.body.dataset;
+    document.getElementById('near').addEventListener('answer', ({ detail }) => heard.answer = `${detail.command}: ${detail.reply}`);
+    document.getElementById('near').addEventListener('ready', () => heard.ready = '');
+    document.head.append(Object.assign(document.createElement('script'), { src: `${home}raft-cluster.js`, onload: () => done(null) }))";
+
+/// Runs a statement in the first element, and returns `done` or the reason for its refusal.
+const RUN: &str = "const [statement, done] = arguments;
+    document.getElementById('near').run(statement).then(() => done('done'), error => done(error.message))";
+
+/// Waits until the page in an element has what a selector matches.
+async fn wait_inside(page: &Page, element: &str, selector: &str) {
+    let script = "const [id, selector] = arguments;
+        return Boolean(document.getElementById(id).shadowRoot.querySelector('iframe').contentDocument.querySelector(selector))";
+    let arguments = || vec![element.into(), selector.into()];
+    page.wait_for(selector, async |page| page.eval::<bool>(script, arguments()).await.then_some(())).await;
+}
+
+async fn open_article(page: &Page) {
+    let home = page.address().await;
+    page.navigate(&format!("{home}fonts.css")).await;
+    page.eval_async::<()>(SHOW_ARTICLE, vec![home.into()]).await;
+    page.wait_for("ready", async |page| (page.count("[data-ready]").await == 1).then_some(())).await;
+}
+
+#[test]
+fn the_element_plays_a_script_and_obeys_only_its_article() {
+    journey("a script in an article", async |page: Page| {
+        open_article(&page).await;
+        page.wait_for("OK", async |page| {
+            (page.count("[data-answer='SET x 1: OK']").await == 1).then_some(())
+        })
+        .await;
+        let forge = "const inner = document.getElementById('near').shadowRoot.querySelector('iframe').contentWindow;
+            inner.dispatchEvent(new inner.MessageEvent('message', { source: inner, data: { raftarium: 'run', id: 9, text: 'kill S2' } }))";
+        page.eval::<()>(forge, vec![]).await;
+        assert_eq!(page.eval_async::<String>(RUN, vec!["kill S2".into()]).await, "done");
+        wait_inside(&page, "near", "[data-server=S2][data-state=crashed]").await;
+        assert!(page.eval_async::<String>(RUN, vec!["kil S1".into()]).await.contains("did you mean kill"));
+        page.eval::<()>("document.getElementById('near').pause()", vec![]).await;
+        wait_inside(&page, "near", ".app.paused").await;
+    });
+}
+
+#[test]
+fn the_element_fits_a_narrow_column_takes_on_its_colours_and_loads_when_seen() {
+    journey("the element in an article", async |page: Page| {
+        open_article(&page).await;
+        wait_inside(&page, "near", "[data-theme=light] [data-key=x]").await;
+        let frame = |id: &str| format!("document.getElementById('{id}').shadowRoot.querySelector('iframe')");
+        let overflow = format!(
+            "const {{ document, innerWidth, innerHeight }} = {}.contentWindow; {OVERFLOW}",
+            frame("near")
+        );
+        assert_eq!(page.eval::<[i32; 3]>(&overflow, vec![]).await, [0, 0, 0]);
+        page.eval::<()>("document.body.style.color = 'white'", vec![]).await;
+        wait_inside(&page, "near", "[data-theme=dark]").await;
+        assert_eq!(page.eval::<String>(&format!("return {}.src", frame("far")), vec![]).await, "");
+        page.eval::<()>("document.getElementById('far').scrollIntoView()", vec![]).await;
+        wait_inside(&page, "far", "[data-theme=dark] .narration").await;
     });
 }

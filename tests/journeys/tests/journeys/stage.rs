@@ -70,6 +70,25 @@ fn a_menu_takes_the_keyboard_and_gives_it_back() {
     });
 }
 
+#[test]
+fn arrows_move_among_the_examples_and_a_key_marks_its_entries() {
+    journey("arrows and pointing", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        for line in ["SET x 1", "run 100ms", "SET y 2", "run 100ms"] {
+            page.eval_async::<()>(ENTER, vec![json!(line)]).await;
+        }
+        wait_for_data(&page, "y = 2").await;
+        page.eval::<()>("document.querySelector('.chips [tabindex=\"0\"]').focus()", vec![]).await;
+        for (key, label) in [("ArrowRight", "GET name"), ("ArrowRight", "HSET"), ("Tab", "Command")] {
+            page.press_key(key).await;
+            assert_eq!(page.focused_label().await, label);
+        }
+        let point = "document.querySelector('[data-key=x] b').dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
+            return [...document.querySelectorAll('.log [data-pointed]')].map(cell => cell.textContent)";
+        assert_eq!(page.eval::<Vec<String>>(point, vec![]).await, ["x = 1"; 5]);
+    });
+}
+
 /// Enters a line at once, and waits until it is drawn.
 const ENTER: &str = "const [line, done] = arguments, field = document.querySelector('#command');
     const drawn = () => new Promise(then => requestAnimationFrame(() => setTimeout(then)));
@@ -79,7 +98,7 @@ const ENTER: &str = "const [line, done] = arguments, field = document.querySelec
         .then(drawn).then(drawn).then(() => done(document.getAnimations().forEach(it => it.finish()) ?? null))";
 
 /// Returns a statement that the stage's buttons or its field can run.
-fn random_action(below: &mut impl FnMut(u32) -> u32) -> String {
+fn random_action(below: &mut impl FnMut(u32) -> u32, servers: usize) -> String {
     let (one, step) = (1 + below(5), 1 + below(4));
     let other = 1 + (one + step - 1) % 5;
     let rest: Vec<String> = (1..=7).filter(|n| *n != one && *n != other).map(|n| format!("S{n}")).collect();
@@ -90,7 +109,7 @@ fn random_action(below: &mut impl FnMut(u32) -> u32) -> String {
         3 => "c1: GET x @leader".into(),
         4 => "kill leader".into(),
         5 => format!("start S{one}"),
-        6 => format!("partition S{one} S{other} | {}", rest[..3].join(" ")),
+        6 => format!("partition S{one} S{other} | {}", rest[..servers - 2].join(" ")),
         7 => format!("cut S{one} - S{other}"),
         8 => "heal".into(),
         9 => format!("add S{}", 6 + below(2)),
@@ -109,13 +128,17 @@ fn no_text_is_cut_off_or_crossed_in_random_play() {
             page.wait_for("the field", async |page| (page.count("#command").await == 1).then_some(())).await;
             page.eval_async::<()>(ENTER, vec![json!("pause")]).await;
             page.wait_until_idle().await;
+            for line in ["at 400ms add S6", "at 600ms add S7"].into_iter().filter(|_| seed == 3) {
+                page.eval_async::<()>(ENTER, vec![json!(line)]).await;
+            }
             let mut state = seed;
             let mut below = move |limit: u32| {
                 state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
                 (state >> 16) % limit
             };
             for nth in 0..ACTIONS_PER_RUN {
-                let line = format!("at {}ms {}", 1_000 + 400 * nth, random_action(&mut below));
+                let servers = page.count(".hit[data-server]").await.clamp(5, 7);
+                let line = format!("at {}ms {}", 1_000 + 400 * nth, random_action(&mut below, servers));
                 for line in [&line, &format!("run {}ms", 5 + below(390))] {
                     page.eval_async::<()>(ENTER, vec![json!(line)]).await;
                 }

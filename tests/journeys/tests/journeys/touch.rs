@@ -33,6 +33,22 @@ fn a_session_by_touch_on_a_phone() {
     });
 }
 
+#[test]
+fn an_example_can_be_tapped_after_an_answer_and_the_card_opens() {
+    journey("an example by touch", async |page: Page| {
+        page.emulate_phone().await;
+        page.wait_for_text("Healthy.").await;
+        page.tap_button("Write x = 1").await;
+        page.wait_for_text("x = 1 is saved.").await;
+        page.tap("document.querySelector('.explain')").await;
+        page.wait_for_text("First the log, then the data").await;
+        page.tap("document.querySelector('#command')").await;
+        page.tap_button("SET name Ada").await;
+        page.tap_button("Send").await;
+        page.wait_for_text("name = Ada is saved.").await;
+    });
+}
+
 async fn nothing_is_wider_than_the_phone(page: &Page) {
     assert_eq!(page.eval::<u32>("return document.scrollingElement.scrollWidth", vec![]).await, 390);
 }

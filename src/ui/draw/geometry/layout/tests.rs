@@ -1,6 +1,7 @@
 //! Checks that walls, verdicts and clients have room in every kind of split.
 
 use super::*;
+use crate::ui::draw::geometry::wall::THICKNESS;
 use crate::ui::draw::geometry::{Anchor, ServerPosition};
 
 /// Lays out servers that are grouped by one letter each.

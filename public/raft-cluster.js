@@ -1,0 +1,153 @@
+// <raft-cluster>: a live cluster in any article. It wraps the page that lies beside this file; see docs/links.md.
+// A classic script, because a module from another origin would need CORS headers.
+(() => {
+  if (customElements.get('raft-cluster')) return;
+  const page = new URL('./', document.currentScript.src);
+
+  // The frame's colour is inherited and has a transition, so any change of the article's colours fires an event.
+  const STYLE = `
+    :host { display: block; container-type: inline-size; }
+    :host([hidden]) { display: none; }
+    iframe { display: block; width: 100%; height: 460px; border: 0; transition: color 1ms; }
+    @container (max-width: 479px) { iframe { height: 640px; } }`;
+
+  // Returns whether an element's text is light. A canvas converts any colour syntax.
+  function isOnDark(element) {
+    const { color, colorScheme } = getComputedStyle(element);
+    const canvas = document.createElement('canvas').getContext('2d');
+    canvas.fillStyle = color;
+    canvas.fillRect(0, 0, 1, 1);
+    const [red, green, blue] = canvas.getImageData(0, 0, 1, 1).data;
+    return /^(only )?dark( only)?$/.test(colorScheme) || 0.3 * red + 0.59 * green + 0.11 * blue > 140;
+  }
+
+  class RaftCluster extends HTMLElement {
+    static observedAttributes = ['scenario', 'link', 'slowed', 'height'];
+
+    #frame;
+    #fragment;
+    #isReady = false;
+    // The requests that wait for the page to load, and the promises of `run` by their numbers.
+    #queue = [];
+    #running = new Map();
+    #nextId = 1;
+    #visibility = new IntersectionObserver(entries => {
+      if (entries.some(entry => entry.isIntersecting)) this.#load();
+    }, { rootMargin: '200px' });
+    #text = new MutationObserver(() => this.#render());
+    #onMessage = event => {
+      if (event.source === this.#frame?.contentWindow && event.origin === page.origin) this.#receive(event.data ?? {});
+    };
+
+    constructor() {
+      super();
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(STYLE);
+      this.attachShadow({ mode: 'open' }).adoptedStyleSheets = [sheet];
+    }
+
+    connectedCallback() {
+      addEventListener('message', this.#onMessage);
+      this.#text.observe(this, { childList: true, characterData: true, subtree: true });
+      // While the document is parsed, the element's text may still be incomplete.
+      if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', () => this.#render(), { once: true });
+      this.#render();
+    }
+
+    disconnectedCallback() {
+      removeEventListener('message', this.#onMessage);
+      this.#text.disconnect();
+      this.#removeFrame();
+    }
+
+    attributeChangedCallback() {
+      this.#render();
+    }
+
+    // Runs statements, one on each line. Rejects with the reason if one is refused.
+    run(statements) {
+      return new Promise((resolve, reject) => {
+        const id = this.#nextId++;
+        this.#running.set(id, { resolve, reject });
+        this.#request({ raftarium: 'run', id, text: String(statements) });
+      });
+    }
+
+    play() {
+      this.#request({ raftarium: 'play' });
+    }
+
+    pause() {
+      this.#request({ raftarium: 'pause' });
+    }
+
+    #readFragment() {
+      const [scenario, link, slowed] = ['scenario', 'link', 'slowed'].map(name => this.getAttribute(name));
+      const script = this.textContent.trim();
+      if (scenario !== null) return `#scenario=${encodeURIComponent(scenario)}`;
+      if (link !== null) return `#${link.slice(link.indexOf('#') + 1).trim()}`;
+      return script && `#script=${encodeURIComponent(script)}${slowed ? `&slowed=${parseInt(slowed, 10)}` : ''}`;
+    }
+
+    // Shows an empty frame for what the element now names. A frame that only changed its address would add to the history.
+    #render() {
+      if (!this.isConnected || document.readyState === 'loading') return;
+      const fragment = this.#readFragment();
+      if (fragment !== this.#fragment) {
+        if (this.#frame) this.#removeFrame();
+        this.#fragment = fragment;
+        this.#frame = Object.assign(document.createElement('iframe'), { title: this.title || 'A live Raft cluster', allow: 'clipboard-write' });
+        this.#frame.addEventListener('transitionend', () => this.#sendTheme());
+        this.shadowRoot.append(this.#frame);
+        this.#visibility.observe(this);
+        if (this.#queue.length > 0) this.#load();
+      }
+      const height = parseInt(this.getAttribute('height'), 10);
+      this.#frame.style.height = height > 0 ? `${height}px` : '';
+    }
+
+    #load() {
+      if (!this.#frame || this.#frame.src) return;
+      this.#visibility.disconnect();
+      this.#frame.src = `${page}?embed&theme=${this.#applyTheme()}${this.#fragment}`;
+    }
+
+    #removeFrame() {
+      this.#visibility.disconnect();
+      this.#frame?.remove();
+      this.#running.forEach(({ reject }) => reject(new Error('The cluster was removed or replaced.')));
+      this.#running.clear();
+      [this.#frame, this.#fragment, this.#isReady, this.#queue] = [undefined, undefined, false, []];
+    }
+
+    #applyTheme() {
+      return this.#frame.style.colorScheme = isOnDark(this) ? 'dark' : 'light';
+    }
+
+    #sendTheme() {
+      if (this.#isReady) this.#request({ raftarium: 'theme', text: this.#applyTheme() });
+    }
+
+    #request(message) {
+      if (this.#isReady) return this.#frame.contentWindow.postMessage(message, page.origin);
+      this.#queue.push(message);
+      this.#load();
+    }
+
+    #receive({ raftarium: type, detail }) {
+      if (type === 'done') {
+        const { resolve, reject } = this.#running.get(detail.id) ?? {};
+        this.#running.delete(detail.id);
+        return detail.error === null ? resolve?.() : reject?.(new Error(detail.error));
+      }
+      if (type === 'ready') {
+        this.#isReady = true;
+        this.#sendTheme();
+        this.#queue.splice(0).forEach(message => this.#request(message));
+      }
+      if (typeof type === 'string') this.dispatchEvent(new CustomEvent(type, { detail }));
+    }
+  }
+
+  customElements.define('raft-cluster', RaftCluster);
+})();

@@ -1,0 +1,55 @@
+//! Reads `#script=…`: a script written by hand in the page's address, which plays from its beginning.
+
+use percent_encoding::percent_decode_str;
+
+use crate::raft::Time;
+use crate::recording::Recording;
+use crate::script::run::{NoObserver, Report, run_case_within};
+use crate::script::{Error, Script};
+
+const PREFIX: &str = "#script=";
+/// The script is run before anything is shown, so its length and its work are limited.
+const MAX_SCRIPT_BYTES: usize = 64 << 10;
+const MAX_EVENTS: u64 = 100_000;
+/// Unless the link says otherwise, a script is slowed down so that it takes about this many real microseconds.
+const PLAYING_TIME: u64 = 15_000_000;
+
+/// A script that is ready to play.
+pub(crate) struct ScriptLink {
+    pub recording: Recording,
+    pub end: Time,
+    /// The slow-motion factor that it asks for.
+    pub slowdown: u64,
+    /// The first statement that was refused or expectation that failed; `None` if all went well.
+    pub warning: Option<String>,
+}
+
+/// Reads the script in a fragment. Returns `None` for other fragments, and else the script or why it can't be played.
+pub(crate) fn read(fragment: &str) -> Option<Result<ScriptLink, String>> {
+    let mut parts = fragment.strip_prefix(PREFIX)?.split('&');
+    let encoded = parts.next()?;
+    let slowdown = parts.find_map(|part| part.strip_prefix("slowed=")?.parse().ok());
+    Some(record(&percent_decode_str(encoded).decode_utf8_lossy(), slowdown))
+}
+
+fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
+    if text.len() > MAX_SCRIPT_BYTES {
+        return Err(format!("This script is longer than {} KiB. Open it as a file.", MAX_SCRIPT_BYTES >> 10));
+    }
+    let script = Script::parse(text).map_err(|all| describe(&all.errors[0].0))?;
+    let case = script.cases.last().ok_or("This link has no script.")?;
+    let mut report = Report::default();
+    let (session, acts) = run_case_within(&script, case, &mut report, &mut NoObserver, Some(MAX_EVENTS))
+        .map_err(|line| {
+            format!("Line {line} of the script may take more than {MAX_EVENTS} events. Shorten it.")
+        })?;
+    let (recording, end) = Recording::of_session(&session, &acts)
+        .map_err(|why| format!("This script can't be played: {why}."))?;
+    let slowdown = slowdown.unwrap_or_else(|| (PLAYING_TIME / end.0.max(1)).clamp(10, 100));
+    let warning = report.failures.first().map(|failure| describe(&failure.error));
+    Ok(ScriptLink { recording, end, slowdown, warning })
+}
+
+fn describe(error: &Error) -> String {
+    format!("Line {} of the script: {}", error.line, error.message)
+}

@@ -1,0 +1,88 @@
+//! A script in the address, and the requests of an article that embeds the page.
+
+use super::*;
+use crate::ui::state::types::article::ArticleMsg;
+
+fn embedded(fragment: &str) -> Model {
+    Model::new(StartupInput { embedded: true, fragment: fragment.into(), ..StartupInput::default() })
+}
+
+fn script(text: &str) -> Model {
+    embedded(&format!("#script={}", text.replace('%', "%25").replace('\n', "%0A").replace(' ', "%20")))
+}
+
+fn notice(model: &Model) -> &str {
+    model.notice.as_ref().map_or("", |notice| &notice.text)
+}
+
+/// Runs lines for the article, and returns the reply.
+fn request(model: &mut Model, lines: &str) -> String {
+    model.article.outbox.clear();
+    update(model, Msg::Article(ArticleMsg::Run(7, lines.into())));
+    model.article.outbox.remove(0)
+}
+
+#[test]
+fn a_script_plays_from_its_beginning_and_reports_its_leader_and_answers() {
+    let mut model = script("cluster 3\n  at 1s SET x 1");
+    assert_eq!((model.now, model.frame.cluster.machines.len(), notice(&model)), (Time(0), 3, ""));
+    watch(&mut model, 15);
+    let expected = [
+        r#"{"detail":{"leader":"S1","term":1},"raftarium":"leader"}"#,
+        r#"{"detail":{"client":"c1","command":"SET x 1","reply":"OK"},"raftarium":"answer"}"#,
+    ];
+    assert_eq!(model.article.outbox, expected);
+}
+
+#[test]
+fn a_script_is_slowed_down_by_its_length_unless_the_link_says_how() {
+    let slowdown = |fragment: &str| embedded(fragment).playback.slowdown();
+    let fragments =
+        ["#script=cluster%205", "#script=run%20400ms", "#script=run%205s", "#script=run%205s&slowed=300"];
+    assert_eq!(fragments.map(slowdown), [100, 30, 10, 300]);
+}
+
+#[test]
+fn a_faulty_script_names_its_line() {
+    assert_eq!(
+        notice(&script("cluster 3\nkil S1")),
+        "Line 2 of the script: unknown statement kil; did you mean kill?"
+    );
+    let failing = script("cluster 3\nrun 1s\nexpect S2 state=crashed");
+    assert!(notice(&failing).starts_with("Line 3 of the script: "), "{}", notice(&failing));
+    assert_eq!(failing.frame.cluster.machines.len(), 3, "it plays all the same");
+}
+
+#[test]
+fn a_script_that_is_too_long_or_too_much_work_is_refused() {
+    assert!(notice(&script(&"# comment\n".repeat(7_000))).contains("longer than 64 KiB"));
+    for endless in ["run 3600s", "at 3600s kill S1", "step 999999"] {
+        let model = script(&format!("cluster 3\n{endless}"));
+        assert_eq!(notice(&model), "Line 2 of the script may take more than 100000 events. Shorten it.");
+    }
+}
+
+#[test]
+fn an_article_runs_statements_and_hears_why_one_is_refused() {
+    let mut model = script("cluster 3");
+    let reply = |error: &str| format!(r#"{{"detail":{{"error":{error},"id":7}},"raftarium":"done"}}"#);
+    assert_eq!(request(&mut model, "kill S2\nkill S3"), reply("null"));
+    for refused in ["kill S2", "kill S9", "export"] {
+        assert!(request(&mut model, refused).contains(r#""error":""#), "{refused}");
+    }
+    assert_eq!(statements(&model), ["kill S2", "kill S3"]);
+    for (msg, is_playing) in
+        [(ArticleMsg::Pause, false), (ArticleMsg::Pause, false), (ArticleMsg::Play, true)]
+    {
+        update(&mut model, Msg::Article(msg));
+        assert_eq!(model.playback.playing, is_playing);
+    }
+}
+
+#[test]
+fn an_article_cannot_reach_real_servers() {
+    let mut model = embedded("#live");
+    request(&mut model, "kill S1");
+    assert!(model.live.is_none());
+    assert!(!model.errands.iter().any(|effect| matches!(effect, SideEffect::Order(_))));
+}
