@@ -161,7 +161,7 @@ impl Scale {
 
     /// Returns the width of the longest label beside a disc.
     fn side_label_width(self) -> f64 {
-        self.font * if self.roles { MAX_LABEL_WIDTH_EM + 0.8 } else { 3.0 }
+        self.font * if self.roles { MAX_LABEL_WIDTH_EM + 0.6 } else { 3.0 }
     }
 }
 
