@@ -161,7 +161,12 @@ fn start_button(scene: &Scene) -> ButtonParts {
     if servers.is_empty() {
         return (phrase!("story.start.nobody"), phrase!("story.start.nobody.hint"), Vec::new());
     }
-    let title = phrase!("story.start", servers = Slot::list(servers.iter().copied()));
+    let names = if servers.len() > 2 {
+        phrase!("count.servers", n = servers.len()).into()
+    } else {
+        Slot::list(servers)
+    };
+    let title = phrase!("story.start", servers = names);
     let hint = phrase!("story.start.hint", n = servers.len());
     (title, hint, servers.iter().map(|id| Statement::Start(*id)).collect())
 }

@@ -90,8 +90,9 @@ impl Card {
             ActionKind::Other(statement) => other_card(&now, statement),
         };
         // The cure stays one press away, whatever the user does meanwhile.
-        if let Some(removed) = standing::disturber(cluster).filter(|_| card.buttons.is_empty()) {
-            card.next = None;
+        let lacks_cure = |id: &ServerId| card.buttons.iter().all(|it| it.statement != Statement::Kill(*id));
+        if let Some(removed) = standing::disturber(cluster).filter(lacks_cure) {
+            (card.next, card.buttons) = (None, Vec::new());
             card = card
                 .with_primary_button(phrase!("card.switch_off.named", s = removed), Statement::Kill(removed));
         }

@@ -98,6 +98,16 @@ impl Data {
         let key_count = stores.all.first().map_or(0, |(_, store)| store.key_count());
         Data { groups, down, agreement, verdict: verdict.to_string(), lines, key_count, has_more }
     }
+
+    /// Says of the page's own first write that it is an example.
+    #[cfg(feature = "app")]
+    pub fn mark_example(&mut self) {
+        let (key, value) = super::writes::EXAMPLE;
+        let is_example =
+            |line: &&mut DataLine| line.key == key.as_bytes() && line.value.as_deref() == Some(value);
+        let plain = self.lines.iter_mut().filter(is_example).filter(|line| line.remark.is_empty());
+        plain.for_each(|line| line.remark = phrase!("data.example").to_string());
+    }
 }
 
 /// Returns the latest saved writes, newest first.

@@ -72,6 +72,7 @@ fn describe_write(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option<
                 false => phrase!("story.sends", s = leader, what = what),
             })
         }
+        WriteState::Saved if write.has_failed() => None,
         WriteState::Saved => {
             // A server that restarts later applies the write again, which is no news about the write.
             let heartbeat = cluster.settings.server.heartbeat;

@@ -106,7 +106,7 @@ fn suggest_step(cluster: &Cluster, scene: &Scene, tried: &TriedActions) -> Step 
     match (scene.working_leader(), &scene.majority_side) {
         (None, Some(_)) if scene.stuck_leader().is_some() => return Step::Act(Action::Heal),
         (None, Some(_)) => return Step::Wait,
-        (None, None) if cluster.network.any_cut() => return Step::Act(Action::Heal),
+        (None, None) if scene.running_voters() >= scene.majority_size() => return Step::Act(Action::Heal),
         (None, None) => return Step::Act(Action::Start),
         (Some(leader), _) if tried.latest == Some(Action::Write) && is_under_way(cluster, leader) => {
             return Step::Wait;

@@ -404,7 +404,7 @@ fn the_card_counts_copies_receipts_and_data_for_any_write() {
     visit.wait_for_card(
         "A write is saved at 3 receipts / Copied into 5 of 5 logs / Saving 2 receipts, needs 3 / Applied nowhere yet",
     );
-    assert_eq!(narrate(visit.cluster()).headline, "All have a copy of HSET pet. S1 doesn't know yet.");
+    assert_eq!(narrate(visit.cluster()).headline, "All have a copy of HSET pet. S1 waits for receipts.");
     visit.wait_for_card(
         "First the log, then the data / Copied into 5 of 5 logs / Saved more than half sent receipts / \
          Applied to the data on 5 of 5 servers",
@@ -518,4 +518,11 @@ fn every_sentence_is_true_in_a_few_random_visits() {
     for seed in 0..30 {
         audit::play(seed, &mut BTreeSet::new()).unwrap_or_else(|fault| panic!("{fault}"));
     }
+}
+
+#[test]
+fn with_too_few_servers_up_starting_them_comes_before_healing_a_link() {
+    let step = |lines: &str| next(&cluster(lines), &TriedActions::default()).step;
+    assert_eq!(step("cut S1 - S2\nkill S2\nkill S3"), Step::Act(Action::Start));
+    assert_eq!(step("partition S1 | S2 | S3"), Step::Act(Action::Heal));
 }

@@ -12,7 +12,7 @@ use crate::sim::fate::Fate;
 use crate::sim::machine::Machine;
 use crate::sim::statement::ClientId;
 use crate::store::wire::client_and_sequence;
-use crate::store::{Command, text};
+use crate::store::{Command, Response, text};
 
 /// Maximum number of entries searched at the end of each log. It is above the default of `max-uncommitted`.
 const MAX_SEARCHED_ENTRIES: u64 = 1024;
@@ -88,6 +88,11 @@ impl<'a> Trace<'a> {
     /// Returns the short name of the write.
     pub fn label(&self) -> String {
         label(&self.call.operation.command)
+    }
+
+    /// Returns whether the store has answered with an error, so that the write changed no data.
+    pub fn has_failed(&self) -> bool {
+        matches!(self.call.end.as_ref().map(|end| &end.outcome), Some(Outcome::Answered(Response::Error(_))))
     }
 
     /// Returns the servers that have a copy.

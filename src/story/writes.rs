@@ -15,9 +15,12 @@ use crate::words::language::{Phrase, phrase};
 /// Maximum number of recent calls examined per client. It bounds the cost in long runs.
 const MAX_CALLS: usize = 64;
 
+/// The key and the value of the demonstration write.
+pub(super) const EXAMPLE: (&str, &str) = ("a", "5");
+
 /// Returns the demonstration write for a visitor who hasn't pressed anything.
 pub fn first_write(leader: ServerId) -> Statement {
-    let command = Command::Set { key: b"a".to_vec(), value: b"5".to_vec(), ttl: None };
+    let command = Command::Set { key: EXAMPLE.0.into(), value: EXAMPLE.1.into(), ttl: None };
     let operation = Operation { command, at: Some(leader), how: ReadMode::AsSet, revision: None };
     Statement::Ask { client: ClientId(1), operation }
 }

@@ -387,9 +387,9 @@ fn on_window(event: &'static str, handler: impl FnMut(&Event) + 'static) -> Even
 }
 
 /// Removes the focus from a clicked button or log, so that Space and the arrows keep controlling playback.
-/// Activation by a screen reader keeps the focus.
+/// Activation by a screen reader keeps the focus, as does a button that has prevented the default.
 fn blur_after_click(event: &Event) {
-    if event.unchecked_ref::<UiEvent>().detail() == 0 {
+    if event.unchecked_ref::<UiEvent>().detail() == 0 || event.default_prevented() {
         return;
     }
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

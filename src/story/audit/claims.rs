@@ -271,6 +271,7 @@ fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool
         "story.saved" | "card.step.saved" | "card.saved.receipts" => is_saved,
         "story.tells" => {
             is_saved
+                && !matches!(request.end, Some((Outcome::Answered(Response::Error(_)), _)))
                 && facts.can_save(s)
                 && facts.voters.iter().any(|id| facts.talk(s, *id) && !has_applied(*id))
         }

@@ -6,7 +6,7 @@ use crate::sim::client::Call;
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
-use crate::store::{Command, Response};
+use crate::store::Command;
 use crate::story::scene::name_servers;
 use crate::story::standing::{leadership, running_server};
 use crate::story::trace::{Trace, WriteState};
@@ -85,8 +85,7 @@ fn saved_card(now: &Situation, write: &Trace) -> Card {
             (phrase!("card.saved"), text)
         }
     });
-    if matches!(write.call.end.as_ref().map(|end| &end.outcome), Some(Outcome::Answered(Response::Error(_))))
-    {
+    if write.has_failed() {
         return Card::new(title, phrase!("card.failed.text"), phrase!("card.failed", what = write.label()));
     }
     let card = Card::new(title, text, phrase!("story.saved", what = write.label()));

@@ -207,7 +207,7 @@ impl App {
                 <div class="store" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                     { field::view(model, send) }
                     <Logs moment={self.moment()} selection={model.selection} plain={model.is_plain()} {quiz} send={send.clone()} />
-                    <DataSheet moment={self.moment()} {quiz} />
+                    <DataSheet moment={self.moment()} {quiz} has_example={guide::begins_with_idle_write(model)} />
                 </div>
                 { vertical::view(model, &self.send) }
             </>

@@ -81,6 +81,8 @@ pub(crate) fn start_over(model: &mut Model) {
         screen::close(model, Pane::Console);
     }
     runs::change(model, RunsMsg::New);
+    Rc::make_mut(&mut model.talk).take_input();
+    model.errands.push(SideEffect::FillLine);
     model.guide.tried.actions.clear();
     model.guide.idle_time = Some(0.0);
     model.errands.extend([SideEffect::Learn(LessonEffect::Address(String::new())), SideEffect::OpenNoRun]);
@@ -119,7 +121,7 @@ pub(crate) fn card(model: &Model, next: &Suggestion) -> Option<Card> {
 
 /// Returns whether the page made the run's first statement by itself. A recording doesn't say so, but the user is
 /// unlikely to begin with the same write.
-fn begins_with_idle_write(model: &Model) -> bool {
+pub(crate) fn begins_with_idle_write(model: &Model) -> bool {
     let acts = &model.player.recording().acts;
     let Some(first @ Statement::Ask { operation, .. }) = acts.get(0).map(|act| &act.statement) else {
         return false;

@@ -44,19 +44,26 @@ pub fn floor(corners: &[Point], scale: Scale, shaded: bool) -> Html {
     }
 }
 
-/// Draws a tick or a cross, the verdict, and its reason below.
+/// Draws a tick or a cross, the verdict, and its reason below. In a narrow box the verdict takes two lines, and the
+/// reason loses its last word.
 pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reason: &str) -> Html {
-    let font = scale.font * rect.size.width / sign_size(scale).width;
+    let is_narrow = rect.size.width < 2.0 * rect.size.height;
+    let font = if is_narrow { scale.font } else { scale.font * rect.size.width / sign_size(scale).width };
     let large = font * if scale.beside { 1.28 } else { 1.08 };
     let (small, x) = ((font * 0.94).max(12.0), large * 1.4);
+    let (first, second) =
+        if is_narrow { verdict.rsplit_once(' ').unwrap_or(("", verdict)) } else { (verdict, "") };
+    let reason = reason.rsplit_once(' ').filter(|_| is_narrow).map_or(reason, |(count, _)| count);
+    let (left, last) = if is_narrow { (2.0, 2.15 * large) } else { (x, large) };
     html! {
         <g class="sign" transform={svg_translate(rect.corner())}>
             <g transform={svg_translate_and_scale(Point { x: large * 0.58, y: large * 0.64 }, large / 21.0)}>
                 <circle class="ink" r="11.5" />
                 <path class="paper-line" d={if is_good { CHECK } else { CROSS }} stroke-width="2.3" />
             </g>
-            <text class="id" x={px(x)} y={px(large)} font-size={px(large)}>{ verdict }</text>
-            <text class="word" x={px(x)} y={px(large + small * 1.3)} font-size={px(small)}>{ reason }</text>
+            <text class="id" x={px(x)} y={px(large)} font-size={px(large)}>{ first }</text>
+            if is_narrow { <text class="id" x={px(left)} y={px(last)} font-size={px(large)}>{ second }</text> }
+            <text class="word" x={px(left)} y={px(last + small * 1.3)} font-size={px(small)}>{ reason }</text>
         </g>
     }
 }

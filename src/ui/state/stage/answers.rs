@@ -105,7 +105,7 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
         .or_else(|| own.clone().find_map(|line| request_or_refusal(cluster, line)))
         .or_else(|| reopened_request(cluster, statement.as_ref()?, first.event))
         .or_else(|| change(cluster, statement.as_ref()?, later))
-        .or_else(|| own.clone().find_map(remark));
+        .or_else(|| own.clone().find_map(remark).filter(|_| statement.is_none()));
     Some(Answer { command, ..outcome.unwrap_or_else(|| result(phrase!("result.done"))) })
 }
 

@@ -129,12 +129,14 @@ pub fn Picture(props: &Props) -> Html {
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
             <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
                 selected={message} playing={props.playing} {plain} carried={*carried} />
+            <svg class="air" aria-hidden="true">
+                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} />
+            </svg>
             // Above the messages, so that none hides a server's name.
             <svg class="air" aria-hidden="true">
                 <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} {plain} groups={groups.clone()} />
             </svg>
             <svg class="air" aria-hidden="true">
-                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} />
                 <Hints servers={scene.servers.clone()} plan={plan.clone()} />
                 <path class="stroke" d={path(&props.stroke)} />
                 <g>{ props.pulled.map(|(id, at)| ghost(id, at, plan)).unwrap_or_default() }</g>

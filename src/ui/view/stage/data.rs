@@ -26,16 +26,21 @@ pub(crate) struct Props {
     pub moment: Moment,
     /// Whether a lesson's question is open, so that the verdict might give its answer away.
     pub quiz: bool,
+    /// Whether the page made the first write by itself.
+    pub has_example: bool,
 }
 
 /// Draws the data. The stylesheet sizes two probes: the room for the lines, and one dot's cell.
 #[component]
-pub(crate) fn DataSheet(Props { moment, quiz }: &Props) -> Html {
+pub(crate) fn DataSheet(Props { moment, quiz, has_example }: &Props) -> Html {
     let ((room_probe, room), (dot_probe, dot)) = (use_measure(), use_measure());
     let (prefix, opened) = (use_state_eq(String::new), use_state_eq(|| None::<Bytes>));
     let lines = count_fitting(room.1, dot.1, 4).max(1);
     let sight = Sight { lines, prefix: (*prefix).clone(), opened: (*opened).clone() };
-    let data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
+    let mut data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
+    if *has_example {
+        data.mark_example();
+    }
     let servers = data.groups.concat().len();
     let has_dots =
         servers < MIN_COUNTED_SERVERS && servers + RESERVED_COLUMNS <= count_fitting(room.0, dot.0, 99);

@@ -60,7 +60,8 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             </div>
             <Field talk={model.talk.clone()} {targets} send={send.clone()} />
             <div class="replies" data-announce="">{ below }</div>
-            { for model.stage.help.iter().map(|it| help(it, send)) }
+            // A `for` would change the number of children, and Yew would replace the field, which loses its focus.
+            if let Some(open) = &model.stage.help { { help(open, send) } }
         </div>
     }
 }
@@ -102,7 +103,7 @@ fn Field(Props { talk, targets, send }: &Props) -> Html {
         <div class="ask">
             <span aria-hidden="true">{ "›" }</span>
             { input }
-            { for target }
+            { target.unwrap_or_default() }
             if !talk.input.trim().is_empty() {
                 { button("btn", &phrase!("field.send").to_string(), Msg::Stage(StageMsg::Submit), send) }
             }

@@ -44,7 +44,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                     }
                 </button>
             }
-            { for menu::open(model).map(|menu| html! { <PressMenu {menu} {servers} send={send.clone()} /> }) }
+            if let Some(menu) = menu::open(model) { <PressMenu {menu} {servers} send={send.clone()} /> }
         </>
     }
 }

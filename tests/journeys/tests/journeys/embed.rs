@@ -76,7 +76,10 @@ fn the_embedded_page_does_not_trap_focus_or_capture_outside_keys() {
 
 /// Writes an article with a script at its top and a scenario far below, loads the element, and records its events.
 const SHOW_ARTICLE: &str = "const [home, done] = arguments;
-    document.body.innerHTML = `<raft-cluster id=near style='width: 350px'>cluster 3\\nat 300ms SET x 1</raft-cluster>
+    // Custom elements don't work directly in the body of a text document.
+    const article = document.createElement('article');
+    document.body.replaceChildren(article);
+    article.innerHTML = `<raft-cluster id=near style='width: 350px'>cluster 3\\nat 300ms SET x 1</raft-cluster>
         <p style='height: 9000px'></p><raft-cluster id=far scenario=split-brain></raft-cluster>`;
     document.body.style.color = 'black';
     const heard = document.body.dataset;

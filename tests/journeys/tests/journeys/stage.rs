@@ -71,6 +71,20 @@ fn a_menu_takes_the_keyboard_and_gives_it_back() {
 }
 
 #[test]
+fn the_field_stays_the_same_element_while_help_opens_and_closes() {
+    journey("typing after help", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.eval::<()>("document.querySelector('#command').dataset.first = ''", vec![]).await;
+        page.enter_line("help").await;
+        page.wait_for_text("Hashes").await;
+        page.type_text("kill S2").await;
+        page.press_key("Enter").await;
+        wait_for_data(&page, "All four running servers agree").await;
+        assert_eq!(page.count("#command[data-first]").await, 1);
+    });
+}
+
+#[test]
 fn arrows_move_among_the_examples_and_a_key_marks_its_entries() {
     journey("arrows and pointing", async |page: Page| {
         page.wait_for_text("Healthy.").await;

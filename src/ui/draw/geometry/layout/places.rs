@@ -111,10 +111,9 @@ impl Layout {
             };
             cheapest(floor.iter().flat_map(near).flatten().chain(self.boxes_everywhere(size)), cost)
         };
-        shrinking(sign_size(scale), scale)
-            .map(best)
-            .find(|sign| cost(*sign) < COLLISION_COST)
-            .unwrap_or_default()
+        let upright = Size { width: 4.8 * scale.font, height: 3.7 * scale.font };
+        let sizes = shrinking(sign_size(scale), scale).chain((!scale.beside).then_some(upright));
+        sizes.map(best).find(|sign| cost(*sign) < COLLISION_COST).unwrap_or_default()
     }
 
     /// Returns whether a box would be cut off from a point if the walls went on to the edges.
