@@ -67,7 +67,7 @@ fn an_article_runs_statements_and_hears_why_one_is_refused() {
     let mut model = script("cluster 3");
     let reply = |error: &str| format!(r#"{{"detail":{{"error":{error},"id":7}},"raftarium":"done"}}"#);
     assert_eq!(request(&mut model, "kill S2\nkill S3"), reply("null"));
-    for refused in ["kill S2", "kill S9", "export"] {
+    for refused in ["kill S2", "kill S9", "pause"] {
         assert!(request(&mut model, refused).contains(r#""error":""#), "{refused}");
     }
     assert_eq!(statements(&model), ["kill S2", "kill S3"]);

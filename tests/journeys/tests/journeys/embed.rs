@@ -132,7 +132,7 @@ fn the_element_fits_a_narrow_column_takes_on_its_colours_and_loads_when_seen() {
         wait_inside(&page, "near", "[data-theme=light] [data-key=x]").await;
         let frame = |id: &str| format!("document.getElementById('{id}').shadowRoot.querySelector('iframe')");
         let overflow = format!(
-            "const {{ document, innerWidth, innerHeight }} = {}.contentWindow; {OVERFLOW}",
+            "return (({{ document, innerWidth, innerHeight }}) => {{ {OVERFLOW} }})({}.contentWindow)",
             frame("near")
         );
         assert_eq!(page.eval::<[i32; 3]>(&overflow, vec![]).await, [0, 0, 0]);

@@ -109,7 +109,7 @@ const ENTER: &str = "const [line, done] = arguments, field = document.querySelec
     field.value = line;
     field.dispatchEvent(new Event('input', { bubbles: true }));
     drawn().then(() => field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true })))
-        .then(drawn).then(drawn).then(() => done(document.getAnimations().forEach(it => it.finish()) ?? null))";
+        .then(drawn).then(drawn).then(() => done(document.getAnimations().forEach(it => it.playState === 'running' && it.effect.getComputedTiming().endTime < Infinity && it.finish()) ?? null))";
 
 /// Returns a statement that the stage's buttons or its field can run.
 fn random_action(below: &mut impl FnMut(u32) -> u32, servers: usize) -> String {
