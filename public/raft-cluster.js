@@ -8,8 +8,8 @@
   const STYLE = `
     :host { display: block; container-type: inline-size; }
     :host([hidden]) { display: none; }
-    iframe { display: block; width: 100%; height: 460px; border: 0; transition: color 1ms; }
-    @container (max-width: 479px) { iframe { height: 640px; } }`;
+    iframe { display: block; width: 100%; height: 460px; min-height: 360px; border: 0; transition: color 1ms; }
+    @container (max-width: 479px) { iframe { height: 640px; min-height: 560px; } }`;
 
   // Returns whether an element's text is light. A canvas converts any colour syntax.
   function isOnDark(element) {
@@ -84,9 +84,10 @@
     #readFragment() {
       const [scenario, link, slowed] = ['scenario', 'link', 'slowed'].map(name => this.getAttribute(name));
       const script = this.textContent.trim();
+      const [factor] = slowed?.match(/\d+$/) ?? []; // `30` or `1/30`
       if (scenario !== null) return `#scenario=${encodeURIComponent(scenario)}`;
       if (link !== null) return `#${link.slice(link.indexOf('#') + 1).trim()}`;
-      return script && `#script=${encodeURIComponent(script)}${slowed ? `&slowed=${parseInt(slowed, 10)}` : ''}`;
+      return script && `#script=${encodeURIComponent(script)}${factor ? `&slowed=${factor}` : ''}`;
     }
 
     // Shows an empty frame for what the element now names. A frame that only changed its address would add to the history.
@@ -102,8 +103,8 @@
         this.#visibility.observe(this);
         if (this.#queue.length > 0) this.#load();
       }
-      const height = parseInt(this.getAttribute('height'), 10);
-      this.#frame.style.height = height > 0 ? `${height}px` : '';
+      const [height] = this.getAttribute('height')?.match(/^\d+(?=(px)?$)/) ?? [];
+      this.#frame.style.height = height ? `${height}px` : '';
     }
 
     #load() {

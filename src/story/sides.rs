@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::saved::newest_log;
+use super::standing::leadership;
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
@@ -88,7 +89,9 @@ fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
     };
     // With a rule switched off or a faulty disk, the count alone doesn't decide.
     let is_faulty = |id: &ServerId| cluster.machines[id].disk.fault.is_some();
+    let leads = |id: &ServerId| leadership(cluster, *id).is_some();
     let verdict = match (has_majority, cluster.rules.are_modified()) {
+        (true, false) if !servers.iter().any(leads) => phrase!("side.can_elect"),
         (true, false) if !servers.iter().any(is_faulty) => phrase!("side.can_save"),
         (true, _) => phrase!("side.majority"),
         (false, false) => phrase!("side.cannot_save"),
@@ -110,7 +113,9 @@ mod tests {
     #[test]
     fn only_a_running_majority_can_save() {
         let alone = "S2 Can’t save: 1 of 3 servers";
-        assert_eq!(verdicts("partition S2 | S1 S3"), ["S1 Can save: 2 of 3 servers", alone]);
+        assert_eq!(verdicts("partition S2 | S1 S3"), ["S1 Can elect: 2 of 3 servers", alone]);
+        let elected = "set timers=off fsync=0ms\npartition S2 | S1 S3\ntimeout S1\nsettle";
+        assert_eq!(verdicts(elected), ["S1 Can save: 2 of 3 servers", alone]);
         assert_eq!(verdicts("partition S2 | S1 S3\nkill S3"), ["S1 Can’t save: 1 of 3 running", alone]);
         assert_eq!(
             verdicts("partition S2 | S1 S3\ncut S1 -> S3"),

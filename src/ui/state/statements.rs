@@ -90,7 +90,10 @@ fn announce_fork(model: &mut Model, statement: &Statement, fork: &Fork) {
     console.undo_after(model.now);
     console.append(model.now, LineContent::Remark(description.clone()));
     model.asked = None;
-    model.notice = Some(Notice::new(description, "Undo", Msg::Fork(BranchMsg::Undo)));
+    // An embed shows no branches, and its reader hasn't gone back: the rest of its script was still to come.
+    if !model.screen.embedded {
+        model.notice = Some(Notice::new(description, "Undo", Msg::Fork(BranchMsg::Undo)));
+    }
 }
 
 /// Links the statement's line to its event, and adds a line for the answer to a client's request.

@@ -123,7 +123,7 @@ fn narration(
             </div>
             <div class="guide-buttons">
                 { onward }
-                { button("btn", phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id)), send) }
+                { button("btn replay", phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id)), send) }
                 { button("btn", phrase!("scenarios.leave").text(), Msg::LeaveScenario, send) }
             </div>
         </div>

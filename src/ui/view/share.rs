@@ -106,7 +106,7 @@ fn ElementSnippet(ElementProps { text }: &ElementProps) -> Html {
     };
     html! {
         <>
-            <p>{ "In an article, this element fits the column and takes on its colours." }</p>
+            <p>{ "In an article, this element fits the column, and is light or dark with it. It also plays scripts and obeys your buttons: see docs/links.md." }</p>
             <textarea aria-label="Element for an article" readonly=true rows="3" value={text.clone()} />
             <div class="row"><p role="status">{ for status }</p><button class="btn" {onclick}>{ "Copy element" }</button></div>
         </>

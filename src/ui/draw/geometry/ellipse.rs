@@ -103,7 +103,9 @@ fn largest_ellipse(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     // A flatter ring gives six or seven labels more room in a low box.
     let broadest = if (6..=7).contains(&angles.len()) { 1.3 } else { 0.8 };
     let rx = if scale.beside {
-        (size.width / 2.0 - outer - 14.0 - scale.side_label_width()).min(size.height * broadest)
+        // Of two or four servers, two are at the very sides, and their labels would touch the edges.
+        let margin = if angles.len() <= 4 { scale.font } else { 0.0 };
+        (size.width / 2.0 - outer - 14.0 - scale.side_label_width() - margin).min(size.height * broadest)
     } else {
         // Of four servers, two are at the very sides. Their labels need room to avoid the steep links.
         size.width / 2.0 - outer - scale.font * if scale.roles && angles.len() != 4 { 1.4 } else { 2.6 }

@@ -51,5 +51,7 @@ fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
 }
 
 fn describe(error: &Error) -> String {
-    format!("Line {} of the script: {}", error.line, error.message)
+    // Without the line beside it, the parser's example would look like a quotation.
+    let message = error.message.replace(": `", ". For example: `");
+    format!("Line {} of the script: {message}", error.line)
 }

@@ -48,6 +48,7 @@ fn a_faulty_script_names_its_line() {
         notice(&script("cluster 3\nkil S1")),
         "Line 2 of the script: unknown statement kil; did you mean kill?"
     );
+    assert!(notice(&script("cluster 3 at")).ends_with("at. For example: `cluster 5`"));
     let failing = script("cluster 3\nrun 1s\nexpect S2 state=crashed");
     assert!(notice(&failing).starts_with("Line 3 of the script: "), "{}", notice(&failing));
     assert_eq!(failing.frame.cluster.machines.len(), 3, "it plays all the same");
@@ -64,9 +65,10 @@ fn a_script_that_is_too_long_or_too_much_work_is_refused() {
 
 #[test]
 fn an_article_runs_statements_and_hears_why_one_is_refused() {
-    let mut model = script("cluster 3");
+    let mut model = script("cluster 3\nat 1s SET x 1");
     let reply = |error: &str| format!(r#"{{"detail":{{"error":{error},"id":7}},"raftarium":"done"}}"#);
     assert_eq!(request(&mut model, "kill S2\nkill S3"), reply("null"));
+    assert_eq!(notice(&model), "", "nobody went back in time");
     for refused in ["kill S2", "kill S9", "pause"] {
         assert!(request(&mut model, refused).contains(r#""error":""#), "{refused}");
     }

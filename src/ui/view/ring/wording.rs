@@ -28,6 +28,10 @@ impl Wording {
             "leader" if self.quiz => phrase!("role.leader"),
             "leader" => self.leader(cluster, id),
             "follower" if self.plain => return "",
+            // It votes as soon as the leader counts it, though it learns that later.
+            "learner" if self.plain && words::configuration(cluster).is_some_and(|it| it.is_voter(id)) => {
+                return "";
+            }
             "learner" if self.plain => phrase!("label.learner"),
             "crashed" if words::is_member(cluster, id) => phrase!("log.crashed"),
             "crashed" | "removed" => phrase!("log.removed"),

@@ -68,10 +68,18 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example }: &Props) -> Html {
                     <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().enumerate().map(line) }</tbody>
                 </table>
                 if data.lines.is_empty() {
-                    <p>{ if prefix.is_empty() { phrase!("data.empty") } else { phrase!("data.not_found") }.to_string() }</p>
+                    <p>{ describe_emptiness(&data, &prefix) }</p>
                 }
             </div>
         </section>
+    }
+}
+
+fn describe_emptiness(data: &Data, prefix: &str) -> &'static str {
+    match (prefix.is_empty(), data.agreement) {
+        (false, _) => phrase!("data.not_found").text(),
+        (true, Agreement::Behind) => phrase!("data.unapplied").text(),
+        (true, Agreement::Agree | Agreement::Disagree) => phrase!("data.empty").text(),
     }
 }
 

@@ -73,7 +73,9 @@ fn a_partition_is_drawn_in_the_ring_and_in_the_logs() {
         .await;
         let rows = "return [...document.querySelectorAll('.log [data-of], .log .walled')].map(row => row.dataset.of ?? '|').join(' ')";
         assert_eq!(page.eval::<String>(rows, vec![]).await, "S1 S3 | S2 S4 S5");
-        assert_eq!(page.count(".picture[aria-label*='S2, S4, S5. Can save: 3 of 5']").await, 1);
+        page.run_command("run 1s").await;
+        let can_save = ".picture[aria-label*='S2, S4, S5. Can save: 3 of 5']";
+        page.wait_for(can_save, async |page| (page.count(can_save).await == 1).then_some(())).await;
         page.run_command("heal").await;
         page.wait_for("no wall", async |page| (page.count(marks).await == 0).then_some(())).await;
     });
