@@ -156,7 +156,12 @@ fn no_text_is_cut_off_or_crossed_in_random_play() {
                 for line in [&line, &format!("run {}ms", 5 + below(390))] {
                     page.eval_async::<()>(ENTER, vec![json!(line)]).await;
                 }
-                let found: Vec<String> = page.eval(FIND_FAULTS, vec![]).await;
+                let mut found: Vec<String> = page.eval(FIND_FAULTS, vec![]).await;
+                // The tables measure their room a frame after they have changed.
+                if !found.is_empty() {
+                    page.eval_async::<()>(ENTER, vec![json!("pause")]).await;
+                    found = page.eval(FIND_FAULTS, vec![]).await;
+                }
                 faults.extend(
                     found.iter().map(|fault| format!("{}, seed {seed}, {line}: {fault}", screen.name)),
                 );
