@@ -1,9 +1,58 @@
 //! Raft, after Figure 2 of *In Search of an Understandable Consensus Algorithm (Extended Version)* and Ongaro's
 //! dissertation *Consensus: Bridging Theory and Practice*.
 //!
-//! A [`Server`](server::Server) is a value. Its method [`step`](server::Server::step) handles every input: it takes the
+//! A [`Server`] is a value. Its method [`step`](Server::step) handles every input: it takes the
 //! time, a random source and the input, and returns the effects in order. A server never waits, never asks the time,
 //! holds no randomness of its own, and does not know what a command means.
+//!
+//! Most programs should use [`replica`](crate::replica), which does the work below for them.
+//!
+//! # The caller's duties
+//!
+//! 1. **Time.** Pass a clock that never goes back. When [`Server::next_deadline`] has come, pass [`Input::Due`].
+//! 2. **Writes.** Store each [`Effect::Persist`] atomically and in order; [`Durable::write`] says what it means. When
+//!    it is on the disk, pass [`Input::Synced`], for every write.
+//! 3. **Sending.** Hold an [`Effect::Send`] until all earlier writes are on the disk, unless it is `early`. Messages may
+//!    be lost, repeated and reordered.
+//! 4. **Applying.** Apply each [`Effect::Apply`] in order. After a restart, the entries since the snapshot come again.
+//!    A command that is proposed twice is applied twice.
+//! 5. **Restoring.** Replace the state machine's state at each [`Effect::Restore`], and with `durable.snapshot` when you
+//!    call [`Server::new`]. Pass [`Input::CompactRoutinely`] now and then, or the log grows for ever.
+//! 6. **Reading.** Read the state machine at [`Effect::Read`], after the effects before it. If a follower's read gets no
+//!    answer, call [`Server::forget_unanswered_reads`] and read again.
+//!
+//! A server that has lost its disk must not come back under its old id.
+//!
+//! ```
+//! use std::collections::VecDeque;
+//! use raftarium::raft::{Configuration, Durable, Effect, Input, Options, Rules, Server};
+//! use raftarium::raft::{Micros, RandomSource, ServerId, Time};
+//!
+//! struct Shortest; // enough for one server; several need random timeouts
+//! impl RandomSource for Shortest {
+//!     fn between(&mut self, low: Micros, _: Micros) -> Micros { low }
+//! }
+//!
+//! let mut disk = Durable::new(Configuration::of_voters(1));
+//! let options = Options::recommended();
+//! let mut server = Server::new(ServerId(1), &disk, options, Rules::default(), false, Time(0), &mut Shortest);
+//! let now = server.next_deadline().unwrap();
+//! let mut inputs = VecDeque::from([Input::Due]);
+//! while let Some(input) = inputs.pop_front() {
+//!     let mut effects = Vec::new();
+//!     server.step(now, &mut Shortest, input, &mut effects);
+//!     for effect in effects {
+//!         if let Effect::Persist(id, write) = effect {
+//!             disk.write(&write);
+//!             inputs.push_back(Input::Synced(id));
+//!         }
+//!     }
+//! }
+//! assert!(server.is_leader());
+//! assert_eq!(disk.voted_for, Some(ServerId(1)));
+//! ```
+//!
+//! # Reading the source
 //!
 //! Read the modules in order: a server's messages ([`message`]), its data ([`log`], [`configuration`]), its rules
 //! ([`rules`]) and its reports ([`note`]), then the server itself ([`server`]) as voter, candidate, follower and
@@ -46,6 +95,14 @@ use std::fmt;
 use std::ops::{Add, Sub};
 
 use serde::{Deserialize, Serialize};
+
+pub use configuration::Configuration;
+pub use effect::{Durable, Effect, Input};
+pub use log::{Entry, Payload};
+pub use message::Message;
+pub use options::Options;
+pub use rules::Rules;
+pub use server::Server;
 
 /// A term: one leader at most, numbered with consecutive integers (§5.1). Zero is before the first election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -47,6 +47,23 @@ pub enum Membership {
     Joint,
 }
 
+impl Options {
+    /// Returns the settings for a real cluster: pre-vote, stickiness, the quorum check and early sending are on, and
+    /// snapshots travel in chunks.
+    pub fn recommended() -> Options {
+        Options {
+            prevote: true,
+            stickiness: true,
+            checkquorum: true,
+            early_send: true,
+            max_batch: 128,
+            snapshot_chunk: 256 << 10,
+            ..Options::default()
+        }
+    }
+}
+
+/// The paper's protocol without the dissertation's additions. For a real cluster, use [`Options::recommended`].
 impl Default for Options {
     fn default() -> Options {
         Options {

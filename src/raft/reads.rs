@@ -16,6 +16,10 @@ use super::server::{Effect, FollowerRead, RequestId, Role, Server};
 use super::step_context::StepContext;
 use super::{Index, Micros, ServerId, Time};
 
+/// The maximum number of open reads at a follower. Beyond it the oldest is dropped, so that reads whose question or
+/// answer was lost can't fill the memory.
+const MAX_FOLLOWER_READS: usize = 1 << 16;
+
 /// A read that the leader was asked for.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct PendingRead {
@@ -249,8 +253,20 @@ impl Server {
             None => return context.reject(request, Rejection::NotLeader { leader: None }),
         };
         let read = self.next_request_number();
+        if self.follower_reads.len() >= MAX_FOLLOWER_READS {
+            self.follower_reads.pop_first();
+        }
         self.follower_reads.insert(read, FollowerRead::Asked(request));
         context.send(leader, Message::ReadIndex(ReadIndex { term: self.current_term, read }));
+    }
+
+    /// Drops a follower's reads that the leader hasn't answered, and returns their number. They get no effect any more.
+    ///
+    /// A follower doesn't repeat a lost question. Call this when the leader changes or after a timeout, and read again.
+    pub fn forget_unanswered_reads(&mut self) -> usize {
+        let before = self.follower_reads.len();
+        self.follower_reads.retain(|_, read| matches!(read, FollowerRead::Waits(..)));
+        before - self.follower_reads.len()
     }
 
     /// Allocates the number for a new ReadIndex or PreVote request.
