@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 /// The top-level modules, and the modules that each may use.
 const MODULES: &[(&str, &[&str])] = &[
     ("raft", &["raft"]),
+    ("replica", &["replica", "raft"]),
     ("store", &["store"]),
     ("host", &["host", "raft", "store"]),
     ("sim", &["sim", "host", "raft", "store"]),
@@ -31,8 +32,8 @@ const MODULES: &[(&str, &[&str])] = &[
     ("recording", &["recording", "script", "figures", "words", "check", "sim", "host", "raft", "store"]),
 ];
 
-/// The modules that use a browser, a socket, a file or a terminal. None of [`MODULES`] may use them.
-const WITH_IO: [&str; 3] = ["ui", "cli", "service"];
+/// The modules that use a browser, JavaScript, a socket, a file or a terminal. None of [`MODULES`] may use them.
+const WITH_IO: [&str; 4] = ["ui", "cli", "service", "binding"];
 
 /// The layers of the user interface, and which of them each may use.
 const UI_LAYERS: &[(&str, &[&str])] = &[
@@ -102,6 +103,21 @@ fn layers_point_one_way() {
             }
         }
     }
+}
+
+/// Then the linker leaves the library out of the page, and the simulator out of the npm package.
+#[test]
+fn the_page_and_the_npm_package_share_only_the_core() {
+    let named = |module: &str| -> BTreeSet<String> {
+        let texts = files_of(module).into_iter().map(|(_, text)| text);
+        texts
+            .flat_map(|text| {
+                text.split("crate::").skip(1).map(|rest| first_word(rest).into()).collect::<Vec<_>>()
+            })
+            .collect()
+    };
+    assert!(!named("ui").contains("replica") && !named("ui").contains("binding"));
+    assert_eq!(named("binding"), BTreeSet::from(["raft".into(), "replica".into()]));
 }
 
 #[test]

@@ -1,0 +1,79 @@
+//! Raft as a library: one node of a replicated state machine, with your own state machine, transport and storage.
+//!
+//! A [`Replica`] is a value without a clock or I/O. Pass in what happened, call [`Replica::poll`], and carry out the
+//! [`Event`]s. So it fits threads, an async runtime and a test in virtual time alike. The
+//! [crate's documentation](crate) begins with an example, and `docs/library.md` is the manual.
+//!
+//! # The caller's duties
+//!
+//! 1. **Poll.** Call [`poll`](Replica::poll) when [`next_deadline`](Replica::next_deadline) has come, with a clock that
+//!    never goes back. Every other call may bring the deadline forward. Carry out all events, in order.
+//! 2. **Write.** Store the record of an [`Event::Write`] so that it survives a power cut, then call
+//!    [`written`](Replica::written), or else [`write_failed`](Replica::write_failed). The node goes on meanwhile, and
+//!    holds back whatever depends on the write. A record that [replaces all](Record::replaces_all) earlier ones must do
+//!    so atomically.
+//! 3. **Send.** Carry the packet of an [`Event::Send`] to its node, and pass it to [`receive`](Replica::receive) there.
+//!    Packets may be lost, repeated and reordered. They aren't authenticated, so accept them only from your own nodes.
+//! 4. **Apply.** Give each [`Event::Apply`] to the state machine, which must be deterministic.
+//! 5. **Snapshot and restore.** Answer [`Event::SnapshotDue`] with [`snapshot`](Replica::snapshot) before the next
+//!    poll. At [`Event::Restore`], replace the state machine's state.
+//! 6. **Read.** The state machine may lag. For a current answer call [`read`](Replica::read), and wait for
+//!    [`Event::Read`].
+//! 7. **Restart** with an empty state machine, the stored records in their order, and a new random seed. Never start
+//!    two nodes with one id, or one from an older copy of its records.
+
+mod error;
+mod event;
+mod settings;
+
+mod node;
+mod peers;
+
+mod content;
+mod encoding;
+mod item;
+mod packet;
+mod record;
+
+mod network;
+mod storage;
+
+mod commands;
+mod machine;
+mod reads;
+mod sessions;
+
+mod disks;
+mod founding;
+mod members;
+mod waiting;
+
+pub use error::{FormatError, IdError, ReceiveError, Refusal, StartError};
+pub use event::{Event, Notice, Role, Status};
+pub use node::Replica;
+pub use packet::Packet;
+pub use record::Record;
+pub use settings::Settings;
+#[cfg(feature = "js")]
+pub(crate) use {content::Kind, members::Goal, packet::Body};
+
+/// The name of a node, unique in its cluster.
+pub type NodeId = std::sync::Arc<str>;
+
+/// The version of the format of packets and records, which is their first byte.
+pub const FORMAT_VERSION: u8 = 1;
+
+/// The maximum length of an id, in bytes.
+pub const MAX_ID_BYTES: usize = 256;
+
+/// The maximum number of ids that a node can meet between two starts, its own included.
+pub const MAX_IDS: usize = u16::MAX as usize;
+
+/// The maximum size of a command.
+pub const MAX_COMMAND_BYTES: usize = 16 << 20;
+
+/// The maximum size of an encoded packet. Only a packet with a single large command exceeds 50 kB.
+pub const MAX_PACKET_BYTES: usize = MAX_COMMAND_BYTES + (64 << 10);
+
+/// The maximum number of unfinished commands of one node, and of its unfinished reads.
+pub const MAX_OPEN_REQUESTS: usize = 1 << 16;

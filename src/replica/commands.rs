@@ -1,0 +1,233 @@
+//! Gets this node's commands into the leader's log, and repeats them until they are applied.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::content::{Header, Kind};
+use super::encoding::Blob;
+use super::network::MAX_BATCH_BYTES;
+use super::packet::Body;
+use super::peers::ME;
+use super::sessions::Session;
+use super::{MAX_COMMAND_BYTES, MAX_OPEN_REQUESTS, Refusal, Replica};
+use crate::raft::effect::RequestId;
+use crate::raft::note::Rejection;
+use crate::raft::{Effect, Index, Input, ServerId, Term, Time};
+
+/// The core's request for every command of `propose_here`. The core answers them in order.
+pub(super) const DIRECT: RequestId = RequestId(u64::MAX);
+
+/// The core's request for entries whose answer nobody needs.
+pub(super) const UNANSWERED: RequestId = RequestId(u64::MAX - 1);
+
+/// The maximum number of uncommitted entries at which a leader takes commands.
+const MAX_UNCOMMITTED: u64 = 10_000;
+
+/// The maximum number of commands of `propose` that one node has under way. The others wait in its memory.
+const MAX_IN_FLIGHT: usize = 1024;
+
+/// This node's unfinished commands.
+#[derive(Default)]
+pub(super) struct Commands {
+    /// The commands of `propose`. The first has the number `done + 1`.
+    open: VecDeque<Proposal>,
+    done: u64,
+    /// The number of open commands that were ever sent. Their numbers are fixed.
+    numbered: usize,
+    /// The number of open commands that were sent to the current leader.
+    sent: usize,
+    retry_at: Time,
+    /// The tickets of `propose_here`, in the order of the log.
+    direct: VecDeque<u64>,
+    /// The followers that wait to hear that their commands, up to this index, are committed.
+    unannounced: Vec<(ServerId, Index)>,
+}
+
+struct Proposal {
+    /// `None` if it was cancelled.
+    ticket: Option<u64>,
+    kind: Kind,
+    data: Blob,
+}
+
+/// Commands that a follower sends to the leader, numbered from `first`. All earlier ones are applied.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Batch {
+    session: Session,
+    pub first: u64,
+    commands: Vec<(Kind, Blob)>,
+}
+
+/// A follower's latest command that a leader has appended in its term.
+#[derive(Default)]
+pub(super) struct Appended {
+    by: (Term, Session),
+    number: u64,
+}
+
+impl Commands {
+    /// Cancels a command of `propose`, and returns whether the ticket is one's.
+    pub fn cancel(&mut self, ticket: u64) -> bool {
+        let Some(position) = self.open.iter().position(|open| open.ticket == Some(ticket)) else {
+            return false;
+        };
+        if position < self.numbered {
+            // Later commands would wait for its number for ever.
+            self.open[position] = Proposal { ticket: None, kind: Kind::Cancelled, data: Blob::default() };
+        } else {
+            self.open.remove(position);
+        }
+        true
+    }
+
+    /// Ends the oldest command of `propose` if its number is at most `applied`, and returns its ticket.
+    pub fn finish_up_to(&mut self, applied: u64) -> Option<Option<u64>> {
+        let proposal = self.open.pop_front_if(|_| self.done < applied)?;
+        self.done += 1;
+        (self.numbered, self.sent) = (self.numbered.saturating_sub(1), self.sent.saturating_sub(1));
+        Some(proposal.ticket)
+    }
+
+    /// Ends the oldest command of `propose_here`, and returns its ticket.
+    pub fn finish_direct(&mut self) -> Option<u64> {
+        self.direct.pop_front()
+    }
+}
+
+impl Replica {
+    /// Has a command applied exactly once, whichever node leads. The commands of one node keep their order.
+    ///
+    /// It waits while there is no majority. The ticket comes back in [`Event::Apply`](super::Event::Apply) or
+    /// [`Event::Refused`](super::Event::Refused).
+    pub fn propose(&mut self, ticket: u64, command: &[u8]) {
+        self.propose_as(Kind::Command, ticket, command);
+    }
+
+    /// Appends a command if this node leads. Unlike [`propose`](Replica::propose) it is never repeated, so it is refused
+    /// when the node stops leading.
+    pub fn propose_here(&mut self, ticket: u64, command: &[u8]) {
+        match check_size(command).and_then(|()| self.append(DIRECT, Header::Direct.join(command))) {
+            Ok(()) => self.commands.direct.push_back(ticket),
+            Err(reason) => self.refuse(ticket, reason),
+        }
+    }
+
+    pub(crate) fn propose_as(&mut self, kind: Kind, ticket: u64, command: &[u8]) {
+        self.needs_poll = true;
+        match check_size(command) {
+            Err(reason) => self.refuse(ticket, reason),
+            Ok(()) if self.commands.open.len() >= MAX_OPEN_REQUESTS => self.refuse(ticket, Refusal::Busy),
+            Ok(()) => {
+                self.commands.open.push_back(Proposal {
+                    ticket: Some(ticket),
+                    kind,
+                    data: Blob(command.into()),
+                });
+            }
+        }
+    }
+
+    /// Appends an entry to a leader's log.
+    pub(super) fn append(&mut self, request: RequestId, command: Arc<[u8]>) -> Result<(), Refusal> {
+        if !self.server.is_leader() {
+            return Err(Refusal::NotLeader);
+        }
+        if self.server.log.last_index().0.saturating_sub(self.server.commit_index.0) >= MAX_UNCOMMITTED {
+            return Err(Refusal::Busy);
+        }
+        self.step(Input::Propose { request, command });
+        Ok(())
+    }
+
+    pub(super) fn send_commands(&mut self, leader: ServerId, is_new_leader: bool) {
+        if is_new_leader || leader != ME && self.now >= self.commands.retry_at {
+            self.commands.sent = 0;
+        }
+        if leader == ME {
+            self.append_own_commands();
+        } else if self.commands.sent == 0 && !self.commands.open.is_empty() {
+            // One batch at a time, so that a network that reorders packets causes no gap.
+            self.forward_batch(leader);
+        }
+        self.commands.numbered = self.commands.numbered.max(self.commands.sent);
+    }
+
+    fn append_own_commands(&mut self) {
+        while self.commands.sent < self.commands.open.len().min(MAX_IN_FLIGHT) {
+            let Proposal { kind, data, .. } = &self.commands.open[self.commands.sent];
+            let number = self.commands.done + self.commands.sent as u64 + 1;
+            let header =
+                Header::Numbered { node: &self.peers[ME].id, session: self.session, number, kind: *kind };
+            if self.append(UNANSWERED, header.join(&data.0)).is_err() {
+                return;
+            }
+            self.commands.sent += 1;
+        }
+    }
+
+    fn forward_batch(&mut self, leader: ServerId) {
+        let (mut commands, mut bytes) = (Vec::new(), 0);
+        for Proposal { kind, data, .. } in self.commands.open.iter().take(MAX_IN_FLIGHT) {
+            bytes += data.0.len() + 4;
+            if bytes > MAX_BATCH_BYTES && !commands.is_empty() {
+                break;
+            }
+            commands.push((*kind, data.clone()));
+        }
+        (self.commands.sent, self.commands.retry_at) = (commands.len(), self.now + self.settings.min_timeout);
+        let batch = Batch { session: self.session, first: self.commands.done + 1, commands };
+        self.writes.hold(leader, Body::Commands(batch));
+    }
+
+    /// Appends a member's commands, except those that are in the log of this term already. A slow cluster would otherwise
+    /// be slowed further by every retry.
+    pub(super) fn append_batch(&mut self, from: ServerId, batch: &Batch) {
+        // A node outside the configuration would never hear the result.
+        if !self.server.configuration().contains(from) {
+            return;
+        }
+        let (node, by) = (self.peers.id(from), (self.server.current_term, batch.session));
+        for (number, (kind, data)) in (batch.first..).zip(&batch.commands) {
+            let appended = &self.peers[from].appended;
+            if appended.by == by && number <= appended.number {
+                continue;
+            }
+            let header = Header::Numbered { node: &node, session: batch.session, number, kind: *kind };
+            if self.append(UNANSWERED, header.join(&data.0)).is_err() {
+                return;
+            }
+            self.peers[from].appended = Appended { by, number };
+            self.commands.unannounced.retain(|(follower, _)| *follower != from);
+            self.commands.unannounced.push((from, self.server.log.last_index()));
+        }
+    }
+
+    /// Sends heartbeats when a follower's commands are committed and it holds them. The core would report the commit only
+    /// with its next message.
+    pub(super) fn announce_commit(&mut self) {
+        let (server, before) = (&self.server, self.commands.unannounced.len());
+        self.commands.unannounced.retain(|(follower, index)| {
+            server
+                .progress(*follower)
+                .is_some_and(|known| known.match_index.min(server.commit_index) < *index)
+        });
+        if self.commands.unannounced.len() < before {
+            self.step(Input::HeartbeatTimeout);
+        }
+    }
+
+    /// Refuses the commands of `propose_here` that a replaced core can't answer any more. The refusals queue behind the
+    /// entries that it has committed.
+    pub(super) fn abandon_direct_commands(&mut self) {
+        for _ in 0..self.commands.direct.len() {
+            self.machine
+                .queue(Effect::Reject { request: DIRECT, why: Rejection::LeadershipLost { leader: None } });
+        }
+    }
+}
+
+fn check_size(command: &[u8]) -> Result<(), Refusal> {
+    if command.len() > MAX_COMMAND_BYTES { Err(Refusal::TooLarge) } else { Ok(()) }
+}

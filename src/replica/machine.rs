@@ -1,0 +1,159 @@
+//! Passes committed entries to the caller's state machine, and takes and restores its snapshots.
+
+use std::sync::Arc;
+
+use super::commands::DIRECT;
+use super::content::{Header, Kind};
+use super::disks::KnownDisk;
+use super::encoding::encode;
+use super::peers::ME;
+use super::sessions::Sessions;
+use super::{Event, Notice, Refusal, Replica};
+use crate::raft::effect::{RequestId, Snapshot};
+use crate::raft::{Effect, Index, Input, Payload};
+
+/// The size of the applied entries at which a snapshot is due, however few they are.
+const MAX_LOG_BYTES: usize = 16 << 20;
+
+/// What a snapshot holds before the caller's bytes. Its encoding is part of the format.
+type SnapshotHeader = (Sessions, Vec<KnownDisk>);
+
+/// What the replica knows of the state machine.
+#[derive(Default)]
+pub(super) struct Machine {
+    /// The core's effects for the next poll. They needn't wait for a write, because they are about committed entries.
+    effects: Vec<Effect>,
+    pub applied: Index,
+    sessions: Sessions,
+    /// Whether any command was applied.
+    has_data: bool,
+    commands_since_snapshot: u64,
+    bytes_since_snapshot: usize,
+    /// Whether the latest poll asked for a snapshot.
+    is_snapshot_due: bool,
+    /// Whether something committed couldn't be read. Going on would make this node's state differ from the others'.
+    is_halted: bool,
+}
+
+impl Machine {
+    /// Creates the state for a start, which begins by restoring the snapshot.
+    pub fn new(snapshot: Option<Arc<Snapshot>>) -> Machine {
+        Machine { effects: snapshot.into_iter().map(Effect::Restore).collect(), ..Machine::default() }
+    }
+
+    pub fn queue(&mut self, effect: Effect) {
+        self.effects.push(effect);
+    }
+
+    pub fn has_effects(&self) -> bool {
+        !self.effects.is_empty()
+    }
+}
+
+impl Replica {
+    /// Replaces the applied entries by the state machine's state.
+    ///
+    /// Call it after all events of a poll with [`Event::SnapshotDue`] are carried out, and before the next poll. At any
+    /// other time it does nothing, because the state might belong to another index.
+    pub fn snapshot(&mut self, state: &[u8]) {
+        if !std::mem::take(&mut self.machine.is_snapshot_due) {
+            return;
+        }
+        let mut disks = self.peers.known_disks();
+        disks.retain(|known| known.is_in_log_up_to(self.machine.applied));
+        let header: SnapshotHeader = (self.machine.sessions.clone(), disks);
+        let mut data = encode(&header, Vec::new());
+        data.extend_from_slice(state);
+        self.step(Input::CompactRoutinely { index: self.machine.applied, data: data.into() });
+    }
+
+    /// Asks for a snapshot if enough was applied. It waits until the log is as large as the last snapshot, so that
+    /// snapshots of a growing state take linear time in all.
+    pub(super) fn ask_for_snapshot(&mut self) {
+        let (commands, bytes) = (self.machine.commands_since_snapshot, self.machine.bytes_since_snapshot);
+        let last_size = self.server.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len());
+        let is_enough = commands >= self.settings.snapshot_every || bytes >= MAX_LOG_BYTES;
+        self.machine.is_snapshot_due =
+            is_enough && commands > 0 && bytes >= last_size && !self.machine.is_halted;
+        if self.machine.is_snapshot_due {
+            (self.machine.commands_since_snapshot, self.machine.bytes_since_snapshot) = (0, 0);
+            self.emit(Event::SnapshotDue);
+        }
+    }
+
+    pub(super) fn run_state_machine(&mut self) {
+        for effect in std::mem::take(&mut self.machine.effects) {
+            match effect {
+                _ if self.machine.is_halted => {}
+                Effect::Apply { index, entry, request } => {
+                    self.machine.applied = index;
+                    if let Payload::Command(command) = &entry.payload {
+                        self.apply(command, request);
+                    }
+                }
+                Effect::Restore(snapshot) => self.restore(&snapshot),
+                Effect::Read { request, .. } => self.finish_reads(request),
+                Effect::Reject { request: DIRECT, .. } => {
+                    if let Some(ticket) = self.commands.finish_direct() {
+                        self.refuse(ticket, Refusal::LeadershipLost);
+                    }
+                }
+                // Other requests are repeated to the next leader, and the other effects are never queued.
+                Effect::Reject { .. } | Effect::Persist(..) | Effect::Send { .. } | Effect::Note(_) => {}
+            }
+        }
+    }
+
+    fn apply(&mut self, command: &[u8], request: Option<RequestId>) {
+        let Some((header, data)) = Header::split(command) else { return self.halt() };
+        self.machine.bytes_since_snapshot += command.len();
+        match header {
+            Header::Direct => {
+                let ticket = if request == Some(DIRECT) { self.commands.finish_direct() } else { None };
+                self.deliver(data, ticket);
+            }
+            Header::Numbered { node, session, number, kind } => {
+                if !self.machine.sessions.advance(node, session, number) {
+                    return;
+                }
+                let is_own = session == self.session && *node == *self.peers[ME].id;
+                let ticket = if is_own { self.commands.finish_up_to(number).flatten() } else { None };
+                if kind == Kind::Command || kind == Kind::Initial && !self.machine.has_data {
+                    self.deliver(data, ticket);
+                }
+            }
+            Header::Disk { node, disk } => {
+                self.accept_disk(&KnownDisk::new(node, disk, self.machine.applied))
+            }
+        }
+    }
+
+    fn deliver(&mut self, data: &[u8], ticket: Option<u64>) {
+        self.machine.has_data = true;
+        self.machine.commands_since_snapshot += 1;
+        self.emit(Event::Apply { index: self.machine.applied, data: data.to_vec(), ticket });
+    }
+
+    fn restore(&mut self, Snapshot { prefix, data }: &Snapshot) {
+        self.machine.applied = prefix.index;
+        let Ok(((sessions, disks), state)) = postcard::take_from_bytes::<SnapshotHeader>(data) else {
+            return self.halt();
+        };
+        // Only a state machine that has applied a command is asked for a snapshot.
+        (self.machine.sessions, self.machine.has_data) = (sessions, true);
+        (self.machine.commands_since_snapshot, self.machine.bytes_since_snapshot) = (0, 0);
+        disks.iter().for_each(|known| self.accept_disk(known));
+        self.emit(Event::Restore { index: prefix.index, data: state.to_vec() });
+        let covered = self.machine.sessions.applied(&self.peers[ME].id, self.session);
+        while let Some(finished) = self.commands.finish_up_to(covered) {
+            if let Some(ticket) = finished {
+                self.refuse(ticket, Refusal::ResultLost);
+            }
+        }
+    }
+
+    fn halt(&mut self) {
+        self.machine.is_halted = true;
+        self.emit(Event::Notice(Notice::Unreadable(self.machine.applied)));
+    }
+}

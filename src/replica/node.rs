@@ -1,0 +1,284 @@
+//! A replica: its state, its start, and `poll`, which drives all its parts.
+
+use std::fmt;
+
+use rand_core::Rng;
+use rand_pcg::Pcg32;
+
+use super::commands::Commands;
+use super::encoding::hash;
+use super::machine::Machine;
+use super::peers::{ME, Peers};
+use super::reads::Reads;
+use super::sessions::Session;
+use super::storage::{Stored, Writes};
+use super::waiting::Waiting;
+use super::{Event, Record, Refusal, Role, Settings, StartError, Status};
+use crate::raft::note::Note;
+use crate::raft::{
+    Durable, Effect, Index, Input, Micros, RandomSource, Rules, Server, ServerId, Term, Time, server,
+};
+
+/// One node of a replicated state machine. The [module's documentation](super) lists the caller's duties.
+///
+/// It wraps a [`Server`], and keeps these invariants:
+///
+/// - Nothing but a leader's AppendEntries is sent before all earlier changes are stored.
+/// - At most one write is under way.
+/// - The core's server numbers never leave the node, so the nodes needn't agree on them.
+/// - Each index is applied at most once between two starts, in order.
+/// - Each ticket gets at most one event.
+pub struct Replica {
+    pub(super) settings: Settings,
+    pub(super) server: Server,
+    pub(super) peers: Peers,
+    pub(super) random: Random,
+    /// The caller's latest time plus `origin`.
+    pub(super) now: Time,
+    /// A random offset. The core derives request numbers from its starting time, and those of two starts must differ.
+    origin: Micros,
+    /// The identity of the cluster; zero if this node has none yet.
+    pub(super) cluster: u64,
+    /// A random number, drawn whenever this node begins with an empty log.
+    pub(super) disk: u64,
+    pub(super) session: Session,
+    /// The highest commit index that another node has reported. It is stored with the entries.
+    pub(super) known_commit: Index,
+    /// Whether this node will never give its cluster up.
+    pub(super) is_firm: bool,
+    /// The earliest time at which this node may found a cluster.
+    pub(super) found_at: Time,
+    /// Whether no wish is open and no member needs the leader's attention.
+    pub(super) members_are_settled: bool,
+    pub(super) writes: Writes,
+    pub(super) machine: Machine,
+    pub(super) commands: Commands,
+    pub(super) reads: Reads,
+    pub(super) waiting: Waiting,
+    /// The leader that the open requests were sent to, and its term.
+    pub(super) asked_leader: Option<(ServerId, Term)>,
+    /// The role and the leader of the latest [`Event::Status`].
+    reported: (Role, Option<ServerId>),
+    /// When the periodic work is due.
+    tick_at: Time,
+    /// Whether something has happened that the next poll must handle.
+    pub(super) needs_poll: bool,
+    pub(super) events: Vec<Event>,
+}
+
+impl Replica {
+    /// Starts a node from its stored records, of which a new node has none. `seed` must be random, and new at each start.
+    ///
+    /// # Errors
+    /// If the settings or an id are invalid, or the records aren't this node's or have a gap.
+    pub fn start(
+        id: &str,
+        settings: Settings,
+        records: &[Record],
+        seed: u64,
+        now: Time,
+    ) -> Result<Replica, StartError> {
+        let options = settings.options()?;
+        let mut random = Random(Pcg32::new(seed, hash(id.as_bytes())));
+        let mut peers = Peers::new(id, random.token())?;
+        let Stored { durable, cluster, disk, session, known_commit } = Stored::read(records, &mut peers)?;
+        let is_new = records.is_empty();
+        let storage = if is_new { random.token() } else { session.storage };
+        let origin = Micros(random.token() >> 8);
+        let now = now + origin;
+        let mut replica = Replica {
+            server: Server::new(ME, &durable, options, Rules::default(), !is_new, now, &mut random),
+            is_firm: !settings.founders.is_empty(),
+            found_at: now + settings.min_timeout,
+            members_are_settled: false,
+            writes: Writes::default(),
+            machine: Machine::new(durable.snapshot),
+            commands: Commands::default(),
+            reads: Reads::default(),
+            waiting: Waiting::since(now),
+            asked_leader: None,
+            reported: (Role::Follower, None),
+            tick_at: now,
+            needs_poll: true,
+            events: Vec::new(),
+            session: Session { storage, start: session.start + 1 },
+            settings,
+            peers,
+            random,
+            now,
+            origin,
+            cluster,
+            disk,
+            known_commit,
+        };
+        replica.enter_first_cluster()?;
+        Ok(replica)
+    }
+
+    /// Does all that is due, and returns the events since the last poll.
+    #[must_use = "the events must be carried out"]
+    pub fn poll(&mut self, now: Time) -> Vec<Event> {
+        self.advance_clock(now);
+        if self.server.next_deadline().is_some_and(|deadline| deadline <= self.now) {
+            self.handle_deadline();
+        }
+        let is_tick = self.now >= self.tick_at;
+        if is_tick {
+            self.tick_at = self.now + self.settings.heartbeat;
+            self.try_founding();
+            self.report_waiting();
+        }
+        self.run_state_machine();
+        self.manage_members(is_tick);
+        self.send_requests();
+        self.announce_commit();
+        // A leader without followers has answered its reads already.
+        self.run_state_machine();
+        self.ask_for_snapshot();
+        self.release_held();
+        self.begin_write();
+        self.needs_poll = self.machine.has_effects();
+        std::mem::take(&mut self.events)
+    }
+
+    /// Returns when [`poll`](Replica::poll) is due, on the caller's clock. That time may have passed.
+    pub fn next_deadline(&self) -> Time {
+        let timer = self.server.next_deadline().map_or(self.tick_at, |deadline| deadline.min(self.tick_at));
+        let deadline = if self.needs_poll { self.now } else { timer };
+        Time(deadline.0.saturating_sub(self.origin.0))
+    }
+
+    /// Returns the role, the leader and the members, as this node knows them.
+    pub fn status(&self) -> Status {
+        Status {
+            cluster: (self.cluster != 0).then_some(self.cluster),
+            role: self.role(),
+            leader: self.server.leader().map(|leader| self.peers.id(leader)),
+            members: self.peers.name_members(self.server.configuration()),
+        }
+    }
+
+    /// Stops waiting for a request of `propose`, `read`, `add_node` or `remove_node`. Its ticket gets no event. What
+    /// has been sent already may still be carried out.
+    pub fn cancel(&mut self, ticket: u64) {
+        if !self.commands.cancel(ticket) && !self.reads.cancel(ticket) {
+            self.cancel_wish(ticket);
+        }
+    }
+
+    /// Becomes a follower without a leader, and stores the whole state again. It waits one more election timeout than
+    /// usual, so that the others get the first chance to be elected.
+    pub fn step_down(&mut self) {
+        let committed = self.server.commit_index;
+        self.replace_server(&self.server.durable());
+        // The state machine keeps its state, so a snapshot of it must not be ahead of the new server.
+        (self.server.commit_index, self.server.last_applied) = (committed, committed);
+        self.server.election_deadline = self.server.election_deadline + self.settings.max_timeout;
+    }
+
+    pub(super) fn advance_clock(&mut self, now: Time) {
+        self.now = self.now.max(now + self.origin);
+    }
+
+    /// Gives the core an input, and passes each effect to the part that carries it out.
+    pub(super) fn step(&mut self, input: Input) {
+        let (mut effects, mut has_new_members) = (Vec::new(), false);
+        self.server.step(self.now, &mut self.random, input, &mut effects);
+        for effect in effects {
+            match effect {
+                Effect::Persist(id, write) => self.writes.add(id, &write),
+                Effect::Send { to, message, .. } => self.send_message(to, message),
+                Effect::Note(note) => has_new_members |= changes_members(&note),
+                Effect::Apply { .. } | Effect::Restore(_) | Effect::Read { .. } | Effect::Reject { .. } => {
+                    self.machine.queue(effect);
+                }
+            }
+        }
+        if has_new_members || self.reported != (self.role(), self.server.leader()) {
+            self.report_status();
+        }
+        self.needs_poll = true;
+    }
+
+    /// Replaces the core by a new one, which sends nothing until this state is stored.
+    pub(super) fn replace_server(&mut self, durable: &Durable) {
+        let options = self.server.options.clone();
+        self.server = Server::new(ME, durable, options, Rules::default(), false, self.now, &mut self.random);
+        self.writes.start_over();
+        self.abandon_direct_commands();
+        self.asked_leader = None;
+        self.report_status();
+    }
+
+    pub(super) fn report_status(&mut self) {
+        self.reported = (self.role(), self.server.leader());
+        self.members_are_settled = false;
+        self.emit(Event::Status(self.status()));
+    }
+
+    pub(super) fn emit(&mut self, event: Event) {
+        self.events.push(event);
+        self.needs_poll = true;
+    }
+
+    pub(super) fn refuse(&mut self, ticket: u64, reason: Refusal) {
+        self.emit(Event::Refused { ticket, reason });
+    }
+
+    fn handle_deadline(&mut self) {
+        if self.server.is_leader() || !self.lacks_committed_entries() {
+            return self.step(Input::Due);
+        }
+        self.server.election_deadline = self.now + self.settings.max_timeout;
+        self.server.role = server::Role::Follower { leader: None };
+        if self.reported != (Role::Follower, None) {
+            self.report_status();
+        }
+    }
+
+    /// Sends new commands and reads to the leader, and all open ones to a new leader.
+    fn send_requests(&mut self) {
+        let Some(leader) = self.server.leader() else { return };
+        let current = Some((leader, self.server.current_term));
+        let is_new_leader = std::mem::replace(&mut self.asked_leader, current) != current;
+        self.send_commands(leader, is_new_leader);
+        self.send_reads(is_new_leader);
+    }
+
+    fn role(&self) -> Role {
+        match self.server.role {
+            server::Role::Follower { .. } | server::Role::PreCandidate { .. } => Role::Follower,
+            server::Role::Candidate { .. } => Role::Candidate,
+            server::Role::Leader(_) => Role::Leader,
+        }
+    }
+}
+
+fn changes_members(note: &Note) -> bool {
+    matches!(note, Note::Configured { .. } | Note::ConfigurationBack { .. } | Note::SnapshotInstalled { .. })
+}
+
+impl fmt::Debug for Replica {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut fields = f.debug_struct("Replica");
+        fields.field("id", &self.peers.id(ME)).field("term", &self.server.current_term);
+        fields.field("committed", &self.server.commit_index).field("last", &self.server.log.last_index());
+        fields.field("status", &self.status()).finish_non_exhaustive()
+    }
+}
+
+/// A node's random number generator.
+pub(super) struct Random(Pcg32);
+
+impl Random {
+    /// Draws a number of 48 bits that isn't zero.
+    pub(super) fn token(&mut self) -> u64 {
+        (self.0.next_u64() >> 16).max(1)
+    }
+}
+
+impl RandomSource for Random {
+    fn between(&mut self, low: Micros, high: Micros) -> Micros {
+        Micros(low.0 + self.0.next_u64() % (high.0 - low.0).saturating_add(1))
+    }
+}

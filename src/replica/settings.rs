@@ -1,0 +1,72 @@
+//! The settings of a replica.
+
+use super::network::MAX_BATCH_BYTES;
+use super::{NodeId, StartError};
+use crate::raft::{Micros, Options};
+
+/// The settings of a node. All nodes of a cluster should have the same.
+///
+/// By default there are no founders, so the nodes found a cluster with those that they
+/// [greet](super::Replica::greet).
+#[derive(Clone, Debug)]
+#[must_use]
+pub struct Settings {
+    pub(super) founders: Vec<NodeId>,
+    pub(super) heartbeat: Micros,
+    pub(super) min_timeout: Micros,
+    pub(super) max_timeout: Micros,
+    pub(super) snapshot_every: u64,
+}
+
+impl Default for Settings {
+    fn default() -> Settings {
+        Settings {
+            founders: Vec::new(),
+            heartbeat: Micros::millis(100),
+            min_timeout: Micros::millis(300),
+            max_timeout: Micros::millis(600),
+            snapshot_every: 10_000,
+        }
+    }
+}
+
+impl Settings {
+    /// Sets the first members, in any order. They identify the cluster, so every founder needs the same list, also after
+    /// members have changed. A node that isn't listed waits to be added.
+    pub fn founders(mut self, ids: impl IntoIterator<Item = impl Into<NodeId>>) -> Settings {
+        self.founders = ids.into_iter().map(Into::into).collect();
+        self
+    }
+
+    /// Sets the time between a leader's heartbeats. The default is 100 ms.
+    pub fn heartbeat(self, heartbeat: Micros) -> Settings {
+        Settings { heartbeat, ..self }
+    }
+
+    /// Sets the range from which election timeouts are drawn. The default is 300 to 600 ms.
+    pub fn election_timeout(self, min_timeout: Micros, max_timeout: Micros) -> Settings {
+        Settings { min_timeout, max_timeout, ..self }
+    }
+
+    /// Sets the number of commands between snapshots. The default is 10,000.
+    ///
+    /// A snapshot comes earlier after 16 MiB of commands. It always waits until they are as large as the last snapshot.
+    pub fn snapshot_every(self, snapshot_every: u64) -> Settings {
+        Settings { snapshot_every, ..self }
+    }
+
+    /// Checks the times, and returns the core's options.
+    pub(super) fn options(&self) -> Result<Options, StartError> {
+        let is_valid = Micros(0) < self.heartbeat.min(self.min_timeout)
+            && self.heartbeat < self.max_timeout
+            && self.min_timeout <= self.max_timeout;
+        let options = Options {
+            election_timeout: (self.min_timeout, self.max_timeout),
+            heartbeat: self.heartbeat,
+            max_uncommitted: u64::MAX, // `Replica::append` has its own limit
+            snapshot_chunk: MAX_BATCH_BYTES as u64,
+            ..Options::recommended()
+        };
+        is_valid.then_some(options).ok_or(StartError::Timing)
+    }
+}

@@ -1,0 +1,9 @@
+//! Tests the library's nodes in virtual time, through their public interface.
+
+mod faults;
+mod formats;
+mod judge;
+mod members;
+mod requests;
+mod storage;
+mod world;
