@@ -1,5 +1,5 @@
-# A tag such as v0.1.0 makes a release: the command line for each system with the page in it, and the page as an archive.
-# Started by hand it makes all of these and publishes nothing.
+# A tag such as v0.1.0 makes a release: the command line for each system with the page in it, the page as an archive,
+# and the npm package. Started by hand it makes all of these and publishes nothing.
 name: release
 
 on:
@@ -20,9 +20,11 @@ jobs:
           persist-credentials: false
       - run: rustup toolchain install "$(sed -n 's/^channel = "\(.*\)"/\1/p' rust-toolchain.toml)" --profile minimal
       - run: cargo xtask package
+      - run: cargo xtask npm
       - run: |
           mkdir packed
           cp target/installed/package/*.crate packed/raftarium.crate
+          cp target/npm/raftarium-*.tgz packed/
           mv dist raftarium-page
           tar -czf packed/raftarium-page.tar.gz raftarium-page
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
@@ -96,5 +98,5 @@ jobs:
       - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           merge-multiple: true
-      - run: sha256sum ./*.tar.gz ./*.crate > SHA256SUMS
-      - run: gh release create "$TAG" --verify-tag --generate-notes ./*.tar.gz ./*.crate SHA256SUMS
+      - run: sha256sum ./*.tar.gz ./*.tgz ./*.crate > SHA256SUMS
+      - run: gh release create "$TAG" --verify-tag --generate-notes ./*.tar.gz ./*.tgz ./*.crate SHA256SUMS

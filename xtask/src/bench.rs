@@ -1,4 +1,4 @@
-//! Builds and runs the benchmarks of the core (`benches/`) and of the page (`tests/journeys/src/bin`).
+//! Builds and runs the benchmarks of the core and the library (`benches/`) and of the page (`tests/journeys/src/bin`).
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::Outcome;
 use crate::browser::Browser;
 use crate::command::{built_program, cargo, command, find, output_of, root, run};
-use crate::page;
+use crate::{npm, page};
 
 const MANIFEST: [&str; 3] = ["--locked", "--manifest-path", "benches/Cargo.toml"];
 
@@ -34,6 +34,13 @@ pub fn measure_servers() -> Outcome {
     let mut bench = cargo(&["run", "--locked", "--release", "--target-dir", "target"]);
     bench.args(["--manifest-path", "benches/servers/Cargo.toml", "--"]);
     run(bench.arg(root().join("target/release/raftarium")))
+}
+
+/// Measures the npm package beside other libraries for JavaScript.
+pub fn measure_library(words: &[&str]) -> Outcome {
+    npm::pack()?;
+    npm::install_dependencies("benches/library")?;
+    run(command("node").arg("benches/library/main.js").args(words))
 }
 
 /// Measures the frames of the release page, and of other pages given by address.

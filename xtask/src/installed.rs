@@ -73,7 +73,8 @@ pub fn test_trunk(browser: &Browser) -> Outcome {
     run(journeys::in_chromium(browser, TRUNK_FOLDER)?.arg("the_remaining_code_loads_when_idle"))
 }
 
-fn in_empty_folder(test: impl FnOnce(&Path) -> Outcome) -> Outcome {
+/// Runs a test in a folder outside the checkout, and deletes that afterwards.
+pub fn in_empty_folder(test: impl FnOnce(&Path) -> Outcome) -> Outcome {
     let empty = env::temp_dir().join(format!("raftarium-installed-{}", std::process::id()));
     fs::create_dir_all(&empty).map_err(|error| format!("{}: {error}", empty.display()))?;
     let outcome = test(&empty);
@@ -106,7 +107,7 @@ fn read(file: &str) -> Outcome<String> {
 }
 
 /// Returns the version that `Cargo.toml` names.
-fn version() -> Outcome<String> {
+pub fn version() -> Outcome<String> {
     let text = read("Cargo.toml")?;
     let line = text.lines().find_map(|line| line.strip_prefix("version = \""));
     line.map(|version| version.trim_end_matches('"').to_owned())

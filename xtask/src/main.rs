@@ -5,7 +5,7 @@
 //!
 //! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds and
 //! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] tests, [`journeys`] drives the page, [`cases`] runs scripts by the folder,
-//! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`bench`] measures.
+//! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`npm`] the library, [`bench`] measures.
 
 mod bench;
 mod browser;
@@ -15,6 +15,7 @@ mod finish;
 mod histories;
 mod installed;
 mod journeys;
+mod npm;
 mod page;
 mod pins;
 mod test;
@@ -33,13 +34,15 @@ cargo xtask serve [--release] [--port N] [--open]   set up what is missing, buil
 cargo xtask build [--release]                       set up what is missing, build the page into dist/
 cargo xtask build --release --dist FOLDER           the same, into another folder
 cargo xtask test                                    the native tests, which need only Rust
-cargo xtask test --browser [--no-native]            also the WebAssembly tests and the journeys, in Chromium, Firefox and WebKit
+cargo xtask test --browser [--no-native]            also the WebAssembly tests, the npm package and the journeys, in Chromium, Firefox and WebKit
 cargo xtask test --all [--no-native]                also the installations and Trunk
 cargo xtask firefox                                 all journeys that work in Firefox
 cargo xtask screens [--update]                      compare screenshots with tests/screens, or update them
 cargo xtask lessons                                 render the lessons into dist/
 cargo xtask pictures                                update the pictures in the README
 cargo xtask package                                 pack the command line with the page, for `cargo install`
+cargo xtask npm                                     pack the library for JavaScript into target/npm/
+cargo xtask npm --test                              also lint it, install it elsewhere, and test it in Node and Chromium
 cargo xtask installed                               install the command line in the ways that people do, and open the page
 cargo xtask trunk                                   install Trunk, and see that it makes a page that opens
 cargo xtask setup                                   install what plain `trunk serve` needs, Trunk included
@@ -48,6 +51,7 @@ cargo xtask histories FOLDER                        judge the recorded histories
 cargo xtask bench [WORD...]                         measure the core (against raft-rs) and the simulator
 cargo xtask bench seek [SECONDS]                    record an hour, and measure its memory and seek times
 cargo xtask bench servers                           measure real servers beside etcd
+cargo xtask bench library [failover]                measure the npm package beside two other libraries
 cargo xtask bench histories FOLDER                  time the judging of the recorded histories in FOLDER
 cargo xtask bench-load                              measure what a first visit of the page weighs and how long it takes
 cargo xtask bench-ui [WORD...] [ADDRESS...]         measure the page's frames and memory in headless Chromium";
@@ -82,6 +86,8 @@ fn run(words: &[&str]) -> Outcome {
         ["lessons"] => page::render_lessons(),
         ["pictures"] => journeys::take_readme_pictures(),
         ["package"] => installed::package().map(drop),
+        ["npm"] => npm::pack().map(drop),
+        ["npm", "--test"] => npm::test(&browser::Browser::find_for_tests()?),
         ["installed"] => test::test_installation(),
         ["trunk"] => installed::test_trunk(&browser::Browser::find_for_tests()?),
         ["setup"] => {
@@ -90,6 +96,7 @@ fn run(words: &[&str]) -> Outcome {
             Ok(())
         }
         ["bench", "servers"] => bench::measure_servers(),
+        ["bench", "library", words @ ..] => bench::measure_library(words),
         ["bench", "histories", folder] => histories::measure_folder(folder.as_ref()),
         ["bench", "seek"] => bench::measure_seeking("3600"),
         ["bench", "seek", seconds] => bench::measure_seeking(seconds),

@@ -6,9 +6,9 @@ use std::time::Instant;
 
 use crate::Outcome;
 use crate::browser::{self, Browser};
-use crate::command::{BackgroundJob, built_program, cargo, command, root, run, run_in_background};
+use crate::command::{BackgroundJob, built_program, cargo, command, find, root, run, run_in_background};
 use crate::journeys::{self, AXE, RELEASE_FOLDER};
-use crate::{installed, page, tools};
+use crate::{installed, npm, page, tools};
 
 /// The seeds for `raftarium fuzz` in every test run.
 const FUZZ_SEEDS: &str = "0..2000";
@@ -48,7 +48,7 @@ impl Tiers {
             (self.native, "the native tests: `cargo xtask test`"),
             (
                 self.browser,
-                "the WebAssembly tests, the journeys and the page builder's tests: `cargo xtask test --browser`",
+                "the WebAssembly tests, the npm package, the journeys and the page builder's tests: `cargo xtask test --browser`",
             ),
             (self.installations, "installing with cargo, and building with Trunk: `cargo xtask test --all`"),
             (false, "format, Clippy and the documentation: `.ci/run`"),
@@ -72,7 +72,7 @@ pub fn run_tiers(tiers: &Tiers) -> Outcome {
 
 fn test_natively(sections: &mut Sections) {
     sections.run_section("Compiling the library and its integration tests", || {
-        run(&mut cargo(&["test", "--locked", "--bins", "--test", "*", "--no-run"]))
+        run(&mut cargo(&["test", "--locked", "--bins", "--examples", "--test", "*", "--no-run"]))
     });
     // Real servers mostly wait, and compiling the unit tests leaves a core idle for a while. So all three run at once.
     let servers =
@@ -87,9 +87,9 @@ fn test_natively(sections: &mut Sections) {
     sections.run_section("Beside them: real servers and the kill tests", || servers?.wait());
 }
 
-/// Creates the commands for the integration tests without real servers, the doctests and the fuzzer.
+/// Creates the commands for the integration tests without real servers, the example, the doctests and the fuzzer.
 fn integration_commands() -> Outcome<Vec<Command>> {
-    let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--bins"]);
+    let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--bins", "--examples"]);
     tests.args(other_integration_tests()?.iter().flat_map(|name| ["--test", name]));
     let fuzz = cargo(&["run", "--locked", "--", "fuzz", "--seeds", FUZZ_SEEDS]);
     Ok(vec![tests, cargo(&["test", "--locked", "--doc"]), fuzz])
@@ -123,6 +123,12 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, with_installatio
         });
     }
     sections.run_section("The release page, built in the background", || page?.wait());
+    match find("npm") {
+        Some(_) => {
+            sections.run_section("The npm package: lints, Node, bundlers, examples", || npm::test(browser))
+        }
+        None => sections.left_out.push("the npm package, which needs npm on the path"),
+    }
     test_journeys(sections, browser, is_optimized)?;
     if with_installations {
         sections.run_section("Installed from the packed crate", || {

@@ -165,6 +165,23 @@ pub fn install_geckodriver() -> Outcome<PathBuf> {
     find("geckodriver").ok_or_else(|| "geckodriver was installed, yet is not found".to_owned())
 }
 
+/// Returns Node.js in this major version: the one on the path, or else conda-forge's build in `.tools/`. Returns `None`
+/// if that is needed and micromamba is missing.
+pub fn find_node(major: u32) -> Option<PathBuf> {
+    let prefix = tools_folder().join(format!("node{major}"));
+    let own = prefix.join(if cfg!(windows) { "node.exe" } else { "bin/node" });
+    let is_wanted = |node: &PathBuf| {
+        output_of(command(node).arg("--version")).is_some_and(|text| text.starts_with(&format!("v{major}.")))
+    };
+    find("node").into_iter().chain([own.clone()]).find(is_wanted).or_else(|| {
+        find("micromamba")?;
+        report(&format!("Downloading Node.js {major} with micromamba"));
+        let mut create = command("micromamba");
+        create.args(["create", "--quiet", "--yes", "--channel", "conda-forge", "--prefix"]).arg(&prefix);
+        run(create.arg(format!("nodejs={major}"))).ok().and(Some(own))
+    })
+}
+
 /// Installs the accessibility checker axe-core and returns its path, or `None` without npm.
 pub fn install_axe() -> Outcome<Option<PathBuf>> {
     let version = pins::read()?.axe;

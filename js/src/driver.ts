@@ -1,0 +1,94 @@
+// Runs one start of a node: gives the core its clock, polls it, and keeps its one timer.
+
+import { Core, type Handlers } from 'raftarium:core';
+import { RaftError, toError } from './error.js';
+import type { Settings } from './options.js';
+import { Requests } from './requests.js';
+
+/** Returns the time in microseconds. */
+export const now = (): number => performance.now() * 1000;
+
+/** What carries out the core's events. `fail` is called if one of the others throws. */
+export type Host = Omit<Handlers, 'done' | 'refused'> & { fail(error: RaftError): void };
+
+export class Driver {
+  readonly requests = new Requests((ticket) => this.use((core) => core.cancel(ticket)));
+  /** `undefined` once it is stopped. */
+  #core: Core | undefined;
+  readonly #handlers: Host & Handlers;
+  #lastTicket = 0;
+  #isPollQueued = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #wakeAt = Infinity;
+
+  constructor(key: string, settings: Settings, records: string[], host: Host) {
+    const { founders, heartbeat, minTimeout, maxTimeout, snapshotEvery } = settings;
+    const times = [heartbeat * 1000, minTimeout * 1000, maxTimeout * 1000] as const;
+    this.#core = new Core(key, founders, ...times, snapshotEvery, records, Math.random() * 2 ** 53, now());
+    this.#handlers = {
+      ...host,
+      done: (ticket) => this.requests.resolve(ticket),
+      refused: (ticket, failure) => this.requests.reject(ticket, new RaftError(...failure)),
+    };
+  }
+
+  /** Gives the core an input, unless it is stopped. All inputs of one tick share one poll. */
+  use(input: (core: Core) => void): void {
+    if (!this.#core) return;
+    input(this.#core);
+    if (this.#isPollQueued) return;
+    this.#isPollQueued = true;
+    void Promise.resolve().then(this.poll);
+  }
+
+  /** Gives the core a request with a new ticket, and returns its outcome. */
+  request(input: (core: Core, ticket: number) => void, signal?: AbortSignal): Promise<unknown> {
+    const ticket = ++this.#lastTicket;
+    this.use((core) => input(core, ticket));
+    return this.requests.add(ticket, signal);
+  }
+
+  /** Carries out the core's events. It must not be called by one of their handlers. */
+  readonly poll = (): void => {
+    this.#isPollQueued = false;
+    try {
+      for (const event of this.#core?.poll(now()) ?? []) this.#handle(event);
+      if (this.#core) this.#wakeBy(this.#core.deadline());
+    } catch (error) {
+      // The remaining events are lost, so this node must not go on.
+      this.#handlers.fail(toError('the node has stopped', error));
+    }
+  };
+
+  /** Ends the timer and the open requests, and frees the core. */
+  stop(): void {
+    const core = this.#core;
+    this.#core = undefined;
+    clearTimeout(this.#timer);
+    this.requests.rejectAll(new RaftError('unknown', 'the node has stopped; the request may still take effect'));
+    try {
+      core?.free();
+    } catch {
+      // A core that has run out of memory can't be freed. `fail` has reported that.
+    }
+  }
+
+  #handle(event: Record<string, unknown[]>): void {
+    const handlers = this.#handlers as unknown as Record<string, (...values: unknown[]) => void>;
+    // An earlier handler may have stopped the node.
+    if (this.#core) for (const name in event) handlers[name](...event[name]);
+  }
+
+  /** Moves the timer only to an earlier time. Waking too early costs one poll, which is less than moving it each time. */
+  #wakeBy(deadline: number): void {
+    if (deadline >= this.#wakeAt || this.#isPollQueued) return;
+    clearTimeout(this.#timer);
+    this.#wakeAt = deadline;
+    this.#timer = setTimeout(this.#wake, Math.max(0, Math.ceil((deadline - now()) / 1000)));
+  }
+
+  readonly #wake = (): void => {
+    this.#wakeAt = Infinity;
+    this.poll();
+  };
+}

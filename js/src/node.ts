@@ -1,0 +1,232 @@
+// One node over all its starts: joins the core to the storage, the state machine and the listeners.
+
+import type { Core, Handlers } from 'raftarium:core';
+import { Directory } from './directory.js';
+import { Driver, type Host, now } from './driver.js';
+import { RaftError, toError } from './error.js';
+import { fromKey, toCommand, toKey } from './json.js';
+import { Listeners } from './listeners.js';
+import { Machine } from './machine.js';
+import { SENT, senderOf, unwrap, wrap } from './messages.js';
+import type { Settings } from './options.js';
+import { Storage } from './storage.js';
+import { type RaftMessage, type RaftNode, type RaftNodeId, RaftRole } from './types.js';
+import { loadCore } from './wasm.js';
+
+export class Node {
+  readonly listeners = new Listeners();
+  readonly directory = new Directory();
+  readonly machine: Machine;
+  /** The object that the program started this node with. */
+  self!: RaftNode;
+  role = RaftRole.FOLLOWER;
+  leader: RaftNodeId | null = null;
+  readonly #settings: Settings;
+  readonly #storage: Storage;
+  #key = '';
+  #voterCount = 0;
+  /** `undefined` unless the node runs. */
+  #driver: Driver | undefined;
+  /** The start that is under way, if any. */
+  #starting: Promise<void> | undefined;
+  /** Counts the stops, so that a start notices when it is overtaken. */
+  #stops = 0;
+  /** Why the node doesn't run, if an error is the reason. */
+  #failure: RaftError | undefined;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+    this.#storage = new Storage(settings.persistAgent);
+    this.machine = new Machine(settings.stateMachine);
+  }
+
+  /** Starts from what is stored. A node that runs is stopped first. */
+  async start(self: RaftNode): Promise<void> {
+    const key = toKey(self?.id);
+    this.#stop();
+    [this.self, this.#key, this.#failure] = [self, key, undefined];
+    this.directory.setOwnKey(key);
+    const starting = (this.#starting = this.#load(this.#stops));
+    try {
+      await starting;
+    } catch (error) {
+      const failure = toError('the node did not start', error);
+      if (this.#starting === starting) this.#failure = failure;
+      throw failure;
+    } finally {
+      if (this.#starting === starting) this.#starting = undefined;
+    }
+  }
+
+  /** Steps down, and resolves when the whole state is stored again or that has failed. */
+  async stepDown(): Promise<void> {
+    await this.#leave();
+    this.#driver?.use((core) => core.stepDown());
+    // An earlier write may be under way.
+    for (let write = 0; write < 2; write++) {
+      this.#driver?.poll();
+      await this.#storage.idle;
+    }
+  }
+
+  /** Stops, and resolves when the last write has ended. */
+  async destroy(): Promise<void> {
+    if (this.#mustLeave()) await this.#leave();
+    if (this.#driver) this.listeners.log('raft is gracefully destroying itself!');
+    this.listeners.remove([]);
+    this.#stop();
+    await this.#storage.idle;
+  }
+
+  /** Handles a greeting or a goodbye. */
+  greet(other: RaftNode): void {
+    const key = toKey(other?.id);
+    if (key === this.#key) return;
+    this.#wish(key, other);
+    if (!this.directory.greet(key, other)) return;
+    this.listeners.log(`raft node ${other.time ? 'added' : 'destroyed'}: ${other.id}`);
+  }
+
+  /** Hands a message to the core. One that arrives while the node doesn't run is lost, as in any network. */
+  receive(message: RaftMessage): void {
+    const packet = unwrap(message);
+    if (!this.#driver) return;
+    this.#driver.use((core) => core.receive(packet, now()));
+    const sender = senderOf(message);
+    // Only an address or other fields are worth keeping.
+    if (sender && Object.keys(sender).length > 1) this.directory.noteSender(JSON.stringify(sender.id), sender);
+  }
+
+  /** Gives the core a request. During a start it waits for that. */
+  request(input: (core: Core, ticket: number) => void, signal?: AbortSignal): Promise<unknown> {
+    signal?.throwIfAborted();
+    if (this.#driver) return this.#driver.request(input, signal);
+    if (this.#starting) return untilAborted(this.#starting, signal).then(() => this.request(input, signal));
+    const why = this.#failure?.message ?? 'dispatch serviceStarted first';
+    throw new RaftError('not-running', `the node is not running: ${why}`, this.#failure);
+  }
+
+  async #load(stops: number): Promise<void> {
+    await loadCore();
+    const { records, newest } = await this.#storage.load(this.self);
+    if (stops !== this.#stops) throw new RaftError('not-running', 'the node was stopped while it started');
+    this.machine.reset(newest);
+    const driver: Driver = new Driver(
+      this.#key,
+      this.#settings,
+      records,
+      this.#host(() => driver),
+    );
+    this.#driver = driver;
+    this.#repeatGreetings();
+    const stored = toCommand(newest.data);
+    // What raftq has stored becomes the first entry. Ticket 0 is nobody's.
+    if (newest.applied === 0 && stored !== '{}') driver.use((core) => core.proposeInitial(0, stored));
+    this.listeners.log('raft started');
+    driver.poll();
+    if (this.#failure) throw this.#failure;
+  }
+
+  #stop(): void {
+    this.#stops++;
+    this.#driver?.stop();
+    this.#driver = this.#starting = undefined;
+    this.#setStatus(RaftRole.FOLLOWER, null, [], []);
+  }
+
+  /** Gives a new core the greetings so far. One that it refuses doesn't prevent the start. */
+  #repeatGreetings(): void {
+    for (const [key, other] of this.directory.greeted) {
+      try {
+        this.#wish(key, other);
+      } catch (error) {
+        this.directory.forget(key);
+        this.listeners.report(toError('ackNode failed', error));
+      }
+    }
+  }
+
+  /** Asks that a greeted node is added, or that one that said goodbye is removed. A listed founder stays. */
+  #wish(key: string, other: RaftNode): void {
+    if (!other.time && this.#settings.founders.includes(key)) return;
+    this.#driver?.use((core) => core.wish(key, Boolean(other.time)));
+  }
+
+  /** Whether this is a leader that says goodbye. It must remove itself first, or the rest may lack a majority. */
+  #mustLeave(): boolean {
+    const isLeaving = this.self?.time === 0 && !this.#settings.founders.includes(this.#key);
+    return isLeaving && this.role === RaftRole.LEADER && this.#voterCount > 1;
+  }
+
+  async #leave(): Promise<void> {
+    if (!this.#mustLeave()) return;
+    const patience = new AbortController();
+    const timer = setTimeout(() => patience.abort(), this.#settings.maxTimeout);
+    const removed = this.request((core, ticket) => core.removeNode(ticket, this.#key), patience.signal);
+    await removed.catch(() => this.listeners.log('leaving as a member: the others did not confirm the removal'));
+    clearTimeout(timer);
+  }
+
+  /** Returns the handlers of one start. A write of an earlier start must not be reported to a later core. */
+  #host(driver: () => Driver): Host {
+    return {
+      write: (...write) => this.#write(driver(), write),
+      send: (...send) => this.#send(send),
+      apply: (index, command, ticket) => {
+        const { data, result } = this.machine.apply(index, command);
+        if (ticket !== null) driver().requests.resolve(ticket, { committed: true, index, result });
+        this.listeners.emit('committed', { index, data });
+      },
+      restore: (index, snapshot) => {
+        this.listeners.emit('restored', { index, data: this.machine.restore(index, snapshot) });
+      },
+      snapshotDue: () => driver().use((core) => core.snapshot(this.machine.snapshot())),
+      status: (...status) => this.#setStatus(...status),
+      notice: (text, isFatal) => (isFatal ? this.#fail(new RaftError('damaged', text)) : this.listeners.log(text)),
+      fail: (error) => this.#fail(error),
+    };
+  }
+
+  #write(driver: Driver, [raft, isWhole, term, vote, last]: Parameters<Handlers['write']>): void {
+    const record = { term, votedFor: fromKey(vote), last, raft };
+    this.#storage.write(this.self, record, isWhole, this.machine.newest, (error) => {
+      driver.use((core) => (error ? core.writeFailed() : core.written()));
+      if (error) this.listeners.report(error);
+    });
+  }
+
+  #send(send: Parameters<Handlers['send']>): void {
+    const [, to, kind] = send;
+    const message = wrap(this.self, this.directory.find(to), this.#settings.minTimeout / 2, send);
+    this.listeners.emit('send', { to: message.destination.id, message });
+    this.listeners.emit(SENT[kind], message);
+  }
+
+  #setStatus(role: RaftRole, leader: string | null, voters: string[], learners: string[]): void {
+    [this.leader, this.#voterCount] = [fromKey(leader), voters.length];
+    this.directory.setMembers([...voters, ...learners]);
+    if (role === this.role) return;
+    this.role = role;
+    if (role === RaftRole.CANDIDATE) this.listeners.log(`election started between ${voters.length - 1} nodes`);
+    this.listeners.log(`node become ${RaftRole[role]}`);
+    this.listeners.emit('roleChanged', role);
+  }
+
+  #fail(error: RaftError): void {
+    this.#failure = error;
+    this.#stop();
+    this.listeners.report(error);
+  }
+}
+
+/** Resolves when the promise is settled in either way, or the signal aborts. */
+function untilAborted(promise: Promise<unknown>, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = () => {
+      signal?.removeEventListener('abort', end);
+      resolve();
+    };
+    signal?.addEventListener('abort', end);
+    promise.then(end, end);
+  });
+}

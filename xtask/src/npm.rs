@@ -1,0 +1,128 @@
+//! Packs the library for JavaScript, and tests the packed file outside the checkout. The sources are in `js/`.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::browser::Browser;
+use crate::command::{built_program, cargo, command, find, root, run};
+use crate::{Outcome, installed, page, tools};
+
+/// The versions of Node.js in which the package is tested, if they can be had.
+const NODE_VERSIONS: [u32; 2] = [18, 20];
+
+/// The features of WebAssembly that Rust uses. Node.js 18 has them all.
+const WASM_FEATURES: [&str; 6] = [
+    "bulk-memory",
+    "multivalue",
+    "mutable-globals",
+    "nontrapping-float-to-int",
+    "reference-types",
+    "sign-ext",
+];
+
+/// Builds `target/npm/raftarium-VERSION.tgz`, and returns its path.
+pub fn pack() -> Outcome<PathBuf> {
+    find("npm").ok_or("the npm package needs Node.js 18 or later, with npm, on the path")?;
+    let (folder, version) = (root().join("target/npm"), installed::version()?);
+    let (core, package) = (folder.join("core"), folder.join("package"));
+    let _ = fs::remove_dir_all(&folder);
+    install_dependencies("js")?;
+    build_core(&core)?;
+    run(command("node").arg("js/build.js").arg(&core).arg(&package).arg(&version))?;
+    run(command("npm").args(["pack", "--silent", "--pack-destination"]).arg(&folder).current_dir(&package))?;
+    let name = format!("raftarium-{version}.tgz");
+    println!("xtask: Packed target/npm/{name}");
+    Ok(folder.join(name))
+}
+
+/// Installs what a folder's lock file names, unless that was done since the file changed.
+pub fn install_dependencies(folder: &str) -> Outcome {
+    let folder = root().join(folder);
+    let changed = |name: &str| fs::metadata(folder.join(name)).and_then(|file| file.modified()).ok();
+    if changed("node_modules/.package-lock.json") >= changed("package-lock.json") {
+        return Ok(());
+    }
+    run(command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(&folder))
+}
+
+/// Compiles the binding into `core.js` and `core_bg.wasm`.
+fn build_core(folder: &Path) -> Outcome {
+    tools::add_target()?;
+    let wasm_opt = tools::add_wasm_opt()?.ok_or("the npm package needs wasm-opt to keep to its size")?;
+    if !built_program("bindgen").is_file() {
+        tools::build_own_tools()?;
+    }
+    // For a `cdylib`, rustc generates only the code that the binding reaches.
+    let mut compile = cargo(&["rustc", "--locked", "--lib", "--crate-type", "cdylib", "--profile", "web"]);
+    compile.args(["--no-default-features", "--features", "js", "--target", "wasm32-unknown-unknown"]);
+    run(compile.args(["--target-dir", "target"]))?;
+    let mut bindgen = command(built_program("bindgen"));
+    bindgen.args([
+        "target/wasm32-unknown-unknown/web/raftarium.wasm",
+        "--target",
+        "web",
+        "--out-name",
+        "core",
+    ]);
+    // Bundlers would look for a `.wasm` file at the default path.
+    bindgen.args(["--omit-default-module-path", "--no-typescript", "--remove-producers-section"]);
+    run(bindgen.arg("--out-dir").arg(folder))?;
+    let (mut shrink, wasm) = (command(wasm_opt), folder.join("core_bg.wasm"));
+    shrink.args(["-Oz", "--strip-debug"]).args(WASM_FEATURES.map(|feature| format!("--enable-{feature}")));
+    run(shrink.arg(&wasm).arg("--output").arg(&wasm))
+}
+
+/// Packs the package, lints its sources, and runs the tests in a project that has installed it.
+pub fn test(browser: &Browser) -> Outcome {
+    let packed = pack()?;
+    run(command("npm").args(["run", "--silent", "lint"]).current_dir(root().join("js")))?;
+    installed::in_empty_folder(|project| {
+        install(&packed, project)?;
+        for node in nodes() {
+            run_tests(&node, project, "test", browser)?;
+        }
+        run_tests(Path::new("node"), project, "test/projects", browser)
+    })
+}
+
+/// Installs the packed file as the README says, and puts the tests and the examples beside it.
+fn install(packed: &Path, project: &Path) -> Outcome {
+    let manifest = fs::write(project.join("package.json"), "{ \"private\": true, \"type\": \"module\" }\n");
+    manifest.map_err(|error| format!("{}: {error}", project.display()))?;
+    run(command("npm")
+        .args(["install", "--offline", "--no-audit", "--no-fund"])
+        .arg(packed)
+        .current_dir(project))?;
+    ["test", "examples"]
+        .iter()
+        .try_for_each(|name| page::copy(&root().join("js").join(name), &project.join(name)))
+}
+
+/// Returns the programs of [`NODE_VERSIONS`], and the one on the path.
+fn nodes() -> Vec<PathBuf> {
+    let mut nodes = Vec::from_iter(find("node"));
+    for major in NODE_VERSIONS {
+        match tools::find_node(major) {
+            Some(node) if nodes.contains(&node) => {}
+            Some(node) => nodes.push(node),
+            None => println!(
+                "xtask: Left out: Node.js {major}, which is not on the path; micromamba would install it"
+            ),
+        }
+    }
+    nodes
+}
+
+/// Runs the test files of one folder. They are named, because Node.js 18 would run every file below it.
+fn run_tests(node: &Path, project: &Path, folder: &str, browser: &Browser) -> Outcome {
+    let entries = fs::read_dir(project.join(folder)).map_err(|error| format!("js/{folder}: {error}"))?;
+    let files = entries
+        .flatten()
+        .map(|entry| entry.path())
+        .filter(|path| path.to_string_lossy().ends_with(".test.js"));
+    println!("xtask: js/{folder}, with {}", node.display());
+    let mut tests = command(node);
+    tests.args(["--test", "--test-reporter=spec"]).args(files).current_dir(project);
+    browser.configure(tests.env("RAFTARIUM_CHECKOUT", root()))?;
+    run(&mut tests)
+}
