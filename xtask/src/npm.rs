@@ -49,9 +49,7 @@ pub fn install_dependencies(folder: &str) -> Outcome {
 fn build_core(folder: &Path) -> Outcome {
     tools::add_target()?;
     let wasm_opt = tools::add_wasm_opt()?.ok_or("the npm package needs wasm-opt to keep to its size")?;
-    if !built_program("bindgen").is_file() {
-        tools::build_own_tools()?;
-    }
+    tools::build_own_tools()?;
     // For a `cdylib`, rustc generates only the code that the binding reaches.
     let mut compile = cargo(&["rustc", "--locked", "--lib", "--crate-type", "cdylib", "--profile", "web"]);
     compile.args(["--no-default-features", "--features", "js", "--target", "wasm32-unknown-unknown"]);

@@ -26,7 +26,10 @@ async function serveFile(request, response) {
 /** Starts both until the test ends. Returns a function that opens a file in a new tab. */
 export async function startBrowser(context) {
   const server = http.createServer(serveFile).listen(0, '127.0.0.1');
-  context.after(() => server.close().closeAllConnections());
+  context.after(() => {
+    server.close();
+    server.closeAllConnections();
+  });
   await once(server, 'listening');
   const args = ['--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1', '--no-proxy-server'];
   const browser = await requireTool('playwright-core').chromium.launch({ ...findBrowser(), args, timeout: 0 });

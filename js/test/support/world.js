@@ -50,7 +50,7 @@ class World {
   constructor() {
     let seed = 1;
     Math.random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
-    performance.now = () => this.clock.now;
+    Object.defineProperty(performance, 'now', { value: () => this.clock.now, configurable: true });
     Object.assign(globalThis, { setTimeout: this.clock.setTimeout, clearTimeout: this.clock.clearTimeout });
   }
 
