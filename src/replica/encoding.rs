@@ -16,7 +16,7 @@ pub(crate) struct Blob(#[serde(with = "crate::raft::bulk_bytes")] pub Arc<[u8]>)
 
 /// Appends a value's encoding to `bytes`.
 pub(super) fn encode(value: &impl Serialize, bytes: Vec<u8>) -> Vec<u8> {
-    postcard::to_extend(value, bytes).ok().expect("all lengths are known, and a vector grows")
+    postcard::to_extend(value, bytes).expect("all lengths are known, and a vector grows")
 }
 
 /// Encodes a value with the version and the checksum.

@@ -90,7 +90,8 @@ fn the_packets_of_version_1_mean_what_they_meant() {
 #[test]
 fn every_changed_or_missing_byte_is_noticed() {
     let run = varied_run();
-    let decoders: [(&[Vec<u8>], fn(&[u8]) -> bool); 2] = [
+    type Decoder = fn(&[u8]) -> bool;
+    let decoders: [(&[Vec<u8>], Decoder); 2] = [
         (&run.sent, |bytes| Packet::from_bytes(bytes).is_ok()),
         (&run.nodes[0].disk, |bytes| Record::from_bytes(bytes).is_ok()),
     ];
