@@ -24,7 +24,10 @@ pub struct Core(Replica);
 #[wasm_bindgen]
 impl Core {
     #[wasm_bindgen(constructor)]
-    #[expect(clippy::too_many_arguments, reason = "an object of options would need a deserializer in the package")]
+    #[expect(
+        clippy::too_many_arguments,
+        reason = "an object of options would need a deserializer in the package"
+    )]
     pub fn new(
         id: &str,
         founders: Vec<String>,

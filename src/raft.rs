@@ -12,14 +12,14 @@
 //! 1. **Time.** Pass a clock that never goes back. When [`Server::next_deadline`] has come, pass [`Input::Due`].
 //! 2. **Writes.** Store each [`Effect::Persist`] atomically and in order; [`Durable::write`] says what it means. When
 //!    it is on the disk, pass [`Input::Synced`], for every write.
-//! 3. **Sending.** Hold an [`Effect::Send`] until all earlier writes are on the disk, unless it is `early`. Messages may
-//!    be lost, repeated and reordered.
+//! 3. **Sending.** Hold an [`Effect::Send`] until all earlier writes are on the disk, unless it is `early`. Messages
+//!    may be lost, repeated and reordered.
 //! 4. **Applying.** Apply each [`Effect::Apply`] in order. After a restart, the entries since the snapshot come again.
 //!    A command that is proposed twice is applied twice.
-//! 5. **Restoring.** Replace the state machine's state at each [`Effect::Restore`], and with `durable.snapshot` when you
-//!    call [`Server::new`]. Pass [`Input::CompactRoutinely`] now and then, or the log grows for ever.
-//! 6. **Reading.** Read the state machine at [`Effect::Read`], after the effects before it. If a follower's read gets no
-//!    answer, call [`Server::forget_unanswered_reads`] and read again.
+//! 5. **Restoring.** Replace the state machine's state at each [`Effect::Restore`], and with `durable.snapshot` when
+//!    you call [`Server::new`]. Pass [`Input::CompactRoutinely`] now and then, or the log grows for ever.
+//! 6. **Reading.** Read the state machine at [`Effect::Read`], after the effects before it. If a follower's read gets
+//!    no answer, call [`Server::forget_unanswered_reads`] and read again.
 //!
 //! A server that has lost its disk must not come back under its old id.
 //!

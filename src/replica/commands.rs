@@ -105,8 +105,8 @@ impl Replica {
         self.propose_as(Kind::Command, ticket, command);
     }
 
-    /// Appends a command if this node leads. Unlike [`propose`](Replica::propose) it is never repeated, so it is refused
-    /// when the node stops leading.
+    /// Appends a command if this node leads. Unlike [`propose`](Replica::propose) it is never repeated, so it is
+    /// refused when the node stops leading.
     pub fn propose_here(&mut self, ticket: u64, command: &[u8]) {
         match check_size(command).and_then(|()| self.append(DIRECT, Header::Direct.join(command))) {
             Ok(()) => self.commands.direct.push_back(ticket),
@@ -181,8 +181,8 @@ impl Replica {
         self.writes.hold(leader, Body::Commands(batch));
     }
 
-    /// Appends a member's commands, except those that are in the log of this term already. A slow cluster would otherwise
-    /// be slowed further by every retry.
+    /// Appends a member's commands, except those that are in the log of this term already. A slow cluster would
+    /// otherwise be slowed further by every retry.
     pub(super) fn append_batch(&mut self, from: ServerId, batch: &Batch) {
         // A node outside the configuration would never hear the result.
         if !self.server.configuration().contains(from) {
@@ -204,8 +204,8 @@ impl Replica {
         }
     }
 
-    /// Sends heartbeats when a follower's commands are committed and it holds them. The core would report the commit only
-    /// with its next message.
+    /// Sends heartbeats when a follower's commands are committed and it holds them. The core would report the commit
+    /// only with its next message.
     pub(super) fn announce_commit(&mut self) {
         let (server, before) = (&self.server, self.commands.unannounced.len());
         self.commands.unannounced.retain(|(follower, index)| {

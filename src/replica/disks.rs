@@ -1,9 +1,9 @@
 //! Recognises a member that has lost its stored state.
 //!
 //! Raft has no such failure: a server that forgets its vote or its entries must come back under a new id (D 3.8). Here
-//! the id stays, and a random disk number in every packet tells the two apart. The leader puts each member's number into
-//! the log. When it changes, the member's votes and confirmations are ignored. The leader takes it out of the voters, logs
-//! the new number, and promotes it like any learner.
+//! the id stays, and a random disk number in every packet tells the two apart. The leader puts each member's number
+//! into the log. When it changes, the member's votes and confirmations are ignored. The leader takes it out of the
+//! voters, logs the new number, and promotes it like any learner.
 //!
 //! The member itself may not know what it has lost. While it catches up, its log passes through old configurations, in
 //! which it may be the only voter. So no node starts an election while it lacks entries that it knows to be committed.
@@ -117,8 +117,8 @@ impl Replica {
     /// Whether a node's vote or confirmation may go to the core.
     ///
     /// A voter with a changed disk counts in two cases. If it is the only one and the number of voters is even, any two
-    /// majorities still share an intact voter. If too few intact voters are left for a majority, waiting would never end,
-    /// so just enough others count that every intact voter is needed.
+    /// majorities still share an intact voter. If too few intact voters are left for a majority, waiting would never
+    /// end, so just enough others count that every intact voter is needed.
     fn may_count(&self, from: ServerId) -> bool {
         let has_changed = |node: &&ServerId| **node != ME && self.peers[**node].disk.has_changed();
         if !has_changed(&&from) {

@@ -1,9 +1,9 @@
 //! Founding a cluster, and what a node does when it meets another one.
 //!
 //! A cluster has an identity, which every packet carries. Its founders are entry 1 of the log, so later members learn
-//! them too (D 4.4 begins with a single founder). Listed founders all write the same entry. Without a list, the nodes ask
-//! each other first, which Raft doesn't cover: nodes that can't reach each other may found two clusters, which then stay
-//! apart.
+//! them too (D 4.4 begins with a single founder). Listed founders all write the same entry. Without a list, the nodes
+//! ask each other first, which Raft doesn't cover: nodes that can't reach each other may found two clusters, which then
+//! stay apart.
 
 use super::content::Header;
 use super::disks::Disk;
@@ -62,8 +62,8 @@ impl Replica {
         }
     }
 
-    /// Compares the sender's cluster with this node's, and joins it if this node has to yield. Returns whether the packet
-    /// is for the cluster that this node is in now.
+    /// Compares the sender's cluster with this node's, and joins it if this node has to yield. Returns whether the
+    /// packet is for the cluster that this node is in now.
     pub(super) fn meet(&mut self, from: ServerId, envelope: &Envelope) -> Result<bool, ReceiveError> {
         if matches!(envelope.body, Body::Hello) {
             self.writes.hold(from, Body::HelloReply);
@@ -89,7 +89,8 @@ impl Replica {
         self.cluster == 0 || !self.check_firm() && (is_other_firm || *other < self.peers[ME].id)
     }
 
-    /// Returns whether this node must keep its cluster: it has data, or has voted together with others. That never ends.
+    /// Returns whether this node must keep its cluster: it has data, or has voted together with others. That never
+    /// ends.
     pub(super) fn check_firm(&mut self) -> bool {
         let (log, voters) = (&self.server.log, &self.server.configuration().voters);
         self.is_firm = self.is_firm

@@ -1,7 +1,8 @@
 //! Adds and removes members, one at a time (D 4.1).
 //!
 //! A request for a change is a *wish*. A follower repeats it to the leader until the leader reports it fulfilled. The
-//! leader adds a node as a learner, and promotes every learner that has caught up. So a node that is down blocks nothing.
+//! leader adds a node as a learner, and promotes every learner that has caught up. So a node that is down blocks
+//! nothing.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,8 +17,8 @@ use crate::raft::{Index, Input, Micros, ServerId, Time};
 /// could remove one that has come back since.
 const MAX_REMOVAL_TIMEOUTS: u64 = 10;
 
-/// The maximum number of committed entries that a learner may lack when its promotion begins. The core then catches it up
-/// in rounds (D 4.2.1).
+/// The maximum number of committed entries that a learner may lack when its promotion begins. The core then catches it
+/// up in rounds (D 4.2.1).
 const MAX_LEARNER_LAG: u64 = 1024;
 
 /// The maximum number of wishes in one packet.
@@ -60,8 +61,8 @@ impl Replica {
         self.wish(id, Goal::Member, None)
     }
 
-    /// Makes a node a voter, whichever node leads. The ticket comes back in [`Event::Changed`] when the node has caught up,
-    /// or in [`Event::Refused`].
+    /// Makes a node a voter, whichever node leads. The ticket comes back in [`Event::Changed`] when the node has caught
+    /// up, or in [`Event::Refused`].
     pub fn add_node(&mut self, ticket: u64, id: &str) {
         if let Err(error) = self.wish(id, Goal::Voter, Some(ticket)) {
             self.refuse(ticket, Refusal::Id(error));
@@ -164,8 +165,8 @@ impl Replica {
         peer.wish.is_some() || self.server.is_leader() && is_unfinished
     }
 
-    /// Whether a committed configuration meets the goal. Only the leader judges that, because a follower's may be out of
-    /// date. The exception is a leader that has removed itself, and has stepped down for that reason.
+    /// Whether a committed configuration meets the goal. Only the leader judges that, because a follower's may be out
+    /// of date. The exception is a leader that has removed itself, and has stepped down for that reason.
     fn is_fulfilled(&self, node: ServerId, goal: Goal) -> bool {
         let configuration = self.server.configuration();
         let is_committed = self.server.configuration_index() <= self.server.commit_index;

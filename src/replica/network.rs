@@ -6,8 +6,8 @@ use super::{Event, IdError, Packet, ReceiveError, Replica};
 use crate::raft::message::RequestVote;
 use crate::raft::{Input, Message, ServerId, Time};
 
-/// The maximum size of the entries, commands or snapshot chunk in one packet. In base64 that stays below the 100 kB that
-/// Express accepts by default.
+/// The maximum size of the entries, commands or snapshot chunk in one packet. In base64 that stays below the 100 kB
+/// that Express accepts by default.
 pub(super) const MAX_BATCH_BYTES: usize = 48 << 10;
 
 /// The numbers of a sender's latest 64 packets.

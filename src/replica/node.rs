@@ -67,7 +67,8 @@ pub struct Replica {
 }
 
 impl Replica {
-    /// Starts a node from its stored records, of which a new node has none. `seed` must be random, and new at each start.
+    /// Starts a node from its stored records, of which a new node has none. `seed` must be random, and new at each
+    /// start.
     ///
     /// # Errors
     /// If the settings or an id are invalid, or the records aren't this node's or have a gap.

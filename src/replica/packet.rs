@@ -178,8 +178,8 @@ impl Body {
 }
 
 impl Append {
-    /// Keeps the entries that fit into [`MAX_BATCH_BYTES`], but at least one. The follower confirms what it got, and the
-    /// leader goes on from there.
+    /// Keeps the entries that fit into [`MAX_BATCH_BYTES`], but at least one. The follower confirms what it got, and
+    /// the leader goes on from there.
     fn new(request: AppendEntries, peers: &Peers) -> Append {
         let (mut items, mut bytes) = (Vec::with_capacity(request.entries.len()), 0);
         for item in request.entries.iter().map(|entry| peers.name_entry(entry)) {

@@ -7,15 +7,15 @@ use serde::{Deserialize, Serialize};
 
 use super::NodeId;
 
-/// The maximum number of sessions of one node. It gets another when it loses its storage, and packets of the earlier one
-/// may still be under way.
+/// The maximum number of sessions of one node. It gets another when it loses its storage, and packets of the earlier
+/// one may still be under way.
 const MAX_SESSIONS_PER_NODE: usize = 8;
 
 /// One start of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Session {
-    /// Drawn at a start without records. Unlike the disk number, it stays when the node changes its cluster: it may come
-    /// back to one that has its commands.
+    /// Drawn at a start without records. Unlike the disk number, it stays when the node changes its cluster: it may
+    /// come back to one that has its commands.
     pub storage: u64,
     /// The number of starts with that storage, this one included.
     pub start: u64,

@@ -31,8 +31,8 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// Sets the first members, in any order. They identify the cluster, so every founder needs the same list, also after
-    /// members have changed. A node that isn't listed waits to be added.
+    /// Sets the first members, in any order. They identify the cluster, so every founder needs the same list, also
+    /// after members have changed. A node that isn't listed waits to be added.
     pub fn founders(mut self, ids: impl IntoIterator<Item = impl Into<NodeId>>) -> Settings {
         self.founders = ids.into_iter().map(Into::into).collect();
         self

@@ -86,8 +86,8 @@ impl Replica {
 
     /// Reports that the record of the latest [`Event::Write`] may or may not be stored.
     ///
-    /// The node steps down and sends nothing. After each election timeout it tries a record that replaces all others, and
-    /// it goes on when one is stored.
+    /// The node steps down and sends nothing. After each election timeout it tries a record that replaces all others,
+    /// and it goes on when one is stored.
     pub fn write_failed(&mut self) {
         self.step_down();
         self.writes.done = self.writes.begun;
