@@ -54,7 +54,7 @@ impl Layout {
             f64::from(u8::from(is_blocked)) * 3.0 * COLLISION_COST
                 + f64::from(u8::from(self.is_taken(card))) * 2.0 * COLLISION_COST
                 + f64::from(u8::from(self.is_behind_wall(card, centre))) * 5_000.0
-                + f64::from(u8::from(crosses(card, &links))) * 1_000.0
+                + f64::from(u8::from(crosses(card, &links))) * COLLISION_COST
                 + 10.0 * in_the_way.sum::<f64>()
                 + 100.0 * crossed.sum::<f64>()
                 + 10.0 * in_line.sum::<f64>()
