@@ -73,8 +73,14 @@ impl Layout {
             (layout, misfits == 0)
         };
         let has_all_signs = |layout: &Layout| layout.verdict_boxes.iter().all(|sign| sign.size.width > 0.0);
-        let mut attempts = RING_INSETS.into_iter().map(attempt).filter(has_all_signs).map(add_cards);
-        let (mut layout, _) = attempts.find(|(_, fits)| *fits).unwrap_or_else(|| add_cards(attempt(0.0)));
+        let attempts = RING_INSETS.into_iter().map(attempt).filter(has_all_signs).map(add_cards);
+        let mut fitting = attempts.filter(|(_, fits)| *fits).map(|(layout, _)| layout);
+        // A narrower ring is better than small type.
+        let mut layout = match fitting.next() {
+            Some(first) if first.has_small_type() => fitting.find(|it| !it.has_small_type()).unwrap_or(first),
+            Some(first) => first,
+            None => add_cards(attempt(0.0)).0,
+        };
         layout.move_signs_off_cards();
         layout.route_links();
         layout
@@ -95,6 +101,13 @@ impl Layout {
             layout.verdict_boxes.push(sign);
         }
         layout
+    }
+
+    /// Returns whether a verdict or a card had to shrink by more than a tenth.
+    fn has_small_type(&self) -> bool {
+        let is_small = |rect: &Rect, usual: Size| rect.size.height < 0.9 * usual.height;
+        self.cards.iter().any(|card| is_small(card, card_size(self.plan.scale)))
+            || self.verdict_boxes.iter().any(|sign| is_small(sign, sign_size(self.plan.scale)))
     }
 
     /// Moves any group's sign that a client's card overlaps.
