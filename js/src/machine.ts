@@ -27,7 +27,7 @@ export class Machine {
     const data = JSON.parse(command);
     this.#remember(index, command, data);
     try {
-      return { data, result: this.#program?.apply(data, index) };
+      return { data, result: checkSynchronous(this.#program?.apply(data, index)) };
     } catch (error) {
       throw wrapError('state-machine', `stateMachine.apply failed at index ${index}`, error);
     }
@@ -35,7 +35,7 @@ export class Machine {
 
   snapshot(): string {
     try {
-      return `[${this.#lastCommand},${JSON.stringify(this.#program?.snapshot()) ?? 'null'}]`;
+      return `[${this.#lastCommand},${JSON.stringify(checkSynchronous(this.#program?.snapshot())) ?? 'null'}]`;
     } catch (error) {
       throw wrapError('state-machine', 'stateMachine.snapshot failed', error);
     }
@@ -46,7 +46,7 @@ export class Machine {
     const [data, state] = JSON.parse(snapshot);
     this.#remember(index, JSON.stringify(data), data);
     try {
-      this.#program?.restore(state);
+      checkSynchronous(this.#program?.restore(state));
     } catch (error) {
       throw wrapError('state-machine', 'stateMachine.restore failed', error);
     }
@@ -57,4 +57,11 @@ export class Machine {
     this.#lastCommand = command;
     if (index >= this.newest.applied) this.newest = { data, applied: index };
   }
+}
+
+/** Throws if a result is a promise. A snapshot of one would be stored as `{}`, and the state would be lost. */
+function checkSynchronous(result: unknown): unknown {
+  if (typeof (result as PromiseLike<unknown> | null | undefined)?.then !== 'function') return result;
+  (result as PromiseLike<unknown>).then(undefined, () => {});
+  throw new Error('it returned a promise, but must be synchronous');
 }

@@ -25,6 +25,8 @@ export class Node {
   readonly #storage: Storage;
   #key = '';
   #voterCount = 0;
+  /** The data that raftq has stored, until it is proposed. */
+  #initial: string | undefined;
   /** `undefined` unless the node runs. */
   #driver: Driver | undefined;
   /** The start that is under way, if any. */
@@ -75,7 +77,7 @@ export class Node {
     if (this.#driver) this.listeners.log('raft is gracefully destroying itself!');
     this.listeners.remove([]);
     this.#stop();
-    await this.#storage.idle;
+    await this.#storage.flush(this.self, this.machine.newest);
   }
 
   /** Handles a greeting or a goodbye. */
@@ -100,6 +102,7 @@ export class Node {
   /** Gives the core a request. During a start it waits for that. */
   request(input: (core: Core, ticket: number) => void, signal?: AbortSignal): Promise<unknown> {
     signal?.throwIfAborted();
+    this.#proposeInitial();
     if (this.#driver) return this.#driver.request(input, signal);
     if (this.#starting) return untilAborted(this.#starting, signal).then(() => this.request(input, signal));
     const why = this.#failure?.message ?? 'dispatch serviceStarted first';
@@ -120,8 +123,8 @@ export class Node {
     this.#driver = driver;
     this.#repeatGreetings();
     const stored = toCommand(newest.data);
-    // What raftq has stored becomes the first entry. Ticket 0 is nobody's.
-    if (newest.applied === 0 && stored !== '{}') driver.use((core) => core.proposeInitial(0, stored));
+    this.#initial = newest.applied === 0 && stored !== '{}' ? stored : undefined;
+    if (this.#settings.founders.length > 0) this.#proposeInitial();
     this.listeners.log('raft started');
     driver.poll();
     if (this.#failure) throw this.#failure;
@@ -132,6 +135,17 @@ export class Node {
     this.#driver?.stop();
     this.#driver = this.#starting = undefined;
     this.#setStatus(RaftRole.FOLLOWER, null, [], []);
+  }
+
+  /**
+   * Makes what raftq has stored the first entry. Call it only when the node has company or a request: a node that holds
+   * data never joins another cluster.
+   */
+  #proposeInitial(): void {
+    const initial = this.#initial;
+    this.#initial = undefined;
+    // Ticket 0 is nobody's.
+    if (initial !== undefined) this.#driver?.use((core) => core.proposeInitial(0, initial));
   }
 
   /** Gives a new core the greetings so far. One that it refuses doesn't prevent the start. */
@@ -205,6 +219,7 @@ export class Node {
   #setStatus(role: RaftRole, leader: string | null, voters: string[], learners: string[]): void {
     [this.leader, this.#voterCount] = [fromKey(leader), voters.length];
     this.directory.setMembers([...voters, ...learners]);
+    if (voters.length > 1) this.#proposeInitial();
     if (role === this.role) return;
     this.role = role;
     if (role === RaftRole.CANDIDATE) this.listeners.log(`election started between ${voters.length - 1} nodes`);

@@ -12,9 +12,10 @@ export type Settings = ReturnType<typeof toSettings>;
 export function toSettings(options: RaftOptions) {
   check(typeof options === 'object' && options !== null, 'the options must be an object');
   const { persistAgent, stateMachine, cluster = [] } = options;
-  const minTimeout = options.minimumElectionTime ?? Math.min(300, (options.maximumElectionTime ?? 600) / 2);
-  const maxTimeout = options.maximumElectionTime ?? 2 * minTimeout;
-  const heartbeat = options.heartbeat ?? Math.min(100, minTimeout / 3);
+  const [givenMin, givenMax] = [options.minimumElectionTime, options.maximumElectionTime].map(toNumber);
+  const minTimeout = givenMin ?? Math.min(300, (givenMax ?? 600) / 2);
+  const maxTimeout = givenMax ?? 2 * minTimeout;
+  const heartbeat = toNumber(options.heartbeat) ?? Math.min(100, minTimeout / 3);
   // Without `append`, each write repeats all commands since the snapshot.
   const snapshotEvery = options.snapshotEvery ?? (persistAgent?.append ? 10_000 : 64);
   checkTime('minimumElectionTime', minTimeout);
@@ -31,6 +32,11 @@ export function toSettings(options: RaftOptions) {
 
 export function checkFunctions<T>(name: string, value: T, functions: (keyof T & string)[]): void {
   for (const key of functions) check(typeof value?.[key] === 'function', `${name}.${key} must be a function`);
+}
+
+/** Converts digits, as they come from the environment or the command line. */
+function toNumber(time: number | undefined): number | undefined {
+  return typeof time === 'string' ? Number(time) : time;
 }
 
 function checkTime(name: string, time: unknown): void {

@@ -13,6 +13,8 @@ export class Storage {
   readonly #agent: RaftPersistAgent;
   /** The records that an agent without `append` gets again with each write. */
   #records: string[] = [];
+  /** What such an agent has stored last; `undefined` before the first write and after a failed one. */
+  #stored: RaftPersistentData | undefined;
 
   constructor(agent: RaftPersistAgent) {
     this.#agent = agent;
@@ -22,6 +24,7 @@ export class Storage {
   async load(node: RaftNode): Promise<{ records: string[]; newest: Newest }> {
     checkFunctions('persistAgent', this.#agent, ['persist', 'restore']);
     await this.idle;
+    this.#stored = undefined;
     const [state = {}, ...appended] = [(await this.#restore(node)) ?? []].flat() as Partial<RaftPersistentData>[];
     const records = readRecords(state, appended);
     return { records, newest: { data: 'data' in state ? state.data : {}, applied: state.applied ?? 0 } };
@@ -32,16 +35,30 @@ export class Storage {
     const appends = !isWhole && this.#agent.append !== undefined;
     if (!appends) this.#records = isWhole ? [record.raft] : [...this.#records, record.raft];
     const [{ term, votedFor, last }, { data, applied }] = [record, newest];
+    const state = { term, votedFor, data, applied, last, raft: this.#records };
     const store = async () => {
+      this.#stored = undefined;
       try {
         if (appends) await this.#agent.append?.(node, record);
-        else await this.#agent.persist(node, { term, votedFor, data, applied, last, raft: this.#records });
+        else await this.#agent.persist(node, state);
       } catch (error) {
         return done(wrapError('storage', `${appends ? 'append' : 'persist'} failed`, error));
       }
+      if (!this.#agent.append) this.#stored = state;
       done();
     };
     this.idle = store();
+  }
+
+  /** Brings raftq's `data` up to date after the last write. A command is applied after the write that holds it. */
+  flush(node: RaftNode, { data, applied }: Newest): Promise<unknown> {
+    const store = async () => {
+      const stored = this.#stored;
+      this.#stored = undefined;
+      if (stored && applied > (stored.applied ?? 0)) await this.#agent.persist(node, { ...stored, data, applied });
+    };
+    // The log holds the command, so a failure loses nothing.
+    return (this.idle = this.idle.then(store).catch(() => {}));
   }
 
   async #restore(node: RaftNode) {

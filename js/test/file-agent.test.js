@@ -73,3 +73,10 @@ test('a file is flushed before it replaces the old one, and its folder afterward
   const folderFlush = process.platform === 'win32' ? [] : [['sync', 2]];
   assert.deepEqual(flushes, [['datasync', 1], ...folderFlush, ['datasync', 3]]);
 });
+
+test('the longest ids get files of their own too', async () => {
+  const { agent } = await agentWithState();
+  const ids = ['1', '2'].map((end) => 'X'.repeat(250) + end);
+  for (const id of ids) await agent.persist({ id }, { id });
+  for (const id of ids) assert.deepEqual(await agent.restore({ id }), [{ id }]);
+});

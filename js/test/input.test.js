@@ -8,7 +8,7 @@ import { CARRIED, scenario } from './support/world.js';
 test('bad options are named', () => {
   const cases = [
     [undefined, /options must be an object/],
-    [{ heartbeat: '50' }, /heartbeat must be a number/],
+    [{ heartbeat: '50 ms' }, /heartbeat must be a number/],
     [{ heartbeat: 600 }, /heartbeat must be shorter/],
     [{ minimumElectionTime: NaN }, /minimumElectionTime must be a number/],
     [{ minimumElectionTime: 9, maximumElectionTime: 8 }, /must not exceed/],
@@ -104,4 +104,14 @@ scenario('a node with other founders is foreign, and changes nothing', async (wo
   await world.run(3000);
   assert.match(world.errors[0].message, /node "x" belongs to another cluster/);
   assert.deepEqual([world.takeReasons(), world.findLeader()], [['foreign'], leader]);
+});
+
+scenario('an asynchronous state machine is refused before it can lose anything', async (world) => {
+  const node = world.create('a', {
+    cluster: ['a'],
+    stateMachine: { apply() {}, snapshot: async () => 1, restore() {} },
+  });
+  const { error } = await node.dispatch('serviceStarted', { node: { id: 'a' } });
+  assert.match(error.message, /snapshot failed.*must be synchronous/);
+  assert.deepEqual(world.takeReasons(), ['state-machine']);
 });

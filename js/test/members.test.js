@@ -122,3 +122,14 @@ scenario('a follower that lost its state is reported, and catches up', async (wo
   await world.agree(2);
   assert(world.logs.some((line) => line.startsWith(`node "${idOf(follower)}" has lost its stored state`)));
 });
+
+scenario('a member that has lost its state is really gone when it has removed itself', async (world) => {
+  const [leader] = await world.three();
+  await world.start('d', { cluster: [...'abc'] });
+  await world.settle(leader.addNode('d'));
+  await world.kill('d');
+  world.disks.delete('d');
+  const d = await world.start('d', { cluster: [...'abc'] });
+  await world.settle(d.removeNode('d'));
+  assert(!leader.getFollowers().some(({ id }) => id === 'd'));
+});

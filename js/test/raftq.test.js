@@ -136,3 +136,43 @@ scenario('data that raftq has stored becomes the first entry, once', async (worl
   await world.run(2000);
   for (const node of world.nodes.values()) assert.deepEqual(node.list, [{ old: true }, 'new']);
 });
+
+scenario('nodes with the data of raftq become one cluster, even if they are greeted late', async (world) => {
+  for (const id of 'abc') world.disks.set(id, [{ term: 9, votedFor: 'b', data: { old: true } }]);
+  for (const id of 'abc') await world.start(id, { greets: false });
+  await world.run(2000);
+  for (const id of 'abc') world.greet(id);
+  await world.run(3000);
+  await world.write('new');
+  await world.agree(2);
+  assert.deepEqual(world.findLeader().list, [{ old: true }, 'new']);
+  assert(!world.logs.some((line) => line.includes('lost')), world.logs.join('\n'));
+});
+
+scenario('destroy stores the newest data', async (world) => {
+  const node = await world.start('a', { cluster: ['a'] });
+  for (const data of [1, 2]) await world.write(data);
+  await node.destroy();
+  assert.equal(world.disks.get('a')[0].data, 2);
+});
+
+scenario('a repeated request is answered again', async (world) => {
+  const [, follower] = await world.three();
+  const isForIt = ({ destination, success }) => destination.id === follower.getNode().id && success === undefined;
+  const heartbeat = world.sent.map((text) => JSON.parse(text)).findLast(isForIt);
+  world.cut.add(follower.getNode().id);
+  await follower.dispatch('dataReceived', heartbeat);
+  await world.run(0);
+  const answers = [];
+  follower.subscribe('dataResponse', ({ success }) => answers.push(success));
+  await follower.dispatch('dataReceived', heartbeat);
+  await world.run(1);
+  assert.deepEqual(answers, [true]);
+});
+
+scenario('a heartbeat that is longer than the shortest timeout does not prevent founding', async (world) => {
+  const times = { heartbeat: '150', minimumElectionTime: 100, maximumElectionTime: 800 };
+  for (const id of 'abcd') await world.start(id, times);
+  await world.run(3000);
+  assert(world.findLeader());
+});

@@ -109,8 +109,12 @@ impl Replica {
             disk.accepted = number;
             self.writes.add_disks();
         } else if disk.has_changed() {
+            // A node draws another number whenever it changes its cluster, which is usual while clusters merge.
+            let has_counted = disk.index > Index(0) || self.server.configuration().is_voter(from);
             self.server.forget_progress(from, self.now);
-            self.emit(Event::Notice(Notice::LostState(self.peers.id(from))));
+            if has_counted {
+                self.emit(Event::Notice(Notice::LostState(self.peers.id(from))));
+            }
         }
     }
 

@@ -41,7 +41,7 @@ pub enum StartError {
     OutOfOrder(usize),
 }
 
-/// Why a packet was dropped. The node goes on.
+/// What was wrong with a packet. The node goes on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ReceiveError {

@@ -69,7 +69,8 @@ impl Replica {
             self.writes.hold(from, Body::HelloReply);
         }
         if envelope.cluster == 0 {
-            self.peers[from].new_until = self.now + self.settings.min_timeout;
+            // It must last until the next tick, when the answers are counted.
+            self.peers[from].new_until = self.now + self.settings.min_timeout + self.settings.heartbeat;
             return Ok(false);
         }
         self.peers[from].new_until = Time(0);

@@ -170,8 +170,10 @@ impl Replica {
     fn is_fulfilled(&self, node: ServerId, goal: Goal) -> bool {
         let configuration = self.server.configuration();
         let is_committed = self.server.configuration_index() <= self.server.commit_index;
+        // A node that has lost its state or is catching up has no configuration, or an old one.
+        let is_informed = self.cluster != 0 && self.server.commit_index >= self.known_commit.max(Index(1));
         match goal {
-            Goal::Removed if node == ME => is_committed && !configuration.contains(ME),
+            Goal::Removed if node == ME => is_committed && is_informed && !configuration.contains(ME),
             _ if !self.may_change_members() => false,
             Goal::Member => configuration.contains(node),
             Goal::Voter => configuration.is_voter(node),

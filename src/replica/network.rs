@@ -39,16 +39,26 @@ impl Replica {
     /// Handles a packet of another node.
     ///
     /// # Errors
-    /// If the packet is for another node, a recent copy, or from another cluster. It is dropped, and the node goes on.
+    /// If the packet is for another node, a recent copy, or from another cluster. The node goes on. It answers
+    /// a copy of a request for votes or of an AppendEntries again, and drops the others.
     pub fn receive(&mut self, packet: Packet, now: Time) -> Result<(), ReceiveError> {
         let envelope = *packet.0;
         if envelope.to != self.peers[ME].id || envelope.from == envelope.to {
             return Err(ReceiveError::Misdirected(envelope.to));
         }
         let from = self.peers.number(&envelope.from)?;
-        if !self.peers[from].received.insert(envelope.number) {
-            return Err(ReceiveError::Repeated(envelope.from));
+        if self.peers[from].received.insert(envelope.number) {
+            return self.accept(from, envelope, now);
         }
+        let sender = envelope.from.clone();
+        // The transport may have retried because the answer was lost.
+        if matches!(envelope.body, Body::RequestVote(_) | Body::PreVote(_) | Body::AppendEntries(_)) {
+            self.accept(from, envelope, now)?;
+        }
+        Err(ReceiveError::Repeated(sender))
+    }
+
+    fn accept(&mut self, from: ServerId, envelope: Envelope, now: Time) -> Result<(), ReceiveError> {
         self.advance_clock(now);
         self.needs_poll = true;
         if !self.meet(from, &envelope)? || !self.check_disks(from, &envelope) {

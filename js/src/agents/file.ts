@@ -10,11 +10,11 @@ import type { RaftNode, RaftPersistAgent } from '../types.js';
  */
 export function fileAgent(folder: string): Required<RaftPersistAgent> {
   if (typeof folder !== 'string' || folder === '') throw new RaftError('invalid', 'fileAgent needs a folder');
-  const pathOf = (node: RaftNode) => `${folder}/${fileName(node)}`;
+  const pathOf = async (node: RaftNode) => `${folder}/${await fileName(node)}`;
   return {
     async persist(node, state) {
       const files = await loadFiles();
-      const path = pathOf(node);
+      const path = await pathOf(node);
       await createFolder(files, folder);
       await writeLine(files, `${path}.new`, 'w', state);
       await files.rename(`${path}.new`, path);
@@ -24,12 +24,13 @@ export function fileAgent(folder: string): Required<RaftPersistAgent> {
       const files = await loadFiles();
       const { O_APPEND, O_WRONLY } = (await loadModule<typeof import('node:fs')>('node:fs')).constants;
       // Without O_CREAT, a file that was deleted is an error, after which the node stores its whole state again.
-      await writeLine(files, pathOf(node), O_WRONLY | O_APPEND, record);
+      await writeLine(files, await pathOf(node), O_WRONLY | O_APPEND, record);
     },
     async restore(node) {
       const files = await loadFiles();
+      const path = await pathOf(node);
       try {
-        return parseLines(await files.readFile(pathOf(node), 'utf8'), pathOf(node));
+        return parseLines(await files.readFile(path, 'utf8'), path);
       } catch (error) {
         if ((error as { code?: string }).code === 'ENOENT') return undefined;
         throw error;
@@ -37,6 +38,9 @@ export function fileAgent(folder: string): Required<RaftPersistAgent> {
     },
   };
 }
+
+/** File systems allow 255 bytes. A longer id is named by its beginning and its hash. */
+const MAX_NAME_LENGTH = 200;
 
 const modules = new Map<string, Promise<unknown>>();
 
@@ -49,8 +53,12 @@ function loadModule<Module>(name: string): Promise<Module> {
 const loadFiles = () => loadModule<typeof Files>('node:fs/promises');
 
 /** Returns a name that no other id has, even where file names ignore case. */
-function fileName({ id }: RaftNode): string {
-  const name = String(id).replace(/[^a-z0-9.-]/g, (letter) => `_${letter.charCodeAt(0).toString(16)}_`);
+async function fileName({ id }: RaftNode): Promise<string> {
+  let name = String(id).replace(/[^a-z0-9.-]/g, (letter) => `_${letter.charCodeAt(0).toString(16)}_`);
+  if (name.length > MAX_NAME_LENGTH) {
+    const { createHash } = await loadModule<typeof import('node:crypto')>('node:crypto');
+    name = `${name.slice(0, 64)}~${createHash('sha256').update(name).digest('hex')}`;
+  }
   return `${typeof id === 'number' ? 'number' : 'node'}-${name}.jsonl`;
 }
 
