@@ -35,10 +35,10 @@ export class Driver {
   /** Gives the core an input, unless it is stopped. All inputs of one tick share one poll. */
   use(input: (core: Core) => void): void {
     if (!this.#core) return;
-    input(this.#core);
-    if (this.#isPollQueued) return;
+    // The poll is queued first, because an input that is refused may still have an answer.
+    if (!this.#isPollQueued) void Promise.resolve().then(this.poll);
     this.#isPollQueued = true;
-    void Promise.resolve().then(this.poll);
+    input(this.#core);
   }
 
   /** Gives the core a request with a new ticket, and returns its outcome. */
