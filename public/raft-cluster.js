@@ -31,11 +31,14 @@
     #queue = [];
     #running = new Map();
     #nextId = 1;
-    #visibility = new IntersectionObserver(entries => {
-      if (entries.some(entry => entry.isIntersecting)) this.#load();
-    }, { rootMargin: '200px' });
+    #visibility = new IntersectionObserver(
+      (entries) => {
+        if (entries.some((entry) => entry.isIntersecting)) this.#load();
+      },
+      { rootMargin: '200px' },
+    );
     #text = new MutationObserver(() => this.#render());
-    #onMessage = event => {
+    #onMessage = (event) => {
       if (event.source === this.#frame?.contentWindow && event.origin === page.origin) this.#receive(event.data ?? {});
     };
 
@@ -50,7 +53,8 @@
       addEventListener('message', this.#onMessage);
       this.#text.observe(this, { childList: true, characterData: true, subtree: true });
       // While the document is parsed, the element's text may still be incomplete.
-      if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', () => this.#render(), { once: true });
+      if (document.readyState === 'loading')
+        document.addEventListener('DOMContentLoaded', () => this.#render(), { once: true });
       this.#render();
     }
 
@@ -82,7 +86,7 @@
     }
 
     #readFragment() {
-      const [scenario, link, slowed] = ['scenario', 'link', 'slowed'].map(name => this.getAttribute(name));
+      const [scenario, link, slowed] = ['scenario', 'link', 'slowed'].map((name) => this.getAttribute(name));
       const script = this.textContent.trim();
       const [factor] = slowed?.match(/\d+$/) ?? []; // `30` or `1/30`
       if (scenario !== null) return `#scenario=${encodeURIComponent(scenario)}`;
@@ -97,7 +101,10 @@
       if (fragment !== this.#fragment) {
         if (this.#frame) this.#removeFrame();
         this.#fragment = fragment;
-        this.#frame = Object.assign(document.createElement('iframe'), { title: this.title || 'A live Raft cluster', allow: 'clipboard-write' });
+        this.#frame = Object.assign(document.createElement('iframe'), {
+          title: this.title || 'A live Raft cluster',
+          allow: 'clipboard-write',
+        });
         this.#frame.addEventListener('transitionend', () => this.#sendTheme());
         this.shadowRoot.append(this.#frame);
         this.#visibility.observe(this);
@@ -122,7 +129,7 @@
     }
 
     #applyTheme() {
-      return this.#frame.style.colorScheme = isOnDark(this) ? 'dark' : 'light';
+      return (this.#frame.style.colorScheme = isOnDark(this) ? 'dark' : 'light');
     }
 
     #sendTheme() {
@@ -144,7 +151,7 @@
       if (type === 'ready') {
         this.#isReady = true;
         this.#sendTheme();
-        this.#queue.splice(0).forEach(message => this.#request(message));
+        this.#queue.splice(0).forEach((message) => this.#request(message));
       }
       if (typeof type === 'string') this.dispatchEvent(new CustomEvent(type, { detail }));
     }
