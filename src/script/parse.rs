@@ -134,9 +134,12 @@ fn add_comment_hint(error: Error, line: &str) -> Error {
     }
 }
 
-/// Parses a statement from one or more words.
+/// Parses a statement from its words.
 pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
-    let (first, rest) = words.split_first().expect("a statement has a word");
+    // Other spellings are tried on parts of a line, of which one may be empty.
+    let Some((first, rest)) = words.split_first() else {
+        return Err(Error::new(Span { column: 1, length: 1 }, "expected a statement"));
+    };
     let end = end_of(words);
     if let Some((client, command)) = ask::split_client(first) {
         return if command.bytes().is_empty() {

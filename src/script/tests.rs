@@ -317,6 +317,17 @@ fn an_empty_line_has_no_statement() {
     }
 }
 
+#[test]
+fn no_short_line_of_marks_panics() {
+    let marks = ["", ">", "#", " ", "`", ",", ";", "-", ":"];
+    let pairs = || marks.iter().flat_map(|one| marks.iter().map(move |other| format!("{one}{other}")));
+    for line in pairs().flat_map(|start| pairs().map(move |end| format!("{start}{end}"))) {
+        assert!(check_parse_result(&line).is_ok(), "{line:?}");
+        assert!(parse_lines(&line).is_ok() || parse_line(&line).is_err(), "{line:?}");
+    }
+    assert!(parse_line(">#").is_err());
+}
+
 proptest! {
     #[test]
     fn printed_lines_round_trip(line in random::line()) {
