@@ -26,7 +26,7 @@ const WAITING_LETTERS: usize = 13;
 /// The numbers of crowns in a row that share one column, and the characters that their count needs.
 const MERGED_CROWNS: RangeInclusive<usize> = 3..=99;
 const COUNT_LETTERS: usize = 3;
-/// The number of bytes by which keys are told apart when one is pointed at.
+/// The number of bytes of a key that are compared to find its entries.
 const MAX_KEY_BYTES: usize = 64;
 /// From this number of servers on, equal logs always share a row.
 const MIN_GROUPED_SERVERS: usize = 10;
