@@ -5,7 +5,7 @@
 
 use std::fs;
 use std::io::Write;
-use std::path::Path;
+use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::client::{Client, LONG_TIMEOUT};
 use super::log;
 use super::startup::{lacks_confirmed_writes, random_id};
-use super::storage::{Folder, Identity, Storage};
+use super::storage::{Folder, Identity, Storage, sync_folders};
 use crate::live::codec;
 use crate::live::frame::Contact;
 use crate::live::settings::ClusterInfo;
@@ -55,7 +55,8 @@ pub fn download(client: &Client, address: &str, file: &Path) -> Result<String, S
         let mut draft = tempfile::NamedTempFile::new_in(std::path::absolute(file)?.with_file_name(""))?;
         draft.write_all(&bytes)?;
         draft.as_file().sync_all()?;
-        Ok(draft.persist_noclobber(file).map(drop)?)
+        draft.persist_noclobber(file)?;
+        sync_folders(file)
     };
     write().map(|()| contents).map_err(|error| format!("{} can't be written: {error}", file.display()))
 }
@@ -69,7 +70,7 @@ pub fn restore(file: &Path, id: ServerId, folder: &Path, settings: &str) -> Resu
     let Backup { mut cluster, store } = backup.map_err(|why| format!("{}: {why}", file.display()))?;
     cluster.settings = format!("{} {settings}", cluster.settings);
     cluster.parse_settings()?;
-    create_cluster(folder, id, cluster, &store)
+    create_cluster(&lock_empty(folder)?, id, cluster, &store)
 }
 
 /// Does the same with the disk of a stopped server, which it leaves as it is. Also returns the server's name.
@@ -82,8 +83,14 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
     if !Folder::disk_file(old).exists() {
         return Err(format!("{} holds no server", old.display()));
     }
-    let folder = Folder::lock(old)?;
-    let storage = Storage::open(&folder)?;
+    let folder = Folder::lock_to_read(old)?;
+    if resolve(new).starts_with(&folder.path) {
+        return Err(format!("{} is to stay as it is; choose a --dir outside it", old.display()));
+    }
+    let new = lock_empty(new)?;
+    let scratch = tempfile::tempdir_in(&new.path)
+        .map_err(|error| format!("the folder {} can't be written to: {error}", new.path.display()))?;
+    let storage = Storage::open_copy(&folder, scratch.path())?;
     if lacks_confirmed_writes(&storage, &folder) {
         log(format_args!(
             "Warning: {} lacks writes that it had confirmed. Another survivor may have them.",
@@ -92,7 +99,7 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
     }
     let Storage { identity, disk, .. } = storage;
     let store = disk.store_at(disk.log.last_index()).ok_or("the snapshot can't be read")?;
-    let contents = create_cluster(new, identity.server, identity.cluster, &store)?;
+    let contents = create_cluster(&new, identity.server, identity.cluster, &store)?;
     Ok((
         identity.server,
         format!(
@@ -103,11 +110,27 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
     ))
 }
 
-fn create_cluster(folder: &Path, id: ServerId, old: ClusterInfo, store: &Store) -> Result<String, String> {
+/// Returns the canonical form of a path whose folders need not exist yet.
+fn resolve(path: &Path) -> PathBuf {
+    std::path::absolute(path).unwrap_or_default().components().fold(PathBuf::new(), |mut path, part| {
+        if part == Component::ParentDir {
+            path.pop();
+        } else {
+            path.push(part);
+        }
+        path.canonicalize().unwrap_or(path)
+    })
+}
+
+fn lock_empty(folder: &Path) -> Result<Folder, String> {
     let folder = Folder::lock(folder)?;
     if folder.has_disk() {
         return Err(format!("{} holds a server already; choose an empty --dir", folder.path.display()));
     }
+    Ok(folder)
+}
+
+fn create_cluster(folder: &Folder, id: ServerId, old: ClusterInfo, store: &Store) -> Result<String, String> {
     let mut store = store.without_sessions();
     // A snapshot must cover at least one entry.
     store.apply_nothing(store.applied() + 1, 0);

@@ -54,7 +54,8 @@ enum DiskRecord {
 #[derive(Debug)]
 pub struct Folder {
     pub path: PathBuf,
-    _lock: File,
+    /// `None` if it is only read and has no lock file.
+    _lock: Option<File>,
 }
 
 impl Folder {
@@ -68,7 +69,9 @@ impl Folder {
         let lock = File::create(path.join(LOCK_FILE)).map_err(failed)?;
         for _ in 0..MAX_LOCK_ATTEMPTS {
             match lock.try_lock() {
-                Ok(()) => return Ok(Folder { path: path.canonicalize().map_err(failed)?, _lock: lock }),
+                Ok(()) => {
+                    return Ok(Folder { path: path.canonicalize().map_err(failed)?, _lock: Some(lock) });
+                }
                 Err(TryLockError::WouldBlock) => thread::sleep(Duration::from_millis(10)),
                 Err(TryLockError::Error(error)) => return Err(failed(error)),
             }
@@ -77,6 +80,17 @@ impl Folder {
             "the folder {} is in use by another server; stop it or choose another --dir",
             path.display()
         ))
+    }
+
+    /// Keeps servers out of a folder without changing it.
+    pub fn lock_to_read(path: &Path) -> Result<Folder, String> {
+        let lock = File::open(path.join(LOCK_FILE)).ok();
+        if lock.as_ref().is_some_and(|lock| matches!(lock.try_lock_shared(), Err(TryLockError::WouldBlock))) {
+            return Err(format!("the folder {} is in use by a server; stop it first", path.display()));
+        }
+        let path =
+            path.canonicalize().map_err(|error| format!("{} can't be read: {error}", path.display()))?;
+        Ok(Folder { path, _lock: lock })
     }
 
     /// Whether a process holds the lock on a folder.
@@ -155,6 +169,20 @@ impl Storage {
             storage.read_log()?;
         }
         Ok(storage)
+    }
+
+    /// Reads a disk without changing it. Opening a disk repairs it, so this opens a copy that it makes in `scratch`.
+    pub fn open_copy(folder: &Folder, scratch: &Path) -> Result<Storage, String> {
+        let copy = Folder::lock(scratch)?;
+        // `open` reports a missing file.
+        for name in [DISK_FILE, LOG_FILE].into_iter().filter(|name| folder.path.join(name).exists()) {
+            let (from, to) = (folder.path.join(name), copy.path.join(name));
+            // `fs::copy` would keep the permissions of a read-only file.
+            let copied = File::open(&from).and_then(|mut from| io::copy(&mut from, &mut File::create(to)?));
+            copied.map_err(|error| format!("{} can't be copied: {error}", from.display()))?;
+        }
+        let (copy_name, name) = (copy.path.to_string_lossy(), folder.path.to_string_lossy());
+        Storage::open(&copy).map_err(|why| why.replace(&*copy_name, &name))
     }
 
     /// Returns what redb holds, and the disk's format.
@@ -249,10 +277,24 @@ fn create_log(disk_file: &Path) -> io::Result<WriteAheadLog> {
     sync_folders(disk_file).map(|()| log)
 }
 
-/// Makes the names of a new file and of its folder durable. Windows can't open a folder, so there it does nothing.
-fn sync_folders(file: &Path) -> io::Result<()> {
-    let mut folders = file.ancestors().skip(1).take(2).filter_map(|folder| File::open(folder).ok());
-    folders.try_for_each(|folder| folder.sync_all())
+/// Makes the names of a new file and of the folders above it durable, because any of them may be new.
+///
+/// Windows can't open a folder, so there it does nothing.
+pub fn sync_folders(file: &Path) -> io::Result<()> {
+    sync_folders_with(file, |folder| File::open(folder).map_or(Ok(()), |folder| folder.sync_all()))
+}
+
+fn sync_folders_with(file: &Path, mut sync: impl FnMut(&Path) -> io::Result<()>) -> io::Result<()> {
+    use io::ErrorKind::{InvalidInput, ReadOnlyFilesystem, Unsupported};
+    const EBADF: i32 = 9;
+    // Some file systems can't sync a folder, and each says so in its own way.
+    let is_unsupported = |error: &io::Error| {
+        matches!(error.kind(), InvalidInput | ReadOnlyFilesystem | Unsupported)
+            || error.raw_os_error() == Some(EBADF)
+    };
+    let file = std::path::absolute(file)?;
+    let mut errors = file.ancestors().skip(1).filter_map(|folder| sync(folder).err());
+    errors.find(|error| !is_unsupported(error)).map_or(Ok(()), Err)
 }
 
 fn commit(

@@ -78,3 +78,21 @@ fn two_power_cuts_in_neighbouring_slots_are_not_damage() {
     }
     assert_eq!(Storage::open(&folder).unwrap().written, 1);
 }
+
+#[cfg(unix)]
+#[test]
+fn every_folder_above_a_file_is_synced_if_its_file_system_can() {
+    use nix::errno::Errno;
+    let sync = |error: Errno| {
+        let mut folders = Vec::new();
+        let result = sync_folders_with(Path::new("/a/b/c/file"), |folder| {
+            folders.push(folder.display().to_string());
+            Err(error.into())
+        });
+        result.map(|()| folders)
+    };
+    for error in [Errno::EINVAL, Errno::EBADF] {
+        assert_eq!(sync(error).unwrap(), ["/a/b/c", "/a/b", "/a", "/"]);
+    }
+    assert!(sync(Errno::EIO).is_err());
+}
