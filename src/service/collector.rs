@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use axum::http::StatusCode;
 
 use super::client::{Client, SHORT_TIMEOUT};
-use super::journal_files::{JournalFolder, Listing};
+use super::journal_files::{Growth, JournalFolder, Listing};
 use super::status::Status;
 use crate::live::frame::Contact;
 use crate::live::journal::{Segment, decode_records};
@@ -55,11 +55,12 @@ struct Reader {
     contact: Contact,
     epoch: Time,
     offset: u64,
+    growth: Option<Growth>,
 }
 
 impl Reader {
     fn new(id: ServerId, contact: &Contact) -> Reader {
-        Reader { id, contact: contact.clone(), epoch: Time(0), offset: 0 }
+        Reader { id, contact: contact.clone(), epoch: Time(0), offset: 0, growth: None }
     }
 
     fn local(&self) -> Option<JournalFolder> {
@@ -67,8 +68,8 @@ impl Reader {
     }
 
     /// Returns `None` for a server that was removed and is gone.
-    fn list(&self, client: &Client, status: &Status) -> Result<Option<Listing>, CollectError> {
-        let local = self.local().map(|folder| folder.listing());
+    fn list(&mut self, client: &Client, status: &Status) -> Result<Option<Listing>, CollectError> {
+        let local = self.local().map(|folder| folder.listing(&mut self.growth));
         let path = format!("/journal?disk={}", self.contact.disk_id);
         match local.or_else(|| client.get_json(&self.contact.address, &path).ok()) {
             None if status.is_member(self.id) => Err(CollectError::Unreachable(self.id)),
@@ -140,7 +141,7 @@ impl Collector {
     pub fn open(client: &Client, status: &Status, since: StartSegment) -> Result<Collector, CollectError> {
         let mut journals = Vec::new();
         for (id, contact) in &status.contacts {
-            let reader = Reader::new(*id, contact);
+            let mut reader = Reader::new(*id, contact);
             journals.extend(reader.list(client, status)?.map(|listing| (reader, listing)));
         }
         let ends = journals.iter().filter_map(|(_, listing)| match since {

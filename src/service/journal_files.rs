@@ -5,7 +5,8 @@
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::thread;
+use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 
@@ -17,6 +18,7 @@ use crate::raft::Time;
 
 /// The size above which old segments are deleted. The two newest always stay.
 const MAX_JOURNAL_BYTES: u64 = 32 << 20;
+const MIN_SILENCE: Duration = Duration::from_micros(MIN_PAUSE.0);
 const FOLDER_PREFIX: &str = "journal-";
 
 /// The segments of a journal, oldest first, and what its server is doing.
@@ -24,6 +26,13 @@ const FOLDER_PREFIX: &str = "journal-";
 pub struct Listing {
     pub epochs: Vec<Time>,
     pub liveness: Liveness,
+}
+
+/// Where a journal ended when it was last seen to grow, and when that was.
+#[derive(Clone, Copy, Debug)]
+pub struct Growth {
+    end: Option<(Time, u64)>,
+    seen_at: Instant,
 }
 
 /// The folder of one server's journal.
@@ -52,18 +61,51 @@ impl JournalFolder {
         epochs
     }
 
-    pub fn listing(&self) -> Listing {
-        let is_up = self.0.parent().is_some_and(Folder::is_locked);
-        let epochs = self.epochs();
-        let silence = epochs
-            .last()
-            .and_then(|epoch| self.file(*epoch).metadata().ok()?.modified().ok()?.elapsed().ok());
-        let liveness = match (is_up, silence > Some(Duration::from_micros(MIN_PAUSE.0))) {
-            (false, _) => Liveness::Down,
-            (true, true) => Liveness::Paused,
-            (true, false) => Liveness::Running,
+    /// Lists the journal. `growth` is what the previous call saw; without it, this may watch for up to [`MIN_PAUSE`].
+    ///
+    /// A pause is told by the file's length, because some file systems round its time to seconds.
+    pub fn listing(&self, growth: &mut Option<Growth>) -> Listing {
+        let liveness = if !self.0.parent().is_some_and(Folder::is_locked) {
+            *growth = None;
+            Liveness::Down
+        } else if let Some(growth) = growth {
+            self.check_growth(growth)
+        } else {
+            self.watch(growth.insert(Growth { end: self.end(), seen_at: Instant::now() }))
         };
-        Listing { epochs, liveness }
+        Listing { epochs: self.epochs(), liveness }
+    }
+
+    /// Returns the newest segment and its length.
+    fn end(&self) -> Option<(Time, u64)> {
+        let epoch = self.epochs().pop()?;
+        Some((epoch, self.file(epoch).metadata().ok()?.len()))
+    }
+
+    fn check_growth(&self, growth: &mut Growth) -> Liveness {
+        // The clock is read first: this thread may be delayed too.
+        let (silence, end) = (growth.seen_at.elapsed(), self.end());
+        if end != growth.end {
+            *growth = Growth { end, seen_at: Instant::now() };
+        } else if silence > MIN_SILENCE {
+            return Liveness::Paused;
+        }
+        Liveness::Running
+    }
+
+    /// Waits until the journal grows or counts as paused. A recent file time saves the wait.
+    fn watch(&self, growth: &mut Growth) -> Liveness {
+        let first = growth.end;
+        let age =
+            first.and_then(|(epoch, _)| self.file(epoch).metadata().ok()?.modified().ok()?.elapsed().ok());
+        let is_recent = age.is_some_and(|age| age < MIN_SILENCE / 4);
+        loop {
+            let liveness = self.check_growth(growth);
+            if is_recent || growth.end != first || liveness == Liveness::Paused {
+                return liveness;
+            }
+            thread::sleep(Duration::from_millis(10));
+        }
     }
 
     /// Reads a segment from an offset to its present end.
@@ -130,6 +172,28 @@ impl JournalWriter {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_server_is_paused_if_its_journal_does_not_grow_whatever_the_time_of_the_file() {
+        let temporary = tempfile::tempdir().unwrap();
+        let folder = Folder::lock(temporary.path()).unwrap();
+        let journal = JournalFolder(folder.path.join("journal"));
+        let mut writer = JournalWriter::new(journal.clone());
+        let mut append = || {
+            writer.append(Time(1), b"record").unwrap();
+            let file = File::options().write(true).open(journal.file(Time(1))).unwrap();
+            file.set_modified(std::time::UNIX_EPOCH).unwrap();
+        };
+        let mut growth = None;
+        append();
+        assert_eq!(journal.listing(&mut growth).liveness, Liveness::Paused);
+        append();
+        assert_eq!(journal.listing(&mut growth).liveness, Liveness::Running);
+        growth.as_mut().unwrap().seen_at -= MIN_SILENCE;
+        assert_eq!(journal.listing(&mut growth).liveness, Liveness::Paused);
+        drop(folder);
+        assert_eq!(journal.listing(&mut growth).liveness, Liveness::Down);
+    }
 
     #[test]
     fn old_segments_are_deleted() {

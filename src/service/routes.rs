@@ -20,6 +20,7 @@ use super::keys::{self, RequestOptions};
 use super::status::Status;
 use super::{backup, links, log};
 use crate::live::codec;
+use crate::live::merge::Liveness;
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::{Operation, ReadMode, Statement};
 use crate::store::Command;
@@ -148,7 +149,9 @@ async fn list_journal(
     State(shared): Server,
     Query(owner): Query<JournalOwner>,
 ) -> Result<Json<Listing>, HttpError> {
-    owner.check(&shared).map(|()| Json(shared.journal.listing()))
+    owner
+        .check(&shared)
+        .map(|()| Json(Listing { epochs: shared.journal.epochs(), liveness: Liveness::Running }))
 }
 
 async fn read_journal(
