@@ -29,6 +29,7 @@ pub mod backup;
 pub mod client;
 mod processes;
 pub mod supervisor;
+pub(crate) mod terminal;
 
 pub use viewer::PageFiles;
 

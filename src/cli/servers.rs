@@ -9,10 +9,10 @@ use super::open;
 use super::output::Output;
 use crate::raft::{Micros, ServerId};
 use crate::service::access::Secret;
-use crate::service::backup;
 use crate::service::client::{Client, parse_address};
 use crate::service::server::{self, ServerOptions};
 use crate::service::supervisor::{self, ClusterOptions, Layout, Started};
+use crate::service::{backup, terminal};
 use crate::sim::setup::MAX_SERVERS;
 
 /// The port of S1.
@@ -182,6 +182,9 @@ fn execute(command: Command) -> Result<(), String> {
 
 fn serve(arguments: Serve) -> Result<(), String> {
     let id = arguments.name;
+    if arguments.supervisor.is_some() {
+        terminal::allow_background_output();
+    }
     let options = ServerOptions {
         id,
         folder: arguments.dir.unwrap_or_else(|| format!("data/s{}", id.0).into()),

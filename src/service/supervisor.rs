@@ -18,7 +18,7 @@ use super::server::{block_on, interrupt};
 use super::startup::random_id;
 use super::status::Status;
 use super::storage::{Folder, Identity, Storage};
-use super::{PageFiles, listener, routes, viewer};
+use super::{PageFiles, listener, routes, terminal, viewer};
 use crate::live::frame::{Contact, Contacts};
 use crate::live::order::ProcessAction;
 use crate::live::settings::ClusterInfo;
@@ -59,13 +59,13 @@ struct Supervisor {
     last_status: Mutex<Option<Status>>,
 }
 
-/// Runs a cluster until it is interrupted.
+/// Runs a cluster until it is interrupted or its terminal is closed.
 ///
 /// # Errors
 /// If a port, the folder or a setting can't be used.
 pub fn run(options: &ClusterOptions, announce: impl FnOnce(&Started)) -> Result<(), String> {
     block_on(async {
-        let (secret, interrupt) = (Secret::load(None)?, interrupt()?);
+        let (secret, interrupt, terminal_closed) = (Secret::load(None)?, interrupt()?, terminal::closed()?);
         let client = Client::new(secret.clone());
         let _folder = Folder::lock(&options.layout.folder)?;
         let (cluster, servers) = prepare_folders(options)?;
@@ -81,7 +81,10 @@ pub fn run(options: &ClusterOptions, announce: impl FnOnce(&Started)) -> Result<
         let servers = supervisor.keep_members(servers);
         tokio::spawn(listener::serve_http(http, supervisor.routes(options.page), secret));
         announce(&Started { address, servers });
-        interrupt.await;
+        tokio::select! {
+            () = interrupt => {}
+            () = terminal_closed => {}
+        }
         supervisor.processes.kill_all();
         Ok(())
     })

@@ -7,5 +7,6 @@ mod cluster;
 mod failures;
 mod harness;
 mod kill;
+mod machine;
 mod operations;
 mod protocols;
