@@ -10,7 +10,7 @@ x-server: &server
   entrypoint: [raftarium, serve, --dir, /data, --listen, "0.0.0.0:7001"]
   environment:
     RAFTARIUM_SECRET: ${RAFTARIUM_SECRET:?the servers need a secret}
-  restart: on-failure
+  restart: unless-stopped
 
 x-program: &program ./raftarium:/usr/local/bin/raftarium:ro
 

@@ -108,7 +108,7 @@ impl Status {
 
     /// Returns the figures in Prometheus' text format.
     pub(super) fn metrics(&self) -> String {
-        let gauges = [
+        let figures = [
             ("is_leader", "Whether this server leads.", self.is_leader().into()),
             ("has_leader", "Whether this server knows a leader.", self.leader.is_some().into()),
             ("term", "The current term. It rises with each election.", self.term.0),
@@ -129,11 +129,12 @@ impl Status {
             ("uptime_seconds", "The time since this process started.", self.uptime.0 / 1_000_000),
         ];
         let print = |(name, help, value): (&str, &str, u64)| {
+            let kind = if name == "replay_checks" { "counter" } else { "gauge" };
             format!(
-                "# HELP raftarium_{name} {help}\n# TYPE raftarium_{name} gauge\nraftarium_{name} {value}\n"
+                "# HELP raftarium_{name} {help}\n# TYPE raftarium_{name} {kind}\nraftarium_{name} {value}\n"
             )
         };
-        gauges.map(print).concat()
+        figures.map(print).concat()
     }
 }
 

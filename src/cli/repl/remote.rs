@@ -130,13 +130,15 @@ impl Remote {
         let first = self.find_server()?;
         let mut answers = self.client.statuses(first.addresses());
         answers.retain(|(status, _)| status.cluster.id == first.cluster.id);
+        // Behind a port mapping, the advertised address of the server that has answered may be out of reach.
+        answers.push((first.clone(), Instant::now()));
         let lines = first.contacts.iter().map(|(id, contact)| {
             let state = match answers.iter().find(|(status, _)| status.server == *id) {
                 _ if !first.is_member(*id) => "not a member".into(),
                 Some((Status { role, term, last_index, commit_index, .. }, _)) => {
                     format!("{role} in term {term}, last entry {last_index}, committed up to {commit_index}")
                 }
-                None => "doesn't answer".into(),
+                None => "doesn't answer at this address".into(),
             };
             format!("  {id}  {}  {state}", contact.address)
         });
