@@ -12,13 +12,16 @@ mod storage;
 mod write_ahead;
 
 pub mod access;
+mod conditions;
 mod control;
 mod keys;
 mod listener;
 mod routes;
 pub mod status;
+mod store_errors;
 
 mod cache;
+mod pipeline;
 mod redis;
 
 mod audit;

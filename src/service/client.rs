@@ -13,6 +13,7 @@ use ureq::{Agent, Body, RequestBuilder};
 
 use super::access::Secret;
 use super::status::Status;
+use crate::script::error::escaped;
 
 /// How long to wait for what a server can answer by itself.
 pub const SHORT_TIMEOUT: Duration = Duration::from_secs(1);
@@ -21,6 +22,8 @@ pub const LONG_TIMEOUT: Duration = Duration::from_secs(45);
 /// How long to wait for the other servers once one has answered.
 const STRAGGLER_TIMEOUT: Duration = Duration::from_millis(200);
 const MAX_RESPONSE_BYTES: u64 = 1 << 30;
+/// The maximum length of what is repeated of another program's answer.
+const MAX_QUOTE_BYTES: usize = 200;
 
 /// A failed request: its status, and a sentence for people.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,7 +93,7 @@ impl Client {
     /// Returns the body of a successful `GET`.
     ///
     /// # Errors
-    /// The server's error, 502 if there is no server, or 504 if it didn't answer.
+    /// The server's error, 502 if there is no server, 504 if it didn't answer, or 409 if it is another program.
     pub fn get(&self, address: &str, path: &str, timeout: Duration) -> Result<Vec<u8>, HttpError> {
         read(address, self.prepare(self.agent.get(format!("http://{address}{path}")), timeout).call())
     }
@@ -101,7 +104,7 @@ impl Client {
     /// As for [`get`](Client::get).
     pub fn post(&self, address: &str, path: &str, body: &[u8]) -> Result<String, HttpError> {
         let request = self.prepare(self.agent.post(format!("http://{address}{path}")), LONG_TIMEOUT);
-        read(address, request.send(body)).map(|body| text(&body))
+        read(address, request.send(body)).map(|body| printable(&body))
     }
 
     pub(super) fn get_json<T: DeserializeOwned>(&self, address: &str, path: &str) -> Result<T, HttpError> {
@@ -144,6 +147,11 @@ fn read(
     let failed = |error: ureq::Error| {
         let was_not_sent = match &error {
             ureq::Error::Io(error) => error.kind() == ErrorKind::ConnectionRefused,
+            ureq::Error::Protocol(_) | ureq::Error::LargeResponseHeader(..) => {
+                return HttpError::refused(format!(
+                    "{address} doesn't speak HTTP, so it isn't a Raftarium server's main port"
+                ));
+            }
             error => {
                 matches!(error, ureq::Error::HostNotFound | ureq::Error::Timeout(ureq::Timeout::Connect))
             }
@@ -154,10 +162,55 @@ fn read(
         }
     };
     let mut response = response.map_err(failed)?;
+    if !is_ours(&response) {
+        let status = response.status();
+        let body = response.body_mut().with_config().limit(MAX_QUOTE_BYTES as u64).read_to_vec();
+        let why = format!("{address} {}", describe_stranger(&response, &body.unwrap_or_default()));
+        // This may be a proxy, whose server is starting or has done the request.
+        return Err(if status.is_server_error() {
+            HttpError(StatusCode::GATEWAY_TIMEOUT, why)
+        } else {
+            HttpError::refused(why)
+        });
+    }
     let body = response.body_mut().with_config().limit(MAX_RESPONSE_BYTES).read_to_vec().map_err(failed)?;
-    if response.status().is_success() { Ok(body) } else { Err(HttpError(response.status(), text(&body))) }
+    if response.status().is_success() {
+        Ok(body)
+    } else {
+        Err(HttpError(response.status(), printable(&body)))
+    }
 }
 
-fn text(body: &[u8]) -> String {
-    String::from_utf8_lossy(body).trim_end().into()
+/// Whether a Raftarium server gave this answer. All of its answers have both headers, which error pages seldom do.
+fn is_ours<B>(response: &Response<B>) -> bool {
+    let has = |name, value: &str| response.headers().get(name).is_some_and(|found| found == value);
+    has("x-frame-options", "DENY")
+        && has("x-content-type-options", "nosniff")
+        && (response.status().is_success() || is_text(response))
+}
+
+pub(super) fn is_text<B>(response: &Response<B>) -> bool {
+    response.headers().get("content-type").is_some_and(|kind| kind.as_bytes().starts_with(b"text/plain"))
+}
+
+/// Describes another program's answer. Only a short text is quoted.
+fn describe_stranger<B>(response: &Response<B>, body: &[u8]) -> String {
+    let body = if is_text(response) && body.len() <= MAX_QUOTE_BYTES { body } else { &[] };
+    let quote = escaped(String::from_utf8_lossy(body).trim());
+    let colon = if quote.is_empty() { "" } else { ": " };
+    format!("answered {} and isn't a Raftarium server{colon}{quote}", response.status().as_u16())
+}
+
+/// Describes the answer of a server that refuses a link.
+pub(super) fn describe_refusal(response: &Response<Option<Vec<u8>>>) -> String {
+    let body = response.body().as_deref().unwrap_or_default();
+    match is_ours(response) {
+        true => format!("{}: {}", response.status(), printable(body)),
+        false => format!("the program at its address {}", describe_stranger(response, body)),
+    }
+}
+
+/// Returns a body as lines that are safe to print, without the last line break.
+pub(super) fn printable(body: &[u8]) -> String {
+    String::from_utf8_lossy(body).trim_end().split('\n').map(escaped).collect::<Vec<_>>().join("\n")
 }

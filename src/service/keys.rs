@@ -4,17 +4,18 @@ use std::sync::Arc;
 
 use axum::body::Bytes;
 use axum::extract::{Query, State};
-use axum::http::{StatusCode, Uri, header};
+use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
 use axum::response::IntoResponse;
 use percent_encoding::percent_decode_str;
 use serde::Deserialize;
 
 use super::client::HttpError;
 use super::routes::Shared;
+use super::{conditions, store_errors};
 use crate::live::gateway::{Failure, RequestName};
 use crate::raft::ServerId;
 use crate::sim::statement::{Operation, ReadMode};
-use crate::store::{Command, Limits, Response, text};
+use crate::store::{Response, text};
 
 /// The query of a request. Unknown options are refused, because a misspelt one would silently drop a guarantee.
 #[derive(Debug, Deserialize)]
@@ -27,6 +28,12 @@ pub struct RequestOptions {
 }
 
 impl RequestOptions {
+    /// Refuses any option, for a statement that isn't a store command.
+    pub fn check_absent(&self) -> Result<(), HttpError> {
+        let is_absent = self.client.is_none() && self.number.is_none() && self.ttl.is_none();
+        is_absent.then_some(()).ok_or_else(|| HttpError::invalid("options are only for store commands"))
+    }
+
     fn name(&self) -> Result<Option<RequestName>, String> {
         match (self.client, self.number) {
             (Some(client), Some(number)) => RequestName::new(client, number).map(Some),
@@ -43,7 +50,8 @@ pub async fn get(
     uri: Uri,
     Query(options): Query<RequestOptions>,
 ) -> Result<impl IntoResponse, HttpError> {
-    let Response::Value(value) = run(&shared, &[b"GET".into(), key(&uri)], &options).await? else {
+    let Response::Value(value) = run(&shared, &Method::GET, &[b"GET".into(), key(&uri)], &options).await?
+    else {
         return Err(HttpError(StatusCode::NOT_FOUND, format!("there is no key {}", text::name(&key(&uri)))));
     };
     Ok(([(header::CONTENT_TYPE, "text/plain; charset=utf-8"), (header::CACHE_CONTROL, "no-store")], value))
@@ -51,35 +59,76 @@ pub async fn get(
 
 pub async fn put(
     State(shared): Server,
+    method: Method,
     uri: Uri,
+    headers: HeaderMap,
     Query(mut options): Query<RequestOptions>,
     value: Bytes,
 ) -> Result<String, HttpError> {
     let mut words = vec![b"SET".into(), key(&uri), value.into()];
     words.extend(options.ttl.take().into_iter().flat_map(|ttl| [b"TTL".into(), ttl.into_bytes()]));
-    Ok(format!("{}\n", run(&shared, &words, &options).await?))
+    let must_exist = conditions::must_exist(&headers);
+    words.extend(must_exist.map(|exists| if exists { b"XX" } else { b"NX" }.into()));
+    match (run(&shared, &method, &words, &options).await?, must_exist) {
+        (Response::Nil, Some(must_exist)) => Err(condition_failed(&uri, must_exist)),
+        (response, _) => Ok(format!("{response}\n")),
+    }
 }
 
 pub async fn delete(
     State(shared): Server,
     uri: Uri,
+    headers: HeaderMap,
     Query(options): Query<RequestOptions>,
 ) -> Result<String, HttpError> {
-    Ok(format!("{}\n", run(&shared, &[b"DEL".into(), key(&uri)], &options).await?))
+    match run(&shared, &Method::DELETE, &[b"DEL".into(), key(&uri)], &options).await? {
+        Response::Count(0) if conditions::must_exist(&headers).is_some() => Err(condition_failed(&uri, true)),
+        response => Ok(format!("{response}\n")),
+    }
+}
+
+fn condition_failed(uri: &Uri, must_exist: bool) -> HttpError {
+    let state = if must_exist { "doesn't exist" } else { "exists" };
+    HttpError(StatusCode::PRECONDITION_FAILED, format!("not done: the key {} {state}", text::name(&key(uri))))
 }
 
 fn key(uri: &Uri) -> Vec<u8> {
     percent_decode_str(uri.path().strip_prefix("/kv/").unwrap_or_default()).collect()
 }
 
-async fn run(shared: &Shared, words: &[Vec<u8>], options: &RequestOptions) -> Result<Response, HttpError> {
-    let command =
-        Command::parse_within(words, Limits::REAL).map_err(|error| HttpError::invalid(error.message))?;
-    request(shared, Operation { command, at: None, how: ReadMode::AsSet, revision: None }, options).await
+async fn run(
+    shared: &Shared,
+    method: &Method,
+    words: &[Vec<u8>],
+    options: &RequestOptions,
+) -> Result<Response, HttpError> {
+    let command = store_errors::parse(words).map_err(HttpError::invalid)?;
+    let name = command.name();
+    let operation = Operation { command, at: None, how: ReadMode::AsSet, revision: None };
+    let mut response = submit(shared, operation, options).await?;
+    if let Response::Error(error) = &mut response {
+        store_errors::rename(error, name, method.as_str());
+    }
+    accept_success(response)
 }
 
 /// Runs an operation on the cluster. An error of the store becomes an error of HTTP.
 pub async fn request(
+    shared: &Shared,
+    operation: Operation,
+    options: &RequestOptions,
+) -> Result<Response, HttpError> {
+    accept_success(submit(shared, operation, options).await?)
+}
+
+fn accept_success(response: Response) -> Result<Response, HttpError> {
+    match response {
+        Response::Error(_) => Err(HttpError::refused(response.to_string())),
+        response => Ok(response),
+    }
+}
+
+async fn submit(
     shared: &Shared,
     mut operation: Operation,
     options: &RequestOptions,
@@ -101,7 +150,6 @@ pub async fn request(
         operation.at = Some(resolved.await.map_err(HttpError::refused)?);
     }
     match shared.node.request(operation, name).await {
-        Ok(error @ Response::Error(_)) => Err(HttpError::refused(error.to_string())),
         Ok(response) => Ok(response),
         Err(failure @ (Failure::TooLarge | Failure::Invalid)) => Err(HttpError::invalid(failure.to_string())),
         Err(failure @ Failure::Unknown) => Err(HttpError(StatusCode::GATEWAY_TIMEOUT, failure.to_string())),

@@ -111,8 +111,7 @@ async fn run_link(
             Ok(Err(Error::Http(response)))
                 if last_refusal.replace(response.status()) != Some(response.status()) =>
             {
-                let why = String::from_utf8_lossy(response.body().as_deref().unwrap_or_default());
-                log(format_args!("{complaint}: {}: {}", response.status(), why.trim()));
+                log(format_args!("{complaint}: {}", super::client::describe_refusal(&response)));
             }
             Ok(Err(_)) | Err(_) => {}
         }

@@ -5,18 +5,28 @@ mod protocol;
 
 use std::io;
 use std::sync::Arc;
+use std::time::Duration;
 
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
+use tokio::time::timeout;
 
 use super::access::Secret;
-use super::listener::{MAX_REQUEST_BYTES, in_time};
+use super::listener::MAX_REQUEST_BYTES;
+use super::pipeline::Pipeline;
 use super::routes::Shared;
-use crate::store::{Bytes, Command, Response};
+use super::store_errors;
+use crate::live::gateway::Failure;
+use crate::store::multi::MAX_COMMANDS;
+use crate::store::{Bytes, Command, Error, Response, text};
 use commands::Translation;
-use protocol::{Decoder, Reply, Version};
+use protocol::{Decoder, Reply, Request, Version};
 
 pub const TOO_MANY: &[u8] = b"-ERR max number of clients reached\r\n";
+const TOO_MANY_REPLIES: &[u8] =
+    b"-ERR not done: more than 32 MiB of replies or commands are waiting, or the server is short of memory; \
+    send fewer commands in one pipeline\r\n";
+/// How long a command waits for the cluster. After five seconds redis-py sends it again, and it would count twice.
+const MAX_COMMAND_TIME: Duration = Duration::from_secs(4);
 /// The version of Redis that clients are to assume.
 const REDIS_VERSION: &str = "6.0.0";
 
@@ -34,41 +44,67 @@ struct Connection {
     is_trusted: bool,
     version: Version,
     transaction: Option<Transaction>,
+    /// Why the commands that have arrived so far aren't sent to the cluster, or `None` if they are.
+    refusal: Option<&'static str>,
 }
 
 /// Answers requests in order until the client leaves or breaks the protocol.
-pub async fn serve(mut stream: TcpStream, shared: Arc<Shared>, secret: Option<Secret>) -> io::Result<()> {
-    let is_trusted = secret.is_none();
-    let mut connection = Connection { shared, secret, is_trusted, version: Version::Two, transaction: None };
-    let mut decoder = Decoder::default();
-    loop {
-        let (reply, is_last) = match decoder.next() {
-            Ok(Some(words)) if words[0].eq_ignore_ascii_case(b"QUIT") => (Reply::OK, true),
-            Ok(Some(words)) => (connection.answer(&words).await.unwrap_or_else(Reply::Error), false),
-            Err(why) => (Reply::Error(format!("ERR Protocol error: {why}")), true),
+pub async fn serve(stream: TcpStream, shared: Arc<Shared>, secret: Option<Secret>) -> io::Result<()> {
+    let (is_trusted, version) = (secret.is_none(), Version::Two);
+    let mut connection = Connection { shared, secret, is_trusted, version, transaction: None, refusal: None };
+    let (mut pipeline, mut decoder) = (Pipeline::new(stream), Decoder::default());
+    let last_reply = loop {
+        pipeline.is_trusted = connection.is_trusted;
+        let request = match decoder.next() {
+            Ok(Some(request)) => request,
+            Err(why) => break Reply::Error(format!("ERR Protocol error: {why}")),
             Ok(None) => {
+                connection.refusal.take_if(|_| !pipeline.has_input());
                 let may_idle = connection.is_trusted && decoder.is_empty();
-                let read = stream.read_buf(decoder.buffer());
-                match if may_idle { read.await } else { in_time(read).await }? {
-                    0 => return Ok(()),
-                    _ => continue,
+                match pipeline.receive(decoder.buffer(), usize::MAX, may_idle).await? {
+                    true => continue,
+                    false => return pipeline.close(b"").await,
                 }
             }
         };
-        in_time(stream.write_all(&reply.encode(connection.version))).await?;
-        if is_last {
-            return Ok(());
+        // Many small requests must not keep the other tasks waiting.
+        tokio::task::coop::consume_budget().await;
+        let name =
+            String::from_utf8_lossy(request.words.first().map_or(&[], Vec::as_slice)).to_ascii_uppercase();
+        if name == "QUIT" {
+            break Reply::OK;
         }
-    }
+        // The connection stays open, because a library that loses it sends the whole pipeline again.
+        if !pipeline.wait_for_room().await? {
+            connection.skip(&name);
+            pipeline.refuse(TOO_MANY_REPLIES);
+            continue;
+        }
+        if pipeline.was_abandoned().await? {
+            connection.refusal = Some("the connection was closed while this server was paused");
+        }
+        let reply = pipeline.during(connection.answer(&name, &request)).await?;
+        pipeline.send(&reply.unwrap_or_else(Reply::Error).encode(connection.version));
+    };
+    pipeline.close(&last_reply.encode(connection.version)).await
 }
 
 impl Connection {
-    async fn answer(&mut self, words: &[Bytes]) -> Result<Reply, String> {
-        let name = String::from_utf8_lossy(&words[0]).to_ascii_uppercase();
-        match (name.as_str(), &words[1..], &mut self.transaction) {
-            ("AUTH", [password] | [_, password], _) => self.log_in(password).map(|()| Reply::OK),
-            ("HELLO", options, _) => self.greet(options),
+    async fn answer(&mut self, name: &str, request: &Request) -> Result<Reply, String> {
+        if request.is_too_large {
+            self.skip(name);
+            return Err(format!("ERR {}: {}", text::name(name.as_bytes()), protocol::describe_size_limit()));
+        }
+        match (name, &request.words[1..], &mut self.transaction) {
+            // Libraries look for these words, and then go on without a password.
+            ("AUTH", [_], None) if self.secret.is_none() => Err(
+                "ERR AUTH was called without any password configured for the default user: this server has no secret"
+                    .into(),
+            ),
+            ("AUTH", [password] | [_, password], None) => self.log_in(password).map(|()| Reply::OK),
+            ("HELLO", options, None) => self.greet(options),
             _ if !self.is_trusted => Err("NOAUTH Authentication required.".into()),
+            ("MULTI", [], Some(_)) => Err("ERR MULTI can't be nested; the transaction goes on".into()),
             ("MULTI", [], transaction @ None) => {
                 *transaction = Some(Transaction::default());
                 Ok(Reply::OK)
@@ -77,24 +113,39 @@ impl Connection {
                 let transaction = transaction.take().ok_or(format!("ERR {name} without MULTI"))?;
                 if name == "EXEC" { self.commit(transaction).await } else { Ok(Reply::OK) }
             }
-            (_, arguments, Some(transaction)) => transaction.queue(&name, arguments),
-            (_, arguments, None) => match local_answer(&name, arguments) {
-                Some(answer) => answer,
-                None => Ok(self.run(&[commands::translate(&name, arguments)?]).await?.remove(0)),
-            },
+            (_, _, Some(transaction)) => transaction.queue(name, &request.words),
+            (_, arguments, None) => Ok(self.run(&[translate(name, arguments)?], false).await?.remove(0)),
         }
     }
 
+    /// Takes note of a command that isn't run, so that no part of a transaction runs without the others.
+    fn skip(&mut self, name: &str) {
+        match name {
+            "EXEC" | "DISCARD" => self.transaction = None,
+            _ if name == "MULTI" && self.is_trusted || self.transaction.is_some() => {
+                self.transaction = Some(Transaction { has_failed: true, ..Transaction::default() });
+            }
+            _ => {}
+        }
+    }
+
+    /// Checks a password. Without a secret any will do, as for a user of Redis who has none.
     fn log_in(&mut self, password: &[u8]) -> Result<(), String> {
-        let secret = self.secret.as_ref().ok_or("ERR this server has no secret")?;
-        self.is_trusted = secret.matches(password);
+        self.is_trusted = self.secret.as_ref().is_none_or(|secret| secret.matches(password));
         self.is_trusted.then_some(()).ok_or("WRONGPASS this is not the cluster's secret".into())
     }
 
-    /// `HELLO [VERSION [AUTH USER PASSWORD]]`
+    /// `HELLO [VERSION [AUTH USER PASSWORD] [SETNAME NAME]]`
     fn greet(&mut self, options: &[Bytes]) -> Result<Reply, String> {
-        if let Some(login) = options.windows(3).find(|words| words[0].eq_ignore_ascii_case(b"AUTH")) {
-            self.log_in(&login[2])?;
+        let mut rest = options.get(1..).unwrap_or_default();
+        while !rest.is_empty() {
+            rest = match rest {
+                [option, _, password, rest @ ..] if is(option, "AUTH") => {
+                    self.log_in(password).map(|()| rest)?
+                }
+                [option, _, rest @ ..] if is(option, "SETNAME") => rest,
+                _ => return Err("ERR HELLO takes a version, then AUTH USER PASSWORD and SETNAME NAME".into()),
+            };
         }
         self.version = match options.first().map(Vec::as_slice) {
             _ if !self.is_trusted => return Err("NOAUTH Authentication required.".into()),
@@ -111,24 +162,35 @@ impl Connection {
         ))
     }
 
-    async fn commit(&self, transaction: Transaction) -> Result<Reply, String> {
+    async fn commit(&mut self, transaction: Transaction) -> Result<Reply, String> {
         if transaction.has_failed {
             return Err("EXECABORT nothing was done, because a command of the transaction was refused".into());
         }
-        self.run(&transaction.queued).await.map(Reply::Array)
+        self.run(&transaction.queued, true).await.map(Reply::Array)
     }
 
     /// Runs commands as one entry of the log, and returns a reply for each.
-    async fn run(&self, translations: &[Translation]) -> Result<Vec<Reply>, String> {
+    async fn run(
+        &mut self,
+        translations: &[Translation],
+        is_transaction: bool,
+    ) -> Result<Vec<Reply>, String> {
         let mut parts: Vec<Command> = translations.iter().flat_map(|it| it.commands.clone()).collect();
-        let (is_single, command) = match parts.len() {
-            0 => return Ok(Vec::new()),
-            1 => (true, parts.remove(0)),
-            _ => (false, Command::multi(parts).map_err(|(_, why)| format!("ERR {why}"))?),
+        let count = parts.len();
+        let response = match count {
+            0 => Response::Each(Vec::new()),
+            1 => self.submit(parts.remove(0)).await?,
+            _ if count > MAX_COMMANDS => {
+                return Err(format!(
+                    "ERR EXEC: a transaction may have at most {MAX_COMMANDS} parts, and this has {count}. Nothing was \
+                     done. A pipeline without MULTI has no such limit"
+                ));
+            }
+            _ => self.submit(Command::multi(parts).map_err(|(_, why)| format!("ERR {why}"))?).await?,
         };
-        let mut responses = match self.shared.node.run(command).await.map_err(|why| format!("ERR {why}"))? {
-            Response::Error(error) => return Err(error.to_string()),
-            Response::Each(responses) if !is_single => responses.into_iter(),
+        let mut responses = match response {
+            Response::Error(error) => return Err(describe_error(error, translations, is_transaction)),
+            Response::Each(responses) if count != 1 => responses.into_iter(),
             response => vec![response].into_iter(),
         };
         Ok(translations
@@ -136,39 +198,86 @@ impl Connection {
             .map(|it| it.reply(responses.by_ref().take(it.commands.len()).collect()))
             .collect())
     }
+
+    /// Sends a command to the cluster, and waits for at most [`MAX_COMMAND_TIME`].
+    async fn submit(&mut self, command: Command) -> Result<Response, String> {
+        if let Some(why) = self.refusal {
+            return Err(format!("ERR not done: {why}"));
+        }
+        let is_read = command.reads_only();
+        if let Ok(result) = timeout(MAX_COMMAND_TIME, self.shared.node.run(command)).await {
+            return result.map_err(|why| format!("ERR {why}"));
+        }
+        // Otherwise each of the waiting commands would take as long, and could overtake this one.
+        self.refusal = Some("the cluster didn't answer an earlier command of this connection in time");
+        Err(match is_read {
+            true => "ERR not done: no leader answered in time; a majority of the servers must be running and connected".into(),
+            false => format!("ERR {}", Failure::Unknown),
+        })
+    }
+}
+
+/// Returns an error of the store with the name of the command that was sent.
+fn describe_error(mut error: Error, translations: &[Translation], is_transaction: bool) -> String {
+    let parts: Vec<_> =
+        translations.iter().flat_map(|it| it.commands.iter().map(|part| (&it.name, part))).collect();
+    let failed =
+        parts.iter().find(|(_, part)| parts.len() == 1 || store_errors::remove_part(&mut error, part));
+    let Some((name, part)) = failed else { return error.to_string() };
+    store_errors::rename(&mut error, part.name(), name);
+    if is_transaction {
+        format!("{error} (in {name}; nothing of the transaction was done)")
+    } else {
+        error.to_string()
+    }
 }
 
 impl Transaction {
-    fn queue(&mut self, name: &str, arguments: &[Bytes]) -> Result<Reply, String> {
-        let translation = commands::translate(name, arguments).and_then(|translation| {
-            self.bytes += translation
-                .commands
-                .iter()
-                .flat_map(Command::words)
-                .map(|word| word.len() + 1)
-                .sum::<usize>();
-            let too_large = || format!("ERR a transaction may have at most {} KiB", MAX_REQUEST_BYTES >> 10);
-            (self.bytes <= MAX_REQUEST_BYTES).then_some(translation).ok_or_else(too_large)
-        });
+    fn queue(&mut self, name: &str, words: &[Bytes]) -> Result<Reply, String> {
+        self.bytes = self.bytes.saturating_add(words.iter().map(|word| word.len() + 1).sum());
+        let translation = match name {
+            "AUTH" | "HELLO" => Err(format!("ERR {name} is not allowed in a transaction")),
+            _ if self.bytes > MAX_REQUEST_BYTES => {
+                Err(format!("ERR a transaction may have at most {} KiB", MAX_REQUEST_BYTES >> 10))
+            }
+            _ => translate(name, &words[1..]),
+        };
         self.has_failed |= translation.is_err();
         self.queued.push(translation?);
         Ok(Reply::Simple("QUEUED".into()))
     }
 }
 
+fn translate(name: &str, arguments: &[Bytes]) -> Result<Translation, String> {
+    match local_answer(name, arguments) {
+        Some(answer) => Ok(Translation::fixed(name, answer?)),
+        None => commands::translate(name, arguments),
+    }
+}
+
+fn is(word: &[u8], expected: &str) -> bool {
+    word.eq_ignore_ascii_case(expected.as_bytes())
+}
+
 /// Answers what clients ask while they connect. Returns `None` for other commands.
 fn local_answer(name: &str, arguments: &[Bytes]) -> Option<Result<Reply, String>> {
-    let is = |word: &Bytes, expected: &str| word.eq_ignore_ascii_case(expected.as_bytes());
     Some(Ok(match (name, arguments) {
         ("PING", []) => Reply::Simple("PONG".into()),
         ("PING" | "ECHO", [text]) => Reply::Bulk(text.clone()),
         ("SELECT", [number]) if number == b"0" => Reply::OK,
-        ("SELECT", _) => return Some(Err("ERR there is only database 0".into())),
-        ("CLIENT", [verb, ..]) if is(verb, "SETNAME") || is(verb, "SETINFO") => Reply::OK,
+        ("SELECT", [_]) => return Some(Err("ERR there is only database 0".into())),
+        ("CLIENT", [verb, _]) if is(verb, "SETNAME") => Reply::OK,
+        ("CLIENT", [verb, _, _]) if is(verb, "SETINFO") => Reply::OK,
+        ("CLIENT", [verb, ..]) if is(verb, "SETNAME") || is(verb, "SETINFO") => return None,
+        ("CONFIG", [verb]) if is(verb, "GET") => return None,
         ("CONFIG", [verb, names @ ..]) if is(verb, "GET") => {
             let known = [("save", ""), ("appendonly", "yes"), ("appendfsync", "always")].into_iter();
-            let asked = known.filter(|(name, _)| names.iter().any(|word| is(word, name)));
+            let asked = known.filter(|(name, _)| names.iter().any(|word| is(word, name) || word == b"*"));
             Reply::Map(asked.map(|(name, value)| (name.into(), Reply::Bulk(value.into()))).collect())
+        }
+        ("CLIENT" | "CONFIG", [verb, ..]) => {
+            let why = "Raftarium has only CLIENT SETNAME, CLIENT SETINFO and CONFIG GET";
+            return Some(Err(format!("ERR unknown command {name} {}: {why}", text::name(verb))));
         }
         ("INFO", _) => {
             let ours = crate::version::VERSION;

@@ -65,6 +65,7 @@ async fn execute(
     if let [Statement::Ask { operation, .. }] = &statements[..] {
         return Ok(format!("{}\n", keys::request(&shared, operation.clone(), &options).await?));
     }
+    options.check_absent()?;
     let status = shared.node.call(Status::of).await;
     let answer = blocking(move || match &shared.supervisor {
         Some(address) => shared.client.post(address, "/do", line.as_bytes()),

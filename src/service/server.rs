@@ -141,7 +141,9 @@ impl Ports {
         }
         if let Some(port) = self.cache {
             let shared = shared.clone();
-            tokio::spawn(listener::accept(port, b"", move |stream| cache::serve(stream, shared.clone())));
+            tokio::spawn(listener::accept(port, cache::REFUSAL, move |stream| {
+                cache::serve(stream, shared.clone())
+            }));
         }
     }
 }

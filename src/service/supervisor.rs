@@ -5,13 +5,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use axum::Router;
-use axum::extract::{RawQuery, State};
+use axum::extract::{Query, RawQuery, State};
 use axum::response::IntoResponse;
 use axum::routing::{get, post};
 
 use super::access::Secret;
 use super::client::{Client, HttpError};
 use super::control::{self, Control, blocking};
+use super::keys::RequestOptions;
 pub use super::processes::Layout;
 use super::processes::{Processes, port_of};
 use super::server::{block_on, interrupt};
@@ -201,9 +202,13 @@ impl Supervisor {
 async fn execute(
     State(supervisor): State<Arc<Supervisor>>,
     RawQuery(query): RawQuery,
+    Query(options): Query<RequestOptions>,
     line: String,
 ) -> Result<String, HttpError> {
     let statements = control::parse(&line)?;
+    if !matches!(statements[..], [Statement::Ask { .. }]) {
+        options.check_absent()?;
+    }
     let answer = blocking(move || match (supervisor.control(), query, &statements[..]) {
         (control, Some(query), [Statement::Ask { .. }]) => {
             supervisor.client.post(&control.status(None)?.address, &format!("/do?{query}"), line.as_bytes())

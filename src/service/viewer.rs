@@ -8,6 +8,9 @@
 //! | `more` | Its next lines. As with `run`, the last line gives the time reached |
 //! | `waiting` | Why there are no lines now |
 //! | `differs` | Where the replay differs from the servers, or did before the stream began. A new `run` follows |
+//!
+//! As a WebSocket it sends each event as one text: its name, a line break, and its data. The page uses that, because a
+//! browser opens only six ordinary connections to a server for all its tabs together.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -15,13 +18,17 @@ use std::thread;
 use std::time::Duration;
 
 use axum::Router;
+use axum::extract::ws::rejection::WebSocketUpgradeRejection;
+use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
 use axum::extract::{Query, State};
-use axum::http::{StatusCode, Uri, header};
+use axum::http::{Method, StatusCode, Uri, header};
 use axum::response::sse::{Event, Sse};
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::get;
+use futures_util::StreamExt;
 use serde::Deserialize;
-use tokio::sync::{Semaphore, mpsc};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
+use tokio::time::timeout;
 
 use super::audit::report_difference;
 use super::client::{Client, HttpError};
@@ -40,6 +47,11 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const MARGIN: Micros = Micros::millis(80);
 /// How often a download begins again while the journals rotate.
 const MAX_ATTEMPTS: u32 = 40;
+/// A viewer has nothing to say, and the WebSocket library clears this much memory for every read.
+const MAX_INCOMING_BYTES: usize = 256;
+
+/// The name and the data of each event.
+type Events = mpsc::Receiver<(String, String)>;
 
 /// Returns the response for a path within the page.
 pub type PageFiles = fn(&str) -> Response;
@@ -82,7 +94,12 @@ struct RunOptions {
 async fn run(
     State(viewer): State<Arc<Viewer>>,
     Query(options): Query<RunOptions>,
+    method: Method,
+    upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Result<Response, HttpError> {
+    if options.follow.is_some() && options.oldest.is_some() {
+        return Err(HttpError::invalid("/run takes `follow` or `oldest`, but not both"));
+    }
     let too_many =
         |_| HttpError::unavailable(format!("at most {MAX_VIEWERS} pages can watch one server at a time"));
     let permit = viewer.permits.clone().try_acquire_owned().map_err(too_many)?;
@@ -91,12 +108,43 @@ async fn run(
         let (script, _) = blocking(move || Ok((viewer.download(since)?, permit))).await?;
         return Ok(([(header::CACHE_CONTROL, "no-store")], script).into_response());
     }
-    let (sender, mut events) = mpsc::channel(1);
+    // A page that can't connect asks whether there is room.
+    if method == Method::HEAD {
+        return Ok(([(header::CONTENT_TYPE, "text/event-stream"), (header::CACHE_CONTROL, "no-cache")], ())
+            .into_response());
+    }
+    let mut events = follow(viewer, permit);
+    let Ok(upgrade) = upgrade else {
+        let events = futures_util::stream::poll_fn(move |context| events.poll_recv(context));
+        let encode = |(name, data)| Ok::<_, Infallible>(Event::default().event(name).data(data));
+        return Ok(Sse::new(events.map(encode)).into_response());
+    };
+    let upgrade = upgrade.max_frame_size(MAX_INCOMING_BYTES).max_message_size(MAX_INCOMING_BYTES);
+    Ok(upgrade.read_buffer_size(MAX_INCOMING_BYTES).on_upgrade(async |socket| {
+        send_events(socket, events).await;
+    }))
+}
+
+/// Sends events until the viewer leaves or stalls.
+async fn send_events(mut socket: WebSocket, mut events: Events) -> Option<()> {
+    loop {
+        tokio::select! {
+            event = events.recv() => {
+                let (name, data) = event?;
+                timeout(MAX_STALL, socket.send(Message::text(format!("{name}\n{data}")))).await.ok()?.ok()?;
+            }
+            message = socket.recv() => drop(message?.ok()?),
+        }
+    }
+}
+
+/// Starts a thread that replays the run until its events are dropped.
+fn follow(viewer: Arc<Viewer>, permit: OwnedSemaphorePermit) -> Events {
+    let (sender, events) = mpsc::channel(1);
     let runtime = tokio::runtime::Handle::current();
     thread::spawn(move || {
         let send = |name: &str, data: &str| {
-            let event = Event::default().event(name).data(data.trim_end());
-            runtime.block_on(sender.send_timeout(Ok::<_, Infallible>(event), MAX_STALL)).ok()
+            runtime.block_on(sender.send_timeout((name.into(), data.trim_end().into()), MAX_STALL)).ok()
         };
         if let Some(why) = viewer.status().ok().and_then(|status| status.replay_difference) {
             send("differs", &why);
@@ -106,7 +154,7 @@ async fn run(
         }
         drop(permit);
     });
-    Ok(Sse::new(futures_util::stream::poll_fn(move |context| events.poll_recv(context))).into_response())
+    events
 }
 
 impl Viewer {

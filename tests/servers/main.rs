@@ -9,4 +9,6 @@ mod harness;
 mod kill;
 mod machine;
 mod operations;
+mod pipelines;
 mod protocols;
+mod refusals;

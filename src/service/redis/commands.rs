@@ -3,14 +3,14 @@
 //! Scripts accept Redis' commands too, but guess at what people type. Here every word is taken as it is.
 
 use super::protocol::Reply;
+use crate::service::store_errors;
 use crate::store::multi::MAX_COMMANDS;
 use crate::store::{Bytes, Command, Limits, Response, text};
 
-/// The commands that have the same name and arguments in the store.
-const SAME: [&str; 15] = [
-    "GET", "DEL", "HGET", "HDEL", "PERSIST", "INCR", "APPEND", "GETDEL", "STRLEN", "EXISTS", "HKEYS", "HLEN",
-    "SMEMBERS", "SCARD", "HISTORY",
-];
+/// The names of all commands, those that the connection answers included.
+const KNOWN: &str = "APPEND AUTH CLIENT CONFIG DBSIZE DECR DECRBY DEL DISCARD ECHO EXEC EXISTS EXPIRE GET GETDEL GETSET HDEL \
+    HEXISTS HGET HGETALL HISTORY HKEYS HLEN HMGET HMSET HSET HVALS INCR INCRBY KEYS MGET MSET MULTI PERSIST PEXPIRE PING \
+    PSETEX PTTL SADD SCAN SCARD SELECT SET SETEX SETNX SISMEMBER SMEMBERS SMISMEMBER SREM STRLEN TTL TYPE UNLINK";
 
 /// The form of a reply.
 #[derive(Clone, Copy)]
@@ -37,50 +37,83 @@ enum ReplyShape {
 
 /// What one Redis command means.
 pub struct Translation {
+    pub name: String,
     pub commands: Vec<Command>,
     shape: ReplyShape,
+    /// The reply of a command that doesn't need the store.
+    fixed: Option<Reply>,
 }
 
 /// Translates a command whose name is in capitals.
 pub fn translate(name: &str, arguments: &[Bytes]) -> Result<Translation, String> {
     let arguments: Vec<&[u8]> = arguments.iter().map(Vec::as_slice).collect();
-    let (lines, shape) = rewrite(name, &arguments).map_err(|why| format!("ERR {why}"))?;
-    let commands: Result<_, _> =
-        lines.iter().map(|words| Command::parse_within(words, Limits::REAL)).collect();
-    Ok(Translation { commands: commands.map_err(|why| format!("ERR {why}"))?, shape })
+    let invalid = |why| format!("ERR {name}: {why}");
+    let (lines, shape) = rewrite(name, &arguments).map_err(invalid)?.ok_or_else(|| describe_unknown(name))?;
+    if lines.len() > MAX_COMMANDS {
+        return Err(invalid(format!("it takes at most {MAX_COMMANDS} items")));
+    }
+    let commands: Result<_, _> = lines.iter().map(|words| store_errors::parse(words)).collect();
+    Ok(Translation { name: name.into(), commands: commands.map_err(invalid)?, shape, fixed: None })
+}
+
+/// Returns the error for a command that doesn't exist, or not with this number of arguments.
+pub fn describe_unknown(name: &str) -> String {
+    let advice = match name {
+        _ if KNOWN.split(' ').any(|known| known == name) => {
+            return format!("ERR wrong number of arguments for '{}' command", name.to_ascii_lowercase());
+        }
+        "EVAL" | "EVALSHA" | "EVAL_RO" | "EVALSHA_RO" | "SCRIPT" | "FCALL" | "FCALL_RO" | "FUNCTION" => {
+            "Raftarium runs no scripts. Libraries need them to release or extend a lock, so such a lock stays until it \
+             expires or you DEL it"
+        }
+        "WATCH" | "UNWATCH" => "Raftarium has no optimistic transactions; use SET with NX, or CAS over HTTP",
+        _ => "Raftarium has only the commands in docs/clients.md",
+    };
+    format!("ERR unknown command {}: {advice}", text::name(name.as_bytes()))
 }
 
 fn line(name: &str, arguments: &[&[u8]]) -> Vec<Bytes> {
     [name.as_bytes()].iter().chain(arguments).map(|word| word.to_vec()).collect()
 }
 
-fn rewrite(name: &str, all: &[&[u8]]) -> Result<(Vec<Vec<Bytes>>, ReplyShape), String> {
+/// The words of each of the store's commands.
+type Lines = Vec<Vec<Bytes>>;
+
+/// Returns `None` if there is no such command with this number of arguments.
+fn rewrite(name: &str, all: &[&[u8]]) -> Result<Option<(Lines, ReplyShape)>, String> {
     let one = |name, arguments: &[&[u8]], shape| (vec![line(name, arguments)], shape);
     let each = |name| (all[1..].iter().map(|item| line(name, &[all[0], item])).collect(), ReplyShape::All);
     let unit = if name.starts_with('P') { "ms" } else { "s" };
-    Ok(match (name, all) {
-        _ if SAME.contains(&name) => one(name, all, ReplyShape::First),
+    Ok(Some(match (name, all) {
+        ("GET" | "GETDEL" | "STRLEN" | "INCR" | "PERSIST" | "HISTORY", [_])
+        | ("HKEYS" | "HLEN" | "SMEMBERS" | "SCARD", [_])
+        | ("APPEND" | "HGET", [_, _])
+        | ("DEL" | "EXISTS", [_, ..])
+        | ("HDEL", [_, _, ..]) => one(name, all, ReplyShape::First),
         ("SET", [key, value, options @ ..]) => (set(key, value, options)?, ReplyShape::First),
         ("SETNX", [key, value]) => (set(key, value, &[b"NX"])?, ReplyShape::Found),
         ("GETSET", [key, value]) => (set(key, value, &[b"GET"])?, ReplyShape::First),
         ("SETEX" | "PSETEX", [key, time, value]) => {
             one("SET", &[key, value, b"TTL", &duration(time, unit)?], ReplyShape::Ok)
         }
-        ("MSET", [_, ..]) => (all.chunks(2).map(|pair| line("SET", pair)).collect(), ReplyShape::Ok),
+        ("MSET", [_, ..]) if all.len().is_multiple_of(2) => {
+            (all.chunks(2).map(|pair| line("SET", pair)).collect(), ReplyShape::Ok)
+        }
         ("MGET", [_, ..]) => (all.chunks(1).map(|key| line("GET", key)).collect(), ReplyShape::All),
         ("INCRBY", [_, _]) => one("INCR", all, ReplyShape::First),
         ("DECR", [key]) => one("INCR", &[key, b"-1"], ReplyShape::First),
         ("DECRBY", [key, by]) => {
             one("INCR", &[key, (-i128::from(integer(by)?)).to_string().as_bytes()], ReplyShape::First)
         }
-        ("UNLINK", _) => one("DEL", all, ReplyShape::First),
+        ("UNLINK", [_, ..]) => one("DEL", all, ReplyShape::First),
         ("EXPIRE" | "PEXPIRE", [key, time]) if integer(time)? <= 0 => one("DEL", &[key], ReplyShape::First),
         ("EXPIRE" | "PEXPIRE", [key, time]) => {
             one("EXPIRE", &[key, &duration(time, unit)?], ReplyShape::First)
         }
-        ("TTL", _) => one("TTL", all, ReplyShape::TimeToLive(1_000_000)),
-        ("PTTL", _) => one("TTL", all, ReplyShape::TimeToLive(1000)),
-        ("TYPE", _) => one("TYPE", all, ReplyShape::TypeName),
+        ("EXPIRE" | "PEXPIRE", [_, _, _, ..]) => return Err("it takes no options, such as NX or GT".into()),
+        ("TTL", [_]) => one("TTL", all, ReplyShape::TimeToLive(1_000_000)),
+        ("PTTL", [_]) => one("TTL", all, ReplyShape::TimeToLive(1000)),
+        ("TYPE", [_]) => one("TYPE", all, ReplyShape::TypeName),
         ("KEYS", [pattern]) => (keys(pattern)?, ReplyShape::First),
         ("DBSIZE", []) => one("KEYS", &[], ReplyShape::Length),
         ("SCAN", [_, options @ ..]) => (keys(scan_pattern(options)?)?, ReplyShape::Scan),
@@ -90,24 +123,16 @@ fn rewrite(name: &str, all: &[&[u8]]) -> Result<(Vec<Vec<Bytes>>, ReplyShape), S
             &[&[*key, b""], pairs].concat(),
             if name == "HSET" { ReplyShape::First } else { ReplyShape::Ok },
         ),
-        ("HMGET" | "SMISMEMBER", [_, items @ ..]) if items.len() > MAX_COMMANDS => {
-            return Err(format!("{name} takes at most {MAX_COMMANDS} items"));
-        }
         ("HMGET", [_, _, ..]) => each("HGET"),
-        ("HEXISTS", _) => one("HGET", all, ReplyShape::Found),
-        ("HGETALL", _) => one("HGETALL", all, ReplyShape::Pairs),
-        ("HVALS", _) => one("HGETALL", all, ReplyShape::Values),
-        ("SADD", _) => one("SSET", all, ReplyShape::First),
-        ("SREM", _) => one("SDEL", all, ReplyShape::First),
-        ("SISMEMBER", _) => one("SHAS", all, ReplyShape::First),
+        ("HEXISTS", [_, _]) => one("HGET", all, ReplyShape::Found),
+        ("HGETALL", [_]) => one("HGETALL", all, ReplyShape::Pairs),
+        ("HVALS", [_]) => one("HGETALL", all, ReplyShape::Values),
+        ("SADD", [_, _, ..]) => one("SSET", all, ReplyShape::First),
+        ("SREM", [_, _, ..]) => one("SDEL", all, ReplyShape::First),
+        ("SISMEMBER", [_, _]) => one("SHAS", all, ReplyShape::First),
         ("SMISMEMBER", [_, _, ..]) => each("SHAS"),
-        _ => {
-            return Err(format!(
-                "unknown command or wrong number of arguments: {}",
-                text::name(name.as_bytes())
-            ));
-        }
-    })
+        _ => return Ok(None),
+    }))
 }
 
 fn set(key: &[u8], value: &[u8], options: &[&[u8]]) -> Result<Vec<Vec<Bytes>>, String> {
@@ -115,11 +140,13 @@ fn set(key: &[u8], value: &[u8], options: &[&[u8]]) -> Result<Vec<Vec<Bytes>>, S
     let mut options = options.iter().map(|word| word.to_ascii_uppercase());
     while let Some(option) = options.next() {
         match &option[..] {
-            b"NX" | b"XX" => conditions.push(option),
+            b"NX" | b"XX" if conditions.iter().all(|other| *other == option) => conditions = vec![option],
+            b"NX" | b"XX" => return Err("NX and XX exclude each other".into()),
+            b"EX" | b"PX" if set.len() > 3 => return Err("it takes only one EX or PX".into()),
             b"GET" => get = Some(line("GET", &[key])),
             b"EX" => set.extend(line("TTL", &[&duration(&options.next().unwrap_or_default(), "s")?])),
             b"PX" => set.extend(line("TTL", &[&duration(&options.next().unwrap_or_default(), "ms")?])),
-            _ => return Err(format!("SET takes EX, PX, NX, XX and GET, not {}", text::name(&option))),
+            _ => return Err(format!("it takes EX, PX, NX, XX and GET, not {}", text::name(&option))),
         }
     }
     Ok(get.into_iter().chain([[set, conditions].concat()]).collect())
@@ -137,7 +164,7 @@ fn scan_pattern<'a>(options: &[&'a [u8]]) -> Result<&'a [u8], String> {
     options.chunks(2).try_fold(&b"*"[..], |pattern, option| match option {
         [name, pattern] if name.eq_ignore_ascii_case(b"MATCH") => Ok(*pattern),
         [name, _] if name.eq_ignore_ascii_case(b"COUNT") => Ok(pattern),
-        _ => Err("SCAN takes MATCH and COUNT".into()),
+        _ => Err("it takes MATCH and COUNT".into()),
     })
 }
 
@@ -146,12 +173,23 @@ fn integer(word: &[u8]) -> Result<i64, String> {
 }
 
 fn duration(word: &[u8], unit: &str) -> Result<Bytes, String> {
-    Ok(format!("{}{unit}", integer(word)?).into())
+    let max = (Limits::REAL.max_ttl / if unit == "s" { 1_000_000 } else { 1000 }).cast_signed();
+    match integer(word)? {
+        count if (1..=max).contains(&count) => Ok(format!("{count}{unit}").into()),
+        count => Err(format!("invalid expire time {count}; expected 1 to {max}, which is ten years")),
+    }
 }
 
 impl Translation {
+    pub fn fixed(name: &str, reply: Reply) -> Translation {
+        Translation { name: name.into(), commands: Vec::new(), shape: ReplyShape::First, fixed: Some(reply) }
+    }
+
     /// Returns the reply for the responses to its commands.
     pub fn reply(&self, responses: Vec<Response>) -> Reply {
+        if let Some(reply) = &self.fixed {
+            return reply.clone();
+        }
         let first = responses.first().cloned().unwrap_or(Response::Nil);
         let list = if let Response::List(items) = &first { items.as_slice() } else { &[] };
         let pairs = list.chunks_exact(2).map(|pair| (pair[0].clone(), Reply::Bulk(pair[1].clone())));
@@ -188,5 +226,25 @@ fn plain(response: Response) -> Reply {
         Response::Each(responses) => Reply::Array(responses.into_iter().map(plain).collect()),
         Response::Lasts(_) => Reply::Bulk(response.to_string().into()),
         Response::Error(error) => Reply::Error(error.to_string()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_error_speaks_of_another_command_than_the_one_that_was_sent() {
+        let names: Vec<_> = KNOWN.split(' ').chain(["SSET", "SHAS", "SDEL"]).collect();
+        for name in KNOWN.split(' ') {
+            for (word, count) in
+                ["", "1", "x"].into_iter().flat_map(|word| [0, 1, 2, 3, 4, 202].map(|it| (word, it)))
+            {
+                let Err(why) = translate(name, &vec![word.into(); count]) else { continue };
+                let why = why.replace("NX, XX and GET", "").to_ascii_uppercase().replace("EXPIRE TIME", "");
+                let mut named = why.split([' ', '`', '\'', ':']).filter(|word| names.contains(word));
+                assert!(why.contains(name) && named.all(|word| word == name), "{name} with {count}: {why}");
+            }
+        }
     }
 }

@@ -7,6 +7,7 @@ use redis_protocol::resp3::types::{OwnedFrame as Frame3, Resp3Frame};
 use redis_protocol::{resp2, resp3};
 
 use crate::service::listener::MAX_REQUEST_BYTES;
+use crate::service::pipeline::MAX_SKIPPED_BYTES;
 use crate::store::Bytes;
 
 #[derive(Clone, Copy)]
@@ -15,7 +16,7 @@ pub enum Version {
     Three = 3,
 }
 
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
     Simple(Cow<'static, str>),
     Error(String),
@@ -86,49 +87,63 @@ fn one_line(text: &str) -> String {
     text.replace(['\r', '\n'], " ")
 }
 
+/// The words of a request.
+#[derive(Debug, PartialEq)]
+pub struct Request {
+    pub words: Vec<Bytes>,
+    /// If true, only the words before the limit are there, which may be none.
+    pub is_too_large: bool,
+}
+
 /// Splits a stream into requests.
 ///
-/// It hands the library one word at a time. Given whole arrays, the library would follow nested ones until the stack
-/// overflows.
+/// The library isn't used for this: it would follow nested arrays until the stack overflows, and can't skip a word.
 #[derive(Default)]
 pub struct Decoder {
     buffer: Vec<u8>,
-    /// Where the current request begins in the buffer, and how far it was read.
-    start: usize,
+    /// How far the buffer was read.
     read: usize,
     words: Vec<Bytes>,
     missing_words: usize,
+    /// The size of the current request so far.
+    request_bytes: usize,
+    /// What is yet to come of a word in a request that is too large.
+    bytes_to_skip: usize,
 }
 
 impl Decoder {
     /// Returns the buffer to which more bytes are to be appended.
     pub fn buffer(&mut self) -> &mut Vec<u8> {
-        self.buffer.drain(..self.start);
-        self.read -= std::mem::take(&mut self.start);
-        self.buffer.reserve(1024);
+        self.buffer.drain(..std::mem::take(&mut self.read));
         &mut self.buffer
     }
 
+    /// Whether no request has begun.
     pub fn is_empty(&self) -> bool {
-        self.start == self.buffer.len()
+        self.read == self.buffer.len() && self.missing_words == 0 && self.bytes_to_skip == 0
     }
 
-    /// Returns the next request, which has at least one word, or `None` if more bytes are needed.
-    pub fn next(&mut self) -> Result<Option<Vec<Bytes>>, String> {
+    /// Returns the next request, or `None` if more bytes are needed.
+    ///
+    /// One that is too large is returned as soon as that is known, and its rest is skipped.
+    pub fn next(&mut self) -> Result<Option<Request>, String> {
         loop {
-            let length = if self.missing_words == 0 { self.read_line() } else { self.read_word() }?;
-            self.read += length.unwrap_or(0);
-            if length.map_or(self.buffer.len(), |_| self.read) - self.start > MAX_REQUEST_BYTES {
-                return Err(format!("a request may have at most {} KiB", MAX_REQUEST_BYTES >> 10));
-            }
-            if length.is_none() {
-                return Ok(None);
-            }
+            let skipped = self.bytes_to_skip.min(self.buffer.len() - self.read);
+            (self.read, self.bytes_to_skip) = (self.read + skipped, self.bytes_to_skip - skipped);
             if self.missing_words == 0 {
-                self.start = self.read;
-                if !self.words.is_empty() {
-                    return Ok(Some(std::mem::take(&mut self.words)));
-                }
+                self.request_bytes = 0;
+            }
+            let was_too_large = self.request_bytes > MAX_REQUEST_BYTES;
+            let Some(length) = if self.missing_words == 0 { self.read_line() } else { self.read_word() }?
+            else {
+                let may_end = self.buffer.len() - self.read <= MAX_REQUEST_BYTES;
+                return may_end.then_some(None).ok_or_else(describe_size_limit);
+            };
+            self.read += length;
+            self.request_bytes = self.request_bytes.saturating_add(length + self.bytes_to_skip);
+            let is_too_large = self.request_bytes > MAX_REQUEST_BYTES;
+            if !was_too_large && (is_too_large || self.missing_words == 0 && !self.words.is_empty()) {
+                return Ok(Some(Request { words: std::mem::take(&mut self.words), is_too_large }));
             }
         }
     }
@@ -153,18 +168,32 @@ impl Decoder {
         Ok(Some(end + 1))
     }
 
+    /// Reads a bulk string, or only its length if it is to be skipped.
     fn read_word(&mut self) -> Result<Option<usize>, String> {
         let rest = &self.buffer[self.read..];
-        match rest.first().is_none_or(|byte| *byte == b'$').then(|| resp2::decode::decode(rest)) {
-            Some(Ok(None)) => Ok(None),
-            Some(Ok(Some((Frame2::BulkString(word), length)))) => {
-                self.words.push(word);
-                self.missing_words -= 1;
-                Ok(Some(length))
-            }
-            _ => Err("expected a bulk string".into()),
+        if rest.first().is_some_and(|byte| *byte != b'$') {
+            return Err("expected a bulk string".into());
         }
+        let Some(end) = rest.iter().position(|byte| *byte == b'\n') else { return Ok(None) };
+        let digits = String::from_utf8_lossy(&rest[1..end]);
+        let length: usize = digits.trim_end().parse().map_err(|_| "invalid length of a bulk string")?;
+        if length > MAX_SKIPPED_BYTES {
+            return Err(describe_size_limit());
+        }
+        let (start, whole) = (end + 1, end + 1 + length + 2);
+        if self.request_bytes.saturating_add(whole) > MAX_REQUEST_BYTES {
+            (self.bytes_to_skip, self.missing_words) = (length + 2, self.missing_words - 1);
+            return Ok(Some(start));
+        }
+        let Some(word) = rest.get(start..whole) else { return Ok(None) };
+        self.words.push(word.strip_suffix(b"\r\n").ok_or("a bulk string is longer than it says")?.into());
+        self.missing_words -= 1;
+        Ok(Some(whole))
     }
+}
+
+pub fn describe_size_limit() -> String {
+    format!("a request may have at most {} KiB", MAX_REQUEST_BYTES >> 10)
 }
 
 #[cfg(test)]
@@ -176,7 +205,7 @@ mod tests {
         for chunk in bytes.chunks(chunk) {
             decoder.buffer().extend(chunk);
             while let Some(request) = decoder.next()? {
-                requests.push(request);
+                requests.push(if request.is_too_large { vec![b"too large".into()] } else { request.words });
             }
         }
         Ok(requests)
@@ -188,6 +217,19 @@ mod tests {
         for chunk in 1..=bytes.len() {
             assert_eq!(requests(bytes, chunk).unwrap(), [[&b"GET"[..], b"a\r\nb"], [b"PING", b"x"]]);
         }
+    }
+
+    #[test]
+    fn a_request_that_is_too_large_is_reported_once_and_skipped() {
+        let word = |length: usize| format!("${length}\r\n{}\r\n", "\n".repeat(length));
+        let (long, many) = (word(200_000) + &word(1) + &word(200_000), word(1).repeat(50_000));
+        let bytes = format!("*3\r\n{long}PING\r\n*50000\r\n{many}*1\r\n{}PING\r\n", word(200_000));
+        for chunk in [1, 7, 16_384, usize::MAX] {
+            let expected = ["too large", "PING", "too large", "too large", "PING"].map(|it| [it.as_bytes()]);
+            assert_eq!(requests(bytes.as_bytes(), chunk).unwrap(), expected);
+        }
+        assert!(requests(b"*1\r\n$99999999999\r\n", 1).unwrap_err().contains("at most"));
+        assert!(requests(b"*1\r\n$1\r\nab\r\n", 1).unwrap_err().contains("longer"));
     }
 
     #[test]
