@@ -69,6 +69,9 @@ function deferClicks(load) {
 
 if (typeof WebAssembly === 'undefined') {
   fail('no-wasm');
+} else if (at('').username || at('').password) {
+  // `fetch` refuses addresses with credentials. The browser has remembered them by now.
+  location.replace(location.origin + location.pathname + location.search + location.hash);
 } else {
   const loadFonts = () => { document.getElementById('fonts').media = 'all'; };
   const isCached = isKept();
