@@ -1,13 +1,13 @@
 //! The connection to the real cluster that serves the page.
 
-use std::cell::OnceCell;
-use std::rc::Rc;
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{EventSource, MessageEvent, RequestInit, Response};
+use web_sys::{AbortController, Event, EventSource, MessageEvent, RequestInit, Response, WebSocket};
 use yew::Callback;
 
 use crate::sim::statement::Statement;
@@ -17,6 +17,8 @@ use crate::ui::state::types::live::{LiveMsg, Reply};
 
 const RECORDING_URL: &str = "../run?follow";
 const STATEMENT_URL: &str = "../do";
+/// Longer than the servers work on a statement, even with `cluster --slow`.
+const MAX_REQUEST_MILLIS: u32 = 30_000;
 const STATUS_OK: u16 = 200;
 const STATUS_ONLY_SIMULATED: u16 = 422;
 const STATUS_UNAVAILABLE: u16 = 503;
@@ -24,55 +26,85 @@ const STATUS_UNAVAILABLE: u16 = 503;
 /// A subscription to the cluster's recording. Dropping it closes the connection.
 pub struct Subscription {
     _delay: Timeout,
-    _stream: Rc<OnceCell<Stream>>,
+    _stream: Rc<Slot>,
 }
+
+type Slot = RefCell<Option<Stream>>;
 
 impl Subscription {
     #[inline(never)]
     pub fn start(after_millis: u32, send: &Callback<Msg>) -> Subscription {
-        let (stream, send) = (Rc::new(OnceCell::new()), send.reform(Msg::Live));
+        let (stream, send) = (Rc::new(Slot::default()), send.reform(Msg::Live));
         let slot = stream.clone();
-        let open = move || match EventSource::new(RECORDING_URL) {
-            Ok(source) => drop(slot.set(Stream::listen(source, &send))),
-            Err(_) => spawn_local(report_failure(send)),
+        let open = move || match Stream::of_socket(&send, Rc::downgrade(&slot)) {
+            Some(stream) => drop(slot.replace(Some(stream))),
+            None => spawn_local(handle_failure(send, Rc::downgrade(&slot))),
         };
         Subscription { _delay: Timeout::new(after_millis, open), _stream: stream }
     }
 }
 
+/// The names of the server's events, each with its message.
+type EventKind = (&'static str, fn(String) -> LiveMsg);
+const EVENTS: [EventKind; 4] = [
+    ("run", LiveMsg::Run),
+    ("more", LiveMsg::More),
+    ("waiting", LiveMsg::Waiting),
+    ("differs", LiveMsg::Differs),
+];
+
 struct Stream {
-    source: EventSource,
-    _listeners: [EventListener; 5],
+    close: Box<dyn Fn()>,
+    _listeners: Vec<EventListener>,
 }
 
 impl Stream {
-    fn listen(source: EventSource, send: &Callback<LiveMsg>) -> Stream {
-        let forward = |name: &'static str, msg: fn(String) -> LiveMsg| {
-            let send = send.clone();
-            EventListener::new(&source, name, move |event| {
-                send.emit(msg(event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default()));
-            })
+    /// Opens a WebSocket, which doesn't count among the six connections that all tabs share.
+    fn of_socket(send: &Callback<LiveMsg>, slot: Weak<Slot>) -> Option<Stream> {
+        let address = web_sys::Url::new_with_base(RECORDING_URL, &window().location().href().ok()?).ok()?;
+        let socket = WebSocket::new(&format!("ws{}", address.href().strip_prefix("http")?)).ok()?;
+        let fallback = Rc::new(Cell::new(slot));
+        let (forward, report, unneeded) = (send.clone(), send.clone(), fallback.clone());
+        let on_message = move |event: &Event| {
+            unneeded.take();
+            let text = text_of(event);
+            let (name, data) = text.split_once('\n').unwrap_or_default();
+            EVENTS.iter().filter(|kind| kind.0 == name).for_each(|(_, msg)| forward.emit(msg(data.into())));
         };
-        let (failed, report) = (source.clone(), send.clone());
-        let listeners = [
-            forward("run", LiveMsg::Run),
-            forward("more", LiveMsg::More),
-            forward("waiting", LiveMsg::Waiting),
-            forward("differs", LiveMsg::Differs),
-            // Browsers reconnect after only some errors, so the model does it after all of them.
-            EventListener::once(&source, "error", move |_| {
-                failed.close();
-                spawn_local(report_failure(report));
+        let listeners = vec![
+            EventListener::new(&socket, "message", on_message),
+            EventListener::once(&socket, "close", move |_| {
+                spawn_local(handle_failure(report, fallback.take()))
             }),
         ];
-        Stream { source, _listeners: listeners }
+        Some(Stream { close: Box::new(move || drop(socket.close())), _listeners: listeners })
+    }
+
+    /// Opens an `EventSource`, which also passes a proxy that takes no WebSockets.
+    fn of_event_source(send: &Callback<LiveMsg>) -> Option<Stream> {
+        let source = EventSource::new(RECORDING_URL).ok()?;
+        let forward = |(name, msg): EventKind| {
+            let send = send.clone();
+            EventListener::new(&source, name, move |event| send.emit(msg(text_of(event))))
+        };
+        let (mut listeners, failed, report) = (Vec::from(EVENTS.map(forward)), source.clone(), send.clone());
+        // Browsers reconnect after only some errors, so the model does it after all of them.
+        listeners.push(EventListener::once(&source, "error", move |_| {
+            failed.close();
+            spawn_local(handle_failure(report, Weak::new()));
+        }));
+        Some(Stream { close: Box::new(move || source.close()), _listeners: listeners })
     }
 }
 
 impl Drop for Stream {
     fn drop(&mut self) {
-        self.source.close();
+        (self.close)();
     }
+}
+
+fn text_of(event: &Event) -> String {
+    event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default()
 }
 
 /// Returns the milliseconds since the page loaded.
@@ -80,10 +112,16 @@ pub fn page_time_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-/// Asks for the status, which an `EventSource` doesn't reveal.
-async fn report_failure(send: Callback<LiveMsg>) {
-    let is_busy = matches!(request("HEAD", RECORDING_URL, None).await, Ok((STATUS_UNAVAILABLE, _)));
-    send.emit(LiveMsg::Disconnected { is_busy });
+/// Asks for the status, which neither kind of stream reveals. If the server has room, `fallback` gets an `EventSource`.
+async fn handle_failure(send: Callback<LiveMsg>, fallback: Weak<Slot>) {
+    let status = request("HEAD", RECORDING_URL, None).await.map_or(0, |(status, _)| status);
+    if let Some(slot) = fallback.upgrade().filter(|_| status == STATUS_OK)
+        && let Some(stream) = Stream::of_event_source(&send)
+    {
+        slot.replace(Some(stream));
+    } else {
+        send.emit(LiveMsg::Disconnected { is_busy: status == STATUS_UNAVAILABLE });
+    }
 }
 
 /// Sends a statement to the cluster, once, and reports its answer.
@@ -105,6 +143,9 @@ async fn request(method: &str, address: &str, body: Option<&str>) -> Result<(u16
     let options = RequestInit::new();
     options.set_method(method);
     options.set_body(&body.into());
+    let controller = AbortController::new()?;
+    options.set_signal(Some(&controller.signal()));
+    let _timeout = Timeout::new(MAX_REQUEST_MILLIS, move || controller.abort());
     let response: Response =
         JsFuture::from(window().fetch_with_str_and_init(address, &options)).await?.unchecked_into();
     let text = JsFuture::from(response.text()?).await?.as_string().unwrap_or_default();

@@ -65,7 +65,9 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
             warn(model, text.into());
         }
         LiveMsg::Disconnected { is_busy } => {
-            let busy = Connection::Waiting("Too many pages are watching the real servers.".into());
+            let busy = Connection::Waiting(
+                "Too many pages are watching the real servers. Close one of them.".into(),
+            );
             live.connection = if is_busy { busy } else { Connection::Lost };
             model.errands.push(SideEffect::Connect { after_millis: RECONNECT_MILLIS });
         }
