@@ -173,7 +173,7 @@ impl FuzzRun {
             return;
         }
         self.counts.record_statement(&statement, &self.checked.cluster.settings);
-        self.coverage.record_statement(&statement, &self.checked.cluster.settings);
+        self.coverage.record_statement(&statement, &self.checked.cluster);
         self.waived.record_statement(&statement, &self.checked.cluster);
         done.iter().flatten().for_each(|event: &Event| self.record_event(event));
         self.recording.acts.push(Timed { at, nth, statement });

@@ -91,7 +91,7 @@ fn timed_line(Timed { at, nth, statement }: &Timed) -> Line {
 /// Returns the script lines for a set-up.
 pub(crate) fn setup_lines(setup: &Setup) -> Vec<Line> {
     let mut lines = vec![Line::Cluster(setup.servers), Line::Seed(setup.seed)];
-    let settings = changed_settings(&setup.settings);
+    let settings = changed_settings(&setup.settings, setup.rules);
     if !settings.is_empty() {
         lines.push(Line::Act(Statement::Set(settings)));
     }

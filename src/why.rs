@@ -9,12 +9,14 @@ pub mod entry;
 
 mod chain;
 mod clients;
+mod difference;
 mod elections;
 mod explanation;
 mod last_change;
 mod majority;
 mod ruling;
 mod sentence;
+mod start;
 mod violation;
 
 use crate::check::Violation;
@@ -73,7 +75,8 @@ pub struct Why {
     pub parts: Vec<Step>,
     /// The deciding rule; `None` if no rule of Raft decided.
     pub rule: Option<Rule>,
-    /// The sentence to show if `rule` is `None`. It attributes the event to the user, the network or a client.
+    /// The sentence to show if `rule` is `None`. It attributes the event to the user, the network, a client, or a place
+    /// where Raftarium differs from the paper and the dissertation.
     pub unruled: String,
     /// Other rules that were involved.
     pub beside: Vec<Rule>,
@@ -121,6 +124,7 @@ pub fn why_among(
         rules.insert(0, verdict);
     }
     let mut rules = rules.into_iter();
+    let difference = difference::describe(cluster, subject, event);
     Some(Why {
         subject,
         sentence,
@@ -129,9 +133,10 @@ pub fn why_among(
         steps,
         earlier,
         parts: event.map_or_else(Vec::new, |event| chain::contributing_events(events, event)),
-        rule: rules.next(),
-        unruled: event
-            .map_or_else(String::new, |event| sentence::describe_other_cause(cluster, event).to_string()),
+        rule: if difference.is_some() { None } else { rules.next() },
+        unruled: difference
+            .or_else(|| Some(sentence::describe_other_cause(cluster, event?)))
+            .map_or_else(String::new, |cause| cause.to_string()),
         beside: rules.collect(),
     })
 }

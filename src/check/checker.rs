@@ -22,7 +22,6 @@ use super::{beliefs, elections, logs, monotonic, states, well_formed};
 use crate::host::Host;
 use crate::host::digest::hash;
 use crate::raft::note::Note;
-use crate::raft::rules::Rules;
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
@@ -387,7 +386,7 @@ fn check_disk(
 /// Returns how much of a log to compare. Usually only its end can change, so the whole log is compared only if a rule
 /// is off or a full comparison is due.
 fn compare_scope(cluster: &Cluster, swept: bool) -> CompareScope {
-    let modified = cluster.rules != Rules::default();
+    let modified = cluster.rules.are_modified();
     if modified || swept { CompareScope::WholeLog } else { CompareScope::End }
 }
 

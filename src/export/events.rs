@@ -25,7 +25,7 @@ pub fn event(event: &Event, rules: Rules) -> Value {
 
 /// Adds `"modified"` if any rules are off.
 pub fn with_disabled_rules(mut value: Value, rules: Rules) -> Value {
-    if rules != Rules::default() {
+    if rules.are_modified() {
         value["modified"] = rules.broken().map(Rule::id).collect();
     }
     value

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::raft::Micros;
-use crate::raft::options::Membership;
+use crate::raft::options::{Changes, Membership};
 use crate::raft::rules::RULES;
 use crate::sim::event::{Event, EventDetail, Loss, Outcome};
 use crate::sim::settings::{Reads, Settings, Share};
@@ -107,6 +107,8 @@ fn features(setup: &Setup) -> Vec<(&'static str, bool)> {
         ("noop=off", !server.noop),
         ("membership=single", server.membership == Membership::Single),
         ("membership=joint", server.membership == Membership::Joint),
+        ("changes=careful", setup.rules.changes() == Changes::Careful),
+        ("changes=book", setup.rules.changes() == Changes::Book),
         ("reads=index", *reads == Reads::Index),
         ("reads=lease", *reads == Reads::Lease),
         ("reads=log", *reads == Reads::Log),

@@ -6,6 +6,7 @@ use crate::check::invariants::Invariant;
 use crate::raft::note::Note;
 use crate::raft::rules::RULES;
 use crate::script::settings::changed_settings;
+use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Outcome, Trigger};
 use crate::sim::fate::Fate;
 use crate::sim::packet::all_kinds;
@@ -48,10 +49,10 @@ impl Coverage {
     }
 
     /// Counts a statement that was carried out with these settings.
-    pub(super) fn record_statement(&mut self, statement: &Statement, settings: &Settings) {
+    pub(super) fn record_statement(&mut self, statement: &Statement, cluster: &Cluster) {
         let kind = StatementKind::of(statement);
         *self.statements.entry(kind).or_default() += 1;
-        for setting in changed_settings(settings).iter().map(SettingKind::of) {
+        for setting in changed_settings(&cluster.settings, cluster.rules).iter().map(SettingKind::of) {
             *self.settings.entry(setting).or_default() += 1;
             *self.pairs.entry((kind, setting)).or_default() += 1;
         }

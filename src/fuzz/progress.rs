@@ -54,10 +54,6 @@ pub(super) fn check(run: &mut FuzzRun) -> Option<Fault> {
     let longest = longest_timeout(&run.checked.cluster);
     let to_elect = begun + Micros(longest.0 * MAX_ELECTION_TIMEOUTS);
     if !run.run_until(to_elect, |cluster| leader(cluster, &healthy).is_some()) {
-        if !can_elect_leader(&run.checked.cluster, &healthy) {
-            *run.counts.progress.entry("nobody can lead").or_default() += 1;
-            return None;
-        }
         return run.is_safe().then(|| Fault::Stuck {
             text: format!("no leader within {MAX_ELECTION_TIMEOUTS} of the longest election timeouts"),
             expectation: "expect leader".into(),
@@ -168,23 +164,6 @@ pub(super) fn is_majority(healthy: &BTreeSet<ServerId>, active_configurations: &
     let half = |voters: &BTreeSet<ServerId>| voters.intersection(healthy).count() * 2 > voters.len();
     !active_configurations.is_empty()
         && active_configurations.iter().all(|c| half(&c.voters) && c.outgoing.iter().all(half))
-}
-
-/// Whether any of these servers can win an election among them.
-///
-/// A healthy majority isn't always enough. A server that knows it is a learner never campaigns (D 4.2.1). If the
-/// others still count it as a voter and have older logs, it also refuses the vote that they need.
-fn can_elect_leader(cluster: &Cluster, healthy: &BTreeSet<ServerId>) -> bool {
-    let log = |id: &ServerId| {
-        let machine = &cluster.machines[id];
-        machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
-    };
-    let fresh = |id: &ServerId| (log(id).last_term(), log(id).last_index());
-    healthy.iter().any(|id| {
-        let configuration = Configuration::clone(log(id).configuration_at(log(id).last_index()).1);
-        let voters = healthy.iter().filter(|other| fresh(other) <= fresh(id)).copied().collect();
-        configuration.is_voter(*id) && is_majority(&voters, &[configuration])
-    })
 }
 
 // Ending the faults.

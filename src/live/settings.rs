@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::raft::options::Changes;
 use crate::script::line::Line;
 use crate::script::parse::parse_line;
 use crate::sim::settings::{Setting, Settings};
@@ -80,6 +81,9 @@ fn unsupported_reason(setting: Setting) -> Option<String> {
             Some("it is part of the simulation".into())
         }
         Setting::Sessions(on) => (!on).then(|| "they retry requests, which would then count twice".into()),
+        Setting::Changes(changes) => {
+            (changes != Changes::Careful).then(|| "a mistaken change could stop the cluster for good".into())
+        }
         Setting::MaxBatch(entries) => (entries > MAX_BATCH).then(|| format!("the maximum is {MAX_BATCH}")),
         Setting::SnapshotChunk(bytes) => (!(1..=MAX_CHUNK_BYTES).contains(&bytes))
             .then(|| format!("it must be between 1 and {MAX_CHUNK_BYTES}")),

@@ -2,7 +2,8 @@
 //!
 //! A configuration whose majority is down can't be left again. So a majority of its voters must have answered
 //! recently before its entry is written. A change that still takes too long is given up, or taken back if it is
-//! already in the log.
+//! already in the log. The waiting and the taking back are ours, not the dissertation's (`docs/differences.md`), and
+//! [`Changes::Book`] switches both off.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +13,7 @@ use super::configuration::Configuration;
 use super::log::Payload;
 use super::membership::{Change, wanted_learners};
 use super::note::{GivenUp, Note};
-use super::options::Membership;
+use super::options::{Changes, Membership};
 use super::progress::Leader;
 use super::quorum::majority;
 use super::server::{Role, Server};
@@ -41,6 +42,13 @@ pub struct CatchUp {
     membership: Membership,
     /// When the change was asked for.
     pub(super) asked_at: Time,
+}
+
+impl CatchUp {
+    /// Whether the new servers have caught up.
+    pub(crate) fn is_ready(&self) -> bool {
+        self.ready
+    }
 }
 
 /// A new server that needs more rounds than this is too slow.
@@ -86,8 +94,13 @@ impl Server {
 
     /// Whether a majority of these voters has answered recently, so that they could commit new entries.
     fn majority_answers(&self, voters: &BTreeSet<ServerId>, now: Time) -> bool {
-        let answering = voters.iter().filter(|id| self.has_answered_recently(**id, now)).count();
+        let answering = voters.iter().filter(|id| self.is_taken_as_up(**id, now)).count();
         answering >= majority(voters.len()) || !self.catches_up_first()
+    }
+
+    /// Whether a change may rely on this server. The dissertation doesn't ask.
+    fn is_taken_as_up(&self, id: ServerId, now: Time) -> bool {
+        self.rules.changes() == Changes::Book || self.has_answered_recently(id, now)
     }
 
     /// Sends heartbeats if a change is only waiting to hear from voters. With timers off, nothing else would prompt
@@ -98,7 +111,7 @@ impl Server {
         let waits = match &leader.catch_up {
             Some(catch_up) => {
                 let caught_up = catch_up.servers.iter().all(|id| self.holds(*id, catch_up.target));
-                let answer = catch_up.servers.iter().all(|id| self.has_answered_recently(*id, now));
+                let answer = catch_up.servers.iter().all(|id| self.is_taken_as_up(*id, now));
                 caught_up && !(answer && self.majority_answers(&catch_up.voters, now))
             }
             None => {
@@ -164,7 +177,7 @@ impl Server {
         if !catch_up
             .servers
             .iter()
-            .all(|id| self.holds(*id, catch_up.target) && self.has_answered_recently(*id, now))
+            .all(|id| self.holds(*id, catch_up.target) && self.is_taken_as_up(*id, now))
         {
             return;
         }
@@ -274,12 +287,16 @@ impl Server {
         }
     }
 
-    /// Returns the previous configuration if the latest one is this leader's own and unfinished.
+    /// Returns the previous configuration if the latest one is this leader's own and unfinished, and may be taken
+    /// back.
     ///
     /// Going back is safe then, because every majority of the latest configuration overlaps every majority of the
     /// previous one. Another leader's change may have gone further than this one knows.
     pub(super) fn previous_configuration(&self) -> Option<Configuration> {
         let Role::Leader(leader) = &self.role else { return None };
+        if self.rules.changes() == Changes::Book {
+            return None;
+        }
         let index = self.configuration_index();
         let under_way = index > self.commit_index || self.configuration().is_joint();
         if !under_way || self.log.term(index) != Some(self.current_term) || self.takes_nothing_new(leader) {

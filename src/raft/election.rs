@@ -41,15 +41,18 @@ impl Server {
     }
 
     /// Returns why this server may not start an election: it is a learner, or it knows that its removal is committed.
-    /// A server whose removal is uncommitted may still be needed as leader (D 4.2.2).
+    /// A server whose removal is uncommitted may still be needed as leader (D 4.2.2). So may one whose demotion is: the
+    /// others may need its vote, and it refuses them if they lack that entry.
     pub(super) fn reason_to_skip_election(&self) -> Option<Withheld> {
-        let configuration = self.configuration();
-        if configuration.is_voter(self.id) {
+        let index = self.configuration_index();
+        let is_committed = index <= self.commit_index;
+        if self.configuration().is_voter(self.id) {
             None
         } else if self.is_learner() {
-            Some(Withheld::Learner)
+            let was_voter = || self.log.configuration_at(index.previous()).1.is_voter(self.id);
+            (is_committed || !was_voter()).then_some(Withheld::Learner)
         } else {
-            (self.configuration_index() <= self.commit_index).then_some(Withheld::Removed)
+            is_committed.then_some(Withheld::Removed)
         }
     }
 

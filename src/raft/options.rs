@@ -47,6 +47,16 @@ pub enum Membership {
     Joint,
 }
 
+/// Whether a leader guards a change of voters against ending without a majority. [`Rules`](super::Rules) holds it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Changes {
+    /// It waits until a majority of the new voters answers, and takes back a change that can't finish.
+    Careful,
+    /// It does neither, as in the dissertation (D 4).
+    Book,
+}
+
 impl Options {
     /// Returns the settings for a real cluster: pre-vote, stickiness, the quorum check and early sending are on, and
     /// snapshots travel in chunks.
@@ -63,7 +73,7 @@ impl Options {
     }
 }
 
-/// The paper's protocol without the dissertation's additions. For a real cluster, use [`Options::recommended`].
+/// The dissertation's optional parts are off. For a real cluster, use [`Options::recommended`].
 impl Default for Options {
     fn default() -> Options {
         Options {

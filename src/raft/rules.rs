@@ -5,6 +5,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::options::Changes;
+
 /// The description of one rule.
 #[derive(Debug)]
 pub struct RuleInfo {
@@ -185,8 +187,8 @@ rules! {
     "a new server becomes a voter once its log has nearly caught up"
     "D 4.2.1", Some("stuck"), "redpanda 5542";
     LearnersDoNotCount "learners-do-not-count"
-    "a learner does not count towards a majority and starts no election; it still answers vote requests, \
-     because it may have been promoted without knowing it"
+    "a learner does not count towards a majority and starts no election, unless its demotion may be uncommitted; \
+     it still answers vote requests, because it may have been promoted without knowing it"
     "D 4.2.1", Some("leader-completeness"), "openraft beb0302b, etcd 10998";
     RemovedLeaderDoesNotCount "removed-leader-does-not-count"
     "a leader outside the new configuration does not count itself"
@@ -272,8 +274,13 @@ impl Rule {
 /// Which rules are in force. At first all are; a run with one off is *modified Raft*.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Rules {
+    /// A bit for each rule that is off, and [`BOOK`].
     broken: u128,
 }
+
+/// The bit that switches off the two rules that we add to the dissertation's membership changes. What is left is
+/// Raft, so it doesn't count as modified. It isn't a field of `Options`, whose layout real servers have stored.
+const BOOK: u128 = 1 << 127;
 
 impl Rules {
     /// Whether the rule is obeyed.
@@ -283,7 +290,20 @@ impl Rules {
 
     /// Whether any is switched off.
     pub fn are_modified(self) -> bool {
-        self.broken != 0
+        self.broken & !BOOK != 0
+    }
+
+    /// Returns the setting `changes`.
+    pub fn changes(self) -> Changes {
+        if self.broken & BOOK == 0 { Changes::Careful } else { Changes::Book }
+    }
+
+    /// Returns the same with another value of the setting `changes`.
+    pub fn with_changes(self, changes: Changes) -> Rules {
+        match changes {
+            Changes::Careful => Rules { broken: self.broken & !BOOK },
+            Changes::Book => Rules { broken: self.broken | BOOK },
+        }
     }
 
     /// Returns the same with this rule switched off.

@@ -97,7 +97,8 @@ impl Replica {
     pub(super) fn send_message(&mut self, to: ServerId, message: Message) {
         match Body::from_message(message, &self.peers) {
             // A leader's term is stored already, and it counts itself only for stored entries (D 10.2.1).
-            // A configuration waits all the same. If only a demoted voter had it, neither node could be elected.
+            // A configuration waits all the same: a demoted voter of an earlier release starts no election, so if only
+            // it had the entry, neither node could be elected.
             Some(Body::AppendEntries(request)) if !request.changes_members() => {
                 self.send_now(to, Body::AppendEntries(request));
             }

@@ -8,7 +8,8 @@ use super::suggest::{did_you_mean, did_you_mean_or};
 use super::text::Word;
 use super::values;
 use crate::raft::Micros;
-use crate::raft::options::Membership;
+use crate::raft::options::{Changes, Membership};
+use crate::raft::rules::Rules;
 use crate::sim::settings::{Reads, Setting, Settings, Share};
 
 /// One setting.
@@ -47,6 +48,8 @@ const READS: &[(&str, Setting)] = &[
 ];
 const MEMBERSHIP: &[(&str, Setting)] =
     &[("single", Setting::Membership(Membership::Single)), ("joint", Setting::Membership(Membership::Joint))];
+const CHANGES: &[(&str, Setting)] =
+    &[("careful", Setting::Changes(Changes::Careful)), ("book", Setting::Changes(Changes::Book))];
 
 /// Every setting, in reading order.
 pub const SETTINGS: &[SettingInfo] = {
@@ -120,6 +123,13 @@ pub const SETTINGS: &[SettingInfo] = {
             "single",
             Choice(MEMBERSHIP),
             "Change one voter at a time, or any set through a joint configuration.",
+        ),
+        row(
+            "changes",
+            "careful",
+            Choice(CHANGES),
+            "With careful, a leader waits for a majority of the new voters, and takes back a change that can't finish. \
+             With book it does neither, as in the dissertation.",
         ),
         row(
             "early-send",
@@ -311,13 +321,13 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
 }
 
 /// Returns the settings that differ from their defaults.
-pub(crate) fn changed_settings(settings: &Settings) -> Vec<Setting> {
-    let (all, usual) = (all(settings), all(&Settings::default()));
+pub(crate) fn changed_settings(settings: &Settings, rules: Rules) -> Vec<Setting> {
+    let (all, usual) = (all(settings, rules), all(&Settings::default(), Rules::default()));
     all.into_iter().zip(usual).filter(|(is, usual)| is != usual).map(|(is, _)| is).collect()
 }
 
 /// Returns every setting with its value, in the order of the table.
-pub(crate) fn all(settings: &Settings) -> [Setting; SETTINGS.len()] {
+pub(crate) fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
     let Settings { server, link, .. } = settings;
     [
         Setting::ElectionTimeout(server.election_timeout.0, server.election_timeout.1),
@@ -334,6 +344,7 @@ pub(crate) fn all(settings: &Settings) -> [Setting; SETTINGS.len()] {
         Setting::Reads(settings.reads),
         Setting::Sessions(settings.sessions),
         Setting::Membership(server.membership),
+        Setting::Changes(rules.changes()),
         Setting::EarlySend(server.early_send),
         Setting::Noop(server.noop),
         Setting::SnapshotEvery(settings.snapshot_every),
@@ -371,6 +382,7 @@ pub(crate) fn name_and_value(setting: Setting) -> (&'static str, String) {
         Setting::Reads(_) => ("reads", choice_name(READS, setting)),
         Setting::Sessions(on) => ("sessions", on_or_off(on)),
         Setting::Membership(_) => ("membership", choice_name(MEMBERSHIP, setting)),
+        Setting::Changes(_) => ("changes", choice_name(CHANGES, setting)),
         Setting::EarlySend(on) => ("early-send", on_or_off(on)),
         Setting::Noop(on) => ("noop", on_or_off(on)),
         Setting::SnapshotEvery(count) => ("snapshot-every", count.to_string()),
@@ -411,7 +423,7 @@ mod tests {
             let mut settings = Settings::default();
             settings.set(setting).unwrap();
             assert_eq!(settings, Settings::default(), "{text}");
-            assert!(all(&settings).contains(&setting), "{text}");
+            assert!(all(&settings, Rules::default()).contains(&setting), "{text}");
             for value in info.offers() {
                 let offered = format!("{}={value}", info.name);
                 assert_eq!(parse(&offered).unwrap().to_string(), offered);

@@ -10,6 +10,7 @@ use super::run::{Length, SearchRun, SearchStep, Target};
 use super::starting_points::AllRulesRun;
 use crate::check::CheckedCluster;
 use crate::raft::ServerId;
+use crate::raft::options::Changes;
 use crate::script::line::Line;
 use crate::script::settings::changed_settings;
 use crate::sim::settings::{Setting, Settings};
@@ -44,7 +45,13 @@ impl FailingRun {
 
     pub fn cost(&self) -> Cost {
         let Length { events, messages } = self.length;
-        (events, messages, self.setup.servers, changed_settings(&self.setup.settings).len(), self.steps.len())
+        (
+            events,
+            messages,
+            self.setup.servers,
+            changed_settings(&self.setup.settings, self.setup.rules).len(),
+            self.steps.len(),
+        )
     }
 
     /// Shrinks the run until no further reduction is found.
@@ -176,11 +183,12 @@ fn reset_settings(best: &mut FailingRun, target: Target) {
     // Keep the latency if the run waits, or messages would be delivered automatically.
     let passes = best.steps.iter().any(|step| matches!(step, SearchStep::Pass(_)));
     let may_go = |setting: &Setting| !(passes && matches!(setting, Setting::Latency(..)));
-    for setting in changed_settings(&best.setup.settings).into_iter().filter(may_go) {
-        let mut settings = manual_settings();
-        let others = changed_settings(&best.setup.settings).into_iter().filter(|other| *other != setting);
-        if settings.set_all(&others.collect::<Vec<_>>()).is_ok() {
-            let setup = Setup { settings, ..best.setup.clone() };
+    let changed = |setup: &Setup| changed_settings(&setup.settings, setup.rules).into_iter();
+    for setting in changed(&best.setup).filter(may_go) {
+        let rules = best.setup.rules.with_changes(Changes::Careful);
+        let mut setup = Setup { settings: manual_settings(), rules, ..best.setup.clone() };
+        let others = changed(&best.setup).filter(|other| *other != setting);
+        if setup.set_all(&others.collect::<Vec<_>>()).is_ok() {
             best.try_variant(&setup, &best.steps.clone(), target);
         }
     }

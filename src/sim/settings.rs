@@ -1,9 +1,10 @@
 //! The settings of a run: those of the servers, of the network, of disks, clocks and clients.
 
 use crate::raft::Micros;
-use crate::raft::options::{Membership, Options};
+use crate::raft::options::{Changes, Membership, Options};
+use crate::raft::rules::Rules;
 
-/// Everything that `set NAME=VALUE` can set, with the values a run begins with.
+/// Everything that `set NAME=VALUE` can set, with the values a run begins with. Only `changes` is in [`Rules`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The servers' options.
@@ -107,13 +108,15 @@ pub enum Setting {
     SessionTimeout(Micros),
     /// `revisions=1000`
     Revisions(u64),
+    /// `changes=careful`. It belongs to the rules: see [`Setup::set_all`](super::statement::Setup::set_all).
+    Changes(Changes),
 }
 
 impl Settings {
     /// Changes one setting.
     ///
     /// # Errors
-    /// If the resulting settings conflict.
+    /// As for [`set_all`](Settings::set_all).
     pub fn set(&mut self, setting: Setting) -> Result<(), String> {
         self.set_all(&[setting])
     }
@@ -121,16 +124,24 @@ impl Settings {
     /// Changes all of these settings, or none.
     ///
     /// # Errors
-    /// If the resulting settings conflict.
+    /// If the resulting settings conflict, or one of them is `changes=book`.
     pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
-        let mut new = self.clone();
-        settings.iter().for_each(|setting| new.put(*setting));
+        if settings.contains(&Setting::Changes(Changes::Book)) {
+            return Err("`changes=book` belongs to the rules: set it with `Setup::set_all`".into());
+        }
+        self.set_with_rules(&mut Rules::default(), settings)
+    }
+
+    /// Like [`set_all`](Settings::set_all), and puts `changes` into `rules`.
+    pub(super) fn set_with_rules(&mut self, rules: &mut Rules, settings: &[Setting]) -> Result<(), String> {
+        let (mut new, mut new_rules) = (self.clone(), *rules);
+        settings.iter().for_each(|setting| new.put(*setting, &mut new_rules));
         new.check()?;
-        *self = new;
+        (*self, *rules) = (new, new_rules);
         Ok(())
     }
 
-    fn put(&mut self, setting: Setting) {
+    fn put(&mut self, setting: Setting, rules: &mut Rules) {
         let server = &mut self.server;
         match setting {
             Setting::ElectionTimeout(low, high) => server.election_timeout = (low, high),
@@ -147,6 +158,7 @@ impl Settings {
             }
             Setting::Sessions(on) => self.sessions = on,
             Setting::Membership(membership) => server.membership = membership,
+            Setting::Changes(changes) => *rules = rules.with_changes(changes),
             Setting::EarlySend(on) => server.early_send = on,
             Setting::Noop(on) => server.noop = on,
             Setting::SnapshotEvery(entries) => self.snapshot_every = entries,

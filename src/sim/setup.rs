@@ -30,6 +30,7 @@ impl Cluster {
             return Cluster::from_saved(setup);
         }
         let mut cluster = Cluster::empty(setup.seed, setup.settings.clone(), setup.rules);
+        cluster.given = (!setup.given.is_empty()).then(|| (setup.servers, setup.given.as_slice().into()));
         for id in (1..=setup.servers).map(ServerId) {
             let mut of_this = setup.given.iter().filter(|given| given.server == id);
             let given = of_this.next();

@@ -39,7 +39,7 @@ pub enum RootCause {
     Clock(ServerId),
     /// This server's disk lost writes that it had confirmed.
     ForgetfulDisk(ServerId),
-    /// A message was made by hand.
+    /// A message was made by hand, or a start that Raft can't reach.
     HandMade,
     /// Links are cut.
     Cut,

@@ -304,3 +304,42 @@ fn lost_writes_are_blamed_on_the_disk_instead_of_a_rule() {
     assert_eq!(explained.root_cause, RootCause::ForgetfulDisk(ServerId(2)));
     assert_eq!(explained.cause, "S2's disk lost writes that it had confirmed.");
 }
+
+#[test]
+fn a_start_that_raft_cannot_reach_is_blamed() {
+    let cause = |given: &str, rest: &str| {
+        let run = Run::from_script(&format!("set timers=off fsync=0ms\n{given}\n{rest}\nexpect not safe"));
+        let explained = run.trouble().expect("a guarantee is broken");
+        assert_eq!(explained.root_cause, RootCause::HandMade);
+        explained.cause.replace("The start was set up by hand (`given`), and Raft can't reach it", "")
+    };
+    assert_eq!(
+        cause("given S1 log=1,2,2 commit=3\ngiven S2 log=1,3\ngiven S3 log=1,2,2", "timeout S2\nsettle"),
+        ": S1 has committed entry 3, yet S2 lacks that entry and could win an election."
+    );
+    assert_eq!(
+        cause("given S1 log=1,1,3\ngiven S2 log=1,2,3", "timeout S1\nsettle"),
+        ": S1 and S2 have the same entry 3, yet different entries at 2."
+    );
+    assert_eq!(cause("given S1 log=\"1:SET x A\"\ngiven S2 log=\"1:SET x B\"", "timeout S1\nsettle"), ".");
+}
+
+#[test]
+fn why_names_the_rules_that_are_ours() {
+    let unruled = |changes: &str, rest: &str, subject: fn(&Run) -> Subject| {
+        let run = Run::from_script(&format!("set changes={changes}\ntimeout S1\nrun 200ms\n{rest}"));
+        let why = super::why(&run.checked().cluster, &run.events, subject(&run)).expect("it exists");
+        if why.rule.is_some() { String::new() } else { why.unruled }
+    };
+    let (leader, log) = (|_: &Run| Subject::Role(ServerId(1)), |_: &Run| Subject::Log(ServerId(1)));
+    let latest = |run: &Run| Subject::Event(run.events.last().expect("something happened").id);
+    let waits = "kill S3\nrun 200ms\nremove S2";
+    for subject in [leader, latest] {
+        assert!(
+            unruled("careful", waits, subject).contains("only once a majority of the new voters answers")
+        );
+        assert_eq!(unruled("book", waits, subject), "");
+        assert_eq!(unruled("careful", "remove S2", subject), "");
+    }
+    assert!(unruled("careful", "kill S3\nremove S2\nrun 400ms", log).contains("takes back a change"));
+}

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::explanation::{Explanation, RootCause, Sentences};
+use super::start;
 use crate::check::{Invariant, Violation};
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
@@ -142,12 +143,13 @@ fn find_request_applied_twice(before: &[Event]) -> Option<(Index, Index, String)
     twice
 }
 
-/// Explains lost or diverging data by a forgetful disk, a disabled rule, a hand-made message or a wrong
-/// clock.
+/// Explains lost or diverging data by a forgetful disk, a disabled rule, a hand-made message or start, or a
+/// wrong clock.
 fn explain_fault(cluster: &Cluster, before: &[Event], violation: &Violation) -> Option<Explanation> {
     let (cause, root, helps, remedy) = blame_lost_writes(before)
         .or_else(|| blame_disabled_rules(before, cluster, violation.invariant))
         .or_else(|| blame_forged_message(before))
+        .or_else(|| blame_start(cluster, violation.invariant))
         .or_else(|| blame_clock_drift(cluster))?;
     let consequence = vec![phrase!("follows.violation", text = &violation.text)];
     Some(Sentences { cause: vec![cause], consequence, advice: vec![helps] }.explain(root, remedy))
@@ -222,6 +224,20 @@ fn blame_forged_message(before: &[Event]) -> Option<Fault> {
     })?;
     let cause = phrase!("cause.hand_made", to = made.to, kind = made.kind, from = made.from);
     Some((cause, RootCause::HandMade, phrase!("helps.hand_made"), Vec::new()))
+}
+
+/// Blames the `given` lines. With no other fault, logs and leaders can only go wrong from a start that Raft can't
+/// reach, even if it isn't known what is wrong with it. Answers and leases can also go wrong by settings and clocks.
+fn blame_start(cluster: &Cluster, invariant: Invariant) -> Option<Fault> {
+    let has_other_causes =
+        matches!(invariant, Invariant::Linearizability | Invariant::LoneLease | Invariant::TrueRefusals);
+    let (servers, given) = cluster.given.as_ref()?;
+    let cause = match start::find_flaw(*servers, given) {
+        Some(flaw) => phrase!("cause.start.because", flaw = flaw),
+        None if has_other_causes => return None,
+        None => phrase!("cause.start"),
+    };
+    Some((cause, RootCause::HandMade, phrase!("helps.start"), Vec::new()))
 }
 
 /// Blames a clock that drifts more than leases allow.

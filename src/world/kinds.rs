@@ -92,7 +92,7 @@ kinds! {
         Checkquorum "checkquorum": Setting::Checkquorum(_),
         Reads "reads": Setting::Reads(_),
         Sessions "sessions": Setting::Sessions(_),
-        Membership "membership": Setting::Membership(_),
+        Membership "membership": Setting::Membership(_) | Setting::Changes(_),
         EarlySend "early-send": Setting::EarlySend(_),
         Noop "noop": Setting::Noop(_),
         SnapshotEvery "snapshot-every": Setting::SnapshotEvery(_),

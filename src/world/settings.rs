@@ -3,7 +3,7 @@
 use super::Dice;
 use super::kinds::SettingKind;
 use crate::raft::Micros;
-use crate::raft::options::Membership;
+use crate::raft::options::{Changes, Membership};
 use crate::sim::settings::{Reads, Setting};
 
 /// Draws a setting of any kind.
@@ -34,7 +34,12 @@ fn random_setting(dice: &mut Dice, kind: SettingKind) -> Setting {
             Setting::Reads(dice.pick(&[Reads::Index, Reads::Lease, Reads::Lease, Reads::Log, Reads::Local]))
         }
         SettingKind::Sessions => Setting::Sessions(dice.one_in(2)),
-        SettingKind::Membership => Setting::Membership(dice.pick(&[Membership::Single, Membership::Joint])),
+        SettingKind::Membership => dice.pick(&[
+            Setting::Membership(Membership::Single),
+            Setting::Membership(Membership::Joint),
+            Setting::Changes(Changes::Careful),
+            Setting::Changes(Changes::Book),
+        ]),
         SettingKind::EarlySend => Setting::EarlySend(dice.one_in(2)),
         SettingKind::Noop => Setting::Noop(dice.one_in(2)),
         SettingKind::SnapshotEvery => Setting::SnapshotEvery(dice.pick(&[0, 1, 3, 10])),

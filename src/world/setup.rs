@@ -2,8 +2,8 @@
 
 use super::Dice;
 use crate::raft::Micros;
-use crate::raft::options::Membership;
-use crate::sim::settings::{Reads, Setting, Settings, Share};
+use crate::raft::options::{Changes, Membership};
+use crate::sim::settings::{Reads, Setting, Share};
 use crate::sim::statement::Setup;
 
 /// Draws a setup that includes the `fixed` settings.
@@ -13,18 +13,20 @@ pub(super) fn random_setup(dice: &mut Dice, fixed: &[Setting]) -> Setup {
         .into_iter()
         .chain(protocol_settings(dice))
         .chain(clock_settings(dice))
+        // Taken from the seed, so that no draw moves and every world keeps its other settings.
+        .chain(seed.is_multiple_of(3).then_some(Setting::Changes(Changes::Book)))
         .collect();
-    Setup { servers, seed, settings: merge_settings(&drawn, fixed), ..Setup::default() }
+    Setup { servers, seed, ..merge_settings(&drawn, fixed) }
 }
 
 /// Applies the fixed settings over the drawn ones. Leases need stickiness, so whichever of the two isn't fixed is
 /// adjusted.
-fn merge_settings(drawn: &[Setting], fixed: &[Setting]) -> Settings {
+fn merge_settings(drawn: &[Setting], fixed: &[Setting]) -> Setup {
     let amends = [None, Some(Setting::Reads(Reads::Index)), Some(Setting::Stickiness(true))];
     let tries = amends.into_iter().filter_map(|amend| {
-        let mut settings = Settings::default();
+        let mut setup = Setup::default();
         let all: Vec<Setting> = drawn.iter().copied().chain(amend).chain(fixed.iter().copied()).collect();
-        settings.set_all(&all).is_ok().then_some(settings)
+        setup.set_all(&all).is_ok().then_some(setup)
     });
     tries.into_iter().next().unwrap_or_default()
 }

@@ -23,6 +23,7 @@ fn fuzzing_finds_no_fault_and_exercises_everything() {
         "kill start wipe pause resume clock partition heal hold release drop deliver duplicate timeout";
     let changes = "transfer add promote remove reconfigure snapshot sync beat settle write";
     let settings = "prevote=on stickiness=on checkquorum=on early-send=on noop=off membership=joint \
+                    changes=careful changes=book \
                     reads=index reads=lease reads=log clock-drift snapshot-every snapshot-chunk pipelining";
     let names = [faults, changes, settings].into_iter().flat_map(|names| names.split_whitespace());
     let more = [

@@ -6,10 +6,16 @@ use super::page::page;
 use crate::lesson::markdown::slug;
 
 /// Each document's file name, page name, title and text.
-const DOCUMENTS: [(&str, &str, &str, &str); 3] = [
+const DOCUMENTS: [(&str, &str, &str, &str); 4] = [
     ("lessons.md", "writing.html", "How to write a lesson", include_str!("../../../docs/lessons.md")),
     ("teaching.md", "teaching.html", "Teaching with Raftarium", include_str!("../../../docs/teaching.md")),
     ("script.md", "script.html", "The script", include_str!("../../../docs/script.md")),
+    (
+        "differences.md",
+        "differences.html",
+        "Where Raftarium differs",
+        include_str!("../../../docs/differences.md"),
+    ),
 ];
 
 /// Returns the name and HTML of each page.

@@ -23,6 +23,21 @@ fn small_scope(actions: u8, kinds: &[Kind], rule: Option<Rule>) -> Scope {
 }
 
 #[test]
+fn changes_are_safe_with_either_value_of_the_setting() {
+    for way in ["single", "joint"] {
+        let states = ["careful", "book"].map(|changes| {
+            let mut scope = small_scope(3, &[Kind::Cut], None);
+            scope.limits = scope.limits.with(Kind::MembershipChange, 2);
+            scope.setup_script = setup_script(3, &format!("membership={way} changes={changes}"), None);
+            let exploration = explore(scope);
+            assert!(exploration.counterexample().is_none(), "{way} {changes}");
+            exploration.progress().states
+        });
+        assert_ne!(states[0], states[1], "the setting makes no difference to {way} changes");
+    }
+}
+
+#[test]
 fn a_counterexample_is_minimal_and_its_script_passes() {
     let exploration = explore(small_scope(4, &[Kind::Write, Kind::Cut], Some(Rule::VoteForFreshLog)));
     let found = exploration.counterexample().expect("a server without the entry is elected");

@@ -9,7 +9,7 @@ pub(crate) mod slider;
 use yew::prelude::*;
 
 use crate::script::settings::{SETTINGS, SettingInfo, all};
-use crate::sim::settings::{Setting, Settings};
+use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::msg::Msg;
@@ -26,7 +26,7 @@ pub struct Props {
 
 #[component]
 pub fn SettingsPanel(props: &Props) -> Html {
-    let (settings, send) = (&props.moment.cluster.settings, &props.send);
+    let (settings, send) = (&all(&props.moment.cluster.settings, props.moment.cluster.rules), &props.send);
     let slider = |(name, turn): &(&'static str, slider::ValueKind)| {
         html! { <Slider key={*name} info={info(name)} turn={*turn} value={value(settings, name)} send={send.clone()} /> }
     };
@@ -47,9 +47,9 @@ pub fn SettingsPanel(props: &Props) -> Html {
     }
 }
 
-fn preset_button(settings: &Settings, preset: &'static presets::Preset, send: &Callback<Msg>) -> Html {
+fn preset_button(settings: &[Setting], preset: &'static presets::Preset, send: &Callback<Msg>) -> Html {
     let set = preset.settings();
-    let chosen = set.iter().all(|setting| all(settings).contains(setting));
+    let chosen = set.iter().all(|setting| settings.contains(setting));
     let press = send.reform(move |_: MouseEvent| Msg::Say(Statement::Set(set.clone())));
     html! {
         <button key={preset.name} class={classes!("btn", chosen.then_some("primary"))} aria-pressed={chosen.to_string()} title={preset.text} onclick={press}>
@@ -68,7 +68,7 @@ fn help_text(info: &SettingInfo, now: &str) -> Html {
     html! { <small>{ info.summary }<b class={classes!(unsaid)}>{ format!(" Usually {}.", info.default) }</b></small> }
 }
 
-/// Returns the current value of the setting with this name.
-fn value(settings: &Settings, name: &str) -> Setting {
-    all(settings)[SETTINGS.iter().position(|info| info.name == name).expect("each dial has a setting")]
+/// Picks the setting with this name from [`all`] of them.
+fn value(settings: &[Setting], name: &str) -> Setting {
+    settings[SETTINGS.iter().position(|info| info.name == name).expect("each dial has a setting")]
 }

@@ -64,7 +64,7 @@ fn with_change(recording: &Recording, line: &str) -> Result<Recording, String> {
     let mut changed = recording.clone();
     match parsed.ok_or(expected)? {
         Line::Act(Statement::Set(settings)) => {
-            changed.setup.settings.set_all(&settings)?;
+            changed.setup.set_all(&settings)?;
             retain(&mut changed, |statement| remove_settings(statement, &settings));
         }
         Line::Act(Statement::Break(rules)) => {

@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use crate::recording::Frame;
 use crate::script::settings::changed_settings;
-use crate::sim::settings::{Setting, Settings};
+use crate::sim::cluster::Cluster;
+use crate::sim::settings::Setting;
 use crate::ui::base::moment::Moment;
 use crate::why;
 use crate::words::{self, Concern};
@@ -40,7 +41,7 @@ pub fn Concerns(props: &Props) -> Html {
     html! {
         <div class="concerns">
             <p role="status" class={classes!(all.get(index).is_some_and(|one| one.grave).then_some("grave"))}>
-                { draw_concern(all.get(index), &cluster.settings) }
+                { draw_concern(all.get(index), cluster) }
             </p>
             if all.len() > 1 {
                 <div class="concern-pages">
@@ -86,9 +87,9 @@ fn repeated_elections(Frame { cluster, figures, .. }: &Frame) -> Option<String> 
     })
 }
 
-fn draw_concern(concern: Option<&Concern>, settings: &Settings) -> Html {
+fn draw_concern(concern: Option<&Concern>, cluster: &Cluster) -> Html {
     let (head, text) = match concern {
-        None => ("Stable ", summary(settings)),
+        None => ("Stable ", summary(cluster)),
         Some(concern) if concern.grave => ("Unstable ", concern.text.clone()),
         Some(concern) => ("Slower ", concern.text.clone()),
     };
@@ -96,8 +97,10 @@ fn draw_concern(concern: Option<&Concern>, settings: &Settings) -> Html {
 }
 
 /// Lists the settings that differ from their defaults.
-fn summary(settings: &Settings) -> String {
-    let changed: Vec<String> = changed_settings(settings).iter().map(Setting::to_string).collect();
+fn summary(cluster: &Cluster) -> String {
+    let settings = &cluster.settings;
+    let changed: Vec<String> =
+        changed_settings(settings, cluster.rules).iter().map(Setting::to_string).collect();
     match (changed.is_empty(), settings.timers) {
         (true, _) => "These are the default settings.".into(),
         (_, false) => "Timers are off: nothing happens by itself.".into(),
