@@ -6,12 +6,18 @@
 //! The feature `texts` adds parsing ([`markdown`], [`read`]), assembling a [`course`] and [checking](check) it. The
 //! page loads [`data`] that was rendered at build time; only its worker parses texts, to preview drafts.
 
+#[cfg(any(feature = "app", feature = "texts"))]
+pub(crate) mod attempt;
 pub mod challenge;
 pub mod code;
 pub mod data;
 pub mod describe;
+#[cfg_attr(not(any(feature = "app", feature = "texts")), allow(dead_code))]
+pub(crate) mod means;
 pub mod pasted;
 pub mod stage;
+#[cfg(any(feature = "app", feature = "texts"))]
+mod too_late;
 pub mod verdict;
 
 #[cfg(feature = "texts")]
@@ -38,6 +44,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 pub use challenge::{Challenge, Grade};
+pub use means::Means;
 pub use stage::Stage;
 
 use crate::script::line::{Claim, Condition};

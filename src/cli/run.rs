@@ -15,8 +15,9 @@ use crate::export::history;
 use crate::script::file::{MAX_SCRIPT_BYTES, ScriptErrors, Source};
 use crate::script::run::{Failure, Observer, Unexpected};
 use crate::script::{self, Script};
-use crate::sim::event::Event;
+use crate::sim::event::{Event, Trigger};
 use crate::store::text::quoted;
+use crate::why::{RootCause, explain_main_problem};
 
 /// Runs all files and prints a summary.
 pub fn run(arguments: &Run) -> ExitCode {
@@ -33,6 +34,8 @@ pub fn run(arguments: &Run) -> ExitCode {
             histories: arguments.history.is_some().then_some(&mut histories),
             output: &mut output,
             table: table.as_mut(),
+            acts: Vec::new(),
+            cause: None,
         };
         let Some(script) = reporter.read(path) else {
             files_ok = false;
@@ -83,6 +86,10 @@ struct Reporter<'a> {
     histories: Option<&'a mut Vec<NamedHistory>>,
     output: &'a mut Output,
     table: Option<&'a mut Table>,
+    /// The events of this case's statements, if it began with `given`.
+    acts: Vec<Event>,
+    /// What was made by hand and broke a guarantee in this case, until it is printed.
+    cause: Option<String>,
 }
 
 impl Reporter<'_> {
@@ -150,6 +157,9 @@ impl Observer for Reporter<'_> {
         if let Some(table) = &mut self.table {
             table.record_event(event, &watched.cluster);
         }
+        if watched.cluster.given.is_some() && matches!(event.trigger, Trigger::Act(_)) {
+            self.acts.push(event.clone());
+        }
         let rules = watched.cluster.rules;
         if self.json {
             self.output.line(json::event(event, rules));
@@ -159,6 +169,10 @@ impl Observer for Reporter<'_> {
     }
 
     fn ended(&mut self, name: Option<&str>, watched: &CheckedCluster) {
+        let (violations, acts) = (watched.witness.violations(), std::mem::take(&mut self.acts));
+        let is_suspect = watched.cluster.given.is_some() && !violations.is_empty();
+        let problem = is_suspect.then(|| explain_main_problem(&watched.cluster, violations, &acts)).flatten();
+        self.cause = problem.filter(|it| it.root_cause == RootCause::HandMade).map(|it| it.cause);
         if let Some(table) = &mut self.table {
             table.end_run(watched.cluster.now);
         }
@@ -181,6 +195,7 @@ impl Observer for Reporter<'_> {
             self.output.line(json::violation(self.file, unexpected));
         } else {
             self.output.line(unexpected.explain(self.file));
+            self.cause.take().into_iter().for_each(|cause| self.output.line(format!("  {cause}")));
         }
     }
 }

@@ -112,11 +112,10 @@ impl Challenge {
     /// # Errors
     /// If the challenge forbids it.
     pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
-        let text = match statement {
-            Statement::Note(_) => return Ok(()),
-            Statement::Ask { .. } => "command".to_owned(),
-            other => other.to_string(),
-        };
+        if matches!(statement, Statement::Note(_)) {
+            return Ok(());
+        }
+        let text = statement_text(statement);
         let among = |list: &[String]| list.iter().any(|word| starts_with_words(&text, word));
         let is_allowed = match &self.only {
             Some(only) => among(only),
@@ -130,7 +129,12 @@ impl Challenge {
     }
 }
 
+/// Returns a statement as lists of allowed statements name it.
+pub(super) fn statement_text(statement: &Statement) -> String {
+    if matches!(statement, Statement::Ask { .. }) { "command".into() } else { statement.to_string() }
+}
+
 /// Returns whether a statement begins with these whole words.
-fn starts_with_words(text: &str, words: &str) -> bool {
+pub(super) fn starts_with_words(text: &str, words: &str) -> bool {
     text.strip_prefix(words).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
 }

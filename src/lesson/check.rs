@@ -1,13 +1,17 @@
 //! Validates a course by running it. Every script must pass, exactly the answers marked as right must come true, and
 //! each goal must hold after its solution but not before.
 
+mod attempts;
 mod redundancy;
 
+pub use attempts::{Attempts, try_attempts};
 pub use redundancy::find_redundant_statements;
 
 use super::course::Course;
+use super::means::parse_lines;
 use super::read::{Ask, Lesson, Part, Sheet, Task};
-use super::{Fault, Goal, Passage, Stage};
+use super::{Challenge, Fault, Goal, Passage, Stage};
+use crate::script::Line;
 use crate::script::line::Claim;
 
 /// Plays all lessons and challenges, and returns their faults.
@@ -52,6 +56,30 @@ pub fn challenge(sheet: &Sheet) -> Vec<Fault> {
         });
     }
     player.faults
+}
+
+/// Calls `visit` for each task and challenge, with the run as it is when the learner begins.
+fn each_task(course: &Course, mut visit: impl FnMut(&Stage, &Task, Option<&Challenge>)) {
+    for lesson in &course.lessons {
+        let mut stage = Stage::default();
+        for step in &lesson.steps {
+            step.show.iter().for_each(|show| drop(stage.play(show)));
+            match &step.part {
+                Part::Ask(ask) => drop(stage.play(&ask.reveal)),
+                Part::Do(task) => {
+                    visit(&stage, task, None);
+                    stage.allow_violations();
+                    stage.play(&task.solution);
+                }
+                Part::Read | Part::Challenge(_) => {}
+            }
+        }
+    }
+    for sheet in &course.challenges {
+        let mut stage = Stage::default();
+        stage.play(&sheet.challenge.start);
+        visit(&stage, &sheet.task, Some(&sheet.challenge));
+    }
 }
 
 /// Plays a lesson and collects faults. After a script fails, the rest of its run is skipped to avoid follow-up errors.
@@ -104,6 +132,13 @@ impl LessonChecker {
         }
         if task.goals.iter().any(|goal| matches!(goal.condition.claim, Claim::Violated(_))) {
             self.stage.allow_violations();
+        }
+        for line in parse_lines(&task.solution.text) {
+            if let Line::Act(statement) = line
+                && let Err(why) = task.means.check_allowed(&statement)
+            {
+                self.faults.push(task.solution.fault(format!("the solution does not count: {why}")));
+            }
         }
         self.play(&task.solution);
         if self.has_failed {

@@ -15,7 +15,7 @@ mod question;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, Goal};
+use super::{Challenge, Goal, Means};
 
 pub use question::{AnswerMethod, Ask, Choice};
 
@@ -63,6 +63,9 @@ pub struct ChallengeSummary {
     /// Whether it starts with one of Raft's rules switched off.
     #[serde(default, rename = "breaks", skip_serializing_if = "is_default")]
     pub breaks_rule: bool,
+    /// The first lesson that contains it or links to it, or `None` if none does.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub lesson: Option<String>,
 }
 
 /// A rendered lesson.
@@ -135,6 +138,9 @@ pub struct Task {
     pub dial: Option<Dial>,
     /// A script that reaches the goal.
     pub solution: String,
+    /// The statements that its text allows.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub means: Means,
 }
 
 /// A slider in a task, which changes one setting.

@@ -22,8 +22,8 @@ pub fn describe(condition: &Condition) -> String {
                 whole(format!("{} {}", describe_subject(*who), fields.join(" and ")))
             }
         },
-        Claim::Holds(who, item) => whole(format!("{} has {item} in its store", describe_subject(*who))),
-        Claim::Lacks(who, item) => whole(format!("{} has no {item} in its store", describe_subject(*who))),
+        Claim::Holds(who, item) => whole(format!("{} has {item} in its data", describe_subject(*who))),
+        Claim::Lacks(who, item) => whole(format!("{} has no {item} in its data", describe_subject(*who))),
         Claim::Reply(id, Reply::Pending) => format!("{} {is} waiting for an answer", describe_client(*id)),
         Claim::Reply(id, Reply::Unknown) => format!("{} {has} given up waiting", describe_client(*id)),
         Claim::Reply(id, reply) => format!("{} {has} been told {reply}", describe_client(*id)),
@@ -39,6 +39,9 @@ pub fn describe(condition: &Condition) -> String {
         Claim::Violated(Invariant::ElectionSafety) if !negated => "one term has had two leaders".into(),
         Claim::Violated(Invariant::LeaderCompleteness) if !negated => {
             "a leader lacks a committed entry".into()
+        }
+        Claim::Violated(Invariant::Linearizability) if !negated => {
+            "a client has been given a wrong answer".into()
         }
         Claim::Violated(invariant) => format!("the promise “{}” {is} broken", invariant.name()),
         Claim::Linearizable => format!("what the clients were told {is} linearizable"),

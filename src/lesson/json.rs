@@ -11,10 +11,11 @@ use serde_json::json;
 use crate::lesson::check::check;
 use crate::lesson::course::{Course, Entry, Files};
 use crate::lesson::markdown::{html, html_inline};
+use crate::lesson::means::parse_lines;
 use crate::lesson::read::{Ask, Choice, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::target::Target;
 use crate::lesson::{Fault, Passage, data};
-use crate::script::{Line, parse_line};
+use crate::script::Line;
 use crate::sim::statement::Statement;
 
 /// Returns the name and content of each file.
@@ -69,12 +70,22 @@ fn table_of_contents(course: &Course) -> data::Contents {
         title: challenge.title.clone(),
         level: challenge.level,
         par: challenge.par,
-        breaks_rule: parse_lines(&challenge.start).any(|line| matches!(line, Line::Act(Statement::Break(_)))),
+        breaks_rule: parse_lines(&challenge.start.text)
+            .any(|line| matches!(line, Line::Act(Statement::Break(_)))),
+        lesson: course.lessons.iter().find(|lesson| offers(lesson, &challenge.id)).map(|it| it.id.clone()),
     };
     data::Contents {
         lessons: course.lessons.iter().map(lesson).collect(),
         challenges: course.challenges.iter().map(challenge).collect(),
     }
+}
+
+/// Returns whether a lesson contains a challenge or links to it.
+fn offers(lesson: &Lesson, challenge: &str) -> bool {
+    let link = format!("(challenge:{challenge})");
+    lesson.steps.iter().any(|step| {
+        step.prose.text.contains(&link) || matches!(&step.part, Part::Challenge(id) if id.text == challenge)
+    })
 }
 
 fn definitions(entries: &[Entry]) -> BTreeMap<&str, data::Definition> {
@@ -141,6 +152,7 @@ fn render_task(task: &Task) -> data::Task {
         then: task.explanation.as_ref().map(render_inline),
         dial: task.dial.clone(),
         solution: task.solution.text.clone(),
+        means: task.means.clone(),
     }
 }
 
@@ -155,11 +167,7 @@ fn render_sheet(sheet: &Sheet) -> data::Sheet {
 /// Returns the notes of a script, at which playback pauses.
 fn cues(script: &Passage) -> Vec<String> {
     let note = |line| if let Line::Act(Statement::Note(text)) = line { Some(text) } else { None };
-    parse_lines(script).filter_map(note).collect()
-}
-
-fn parse_lines(script: &Passage) -> impl Iterator<Item = Line> {
-    script.text.lines().filter_map(|line| parse_line(line).ok().flatten())
+    parse_lines(&script.text).filter_map(note).collect()
 }
 
 /// Returns the address of a link's target in the app.

@@ -6,9 +6,10 @@ mod front_matter;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::attempt::Assignment;
 use super::data::Dial;
 use super::markdown::{Block, Page, Section, page};
-use super::{Challenge, Fault, Goal, Passage};
+use super::{Challenge, Fault, Goal, Means, Passage};
 use crate::raft::Micros;
 use crate::script::parse_line;
 use crate::store::duration;
@@ -83,6 +84,14 @@ pub struct Task {
     pub dial: Option<Dial>,
     /// A script that reaches the goal.
     pub solution: Passage,
+    /// The statements that its text allows.
+    pub means: Means,
+}
+
+impl Task {
+    pub(super) fn assignment<'a>(&'a self, challenge: Option<&'a Challenge>) -> Assignment<'a> {
+        Assignment { goals: &self.goals, means: &self.means, solution: &self.solution.text, challenge }
+    }
 }
 
 /// A challenge with its text.
@@ -282,7 +291,8 @@ impl Reader<'_> {
     fn read_task(&mut self, block: &Block, solution: Option<&Block>) -> Option<Task> {
         let body = &block.body;
         let (mut goals, mut hints, mut then, mut text) = (Vec::new(), Vec::new(), None, Vec::new());
-        let mut dial = None;
+        let (mut dial, mut means) = (None, Means::default());
+        let list = |value: &str| value.split(',').map(|words| words.trim().to_owned()).collect();
         for (below, line) in body.text.lines().enumerate() {
             let passage = |text: &str| Passage {
                 file: body.file.clone(),
@@ -299,6 +309,9 @@ impl Reader<'_> {
                 Some(("dial", value)) => {
                     dial = read_dial(&passage(value)).map_err(|fault| self.faults.push(fault)).ok()
                 }
+                // With a capital letter, these words begin a sentence of the text.
+                Some(("only", value)) if line.starts_with("only") => means.only = list(value),
+                Some(("without", value)) if line.starts_with("without") => means.without = list(value),
                 _ => text.push(line),
             }
         }
@@ -313,7 +326,7 @@ impl Reader<'_> {
             return None;
         };
         let text = Passage { text: text.join("\n").trim().into(), ..body.clone() };
-        Some(Task { text, goals, hints, explanation: then, dial, solution })
+        Some(Task { text, goals, hints, explanation: then, dial, solution, means })
     }
 
     fn read_question(&mut self, block: &Block, reveal: Option<&Block>) -> Option<Ask> {

@@ -5,6 +5,8 @@
 
 use std::sync::Arc;
 
+#[cfg(feature = "texts")]
+use super::attempt::{Assignment, Attempt};
 use super::{Fault, Goal, Passage};
 use crate::check::invariants::Invariant;
 use crate::raft::Time;
@@ -125,6 +127,12 @@ impl Stage {
     pub fn advance_to(&mut self, at: Time, nth: u32) -> Result<(), String> {
         self.ensure_started()?;
         into_result(self.record_line(&Line::At { time: at, nth: Some(nth), line: None }))
+    }
+
+    /// Returns an attempt that begins here; `None` if the run hasn't begun.
+    #[cfg(feature = "texts")]
+    pub(super) fn begin_attempt<'a>(&self, assignment: Assignment<'a>) -> Option<Attempt<'a>> {
+        Some(Attempt::new(assignment, self.session.watched.clone()?, self.session.asker, 0))
     }
 
     /// Runs a line and records its events.

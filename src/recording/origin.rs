@@ -18,8 +18,8 @@ use crate::words;
 
 /// The version of the core, meaning all code that decides how a recording plays.
 ///
-/// Raise it by one when `cargo test --test it specimens` says so, and run that once more with `UPDATE=1`.
-pub const CORE: u32 = 3;
+/// Raise it by one when runs play differently, as `cargo it specimens` often detects, and run that with `UPDATE=1`.
+pub const CORE: u32 = 4;
 
 /// The prefix of the comment.
 pub(super) const COMMENT_PREFIX: &str = "# Core ";

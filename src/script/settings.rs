@@ -308,7 +308,12 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
         let known = match of_link {
             true => format!(" of a link{}", did_you_mean(&name, &all)),
             false => {
-                did_you_mean_or(&name, &all, "`help settings` lists them all; `SET key value` sets a key")
+                let command = format!(
+                    "did you mean `SET {} {}`? For a setting, see `help settings`",
+                    name.name(),
+                    value.name()
+                );
+                did_you_mean_or(&name, &all, &command)
             }
         };
         name.error(format!("unknown setting {}{known}", name.name())).of_content()

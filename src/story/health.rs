@@ -17,6 +17,9 @@ pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phra
     }
     let can_elect = scene.majority_side.is_some() && scene.stuck_leader().is_none();
     match (scene.working_leader(), standing::disturber(cluster), scene.stale_leader()) {
+        (None, ..) if !can_elect && scene.voters.len() == 1 => {
+            (phrase!("story.stuck"), phrase!("story.stuck.alone"))
+        }
         (None, ..) if !can_elect => (
             phrase!("story.stuck"),
             phrase!("story.stuck.means", needed = scene.majority_size(), voters = scene.voters.len()),

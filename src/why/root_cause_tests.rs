@@ -317,11 +317,8 @@ fn a_start_that_raft_cannot_reach_is_blamed() {
         cause("given S1 log=1,2,2 commit=3\ngiven S2 log=1,3\ngiven S3 log=1,2,2", "timeout S2\nsettle"),
         ": S1 has committed entry 3, yet S2 lacks that entry and could win an election."
     );
-    assert_eq!(
-        cause("given S1 log=1,1,3\ngiven S2 log=1,2,3", "timeout S1\nsettle"),
-        ": S1 and S2 have the same entry 3, yet different entries at 2."
-    );
-    assert_eq!(cause("given S1 log=\"1:SET x A\"\ngiven S2 log=\"1:SET x B\"", "timeout S1\nsettle"), ".");
+    // Nobody can have led term 1, because the others have never heard of it.
+    assert_eq!(cause("given S1 log=\"1:SET x A\"", "timeout S2\nsettle S2 S3"), ".");
 }
 
 #[test]

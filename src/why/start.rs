@@ -42,8 +42,7 @@ pub(super) fn find_flaw(servers: u16, given: &[Given]) -> Option<Phrase> {
     let terms = |id| Terms::new(id, given.iter().find(|given| given.server == id));
     let logs: Vec<Terms> = (1..=servers).map(ServerId).map(terms).collect();
     let mut pairs = logs.iter().flat_map(|one| logs.iter().map(move |other| (one, other)));
-    pairs
-        .find_map(|(one, other)| wins_without(one, other, &logs).or_else(|| differs_before_match(one, other)))
+    pairs.find_map(|(one, other)| wins_without(one, other, &logs))
 }
 
 /// Every server that can be elected has every committed entry (§5.4.3).
@@ -52,12 +51,4 @@ fn wins_without(one: &Terms, other: &Terms, logs: &[Terms]) -> Option<Phrase> {
     let votes = logs.iter().filter(|voter| voter.freshness() <= other.freshness()).count();
     (lacks && votes >= majority(logs.len()))
         .then(|| phrase!("start.lacks", s = one.server, index = one.commit, other = other.server))
-}
-
-/// Two logs that have an entry in common are equal before it (§5.3).
-fn differs_before_match(one: &Terms, other: &Terms) -> Option<Phrase> {
-    let agree = |index| one.at(index).zip(other.at(index)).map(|(a, b)| a == b);
-    let mut ends = one.runs.iter().map(|(last, _)| *last);
-    let index = ends.find(|index| agree(*index) == Some(false) && agree(index.next()) == Some(true))?;
-    Some(phrase!("start.differs", s = one.server, other = other.server, same = index.next(), index = index))
 }

@@ -237,7 +237,7 @@ fn blame_start(cluster: &Cluster, invariant: Invariant) -> Option<Fault> {
         None if has_other_causes => return None,
         None => phrase!("cause.start"),
     };
-    Some((cause, RootCause::HandMade, phrase!("helps.start"), Vec::new()))
+    Some((cause, RootCause::HandMade, phrase!("helps.given"), Vec::new()))
 }
 
 /// Blames a clock that drifts more than leases allow.

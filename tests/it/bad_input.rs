@@ -255,7 +255,7 @@ fn quotes_and_escapes() {
     check("note \"\\xff\"", "6: this is not UTF-8 text: `note \"text\"`", "     ^^^^^^");
     check(
         "set \"timers\"=off",
-        "5: unknown setting timers; `help settings` lists them all; `SET key value` sets a key: `set NAME=VALUE …`",
+        "5: unknown setting timers; did you mean `SET timers off`? For a setting, see `help settings`: `set NAME=VALUE …`",
         "    ^^^^^^^^",
     );
 }

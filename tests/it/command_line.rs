@@ -341,3 +341,12 @@ fn every_command_reports_a_truncated_recording() {
         assert!(text(&output.stderr).contains("end of this recording is missing"), "{arguments:?}");
     }
 }
+
+#[test]
+fn an_impossible_start_is_named_as_the_cause() {
+    let given = "given S1 log=1,2 commit=2\ngiven S2 log=1,3\ngiven S3 log=1,2\n";
+    let script =
+        Script::new("start", format!("set timers=off fsync=0ms\n{given}timeout S2\nsettle").as_bytes());
+    let printed = text(&raftarium(&["run", script.0.to_str().unwrap()], "").stdout);
+    assert_eq!(printed.matches("The start was set up by hand (`given`)").count(), 1, "{printed}");
+}

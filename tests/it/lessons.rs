@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use raftarium::cli::lesson::lists;
 use raftarium::cli::verify::challenges;
-use raftarium::lesson::check::{check, find_redundant_statements};
+use raftarium::lesson::check::{check, find_redundant_statements, try_attempts};
 use raftarium::lesson::code::Code;
 use raftarium::lesson::course::{Course, Files};
 use raftarium::lesson::read::Part;
@@ -54,6 +54,28 @@ fn every_script_runs_every_answer_is_right_and_every_goal_is_reached() {
 fn no_solution_has_a_redundant_statement() {
     let warnings = find_redundant_statements(&Course::read(&files(), &lists()).0);
     assert!(warnings.is_empty(), "{}", format_faults(&warnings));
+}
+
+#[test]
+fn no_attempt_ends_without_a_true_remark() {
+    let attempts = try_attempts(&Course::read(&files(), &lists()).0);
+    assert!(attempts.warnings.is_empty(), "{}", format_faults(&attempts.warnings));
+    assert!(attempts.accepted > 100 && attempts.solvable > 100 && attempts.too_late > 10, "{attempts}");
+}
+
+#[test]
+fn an_order_that_ends_without_a_reason_gives_a_warning() {
+    let warnings = |goal: &str| {
+        let task = LESSON
+            .replace("kill S1\nrun 1s", "kill S1\nrun 1s\nstart S1\nrun 1s")
+            .replace("S1 state=running", &format!("{goal}\ngoal: S1 state=crashed\ngoal: reply 1"))
+            .replace("```solution\nstart S1", "```solution\nkill S1\nINCR x\nrun 2s");
+        let (course, faults) = Course::read(&Files::from([("a/lesson.md".to_owned(), task)]), &lists());
+        assert_eq!((faults, check(&course)), (vec![], vec![]));
+        format_faults(&try_attempts(&course).warnings)
+    };
+    assert_eq!(warnings("S1 last=1"), "");
+    assert!(warnings("not S1 last>1").contains("after `INCR x`, `kill S1`"), "{}", warnings("not S1 last>1"));
 }
 
 /// Regression test: one crash used to solve this challenge, because the goal was checked before a new leader could be
@@ -223,6 +245,7 @@ fn errors_are_reported_with_their_line() {
     check_altered("kill S1\nrun 1s", "kill S1\nkill S1", 26, "refused");
     check_altered("goal: S1 state=running", "goal: S2 state=running", 35, "before anything was done");
     check_altered("goal: S1 state=running", "goal: S1 role=leader", 35, "does not reach the goal");
+    check_altered("Start S1.", "only: kill", 40, "is to be solved without `start S1`");
     check_altered("hint: `start S1`\n", "", 34, "expected `hint: …`");
     check_altered("start S1\n```\n", "start S1\n", 39, "has no end");
     check_altered(

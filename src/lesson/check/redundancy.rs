@@ -1,7 +1,8 @@
 //! Finds goals that are too easy to reach, by replaying each solution with one statement left out.
 
+use super::each_task;
 use crate::lesson::course::Course;
-use crate::lesson::read::{Part, Task};
+use crate::lesson::read::Task;
 use crate::lesson::{Fault, Passage, Stage};
 use crate::script::{Line, parse_line};
 use crate::sim::statement::Statement;
@@ -9,26 +10,7 @@ use crate::sim::statement::Statement;
 /// Returns a warning for each solution statement that isn't needed to reach the goal.
 pub fn find_redundant_statements(course: &Course) -> Vec<Fault> {
     let mut warnings = Vec::new();
-    for lesson in &course.lessons {
-        let mut stage = Stage::default();
-        for step in &lesson.steps {
-            step.show.iter().for_each(|show| drop(stage.play(show)));
-            match &step.part {
-                Part::Ask(ask) => drop(stage.play(&ask.reveal)),
-                Part::Do(task) => {
-                    warnings.extend(redundant_statements_of_task(&stage, task));
-                    stage.allow_violations();
-                    stage.play(&task.solution);
-                }
-                Part::Read | Part::Challenge(_) => {}
-            }
-        }
-    }
-    for sheet in &course.challenges {
-        let mut stage = Stage::default();
-        stage.play(&sheet.challenge.start);
-        warnings.extend(redundant_statements_of_task(&stage, &sheet.task));
-    }
+    each_task(course, |start, task, _| warnings.extend(redundant_statements_of_task(start, task)));
     warnings
 }
 

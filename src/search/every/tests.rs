@@ -26,8 +26,10 @@ fn small_scope(actions: u8, kinds: &[Kind], rule: Option<Rule>) -> Scope {
 fn changes_are_safe_with_either_value_of_the_setting() {
     for way in ["single", "joint"] {
         let states = ["careful", "book"].map(|changes| {
-            let mut scope = small_scope(3, &[Kind::Cut], None);
-            scope.limits = scope.limits.with(Kind::MembershipChange, 2);
+            let mut scope = small_scope(3, &[Kind::Cut, Kind::MembershipChange, Kind::Once], None);
+            // Only a careful leader accepts this while a change is unfinished.
+            let voters = (1..=3).map(crate::raft::ServerId).collect();
+            scope.extra_statement = Some(crate::sim::statement::Statement::Reconfigure { voters, at: None });
             scope.setup_script = setup_script(3, &format!("membership={way} changes={changes}"), None);
             let exploration = explore(scope);
             assert!(exploration.counterexample().is_none(), "{way} {changes}");

@@ -148,7 +148,7 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
             (slots.number("n"), slots.number("voters")) == (running, facts.voters.len()) && running < needed
         }
         "story.too_few.links" => has_cuts() && !facts.anyone_can_save() && !facts.anyone_can_win(),
-        "story.stuck" => !facts.anyone_can_save(),
+        "story.stuck" | "story.stuck.alone" => !facts.anyone_can_save(),
         "story.stuck.means" | "card.stuck.text" | "card.down.text" | "card.split.text" | "card.slow.text" => {
             is_quorum_right()
         }

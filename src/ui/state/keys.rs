@@ -101,7 +101,7 @@ pub const ACTIONS: &[Action] = &[
     action(Lessons, "Lessons and challenges", &[], Msg::Learn(LessonMsg::Show)),
     action(Lessons, "Notes for the lecturer, in a separate window", &[], Msg::OpenNotes),
     action(Lessons, "Verify a class's result codes", &[], Msg::Learn(LessonMsg::ShowResults(None))),
-    action(Lessons, "Today's rule to break", &[], Msg::Learn(LessonMsg::OpenDaily)),
+    action(Lessons, "Today's challenge: a rule to break", &[], Msg::Learn(LessonMsg::OpenDaily)),
     action(Lessons, "Next step", &["n"], Msg::Learn(LessonMsg::Next)),
     action(Lessons, "Previous step", &["b"], Msg::Learn(LessonMsg::Back)),
     action(

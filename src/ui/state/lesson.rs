@@ -13,6 +13,7 @@ pub(crate) mod effects;
 pub mod link;
 pub(crate) mod loading;
 pub(crate) mod opening;
+mod outlook;
 pub mod place;
 pub mod presenter;
 pub mod preview;

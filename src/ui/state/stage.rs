@@ -12,11 +12,11 @@ use std::rc::Rc;
 
 use crate::raft::ServerId;
 use crate::script::{self, Line};
-use crate::sim::statement::Statement;
 use crate::story::saved::highest_index;
 use crate::story::sides::{is_gone, sides};
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
+use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
@@ -121,12 +121,6 @@ fn run_line(model: &mut Model, text: &str) {
         },
         _ => drop(command::run_command_line(model, text)),
     }
-}
-
-/// Returns whether a line begins with its client, as `c2: GET x` does.
-fn names_client(text: &str, statement: &Statement) -> bool {
-    let begins_with = |name: String| text.trim_start().to_lowercase().starts_with(&name);
-    matches!(statement, Statement::Ask { client, .. } if begins_with(client.to_string()))
 }
 
 fn open_help(model: &mut Model, topic: Option<&str>) {

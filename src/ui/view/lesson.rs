@@ -17,7 +17,7 @@ pub(crate) mod task;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::recording::link::locks::Locks;
@@ -65,6 +65,7 @@ pub fn Panel(props: &Props) -> Html {
     let send = props.send.clone();
     // Scrolls the feedback into view. In a presentation the question too, because a clicker can't scroll.
     let is_told = matches!(learning.at.answer, AnswerState::Told(..)) || learning.at.reached.is_some();
+    let is_told = is_told || learning.at.outlook.dead_end.is_some();
     let is_asked = learning.at.shown && learning.step().is_some();
     use_effect_with((learning.at.step, is_told, is_asked), |(_, is_told, is_asked)| {
         if *is_told || *is_asked && is_presenting() {
@@ -75,6 +76,10 @@ pub fn Panel(props: &Props) -> Html {
         if *help != Default::default() {
             scroll_into_view(VERDICT_ID);
         }
+    });
+    let part = learning.step().map(|step| &step.part);
+    use_effect_with(matches!(part, Some(Part::Ask(ask)) if ask.html.contains(" data")), |is_about_data| {
+        show_data(*is_about_data);
     });
     let is_listing = learning.link.is_none() && matches!(learning.index, LoadState::Here(_));
     use_effect_with((learning.link.clone(), learning.is_staged(), is_listing), |_| {
@@ -105,6 +110,13 @@ fn focus_heading() -> Option<()> {
     // The body has the focus if the focused element went away with the previous step.
     document.active_element().filter(|focused| focused.matches("body, .top *, .lesson *") == Ok(true))?;
     document.query_selector(".lesson h2[tabindex]").ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()
+}
+
+/// Ticks or clears *Log and data*, which a phone shows in place of the ring. Returns `None` if there is no such box.
+fn show_data(is_shown: bool) -> Option<()> {
+    let tick = web_sys::window()?.document()?.query_selector(".show-logs input").ok()??;
+    tick.dyn_into::<HtmlInputElement>().ok()?.set_checked(is_shown);
+    Some(())
 }
 
 /// Returns whether the page is in presentation mode.

@@ -34,7 +34,15 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
         Ok(lines) if lines.is_empty() => {}
         Ok(lines) => {
             print_line(model, LineContent::Typed { text: text.into(), fault: None });
-            lines.into_iter().for_each(|line| execute(model, line));
+            for mut line in lines {
+                lesson::requests::fit_typed(
+                    &model.learning,
+                    &model.player.checked().cluster,
+                    text,
+                    &mut line,
+                );
+                execute(model, line);
+            }
             script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
         }
         Err(error) => {

@@ -5,6 +5,7 @@ pub(crate) mod read;
 use std::collections::BTreeMap;
 
 pub use crate::ui::state::lesson::data::read::{definitions, index, lesson, passage, sheet};
+use crate::ui::state::lesson::progress::Progress;
 
 pub use crate::lesson::data::{AnswerMethod, Ask, Choice, Dial, Lesson, Part, Sheet, Step, Task};
 
@@ -33,10 +34,32 @@ pub struct IndexEntry {
     pub for_builders: bool,
     /// Whether a challenge starts with one of Raft's rules switched off.
     pub breaks_rule: bool,
+    /// The lesson that prepares for a challenge, or `None` if it needs none.
+    pub lesson: Option<String>,
 }
 
 impl Index {
-    /// Returns the challenge for `day`, in days since 1970. It is the same for everybody.
+    /// Returns the challenge for `day` among those whose lesson is finished, preferably one that breaks a rule. If there
+    /// is none, it is the first lesson's.
+    pub(crate) fn fitting_challenge(&self, day: u32, progress: &Progress) -> Option<&IndexEntry> {
+        let is_finished = |id: &String| {
+            let lesson = self.lessons.iter().find(|lesson| lesson.id == *id);
+            lesson.and_then(|lesson| lesson.steps.last()).is_some_and(|last| progress.of(id, last).is_some())
+        };
+        let mut fitting: Vec<&IndexEntry> =
+            self.challenges.iter().filter(|listed| listed.lesson.as_ref().is_none_or(is_finished)).collect();
+        if fitting.iter().any(|listed| listed.breaks_rule) {
+            fitting.retain(|listed| listed.breaks_rule);
+        }
+        match (day as usize).checked_rem(fitting.len()) {
+            Some(turn) => Some(fitting[turn]),
+            None => self.lessons.iter().find_map(|lesson| {
+                self.challenges.iter().find(|listed| listed.lesson.as_ref() == Some(&lesson.id))
+            }),
+        }
+    }
+
+    /// Returns the challenge for `day`, in days since 1970, for a learner who has finished every lesson.
     pub fn daily_challenge(&self, day: u32) -> Option<&IndexEntry> {
         let all: Vec<&IndexEntry> = self.challenges.iter().filter(|listed| listed.breaks_rule).collect();
         Some(all[(day as usize).checked_rem(all.len())?])

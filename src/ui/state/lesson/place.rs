@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::lesson::Grade;
-use crate::raft::ServerId;
+use crate::lesson::attempt::DeadEnd;
+use crate::raft::{ServerId, Time};
+use crate::sim::statement::ClientId;
 
 /// The open step, and what the learner has done in it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -25,6 +27,8 @@ pub struct StepState {
     pub(crate) picked: Option<BTreeSet<ServerId>>,
     /// The indexes of the goals that didn't hold when time last stopped after an action.
     pub(crate) unmet_goals: Vec<usize>,
+    /// What the learner is told about the run as it is now.
+    pub(crate) outlook: Outlook,
     /// How many hints are shown.
     pub hints: usize,
     pub solution: SolutionState,
@@ -38,6 +42,18 @@ pub struct StepState {
     pub(crate) setup_statement_count: usize,
     /// The revision of the run in which the goal was last reached.
     pub(crate) goal_reached_revision: u32,
+}
+
+/// What a task's card says about the run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Outlook {
+    /// Why the learner should start again, or `None` if there is no reason to.
+    pub dead_end: Option<DeadEnd>,
+    /// The run's edition and the moment at which the solution was last tried.
+    pub tried_at: Option<(u32, (Time, u32))>,
+    /// The client that sends typed commands, or `None` outside a task.
+    pub client: Option<ClientId>,
+    pub is_clock_off: bool,
 }
 
 impl StepState {

@@ -1,11 +1,12 @@
 //! The client requests in a step's script, so that the picture and the Write button match the step's text.
 
+use crate::lesson::means::{self, parse_lines};
 use crate::raft::ServerId;
-use crate::script::{Line, parse_line};
+use crate::script::Line;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
 use crate::store::Command;
-use crate::story::{Action, Offer};
+use crate::story::Offer;
 use crate::ui::base::label::command_label;
 use crate::ui::state::lesson::data::Part;
 use crate::ui::state::types::lesson::LessonState;
@@ -45,35 +46,36 @@ fn opening_requests(script: &str, cluster: &Cluster) -> Vec<UpcomingRequest> {
         .collect()
 }
 
-/// Returns the client and the write that the open task is about; `None` unless its solution has exactly one `SET`.
+/// Returns the solution of the task on screen.
+fn solution(learning: &LessonState) -> Option<&str> {
+    Some(&learning.task().filter(|_| learning.is_staged())?.solution)
+}
+
+/// Returns the write that the open task is about; `None` unless its solution has exactly one `SET`.
 pub(crate) fn task_write(learning: &LessonState) -> Option<(ClientId, Command)> {
-    only_write(&learning.task().filter(|_| learning.is_staged())?.solution)
+    means::only_write(solution(learning)?).map(|(client, operation)| (client, operation.command))
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn only_write(script: &str) -> Option<(ClientId, Command)> {
-    let mut writes = parse_lines(script).filter_map(|line| {
-        let Line::Act(Statement::Ask { client, operation }) = line else { return None };
-        matches!(operation.command, Command::Set { .. }).then_some((client, operation.command))
-    });
-    writes.next().filter(|_| writes.next().is_none())
-}
-
-/// Makes the Write button send the open task's write. In a challenge, who sends it where is left to the learner.
+/// Makes the Write button send the open task's write.
 pub(crate) fn fit_to_task(learning: &LessonState, mut offer: Offer) -> Offer {
-    if offer.action == Action::Write
-        && let Some((writer, command)) = task_write(learning)
-        && let [Statement::Ask { client, operation }] = &mut offer.statements[..]
-    {
+    let is_challenge = learning.sheet.is_some();
+    if let Some(command) = solution(learning).and_then(|it| means::fit_write(&mut offer, it, is_challenge)) {
         offer.title = format!("Write {}", command_label(&command));
-        operation.command = command;
-        if learning.sheet.is_none() {
-            (*client, operation.at) = (writer, None);
-        }
     }
     offer
 }
 
-fn parse_lines(script: &str) -> impl Iterator<Item = Line> {
-    script.lines().filter_map(|line| parse_line(line).ok().flatten())
+/// Gives a typed command to the client that the open task speaks of, unless the line names one.
+pub(crate) fn fit_typed(learning: &LessonState, cluster: &Cluster, text: &str, line: &mut Line) {
+    if let (Some(solution), Line::Act(statement)) = (solution(learning), line)
+        && !names_client(text, statement)
+    {
+        means::address(statement, solution, learning.sheet.is_some(), cluster);
+    }
+}
+
+/// Returns whether a line begins with its client, as `c2: GET x` does.
+pub(crate) fn names_client(text: &str, statement: &Statement) -> bool {
+    let begins_with = |name: String| text.trim_start().to_lowercase().starts_with(&name);
+    matches!(statement, Statement::Ask { client, .. } if begins_with(client.to_string()))
 }

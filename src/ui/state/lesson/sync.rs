@@ -12,7 +12,7 @@ use crate::ui::state::lesson::opening::adopt_run;
 use crate::ui::state::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
-use crate::ui::state::lesson::{LessonState, answers, consequence, state_mut};
+use crate::ui::state::lesson::{LessonState, answers, consequence, outlook, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::types::screen::{Panel, Rail};
 
@@ -34,6 +34,7 @@ pub fn sync_step(model: &mut Model) {
         judge_answer(model);
         check_goal(model);
     }
+    outlook::sync_outlook(model, is_over);
     let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };
     if model.learning.at.unmet_goals != unmet {
         state_mut(model).at.unmet_goals = unmet;
@@ -159,6 +160,9 @@ pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), Str
     answers::reject_double_click_on_answer(model, statement)?;
     if let Some(sheet) = &model.learning.sheet {
         sheet.challenge.allows(statement)?;
+    }
+    if let Some(task) = model.learning.task().filter(|_| model.learning.at.reached.is_none()) {
+        task.means.check_allowed(statement)?;
     }
     if model.learning.task().is_some() {
         consequence::prepare_for_action(model);

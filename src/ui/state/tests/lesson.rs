@@ -2,6 +2,7 @@
 
 pub(crate) mod actions;
 pub(crate) mod answers;
+mod dead_ends;
 pub(crate) mod navigation;
 mod picture;
 mod results;
@@ -140,7 +141,7 @@ fn a_step_pauses_for_its_question_and_then_reveals_the_answer() {
     assert_eq!(model.learning.at.answer, AnswerState::Given(Some(1)));
     watch(&mut model);
     assert_eq!(model.learning.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
-    assert_eq!(model.learning.at.remark.as_deref(), Some("S1's timer ran out first"));
+    assert_eq!(model.learning.at.remark.as_deref(), Some("S3's timer ran out first"));
     assert_eq!(step_outcome(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong));
     learn(&mut model, LessonMsg::Answer(Some(0)));
     assert_eq!(

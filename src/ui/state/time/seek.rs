@@ -14,6 +14,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::time::lost::{LostMark, lost_in};
 use crate::ui::state::time::origins;
+use crate::words::language::phrase;
 
 /// How far past the end of the run to search for a turning point.
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
@@ -83,6 +84,8 @@ pub(crate) fn play_or_pause(model: &mut Model) {
     model.playback.playing = !model.playback.playing;
     if !model.playback.playing {
         model.telling.on_pause(&model.frame, model.player.events());
+    } else if !model.frame.cluster.settings.timers && model.player.next_at().is_none() && !model.is_live() {
+        model.telling.remark(model.now, phrase!("clock.off").to_string());
     }
     model.window.settle();
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::lesson::attempt::Assignment;
 use crate::lesson::code::VerifyError;
 use crate::lesson::pasted::Submission;
 use crate::lesson::verdict::Confirmed;
@@ -100,10 +101,32 @@ impl LessonState {
         }
     }
 
+    /// Returns what the open task or challenge is judged by.
+    pub(crate) fn assignment(&self) -> Option<Assignment<'_>> {
+        let Task { goals, means, solution, .. } = self.task()?;
+        Some(Assignment {
+            goals,
+            means,
+            solution,
+            challenge: self.sheet.as_ref().map(|sheet| &sheet.challenge),
+        })
+    }
+
+    /// Returns the challenge to try after the open one, in the order of the lessons: the next that isn't solved, or
+    /// else simply the next.
+    pub(crate) fn next_challenge(&self) -> Option<&data::IndexEntry> {
+        let (LoadState::Here(index), Some(sheet)) = (&self.index, &self.sheet) else { return None };
+        let mut all: Vec<&data::IndexEntry> = index.challenges.iter().collect();
+        all.sort_by_key(|listed| index.lessons.iter().position(|it| Some(&it.id) == listed.lesson.as_ref()));
+        let position = all.iter().position(|listed| listed.id == sheet.challenge.id)?;
+        let others = || all[position + 1..].iter().chain(&all[..position]).copied();
+        others().find(|listed| self.progress.solution(&listed.id).is_none()).or_else(|| others().next())
+    }
+
     /// Returns today's challenge, once the date and the index are known.
     pub(crate) fn daily_challenge(&self) -> Option<&data::IndexEntry> {
         let LoadState::Here(index) = &self.index else { return None };
-        index.daily_challenge(self.review_state.today?)
+        index.fitting_challenge(self.review_state.today?, &self.progress)
     }
 
     /// Returns whether the open lesson is shown in everyday words.

@@ -5,6 +5,7 @@ use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::script;
+use crate::sim::statement::ClientId;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::draw::auto_scroll::scroll_into_view;
@@ -65,10 +66,11 @@ pub struct Props {
 
 #[component]
 pub fn CommandLine(props: &Props) -> Html {
+    let client = use_context::<ClientId>().unwrap_or(ClientId(1));
     let input = use_input(props, "Command".into(), "SET x 1, or help".into(), true);
     html! {
         <div class="ask">
-            <span aria-hidden="true">{ "c1›" }</span>
+            <span aria-hidden="true">{ format!("{client}›") }</span>
             { input }
             <kbd aria-hidden="true">{ "/" }</kbd>
         </div>

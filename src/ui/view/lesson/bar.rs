@@ -49,8 +49,11 @@ fn name(learning: &LessonState) -> String {
             )
         }
         (None, Some(sheet)) => {
-            let is_daily = learning.daily_challenge().is_some_and(|daily| daily.id == sheet.challenge.id);
-            let kind = if is_daily { "Today's rule to break" } else { "Challenge" };
+            let kind = match learning.daily_challenge().filter(|daily| daily.id == sheet.challenge.id) {
+                Some(daily) if daily.breaks_rule => "Today's rule to break",
+                Some(_) => "Today's challenge",
+                None => "Challenge",
+            };
             format!("{kind} · level {} of 5", sheet.challenge.level)
         }
         (None, None) => "Learn".into(),

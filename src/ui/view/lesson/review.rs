@@ -76,9 +76,15 @@ fn next_step(learning: &LessonState) -> Option<Offer> {
 
 fn daily_offer(learning: &LessonState) -> Option<Offer> {
     let daily = learning.daily_challenge()?;
-    let label = match learning.progress.solution(&daily.id) {
-        Some(_) => "Today's rule: broken ✓",
-        None => "Today's rule to break",
+    let label = match (learning.progress.solution(&daily.id), daily.breaks_rule) {
+        (Some(_), true) => "Today's rule: broken ✓",
+        (None, true) => "Today's rule to break",
+        (Some(_), false) => "Today's challenge: solved ✓",
+        (None, false) => "Today's challenge",
     };
-    Some(Offer { label, text: daily.title.clone().into(), msg: LessonMsg::OpenDaily })
+    Some(Offer {
+        label,
+        text: format!("{} (level {})", daily.title, daily.weight).into(),
+        msg: LessonMsg::OpenDaily,
+    })
 }

@@ -2,13 +2,15 @@
 
 use yew::prelude::*;
 
+use crate::lesson::attempt::DeadEnd;
 use crate::lesson::describe::describe;
 use crate::lesson::verdict::describe_actions;
 use crate::lesson::{Challenge, Grade};
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, parse_line, print_span};
-use crate::sim::statement::Statement;
+use crate::sim::statement::{ClientId, Statement};
 use crate::ui::state::lesson::data::Task;
+use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::place::{SolutionState, StepState};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
@@ -25,13 +27,45 @@ pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
             <p class="your-turn">{ if challenge.is_some() { "Your goal" } else { "Your turn" } }</p>
             <div class="asked">{ prose(&task.html) }</div>
             if let Some(challenge) = challenge { <p class="facts">{ describe_limits(challenge, at.actions) }</p> }
+            if at.outlook.is_clock_off { <p class="facts">{ "The clock is off: no timer runs out unless you make it." }</p> }
             if let Some(dial) = &task.dial { <Slider dial={dial.clone()} is_reset={at.actions == 0} send={send.clone()} /> }
             <p class="row">{ time_buttons(task, challenge, send) }</p>
             if !props.locks.has(Lock::Console) { { command_line(props) } }
             <p class="row">{ help_buttons(task, at, props) }</p>
             if at.hints > 0 { <ol class="hints">{ for hints }</ol> }
             if at.solution != SolutionState::Closed { <pre>{ task.solution.trim_end() }</pre> }
-            <div class="verdict-of" id={VERDICT_ID}>{ verdict(task, at, challenge, send) }</div>
+            <div class="verdict-of" id={VERDICT_ID}>{ verdict(task, at, challenge, send) }{ next_challenge(props) }</div>
+        </div>
+    }
+}
+
+/// Draws the way to the next challenge. In a lesson it appears once the challenge is solved.
+fn next_challenge(props: &Props) -> Html {
+    let learning = &props.learning;
+    let is_solved = matches!(learning.at.reached, Some(Ok(_)));
+    let Some(next) = learning.next_challenge().filter(|_| is_solved || learning.lesson.is_none()) else {
+        return html! {};
+    };
+    let word = format!("Next challenge: {} (level {})", next.title, next.weight);
+    let class = if is_solved && learning.lesson.is_none() { "primary wraps" } else { "quiet wraps" };
+    html! { <p class="row">{ button(&props.send, class, word, LessonMsg::Open(Link::challenge(&next.id))) }</p> }
+}
+
+/// Draws why the learner should start again, and the button for it.
+fn dead_end(dead_end: &DeadEnd, send: &Callback<Msg>) -> Html {
+    let (title, text) = match dead_end {
+        DeadEnd::TooLate(why) => ("Too late", format!(": {why}.")),
+        DeadEnd::OffTheWay(missed) => (
+            "You've left the way",
+            format!(
+                ": from here, the hints no longer get you to where {missed}. Start again, or find a way of your own."
+            ),
+        ),
+    };
+    html! {
+        <div class="dead-end">
+            <p><b>{ title }</b>{ text }</p>
+            <p class="row">{ button(send, "primary", "Reset", LessonMsg::Again) }</p>
         </div>
     }
 }
@@ -70,7 +104,9 @@ fn command_line(props: &Props) -> Html {
     html! {
         <div class="task-line">
             { line::suggestion_list(talk, send) }
-            <CommandLine input={talk.input.clone()} offered={talk.offers.are_open()} chosen={talk.offers.chosen} send={send.clone()} />
+            <ContextProvider<ClientId> context={props.learning.at.outlook.client.unwrap_or(ClientId(1))}>
+                <CommandLine input={talk.input.clone()} offered={talk.offers.are_open()} chosen={talk.offers.chosen} send={send.clone()} />
+            </ContextProvider<ClientId>>
             <p class="usage" id="usage" data-quiet="">{ line::usage(talk) }</p>
             <div class="said">{ for last.enumerate().map(|(nth, line)| html! { <p data-quiet={(nth == 0).then_some("")}>{ line.to_string() }</p> }) }</div>
         </div>
@@ -101,7 +137,7 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
             if !task.hints.is_empty() && !locks.has(Lock::Hints) {
                 { one("Hint", at.hints < task.hints.len(), LessonMsg::Hint) }
             }
-            { one("Reset", at.actions > 0 || is_played, LessonMsg::Again) }
+            { one("Reset", at.actions > 0 || is_played || at.outlook.dead_end.is_some(), LessonMsg::Again) }
             if !locks.has(Lock::Solutions) { { one(solution, !is_played, LessonMsg::Solution) } }
         </>
     }
@@ -111,7 +147,9 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
 fn verdict(task: &Task, at: &StepState, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
     let then = || task.then.as_ref().map(|then| prose(&format!("<p class=\"then\">{then}</p>")));
     match (&at.reached, challenge) {
-        (None, _) => unmet_goals(task, at),
+        (None, _) => {
+            at.outlook.dead_end.as_ref().map_or_else(|| unmet_goals(task, at), |it| dead_end(it, send))
+        }
         (Some(_), _) if at.solution == SolutionState::Played => {
             html! { <><p><b>{ "That's one way to do it." }</b></p>{ for then() }</> }
         }

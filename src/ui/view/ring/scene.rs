@@ -226,7 +226,9 @@ fn role(server: &Server) -> RoleMark {
 
 fn count_votes(server: &Server, votes: &[ServerId], pre: bool) -> Votes {
     let voters = server.configuration().all_voters().len();
-    Votes { got: votes.len(), needed: majority(voters), voters, pre }
+    // Its own vote counts only once it is on the disk, but it has been cast.
+    let is_own_pending = !votes.contains(&server.id) && server.configuration().is_voter(server.id);
+    Votes { got: votes.len() + usize::from(is_own_pending), needed: majority(voters), voters, pre }
 }
 
 /// Counts the messages and answers that wait for the disk.
@@ -235,10 +237,11 @@ fn count_waiting_for_disk(machine: &Machine) -> usize {
     effects.filter(|effect| matches!(effect, Effect::Send { .. } | Effect::Reject { .. })).count()
 }
 
+/// Returns `None` while the clock is off, because no timer can run out then.
 fn timer(cluster: &Cluster, id: ServerId, machine: &Machine) -> Option<TimerMark> {
-    let (due, _) = machine.election_due()?;
+    let (due, _) = machine.election_due().filter(|_| cluster.settings.timers)?;
     let longest = cluster.settings.server.election_timeout.1;
-    Some(TimerMark { server: id, due, longest, runs: machine.is_running() && cluster.settings.timers })
+    Some(TimerMark { server: id, due, longest, runs: machine.is_running() })
 }
 
 fn flight(flight: &Flight) -> FlightMark {
@@ -310,7 +313,7 @@ fn describe_outcome(call: &Call) -> String {
         None if call.attempts > 1 => format!("asks {}, attempt {}", call.asked, call.attempts),
         None => format!("asks {}", call.asked),
         Some(Outcome::Answered(response)) => text::cut(&response.to_string(), MAX_CLIENT_LETTERS),
-        Some(Outcome::NotLeader) => "not done: no leader".into(),
+        Some(Outcome::NotLeader) => format!("{} doesn't lead", call.asked),
         Some(Outcome::Busy) => "not done: busy".into(),
         Some(Outcome::Unknown) => "unknown".into(),
     }
@@ -380,7 +383,7 @@ mod tests {
         cluster.act(&Statement::Timeout(Party::Server(ServerId(2)))).expect("it can");
         let scene = Scene::of(&cluster, &Scene::default());
         let candidate = &scene.servers[1];
-        let votes = Votes { got: 0, needed: 2, voters: 3, pre: false };
+        let votes = Votes { got: 1, needed: 2, voters: 3, pre: false };
         assert_eq!(candidate.role, RoleMark::Candidate(votes));
         assert_eq!(candidate.writing, Some(2), "both requests wait for the disk");
     }

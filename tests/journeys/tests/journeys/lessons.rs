@@ -18,7 +18,7 @@ fn a_lesson_can_be_completed_by_keyboard() {
         let left: f64 = page.eval(SPACE_BELOW_HISTORY, vec![]).await;
         assert!(left.abs() < 1.0, "{left} pixels are left below the history");
         skip_to_the_end(&page).await;
-        page.click_button("S1").await;
+        page.click_button("S3").await;
         page.wait_for("the verdict", async |page| {
             page.text().await.contains("That's what happened").then_some(())
         })
@@ -30,7 +30,7 @@ fn a_lesson_can_be_completed_by_keyboard() {
         page.send_shortcut("b").await;
         wait_for_heading(&page, "Why a majority").await;
         page.wait_for("the steps of a run without time", async |page| {
-            (page.count(".sequence li").await == 3).then_some(())
+            (page.count(".sequence li").await == 10).then_some(())
         })
         .await;
         page.send_shortcut("n").await;
@@ -84,6 +84,19 @@ fn the_first_task_is_visible_and_can_be_done_without_pressing_play() {
         page.type_text("SET x 1").await;
         page.press_key("Enter").await;
         page.wait_for("the goal", async |page| page.text().await.contains("You did it").then_some(())).await;
+    });
+}
+
+#[test]
+fn a_dead_end_is_named_and_can_be_left() {
+    journey("a dead end", async |page: Page| {
+        page.navigate(&format!("{}#lesson=01-one-server&step=lose-one", page.address().await)).await;
+        wait_for_heading(&page, "Lose one").await;
+        skip_to_the_end(&page).await;
+        page.click_button("Write x = 0").await;
+        page.wait_for_text("it had to crash before that").await;
+        page.eval::<bool>("document.querySelector('.dead-end button').click(); return true", vec![]).await;
+        page.wait_for("a fresh start", async |page| (page.count(".dead-end").await == 0).then_some(())).await;
     });
 }
 

@@ -15,12 +15,13 @@ pub fn index(text: &str) -> Result<Index, String> {
         let steps = steps.into_iter().map(|step| step.id).collect();
         IndexEntry { id, title, weight: minutes, steps, for_builders, ..IndexEntry::default() }
     };
-    let challenge = |ChallengeSummary { id, title, level, par, breaks_rule }| IndexEntry {
+    let challenge = |ChallengeSummary { id, title, level, par, breaks_rule, lesson }| IndexEntry {
         id,
         title,
         weight: level.into(),
         par: par as u64,
         breaks_rule,
+        lesson,
         ..IndexEntry::default()
     };
     Ok(Index {

@@ -101,9 +101,9 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     let press = |model: &mut Model, id| update(model, Msg::Select(Some(Selection::Server(ServerId(id)))));
     let mut model = lesson("nobody-leads-yet");
     learn(&mut model, LessonMsg::Skip);
-    press(&mut model, 3);
-    press(&mut model, 3);
-    update(&mut model, Msg::Say(Statement::Kill(ServerId(3))));
+    press(&mut model, 1);
+    press(&mut model, 1);
+    update(&mut model, Msg::Say(Statement::Kill(ServerId(1))));
     assert_eq!(model.learning.at.answer, AnswerState::Given(Some(1)));
     assert!(!model.learning.at.away);
     watch(&mut model);

@@ -79,12 +79,22 @@ fn renaming_keeps_the_right_answer_of_every_question() {
 }
 
 #[test]
-fn each_day_of_a_week_has_another_rule_to_break() {
-    let rules_of = |day| {
-        let mut model = Model::new(StartupInput { fragment: "#daily".into(), ..StartupInput::default() });
-        learn(&mut model, LessonMsg::Today(day));
-        learn(&mut model, LessonMsg::Skip);
-        model.frame.cluster.rules.broken().next().expect("a rule is switched off").id()
+fn the_daily_challenge_comes_from_the_finished_lessons() {
+    let index = data::index(&files()["index.json"]).unwrap();
+    assert_eq!(index.challenges.iter().find(|listed| listed.lesson.is_none()), None);
+    let week = |finished: usize| -> Vec<String> {
+        let lines = index.lessons[..finished].iter().map(|it| format!("step {} challenge seen\n", it.id));
+        let progress = format!("{FILE_HEADER}\n{}", lines.collect::<String>());
+        let of_day = |day| {
+            let (fragment, progress) = ("#daily".into(), progress.clone());
+            let mut model = Model::new(StartupInput { fragment, progress, ..StartupInput::default() });
+            learn(&mut model, LessonMsg::Today(day));
+            model.learning.sheet.as_ref().expect("it opens").challenge.id.clone()
+        };
+        (20_000..20_007).map(of_day).collect::<BTreeSet<_>>().into_iter().collect()
     };
-    assert_eq!((20_000..20_007).map(rules_of).collect::<BTreeSet<_>>().len(), 7);
+    assert_eq!(week(0), ["outlive-two"]);
+    assert_eq!(week(1), ["outlive-two", "stop-the-service"]);
+    assert_eq!(week(2), ["everybody-wins", "vote-for-both"]);
+    assert_eq!(week(index.lessons.len()).len(), 7);
 }

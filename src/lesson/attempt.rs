@@ -1,0 +1,189 @@
+//! A learner's attempt at a task, and whether it can still succeed.
+//!
+//! A goal is out of reach for certain if it asks for something that Raft never takes back, such as an earlier term.
+//! Otherwise the stored solution is played from where the learner is. If that fails, another way may still exist, and
+//! the remark says no more than that.
+
+use super::describe::describe;
+use super::means::{Means, parse_lines};
+use super::too_late::why_too_late;
+use super::{Challenge, Goal};
+use crate::check::CheckedCluster;
+use crate::raft::Micros;
+use crate::script::Line;
+use crate::script::condition::{Scene, StatementEffects};
+use crate::script::line::Condition;
+use crate::sim::statement::{ClientId, Statement};
+
+/// The longest that the solution waits for anything, and how long the goal is awaited after it.
+pub(crate) const MAX_WAIT: Micros = Micros(6_000_000);
+/// The maximum number of events in one wait. It bounds the work in a cluster under load.
+const MAX_EVENTS: usize = 4_000;
+/// The maximum number of the solution's lines from which it is resumed.
+const MAX_RESUMPTIONS: usize = 16;
+
+/// What an attempt is judged by.
+#[derive(Clone, Copy)]
+pub(crate) struct Assignment<'a> {
+    pub goals: &'a [Goal],
+    pub means: &'a Means,
+    pub solution: &'a str,
+    /// `None` for a lesson's task.
+    pub challenge: Option<&'a Challenge>,
+}
+
+/// Why a learner should start again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum DeadEnd {
+    /// The goal can no longer be reached, for this reason.
+    TooLate(String),
+    /// The stored solution no longer reaches the goal. It would miss this part of it.
+    OffTheWay(String),
+}
+
+/// The run as the learner has left it.
+#[derive(Clone)]
+pub(crate) struct Attempt<'a> {
+    assignment: Assignment<'a>,
+    pub checked: CheckedCluster,
+    /// The client of the latest request, to which `reply` refers.
+    asker: Option<ClientId>,
+    actions: usize,
+    /// Whether all goals have held at one moment.
+    pub is_solved: bool,
+}
+
+impl Assignment<'_> {
+    /// Checks that the task's text and the challenge's limits allow a statement.
+    pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
+        self.challenge.map_or(Ok(()), |challenge| challenge.check_allowed(statement))?;
+        self.means.check_allowed(statement)
+    }
+
+    /// Returns why the goal can no longer be reached; `None` if that isn't certain. It plays nothing, so it is quick.
+    pub fn why_too_late(&self, checked: &CheckedCluster, actions: usize) -> Option<String> {
+        match self.max_actions().filter(|max| actions > *max) {
+            Some(max) => Some(format!("you have taken {actions} actions, and {max} are allowed")),
+            None => self.goals.iter().find_map(|goal| why_too_late(&goal.condition, checked)),
+        }
+    }
+
+    fn max_actions(&self) -> Option<usize> {
+        self.challenge?.most
+    }
+}
+
+impl<'a> Attempt<'a> {
+    pub fn new(
+        assignment: Assignment<'a>,
+        checked: CheckedCluster,
+        asker: Option<ClientId>,
+        actions: usize,
+    ) -> Attempt<'a> {
+        Attempt { assignment, checked, asker, actions, is_solved: false }
+    }
+
+    /// Returns why the learner should start again; `None` if the solution, or the rest of it, still reaches the goal.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn find_dead_end(&self) -> Option<DeadEnd> {
+        let too_late = self.assignment.why_too_late(&self.checked, self.actions).map(DeadEnd::TooLate);
+        too_late.or_else(|| self.find_missed_goal().map(DeadEnd::OffTheWay))
+    }
+
+    /// Resumes the solution from each of its lines. If none of these runs reaches the goal, describes what is missing
+    /// after the whole solution.
+    pub fn find_missed_goal(&self) -> Option<String> {
+        let lines: Vec<Line> = parse_lines(self.assignment.solution).collect();
+        let is_action = |at: &usize| lines.get(*at).is_none_or(|line| matches!(line, Line::Act(_)));
+        let mut starts: Vec<usize> = (1..=lines.len()).filter(is_action).collect();
+        // Most learners are on the solution's way, so the line that fits their number of actions comes first.
+        starts.insert(0, 0);
+        starts.sort_by_key(|at| at.abs_diff(self.actions));
+        starts.truncate(MAX_RESUMPTIONS);
+        let mut missed = "the goal is reached".to_owned();
+        for start in starts {
+            let mut rest = self.clone();
+            lines[start..].iter().for_each(|line| rest.play(line));
+            rest.wait(MAX_WAIT, |_| false);
+            if rest.is_solved {
+                return None;
+            }
+            if let Some(goal) = rest.unmet_goal().filter(|_| start == 0) {
+                missed = describe(&goal.condition);
+            }
+        }
+        Some(missed)
+    }
+
+    /// Plays a line as the page does: one that is refused or forbidden changes nothing.
+    pub fn play(&mut self, line: &Line) {
+        match line {
+            _ if self.is_solved => {}
+            Line::Act(statement) => self.act(statement),
+            Line::Run(span) => self.wait(*span, |_| false),
+            Line::RunUntil { condition, within } => {
+                self.wait(within.unwrap_or(MAX_WAIT), |attempt| attempt.holds(condition));
+            }
+            Line::Step(count) => {
+                (0..*count).take(MAX_EVENTS).for_each(|_| self.step());
+            }
+            Line::At { time, line, .. } => {
+                self.wait(Micros(time.0.saturating_sub(self.checked.cluster.now.0)), |_| false);
+                line.iter().for_each(|line| self.play(line));
+            }
+            Line::Cluster(_)
+            | Line::Seed(_)
+            | Line::Given(_)
+            | Line::Saved(_)
+            | Line::Case(_)
+            | Line::Expect(_)
+            | Line::Help(_) => {}
+        }
+    }
+
+    fn act(&mut self, statement: &Statement) {
+        if self.assignment.check_allowed(statement).is_err() || self.checked.act(statement).is_err() {
+            return;
+        }
+        self.actions += usize::from(!matches!(statement, Statement::Note(_)));
+        if let Statement::Ask { client, .. } = statement {
+            self.asker = Some(*client);
+        }
+        self.check_goals();
+    }
+
+    /// Lets time pass until the task is solved, `is_over` holds, or `span` has passed.
+    pub fn wait(&mut self, span: Micros, is_over: impl Fn(&Attempt) -> bool) {
+        let end = self.checked.cluster.now + span;
+        for _ in 0..MAX_EVENTS {
+            if self.is_solved || is_over(self) {
+                return;
+            }
+            if self.checked.cluster.next_at().is_none_or(|at| at > end) {
+                return self.checked.cluster.pass_to(end);
+            }
+            self.step();
+        }
+    }
+
+    fn step(&mut self) {
+        self.checked.step();
+        self.check_goals();
+    }
+
+    fn check_goals(&mut self) {
+        let is_within_limit = self.assignment.max_actions().is_none_or(|max| self.actions <= max);
+        self.is_solved |= is_within_limit && self.unmet_goal().is_none();
+    }
+
+    fn unmet_goal(&self) -> Option<&Goal> {
+        self.assignment.goals.iter().find(|goal| !self.holds(&goal.condition))
+    }
+
+    fn holds(&self, condition: &Condition) -> bool {
+        let CheckedCluster { cluster, witness } = &self.checked;
+        let (violations, history, deeds) =
+            (witness.violations(), witness.history(), &StatementEffects::default());
+        Scene { cluster, violations, history, deeds, asker: self.asker }.check(condition).is_ok()
+    }
+}

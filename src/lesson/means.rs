@@ -1,0 +1,96 @@
+//! How a learner acts in a task: which statements they may use, and which client sends their commands.
+
+use serde::{Deserialize, Serialize};
+
+use super::challenge::{starts_with_words, statement_text};
+use crate::script::{Line, parse_line};
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::{ClientId, Operation, Statement};
+use crate::store::Command;
+use crate::story::{Action, Offer, idle_client};
+
+/// The statements that a task's text allows, each by its first words. `command` stands for all store commands.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Means {
+    /// The only ones that are allowed; empty if all are.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) only: Vec<String>,
+    /// The forbidden ones.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) without: Vec<String>,
+}
+
+impl Means {
+    /// Checks that a statement is allowed. Each setting of a `set` counts by itself.
+    pub(crate) fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
+        let texts = match statement {
+            Statement::Note(_) => Vec::new(),
+            Statement::Set(settings) => {
+                settings.iter().map(|it| format!("set {it}").replace('=', " ")).collect()
+            }
+            other => vec![statement_text(other)],
+        };
+        let is_among = |list: &[String], text: &str| list.iter().any(|words| starts_with_words(text, words));
+        let is_allowed = |text: &String| {
+            (self.only.is_empty() || is_among(&self.only, text)) && !is_among(&self.without, text)
+        };
+        if texts.iter().all(is_allowed) {
+            return Ok(());
+        }
+        Err(format!("this task is to be solved without `{statement}`"))
+    }
+}
+
+/// Returns the lines of a script that can be read.
+pub(crate) fn parse_lines(script: &str) -> impl Iterator<Item = Line> {
+    script.lines().filter_map(|line| parse_line(line).ok().flatten())
+}
+
+fn requests(solution: &str) -> impl Iterator<Item = (ClientId, Operation)> {
+    parse_lines(solution).filter_map(|line| match line {
+        Line::Act(Statement::Ask { client, operation }) => Some((client, operation)),
+        _ => None,
+    })
+}
+
+/// Returns the client that sends a command that names none: the one that the solution uses. If it uses several, it is
+/// the first that isn't waiting for an answer.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn default_client(solution: &str, cluster: &Cluster) -> ClientId {
+    let mut clients = requests(solution).map(|(client, _)| client);
+    let first = clients.next().unwrap_or(ClientId(1));
+    if clients.all(|other| other == first) { first } else { idle_client(cluster) }
+}
+
+/// Addresses a command that names no client as the solution does. In a challenge, the server is left to the learner.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn address(statement: &mut Statement, solution: &str, is_challenge: bool, cluster: &Cluster) {
+    let Statement::Ask { client, operation } = statement else { return };
+    *client = default_client(solution, cluster);
+    if !is_challenge {
+        operation.at = operation.at.or_else(|| requests(solution).find(|(asker, _)| asker == client)?.1.at);
+    }
+}
+
+/// Returns the write that a task is about; `None` unless its solution has exactly one `SET`.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
+    let mut writes =
+        requests(solution).filter(|(_, operation)| matches!(operation.command, Command::Set { .. }));
+    writes.next().filter(|_| writes.next().is_none())
+}
+
+/// Makes the Write button send the task's write, and returns its command; `None` if the offer stays as it is. In a
+/// challenge, who sends it where is left to the learner.
+pub(crate) fn fit_write(offer: &mut Offer, solution: &str, is_challenge: bool) -> Option<Command> {
+    let (Action::Write, [Statement::Ask { client, operation }]) = (offer.action, &mut offer.statements[..])
+    else {
+        return None;
+    };
+    let (writer, write) = only_write(solution)?;
+    operation.command = write.command.clone();
+    if !is_challenge {
+        (*client, operation.at) = (writer, write.at);
+    }
+    Some(write.command)
+}

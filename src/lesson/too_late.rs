@@ -1,0 +1,98 @@
+//! Recognises a goal that can never hold again, because terms only grow, committed entries stay, and a broken promise
+//! stays broken.
+
+use super::describe::describe;
+use crate::check::CheckedCluster;
+use crate::raft::log::Payload;
+use crate::raft::quorum::majority;
+use crate::raft::server::Role;
+use crate::raft::{Index, ServerId, Term};
+use crate::script::line::{Claim, ClaimSubject, Condition, FieldClaim, ServerField, Value};
+use crate::sim::cluster::Cluster;
+use crate::sim::packet::Comparison;
+use crate::store::decode_command;
+
+/// Returns why a condition can never hold again; `None` if that isn't certain.
+pub(super) fn why_too_late(condition: &Condition, checked: &CheckedCluster) -> Option<String> {
+    let cluster = &checked.cluster;
+    match &condition.claim {
+        _ if condition.negated => None,
+        Claim::Safe if !checked.witness.violations().is_empty() => {
+            Some("one of Raft's promises is broken, and this task needs all of them kept".into())
+        }
+        Claim::Fields(ClaimSubject::One(id), fields) => {
+            let must_be = |word| {
+                fields.iter().any(|it| it.comparison == Comparison::Is && it.value == Value::Word(word))
+            };
+            let goal = || describe(condition);
+            fields.iter().find_map(|field| match first_unwanted_entry(cluster, *id, field) {
+                Some(entry) if must_be("crashed") => {
+                    Some(format!("{id} already has {entry} in its log, and it had to crash before that"))
+                }
+                Some(entry) => {
+                    Some(format!("{id} has {entry} in its log for good, and the goal is that {}", goal()))
+                }
+                None => passed_term(cluster, *id, field, must_be("leader"))
+                    .map(|fact| format!("{fact}, and the goal is that {}", goal())),
+            })
+        }
+        _ => None,
+    }
+}
+
+/// Returns the highest number that a claim allows; `None` if there is no such limit.
+fn upper_limit(claim: &FieldClaim) -> Option<u64> {
+    match (claim.comparison, &claim.value) {
+        (Comparison::Is | Comparison::AtMost, Value::Number(number)) => Some(*number),
+        (Comparison::Below, Value::Number(number)) => number.checked_sub(1),
+        _ => None,
+    }
+}
+
+/// Describes how a server has left the claimed terms behind, or its chance to lead in them.
+fn passed_term(cluster: &Cluster, id: ServerId, claim: &FieldClaim, must_lead: bool) -> Option<String> {
+    let limit = Term(upper_limit(claim).filter(|_| claim.field == ServerField::Term)?);
+    let machine = cluster.machines.get(&id)?;
+    let term = machine.disk.durable.current_term;
+    let may_lead = |role: &Role| matches!(role, Role::Leader(_) | Role::Candidate { .. });
+    if term > limit {
+        Some(format!("{id} has reached term {term}, terms never go back"))
+    } else if term == limit
+        && must_lead
+        && !machine.host.as_ref().is_some_and(|host| may_lead(&host.server.role))
+    {
+        Some(format!("{id} doesn't lead term {term}, its next election opens a new term"))
+    } else {
+        None
+    }
+}
+
+/// Describes the first committed entry on a server's disk that a claim about its log rules out.
+fn first_unwanted_entry(cluster: &Cluster, id: ServerId, claim: &FieldClaim) -> Option<String> {
+    let log = &cluster.machines.get(&id)?.disk.durable.log;
+    let index = match (claim.field, claim.comparison, &claim.value) {
+        (ServerField::Last, ..) => Index(upper_limit(claim)?.checked_add(1)?),
+        // A snapshot would shorten the list of terms.
+        (ServerField::Log, Comparison::Is, Value::Terms(terms)) if log.prefix.index == Index(0) => {
+            let mut pairs = log.iter().enumerate();
+            pairs.find(|(at, (_, entry))| terms.get(*at) != Some(&entry.term))?.1.0
+        }
+        _ => return None,
+    };
+    let entry = log.get(index)?;
+    // Some entry with this index is committed, so it is the one that a majority holds.
+    let copies = cluster.machines.values().filter(|it| it.disk.durable.log.term(index) == Some(entry.term));
+    let is_committed =
+        index <= cluster.highest_applied() && copies.count() >= majority(cluster.machines.len());
+    if !is_committed || cluster.rules.are_modified() {
+        return None;
+    }
+    let request = match &entry.payload {
+        Payload::Command(bytes) => decode_command(bytes).ok(),
+        Payload::Noop | Payload::Configuration(_) => None,
+    };
+    Some(match request {
+        Some((request, _)) => format!("the command {} (entry {index})", request.command),
+        None => format!("entry {index} from term {}", entry.term),
+    })
+}

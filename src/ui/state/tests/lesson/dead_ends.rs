@@ -1,0 +1,87 @@
+//! Tests that no learner gets stuck without being told why.
+
+use super::*;
+use crate::lesson::attempt::DeadEnd;
+use crate::sim::statement::ClientId;
+
+/// Opens a step or a challenge, and watches the effect of each line.
+fn play(link: Link, lines: &[&str]) -> Model {
+    let mut model = open(link);
+    learn(&mut model, LessonMsg::Skip);
+    for line in lines {
+        enter_line(&mut model, line);
+        watch(&mut model);
+        update(&mut model, Msg::Dismiss);
+    }
+    model
+}
+
+#[test]
+fn writing_before_the_crash_is_too_late_until_the_reset() {
+    let link = || Link::lesson("01-one-server", Some("lose-one"));
+    let mut model = play(link(), &["SET x 0"]);
+    let why = "S1 already has the command SET x 0 (entry 3) in its log, and it had to crash before that";
+    assert_eq!(model.learning.at.outlook.dead_end, Some(DeadEnd::TooLate(why.into())));
+    learn(&mut model, LessonMsg::Again);
+    assert_eq!(model.learning.at.outlook.dead_end, None);
+    assert_eq!(play(link(), &["kill S1"]).learning.at.outlook.dead_end, None);
+    let stuck = play(link(), &["kill S1", "kill S2"]).learning.at.outlook.dead_end.clone();
+    assert_eq!(stuck, Some(DeadEnd::OffTheWay("the client has been told OK".into())));
+}
+
+#[test]
+fn no_solution_passes_through_a_dead_end() {
+    for listed in lesson::data::index(&files()["index.json"]).unwrap().challenges {
+        let mut model = play(Link::challenge(&listed.id), &[]);
+        for line in model.learning.task().unwrap().solution.clone().lines() {
+            assert_eq!(model.learning.at.outlook.dead_end, None, "{}, before {line}", listed.id);
+            enter_line(&mut model, line);
+            lesson::consequence::finish_delivery(&mut model);
+        }
+    }
+}
+
+#[test]
+fn a_task_about_bob_sends_bobs_commands_to_his_side() {
+    let link = || Link::lesson("07-partitions", Some("only-one-of-them-can-do-anything"));
+    assert_eq!(play(link(), &[]).learning.at.outlook.client, Some(ClientId(2)));
+    let model = play(link(), &["SET x C"]);
+    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
+    let small_side = &model.frame.cluster.machines[&ServerId(1)];
+    assert_eq!(small_side.disk.durable.log.last_index().0, 3, "only Ann's write reaches it");
+    assert_eq!(play(link(), &["c3: SET x C @S3"]).learning.at.reached, None);
+}
+
+#[test]
+fn a_means_that_the_text_rules_out_is_refused() {
+    for (link, line) in [
+        (Link::lesson("02-leader-election", Some("make-one-lead")), "transfer S4"),
+        (Link::challenge("elect-s3"), "transfer S3"),
+        (Link::lesson("03-split-votes", Some("turn-the-dial")), "set election-timeout=2..4s latency=1ms"),
+    ] {
+        let model = play(link, &[line]);
+        assert_eq!(model.learning.at.actions, 0, "{line}");
+        assert!(console_lines(&model).iter().any(|said| said.contains("is to be solved without")), "{line}");
+    }
+}
+
+#[test]
+fn play_says_why_nothing_happens_while_the_clock_is_off() {
+    let mut model = play(Link::challenge("lose-an-uncommitted-write"), &[]);
+    update(&mut model, Msg::PlayOrPause);
+    assert!(!model.playback.playing && model.learning.at.outlook.is_clock_off);
+    assert!(model.telling.told.text.starts_with("The clock is off"), "{}", model.telling.told.text);
+}
+
+#[test]
+fn the_next_challenge_leads_through_all_of_them() {
+    let mut model = open(Link::challenge("elect-s3"));
+    learn(&mut model, LessonMsg::Today(1));
+    let mut seen = std::collections::BTreeSet::new();
+    while let Some(next) = model.learning.next_challenge().map(|next| next.id.clone())
+        && seen.insert(next.clone())
+    {
+        learn(&mut model, LessonMsg::Open(Link::challenge(&next)));
+    }
+    assert_eq!(seen.len(), lesson::data::index(&files()["index.json"]).unwrap().challenges.len());
+}
