@@ -33,7 +33,7 @@ mod writes;
 pub(crate) use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
 #[cfg(feature = "app")]
-pub(crate) use action::{describe_side, redirect_write};
+pub(crate) use action::{describe_revival, describe_side, redirect_write};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
 pub use next::{Step, Suggestion, TriedActions, next};

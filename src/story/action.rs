@@ -128,7 +128,8 @@ fn crash_button(scene: &Scene) -> ButtonParts {
     let enough = scene.voters.len() - unavailable > scene.majority_size();
     let mut statements = if enough { Vec::new() } else { revive(scene) };
     statements.push(Statement::Kill(leader));
-    (title, phrase!("story.crash.hint"), statements)
+    let hint = name_revived(&statements).map(|servers| phrase!("story.revives", servers = servers));
+    (title, hint.unwrap_or(phrase!("story.crash.hint")), statements)
 }
 
 /// Builds the split button. It revives all servers and separates the leader and one neighbour from the
@@ -149,11 +150,8 @@ fn split_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
         voters.iter().chain(learners).filter(|id| !small.contains(id)).copied().collect();
     let mut statements = revive(scene);
     statements.push(Statement::Partition(vec![small, large]));
-    let hint = match &scene.startable[..] {
-        [] => phrase!("story.split.hint"),
-        servers => phrase!("story.revives", servers = Slot::list(servers)),
-    };
-    (title, hint, statements)
+    let hint = name_revived(&statements).map(|servers| phrase!("story.revives", servers = servers));
+    (title, hint.unwrap_or(phrase!("story.split.hint")), statements)
 }
 
 fn start_button(scene: &Scene) -> ButtonParts {
@@ -161,14 +159,33 @@ fn start_button(scene: &Scene) -> ButtonParts {
     if servers.is_empty() {
         return (phrase!("story.start.nobody"), phrase!("story.start.nobody.hint"), Vec::new());
     }
-    let names = if servers.len() > 2 {
-        phrase!("count.servers", n = servers.len()).into()
-    } else {
-        Slot::list(servers)
-    };
-    let title = phrase!("story.start", servers = names);
+    let title = phrase!("story.start", servers = name_or_count(servers));
     let hint = phrase!("story.start.hint", n = servers.len());
     (title, hint, servers.iter().map(|id| Statement::Start(*id)).collect())
+}
+
+fn name_or_count(servers: &[ServerId]) -> Slot {
+    if servers.len() > 2 { phrase!("count.servers", n = servers.len()).into() } else { Slot::list(servers) }
+}
+
+/// Names the servers that these statements start or resume; `None` if there are none.
+fn name_revived(statements: &[Statement]) -> Option<Slot> {
+    let revived = |statement: &Statement| {
+        if let Statement::Start(id) | Statement::Resume(id) = statement { Some(*id) } else { None }
+    };
+    let servers: Vec<ServerId> = statements.iter().filter_map(revived).collect();
+    (!servers.is_empty()).then(|| name_or_count(&servers))
+}
+
+/// Returns the title for screens without hints, if the button first starts servers that its title doesn't name.
+#[cfg(feature = "app")]
+pub(crate) fn describe_revival(offer: &Offer) -> Option<Phrase> {
+    let servers = name_revived(&offer.statements)?;
+    match offer.action {
+        Action::Split => Some(phrase!("story.split.revives", servers = servers)),
+        Action::Crash => Some(phrase!("story.crash.revives", servers = servers)),
+        Action::Write | Action::Start | Action::Heal => None,
+    }
 }
 
 /// Returns the statements that restart crashed servers and resume paused ones.

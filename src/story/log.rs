@@ -8,12 +8,18 @@ use super::sides::sides;
 use super::standing::is_old_leader;
 use super::trace;
 use crate::raft::configuration::Configuration;
+#[cfg(feature = "app")]
+use crate::raft::log::Entry;
 use crate::raft::log::{Log, Payload};
+#[cfg(feature = "app")]
+use crate::raft::message::Message;
 use crate::raft::quorum::majority;
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
+#[cfg(feature = "app")]
+use crate::sim::packet::{Body, Packet};
 use crate::store::{self, Command, text};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -365,6 +371,25 @@ fn label(cluster: &Cluster, own: &Log, index: Index) -> Option<String> {
         }
     };
     Some(label)
+}
+
+/// Returns each change of members that these messages carry, with the words that it has in the log.
+#[cfg(feature = "app")]
+pub(crate) fn label_changes<'a>(
+    cluster: &Cluster,
+    packets: impl Iterator<Item = &'a Packet>,
+) -> Vec<(Entry, String)> {
+    let mut labels = Vec::new();
+    for packet in packets {
+        let Body::Server(Message::AppendEntries(message)) = &packet.body else { continue };
+        let entries = message.entries.iter().zip((message.prev_log_index.0 + 1..).map(Index));
+        for (entry, index) in entries.filter(|(entry, _)| matches!(entry.payload, Payload::Configuration(_)))
+        {
+            let own = cluster.machines.values().map(log).find(|own| own.get(index) == Some(entry));
+            labels.extend(own.and_then(|own| label(cluster, own, index)).map(|words| (entry.clone(), words)));
+        }
+    }
+    labels
 }
 
 fn describe_change(old: &Configuration, new: &Configuration) -> Phrase {

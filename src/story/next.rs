@@ -9,7 +9,7 @@ use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::Statement;
-use crate::words::language::phrase;
+use crate::words::language::{phrase, scenario_text};
 
 /// The actions that the visitor has tried so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -93,7 +93,7 @@ pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
         Step::Act(Action::Start) => phrase!("next.start"),
         Step::Act(Action::Heal) if !scene.is_split() => phrase!("next.heal.links"),
         Step::Act(Action::Heal) => phrase!("next.heal"),
-        Step::Watch(scenario) => phrase!("next.scenario", title = scenario.title),
+        Step::Watch(scenario) => phrase!("next.scenario", title = scenario_text(scenario.title)),
         Step::Learn => phrase!("next.learn"),
         Step::Wait if scene.working_leader().is_some() => phrase!("next.wait.write"),
         Step::Wait => phrase!("next.wait"),

@@ -1,6 +1,6 @@
 //! Describes the user's actions: one phrase for each statement.
 
-use super::language::{Phrase, Slot, phrase};
+use super::language::{Phrase, Slot, phrase, scenario_text};
 use super::{CitedPhrase, Sentence, message, span};
 use crate::raft::rules::Rule;
 use crate::raft::{Micros, ServerId};
@@ -96,7 +96,7 @@ fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
         }
         Statement::Load { client, load: None } => phrase!("act.load.off", c = *client),
         Statement::Settle(_) => phrase!("act.settle"),
-        Statement::Note(text) => phrase!("act.note", text = text),
+        Statement::Note(text) => phrase!("act.note", text = scenario_text(text)),
     }
 }
 

@@ -79,6 +79,9 @@ pub struct ParseError {
 #[doc(hidden)]
 pub use ParseError as Misread;
 
+/// The beginning of the names of the scenarios' phrases.
+const SCENARIO_PREFIX: &str = "scenario.";
+
 static ENGLISH: LazyLock<Language> =
     LazyLock::new(|| Language::read(include_str!("languages/english.txt")).expect("a test reads it too"));
 
@@ -144,6 +147,19 @@ impl Language {
         rendered
     }
 
+    /// Translates a scenario's title, description or note. Any other text is returned as it is.
+    ///
+    /// Runs and links store a note as English text, so that is what a phrase is found by.
+    pub(crate) fn translate_scenario<'a>(&'a self, english: &'a str) -> &'a str {
+        let later = ENGLISH.phrases.range(SCENARIO_PREFIX.to_string()..);
+        let mut phrases = later.take_while(|(name, _)| name.starts_with(SCENARIO_PREFIX));
+        let found = phrases.find(|(_, parts)| matches!(&parts[..], [Part::Text(text)] if text == english));
+        match found.and_then(|(name, _)| self.phrases.get(name)).map(Vec::as_slice) {
+            Some([Part::Text(text)]) => text,
+            _ => english,
+        }
+    }
+
     fn render_slot(&self, slot: Option<&Slot>) -> String {
         match slot {
             Some(Slot::Word(word)) => word.clone(),
@@ -185,6 +201,11 @@ impl Phrase {
     fn slot(&self, name: &str) -> Option<&Slot> {
         self.slots.iter().find(|(known, _)| *known == name).map(|(_, slot)| slot)
     }
+}
+
+/// Returns a scenario's title, description or note in the current language, and any other text as it is.
+pub(crate) fn scenario_text(english: &str) -> &str {
+    Language::current().translate_scenario(english)
 }
 
 fn error_at<T>(line: usize, message: String) -> Result<T, ParseError> {

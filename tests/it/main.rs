@@ -17,6 +17,7 @@ mod lesson_pages;
 mod lessons;
 mod linearize;
 mod palette;
+mod phrases;
 mod recording;
 mod reference;
 mod replica;

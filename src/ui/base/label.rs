@@ -6,6 +6,7 @@ use crate::raft::ServerId;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
 use crate::store::{self, Command, text};
+use crate::words::language::phrase;
 
 const MAX_LETTERS: usize = 18;
 
@@ -37,13 +38,14 @@ pub fn compact(label: &str) -> String {
 fn configuration_label(Configuration { voters, outgoing, learners }: &Configuration) -> String {
     let old = outgoing.as_ref().unwrap_or(voters);
     match (name_servers(&(voters - old)), name_servers(&(old - voters)), name_servers(learners)) {
-        (Some(added), Some(removed), _) => format!("{added} for {removed}"),
-        (Some(added), None, _) => format!("add {added}"),
-        (None, Some(removed), _) => format!("drop {removed}"),
-        (None, None, Some(learner)) if learners.len() == 1 => format!("{learner} joins"),
-        (None, None, Some(learners)) => format!("{learners} join"),
-        (None, None, None) => format!("{} voters", voters.len()),
+        (Some(added), Some(removed), _) => phrase!("entry.swap", added = added, removed = removed),
+        (Some(added), None, _) => phrase!("entry.add", added = added),
+        (None, Some(removed), _) => phrase!("entry.drop", removed = removed),
+        (None, None, Some(learner)) if learners.len() == 1 => phrase!("log.joins", s = learner),
+        (None, None, Some(learners)) => phrase!("entry.join", n = learners),
+        (None, None, None) => phrase!("log.voters", n = voters.len()),
     }
+    .to_string()
 }
 
 /// Names one server and counts several. Returns `None` for an empty set.

@@ -221,7 +221,7 @@ impl App {
         panes.set(Pane::Console, panes.has(Pane::Console) && screen.rail != Rail::Learn);
         let has_history = panes.has(Pane::History);
         html! {
-            <section class="time" aria-label="Time">
+            <section class="time" aria-label={phrase!("stage.time").text()}>
                 <div class="transport">
                     <PlaybackButtons playing={model.playback.playing} send={send.clone()} />
                     { clock_and_slowdown(model.now, model.pace(), (model.playback.stop, model.playback.slowdown()), send) }

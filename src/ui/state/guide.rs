@@ -17,6 +17,7 @@ use crate::ui::state::screen::{self, Dialog, Rail};
 use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::panes::Pane;
+use crate::words::language::phrase;
 
 /// Idle microseconds after which a client writes.
 const IDLE_TIME_BEFORE_WRITE: f64 = 10_000_000.0;
@@ -74,7 +75,7 @@ pub(crate) fn start_over(model: &mut Model) {
     if !runs::may_leave(model) {
         // The storage is full or forbidden, so the visitor has to choose.
         let discard = Msg::Runs(RunsMsg::Forget(model.runs.name.clone()));
-        model.notice = Some(Notice::new(model.runs.said.clone(), "Discard it", discard));
+        model.notice = Some(Notice::new(model.runs.said.clone(), phrase!("notice.discard").text(), discard));
         return;
     }
     if model.screen.rail == Rail::Learn || model.learning.link.is_some() {

@@ -14,8 +14,8 @@ use crate::ui::state::time::notes::{self, Slide};
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::button;
 use crate::ui::view::lesson::review;
-use crate::ui::view::scenarios::Featured;
-use crate::words::language::phrase;
+use crate::ui::view::scenarios::{Featured, describe};
+use crate::words::language::{phrase, scenario_text};
 
 /// Draws the strip. Unless `is_guided`, only a scenario's notes are shown.
 pub(crate) fn view(model: &Model, is_guided: bool, card: Option<&Card>, send: &Callback<Msg>) -> Html {
@@ -116,7 +116,7 @@ fn narration(
     };
     html! {
         <div key="narration" class="guide-note narration" data-announce="">
-            <div><h2>{ scenario.title }</h2><p>{ scenario.text }{ " " }{ scenario.what_to_watch }</p></div>
+            <div><h2>{ scenario_text(scenario.title) }</h2><p>{ describe(scenario) }</p></div>
             <div class="guide-now">
                 <small>{ phrase!("scenarios.step", n = number + 1, all = count + 1).to_string() }</small>
                 <p><b>{ text.unwrap_or_else(|| phrase!("scenarios.start").to_string()) }</b></p>

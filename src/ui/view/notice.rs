@@ -7,6 +7,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::view::console::sentence;
 use crate::ui::view::script_runner;
+use crate::words::language::phrase;
 
 /// Renders the current notice and the script bar, if there are any.
 pub fn view(notice: Option<&Notice>, script: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
@@ -26,7 +27,7 @@ pub fn view(notice: Option<&Notice>, script: Option<&ScriptRunner>, send: &Callb
                 <div class="notice">
                     <span>{ sentence(&notice.text) }</span>
                     { for notice.offer.iter().map(offer) }
-                    <button class="btn plain" aria-label="Dismiss" onclick={close}>{ "×" }</button>
+                    <button class="btn plain" aria-label={phrase!("notice.dismiss").text()} onclick={close}>{ "×" }</button>
                 </div>
             }
         </div>

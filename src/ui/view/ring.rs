@@ -34,6 +34,7 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
 use crate::sim::event::{Event as Happened, EventId};
 use crate::sim::statement::Statement;
+use crate::story::log::label_changes;
 use crate::story::sides::sides;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
@@ -196,10 +197,12 @@ pub fn Ring(props: &Props) -> Html {
     let event = props.frame.event.as_ref().filter(|_| is_slow);
     let clients = props.frame.cluster.clients.values().filter(|_| is_slow && props.plain);
     let calls: Vec<_> = clients.filter_map(|client| Some((client.id, client.open.as_ref()?.asked))).collect();
+    let packets = scene.flights.iter().map(|it| &*it.packet).chain(props.lost.iter().map(|it| &*it.packet));
+    let labels = label_changes(&props.frame.cluster, packets.filter(|_| is_slow && props.plain));
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
-            scenery={scenery.clone()} {wording} {calls} carried={drag.and_then(|drag| drag.dragged_message())}
+            scenery={scenery.clone()} {wording} {calls} {labels} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>

@@ -7,7 +7,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::{button, send_on_click};
-use crate::words::language::phrase;
+use crate::words::language::{phrase, scenario_text};
 
 /// The scenarios on the first screen. They show what the Write, Crash and Split buttons can't.
 const FEATURED: [&str; 3] = ["six-hour-outage", "stale-read", "slow-disk"];
@@ -57,12 +57,17 @@ pub(crate) fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> H
         html! {
             <button class="scenario-card" onclick={send_on_click(Msg::Runs(RunsMsg::Scenario(scenario.id)), send)}>
                 <svg viewBox="0 0 92 66" aria-hidden="true"><path d={lines} />{ for discs.iter().map(disc) }</svg>
-                <span><b>{ scenario.title }</b><small>{ scenario.text }{ " " }{ scenario.what_to_watch }</small></span>
+                <span><b>{ scenario_text(scenario.title) }</b><small>{ describe(scenario) }</small></span>
             </button>
         }
     };
     let wanted = SCENARIOS.iter().zip(PICTURES).filter(|(scenario, _)| is_wanted(scenario));
     html! { <div class="scenario-cards">{ for wanted.map(card) }</div> }
+}
+
+/// Says what happens in a scenario, and what to look for.
+pub(crate) fn describe(scenario: &Scenario) -> String {
+    format!("{} {}", scenario_text(scenario.text), scenario_text(scenario.what_to_watch))
 }
 
 fn disc(&(x, y, hue, leads): &Disc) -> Html {

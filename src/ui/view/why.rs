@@ -1,4 +1,4 @@
-//! The answer to "Why?" at the top of the inspector: a summary, the events that caused it, and the rule that
+//! The answer to phrase!("stage.why").text() at the top of the inspector: a summary, the events that caused it, and the rule that
 //! decided it.
 
 use yew::prelude::*;
@@ -17,6 +17,7 @@ use crate::ui::view::button::button;
 use crate::ui::view::console;
 use crate::why::{Step, Subject, Why, code};
 use crate::words;
+use crate::words::language::phrase;
 
 /// Renders the answer, or the button that asks for it.
 pub fn view(
@@ -28,7 +29,7 @@ pub fn view(
     match asked {
         Some(asked) => answer(asked, cluster, send),
         None if selected => html! {
-            <p class="ask-why"><button class="btn small" title="Why? (W)" onclick={on_click(send, ExplainMsg::Selected)}>{ "Why?" }</button></p>
+            <p class="ask-why"><button class="btn small" title={phrase!("why.key").text()} onclick={on_click(send, ExplainMsg::Selected)}>{ phrase!("stage.why").text() }</button></p>
         },
         None => html! {},
     }
@@ -39,22 +40,26 @@ fn on_click(send: &Callback<Msg>, msg: ExplainMsg) -> Callback<MouseEvent> {
 }
 
 fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, send: &Callback<Msg>) -> Html {
-    let close = if matches!(why.subject, Subject::Event(_)) { "Close (Esc)" } else { "Close (W)" };
+    let close = if matches!(why.subject, Subject::Event(_)) {
+        phrase!("why.close.escape").text()
+    } else {
+        phrase!("why.close.key").text()
+    };
     let begun = why.event.is_none().then_some(match cluster.is_replay() {
-        true => "The cause is older than the events that the page has of these servers.",
-        false => "It has been like this since the start.",
+        true => phrase!("why.older").text(),
+        false => phrase!("why.always").text(),
     });
     html! {
-        <section class="why" aria-label="Why?">
+        <section class="why" aria-label={phrase!("stage.why").text()}>
             <header>
-                <h2>{ "Why?" }</h2>
-                <button class="btn plain square" aria-label="Close the answer" title={close} onclick={on_click(send, ExplainMsg::Close)}>{ icons::close() }</button>
+                <h2>{ phrase!("stage.why").text() }</h2>
+                <button class="btn plain square" aria-label={phrase!("why.close").text()} title={close} onclick={on_click(send, ExplainMsg::Close)}>{ icons::close() }</button>
             </header>
             { for why.explanation.clone().map(|explanation| reason_view(&explanation.into(), send)) }
             <p class="asked" role="status">{ &why.sentence }</p>
-            { event_list("What led to it", &why.steps, why.earlier, why.event, send) }
+            { event_list(phrase!("why.steps").text(), &why.steps, why.earlier, why.event, send) }
             <p>{ begun.unwrap_or_default() }</p>
-            { event_list("What came together", &why.parts, 0, None, send) }
+            { event_list(phrase!("why.parts").text(), &why.parts, 0, None, send) }
             { all_effects(news) }
             { rule_section(why.rule, &why.unruled, cluster, send) }
             { sources(why) }
@@ -67,7 +72,7 @@ pub(crate) fn short_answer(reason: &Reason, send: &Callback<Msg>) -> Html {
     html! {
         <div class="short-answer" tabindex="-1" autofocus=true role="group" aria-labelledby="short-cause">
             <div id="short-cause">{ reason_view(reason, send) }</div>
-            { button("link-button", "Show the latest event, step by step", Msg::Ask(ExplainMsg::Told), send) }
+            { button("link-button", phrase!("why.latest").text(), Msg::Ask(ExplainMsg::Told), send) }
         </div>
     }
 }
@@ -78,15 +83,15 @@ pub(crate) fn reason_view(
     send: &Callback<Msg>,
 ) -> Html {
     let label = match &remedy[..] {
-        [Statement::Heal(None)] => "Heal the network".to_string(),
-        [Statement::Start(server)] => format!("Start {server} again"),
-        _ => "Do it".into(),
+        [Statement::Heal(None)] => phrase!("story.heal").text().to_string(),
+        [Statement::Start(server)] => phrase!("story.start", servers = *server).to_string(),
+        _ => phrase!("why.remedy").text().into(),
     };
     html! {
         <div class="cause">
             <p><b>{ console::sentence(cause) }</b></p>
             <p>{ console::sentence(consequence) }</p>
-            if !advice.is_empty() { <p><b>{ "What helps: " }</b>{ console::sentence(advice) }</p> }
+            if !advice.is_empty() { <p><b>{ phrase!("why.helps").text() }{ " " }</b>{ console::sentence(advice) }</p> }
             if !remedy.is_empty() { <p>{ button("btn primary", &label, Msg::Remedy(remedy.clone()), send) }</p> }
         </div>
     }
@@ -105,8 +110,8 @@ fn event_list(
     }
     let before = match earlier {
         0 => String::new(),
-        1 => "After one earlier event".into(),
-        n => format!("After {n} earlier events"),
+        1 => phrase!("why.earlier.one").text().into(),
+        n => phrase!("why.earlier", n = n).to_string(),
     };
     let step = |step: &Step| {
         let go = on_click(send, ExplainMsg::Go(step.event));
@@ -114,7 +119,7 @@ fn event_list(
         let last = asked == Some(step.event);
         html! {
             <li key={format!("{} {}", step.event.0, step.text)} class={classes!(last.then_some("itself"))} data-event={step.event.0.to_string()}>
-                <button class="try" onclick={go} title="Go to this moment">{ clock::seconds(step.at) }</button>
+                <button class="try" onclick={go} title={phrase!("why.go").text()}>{ clock::seconds(step.at) }</button>
                 <span>{ &step.text }{ " " }<small>{ section }</small></span>
             </li>
         }
@@ -135,7 +140,7 @@ fn all_effects(news: &[String]) -> Html {
     }
     html! {
         <details>
-            <summary>{ format!("All {} things that happened at once", news.len()) }</summary>
+            <summary>{ phrase!("why.all", n = news.len()).to_string() }</summary>
             <ul class="news">{ for news.iter().enumerate().map(|(index, text)| html! { <li key={index}>{ text }</li> }) }</ul>
         </details>
     }
@@ -148,8 +153,8 @@ fn rule_section(rule: Option<Rule>, unruled: &str, cluster: &Cluster, send: &Cal
     };
     html! {
         <>
-            <h3><span>{ "The rule" }</span></h3>
-            <p class="rule">{ rule.info().text }{ "." }</p>
+            <h3><span>{ phrase!("why.rule").text() }</span></h3>
+            <p class="rule">{ phrase!("why.rule.text", rule = rule).to_string() }</p>
             { what_if_button(rule, cluster, send) }
         </>
     }
@@ -164,21 +169,24 @@ fn sources(why: &Why) -> Html {
     }
     html! {
         <details class="sources">
-            <summary>{ "In the paper and the code" }</summary>
+            <summary>{ phrase!("why.sources").text() }</summary>
             { for why.rule.map(|rule| rule_sources(rule, &why.beside)) }
-            <p><small>{ "§ and Figure refer to the Raft paper, D to the dissertation." }</small></p>
+            <p><small>{ phrase!("why.sources.key").text() }</small></p>
         </details>
     }
 }
 
 fn rule_sources(rule: Rule, beside: &[Rule]) -> Html {
     let also: Vec<&str> = beside.iter().map(|rule| rule.id()).collect();
-    let also =
-        if also.is_empty() { String::new() } else { format!("It also relies on {}.", also.join(", ")) };
+    let also = if also.is_empty() {
+        String::new()
+    } else {
+        phrase!("why.also", rules = also.join(", ")).to_string()
+    };
     html! {
         <>
-            <p>{ "The rule is " }<code>{ rule.id() }</code>{ format!(" ({}). {}", words::rule_citation(rule), describe_protection(rule)) }</p>
-            <p class="code">{ "In the code " }<code>{ for code::function(rule).split_inclusive("::").map(|part| html! { <>{ part }<wbr /></> }) }</code></p>
+            <p>{ phrase!("why.rule.is").text() }{ " " }<code>{ rule.id() }</code>{ format!(" ({}). {}", words::rule_citation(rule), describe_protection(rule)) }</p>
+            <p class="code">{ phrase!("why.code").text() }{ " " }<code>{ for code::function(rule).split_inclusive("::").map(|part| html! { <>{ part }<wbr /></> }) }</code></p>
             <p class="also">{ also }</p>
         </>
     }
@@ -186,11 +194,11 @@ fn rule_sources(rule: Rule, beside: &[Rule]) -> Html {
 
 /// Describes what a rule protects, or what goes wrong without it.
 pub fn describe_protection(rule: Rule) -> String {
-    let Some(breaks) = rule.info().breaks else { return "It cannot be switched off.".into() };
+    let Some(breaks) = rule.info().breaks else { return phrase!("why.fixed").text().into() };
     match Invariant::named(breaks) {
-        Some(invariant) => format!("It protects {}.", invariant.name()),
-        None if breaks == "disrupted" => "Without it, leaders lose their job for no reason.".into(),
-        None => "Without it the cluster may stop making progress.".into(),
+        Some(invariant) => phrase!("why.protects", guarantee = invariant.name()).to_string(),
+        None if breaks == "disrupted" => phrase!("why.disrupted").text().into(),
+        None => phrase!("why.stalls").text().into(),
     }
 }
 
@@ -199,13 +207,13 @@ fn what_if_button(rule: Rule, cluster: &Cluster, send: &Callback<Msg>) -> Html {
         return html! {};
     }
     if !cluster.rules.keep(rule) {
-        return html! { <p class="what-if"><small>{ "It is already switched off in this run." }</small></p> };
+        return html! { <p class="what-if"><small>{ phrase!("why.is_off").text() }</small></p> };
     }
     let ask = on_click(send, ExplainMsg::WhatIfNot(rule));
     html! {
         <p class="what-if">
-            <button class="btn" onclick={ask}>{ "Try it without this rule" }</button>
-            <small>{ "Opens a copy of this run just before the rule decides, with the rule off." }</small>
+            <button class="btn" onclick={ask}>{ phrase!("why.without").text() }</button>
+            <small>{ phrase!("why.without.hint").text() }</small>
         </p>
     }
 }
@@ -213,6 +221,6 @@ fn what_if_button(rule: Rule, cluster: &Cluster, send: &Callback<Msg>) -> Html {
 /// Renders the small "?" button next to a value.
 pub fn help_button(subject: Subject, what: &str, send: &Callback<Msg>) -> Html {
     html! {
-        <button class="why-small" aria-label={format!("Why is {what} so?")} title="Why?" onclick={on_click(send, ExplainMsg::Of(subject))}>{ "?" }</button>
+        <button class="why-small" aria-label={phrase!("why.value", what = what).to_string()} title={phrase!("stage.why").text()} onclick={on_click(send, ExplainMsg::Of(subject))}>{ "?" }</button>
     }
 }

@@ -63,7 +63,7 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
             assert!(given.contains(slot), "{name} needs {{{slot}}}, but is given {given:?} only");
         }
     }
-    for name in english.names() {
+    for name in english.names().filter(|name| !name.starts_with(SCENARIO_PREFIX)) {
         assert!(used.iter().any(|(used, _)| used == name), "{name} is unused");
     }
 }
@@ -104,4 +104,13 @@ fn errors_in_a_translation_name_their_line() {
     check("goes_on = {} va.", "line 1: {} is not a slot: expected {name} or {name:one|many}");
     check("goes_on = {s:va}", "line 1: {s:va} lacks its second form: expected {s:one|many}");
     check("goes_on = 1\ngoes_on = 2", "line 2: goes_on is defined twice");
+}
+
+#[test]
+fn a_scenario_is_translated_by_its_english_text() {
+    let german = Language::translation("scenario.crash.title = Ein Absturz\ngoes_on = {s} läuft.").unwrap();
+    assert_eq!(german.translate_scenario("A crashed leader"), "Ein Absturz");
+    for other in ["One slow disk", "My own note"] {
+        assert_eq!(german.translate_scenario(other), other);
+    }
 }

@@ -8,7 +8,7 @@ use crate::raft::message::Message;
 use crate::sim::packet::{Answer, Body, Packet};
 use crate::store::text::cut;
 use crate::ui::base::label::{command_label, compact, entry_label};
-use crate::ui::draw::geometry::Point;
+use crate::ui::draw::geometry::{Point, Size};
 use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, px, svg_translate};
 use crate::words::language::phrase;
 
@@ -20,6 +20,9 @@ const LETTER_WIDTH: f64 = 7.8;
 const ROUNDED_BOX_PATH: &str =
     "M-7-10H7A3 3 0 0 1 10-7V7A3 3 0 0 1 7 10H-7A3 3 0 0 1-10 7V-7A3 3 0 0 1-7-10Z";
 
+/// An entry whose words depend on the entries before it, and those words.
+pub(crate) type EntryLabel = (Entry, String);
+
 /// Returns the colour class of a message's term, or `None` for a client's message.
 pub fn hue_of(packet: &Packet) -> Option<&'static str> {
     packet.body.term().map(hue)
@@ -27,13 +30,13 @@ pub fn hue_of(packet: &Packet) -> Option<&'static str> {
 
 /// Draws a message around the origin, about 24 pixels high.
 pub fn shape(packet: &Packet) -> Html {
-    shape_for_wording(packet, false)
+    shape_for_wording(packet, false, &[])
 }
 
 /// Like [`shape`]. If `plain`, a no-op is a crown, as in the plain logs.
-pub(crate) fn shape_for_wording(packet: &Packet, plain: bool) -> Html {
+pub(crate) fn shape_for_wording(packet: &Packet, plain: bool, labels: &[EntryLabel]) -> Html {
     match &packet.body {
-        Body::Server(message) => raft_message_shape(message, plain),
+        Body::Server(message) => raft_message_shape(message, plain, labels),
         Body::Request(asked) => value_box(&compact(&command_label(&asked.operation.command))),
         Body::Reply(answered) => reply_pill(&answer_label(&answered.answer), None),
         Body::Watch(_) => request_pill(phrase!("pill.watch").text(), None),
@@ -41,7 +44,7 @@ pub(crate) fn shape_for_wording(packet: &Packet, plain: bool) -> Html {
     }
 }
 
-fn raft_message_shape(message: &Message, plain: bool) -> Html {
+fn raft_message_shape(message: &Message, plain: bool, labels: &[EntryLabel]) -> Html {
     let vote = |granted| if granted { phrase!("pill.yes").text() } else { phrase!("pill.no").text() };
     match message {
         Message::RequestVote(_) => request_pill(phrase!("pill.vote").text(), None),
@@ -49,7 +52,7 @@ fn raft_message_shape(message: &Message, plain: bool) -> Html {
         Message::RequestVoteReply(m) => reply_pill(vote(m.vote_granted), None),
         Message::PreVoteReply(m) => reply_pill(vote(m.vote_granted), Some("5 3")),
         Message::AppendEntries(m) if m.entries.is_empty() => heartbeat(),
-        Message::AppendEntries(m) => entries(&m.entries, m.term, plain),
+        Message::AppendEntries(m) => entries(&m.entries, m.term, plain, labels),
         Message::AppendEntriesReply(m) => append_reply_shape(m.success),
         Message::InstallSnapshot(_) => request_pill(phrase!("pill.snapshot").text(), None),
         Message::InstallSnapshotReply(_) => reply_pill(phrase!("pill.snapshot").text(), None),
@@ -116,6 +119,27 @@ fn hollow_outline(d: AttrValue, dashes: Option<&'static str>) -> Html {
     }
 }
 
+/// Returns the size of a message's shape.
+pub(crate) fn size_of(shape: &Html) -> Size {
+    let words = visible_text(shape).chars().count() as f64 * LETTER_WIDTH;
+    Size { width: total_box_width(shape).max(words + 16.0).max(22.0), height: 24.0 }
+}
+
+/// Returns the width of the boxes in a drawing, which stand side by side unless one frames the others.
+fn total_box_width(drawing: &Html) -> f64 {
+    match drawing {
+        Html::VTag(tag) if tag.tag() == "rect" => {
+            let attribute =
+                |name| tag.attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| value);
+            let width = attribute("width").filter(|_| attribute("height") == Some("24"));
+            width.and_then(|width| width.parse().ok()).unwrap_or_default()
+        }
+        Html::VTag(tag) => tag.children().map(total_box_width).unwrap_or_default(),
+        Html::VList(list) => list.iter().map(total_box_width).sum(),
+        _ => 0.0,
+    }
+}
+
 /// Returns the words in a drawing of a message, each followed by a space.
 pub(crate) fn visible_text(drawing: &Html) -> String {
     match drawing {
@@ -131,10 +155,15 @@ fn text(word: &str, class: &'static str) -> Html {
 }
 
 /// Draws entries in the colours of their own terms. Older ones get a frame in the colour of the message's term.
-fn entries(entries: &[Entry], term: Term, plain: bool) -> Html {
+fn entries(entries: &[Entry], term: Term, plain: bool, labels: &[EntryLabel]) -> Html {
     let (shown, others) = entries.split_at(if entries.len() > MAX_CELLS { 1 } else { entries.len() });
     let cells = shown.iter().map(|entry| {
-        (compact(&entry_label(&entry.payload)), entry.term, plain && entry.payload == Payload::Noop)
+        let known = labels.iter().find(|(known, _)| known == entry).map(|(_, label)| label.clone());
+        (
+            known.unwrap_or_else(|| compact(&entry_label(&entry.payload))),
+            entry.term,
+            plain && entry.payload == Payload::Noop,
+        )
     });
     let count = others.last().map(|last| (format!("+{}", others.len()), last.term, false));
     let cells: Vec<_> = cells.chain(count).collect();

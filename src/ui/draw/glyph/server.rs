@@ -114,7 +114,8 @@ pub(crate) fn labelled_server(
             { name(mark.id, term.filter(|_| fits), scale.radius) }
             { badges(mark, scale) }
             if mark.has_slow_disk { { slow_disk_badge(place.label, scale) } }
-            { label(mark, term.filter(|_| !fits), place.label, scale) }
+            if !mark.member && !scale.roles { { removed_badge(mark.word, scale) } }
+            { label(mark, term.filter(|_| !fits && mark.member), place.label, scale) }
         </g>
     }
 }
@@ -243,10 +244,20 @@ fn slow_disk_badge(label: Label, scale: Scale) -> Html {
     let k = scale.k.max(0.9);
     let distance = scale.radius * TIMER_RADIUS + 12.0 * k;
     let y = if label.at.y < -scale.radius { distance } else { -distance };
+    word_badge(phrase!("label.slow_disk").text(), y, k)
+}
+
+/// Draws the word of a removed server on its lower rim, in a ring that is too crowded for roles.
+fn removed_badge(word: &'static str, scale: Scale) -> Html {
+    let k = (scale.font / 14.0).max(1.0);
+    word_badge(word, scale.radius + 5.0 * k, k)
+}
+
+fn word_badge(word: &'static str, y: f64, k: f64) -> Html {
     html! {
         <g transform={svg_translate_and_scale(Point { x: 0.0, y }, k)}>
             <rect class="badge" x="-33" y="-9.5" width="66" height="19" rx="9.5" />
-            <text class="on-badge" y="4.2" font-size="12" text-anchor="middle">{ phrase!("label.slow_disk").text() }</text>
+            <text class="on-badge" y="4.2" font-size="12" text-anchor="middle">{ word }</text>
         </g>
     }
 }
@@ -257,7 +268,7 @@ fn label(mark: &ServerMark, term: Option<Term>, label: Label, scale: Scale) -> H
     let votes = if let RoleMark::Candidate(votes) = mark.role { Some(votes) } else { None };
     let word = match votes {
         _ if !scale.roles => term.filter(|_| !crown).map(|term| format!("t{term}")).unwrap_or_default(),
-        Some(votes) if !scale.beside && mark.state == StateMark::Running => votes.describe(),
+        Some(votes) if !scale.beside && mark.member && mark.state == StateMark::Running => votes.describe(),
         _ => mark.word.into(),
     };
     let is_quiet = !scale.roles || mark.role == RoleMark::Follower && mark.state == StateMark::Running;

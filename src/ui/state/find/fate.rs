@@ -8,6 +8,7 @@ use crate::raft::{Index, ServerId, Term, quorum};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Body;
 use crate::sim::statement::ClientId;
+use crate::words::language::phrase;
 use crate::{store, words};
 
 /// Number of entries searched at the end of each log.
@@ -165,9 +166,9 @@ impl Fate {
     /// Returns a short label to show next to *unknown*.
     pub fn word(&self) -> &'static str {
         match self {
-            Fate::Happened(_) | Fate::Applied => "it happened",
-            Fate::Waits { .. } | Fate::Travels => "still open",
-            Fate::Overruled { .. } | Fate::Lost => "it did not happen",
+            Fate::Happened(_) | Fate::Applied => phrase!("tag.happened").text(),
+            Fate::Waits { .. } | Fate::Travels => phrase!("tag.open").text(),
+            Fate::Overruled { .. } | Fate::Lost => phrase!("tag.not_happened").text(),
         }
     }
 }

@@ -11,13 +11,14 @@ use crate::ui::state::msg::{SelectableKind, UserAction};
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::run::zone::Zone;
 use crate::words;
+use crate::words::language::phrase;
 
 /// Returns the statement for a user action, or a message that explains why there is none.
 pub fn statement(model: &Model, action: UserAction) -> Result<Statement, &'static str> {
     let cluster = &model.frame.cluster;
     match action {
         // In the past, a heal that changes nothing would still create a branch.
-        UserAction::Heal if !cluster.network.any_cut() => Err("No link is cut."),
+        UserAction::Heal if !cluster.network.any_cut() => Err(phrase!("keys.no_cut").text()),
         UserAction::Heal => Ok(Statement::Heal(None)),
         UserAction::AddServer => {
             Ok(Statement::Add { server: next_server(cluster), learner: false, at: None })
@@ -30,7 +31,7 @@ pub fn statement(model: &Model, action: UserAction) -> Result<Statement, &'stati
         | UserAction::Drop => link_or_message_statement(model, action),
         _ => {
             let chosen = model.selected_server().and_then(|id| Some((id, cluster.machines.get(&id)?)));
-            let (id, machine) = chosen.ok_or("Select a server first: press it, or its number.")?;
+            let (id, machine) = chosen.ok_or(phrase!("keys.no_server").text())?;
             Ok(server_statement(cluster, id, machine, action))
         }
     }
@@ -91,8 +92,8 @@ fn link_or_message_statement(model: &Model, action: UserAction) -> Result<Statem
     let zone = Zone::ALL.into_iter().find(|zone| zone.action() == action);
     match flight.zip(zone) {
         Some((flight, zone)) => Ok(zone.statement(&flight.packet, flight.held)),
-        None if action == UserAction::CutOrCopy => Err("Select a link first (L), or a message (M)."),
-        None => Err("Select a message first: press it, or M."),
+        None if action == UserAction::CutOrCopy => Err(phrase!("keys.no_link").text()),
+        None => Err(phrase!("keys.no_message").text()),
     }
 }
 

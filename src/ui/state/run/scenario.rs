@@ -16,6 +16,7 @@ use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
 use crate::ui::state::types::guide::OpenScenario;
 use crate::ui::state::types::panes::Pane;
+use crate::words::language::{phrase, scenario_text};
 
 /// A longer unknown id is shortened in the notice.
 const MAX_SHOWN_ID_LENGTH: usize = 32;
@@ -38,10 +39,10 @@ pub(crate) fn visit(model: &mut Model, id: &str) {
 pub(crate) fn open(model: &mut Model, id: &str) {
     let Some(scenario) = Scenario::find_by_id(id) else {
         let text = match id {
-            "" => "This link names no scenario.".into(),
-            id => format!("There is no scenario called `{}`.", text::cut(id, MAX_SHOWN_ID_LENGTH)),
+            "" => phrase!("scenarios.unnamed").text().into(),
+            id => phrase!("scenarios.unknown", id = text::cut(id, MAX_SHOWN_ID_LENGTH)).to_string(),
         };
-        model.notice = Some(Notice::new(text, "All scenarios", Msg::Show(Dialog::Scenarios)));
+        model.notice = Some(Notice::new(text, phrase!("scenarios.all").text(), Msg::Show(Dialog::Scenarios)));
         return;
     };
     if assignment::forbids(model, &Msg::Runs(RunsMsg::Scenario(scenario.id))) {
@@ -61,7 +62,7 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     Rc::make_mut(&mut model.talk).clear();
     restore_playhead(model, Moment::default(), end);
     model.playback.stop = SPEEDS.iter().position(|stop| *stop == scenario.slowdown).unwrap_or(speed_before);
-    model.runs.name = model.runs.unique_name(scenario.title);
+    model.runs.name = model.runs.unique_name(scenario_text(scenario.title));
     model.screen.dialog = None;
     model.guide.tried.scenarios.insert(id.into());
     model.guide.scenario = Some(OpenScenario { scenario, is_changed: false, run_before, speed_before });

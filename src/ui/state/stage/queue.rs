@@ -151,9 +151,14 @@ pub(crate) fn waiting_servers(model: &Model) -> impl Iterator<Item = ServerId> {
 
 /// Returns the server that the seat adds; `None` if there is no room for one.
 pub(crate) fn next_server(model: &Model) -> Option<ServerId> {
-    let all: Vec<ServerId> =
-        model.frame.cluster.machines.keys().copied().chain(waiting_servers(model)).collect();
-    let next = ServerId(all.iter().max()?.0 + 1);
-    let drawn = all.len() - super::cleared_servers(model).len();
+    let next = unused_server(model);
+    let all = model.frame.cluster.machines.keys().copied().chain(waiting_servers(model));
+    let drawn = all.count() - super::cleared_servers(model).len();
     (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
+}
+
+/// Returns the id after those of all servers that exist or wait in line.
+pub(crate) fn unused_server(model: &Model) -> ServerId {
+    let all = model.frame.cluster.machines.keys().copied().chain(waiting_servers(model));
+    ServerId(all.max().map_or(1, |last| last.0 + 1))
 }

@@ -5,6 +5,7 @@ use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::seek;
+use crate::words::language::scenario_text;
 
 /// The playhead's position among the run's notes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -36,7 +37,7 @@ pub(crate) fn slide(model: &Model) -> Slide {
     Slide {
         number: passed().count(),
         count: notes(model).count(),
-        text: passed().next_back().map(|(_, text)| text.clone()),
+        text: passed().next_back().map(|(_, text)| scenario_text(text).into()),
     }
 }
 

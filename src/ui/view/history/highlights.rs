@@ -10,6 +10,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::find::highlight::{events_of_entry, lane_of};
 use crate::ui::state::model::Model;
 use crate::ui::state::time::window::Window;
+use crate::words::language::scenario_text;
 use crate::{why, words};
 
 /// The highlights, in the picture's coordinates so that they scroll with it.
@@ -57,7 +58,7 @@ pub fn collect(model: &Model) -> Highlights {
         linked.words = find(model, id).map(|event| (x(window, event.at), caption(event)));
     }
     let notes = model.player.recording().acts.iter().filter_map(|act| match &act.statement {
-        Statement::Note(text) => Some((x(window, act.at), text.clone())),
+        Statement::Note(text) => Some((x(window, act.at), scenario_text(text).into())),
         _ => None,
     });
     linked.notes = notes.filter(|(x, _)| visible.contains(x)).collect();

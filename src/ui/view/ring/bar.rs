@@ -13,6 +13,7 @@ use crate::ui::state::run::zone::Zone;
 use crate::ui::view::ring::Props;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::Scene;
+use crate::words::language::phrase;
 
 /// An action of one of the bar's controls.
 #[derive(Clone, Debug, PartialEq)]
@@ -64,10 +65,10 @@ fn partition_controls(groups: &Groups, action: &Callback<BarAction>) -> Html {
     let does = partition.map_or(BarAction::Part(false), BarAction::Say);
     html! {
         <>
-            <span class="quiet">{ "Press servers to put them into groups." }</span>
-            { button("Cancel", true, BarAction::Part(false), action) }
-            <button class="btn primary" disabled={!can} title="Cut between the groups (G)" onclick={action.reform(move |_: MouseEvent| does.clone())}>
-                { "Partition" }
+            <span class="quiet">{ phrase!("bar.groups").text() }</span>
+            { button(phrase!("bar.cancel").text(), true, BarAction::Part(false), action) }
+            <button class="btn primary" disabled={!can} title={phrase!("bar.partition.hint").text()} onclick={action.reform(move |_: MouseEvent| does.clone())}>
+                { phrase!("bar.partition").text() }
             </button>
         </>
     }
@@ -79,17 +80,17 @@ fn server_buttons(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> 
     let runs = mark.state == StateMark::Running;
     let others = scene.server_ids().into_iter().filter(|other| *other != id).collect();
     let up_or_down = match mark.state {
-        StateMark::Crashed => statement_button("Start", true, Statement::Start(id)),
-        _ => statement_button("Crash", true, Statement::Kill(id)),
+        StateMark::Crashed => statement_button(phrase!("menu.start").text(), true, Statement::Start(id)),
+        _ => statement_button(phrase!("menu.crash").text(), true, Statement::Kill(id)),
     };
     html! {
         <>
             <b>{ id.to_string() }</b>
             { up_or_down }
-            { statement_button("Time out", runs && mark.role_name() != "leader", Statement::Timeout(id.into())) }
-            { if mark.state == StateMark::Paused { statement_button("Resume", true, Statement::Resume(id)) } else { statement_button("Pause", runs, Statement::Pause(id)) } }
-            { statement_button("Wipe disk", mark.state == StateMark::Crashed, Statement::Wipe(id)) }
-            { statement_button("Isolate", true, Statement::Partition(vec![vec![id], others])) }
+            { statement_button(phrase!("bar.time_out").text(), runs && mark.role_name() != "leader", Statement::Timeout(id.into())) }
+            { if mark.state == StateMark::Paused { statement_button(phrase!("menu.resume").text(), true, Statement::Resume(id)) } else { statement_button(phrase!("menu.pause").text(), runs, Statement::Pause(id)) } }
+            { statement_button(phrase!("bar.wipe").text(), mark.state == StateMark::Crashed, Statement::Wipe(id)) }
+            { statement_button(phrase!("bar.isolate").text(), true, Statement::Partition(vec![vec![id], others])) }
             { link_select(scene, id, action) }
         </>
     }
@@ -105,8 +106,8 @@ fn link_select(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Htm
         BarAction::Select(Selection::Link(Ends { from: id.into(), to: to.into(), both: true }))
     });
     html! {
-        <select class="btn" aria-label={format!("A link of {id}")} onchange={choose}>
-            <option key="none" selected=true>{ "Link to" }</option>
+        <select class="btn" aria-label={phrase!("bar.link_of", s = id).to_string()} onchange={choose}>
+            <option key="none" selected=true>{ phrase!("bar.link_to").text() }</option>
             { for ids.iter().map(|other| html! { <option key={other.to_string()}>{ other.to_string() }</option> }) }
         </select>
     }
@@ -125,10 +126,10 @@ fn link_buttons(scene: &Scene, ends: Ends, action: &Callback<BarAction>) -> Html
     html! {
         <>
             <b>{ format!("{a} – {b}") }</b>
-            { button("Cut", !there || !back, cuts(a, b, true), action) }
-            { button(&format!("Cut {a} → {b}"), !there, cuts(a, b, false), action) }
-            { button(&format!("Cut {b} → {a}"), !back, cuts(b, a, false), action) }
-            { button("Heal link", there || back, BarAction::Say(Statement::Heal(Some(Ends { both: true, ..ends }))), action) }
+            { button(phrase!("menu.cut").text(), !there || !back, cuts(a, b, true), action) }
+            { button(&phrase!("bar.cut", from = a, to = b).to_string(), !there, cuts(a, b, false), action) }
+            { button(&phrase!("bar.cut", from = b, to = a).to_string(), !back, cuts(b, a, false), action) }
+            { button(phrase!("bar.heal").text(), there || back, BarAction::Say(Statement::Heal(Some(Ends { both: true, ..ends }))), action) }
         </>
     }
 }
@@ -153,11 +154,11 @@ fn client_buttons(scene: &Scene, id: ClientId, action: &Callback<BarAction>) -> 
     html! {
         <>
             <b>{ id.to_string() }</b>
-            { button("Ask the next server", mark.open, BarAction::Say(Statement::Timeout(id.into())), action) }
+            { button(phrase!("bar.ask_next").text(), mark.open, BarAction::Say(Statement::Timeout(id.into())), action) }
         </>
     }
 }
 
 fn missing_selection() -> Html {
-    html! { <span class="quiet">{ "It is not there any more." }</span> }
+    html! { <span class="quiet">{ phrase!("bar.gone").text() }</span> }
 }

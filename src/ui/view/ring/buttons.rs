@@ -76,7 +76,10 @@ fn server_button(props: &Props, mark: &ServerMark) -> Option<Html> {
     let at = props.plan.servers.get(&id)?.at;
     let across = 2.0 * props.plan.scale.hit_radius();
     let label = match &props.groups {
-        Some(groups) => format!("{}, group {}", mark.name, groups.letter(id)),
+        Some(groups) => {
+            phrase!("ring.server.grouped", server = &mark.name, letter = groups.letter(id).to_string())
+                .to_string()
+        }
         None => mark.name.clone(),
     };
     let is_selected = props.selection == Some(Selection::Server(id)) && props.groups.is_none();

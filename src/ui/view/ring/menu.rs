@@ -11,6 +11,7 @@ use crate::ui::view::ring::Props;
 use crate::ui::view::ring::bar::{BarAction, selection_buttons};
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::touch::selection_under;
+use crate::words::language::phrase;
 
 const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 const WIDTH: f64 = 200.0;
@@ -64,7 +65,7 @@ pub fn menu(
     html! {
         <svg class="hits">
             <foreignObject x={px(x)} y={px(y)} width={px(WIDTH)} height={px(HEIGHT)}>
-                <div xmlns={XHTML_NAMESPACE} class="context-menu" role="group" aria-label="Actions" onpointerdown={pressed} onkeydown={key}>
+                <div xmlns={XHTML_NAMESPACE} class="context-menu" role="group" aria-label={phrase!("bar.actions").text()} onpointerdown={pressed} onkeydown={key}>
                     { selection_buttons(scene, selection, &done) }
                 </div>
             </foreignObject>

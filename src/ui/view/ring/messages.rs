@@ -11,9 +11,10 @@ use yew::prelude::*;
 use crate::raft::{Micros, Time};
 use crate::sim::packet::MessageId;
 use crate::ui::draw::geometry::lane::{Lane, progress};
-use crate::ui::draw::geometry::{MIN_TOUCH_SIZE, Plan, Point};
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::{MIN_TOUCH_SIZE, Plan, Point, Size};
 use crate::ui::draw::glyph::message::{
-    duplicate_outline, held_badge, hue_of, lost_cross, shape_for_wording, visible_text,
+    EntryLabel, duplicate_outline, held_badge, hue_of, lost_cross, shape_for_wording, size_of, visible_text,
 };
 use crate::ui::draw::glyph::{css_translate, px, svg_translate_and_scale};
 use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, use_motion};
@@ -29,6 +30,8 @@ use crate::words::language::phrase;
 const TAIL_FRACTION: f64 = 0.24;
 /// The number of straight segments that animate a message along a curved link.
 const CURVE_SEGMENTS: u32 = 16;
+/// How many pixels of two messages may overlap. Their words are further from the edge.
+const MAX_OVERLAP: f64 = 3.0;
 
 #[derive(Properties, PartialEq)]
 pub struct FlightsProps {
@@ -51,26 +54,31 @@ pub struct FlightsProps {
     /// Whether the stage uses everyday words.
     #[prop_or_default]
     pub plain: bool,
+    /// The words that the log has for changes of members.
+    #[prop_or_default]
+    pub labels: Vec<EntryLabel>,
 }
 
 /// Draws and animates the messages in flight.
 #[component]
 pub fn Flights(props: &FlightsProps) -> Html {
     let bodies = use_node_ref();
-    let marks = use_mut_ref(<[AnimatedStyles; 2]>::default);
+    let marks = use_mut_ref(<[AnimatedStyles; 3]>::default);
     let routes = routes(props);
     let node = bodies.clone();
     let drawn: Vec<Html> = routes.iter().map(|route| message_box(props, route)).collect();
     let arrows = routes.iter().filter(|route| route.drag_position.is_none() && route.reduced_motion);
     let arrows: Vec<Html> = arrows.map(|route| arrow(route, &props.plan)).collect();
     use_motion(DisplayTime { now: props.now, ..DisplayTime::default() }, move || {
-        let [body, tail] = &mut *marks.borrow_mut();
+        let [body, tail, whole] = &mut *marks.borrow_mut();
         body.sync(children(&node), "transform");
+        whole.sync(children(&node), "--whole");
         let find = |body: Element| body.query_selector(".tail").ok().flatten();
         tail.sync(children(&node).filter_map(find), "transform");
         let marks = marks.clone();
         move |at: &DisplayTime| {
-            let [body, tail] = &*marks.borrow();
+            let [body, tail, whole] = &*marks.borrow();
+            whole.set(find_room(&routes, at).into_iter().map(|has_room| u8::from(has_room).to_string()));
             let tailed = routes.iter().filter(|route| route.has_tail());
             if let Some(clock) = at.course {
                 body.animate(clock, routes.iter().map(Route::flight_animation));
@@ -90,7 +98,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
         <>
             <svg class="air" aria-hidden="true"><g>{ for arrows }</g></svg>
             <div class="air" role="group" aria-label={phrase!("ring.messages").text()} data-flights={props.flights.len().to_string()}>
-                <div ref={bodies}>{ for drawn }</div>
+                <div class="messages" ref={bodies}>{ for drawn }</div>
                 { for crowd }
             </div>
         </>
@@ -114,6 +122,30 @@ struct Route {
     /// Its position while it is dragged.
     drag_position: Option<Point>,
     reduced_motion: bool,
+    shape: Html,
+    /// The size of the shape on screen.
+    size: Size,
+    is_selected: bool,
+}
+
+/// Returns for each message whether it is drawn whole. One that would cover another is a dot until it has room. The
+/// selected one comes first, then those with words, and of these the oldest.
+fn find_room(routes: &[Route], at: &DisplayTime) -> Vec<bool> {
+    let mut order: Vec<(usize, &Route)> = routes.iter().enumerate().collect();
+    order.sort_by_key(|(_, route)| (!route.is_selected, route.size.width < 1.5 * route.size.height));
+    let (mut has_room, mut taken) = (vec![false; routes.len()], Vec::<Rect>::new());
+    for (nth, route) in order {
+        let (center, size) = (route.at(at), route.size);
+        let touches = |other: &Rect| {
+            2.0 * ((center.x - other.center.x).abs() + MAX_OVERLAP) < size.width + other.size.width
+                && 2.0 * ((center.y - other.center.y).abs() + MAX_OVERLAP) < size.height + other.size.height
+        };
+        if !taken.iter().any(touches) {
+            has_room[nth] = true;
+            taken.push(Rect { center, size });
+        }
+    }
+    has_room
 }
 
 impl Route {
@@ -168,19 +200,28 @@ fn routes(props: &FlightsProps) -> Vec<Route> {
     let route = |mark: &FlightMark| {
         let lane = props.plan.lane(mark.packet.from, mark.packet.to)?;
         let carried = props.carried.filter(|carried| carried.id == mark.packet.id).map(|carried| carried.to);
-        Some(Route { mark: mark.clone(), lane, drag_position: carried, reduced_motion: props.still })
+        let shape = shape_for_wording(&mark.packet, props.plain, &props.labels);
+        let (Size { width, height }, k) = (size_of(&shape), message_scale(&props.plan));
+        Some(Route {
+            mark: mark.clone(),
+            lane,
+            drag_position: carried,
+            reduced_motion: props.still,
+            shape,
+            size: Size { width: width * k, height: height * k },
+            is_selected: carried.is_some() || props.selected == Some(mark.packet.id),
+        })
     };
     props.flights.iter().filter(|mark| !is_dot(props, mark)).filter_map(route).collect()
 }
 
 /// Draws a message in its own movable box.
 fn message_box(props: &FlightsProps, route: &Route) -> Html {
-    let Route { mark, lane, drag_position: carried, .. } = route;
+    let Route { mark, lane, drag_position: carried, shape, .. } = route;
     let packet = &mark.packet;
     let name = AttrValue::from(words::message_label(packet));
-    let shape = shape_for_wording(packet, props.plain);
     // Voice control finds a button by the words that it shows.
-    let label = match visible_text(&shape).trim_end() {
+    let label = match visible_text(shape).trim_end() {
         "" => name.to_string(),
         shown => format!("{name}: {shown}"),
     };
@@ -199,7 +240,8 @@ fn message_box(props: &FlightsProps, route: &Route) -> Html {
                 <title>{ name }</title>
                 <g transform={svg_translate_and_scale(middle, k)}>
                     <circle class="reach" r={px(MIN_TOUCH_SIZE / 2.0 / k)} />
-                    { shape }
+                    <circle class="filled shrunk" r="4.5" />
+                    <g class="whole">{ shape.clone() }</g>
                     { if packet.copy_of.is_some() { duplicate_outline() } else { Html::default() } }
                     { if mark.held { held_badge() } else { Html::default() } }
                 </g>
@@ -251,6 +293,9 @@ pub struct LossesProps {
     /// Whether the stage uses everyday words.
     #[prop_or_default]
     pub plain: bool,
+    /// The words that the log has for changes of members.
+    #[prop_or_default]
+    pub labels: Vec<EntryLabel>,
 }
 
 /// Draws the messages that were just lost. The stylesheet fades them out.
@@ -273,7 +318,7 @@ pub fn Losses(props: &LossesProps) -> Html {
 /// Draws a message that bursts where it was lost, or that flies on to the wall ahead and stops there.
 fn lost_message(props: &LossesProps, LostMark { packet, at }: &LostMark) -> Option<Html> {
     let lane = props.plan.lane(packet.from, packet.to)?;
-    let (shape, k) = (shape_for_wording(packet, props.plain), message_scale(&props.plan));
+    let (shape, k) = (shape_for_wording(packet, props.plain, &props.labels), message_scale(&props.plan));
     let share = progress(packet.sent_at, packet.arrives_at, *at);
     let start = lane.at(share);
     let split = props.scenery.iter().filter(|scenery| scenery.separates(packet.from, packet.to));

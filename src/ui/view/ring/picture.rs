@@ -12,6 +12,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::{Lane, Plan, Point};
+use crate::ui::draw::glyph::message::EntryLabel;
 use crate::ui::draw::glyph::px;
 use crate::ui::state::time::lost::LostMark;
 use crate::ui::view::ring::gesture::DraggedMessage;
@@ -81,6 +82,9 @@ pub struct Props {
     /// The pointer's position, and what releasing it would do.
     #[prop_or_default]
     pub hint: Option<(Point, String)>,
+    /// The words that the log has for changes of members.
+    #[prop_or_default]
+    pub labels: Vec<EntryLabel>,
     /// Content between the servers and the messages.
     #[prop_or_default]
     pub children: Html,
@@ -128,9 +132,9 @@ pub fn Picture(props: &Props) -> Html {
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
             <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
-                selected={message} playing={props.playing} {plain} carried={*carried} />
+                selected={message} playing={props.playing} {plain} labels={props.labels.clone()} carried={*carried} />
             <svg class="air" aria-hidden="true">
-                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} />
+                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} labels={props.labels.clone()} />
             </svg>
             // Above the messages, so that none hides a server's name.
             <svg class="air" aria-hidden="true">

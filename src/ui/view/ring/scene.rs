@@ -290,15 +290,19 @@ fn client(client: &Client, wording: Wording, fates: impl Fn() -> Fates) -> Optio
     let call = client.latest()?;
     let fate = if call.is_unknown() { fates().find((client.id, call.sequence)) } else { None };
     let told = match fate {
-        Some(_) if wording.quiz => "gave up waiting".into(),
-        Some(fate) => format!("unknown: {}", fate.word()),
+        Some(_) if wording.quiz => phrase!("tag.gave_up").text().into(),
+        Some(fate) => phrase!("tag.unknown.fate", fate = fate.word()).to_string(),
         None => describe_outcome(call),
     };
     let wants = command_line(&call.operation.command.to_string(), wording);
-    let name = format!(
-        "{}, {}, {told}, takes {} for the leader",
-        client.id, call.operation.command, client.believes
-    );
+    let name = phrase!(
+        "tag.name",
+        c = client.id,
+        command = &call.operation.command,
+        state = &told,
+        s = client.believes
+    )
+    .to_string();
     let told = if wording.plain { text::cut(&describe_call(call), MAX_CLIENT_LETTERS) } else { told };
     Some(ClientMark { id: client.id, wants, told, open: call.end.is_none(), name })
 }
@@ -310,12 +314,12 @@ fn command_line(command: &str, wording: Wording) -> String {
 
 fn describe_outcome(call: &Call) -> String {
     match call.end.as_ref().map(|end| &end.outcome) {
-        None if call.attempts > 1 => format!("asks {}, attempt {}", call.asked, call.attempts),
-        None => format!("asks {}", call.asked),
+        None if call.attempts > 1 => phrase!("tag.asks.again", s = call.asked, n = call.attempts).to_string(),
+        None => phrase!("tag.asks", s = call.asked).to_string(),
         Some(Outcome::Answered(response)) => text::cut(&response.to_string(), MAX_CLIENT_LETTERS),
-        Some(Outcome::NotLeader) => format!("{} doesn't lead", call.asked),
-        Some(Outcome::Busy) => "not done: busy".into(),
-        Some(Outcome::Unknown) => "unknown".into(),
+        Some(Outcome::NotLeader) => phrase!("tag.no_leader", s = call.asked).to_string(),
+        Some(Outcome::Busy) => phrase!("tag.busy").text().into(),
+        Some(Outcome::Unknown) => phrase!("tag.unknown").text().into(),
     }
 }
 

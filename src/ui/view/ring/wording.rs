@@ -37,6 +37,10 @@ impl Wording {
             "crashed" | "removed" => phrase!("log.removed"),
             "paused" => phrase!("log.paused"),
             "candidate" | "pre-candidate" if self.plain => phrase!("label.candidate"),
+            "follower" => phrase!("role.follower"),
+            "candidate" => phrase!("role.candidate"),
+            "pre-candidate" => phrase!("role.precandidate"),
+            "learner" => phrase!("role.learner"),
             word => return word,
         };
         phrase.text()

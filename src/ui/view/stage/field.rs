@@ -61,7 +61,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             <Field talk={model.talk.clone()} {targets} send={send.clone()} />
             <div class="replies" data-announce="">{ below }</div>
             // A `for` would change the number of children, and Yew would replace the field, which loses its focus.
-            if let Some(open) = &model.stage.help { { help(open, send) } }
+            if let Some(open) = &model.stage.help { { help(open, model, send) } }
         </div>
     }
 }
@@ -113,7 +113,8 @@ fn Field(Props { talk, targets, send }: &Props) -> Html {
 }
 
 /// Draws a button that puts a command into the field, and selects the part that is in brackets.
-fn example(label: &str, command: &'static str, tabindex: &'static str, send: &Callback<Msg>) -> Html {
+fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<Msg>) -> Html {
+    let command = command.to_string();
     let fill = send.reform(move |_: MouseEvent| {
         let text = command.replace(['[', ']'], "");
         // A phone opens its keyboard only if the focus moves during the press.
@@ -164,24 +165,25 @@ fn mistake(Mistake { offer, reason }: &Mistake, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn help(help: &Help, send: &Callback<Msg>) -> Html {
+fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
     let content = match help {
-        Help::Overview => overview(send),
+        Help::Overview => overview(model, send),
         Help::Topic(text) => text.lines().map(|line| html! { <p>{ sentence(line) }</p> }).collect(),
     };
     let title = phrase!("help.title").to_string();
     html! { <div class="help-sheet" role="group" aria-label={title} tabindex="0" data-announce="">{ content }</div> }
 }
 
-fn overview(send: &Callback<Msg>) -> Html {
-    let topics: [(_, &[&'static str]); 5] = [
+fn overview(model: &Model, send: &Callback<Msg>) -> Html {
+    let add = format!("add [{}]", queue::unused_server(model));
+    let topics: [(_, &[&str]); 5] = [
         (phrase!("help.values"), &["SET name [Ada]", "GET [name]", "DEL [name]"]),
         (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),
         (phrase!("help.sets"), &["SSET likes [chess]", "SMEMBERS [likes]"]),
         (phrase!("help.expiry"), &["SET code 42 TTL [2s]", "TTL [code]"]),
-        (phrase!("help.servers"), &["add [S6]", "kill [S1]", "start [S1]", "heal"]),
+        (phrase!("help.servers"), &[&add, "kill [S1]", "start [S1]", "heal"]),
     ];
-    let topic = |(title, commands): (_, &[&'static str])| {
+    let topic = |(title, commands): (_, &[&str])| {
         let buttons =
             commands.iter().map(|command| example(&command.replace(['[', ']'], ""), command, "0", send));
         html! { <><dt>{ ToString::to_string(&title) }</dt><dd class="chips">{ for buttons }</dd></> }

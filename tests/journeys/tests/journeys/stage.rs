@@ -103,6 +103,41 @@ fn arrows_move_among_the_examples_and_a_key_marks_its_entries() {
     });
 }
 
+#[test]
+fn a_crowded_ring_on_a_phone_can_be_read() {
+    journey("a crowded phone", async |page: Page| {
+        page.reload_on_screen(&SCREENS[2], THEMES[0]).await;
+        page.wait_for("the field", async |page| (page.count("#command").await == 1).then_some(())).await;
+        let enter = async |line: &str| page.eval_async::<()>(ENTER, vec![json!(line)]).await;
+        enter("pause").await;
+        page.wait_until_idle().await;
+        let lines =
+            ["at 1s add S6", "at 1200ms add S7", "at 1400ms remove S2", "at 1600ms SET name Ada @leader"];
+        let mut words = String::new();
+        for line in lines {
+            enter(line).await;
+            for _ in 0..8 {
+                enter("run 7ms").await;
+                assert_eq!(page.eval::<Vec<String>>(FIND_FAULTS, vec![]).await, [""; 0], "{line}");
+                words += &page
+                    .eval::<String>("return document.querySelector('.messages').textContent", vec![])
+                    .await;
+            }
+        }
+        assert!(
+            words.contains("S6 votes") && words.contains("S2 leaves") && !words.contains("voters"),
+            "{words}"
+        );
+        assert_eq!(page.count(".hit[data-member=false]").await, 1);
+        for line in ["kill S3", "help"] {
+            enter(line).await;
+        }
+        for text in ["Start S3, then split", "add S8"] {
+            page.wait_for_text(text).await;
+        }
+    });
+}
+
 /// Enters a line at once, and waits until it is drawn.
 const ENTER: &str = "const [line, done] = arguments, field = document.querySelector('#command');
     const drawn = () => new Promise(then => requestAnimationFrame(() => setTimeout(then)));

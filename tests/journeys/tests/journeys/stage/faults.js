@@ -1,9 +1,10 @@
-// Returns the texts on the page that are cut off, or crossed by another text, a line or the wall.
+// Returns the texts on the page that are cut off, or crossed by another text, a line or the wall. Also returns
+// messages that cover each other, and removed servers without a word.
 
 // Moving messages pass over lines, and the link that skips ahead is off the screen.
 const SKIPPED = '.skip, .message, .lost, .hits, .reels, noscript';
 // These lie on an opaque shape, under which the lines end.
-const ON_A_SHAPE = '.disc-name, .term, .client *, .notice *';
+const ON_A_SHAPE = '.disc-name, .term, .on-badge, .client *, .notice *';
 const LINES = '.call-line, .link .line, .walls path, .walls line';
 
 const texts = [];
@@ -53,4 +54,15 @@ for (const line of document.querySelectorAll(LINES)) {
         if (crosses) faults.push(`"${text}" is crossed by .${line.closest('[class]').className.baseVal}`);
     }
 }
+const messages = [...document.querySelectorAll('.message .whole')].filter(it => it.checkVisibility({ opacityProperty: true }));
+for (const one of messages) {
+    const { left, right, top, bottom } = one.getBoundingClientRect();
+    const inner = { left: left + 7, right: right - 7, top: top + 7, bottom: bottom - 7 };
+    const other = messages.find(it => it !== one && touch(inner, it.getBoundingClientRect()));
+    if (other) faults.push(`the message "${one.textContent}" is covered by "${other.textContent}"`);
+}
+
+const removed = document.querySelectorAll('.hit[data-member=false]').length;
+const worded = whole.filter(it => it.text === 'removed' && it.element.closest('.server')).length;
+if (worded !== removed) faults.push(`${worded} of ${removed} removed servers say so`);
 return [...new Set(faults)];

@@ -1,0 +1,78 @@
+//! Checks that every text of the stage is in the phrase file, where it can be translated.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use raftarium::examples::scenarios::SCENARIOS;
+use regex::Regex;
+
+const ENGLISH: &str = include_str!("../../src/words/languages/english.txt");
+
+/// The modules that draw the stage or choose its words, each with its submodules.
+const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/announcements ui/state/caption ui/state/guide
+    ui/state/stage ui/state/run/actions ui/state/run/scenario ui/state/run/zone ui/view/action_buttons ui/view/caption
+    ui/view/guide ui/view/health ui/view/notice ui/view/ring ui/view/scenarios ui/view/stage ui/view/why";
+
+/// The literals that only look like texts: keys, commands, CSS, and parts of messages that the code looks for.
+const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|help|; did you mean )$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|transfer) ([{\[]|$)|^(btn|on mono|dot |[.(]|body,)|[a-z]\(";
+
+fn files(path: &Path) -> Vec<PathBuf> {
+    let inside = fs::read_dir(path).into_iter().flatten().map(|it| it.unwrap().path().with_extension(""));
+    let mut all: Vec<PathBuf> = inside.flat_map(|it| files(&it)).chain([path.with_extension("rs")]).collect();
+    all.sort();
+    all.dedup();
+    all
+}
+
+/// Returns a function that finds the texts for people in a line of code.
+fn text_finder() -> impl Fn(&str) -> Vec<String> {
+    let regex = |pattern: &str| Regex::new(pattern).unwrap();
+    let (literal, slot, not_texts) = (regex(r#""((?:[^"\\]|\\.)*)""#), regex(r"\{[^}]*\}"), regex(NOT_TEXTS));
+    let (prose, word) = (regex("^[A-Z][a-z]|[a-z]{2}:? | [a-z]{2}"), regex("[a-z]{2}"));
+    let (in_code, in_markup) = (
+        regex(r"^\s*(//|#\[)|(class=|class ?= ?(\{|if )[^>]*|classes!\(.*|expect\()$"),
+        regex(r"(>\{ |label=|title=)$"),
+    );
+    move |line| {
+        let is_text = |found: &regex::Captures| {
+            let (before, words) = (&line[..found.get(0).unwrap().start()], slot.replace_all(&found[1], ""));
+            let is_shown = prose.is_match(&words) || in_markup.is_match(before) && word.is_match(&words);
+            is_shown && !in_code.is_match(before) && !not_texts.is_match(&found[1])
+        };
+        literal.captures_iter(line).filter(is_text).map(|found| found[1].to_string()).collect()
+    }
+}
+
+#[test]
+fn the_code_of_the_stage_has_no_text_of_its_own() {
+    let (find_texts, source) = (text_finder(), Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    assert_eq!(
+        find_texts(r#"<b class="a big" title="more">{ f("Crash", "asks {s}", "kill {s}") }"#).len(),
+        3
+    );
+    let mut texts = Vec::new();
+    for path in STAGE.split_whitespace().flat_map(|module| files(&source.join(module))) {
+        let name = path.strip_prefix(&source).unwrap().display().to_string();
+        if !name.contains("tests") && !name.contains("audit") {
+            let code = fs::read_to_string(&path).unwrap();
+            let lines = code.lines().take_while(|line| !line.ends_with("mod tests {"));
+            texts.extend(lines.flat_map(&find_texts).map(|text| format!("{name}: {text}")));
+        }
+    }
+    assert!(texts.is_empty(), "these belong in english.txt:\n{}", texts.join("\n"));
+}
+
+#[test]
+fn the_phrase_file_has_exactly_the_texts_of_the_scenarios() {
+    let mut expected = Vec::new();
+    for scenario in SCENARIOS {
+        let texts = [("title", scenario.title), ("text", scenario.text), ("watch", scenario.what_to_watch)];
+        expected.extend(texts.map(|(part, text)| format!("scenario.{}.{part} = {text}", scenario.id)));
+        let notes =
+            scenario.script.lines().filter_map(|line| line.split_once("note \"")?.1.strip_suffix('"'));
+        expected.extend(
+            notes.zip(1..).map(|(text, nth)| format!("scenario.{}.note.{nth} = {text}", scenario.id)),
+        );
+    }
+    assert_eq!(ENGLISH.lines().filter(|line| line.starts_with("scenario.")).collect::<Vec<_>>(), expected);
+}
