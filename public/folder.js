@@ -33,7 +33,7 @@ async function watch(name, read, lost) {
     const notice = guessed.size > 0 && `Read as Windows-1252: ${[...guessed].join(', ')}. If letters look wrong, save as UTF-8.`;
     // Treat a single lesson as a course with one lesson.
     const alone = 'lesson.md' in files;
-    const within = path => (alone ? `${name}/${path}` : path);
+    const within = path => (alone ? `${name.replace(/\W/g, '-')}/${path}` : path);
     const texts = Object.fromEntries(Object.entries(files).map(([path, text]) => [within(path), text]));
     const now = JSON.stringify(texts);
     if (now !== lastTexts) report({ name, texts, notice, lent: await loadFallbacks() });
@@ -141,4 +141,19 @@ addEventListener('click', event => {
   // Closing the picker is not an error.
   choose().catch(error => { if (error.name !== 'AbortError') report({ name: 'lessons', error: error.message }); });
 });
+
+// `raftarium open FOLDER` serves the folder's texts, and opens the page with this query.
+if (location.search === '?folder') {
+  const load = async () => {
+    const response = await fetch('folder.json');
+    if (!response.ok) throw new Error('this address has no folder; `raftarium open FOLDER` shows one');
+    return response.json();
+  };
+  const read = async () => {
+    const { texts, error } = await load();
+    if (error) throw new Error(error);
+    return texts;
+  };
+  load().then(({ name }) => watch(name, read), error => report({ name: 'lessons', error: error.message }));
+}
 addEventListener('close-folder', () => { rescan = null; });

@@ -14,6 +14,8 @@ pub mod data;
 pub mod describe;
 #[cfg_attr(not(any(feature = "app", feature = "texts")), allow(dead_code))]
 pub(crate) mod means;
+#[cfg(feature = "texts")]
+pub(crate) mod parcel;
 pub mod pasted;
 pub mod stage;
 #[cfg(any(feature = "app", feature = "texts"))]

@@ -1,4 +1,4 @@
-//! `raftarium link FILE`: encodes the run of a recording or script as a link.
+//! `raftarium link FILE`: encodes the run of a recording or script, or a lesson, as a link.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -7,6 +7,7 @@ use clap::Args;
 
 use super::file;
 use super::output::Output;
+use crate::lesson::parcel;
 use crate::raft::Time;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{MAX_LINK_LENGTH, Options, View};
@@ -17,13 +18,13 @@ use crate::script::file::MAX_SCRIPT_BYTES;
 /// The arguments of `raftarium link`.
 #[derive(Debug, Args)]
 pub struct Link {
-    /// The recording or script; `-` is the standard input.
+    /// The recording or script, or a lesson or its folder; `-` is the standard input.
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// The address of the page.
     #[arg(long, value_name = "URL", default_value = "")]
     page: String,
-    /// The time in the run at which the link opens. Default: the end.
+    /// The time in the run at which the link opens. Default: the first note, or else the end.
     #[arg(long, value_name = "MICROSECONDS")]
     at: Option<u64>,
     /// Start playing when the link opens.
@@ -46,6 +47,18 @@ pub struct Link {
 /// Prints the link, or an error.
 pub fn link(arguments: &Link) -> ExitCode {
     let name = escaped(&arguments.file.display().to_string());
+    let locks = Locks::read(&arguments.lock.join(","));
+    if let Some(files) = super::lesson::read_lessons(&arguments.file) {
+        let locks = if locks.is_empty() { String::new() } else { format!("&locks={}", locks.print()) };
+        return match files.map(|files| parcel::encode(&files)) {
+            Ok(Ok(fragment)) => print(&name, &arguments.page, &(fragment + &locks)),
+            Ok(Err(why)) => fail(&name, why),
+            Err(why) => {
+                eprintln!("{why}");
+                ExitCode::from(2)
+            }
+        };
+    }
     let text = match file::read_script(&arguments.file, MAX_SCRIPT_BYTES) {
         Ok(text) => text,
         Err(why) => return fail(&name, &why),
@@ -55,22 +68,26 @@ pub fn link(arguments: &Link) -> ExitCode {
         Err(why) => return fail(&name, &why),
     };
     let Link { playing, embedded, presenting, without_console, .. } = *arguments;
-    let locks = Locks::read(&arguments.lock.join(","));
     let options = Options { playing, embedded, presenting, without_console, locks };
-    let now = Moment::end_of(arguments.at.map_or(end, Time)).within(end);
+    let chosen = arguments.at.map(|at| Moment::end_of(Time(at))).or_else(|| recording.first_note());
+    let now = chosen.unwrap_or(Moment::end_of(end)).within(end);
     let foreign = Origin::of_script(&text).filter(|origin| !origin.is_current());
     let origin = foreign.unwrap_or_else(|| file::compute_origin(&recording, end));
     let fragment = link::Link { recording, end, now, options, view: View::default() }.encode_with(&origin);
     if let Err(why) = link::check_size(&fragment) {
         return fail(&name, why);
     }
+    print(&name, &arguments.page, &fragment)
+}
+
+fn print(name: &str, page: &str, fragment: &str) -> ExitCode {
     if fragment.len() > MAX_LINK_LENGTH {
         let length = fragment.len();
         eprintln!(
             "{name}: the link has {length} characters; beyond {MAX_LINK_LENGTH}, send the file instead"
         );
     }
-    Output::new().line(format!("{}{fragment}", arguments.page));
+    Output::new().line(format!("{page}{fragment}"));
     ExitCode::SUCCESS
 }
 

@@ -3,16 +3,18 @@
 mod site;
 
 use std::borrow::Cow;
-use std::io;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::OnceLock;
+use std::{fs, io};
 
 use clap::Args;
+use serde_json::json;
 
 use super::{file, lesson};
 use crate::lesson::course::{Course, Files};
+use crate::lesson::parcel;
 use crate::recording::link::{Link, MAX_LINK_LENGTH, Options, View};
 use crate::recording::{Moment, Recording};
 use crate::script::error::escaped;
@@ -37,6 +39,10 @@ enum Page {
 
 const PAGE: Page = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
+/// The query that makes the page ask for a folder of lessons, and the file that it asks for.
+const FOLDER_QUERY: &str = "?folder";
+const FOLDER_FILE: &str = "folder.json";
+
 /// The default port, which spells RAFT on a phone keypad. It is fixed because the browser stores runs and progress per
 /// origin.
 const PORT: u16 = 7238;
@@ -47,8 +53,8 @@ const FALLBACK_PORTS: u16 = 10;
 /// The arguments of `raftarium open`.
 #[derive(Debug, Args)]
 pub struct Open {
-    /// A recording, script or link to play from its beginning; `-` is the standard input. Default: a new
-    /// cluster.
+    /// A recording, script or link to play from its beginning; `-` is the standard input. Or a lesson, or a
+    /// folder of lessons, which is read again whenever you save. Default: a new cluster.
     #[arg(value_name = "FILE")]
     file: Option<PathBuf>,
     /// The port to serve the page on; 0 picks a free one. The browser saves runs and progress per port.
@@ -72,7 +78,12 @@ pub fn open(arguments: &Open) -> ExitCode {
 
 fn serve(arguments: &Open) -> Result<(), String> {
     check_own_page()?;
-    let fragment = arguments.file.as_deref().map_or(Ok(String::new()), encode_fragment)?;
+    let path = arguments.file.as_deref();
+    let folder = path.and_then(lesson::read_lessons).transpose()?.and(arguments.file.clone());
+    let fragment = match folder {
+        Some(_) => FOLDER_QUERY.into(),
+        None => path.map_or(Ok(String::new()), encode_fragment)?,
+    };
     let listener = listen(arguments.port)?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
     let address = format!("http://{address}/{fragment}");
@@ -80,7 +91,49 @@ fn serve(arguments: &Open) -> Result<(), String> {
     if !arguments.no_browser && open::that_detached(&address).is_err() {
         println!("No browser could be started: open the address yourself.");
     }
-    site::serve(listener, find_file).map_err(|error| format!("the page can't be served: {error}"))
+    let find = move |path: &str| match &folder {
+        Some(folder) if path == FOLDER_FILE => Some(describe_folder(folder).into_bytes().into()),
+        Some(_) | None => find_file(path),
+    };
+    site::serve(listener, find).map_err(|error| format!("the page can't be served: {error}"))
+}
+
+/// Returns a folder's name and texts as JSON. The page renders them, as it does a folder that is dropped on it.
+fn describe_folder(folder: &Path) -> String {
+    let whole = folder.canonicalize().unwrap_or_default();
+    let name = whole.file_name().unwrap_or_default().to_string_lossy();
+    match lesson::read_lessons(folder).unwrap_or(Err("it is gone".into())) {
+        Ok(texts) => json!({ "name": name, "texts": texts }).to_string(),
+        Err(why) => json!({ "name": name, "error": why }).to_string(),
+    }
+}
+
+/// Returns the path and content of each of the page's files but the lessons, or says why there is no page.
+pub(super) fn app_files() -> Result<Vec<(String, Vec<u8>)>, String> {
+    check_own_page()?;
+    match PAGE {
+        Page::Carried { files, .. } => {
+            Ok(files.iter().map(|(name, content)| ((*name).into(), content.to_vec())).collect())
+        }
+        Page::Folder(folder) => {
+            read_app(Path::new(folder), "").map_err(|error| format!("{folder}: cannot be read: {error}"))
+        }
+        Page::Missing(_) => Ok(Vec::new()),
+    }
+}
+
+fn read_app(folder: &Path, prefix: &str) -> io::Result<Vec<(String, Vec<u8>)>> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        let name = format!("{prefix}{}", path.file_name().unwrap_or_default().to_string_lossy());
+        match path.is_dir() {
+            true if name == "lessons" => {}
+            true => files.extend(read_app(&path, &format!("{name}/"))?),
+            false => files.push((name, fs::read(path)?)),
+        }
+    }
+    Ok(files)
 }
 
 /// Checks that this program has a page.
@@ -112,6 +165,9 @@ fn check_page(page: &Page) -> Result<(), String> {
 fn encode_fragment(path: &Path) -> Result<String, String> {
     let failed = |why: String| format!("{}: {why}", escaped(&path.display().to_string()));
     let text = file::read_script(path, MAX_SCRIPT_BYTES).map_err(failed)?;
+    if let Some(files) = text.lines().next().and_then(parcel::decode) {
+        return files.and_then(|files| parcel::encode(&files)).map_err(|why| failed(why.into()));
+    }
     let (recording, end) = Recording::of_text(&text).map_err(failed)?;
     let options = Options { playing: true, ..Options::default() };
     let link = Link { recording, end, now: Moment::default(), options, view: View::default() }.encode();
@@ -212,6 +268,24 @@ mod tests {
                 .unwrap_err()
                 .starts_with("no-such.raft: cannot be read")
         );
+    }
+
+    #[test]
+    fn a_folder_is_served_as_its_texts_and_the_app_is_copied_without_our_lessons() {
+        let folder = tempfile::tempdir().unwrap();
+        for path in
+            ["index.html", "fonts/a.woff2", "lessons/My first/lesson.md"].map(|it| folder.path().join(it))
+        {
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            fs::write(path, "a").unwrap();
+        }
+        let describe = |path: &str| describe_folder(&folder.path().join(path));
+        assert_eq!(describe("lessons/My first"), r#"{"name":"My first","texts":{"My-first/lesson.md":"a"}}"#);
+        assert!(describe("fonts").contains("expected a folder with lesson.md"));
+        let mut names: Vec<String> =
+            read_app(folder.path(), "").unwrap().into_iter().map(|(name, _)| name).collect();
+        names.sort();
+        assert_eq!(names, ["fonts/a.woff2", "index.html"]);
     }
 
     #[test]

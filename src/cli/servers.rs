@@ -219,7 +219,9 @@ fn cluster(arguments: &Cluster) -> Result<(), String> {
         settings: format!("{} {}", if arguments.slow { SLOW_SETTINGS } else { "" }, arguments.set.join(" ")),
         page: open::page_file,
     };
-    supervisor::run(&options, |started| announce(arguments, &options.layout, started))
+    supervisor::run(&options, |started| announce(arguments, &options.layout, started))?;
+    Output::new().line("All servers have ended.");
+    Ok(())
 }
 
 fn announce(arguments: &Cluster, layout: &Layout, Started { address, servers }: &Started) {

@@ -10,7 +10,7 @@ use super::lesson::read;
 use super::output::Output;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
-use crate::lesson::pasted::codes;
+use crate::lesson::pasted::{Submission, submissions};
 use crate::lesson::verdict::verify_code;
 use crate::script::error::escaped;
 
@@ -49,16 +49,17 @@ pub fn verify(arguments: &Verify) -> ExitCode {
             }
         }
     }
-    for code in &codes {
+    for Submission { label, code } in &codes {
+        let who = if label.is_empty() { String::new() } else { format!(" [{}]", escaped(label)) };
         match verify_code(course.editions(), code) {
-            Ok(confirmed) => output.line(confirmed.to_string()),
+            Ok(confirmed) => output.line(format!("{confirmed}{who}")),
             Err(VerifyError::Failed(why)) => {
                 is_fine = false;
-                output.line(format!("refused: {why}"));
+                output.line(format!("refused: {why}{who}"));
             }
             Err(VerifyError::OtherVersion(why)) => {
                 is_decided = false;
-                output.line(why);
+                output.line(why + &who);
             }
         }
     }
@@ -71,14 +72,14 @@ pub fn verify(arguments: &Verify) -> ExitCode {
 
 /// Returns the codes in an argument, or in the file that it names. Input without a code is treated as one invalid code,
 /// so that it is reported.
-fn codes_in(argument: &str) -> Result<Vec<String>, String> {
+fn codes_in(argument: &str) -> Result<Vec<Submission>, String> {
     let path = Path::new(argument);
     let text = match argument == "-" || path.is_file() {
         true => file::read_text_lossy(path, MAX_BYTES)?,
         false => argument.to_owned(),
     };
-    let codes = codes(&text);
-    Ok(if codes.is_empty() { vec![text] } else { codes })
+    let codes = submissions(&text);
+    Ok(if codes.is_empty() { vec![Submission { label: String::new(), code: text }] } else { codes })
 }
 
 fn load_course(folder: Option<&Path>) -> Result<Course, String> {

@@ -5,9 +5,10 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, html};
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
 use super::sources::mark_sources;
+use super::target::Target;
 use super::{Fault, Passage};
 
 /// The words that may follow a block's opening fence.
@@ -138,12 +139,12 @@ fn front_matter(all: &Passage, faults: &mut Vec<Fault>) -> (Vec<(String, Passage
             return (head, number + 1);
         }
         match line.split_once(':') {
-            _ if line.trim().is_empty() => {}
+            _ if line.trim().is_empty() || line.trim().starts_with('#') => {}
             Some((key, _)) if head.iter().any(|(known, _)| *known == key.trim().to_lowercase()) => {
                 faults.push(all.fault_at(number, format!("`{}` appears twice", key.trim())));
             }
             Some((key, value)) => {
-                let text = without_quotes(value.trim()).into();
+                let text = without_quotes(without_comment(key, value).trim()).into();
                 let value = Passage { file: all.file.clone(), line: number + 1, text };
                 head.push((key.trim().to_lowercase(), value));
             }
@@ -152,6 +153,23 @@ fn front_matter(all: &Passage, faults: &mut Vec<Fault>) -> (Vec<(String, Passage
     }
     faults.push(all.fault("the front matter has no end: expected a second line `---`"));
     (head, 0)
+}
+
+/// Removes a comment after a value. In a title or a question it needs a space after its `#` too, so that
+/// `Lesson #3` stays whole.
+fn without_comment<'a>(key: &str, value: &'a str) -> &'a str {
+    let is_prose = ["title", "question"].contains(&&*key.trim().to_lowercase());
+    let is_comment = |at: &usize| {
+        let (before, after) = (&value[..*at], &value[*at + 1..]);
+        let is_quoted = |quote: char| {
+            before.trim().strip_prefix(quote).is_some_and(|rest| !rest.contains(quote))
+                && after.contains(quote)
+        };
+        before.ends_with(char::is_whitespace)
+            && !['"', '\''].into_iter().any(is_quoted)
+            && (!is_prose || after.starts_with(char::is_whitespace))
+    };
+    value.match_indices('#').map(|(at, _)| at).find(is_comment).map_or(value, |at| &value[..at])
 }
 
 /// Removes YAML-style quotes around a value.
@@ -223,7 +241,7 @@ impl SectionSplitter<'_> {
         let passage = |line: usize, text: String| Passage { file: self.source.file.clone(), line, text };
         Section {
             title: passage(heading.unwrap_or(lines.start), title.into()),
-            id: id.map_or_else(|| slug(title), str::to_owned),
+            id: id.map_or_else(|| slug(title), |id| id.replace(['<', '>', '"'], "")),
             prose: passage(lines.start, prose),
             blocks: blocks.into_iter().filter_map(Element::block).cloned().collect(),
         }
@@ -268,15 +286,24 @@ pub fn links(passage: &Passage) -> Vec<Link> {
 }
 
 /// Renders a text as HTML. `to` maps each link's destination.
+///
+/// The text may be a stranger's, and is rendered even if it has faults. So raw HTML is escaped, and of a picture or a
+/// link that a lesson may not have only the words stay.
 pub fn html(text: &str, to: &dyn Fn(&str) -> String) -> String {
-    let events = Parser::new_ext(text, options()).map(|event| match event {
-        Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
-            let dest_url = to(&dest_url).into();
-            Event::Start(Tag::Link { link_type, dest_url, title, id })
+    // For each open link, whether it is kept.
+    let mut links = Vec::new();
+    let events = Parser::new_ext(text, options()).filter_map(|event| match event {
+        Event::Start(Tag::Link { link_type, dest_url, id, .. }) => {
+            let is_allowed =
+                dest_url.starts_with("https://") || !matches!(Target::read(&dest_url), Target::Elsewhere(_));
+            links.push(is_allowed);
+            let (dest_url, title) = (to(&dest_url).into(), "".into());
+            is_allowed.then_some(Event::Start(Tag::Link { link_type, dest_url, title, id }))
         }
-        // Raw HTML is reported as an error, but drafts are rendered anyway, so escape it.
-        Event::Html(raw) | Event::InlineHtml(raw) => Event::Text(raw),
-        event => event,
+        Event::End(TagEnd::Link) => links.pop()?.then_some(event),
+        Event::Start(Tag::Image { .. }) | Event::End(TagEnd::Image) => None,
+        Event::Html(raw) | Event::InlineHtml(raw) => Some(Event::Text(raw)),
+        event => Some(event),
     });
     let mut html = String::new();
     html::push_html(&mut html, events);

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use crate::cli::file;
 use crate::lesson::course::Files;
+use crate::lesson::parcel;
 use crate::script::error::escaped;
 
 /// The maximum size of one file.
@@ -38,4 +39,34 @@ fn collect_files(folder: &Path, prefix: &str, depth: usize, files: &mut Files) -
         }
     }
     Ok(())
+}
+
+/// Reads a folder of lessons, the folder of one lesson, or one lesson's text, as a course. Returns `None` if the path
+/// is none of these kinds.
+pub(in crate::cli) fn read_lessons(path: &Path) -> Option<Result<Files, String>> {
+    let name = path.canonicalize().ok()?.file_name()?.to_string_lossy().into_owned();
+    if !path.is_dir() {
+        let text = name.ends_with(".md").then(|| file::read_text(path, MAX_FILE_BYTES).ok())??;
+        let files = parcel::of_text(&name, &text)?;
+        // The scripts of a `lesson.md` are beside it.
+        let is_in_folder = name == "lesson.md" && text.contains(".raft");
+        return if is_in_folder {
+            read_lessons(path.canonicalize().ok()?.parent()?)
+        } else {
+            Some(Ok(files))
+        };
+    }
+    Some(read(path).and_then(|files| {
+        if files.contains_key("lesson.md") {
+            Ok(files
+                .into_iter()
+                .map(|(path, text)| (format!("{}/{path}", parcel::id_of(&name)), text))
+                .collect())
+        } else if files.keys().any(|path| path.ends_with("/lesson.md") || path.starts_with("challenges/")) {
+            Ok(files)
+        } else {
+            let expected = "expected a folder with lesson.md, NAME/lesson.md or challenges/NAME.md in it";
+            Err(format!("{}: {expected}", escaped(&path.display().to_string())))
+        }
+    }))
 }

@@ -6,6 +6,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
 use yew::Callback;
 
+use crate::lesson::parcel;
 use crate::ui::browser::{document, fetching, picture as page};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
@@ -50,7 +51,11 @@ fn download(name: &str, url: &str) {
 /// Downloads a view as a picture, or sends [`Msg::Unsaved`] with the reason.
 pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Msg>) {
     let palette = palette::for_theme(model.screen.is_dark());
-    let drawing = picture::drawing(model, view, palette).or_else(|| page::capture_drawing(&document(), view));
+    let capture = |view| page::capture_drawing(&document(), view);
+    let drawing = match view == View::Stage {
+        true => capture(View::Ring).map(|ring| picture::stage::drawing(&ring, &model.frame, palette)),
+        false => picture::drawing(model, view, palette).or_else(|| capture(view)),
+    };
     let Some(drawing) = drawing else {
         send.emit(Msg::Unsaved("it is not on the screen".into()));
         return;
@@ -73,7 +78,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
 /// Returns the page's URL if it has a fragment, which is where a shared run is stored.
 fn run_link() -> Option<String> {
     let location = web_sys::window()?.location();
-    location.hash().ok().filter(|hash| hash.len() > 1)?;
+    location.hash().ok().filter(|hash| hash.len() > 1 && !hash.starts_with(parcel::MARK))?;
     location.href().ok()
 }
 

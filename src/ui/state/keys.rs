@@ -192,7 +192,8 @@ pub fn message_for(press: &KeyPress) -> Option<Msg> {
         Focus::Text if press.command && matches!(key, "z" | "Z" | "y") => false,
         _ if press.command => press.on != Focus::Dialog,
         Focus::Dialog => false,
-        Focus::Text => key == "Escape",
+        // A clicker must keep working after a command was typed.
+        Focus::Text => matches!(key, "Escape" | "PageDown" | "PageUp"),
         Focus::Button => !matches!(key, "Space" | "Enter"),
         Focus::Choice => !matches!(key, "Space" | "ArrowLeft" | "ArrowRight" | "Home" | "End"),
         Focus::Slider => !matches!(key, "ArrowLeft" | "ArrowRight" | "Home" | "End" | "PageUp" | "PageDown"),

@@ -15,6 +15,7 @@ pub(crate) mod loading;
 pub(crate) mod opening;
 mod outlook;
 pub mod place;
+pub(crate) mod plan;
 pub mod presenter;
 pub mod preview;
 pub mod progress;

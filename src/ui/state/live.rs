@@ -17,6 +17,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::story::{Step, Suggestion};
 use crate::ui::state::console::state::line::LineContent;
+use crate::ui::state::lesson::preview;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
@@ -33,6 +34,7 @@ pub(crate) fn open(model: &mut Model) {
     if model.screen.embedded {
         return warn(model, "An embedded page can't show real servers. This is a simulation.".into());
     }
+    preview::close(model);
     if model.live.is_none() {
         model.live = Some(Box::default());
         model.errands.push(SideEffect::Connect { after_millis: 0 });

@@ -6,6 +6,7 @@ pub mod charts;
 pub mod logs;
 pub mod palette;
 pub mod sides;
+pub(crate) mod stage;
 
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;
@@ -72,7 +73,7 @@ pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> 
         View::Figure(name) => {
             Some(charts::drawing(&model.frame.figures.up_to(model.now), Some(name), palette))
         }
-        View::Ring | View::History => None,
+        View::Ring | View::History | View::Stage => None,
     }
 }
 
@@ -172,6 +173,24 @@ mod tests {
                     .for_each(|drawn| assert_standalone_svg(&svg_document(&title, drawn, palette, "")));
             }
         }
+    }
+
+    #[test]
+    fn the_picture_for_slides_has_ring_log_and_data() {
+        let model = model(&["run until leader within 5s", "SET x \"<&>\"", "run 500ms", "kill S2"]);
+        let ring = Drawing { marks: "<g>ring</g>".into(), width: 700.0, height: 400.0 };
+        let drawn = stage::drawing(&ring, &model.frame, &palette::LIGHT);
+        assert_standalone_svg(&svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, ""));
+        for part in [
+            ">ring<",
+            ">Log<",
+            ">x=&lt;&amp;&gt;<",
+            ">All four running servers agree<",
+            ">x = &lt;&amp;&gt;<",
+        ] {
+            assert!(drawn.marks.contains(part), "{part} in {}", drawn.marks);
+        }
+        assert_eq!(drawn.marks.matches(r##"r="6" fill="#15181d""##).count(), 4);
     }
 
     #[test]

@@ -69,6 +69,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
 /// Updates the guide after a statement from the user.
 fn record_statement(model: &mut Model, statement: &Statement) {
     model.guide.tried.record(statement);
+    model.guide.shows_notes = false;
     // On a phone the inspector would hide the lesson's feedback.
     if model.learning.link.is_some()
         && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)

@@ -15,6 +15,7 @@ pub mod palette;
 pub mod panes;
 pub mod picture;
 pub mod place;
+pub(crate) mod plan;
 pub mod presenter;
 pub mod press;
 pub mod runs;

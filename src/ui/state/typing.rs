@@ -6,11 +6,11 @@ use crate::script::{self, KnownNames};
 use crate::ui::state::console::command::page_commands;
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::keys::{self, KeyPress};
-use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::lesson::steps;
 use crate::ui::state::live::orders;
 use crate::ui::state::model::{LastKey, Model};
 use crate::ui::state::msg::{Msg, SideEffect};
-use crate::ui::state::run::{assignment, runs};
+use crate::ui::state::run::runs;
 
 /// Longest pause between two letters of a word, in milliseconds.
 const MAX_PAUSE: f64 = 500.0;
@@ -67,12 +67,7 @@ fn undo_shortcut(model: &mut Model, before: Model) {
     model.trails = Default::default();
     model.trails.0.borrow_mut().sync(model.player.events());
     model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
-    if let Some(link) = &model.learning.link {
-        model.errands.push(SideEffect::Learn(LessonEffect::Address(assignment::append_locks(
-            &link.fragment(),
-            model.locks,
-        ))));
-    }
+    steps::update_address(model);
     runs::schedule_save(model);
     if was_saved && !runs::needs_saving(model) {
         model.errands.push(SideEffect::ForgetRun(after.runs.name));

@@ -406,6 +406,8 @@ fn on_page_key(model: &mut Model, direction: Direction) {
     match (model.learning.link.is_some(), direction) {
         (true, Direction::Onward) => lesson::update(model, LessonMsg::Next),
         (true, Direction::Back) => lesson::update(model, LessonMsg::Back),
+        // Nothing comes after the present of real servers.
+        (false, Direction::Onward) if model.is_live() => {}
         (false, _) => notes::turn_page(model, direction),
     }
 }

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::story::card::{Card, CardButton, Milestone, MilestoneState};
+use crate::ui::base::direction::Direction;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
@@ -17,10 +18,11 @@ use crate::ui::view::lesson::review;
 use crate::ui::view::scenarios::{Featured, describe};
 use crate::words::language::{phrase, scenario_text};
 
-/// Draws the strip. Unless `is_guided`, only a scenario's notes are shown.
+/// Draws the strip. Unless `is_guided`, only the notes of a scenario or a link are shown.
 pub(crate) fn view(model: &Model, is_guided: bool, card: Option<&Card>, send: &Callback<Msg>) -> Html {
     let content = match model.guide.unmodified_scenario() {
         Some(scenario) => narration(scenario, notes::slide(model), send),
+        None if model.guide.shows_notes => shared_notes(notes::slide(model), send),
         None if !is_guided => return Html::default(),
         None => review::view(&model.learning, send)
             .filter(|_| card.is_none() || model.guide.is_untouched())
@@ -126,6 +128,26 @@ fn narration(
                 { button("btn replay", phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id)), send) }
                 { button("btn", phrase!("scenarios.leave").text(), Msg::LeaveScenario, send) }
             </div>
+        </div>
+    }
+}
+
+/// Draws the latest note of a run from a link, with the way to the next one.
+fn shared_notes(Slide { number, count, text }: Slide, send: &Callback<Msg>) -> Html {
+    let onward = match number < count {
+        true => {
+            button("btn replay primary", phrase!("notes.next").text(), Msg::Page(Direction::Onward), send)
+        }
+        false => Html::default(),
+    };
+    html! {
+        <div key="notes" class="guide-note narration" data-announce="">
+            <div><h2>{ phrase!("notes.title", n = count).to_string() }</h2><p>{ phrase!("notes.keys").text() }</p></div>
+            <div class="guide-now">
+                if number > 0 { <small>{ phrase!("notes.number", n = number, all = count).to_string() }</small> }
+                <p><b>{ text.unwrap_or_default() }</b></p>
+            </div>
+            <div class="guide-buttons">{ onward }{ button("btn", phrase!("notes.hide").text(), Msg::LeaveScenario, send) }</div>
         </div>
     }
 }

@@ -7,6 +7,7 @@ pub(crate) mod ask;
 pub(crate) mod bar;
 mod dial;
 pub(crate) mod drafts;
+mod fit;
 pub(crate) mod links;
 pub(crate) mod list;
 mod results;
@@ -63,12 +64,11 @@ impl PartialEq for Props {
 pub fn Panel(props: &Props) -> Html {
     let learning = &*props.learning;
     let send = props.send.clone();
-    // Scrolls the feedback into view. In a presentation the question too, because a clicker can't scroll.
+    let panel = fit::use_fitted_text();
     let is_told = matches!(learning.at.answer, AnswerState::Told(..)) || learning.at.reached.is_some();
-    let is_told = is_told || learning.at.outlook.dead_end.is_some();
-    let is_asked = learning.at.shown && learning.step().is_some();
-    use_effect_with((learning.at.step, is_told, is_asked), |(_, is_told, is_asked)| {
-        if *is_told || *is_asked && is_presenting() {
+    let has_feedback = is_told || learning.at.outlook.dead_end.is_some();
+    use_effect_with((learning.at.step, has_feedback), |(_, has_feedback)| {
+        if *has_feedback {
             scroll_into_view(VERDICT_ID);
         }
     });
@@ -100,7 +100,9 @@ pub fn Panel(props: &Props) -> Html {
         (Some(_), None) => open_lesson_view(props),
     };
     let drafts = props.drafts.as_ref().map(|is| drafts::view(is, &props.send));
-    html! { <div class="lesson" onclick={pressed}><review::DateReporter send={props.send.clone()} />{ for drafts }{ inside }</div> }
+    let above = drafts.unwrap_or_else(|| drafts::own_course_line(learning));
+    let class = classes!("lesson", is_told.then_some("is-told"));
+    html! { <div {class} ref={panel} onclick={pressed}><review::DateReporter send={props.send.clone()} />{ above }{ inside }</div> }
 }
 
 /// Moves the focus to a new step's heading, so that screen readers and the Tab key start there. Returns `None`, and
@@ -117,14 +119,6 @@ fn show_data(is_shown: bool) -> Option<()> {
     let tick = web_sys::window()?.document()?.query_selector(".show-logs input").ok()??;
     tick.dyn_into::<HtmlInputElement>().ok()?.set_checked(is_shown);
     Some(())
-}
-
-/// Returns whether the page is in presentation mode.
-fn is_presenting() -> bool {
-    let root = web_sys::window()
-        .and_then(|window| window.document())
-        .and_then(|document| document.document_element());
-    root.is_some_and(|root| root.get_attribute("data-mode").as_deref() == Some("present"))
 }
 
 /// Draws a button that sends a message about lessons.
@@ -175,7 +169,7 @@ fn open_lesson_view(props: &Props) -> Html {
                 { if learning.lesson.is_some() { step(props) } else { challenge(props) } }
             </div>
             { aside::view(learning, &props.send) }
-            if learning.lesson.is_some() { { bar::view(learning, &props.send) } }
+            { bar::view(learning, &props.send) }
         </>
     }
 }
@@ -183,7 +177,7 @@ fn open_lesson_view(props: &Props) -> Html {
 fn step(props: &Props) -> Html {
     let learning = &*props.learning;
     let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return html! {} };
-    let first = learning.at.step == 0 && !learning.is_review;
+    let first = learning.at.step == 0 && !learning.is_review && learning.plan.is_none();
     html! {
         <div class="lesson-text">
             if first {

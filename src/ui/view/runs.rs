@@ -67,7 +67,7 @@ fn import_button(send: &Callback<Msg>) -> Html {
     html! {
         <>
             <label class="btn" for="import">{ "Open a file…" }</label>
-            <input id="import" class="out-of-sight" type="file" accept=".raft,text/plain" onclick={asked} onchange={picked} />
+            <input id="import" class="out-of-sight" type="file" accept=".raft,.md,text/plain" onclick={asked} onchange={picked} />
         </>
     }
 }

@@ -10,7 +10,7 @@ pub fn view(send: &Callback<Msg>) -> Html {
     html! {
         <div class="pictures">
             <p>{ "The picture is titled with the run's name and time, and looks the same in other programs. A PNG has twice the screen's resolution." }</p>
-            <ul>{ for VIEWS.iter().map(|(view, name)| row(*view, name, send)) }</ul>
+            <ul>{ row(View::Stage, "Ring, log and data", send) }{ for VIEWS.iter().map(|(view, name)| row(*view, name, send)) }</ul>
         </div>
     }
 }

@@ -2,13 +2,17 @@
 
 use yew::prelude::*;
 
+use crate::lesson::parcel;
 use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
 use crate::ui::browser::clipboard;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::picture::{Format, View};
 use crate::ui::state::run::embed;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::sharing::{LinkOption, ShareMsg, Sharing, describe_copy};
+use crate::ui::state::screen::Dialog;
+use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
 use crate::words;
 
@@ -31,7 +35,12 @@ fn Share(props: &Props) -> Html {
     let whole = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     let page = embed::base_url(&whole);
     let address = format!("{page}{}", sharing.fragment);
-    let file = send.reform(|_: MouseEvent| Msg::Runs(RunsMsg::Export));
+    let is_parcel = sharing.fragment.starts_with(parcel::MARK);
+    let save = if is_parcel { Msg::Share(ShareMsg::SaveLesson) } else { Msg::Runs(RunsMsg::Export) };
+    let file = send_on_click(save, send);
+    if let Some(why) = sharing.refusal.filter(|_| sharing.of_lesson) {
+        return html! { <div class="share"><p>{ why }{ " Hand it out as a site: see “How to write a lesson”." }</p></div> };
+    }
     if let Some(why) = sharing.refusal {
         return html! {
             <div class="share">
@@ -65,6 +74,12 @@ fn Share(props: &Props) -> Html {
             <div class="row">
                 <button class={classes!("btn", if long { "primary" } else { "plain" })} autofocus={long} onclick={file}>{ "Save as a file" }</button>
                 { copy_button("Copy link", ShareMsg::Copy, !long) }
+            </div>
+            <div class="row">
+                <span class="for-slides">{ "Ring, log and data for slides" }</span>
+                { button("btn", "PNG", Msg::SavePicture(View::Stage, Format::Png), send) }
+                { button("btn", "SVG", Msg::SavePicture(View::Stage, Format::Svg), send) }
+                { button("btn plain", "Other pictures", Msg::Show(Dialog::Picture), send) }
             </div>
             <details>
                 <summary>{ "How it opens" }</summary>
@@ -115,6 +130,9 @@ fn ElementSnippet(ElementProps { text }: &ElementProps) -> Html {
 
 fn description(sharing: &Sharing) -> &'static str {
     match sharing.of_lesson {
+        true if sharing.fragment.starts_with(parcel::MARK) => {
+            "Anyone who opens this link gets this lesson, at this step. All of it is in the link, so nothing is uploaded."
+        }
         true => "This link opens what you have open now.",
         false => {
             "Anyone who opens this link sees your run. All of it is in the link, so nothing is uploaded."

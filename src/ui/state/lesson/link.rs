@@ -52,6 +52,11 @@ impl Link {
             (None, None) => format!("#lesson={}", self.file),
         }
     }
+
+    /// Appends the link to the fragment of a plan, or of a lesson that travels in its link.
+    pub(crate) fn append_to(&self, fragment: &str) -> String {
+        format!("{fragment}&{}", &self.fragment()[1..])
+    }
 }
 
 /// Returns whether a name is safe to use in a file's address.

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::lesson::data::ALL_CHALLENGES;
+use crate::lesson::data::{ALL_CHALLENGES, OWN_COURSE_START};
 use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::lesson::link::is_safe_name;
 use crate::ui::state::lesson::{data, results, review, state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
@@ -15,7 +16,22 @@ pub(crate) fn fetch(model: &mut Model, file: &str) {
     if let Some(text) = model.drafts.as_ref().and_then(|drafts| drafts.file(file)).cloned() {
         return on_file_loaded(model, file, Ok(text));
     }
-    model.errands.push(SideEffect::Learn(LessonEffect::Fetch(file.into())));
+    match &model.drafts {
+        // They are still being checked, and everything is loaded again after that.
+        Some(drafts) if drafts.files.is_empty() && drafts.trouble.is_none() => {}
+        // A lesson can name a challenge, and must not make the page ask for another address that way.
+        Some(_) if !is_safe_name(file) => {
+            on_file_loaded(model, file, Err("there is none of that name".into()))
+        }
+        Some(_) | None => model.errands.push(SideEffect::Learn(LessonEffect::Fetch(file.into()))),
+    }
+}
+
+/// Handles an answer from the server, unless drafts have replaced that file meanwhile.
+pub(crate) fn on_fetched(model: &mut Model, file: &str, text: Result<String, String>) {
+    if model.drafts.as_ref().is_none_or(|drafts| drafts.file(file).is_none()) {
+        on_file_loaded(model, file, text);
+    }
 }
 
 /// Reloads the lists and the open lesson, because the drafts have changed.
@@ -38,6 +54,8 @@ pub(crate) fn on_file_loaded(model: &mut Model, file: &str, text: Result<String,
     }
     match file {
         "index" => {
+            let is_own = text.as_ref().is_ok_and(|text| text.starts_with(OWN_COURSE_START));
+            state_mut(model).is_own_course = is_own;
             state_mut(model).index = load(text, data::index);
             review::open_daily_if_wanted(model);
         }

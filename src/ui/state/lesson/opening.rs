@@ -84,14 +84,15 @@ pub(crate) fn leave(model: &mut Model) {
         (learning.link, learning.lesson, learning.sheet) = (None, None, None);
         (learning.trouble, learning.aside, learning.at) = (None, None, StepState::default());
         (learning.results, learning.is_review) = (None, false);
+        learning.plan = None;
         learning.own_run.take()
     };
     model.stretch = None;
     // An assignment's locks stay in the address, so that they survive a reload.
-    let list = if model.locks.is_empty() {
-        String::new()
-    } else {
-        assignment::append_locks(LESSONS_FRAGMENT, model.locks)
+    let list = match model.drafts.as_ref().and_then(|drafts| drafts.received_link.as_ref()) {
+        Some(parcel) => assignment::append_locks(parcel, model.locks),
+        None if model.locks.is_empty() => String::new(),
+        None => assignment::append_locks(LESSONS_FRAGMENT, model.locks),
     };
     model.errands.push(SideEffect::Learn(LessonEffect::Address(list)));
     if let Some((name, text)) = before {

@@ -2,7 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::update::LessonMsg;
+use crate::ui::state::lesson::{LessonState, LoadState, plan};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 
@@ -35,6 +37,21 @@ impl SpeakerNotes {
     /// Returns the notes for the current step.
     pub fn of(model: &Model) -> SpeakerNotes {
         let learning = &model.learning;
+        let in_lesson = SpeakerNotes::of_step(model);
+        let Some(plan) = learning.plan else { return in_lesson };
+        let challenge = learning.sheet.as_ref().map(|sheet| sheet.challenge.title.clone());
+        SpeakerNotes {
+            lesson: format!("The {}-minute plan", plan.minutes),
+            step: plan.position as u64 + 1,
+            steps: plan.count as u64,
+            title: challenge.unwrap_or(in_lesson.title),
+            next: plan::next_stop(plan).and_then(|link| title_of(learning, &link)).unwrap_or_default(),
+            ..in_lesson
+        }
+    }
+
+    fn of_step(model: &Model) -> SpeakerNotes {
+        let learning = &model.learning;
         let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else {
             return SpeakerNotes::default();
         };
@@ -62,6 +79,16 @@ impl SpeakerNotes {
     pub fn read(text: &str) -> Option<SpeakerNotes> {
         serde_json::from_str(text).ok()
     }
+}
+
+/// Returns the title of a step of the open lesson, or else that of the link's lesson or challenge.
+fn title_of(learning: &LessonState, link: &Link) -> Option<String> {
+    let open = learning.lesson.as_ref().filter(|lesson| lesson.id == link.file);
+    let step = open.and_then(|lesson| lesson.steps.iter().find(|step| Some(&step.id) == link.step.as_ref()));
+    let LoadState::Here(index) = &learning.index else { return None };
+    let id = link.to_challenge().unwrap_or(&link.file);
+    let listed = index.lessons.iter().chain(&index.challenges).find(|listed| listed.id == id)?;
+    Some(step.map_or(&listed.title, |step| &step.title).clone())
 }
 
 impl PresenterMsg {

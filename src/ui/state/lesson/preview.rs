@@ -1,11 +1,17 @@
-//! The preview of draft lessons. Whenever their folder changes, a worker checks and renders them, and they replace the
-//! course in the panel.
+//! Lessons that aren't ours: an author's folder, or one that arrives in a link or a file. Whenever they change, a worker
+//! checks and renders them, and they replace the course in the panel.
+//!
+//! They are untrusted. While they are open, the page has no connection to real servers and saves no progress.
 
 use std::rc::Rc;
 
+use serde::Deserialize;
 use serde_json::{Value, json};
 
+use crate::lesson::course::Files;
+use crate::lesson::parcel;
 use crate::ui::state::lesson;
+use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
@@ -18,23 +24,68 @@ pub fn update(model: &mut Model, draft: PreviewMsg) {
     match draft {
         PreviewMsg::Read(report) => on_folder_read(model, &report),
         PreviewMsg::Judged(report) => show_preview(model, report.as_deref()),
-        PreviewMsg::Leave => {
-            model.drafts = None;
-            model.errands.push(SideEffect::CloseDrafts);
-            lesson::reload_course(model);
-        }
+        PreviewMsg::Leave => close(model),
     }
+}
+
+/// Returns to the course, if other lessons are open.
+pub(crate) fn close(model: &mut Model) {
+    let Some(drafts) = model.drafts.take() else { return };
+    let learning = lesson::state_mut(model);
+    learning.progress = learning.course_progress.take().unwrap_or_default();
+    model.errands.push(SideEffect::CloseDrafts);
+    lesson::reload_course(model);
+    if drafts.received_link.is_some() {
+        model.errands.push(SideEffect::Learn(LessonEffect::Address(String::new())));
+    }
+}
+
+/// Opens a lesson that was handed out, at `step` if there is one.
+///
+/// # Errors
+/// If it is too large.
+pub(crate) fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<(), &'static str> {
+    if model.drafts.as_ref().is_none_or(|drafts| drafts.received_link.is_none() || drafts.texts != texts) {
+        let received_link = Some(parcel::encode(&texts)?);
+        lesson::update(model, LessonMsg::Leave);
+        model.errands.extend([SideEffect::CloseDrafts, SideEffect::Judge(json!([texts, {}]).to_string())]);
+        *begin(model) = LessonPreview { texts, received_link, ..LessonPreview::default() };
+        lesson::reload(model);
+    }
+    model.screen.dialog = None;
+    lesson::update(model, step.map_or(LessonMsg::Show, LessonMsg::Open));
+    Ok(())
+}
+
+/// Returns the link that holds the open lesson or challenge, or says why there is none. Returns `None` if it is ours.
+pub(crate) fn link_to_share(model: &Model) -> Option<Result<String, &'static str>> {
+    let (drafts, link) = (model.drafts.as_ref()?, model.learning.link.as_ref()?);
+    let path =
+        link.to_challenge().map_or(format!("{}/lesson.md", link.file), |id| format!("challenges/{id}.md"));
+    let is_draft = drafts.texts.contains_key(&path);
+    is_draft.then(|| Ok(link.append_to(&parcel::encode(&parcel::select(&drafts.texts, &path))?)))
+}
+
+/// Puts real servers and the course's progress out of reach, and returns the drafts.
+fn begin(model: &mut Model) -> &mut LessonPreview {
+    model.live = None;
+    let learning = lesson::state_mut(model);
+    if learning.course_progress.is_none() {
+        learning.course_progress = Some(std::mem::take(&mut learning.progress));
+        (learning.plan, learning.review_state.review) = (None, None);
+    }
+    Rc::make_mut(model.drafts.get_or_insert_default())
 }
 
 fn on_folder_read(model: &mut Model, report: &str) {
     let value: Value = serde_json::from_str(report).unwrap_or_default();
     let name = value["name"].as_str().unwrap_or("lessons").to_string();
-    let drafts = model.drafts.get_or_insert_default();
-    let drafts = Rc::make_mut(drafts);
-    drafts.name = name;
+    let drafts = begin(model);
+    (drafts.name, drafts.received_link) = (name, None);
     drafts.trouble = value["error"].as_str().map(String::from);
     drafts.notice = value["notice"].as_str().map(String::from);
-    if value["texts"].is_object() {
+    if let Ok(texts) = Files::deserialize(&value["texts"]) {
+        drafts.texts = texts;
         model.errands.push(SideEffect::Judge(json!([value["texts"], value["lent"]]).to_string()));
     }
     lesson::update(model, LessonMsg::Show);
@@ -58,9 +109,23 @@ fn show_preview(model: &mut Model, report: Option<&str>) {
         .flatten()
         .map(|(name, file)| (name.clone(), text(file)))
         .collect();
+    if drafts.received_link.is_some() {
+        // It was checked without our lists, which it falls back on.
+        let lacking = ["glossary", "misconceptions"]
+            .into_iter()
+            .filter(|list| !drafts.texts.contains_key(&format!("{list}.md")));
+        lacking.for_each(|list| drop(drafts.files.remove(&format!("{list}.json"))));
+    }
     lesson::reload(model);
     let only = model.drafts.as_deref().and_then(|drafts| only_lesson(drafts.file("index")?));
-    if let Some(id) = only.filter(|_| is_first) {
+    if let Some(id) = only.filter(|id| {
+        is_first
+            && model
+                .learning
+                .link
+                .as_ref()
+                .is_none_or(|open| open.file != *id && open.to_challenge().is_none())
+    }) {
         lesson::update(model, LessonMsg::Open(Link::lesson(&id, None)));
     }
 }

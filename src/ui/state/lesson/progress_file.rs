@@ -15,7 +15,8 @@ pub(crate) fn export(model: &mut Model) {
 /// Merges a progress file into the current progress.
 pub(crate) fn import(model: &mut Model, text: Result<String, String>) {
     let learning = state_mut(model);
-    let taken = text.and_then(|text| learning.progress.take(&text));
+    let progress = learning.course_progress.as_mut().unwrap_or(&mut learning.progress);
+    let taken = text.and_then(|text| progress.take(&text));
     learning.said = match taken {
         Ok(()) => "Imported. The list now shows your progress from both places.".into(),
         Err(why) => format!("This file can't be imported: {why}."),
@@ -29,8 +30,10 @@ pub(crate) fn import_opened_file(model: &mut Model, text: Result<String, String>
     model.notice = Some(Notice { text: model.learning.said.clone(), offer: None });
 }
 
-/// Saves the progress in the browser.
+/// Saves the progress in the course in the browser.
 pub(crate) fn save(model: &mut Model) {
-    let effect = LessonEffect::Keep(model.learning.progress.write());
+    let effect = LessonEffect::Keep(
+        model.learning.course_progress.as_ref().unwrap_or(&model.learning.progress).write(),
+    );
     model.errands.push(SideEffect::Learn(effect));
 }

@@ -9,6 +9,7 @@ use crate::store::Command;
 use crate::story::Offer;
 use crate::ui::base::label::command_label;
 use crate::ui::state::lesson::data::Part;
+use crate::ui::state::lesson::place::SolutionState;
 use crate::ui::state::types::lesson::LessonState;
 
 /// A client request that a step's text mentions but that has not been sent yet.
@@ -26,7 +27,11 @@ pub struct UpcomingRequest {
 pub(crate) fn upcoming(learning: &LessonState, cluster: &Cluster) -> Vec<UpcomingRequest> {
     match learning.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) if learning.is_asking() => opening_requests(&ask.reveal, cluster),
-        Some(Part::Do(task)) if learning.is_staged() && learning.at.actions == 0 => {
+        Some(Part::Do(task))
+            if learning.is_staged()
+                && learning.at.actions == 0
+                && learning.at.solution != SolutionState::Played =>
+        {
             opening_requests(&task.solution, cluster)
         }
         Some(Part::Ask(_) | Part::Do(_) | Part::Challenge(_) | Part::Read) | None => Vec::new(),

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::lesson::stage::begins_new_run;
 use crate::recording::Player;
+use crate::recording::link::locks::Lock;
 use crate::ui::state::lesson::answers;
 use crate::ui::state::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::lesson::effects::LessonEffect;
@@ -16,7 +17,7 @@ use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::show::{self, Stretch};
 use crate::ui::state::lesson::stage::{self, StagedRun};
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::lesson::{LessonState, state_mut};
+use crate::ui::state::lesson::{LessonState, plan, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::assignment;
@@ -27,7 +28,15 @@ use crate::ui::state::time::seek;
 pub fn step(model: &mut Model, learn: LessonMsg) {
     match learn {
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => show_panel(model),
-        LessonMsg::Next if model.screen.present && advance_within_step(model) => {}
+        LessonMsg::Next
+            if (model.screen.present || model.learning.plan.is_some()) && advance_within_step(model) => {}
+        LessonMsg::Next if let Some(plan) = model.learning.plan => {
+            plan::next_stop(plan).into_iter().for_each(|link| open(model, link));
+        }
+        LessonMsg::Back if let Some(plan) = model.learning.plan => {
+            let stop = plan::previous_stop(plan, model.learning.link.as_ref());
+            stop.into_iter().for_each(|link| open(model, link));
+        }
         LessonMsg::Next if model.learning.is_review => leave(model),
         LessonMsg::Next => go_to_next_step(model),
         LessonMsg::Back => match model.learning.at.step.checked_sub(1) {
@@ -74,14 +83,21 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
     }
 }
 
-/// Advances within a step for a presenter's clicker: through its notes, to its end, then to the answer. Returns `false`
-/// if nothing is left to show.
+/// Advances within a step for a presenter's clicker: through its notes, to its end, then to the answer or the
+/// solution. Returns `false` if nothing is left to show.
 fn advance_within_step(model: &mut Model) -> bool {
     let asks = matches!(model.learning.step().map(|step| &step.part), Some(Part::Ask(_)));
+    let at = &model.learning.at;
+    let is_unsolved =
+        model.learning.task().is_some() && at.reached.is_none() && at.solution != SolutionState::Played;
     match show::is_under_way(model) {
         true if model.playback.playing => show::finish(model),
         true => model.playback.playing = true,
         false if asks && model.learning.at.answer == AnswerState::Open => predict(model, None),
+        false if is_unsolved && !model.locks.has(Lock::Solutions) => {
+            state_mut(model).at.solution = SolutionState::Played;
+            load_step_run(model, true);
+        }
         false => return false,
     }
     true
@@ -170,12 +186,16 @@ pub fn open_step(model: &mut Model, step: usize) {
     }
 }
 
-/// Puts the step's link into the address bar.
-fn update_address(model: &mut Model) {
-    let fragment = model.learning.link.as_ref().map_or_else(String::new, Link::fragment);
-    model
-        .errands
-        .push(SideEffect::Learn(LessonEffect::Address(assignment::append_locks(&fragment, model.locks))));
+/// Puts the step's link into the address bar, and keeps a plan's position.
+pub(crate) fn update_address(model: &mut Model) {
+    let learning = state_mut(model);
+    let Some(link) = learning.link.clone() else { return };
+    learning.plan.iter_mut().for_each(|plan| plan.move_to(&link));
+    let plan = learning.plan.map(|plan| format!("#plan={}", plan.minutes));
+    let parcel = model.drafts.as_ref().and_then(|drafts| drafts.received_link.clone());
+    let fragment = parcel.or(plan).map_or_else(|| link.fragment(), |first| link.append_to(&first));
+    let address = assignment::append_locks(&fragment, model.locks);
+    model.errands.push(SideEffect::Learn(LessonEffect::Address(address)));
 }
 
 /// Loads the step's run, and either plays its stretch or skips to the end.

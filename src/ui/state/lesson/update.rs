@@ -13,7 +13,7 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
     match learn {
         LessonMsg::Show => opening::show_panel(model),
         LessonMsg::Open(link) => opening::open(model, link),
-        LessonMsg::Loaded { file, text } => loading::on_file_loaded(model, &file, text),
+        LessonMsg::Loaded { file, text } => loading::on_fetched(model, &file, text),
         LessonMsg::Retry => loading::retry(model),
         LessonMsg::Leave => opening::leave(model),
         LessonMsg::List => state_mut(model).listed ^= true,

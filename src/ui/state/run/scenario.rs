@@ -69,8 +69,9 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     sync_with_player(model);
 }
 
-/// Returns to the run that was open before the scenario, or to a fresh one.
+/// Returns to the run that was open before the scenario, or to a fresh one. Of a run from a link, only the notes go.
 pub(crate) fn leave(model: &mut Model) {
+    model.guide.shows_notes = false;
     match model.guide.scenario.as_mut().map(|open| open.run_before.take()) {
         Some(Some((name, text))) => {
             autosave::restore(model, name, &text);

@@ -1,5 +1,9 @@
 //! Creates and opens links that contain a whole run.
 
+use std::rc::Rc;
+
+use crate::lesson::course::Files;
+use crate::lesson::parcel;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size, has_link};
 use crate::recording::{Digest, Moment, Origin};
@@ -9,6 +13,7 @@ use crate::ui::state::find::selection::select;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::link::Link as Goal;
 use crate::ui::state::lesson::opening::LESSONS_FRAGMENT;
+use crate::ui::state::lesson::preview;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::live;
 use crate::ui::state::model::Model;
@@ -19,8 +24,10 @@ use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::run::script_link::{self, ScriptLink};
 use crate::ui::state::run::{assignment, branches, loading, runs, scenario};
 use crate::ui::state::screen::Dialog;
+use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::plan::Plan;
 
 pub use crate::ui::state::types::sharing::{LinkOption, ShareMsg, Sharing};
 
@@ -49,6 +56,10 @@ pub fn update(model: &mut Model, share: ShareMsg) {
         ShareMsg::Copy => copy(model, None),
         ShareMsg::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
         ShareMsg::CopySnippet => copy(model, Some(SIZES[model.sharing.size])),
+        ShareMsg::SaveLesson => {
+            let name = format!("{}.txt", model.learning.link.as_ref().map_or("lesson", |link| &link.file));
+            model.errands.push(SideEffect::HandOver { name, text: model.sharing.fragment.clone() + "\n" });
+        }
         ShareMsg::Copied(done) => model.sharing.said = describe_copy(done).into(),
     }
 }
@@ -65,7 +76,7 @@ fn show_dialog(model: &mut Model, locks: Locks) {
     let of_lesson = model.learning.is_staged() || model.guide.unmodified_scenario().is_some();
     let size = model.sharing.size;
     model.sharing = Sharing {
-        here: true,
+        here: notes::slide(model).count == 0 || model.learning.is_staged(),
         is_assignment: !locks.is_empty(),
         of_lesson,
         size,
@@ -81,31 +92,39 @@ fn copy(model: &mut Model, frame: Option<(u32, u32)>) {
 }
 
 fn update_link(model: &mut Model) {
-    let lesson = model.learning.link.as_ref().map(Goal::fragment);
+    let own = preview::link_to_share(model).filter(|_| model.sharing.of_lesson);
+    let lesson =
+        own.clone().and_then(Result::ok).or_else(|| model.learning.link.as_ref().map(Goal::fragment));
     let named = lesson.or_else(|| model.guide.unmodified_scenario().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
         Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
         None => run_fragment(model),
     };
-    model.sharing.refusal = check_size(&model.sharing.fragment).err();
+    model.sharing.refusal = own.map_or_else(|| check_size(&model.sharing.fragment).err(), Result::err);
     model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
     model.sharing.said.clear();
 }
 
 /// Returns the digest at the position where the link opens.
 fn digest(model: &Model) -> (Digest, Moment) {
-    if model.sharing.here || model.now == model.latest {
+    let start = opening_moment(model);
+    if model.sharing.here || model.now == model.latest && start == Moment::end_of(model.latest) {
         return (model.player.digest(), model.player.moment());
     }
     let mut player = model.player.clone();
-    player.go_to(Moment::end_of(model.latest));
+    player.go_to(start);
     (player.digest(), player.moment())
+}
+
+/// Returns where a link opens unless it opens at this moment: at the first note, or else at the end.
+fn opening_moment(model: &Model) -> Moment {
+    model.player.recording().first_note().unwrap_or(Moment::end_of(model.latest))
 }
 
 fn run_fragment(model: &Model) -> String {
     let (now, view) = match model.sharing.here {
         true => (model.moment(), capture_view(model)),
-        false => (Moment::end_of(model.latest), View::default()),
+        false => (opening_moment(model), View::default()),
     };
     let (recording, options) = (model.player.recording().clone(), model.sharing.options);
     Link { recording, end: model.latest, now, options, view }.encode_with(&model.player.origin())
@@ -149,6 +168,16 @@ pub fn open(model: &mut Model, fragment: &str) {
         lesson::update(model, LessonMsg::Show);
         return assignment::lock(model, assignment::parse_locks(fragment));
     }
+    if let Some(files) = parcel::decode(fragment) {
+        return open_own_lesson(model, files, fragment.trim());
+    }
+    if let Some(plan) = Plan::read(fragment) {
+        match plan {
+            Ok(plan) => lesson::plan::begin(model, plan, Goal::read(fragment)),
+            Err(why) => show_error(model, why.into()),
+        }
+        return assignment::lock(model, assignment::parse_locks(fragment));
+    }
     if let Some(id) = scenario::id_from_fragment(fragment) {
         scenario::open(model, id);
         return assignment::lock(model, assignment::parse_locks(fragment));
@@ -170,6 +199,14 @@ pub fn open(model: &mut Model, fragment: &str) {
     match Link::decode_with_origin(fragment) {
         Ok((link, origin)) => open_link(model, link, origin),
         Err(why) => show_error(model, why.to_string()),
+    }
+}
+
+/// Opens a lesson that was handed out, with the step and the locks that its fragment names.
+pub(crate) fn open_own_lesson(model: &mut Model, files: Result<Files, &'static str>, fragment: &str) {
+    match files.and_then(|files| preview::receive(model, files, Goal::read(fragment))) {
+        Ok(()) => assignment::lock(model, assignment::parse_locks(fragment)),
+        Err(why) => show_error(model, why.into()),
     }
 }
 
@@ -198,7 +235,13 @@ fn open_link(model: &mut Model, Link { recording, end, now, options, view }: Lin
             model.runs.name = model.runs.unique_name("Shared run");
             model.screen.dialog = None;
             restore_view(model, &view);
-            (model.playback.playing, model.guide.shows_events) = (options.playing, !options.playing);
+            let has_notes = notes::slide(model).count > 0;
+            if has_notes {
+                // The answers under the field would give later notes away.
+                Rc::make_mut(&mut model.talk).clear();
+            }
+            model.playback.playing = options.playing;
+            (model.guide.shows_notes, model.guide.shows_events) = (has_notes, !options.playing && !has_notes);
             apply_options(model, options);
         }
         Err(why) => show_error(model, format!("The run in this link cannot be played: {why}.")),

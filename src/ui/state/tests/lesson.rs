@@ -2,6 +2,7 @@
 
 pub(crate) mod actions;
 pub(crate) mod answers;
+mod classroom;
 mod dead_ends;
 pub(crate) mod navigation;
 mod picture;

@@ -48,8 +48,8 @@ pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
         Direction::Back => notes(model).rfind(|(note, _)| compare(model, *note).is_lt()),
     };
     let note = note.map(|(note, _)| note);
-    // A scenario shows its notes under the ring.
-    model.guide.shows_events = note.is_none() || model.guide.unmodified_scenario().is_none();
+    let is_under_ring = model.guide.shows_notes || model.guide.unmodified_scenario().is_some();
+    model.guide.shows_events = note.is_none() || !is_under_ring;
     match note {
         Some(note) => seek::go_to_event(model, note),
         None => seek::go_to_turning_point(model, direction),

@@ -16,6 +16,8 @@ pub(crate) struct Guide {
     pub shortens_waits: bool,
     /// Whether the visitor steps through time, so that the sentence on top describes single events.
     pub shows_events: bool,
+    /// Whether the notes of a run from a link are under the ring. They go when the user acts.
+    pub shows_notes: bool,
     /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
     pub statement_event: Option<EventId>,
     /// The scenario that the address names.

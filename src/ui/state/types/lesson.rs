@@ -11,6 +11,7 @@ use crate::ui::state::lesson::data::{self, Definitions, Index, Lesson, Part, She
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::place::{AnswerState, StepState};
 use crate::ui::state::lesson::progress::Progress;
+use crate::ui::state::types::plan::Plan;
 
 /// The loaded parts of the course, the open lesson and the learner's progress.
 #[derive(Clone, Debug, Default)]
@@ -43,6 +44,12 @@ pub struct LessonState {
     pub(crate) editions: LoadState<Vec<Sheet>>,
     /// The table of result codes, or `None` if it is closed.
     pub(crate) results: Option<Rc<Results>>,
+    /// The lecture plan that is being played, if any.
+    pub(crate) plan: Option<Plan>,
+    /// Whether this site has its owner's lessons in place of the course.
+    pub(crate) is_own_course: bool,
+    /// The progress in the course, while other lessons are open. Their names may be the same as ours.
+    pub(crate) course_progress: Option<Progress>,
 }
 
 /// What a returning learner is offered.

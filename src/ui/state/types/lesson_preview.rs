@@ -15,6 +15,10 @@ pub struct LessonPreview {
     pub(crate) notice: Option<String>,
     /// The files that `lesson build` would write, by name.
     pub(crate) files: BTreeMap<String, String>,
+    /// The source files, by path.
+    pub(crate) texts: BTreeMap<String, String>,
+    /// The fragment that holds a lesson that was handed out; `None` for an author's folder.
+    pub(crate) received_link: Option<String>,
 }
 
 /// A message about the drafts.

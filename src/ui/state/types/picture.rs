@@ -11,6 +11,8 @@ pub enum View {
     Figure(&'static str),
     /// All charts.
     Figures,
+    /// The ring beside the logs and the data.
+    Stage,
 }
 
 /// A picture's file format.
@@ -25,6 +27,7 @@ impl View {
     /// Returns the view's name for use in a file name.
     pub fn word(self) -> &'static str {
         match self {
+            View::Stage => "stage",
             View::Ring => "ring",
             View::Logs => "logs",
             View::History => "history",

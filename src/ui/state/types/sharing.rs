@@ -50,6 +50,8 @@ pub enum ShareMsg {
     Lock(Lock),
     /// Reports whether copying succeeded.
     Copied(bool),
+    /// Downloads the link to a lesson of one's own as a file.
+    SaveLesson,
 }
 
 /// An option of a shared link.

@@ -7,6 +7,7 @@ use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::{AnswerState, LessonMsg, LessonState, LoadState, steps};
 use crate::ui::state::msg::Msg;
+use crate::ui::state::types::plan::Plan;
 use crate::ui::view::lesson::button;
 
 /// Draws the name of what is open, the button that closes it, and a lesson's steps.
@@ -30,7 +31,9 @@ pub fn top_bar(learning: &LessonState, send: &Callback<Msg>) -> Html {
             }
             <button class="btn plain leave" aria-label="All lessons" onclick={leave}><span>{ "All lessons" }</span></button>
             if let Some(lesson) = lesson {
-                <ol class="dots">{ for (0..lesson.steps.len()).map(|position| step_dot(learning, lesson, position)) }</ol>
+                if learning.plan.is_none() {
+                    <ol class="dots">{ for (0..lesson.steps.len()).map(|position| step_dot(learning, lesson, position)) }</ol>
+                }
                 if learning.listed { { step_titles(learning, lesson) } }
             }
         </div>
@@ -39,6 +42,9 @@ pub fn top_bar(learning: &LessonState, send: &Callback<Msg>) -> Html {
 
 fn name(learning: &LessonState) -> String {
     match (&learning.lesson, &learning.sheet) {
+        _ if let Some(plan) = learning.plan => {
+            format!("{}-minute plan · {} of {}", plan.minutes, plan.position + 1, plan.count)
+        }
         (Some(lesson), _) if learning.is_review => format!("One more try: {}", lesson.title),
         (Some(lesson), _) => {
             let listed = if let LoadState::Here(index) = &learning.index { &index.lessons[..] } else { &[] };
@@ -62,6 +68,9 @@ fn name(learning: &LessonState) -> String {
 
 /// Draws the navigation buttons. The forward button is highlighted once the step is done.
 pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
+    if let Some(plan) = learning.plan {
+        return plan_bar(plan, send);
+    }
     let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return html! {} };
     let at = &learning.at;
     let is_done = match step.part {
@@ -88,6 +97,17 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
                 { take_over_button(learning, send) }
             }
             { button(send, if is_done { "onward primary" } else { "onward plain" }, word, onward) }
+        </nav>
+    }
+}
+
+/// Draws the buttons that do what a clicker does in a plan.
+fn plan_bar(plan: Plan, send: &Callback<Msg>) -> Html {
+    html! {
+        <nav class="lesson-bar" aria-label="Steps">
+            { button(send, "plain", "Back", LessonMsg::Back) }
+            if plan.position + 1 == plan.count { <span class="over">{ "The last step" }</span> }
+            { button(send, "onward primary", "Next", LessonMsg::Next) }
         </nav>
     }
 }

@@ -2,25 +2,42 @@
 
 use yew::prelude::*;
 
+use crate::ui::state::lesson::LessonState;
 use crate::ui::state::lesson::preview::{LessonPreview, PreviewMsg};
 use crate::ui::state::msg::Msg;
 
 /// Draws the banner above draft lessons.
 pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
     let leave = send.reform(|_: MouseEvent| Msg::Draft(PreviewMsg::Leave));
+    if drafts.received_link.is_some() {
+        return html! {
+            <section class="drafts" aria-label="Origin">
+                <p class="row"><b>{ "This lesson isn't part of Raftarium." }</b>
+                    <button class="btn plain" onclick={leave}>{ "Close it" }</button></p>
+                if let Some(why) = &drafts.trouble { <p role="alert">{ format!("It cannot be read: {why}.") }</p> }
+            </section>
+        };
+    }
     html! {
         <section class="drafts" aria-label="Preview">
             <p class="row"><b>{ format!("Preview of {}", drafts.name) }</b><span role="status">{ status_text(drafts) }</span>
                 <button class="btn plain" onclick={leave}>{ "Back to the course" }</button></p>
+            <p>{ "It isn't part of Raftarium. To hand a lesson out, open it and press Share." }</p>
             if let Some(notice) = &drafts.notice { <p>{ notice }</p> }
             if !drafts.faults.is_empty() { <ol>{ for drafts.faults.iter().map(fault) }</ol> }
         </section>
     }
 }
 
+/// Says whose lessons these are, on a site that has its own.
+pub(crate) fn own_course_line(learning: &LessonState) -> Html {
+    html! { if learning.is_own_course { <p class="drafts">{ "These lessons are this site's own. They aren't part of Raftarium." }</p> } }
+}
+
 fn status_text(drafts: &LessonPreview) -> String {
     match (&drafts.trouble, drafts.faults.len()) {
         (Some(why), _) => format!("It cannot be read: {why}."),
+        (None, 0) if drafts.files.is_empty() => "Checking …".into(),
         (None, 0) => "✓ Nothing is wrong. It is read again whenever you save.".into(),
         (None, 1) => "1 fault. It is read again whenever you save.".into(),
         (None, faults) => format!("{faults} faults. It is read again whenever you save."),
@@ -36,7 +53,7 @@ pub fn open_folder_section() -> Html {
     html! {
         <div class="kept">
             <h2>{ "Your own lessons" }</h2>
-            <p>{ "Open a folder of lessons, or drop it on the page: it is played, checked and shown here, and again whenever you save. It stays on your machine." }</p>
+            <p>{ "Open a folder of lessons, or drop it on the page: it is played, checked and shown here, and again whenever you save. It stays on your machine. A single lesson file also opens like a run: drop it, or choose it under Runs." }</p>
             <p class="row">
                 <button class="btn" data-open-folder="">{ "Open a folder" }</button>
                 <a href="lessons/writing.html">{ "How to write a lesson" }</a>

@@ -11,6 +11,7 @@ use crate::ui::state::lesson::loading::LoadState;
 use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::types::plan::{FIRST_LESSON, PLANS};
 use crate::ui::view::lesson::{button, drafts, review};
 
 /// Draws the list.
@@ -46,7 +47,10 @@ fn course_list(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> H
             <h2>{ "For lecturers" }</h2>
             <p class="row">
                 { button(send, "", "Check result codes", LessonMsg::ShowResults(None)) }
-                <a href="lessons/teaching.html">{ "Plans for 45 and 90 minutes" }</a>
+                if index.lessons.iter().any(|listed| listed.id == FIRST_LESSON) {
+                    { for PLANS.iter().map(|(minutes, _)| html! { <a class="btn" href={format!("#plan={minutes}")}>{ format!("Play the {minutes}-minute plan") }</a> }) }
+                    <a href="lessons/teaching.html">{ "What to say, and an assignment" }</a>
+                }
             </p>
             { drafts::open_folder_section() }
         </div>

@@ -1,5 +1,6 @@
 //! Opens a text as a saved run or as a script. On an error the current run stays open.
 
+use crate::lesson::parcel;
 use crate::recording::ReadError;
 use crate::recording::link::is_link;
 use crate::ui::state::console::script_runner::open_script_case;
@@ -54,12 +55,16 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
     }
 }
 
-/// Opens a text that was read from storage or a file: a run, a link or lesson progress.
+/// Opens a text that was read from storage or a file: a run, a link, a lesson or lesson progress.
 pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
     if text.as_ref().is_ok_and(|text| Progress::is_progress_file(text)) {
         return lesson::import_opened_file(model, text);
     }
-    if let Some(link) = text.as_ref().ok().filter(|text| is_link(text)) {
+    if let Some(files) = text.as_ref().ok().and_then(|text| parcel::of_text(name, text)) {
+        return sharing::open_own_lesson(model, Ok(files), "");
+    }
+    let is_parcel = |text: &str| text.lines().next().is_some_and(|first| first.contains(parcel::MARK));
+    if let Some(link) = text.as_ref().ok().filter(|text| is_parcel(text) || is_link(text)) {
         return sharing::open(model, link);
     }
     let kept = model.runs.kept.iter().any(|kept| kept.name == name);

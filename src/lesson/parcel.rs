@@ -1,0 +1,157 @@
+//! A lesson that travels in a link: `#own-lesson=…` holds its source files.
+//!
+//! A link never holds rendered HTML. Whoever opens it renders the Markdown, so a stranger's text stays text.
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use miniz_oxide::deflate::compress_to_vec_zlib;
+use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
+
+use super::course::Files;
+
+pub(crate) const MARK: &str = "#own-lesson=";
+const VERSION: u8 = 1;
+const MAX_BYTES: usize = 256 << 10;
+const TOO_LARGE: &str = "This lesson is larger than the 256 KiB that a link may hold.";
+
+/// Returns the fragment that holds these files, or says that they are too large.
+pub(crate) fn encode(files: &Files) -> Result<String, &'static str> {
+    let text = serde_json::json!(files).to_string();
+    if text.len() > MAX_BYTES {
+        return Err(TOO_LARGE);
+    }
+    let bytes = [vec![VERSION], compress_to_vec_zlib(text.as_bytes(), 10)].concat();
+    Ok(format!("{MARK}{}", URL_SAFE_NO_PAD.encode(bytes)))
+}
+
+/// Returns the files of the link in a text, or why they can't be read. Returns `None` if it has no such link.
+pub(crate) fn decode(text: &str) -> Option<Result<Files, &'static str>> {
+    let unwrapped = text.split_once(MARK)?.1.chars().filter(|c| !c.is_whitespace() && *c != '>');
+    let letters = unwrapped.take_while(|c| c.is_ascii_alphanumeric() || "-_".contains(*c));
+    let mut letters: String = letters.take(2 * MAX_BYTES).collect();
+    // Words may follow the link. zlib knows where its data ends, so it is enough to fill the last group of letters.
+    letters += &"AAA"[..letters.len().next_multiple_of(4) - letters.len()];
+    Some(unpack(&URL_SAFE_NO_PAD.decode(letters).unwrap_or_default()))
+}
+
+fn unpack(bytes: &[u8]) -> Result<Files, &'static str> {
+    let damaged = "The lesson in this link is cut short or altered. Ask for it as a file.";
+    let packed = match bytes {
+        [VERSION, packed @ ..] => packed,
+        [2..16, ..] => return Err("The lesson in this link is from a newer version of Raftarium."),
+        _ => return Err(damaged),
+    };
+    let text = decompress_to_vec_zlib_with_limit(packed, MAX_BYTES)
+        .map_err(|error| if error.status == TINFLStatus::HasMoreOutput { TOO_LARGE } else { damaged })?;
+    serde_json::from_slice(&text).map_err(|_| damaged)
+}
+
+/// Returns a lesson's text as a folder with one lesson, or `None` if the text has no front matter with a title.
+pub(crate) fn of_text(file_name: &str, text: &str) -> Option<Files> {
+    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    let is_lesson = lines.next()?.starts_with(['-', '—', '–'])
+        && lines.any(|line| line.to_lowercase().starts_with("title"));
+    let id = id_of(file_name.strip_suffix(".md").unwrap_or(file_name));
+    is_lesson.then(|| Files::from([(format!("{id}/lesson.md"), text.into())]))
+}
+
+/// Turns the name of a file or folder into one that an address can hold.
+pub(crate) fn id_of(name: &str) -> String {
+    name.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-")
+}
+
+/// Returns the file at `path` with all that it needs: the challenges and scripts that it names, and the two lists.
+#[cfg(feature = "app")]
+pub(crate) fn select(files: &Files, path: &str) -> Files {
+    let is_main = |other: &str| [path, "glossary.md", "misconceptions.md"].contains(&other);
+    let mut chosen: Files = files.clone().into_iter().filter(|(other, _)| is_main(other)).collect();
+    // A lesson names challenges, and both name scripts.
+    for (start, end) in [("challenges/", ".md"), ("", ".raft")] {
+        let is_named = |other: &str| {
+            let name = other.strip_suffix(end).and_then(|it| it.rsplit('/').next());
+            other.starts_with(start)
+                && name.is_some_and(|name| chosen.values().any(|text| text.contains(name)))
+        };
+        let named: Files = files.clone().into_iter().filter(|(other, _)| is_named(other)).collect();
+        chosen.extend(named);
+    }
+    chosen
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::markdown::{html, page};
+
+    fn files(text: &str) -> Files {
+        Files::from([("a/lesson.md".into(), text.into())])
+    }
+
+    #[test]
+    fn a_link_survives_a_mail_and_says_when_it_is_cut() {
+        for text in ["é", "éa", "éab"] {
+            let link = encode(&files(text)).unwrap();
+            let mail = format!("> See https://example.org/{}\n> {}\n> Bye", &link[..20], &link[20..]);
+            for pasted in [format!("{link}&lesson=a"), mail] {
+                assert_eq!(decode(&pasted), Some(Ok(files(text))));
+            }
+            for end in MARK.len()..link.len() - 2 {
+                assert!(decode(&link[..end]).unwrap().unwrap_err().contains("cut short"), "{end}");
+            }
+        }
+        assert_eq!(decode("#lesson=a"), None);
+    }
+
+    #[test]
+    fn a_link_of_version_1_opens() {
+        assert_eq!(decode("#own-lesson=AXicq1ZK1M9JLS7Oz9PLTVGyUjq8UqkWAEpeB0o"), Some(Ok(files("é"))));
+    }
+
+    #[test]
+    fn too_much_text_is_refused_at_both_ends() {
+        let large = files(&"a".repeat(MAX_BYTES));
+        assert_eq!(encode(&large), Err(TOO_LARGE));
+        let packed = compress_to_vec_zlib(serde_json::json!(large).to_string().as_bytes(), 1);
+        assert_eq!(unpack(&[vec![VERSION], packed].concat()), Err(TOO_LARGE));
+    }
+
+    #[cfg(feature = "app")]
+    #[test]
+    fn one_lesson_takes_only_what_it_needs() {
+        let all = [
+            ("a/lesson.md", "mine, long.raft"),
+            ("a/long.raft", ""),
+            ("b/lesson.md", "exam"),
+            ("challenges/exam.md", ""),
+            ("challenges/mine.md", "start.raft"),
+            ("challenges/start.raft", ""),
+        ];
+        let chosen = select(&all.map(|(path, text)| (path.into(), text.into())).into(), "a/lesson.md");
+        assert_eq!(Vec::from_iter(chosen.keys()), [all[0].0, all[1].0, all[4].0, all[5].0]);
+    }
+
+    #[test]
+    fn a_strangers_text_stays_text() {
+        let check = |text: &str, expected: &str| {
+            assert_eq!(html(text, &str::to_owned).trim(), format!("<p>{expected}</p>"))
+        };
+        for target in ["javascript:alert(1)", "data:text/html,a", "//example.org", "../kv/x", "#live"] {
+            check(&format!("[a]({target})"), "a");
+        }
+        check("![a](https://example.org/a.png) <img src=a>", "a &lt;img src=a&gt;");
+        check("[a](https://example.org \"(§5.2)\")", "<a href=\"https://example.org\">a</a>");
+    }
+
+    #[test]
+    fn the_front_matter_takes_comments() {
+        let check = |line: &str, expected: &str| {
+            let (page, faults) = page(&"a".into(), &format!("---\n# mine\n{line}\n---\n"));
+            assert_eq!((&*page.head[0].1.text, faults), (expected, Vec::new()));
+        };
+        check("minutes: 5 # about", "5");
+        check("minutes: 5 #about", "5");
+        check("title: Raft # for now", "Raft");
+        check("title: Lesson #3, in C# too", "Lesson #3, in C# too");
+        check("title: \"a # b\" # quoted", "a # b");
+    }
+}

@@ -1,0 +1,164 @@
+//! Tests plans, lessons that are handed out, and links to runs with notes.
+
+use super::*;
+use crate::lesson::parcel;
+use crate::recording::link::Link as RunLink;
+use crate::ui::state::keys::{Focus, KeyPress, message_for};
+use crate::ui::state::lesson::preview::PreviewMsg;
+use crate::ui::state::run::sharing::ShareMsg;
+use crate::ui::state::time::notes;
+use crate::ui::state::types::plan::Plan;
+
+/// Has the name of one of ours, and a challenge whose name leads to another address.
+const OWN_LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: Who?\n---\n## First\nA [term](glossary:term).\n\
+    ```show\ncluster 3\n```\n## Second\n```challenge\n/../../kv/x\n```\n";
+
+/// Sends a message, and does what the page asks of the worker and the server. Returns the other side effects.
+fn send(model: &mut Model, msg: Msg) -> Vec<SideEffect> {
+    update(model, msg);
+    let mut all = Vec::new();
+    for effect in std::mem::take(&mut model.errands) {
+        all.push(effect.clone());
+        if let SideEffect::Judge(texts) = effect {
+            all.extend(send(model, Msg::Draft(PreviewMsg::Judged(Some(json::preview(&texts))))));
+        } else if let SideEffect::Learn(LessonEffect::Fetch(file)) = effect {
+            let text = files().get(&format!("{file}.json")).cloned().ok_or("404".to_string());
+            all.extend(send(model, Msg::Learn(LessonMsg::Loaded { file, text })));
+        }
+    }
+    all
+}
+
+fn last_address(effects: Vec<SideEffect>) -> String {
+    let address =
+        |effect| if let SideEffect::Learn(LessonEffect::Address(it)) = effect { Some(it) } else { None };
+    effects.into_iter().filter_map(address).next_back().expect("it is set")
+}
+
+/// Presses a key while the command field has the focus.
+fn press_in_field(model: &mut Model, key: &str) -> Vec<SideEffect> {
+    let press = KeyPress { key: key.into(), shift: false, command: false, on: Focus::Text, letters: true };
+    send(model, message_for(&press).expect("the page takes it"))
+}
+
+fn stops(minutes: u8) -> Vec<Link> {
+    let plan = Plan::read(&format!("#plan={minutes}")).unwrap().unwrap();
+    (0..).map_while(|position| plan.stop(position)).collect()
+}
+
+#[test]
+fn the_plans_are_those_of_the_manual() {
+    let manual = include_str!("../../../../../docs/teaching.md");
+    let linked = |text: &str| -> Vec<Link> {
+        let rows = text.lines().filter(|line| line.starts_with('|'));
+        let targets =
+            rows.flat_map(|row| row.split("(../lessons/").skip(1)).filter_map(|it| it.split(')').next());
+        let link = |to: &str| match to.split_once("/lesson.md#") {
+            Some((lesson, step)) => Link::lesson(lesson, Some(step)),
+            None => Link::challenge(to.trim_start_matches("challenges/").trim_end_matches(".md")),
+        };
+        targets.map(link).collect()
+    };
+    assert_eq!(stops(45), linked(manual.split("## 90 minutes").next().unwrap()));
+    assert_eq!(stops(90), linked(manual));
+}
+
+#[test]
+fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
+    let mut model = new_model();
+    send(&mut model, Msg::Linked("#plan=90".into()));
+    assert!(model.screen.present);
+    let stops = stops(90);
+    for (position, stop) in stops.iter().enumerate() {
+        assert_eq!(
+            (model.learning.link.as_ref(), &model.learning.trouble),
+            (Some(stop), &None),
+            "it must exist"
+        );
+        let mut last = model.learning.clone();
+        for _ in 0..8 {
+            if model.learning.link.as_ref() == Some(stop) {
+                last = model.learning.clone();
+                press_in_field(&mut model, "PageDown");
+            }
+        }
+        assert_eq!(last.plan.unwrap().position, position);
+        assert!(!last.is_asking() && (last.task().is_none() || last.at.reached.is_some()), "{stop:?}");
+    }
+    assert_eq!(model.learning.link.as_ref(), stops.last());
+}
+
+#[test]
+fn a_plan_survives_a_reload_and_a_detour() {
+    let (mut model, stops) = (new_model(), stops(45));
+    let address = stops[5].append_to("#plan=45");
+    assert_eq!(last_address(send(&mut model, Msg::Linked(address.clone()))), address);
+    send(&mut model, Msg::Linked("#lesson=03-split-votes".into()));
+    for stop in [&stops[5], &stops[4]] {
+        press_in_field(&mut model, "PageUp");
+        assert_eq!(model.learning.link.as_ref(), Some(stop));
+    }
+    send(&mut model, Msg::Linked("#plan=60".into()));
+    assert!(model.notice.unwrap().text.contains("#plan=45"));
+}
+
+fn own_link() -> String {
+    parcel::encode(&parcel::of_text("01-one-server.md", OWN_LESSON).unwrap()).unwrap()
+}
+
+#[test]
+fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
+    let file =
+        |name: &str, text: &str| Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text.into()) });
+    for arrival in [Msg::Linked(own_link()), file("01-one-server.md", OWN_LESSON), file("a.txt", &own_link())]
+    {
+        let mut model = new_model();
+        let address = last_address(send(&mut model, arrival));
+        assert_eq!(address, own_link() + "&lesson=01-one-server&step=first");
+        assert_eq!(
+            (&*model.learning.lesson.as_ref().unwrap().title, model.frame.cluster.machines.len()),
+            ("Mine", 3)
+        );
+        send(&mut model, Msg::Learn(LessonMsg::Explain("glossary", "term".into())));
+        assert!(matches!(&model.learning.glossary, LoadState::Here(words) if words.contains_key("term")));
+        send(&mut model, Msg::Share(ShareMsg::Show));
+        assert_eq!(model.sharing.fragment, address);
+    }
+}
+
+#[test]
+fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addresses() {
+    let mut model = new_model();
+    send(&mut model, Msg::Linked("#lesson=02-leader-election".into()));
+    let progress = model.learning.progress.write();
+    send(&mut model, Msg::Linked("#live".into()));
+    assert!(model.live.is_some());
+    let effects = send(&mut model, Msg::Linked(own_link() + "&lesson=01-one-server&step=second"));
+    assert_eq!((model.live.is_none(), model.learning.at.step), (true, 1));
+    for effect in effects {
+        assert!(!matches!(&effect, SideEffect::Learn(LessonEffect::Fetch(_))), "{effect:?}");
+        assert!(
+            !matches!(&effect, SideEffect::Learn(LessonEffect::Keep(text)) if *text != progress),
+            "{effect:?}"
+        );
+    }
+    send(&mut model, Msg::Linked("#live".into()));
+    assert!(model.drafts.is_none() && model.learning.lesson.is_none());
+    assert_eq!(model.learning.progress.write(), progress);
+}
+
+#[test]
+fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
+    let mut model = new_model();
+    for line in ["run 100ms", "note \"one\"", "run 100ms", "note \"two\"", "run 100ms"] {
+        enter_line(&mut model, line);
+    }
+    send(&mut model, Msg::Share(ShareMsg::Show));
+    assert_eq!(model.sharing.digest.unwrap().1.at, RunLink::decode(&model.sharing.fragment).unwrap().now.at);
+    let mut reader = new_model();
+    send(&mut reader, Msg::Linked(model.sharing.fragment));
+    for text in ["one", "two"] {
+        assert_eq!((notes::slide(&reader).text.as_deref(), reader.guide.shows_notes), (Some(text), true));
+        press_in_field(&mut reader, "PageDown");
+    }
+}

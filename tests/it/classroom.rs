@@ -1,0 +1,40 @@
+//! Checks the commands with which a lecturer hands out runs and lessons.
+
+use raftarium::recording::link::Link;
+
+use crate::command_line::raftarium;
+
+fn print_link(arguments: &[&str], input: &str) -> String {
+    let output = raftarium(&[&["link"], arguments].concat(), input);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).unwrap()
+}
+
+#[test]
+fn a_link_opens_at_the_first_note_unless_told_otherwise() {
+    let noted = "run 1s\nnote \"one\"\nrun 1s\nnote \"two\"\nrun 1s";
+    let opens_at =
+        |arguments: &[&str], script| Link::decode(&print_link(arguments, script)).unwrap().now.at.0;
+    assert_eq!(opens_at(&["-"], noted), 1_000_000);
+    assert_eq!(opens_at(&["-", "--at", "5"], noted), 5);
+    assert_eq!(opens_at(&["-"], "run 3s"), 3_000_000);
+}
+
+#[test]
+fn a_lesson_and_its_folder_give_the_same_link() {
+    let parent = tempfile::tempdir().unwrap();
+    let paths = ["mine", "mine.md", "mine/lesson.md"].map(|name| parent.path().join(name));
+    std::fs::create_dir(&paths[0]).unwrap();
+    paths[1..].iter().for_each(|path| std::fs::write(path, "---\ntitle: Mine\n---\n").unwrap());
+    let link =
+        |nth: usize| print_link(&[paths[nth].to_str().unwrap(), "--page", "P/", "--lock", "hints"], "");
+    assert!(link(0).starts_with("P/#own-lesson=") && link(0).ends_with("&locks=hints\n"), "{}", link(0));
+    assert_eq!(link(0), link(1));
+}
+
+#[test]
+fn a_verdict_ends_with_the_students_name() {
+    let output = raftarium(&["verify", "-"], "Ana María\telect-s3.AAAAAAAAAAAAAAAAAAAA\n");
+    let text = String::from_utf8(output.stdout).unwrap();
+    assert!(text.starts_with("refused: ") && text.ends_with(" [Ana María]\n"), "{text}");
+}

@@ -1,0 +1,114 @@
+//! A lecturer plays a plan with a clicker, and a student opens a lesson that a stranger wrote.
+
+use journeys::{Page, Screen, THEMES, journey};
+use serde_json::json;
+
+const FIND_FAULTS: &str = include_str!("stage/faults.js");
+
+/// Returns the position in the plan, and what can't be read from the back of the room.
+const INSPECT: &str = "const body = document.querySelector('.lesson-body'), faults = [];
+    if (!body) return null;
+    const size = element => parseFloat(getComputedStyle(element).fontSize);
+    if (body.scrollHeight > body.clientHeight || body.scrollTop > 0) faults.push('the text needs scrolling');
+    if (size(body) < 16) faults.push('the text is small');
+    const data = document.querySelector('table[aria-label=Data]');
+    if (data.getBoundingClientRect().bottom > innerHeight || size(data) < 15) faults.push('the data is hard to see');
+    return [document.querySelector('.lesson-name').textContent, faults]";
+
+/// Whether the open step has shown all that it has.
+const IS_FINISHED: &str =
+    "return !!document.querySelector('.is-told') && !document.querySelector('.shown .btn')";
+
+const NEXT_FRAME: &str = "requestAnimationFrame(() => setTimeout(() => arguments[0](null)))";
+const MAX_FRAMES: usize = 10;
+
+/// Returns the position in the plan, and what is wrong with the title, the text, the headline or the tables.
+async fn inspect(page: &Page) -> (String, Vec<String>) {
+    let (position, mut faults): (String, Vec<String>) =
+        page.wait_for("a step", async |page| page.eval(INSPECT, vec![]).await).await;
+    let all = page.eval::<Vec<String>>(FIND_FAULTS, vec![]).await;
+    faults.extend(all.into_iter().filter(|fault| fault.contains("is cut off") && !fault.ends_with(".air")));
+    (position, faults)
+}
+
+fn play_plan(minutes: u8, size: (u32, u32), stops: usize) {
+    journey("a plan", async move |page: Page| {
+        page.emulate_screen(
+            &Screen { name: "projector", size, phone: false, presenter_view: true },
+            THEMES[0],
+        )
+        .await;
+        page.navigate(&format!("{}#plan={minutes}", page.address().await)).await;
+        page.wait_for_text(&format!("1 of {stops}")).await;
+        page.wait_for("the fonts", async |page| {
+            let script = "return document.querySelector('#fonts').media === 'all' && document.fonts.status === 'loaded'";
+            page.eval::<bool>(script, vec![]).await.then_some(())
+        })
+        .await;
+        page.eval::<()>("document.querySelector('.task-line textarea').focus()", vec![]).await;
+        let (mut seen, mut faults) = (Vec::new(), Vec::new());
+        for _ in 0..8 * stops {
+            page.press_key("PageDown").await;
+            let (mut position, mut found) = inspect(&page).await;
+            // Text and tables are fitted some frames after they have changed.
+            for _ in 0..MAX_FRAMES {
+                if !found.is_empty() {
+                    page.eval_async::<()>(NEXT_FRAME, vec![]).await;
+                    (position, found) = inspect(&page).await;
+                }
+            }
+            faults.extend(found.iter().map(|fault| format!("{position}: {fault}")));
+            seen.push(position);
+            seen.dedup();
+            if seen.len() == stops && page.eval(IS_FINISHED, vec![]).await {
+                break;
+            }
+        }
+        assert_eq!(
+            seen,
+            Vec::from_iter((1..=stops).map(|n| format!("{minutes}-minute plan · {n} of {stops}")))
+        );
+        page.wait_for_text("That's one way to do it.").await;
+        faults.dedup();
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
+    });
+}
+
+#[test]
+fn page_down_plays_the_short_plan() {
+    play_plan(45, (1280, 720), 23);
+}
+
+#[test]
+fn page_down_plays_the_long_plan() {
+    play_plan(90, (1024, 768), 41);
+}
+
+const LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: <b>Who?</b>\n---\n## A first step\n\n\
+    <img src=a onerror=\"document.title='hit'\"> ![a picture](a.png) [a link](javascript:void(0))\n\n```show\ncluster 3\n```\n";
+
+const CHOOSE_A_FILE: &str = "const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([arguments[0]], 'mine.md'));
+    document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));";
+
+#[test]
+fn a_strangers_lesson_stays_text_and_travels_in_its_link() {
+    journey("an own lesson", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.eval::<()>(CHOOSE_A_FILE, vec![json!(LESSON)]).await;
+        page.wait_for_text("A first step").await;
+        assert!(page.address().await.contains("#own-lesson="));
+        page.reload_on_screen(
+            &Screen { name: "phone", size: (390, 844), phone: true, presenter_view: false },
+            THEMES[0],
+        )
+        .await;
+        for text in ["isn't part of Raftarium", "<b>Who?</b>", "<img src=a", "a picture a link"] {
+            page.wait_for_text(text).await;
+        }
+        assert_eq!(page.count(".lesson-text :is(img, a, b)").await, 0);
+        page.click_button("Close it").await;
+        page.wait_for_text("Challenges").await;
+        assert!(!page.address().await.contains("own-lesson"));
+    });
+}
