@@ -7,7 +7,9 @@ pub mod server;
 mod event_loop;
 mod journal_files;
 mod links;
+mod peers;
 pub mod startup;
+mod stopping;
 mod storage;
 mod write_ahead;
 

@@ -3,6 +3,8 @@
 //! ```text
 //! block   version (1 byte), length (8 bytes), FNV-1a hash of the payload (8 bytes), payload; little-endian
 //! ```
+//!
+//! A checkpoint of version 2 has Adler-32 in place of the hash, because a server waits for it and FNV-1a is slow.
 
 use std::fmt;
 
@@ -13,6 +15,10 @@ use crate::store::fnv;
 
 /// The format version of journals, backups and the records of a disk.
 pub const VERSION: u8 = 1;
+
+const HEAD_BYTES: usize = 17;
+
+type Checksum = fn(&[u8]) -> u64;
 
 /// Why a block can't be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,9 +49,22 @@ pub fn encode(value: &impl Serialize) -> Vec<u8> {
 
 /// Like [`encode`], for a format that has another version.
 pub fn encode_version(version: u8, value: &impl Serialize) -> Vec<u8> {
-    let payload = postcard::to_allocvec(value).expect("our types have a known length");
-    let (length, hash) = (payload.len() as u64, fnv::hash(&payload));
-    [&[version][..], &length.to_le_bytes(), &hash.to_le_bytes(), &payload].concat()
+    encode_with(version, fnv::hash, value)
+}
+
+pub(super) fn encode_with(version: u8, checksum: Checksum, value: &impl Serialize) -> Vec<u8> {
+    let mut block = postcard::to_extend(value, vec![0; HEAD_BYTES]).expect("our types have a known length");
+    let (head, payload) = block.split_at_mut(HEAD_BYTES);
+    let (length, hash) = (payload.len() as u64, checksum(payload));
+    head.copy_from_slice(&[&[version][..], &length.to_le_bytes(), &hash.to_le_bytes()].concat());
+    block
+}
+
+/// Returns the size of the first block, as its head gives it.
+#[cfg(feature = "servers")]
+pub(crate) fn block_size(bytes: &[u8]) -> Option<usize> {
+    let length = u64::from_le_bytes(*bytes.get(1..)?.first_chunk()?);
+    usize::try_from(length).ok()?.checked_add(HEAD_BYTES)
 }
 
 /// Decodes the first block, and advances `bytes` past it if that succeeds.
@@ -61,6 +80,14 @@ pub fn decode<T: DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, BlockError> {
 /// # Errors
 /// If the bytes don't begin with a valid block of this type and version.
 pub fn decode_version<T: DeserializeOwned>(expected: u8, bytes: &mut &[u8]) -> Result<T, BlockError> {
+    decode_with(expected, fnv::hash, bytes)
+}
+
+pub(super) fn decode_with<T: DeserializeOwned>(
+    expected: u8,
+    checksum: Checksum,
+    bytes: &mut &[u8],
+) -> Result<T, BlockError> {
     let (version, rest) = bytes.split_first().ok_or(BlockError::Incomplete)?;
     if *version != expected {
         return Err(BlockError::Version(*version));
@@ -69,7 +96,7 @@ pub fn decode_version<T: DeserializeOwned>(expected: u8, bytes: &mut &[u8]) -> R
     let (hash, rest) = rest.split_first_chunk().ok_or(BlockError::Incomplete)?;
     let length = usize::try_from(u64::from_le_bytes(*length)).map_err(|_| BlockError::Damaged)?;
     let (payload, rest) = rest.split_at_checked(length).ok_or(BlockError::Incomplete)?;
-    if fnv::hash(payload) != u64::from_le_bytes(*hash) {
+    if checksum(payload) != u64::from_le_bytes(*hash) {
         return Err(BlockError::Damaged);
     }
     let value = postcard::from_bytes(payload).map_err(|_| BlockError::Damaged)?;

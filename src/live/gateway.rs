@@ -12,7 +12,7 @@ use crate::raft::{Micros, ServerId, Term, Time};
 use crate::sim::packet::ClientRequest;
 use crate::sim::settings::{Reads, Settings};
 use crate::sim::setup::MAX_SERVERS;
-use crate::sim::statement::{ClientId, Operation};
+use crate::sim::statement::{ClientId, Operation, ReadMode};
 use crate::store::{Request, Response, decode_request, encode_request};
 
 /// The maximum number of requests that one server works on at a time.
@@ -68,6 +68,10 @@ pub enum Failure {
     Invalid,
     /// It may or may not have been done.
     Unknown,
+    /// It was not done, because this server was asked to stop.
+    Stopping,
+    /// It was not done, because this server was removed from the cluster.
+    Removed(ServerId),
 }
 
 impl fmt::Display for Failure {
@@ -80,6 +84,10 @@ impl fmt::Display for Failure {
             Failure::Busy => f.write_str("not done: too many requests are waiting; try again"),
             Failure::TooLarge => write!(f, "not done: a command may have at most {} KiB", MAX_COMMAND_BYTES >> 10),
             Failure::Invalid => f.write_str("not done: the command is invalid"),
+            Failure::Stopping => f.write_str("not done: this server is stopping; ask another one"),
+            Failure::Removed(id) => {
+                write!(f, "not done: {id} was removed and is not a member of the cluster; ask another server")
+            }
             Failure::Unknown => {
                 f.write_str("outcome unknown: no leader confirmed the write in time, but it may still take effect")
             }
@@ -116,6 +124,8 @@ pub struct Gateway {
     idle: BTreeSet<RequestKey>,
     open: BTreeMap<RequestKey, OpenRequest>,
     leader: Option<(ServerId, Term)>,
+    /// Why new requests are refused, or `None` if they are taken.
+    refusal: Option<Failure>,
 }
 
 /// Returns the server whose gateway owns a client id, or `None` if a client chose the id.
@@ -138,13 +148,30 @@ impl Gateway {
     pub fn new(id: ServerId, earlier_starts: u64, settings: Settings) -> Gateway {
         let clients = (u32::from(id.0)..=LAST_GATEWAY_CLIENT).step_by(MAX_SERVERS.into());
         let idle = clients.map(|client| (ClientId(client), earlier_starts * NUMBERS_PER_START + 1)).collect();
-        Gateway { id, settings, idle, open: BTreeMap::new(), leader: None }
+        Gateway { id, settings, idle, open: BTreeMap::new(), leader: None, refusal: None }
+    }
+
+    #[cfg(feature = "servers")]
+    pub(super) fn refusal(&self) -> Option<Failure> {
+        self.refusal
+    }
+
+    /// Refuses new requests, and gives up the open ones by `deadline`. A server that stops goes on saying so.
+    #[cfg(feature = "servers")]
+    pub(super) fn close(&mut self, why: Failure, deadline: Time) {
+        self.refusal = self.refusal.filter(|it| *it == Failure::Stopping).or(Some(why));
+        self.open.values_mut().for_each(|request| request.give_up_at = request.give_up_at.min(deadline));
+    }
+
+    /// Takes requests again, unless the server is stopping.
+    pub(super) fn reopen(&mut self) {
+        self.refusal.take_if(|it| *it != Failure::Stopping);
     }
 
     /// Takes a request. Reads need no name, because repeating them does no harm.
     ///
     /// # Errors
-    /// If it is too large or invalid, or too many are open.
+    /// If it is too large or invalid, too many are open, or the server is stopping or was removed.
     pub fn submit(
         &mut self,
         ticket: Ticket,
@@ -154,6 +181,10 @@ impl Gateway {
     ) -> Result<(), Failure> {
         check_encoding(&operation)?;
         let named = name.filter(|_| !operation.command.reads_only()).map(|name| name.0);
+        if let Some(refusal) = self.refusal {
+            // A named request may have been sent to another server too.
+            return Err(if named.is_some() { Failure::Unknown } else { refusal });
+        }
         let key = named.or_else(|| self.idle.pop_first()).ok_or(Failure::Busy)?;
         let timeout = MIN_TIMEOUT.max(Micros(self.settings.server.election_timeout.1.0 * 4));
         let request = self.open.entry(key).or_insert_with(|| OpenRequest {
@@ -181,7 +212,9 @@ impl Gateway {
                 continue;
             }
             let operation = request.operation.clone();
-            let is_local = self.settings.reads == Reads::Local && operation.command.reads_only();
+            let is_local = self.settings.reads == Reads::Local
+                && operation.command.reads_only()
+                && operation.how != ReadMode::Follower;
             let is_first = request.attempts == 0;
             let server = match operation.at.or(is_local.then_some(self.id)) {
                 Some(server) => is_first.then_some(server),
@@ -218,7 +251,11 @@ impl Gateway {
     /// Ends one request that has waited too long, if there is one.
     pub fn give_up(&mut self, now: Time) -> Option<Finished> {
         let (key, request) = self.open.iter().find(|(_, request)| request.give_up_at <= now)?;
-        self.finish(*key, Err(request.failure(key.0)))
+        let failure = match request.failure(key.0) {
+            Failure::NoLeader => self.refusal.unwrap_or(Failure::NoLeader),
+            failure => failure,
+        };
+        self.finish(*key, Err(failure))
     }
 
     /// Returns when a request must next be retried or given up, or `None` if none is open.

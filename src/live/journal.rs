@@ -5,7 +5,8 @@
 //! sender's epoch, and the receiver begins that epoch before it reads the frame. So no checkpoint depends on a message
 //! that was sent after another checkpoint of its epoch, and a replay can begin with them (Lai and Yang 1987).
 //!
-//! A segment is a series of [blocks](super::codec): the checkpoint, then lists of records.
+//! A segment is a series of [blocks](super::codec): the checkpoint, then lists of records. Once the log has format 2,
+//! the checkpoint has version 2, and leaves out the copies of the data that follow from its disk.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,13 +17,15 @@ use crate::raft::membership::Change;
 use crate::raft::message::Message;
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::packet::ClientRequest;
-use crate::sim::saved::ServerState;
+use crate::sim::saved::{Reduced, ServerState};
 use crate::sim::statement::{ClientId, Statement};
 
 /// A running server writes a record at least this often.
 pub const ALIVE_INTERVAL: Micros = Micros::millis(50);
 /// A server whose journal is silent for this long counts as paused.
 pub const MIN_PAUSE: Micros = Micros::millis(400);
+
+const REDUCED_VERSION: u8 = 2;
 
 /// A server at one moment.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -44,6 +47,29 @@ impl Checkpoint {
         let is_founder = !disk.log.prefix.configuration.voters.is_empty();
         process.is_none() && pending.is_empty() && self.written == 0 && !is_founder
     }
+
+    pub(super) fn encode(&self) -> Vec<u8> {
+        let Checkpoint { cluster, server, epoch, at, written, faults, state } = self;
+        if state.process.as_ref().is_none_or(|process| process.host.store.disks().is_none()) {
+            return codec::encode(self);
+        }
+        let reduced = (cluster, server, epoch, written, faults, Reduced::new(*at, state.clone()));
+        codec::encode_with(REDUCED_VERSION, adler, &reduced)
+    }
+
+    fn decode(bytes: &mut &[u8]) -> Result<Checkpoint, BlockError> {
+        if !bytes.starts_with(&[REDUCED_VERSION]) {
+            return codec::decode(bytes);
+        }
+        let (cluster, server, epoch, written, faults, reduced) =
+            codec::decode_with(REDUCED_VERSION, adler, bytes)?;
+        let (at, state) = Reduced::restore(reduced).ok_or(BlockError::Damaged)?;
+        Ok(Checkpoint { cluster, server, epoch, at, written, faults, state })
+    }
+}
+
+fn adler(bytes: &[u8]) -> u64 {
+    miniz_oxide::mz_adler32_oxide(miniz_oxide::MZ_ADLER32_INIT, bytes).into()
 }
 
 /// One line of a journal. A server's records have increasing times.
@@ -78,6 +104,8 @@ pub enum JournalEvent {
     Compacted,
     /// Like `GaveUp`, but the request was certainly not done.
     Refused(ClientId, u64),
+    /// It appended this command of its own, to record disks or to let keys expire.
+    Proposed(Vec<u8>),
 }
 
 /// Identifies a message in the whole cluster, across restarts.
@@ -128,7 +156,7 @@ impl Segment {
     /// # Errors
     /// If the checkpoint can't be read.
     pub fn decode(bytes: &mut &[u8]) -> Result<Segment, BlockError> {
-        Ok(Segment { checkpoint: codec::decode(bytes)?, records: decode_records(bytes) })
+        Ok(Segment { checkpoint: Checkpoint::decode(bytes)?, records: decode_records(bytes) })
     }
 
     /// Returns the time of the last record.

@@ -170,6 +170,12 @@ impl MemoryCluster {
         Some(servers.filter(|server| server.is_leader()).max_by_key(|server| server.current_term)?.id)
     }
 
+    /// Has the leader record the disks of all servers, as a real one does once they all can read log format 2.
+    pub fn record_disks(&mut self) {
+        let servers = self.servers.keys().copied().collect();
+        self.leader().and_then(|id| self.with_node(id, |node, uptime| node.record_disks(&servers, uptime)));
+    }
+
     pub fn newest_epoch(&self) -> Time {
         self.servers.values().flat_map(|server| server.journal.keys()).max().copied().unwrap_or_default()
     }

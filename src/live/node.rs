@@ -6,34 +6,37 @@
 //! The cluster keeps its own time and ignores the calendar. A server begins with the time of the others, and puts its
 //! clock forward if a frame comes from the future. So every message arrives after it was sent.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+mod disks;
+mod requests;
+mod segments;
 
-use super::codec;
+use std::collections::{BTreeMap, VecDeque};
+
 use super::faults::{Fault, Faults};
 use super::frame::{Contact, Contacts, Frame, FrameBody};
-use super::gateway::{Failure, Finished, Gateway, RequestKey, RequestName, Ticket};
+use super::gateway::{Failure, Gateway, RequestKey, RequestName, Ticket};
 use super::journal::{ALIVE_INTERVAL, Admin, Checkpoint, JournalEvent, MessageKey, Record};
-use crate::host::{Action, Answer, Host};
+use crate::host::{Action, Host};
 use crate::raft::log::Payload;
+use crate::raft::message::Message;
 use crate::raft::note::Note;
 use crate::raft::server::{Snapshot, Write};
 use crate::raft::{Micros, ServerId, Time};
-use crate::sim::packet::ClientRequest;
 use crate::sim::real;
 use crate::sim::settings::Settings;
 use crate::sim::statement::{ClientId, Operation, Refused};
+use crate::store::system::{self, SystemCommand};
 use crate::store::{Response, snapshot};
+use disks::KnownDisks;
+use requests::Asked;
+use segments::SegmentSize;
 
-/// The size of a segment's records at which a new epoch begins. It bounds the time that a page takes to open.
-const MAX_SEGMENT_BYTES: usize = 384 << 10;
-/// A checkpoint up to this size is cheap. Beyond it the segment grows too, or a server would do little but save.
-const CHEAP_CHECKPOINT_BYTES: usize = 1 << 20;
-/// A server with this many unfinished writes takes no requests, so that a stuck disk can't fill its memory.
-const MAX_PENDING_WRITES: usize = 10_000;
 /// The size of the applied commands at which a snapshot replaces them, unless the last snapshot is larger.
 const MAX_LOG_BYTES: usize = 256 << 10;
 const DIGEST_INTERVAL: Micros = Micros::millis(2000);
 const GOSSIP_INTERVAL: Micros = Micros::millis(500);
+/// The shortest time between two entries that only let keys expire.
+const EXPIRY_INTERVAL: Micros = Micros::millis(50);
 
 /// What the caller must do. Nothing may be done before the journal is written.
 #[derive(Debug, Default)]
@@ -63,18 +66,21 @@ pub struct Node {
     clock_origin: Time,
     contacts: Contacts,
     gateway: Gateway,
-    /// The gateways that wait for this server's answer to each request.
-    waiting_gateways: BTreeMap<RequestKey, BTreeSet<ServerId>>,
+    disks: KnownDisks,
+    /// The requests that wait for this server's answer.
+    asked: BTreeMap<RequestKey, Asked>,
     /// When each pending write began.
     writes_began: VecDeque<Time>,
     /// The records that aren't in the output yet.
     records: Vec<Record>,
-    /// The number of bytes that still fit into the segment.
-    segment_room: usize,
+    segment: SegmentSize,
     /// The size of the commands applied since the last snapshot.
     applied_bytes: usize,
     digest_at: Time,
     gossip_at: Time,
+    expire_at: Time,
+    /// When the latest entries or snapshot arrived, or a heartbeat.
+    heard_leader_at: Time,
     output: Output,
 }
 
@@ -98,17 +104,20 @@ impl Node {
             replay_checks: 0,
             replay_difference: None,
             gateway: Gateway::new(server, earlier_starts, settings.clone()),
+            segment: SegmentSize::new(segment_bytes.unwrap_or(0), &checkpoint.state.disk),
             current: checkpoint,
             settings,
             clock_origin: at,
             contacts,
-            waiting_gateways: BTreeMap::new(),
+            disks: KnownDisks::default(),
+            asked: BTreeMap::new(),
             writes_began: VecDeque::new(),
             records: Vec::new(),
-            segment_room: MAX_SEGMENT_BYTES.saturating_sub(segment_bytes.unwrap_or(0)),
             applied_bytes: 0,
             digest_at: at,
             gossip_at: at,
+            expire_at: at,
+            heard_leader_at: at,
             output: Output::default(),
         };
         if segment_bytes.is_none() {
@@ -142,7 +151,14 @@ impl Node {
 
     /// Whether a client waits for this server.
     pub fn has_open_requests(&self) -> bool {
-        self.gateway.next_deadline().is_some() || !self.waiting_gateways.is_empty()
+        self.gateway.next_deadline().is_some() || !self.asked.is_empty()
+    }
+
+    /// Whether this server leads, or has heard its leader within an election timeout.
+    #[cfg(feature = "servers")]
+    pub(crate) fn is_in_touch(&self, uptime: Micros) -> bool {
+        let (server, silence) = (&self.host().server, self.time(uptime) - self.heard_leader_at);
+        server.is_leader() || server.leader().is_some() && silence < self.settings.server.election_timeout.1
     }
 
     /// Returns the cluster's time.
@@ -172,6 +188,11 @@ impl Node {
             FrameBody::Gossip { contacts, faults } => self.merge_gossip(contacts, faults, now),
             _ if self.current.faults.cuts.contains(&(from, self.current.server)) => {}
             FrameBody::Raft { nth, message } => {
+                if matches!(message, Message::AppendEntries(_) | Message::InstallSnapshot(_)) {
+                    self.heard_leader_at = now;
+                    self.segment.is_receiving_snapshot = matches!(message, Message::InstallSnapshot(_));
+                    self.gateway.reopen();
+                }
                 self.handle(JournalEvent::Received(MessageKey { from, sent_at, nth }, message), now);
             }
             FrameBody::Request(request) => self.serve(from, request, now),
@@ -203,8 +224,18 @@ impl Node {
     /// Begins a membership change, a transfer or a snapshot.
     ///
     /// # Errors
-    /// If the server refuses. Nothing has changed then.
+    /// If the server refuses.
     pub fn administer(&mut self, admin: Admin, uptime: Micros) -> Result<(), Refused> {
+        self.check_new_members(&admin)?;
+        if !admin.new_members().is_empty() && self.host().server.is_leader() {
+            // The new server would write a long log twice, and then a snapshot of it.
+            self.compact_beyond(2, self.time(uptime));
+        }
+        if admin == Admin::Snapshot && self.host().store.applied() > self.host().server.log.prefix.index.0 {
+            // A trial would encode the data a second time.
+            self.handle(JournalEvent::Admin(admin), self.time(uptime));
+            return Ok(());
+        }
         let trial = Record { at: self.time(uptime) + Micros(1), event: JournalEvent::Admin(admin) };
         for action in self.current.clone().step(&trial, &self.settings) {
             if let Action::Note(Note::ChangeRefused { why }) = action {
@@ -223,16 +254,6 @@ impl Node {
         self.gossip_at = now;
     }
 
-    /// Notes where a server is, unless something newer is known.
-    fn add_contact(&mut self, id: ServerId, contact: Contact) {
-        let is_newer = |known: &Contact| known.disk_id == contact.disk_id && known.starts < contact.starts;
-        if self.contacts.get(&id).is_none_or(is_newer) {
-            self.contacts.insert(id, contact);
-            self.output.contacts = Some(self.contacts.clone());
-            self.gossip_at = self.current.at;
-        }
-    }
-
     /// Makes all servers save their state, so that a replay can begin now.
     pub fn save(&mut self, uptime: Micros) {
         self.handle(JournalEvent::Alive, self.time(uptime));
@@ -247,11 +268,9 @@ impl Node {
             self.handle(JournalEvent::Timer, now);
         }
         self.run_gateway(now);
-        let snapshot_bytes = self.host().server.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len());
-        if self.applied_bytes > MAX_LOG_BYTES.max(snapshot_bytes) {
-            self.applied_bytes = 0;
-            self.handle(JournalEvent::Compacted, now);
-        }
+        self.expire_keys(now);
+        // A server confirms nothing while it writes a snapshot, so each has a limit of its own.
+        self.compact_beyond(8 - usize::from(self.current.server.0 % 5), now);
         if now >= self.digest_at {
             self.digest_at = now + DIGEST_INTERVAL;
             self.handle(JournalEvent::Digest(real::digest(self.host())), now);
@@ -259,7 +278,7 @@ impl Node {
         if now >= self.current.at + ALIVE_INTERVAL {
             self.handle(JournalEvent::Alive, now);
         }
-        if self.segment_room == 0 {
+        if self.segment.is_full(&self.current.state) {
             self.save(uptime);
         }
         if self.time(uptime) >= self.gossip_at {
@@ -267,6 +286,29 @@ impl Node {
         }
         self.flush_records();
         std::mem::take(&mut self.output)
+    }
+
+    /// Takes a snapshot if the applied commands exceed this number of eighths of their limit.
+    fn compact_beyond(&mut self, eighths: usize, now: Time) {
+        let snapshot_bytes = self.host().server.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len());
+        if self.applied_bytes > MAX_LOG_BYTES.max(snapshot_bytes) / 8 * eighths {
+            self.applied_bytes = 0;
+            self.handle(JournalEvent::Compacted, now);
+        }
+    }
+
+    /// Appends an entry if a key is overdue and no later entry is under way, so that the key is gone from every disk.
+    fn expire_keys(&mut self, now: Time) {
+        let Host { server, store, .. } = self.host();
+        let Some(deadline) = store.next_deadline().map(Time).filter(|deadline| *deadline <= now) else {
+            return;
+        };
+        let is_under_way =
+            server.log.get(server.log.last_index()).is_some_and(|entry| entry.stamp >= deadline);
+        if server.is_leader() && store.disks().is_some() && !is_under_way && now >= self.expire_at {
+            self.expire_at = now + EXPIRY_INTERVAL;
+            self.handle(JournalEvent::Proposed(SystemCommand::Expire.encode()), now);
+        }
     }
 
     /// Applies an event and records it. Each event gets a microsecond of its own.
@@ -279,6 +321,7 @@ impl Node {
                     if let Err(why) = check_snapshot(write.snapshot.as_ref().map(|it| &*it.snapshot)) {
                         self.output.failure = Some(why);
                     }
+                    self.segment.count_write(&write);
                     self.writes_began.push_back(record.at);
                     self.output.writes.push(write);
                 }
@@ -287,9 +330,11 @@ impl Node {
                     nth += 1;
                 }
                 Action::Answer { client, sequence, answer } => {
-                    self.answer((ClientId(client), sequence), &answer)
+                    self.answer((ClientId(client), sequence), answer);
                 }
-                Action::Applied { index, payload: Payload::Command(_), response: None, .. } => {
+                Action::Applied { index, payload: Payload::Command(bytes), response: None, .. }
+                    if SystemCommand::decode(&bytes).is_none() =>
+                {
                     self.output.failure = Some(describe_unreadable(&format!("entry {index}")));
                 }
                 Action::Applied { payload: Payload::Command(bytes), .. } => self.applied_bytes += bytes.len(),
@@ -298,6 +343,7 @@ impl Node {
             }
         }
         self.records.push(record);
+        self.refresh_disks();
     }
 
     fn send(&mut self, to: ServerId, body: FrameBody) {
@@ -320,28 +366,12 @@ impl Node {
             self.handle(JournalEvent::Faults(None, faults), now);
         }
     }
-
-    fn flush_records(&mut self) {
-        if !self.records.is_empty() {
-            let block = codec::encode(&self.records);
-            self.records.clear();
-            self.segment_room = self.segment_room.saturating_sub(block.len());
-            self.output.journal.push((self.current.epoch, block));
-        }
-    }
-
-    fn begin_epoch(&mut self, epoch: Time) {
-        self.flush_records();
-        self.current.epoch = epoch;
-        let block = codec::encode(&self.current);
-        self.segment_room = MAX_SEGMENT_BYTES.max(block.len().saturating_sub(CHEAP_CHECKPOINT_BYTES));
-        self.output.journal.push((epoch, block));
-    }
 }
 
 /// Fails if a snapshot has another format version. Restoring it would leave the store empty.
 fn check_snapshot(snapshot: Option<&Snapshot>) -> Result<(), String> {
-    let is_known = snapshot.is_none_or(|snapshot| snapshot.data.starts_with(&[snapshot::VERSION]));
+    let is_known = snapshot
+        .is_none_or(|snapshot| matches!(snapshot.data.first(), Some(&(snapshot::VERSION | system::VERSION))));
     is_known.then_some(()).ok_or_else(|| describe_unreadable("the latest snapshot"))
 }
 
@@ -349,56 +379,4 @@ fn describe_unreadable(what: &str) -> String {
     format!(
         "{what} was written by a later release, and skipping it would lose data. Upgrade this server and start it again"
     )
-}
-
-// Requests, from this server's gateway and from those of others.
-impl Node {
-    fn run_gateway(&mut self, now: Time) {
-        while let Some(finished) = self.gateway.give_up(now) {
-            let event = if finished.result == Err(Failure::Unknown) {
-                JournalEvent::GaveUp
-            } else {
-                JournalEvent::Refused
-            };
-            self.handle(event(finished.key.0, finished.key.1), now);
-            self.finish(finished);
-        }
-        let server = &self.host().server;
-        let (id, leader) = (server.id, server.leader().map(|id| (id, server.current_term)));
-        for (to, request) in self.gateway.attempts(leader, now) {
-            if to == id { self.serve(id, request, now) } else { self.send(to, FrameBody::Request(request)) }
-        }
-    }
-
-    fn serve(&mut self, asker: ServerId, request: ClientRequest, now: Time) {
-        let key = (request.client_id, request.sequence_num);
-        self.waiting_gateways.entry(key).or_default().insert(asker);
-        if self.writes_began.len() >= MAX_PENDING_WRITES {
-            return self.answer(key, &Answer::Busy);
-        }
-        self.handle(JournalEvent::Request(request), now);
-    }
-
-    fn answer(&mut self, key: RequestKey, answer: &Answer) {
-        for asker in self.waiting_gateways.remove(&key).unwrap_or_default() {
-            if asker == self.current.server {
-                self.on_answer(key, answer.clone());
-            } else {
-                self.send(
-                    asker,
-                    FrameBody::Answer { client: key.0, sequence: key.1, answer: answer.clone() },
-                );
-            }
-        }
-    }
-
-    fn on_answer(&mut self, key: RequestKey, answer: Answer) {
-        if let Some(finished) = self.gateway.on_answer(key, answer, self.current.at) {
-            self.finish(finished);
-        }
-    }
-
-    fn finish(&mut self, Finished { tickets, result, .. }: Finished) {
-        self.output.answers.extend(tickets.into_iter().map(|ticket| (ticket, result.clone())));
-    }
 }

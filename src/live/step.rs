@@ -35,6 +35,7 @@ impl Checkpoint {
             JournalEvent::Admin(Admin::Transfer(to)) => host.input(Input::Transfer { to: *to }, call),
             JournalEvent::Admin(Admin::Snapshot) => host.compact(call),
             JournalEvent::Compacted => host.compact_routinely(call),
+            JournalEvent::Proposed(command) => host.propose(command, call),
             JournalEvent::Faults(_, faults) => self.faults = faults.clone(),
             JournalEvent::Skipped(by) => host.server.skip_time(*by),
             JournalEvent::Started { .. }

@@ -22,7 +22,7 @@ use crate::sim::statement::{Party, Statement};
 use crate::store::Limits;
 
 const KINDS: &str =
-    "timer, arrival, lost, late, written, request, refused, start, skip, digest, compact or off";
+    "timer, arrival, lost, late, written, request, refused, start, skip, digest, compact, propose or off";
 
 type Parser = fn(&mut Cursor) -> Result<Line, Error>;
 
@@ -71,6 +71,9 @@ fn real(words: &mut Cursor) -> Result<Line, Error> {
         "skip" => RealEvent::Skip(server(words)?, words.parse_next("a duration", duration)?),
         "digest" => RealEvent::Digest(server(words)?, number(words, u64::MAX)?),
         "compact" => RealEvent::Compact(server(words)?),
+        "propose" => {
+            RealEvent::Propose(server(words)?, words.parse_next("a command", bytes)?, durations(words)?)
+        }
         "off" => RealEvent::Off,
         _ => return Err(kind.error(format!("expected {KINDS}, found {}", kind.name()))),
     };
@@ -150,6 +153,9 @@ impl Display for RealEvent {
             RealEvent::Skip(id, by) => write!(f, "real skip {id} {}", print_span(*by)),
             RealEvent::Digest(id, digest) => write!(f, "real digest {id} {digest}"),
             RealEvent::Compact(id) => write!(f, "real compact {id}"),
+            RealEvent::Propose(id, command, durations) => {
+                write!(f, "real propose {id} {}{durations}", BASE64.encode(command))
+            }
             RealEvent::Refused(id) => write!(f, "real refused {id}"),
             RealEvent::Lost(id) => write!(f, "real lost {id}"),
             RealEvent::Off => f.write_str("real off"),

@@ -19,7 +19,7 @@ const MAX_INTERVAL: Duration = Duration::from_secs(60);
 /// After a check, the thread sleeps this many times as long as the check took.
 const SLEEP_FACTOR: u32 = 30;
 /// A replay holds every server's data in memory, so there is no check if a journal segment is larger than this.
-const MAX_SEGMENT_BYTES: u64 = 16 << 20;
+const MAX_SEGMENT_BYTES: u64 = 8 << 20;
 
 /// Starts the thread that checks.
 pub fn spawn(shared: Arc<Shared>) {

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::client::{Client, LONG_TIMEOUT};
 use super::log;
-use super::startup::{lacks_confirmed_writes, random_id};
+use super::startup::{lacks_confirmed_writes, random_id, stopped_at};
 use super::storage::{Folder, Identity, Storage, sync_folders};
 use crate::live::codec;
 use crate::live::frame::Contact;
@@ -97,8 +97,10 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
             old.display()
         ));
     }
+    let stopped_at = stopped_at(&storage, &folder);
     let Storage { identity, disk, .. } = storage;
-    let store = disk.store_at(disk.log.last_index()).ok_or("the snapshot can't be read")?;
+    let store =
+        disk.store_at(disk.log.last_index()).ok_or("the snapshot can't be read")?.data_at(stopped_at.0);
     let contents = create_cluster(&new, identity.server, identity.cluster, &store)?;
     Ok((
         identity.server,
@@ -131,7 +133,7 @@ fn lock_empty(folder: &Path) -> Result<Folder, String> {
 }
 
 fn create_cluster(folder: &Folder, id: ServerId, old: ClusterInfo, store: &Store) -> Result<String, String> {
-    let mut store = store.without_sessions();
+    let mut store = store.data_at(0);
     // A snapshot must cover at least one entry.
     store.apply_nothing(store.applied() + 1, 0);
     let configuration = Arc::new(Configuration { voters: [id].into(), ..Configuration::default() });
@@ -147,6 +149,6 @@ fn create_cluster(folder: &Folder, id: ServerId, old: ClusterInfo, store: &Store
 }
 
 fn describe(store: &Store) -> String {
-    let keys = store.records().count();
+    let keys = store.key_count();
     format!("{keys} {} at revision {}", if keys == 1 { "key" } else { "keys" }, store.revision())
 }

@@ -37,7 +37,7 @@ enum Request {
 
 /// Answers requests until the client leaves, sends something else, or leaves too many answers unread.
 pub async fn serve(stream: TcpStream, shared: Arc<Shared>) -> io::Result<()> {
-    let mut pipeline = Pipeline::new(stream);
+    let mut pipeline = Pipeline::new(stream, shared.clone());
     loop {
         let request = match read_request(&mut pipeline).await {
             Err(error) if error.kind() == io::ErrorKind::InvalidData => return pipeline.close(b"").await,

@@ -179,6 +179,9 @@ impl Collector {
                 self.add_server(Reader::new(*id, contact), client, status)?;
                 continue;
             };
+            if reader.contact.disk_id != contact.disk_id {
+                return Err(CollectError::Rotating);
+            }
             reader.contact = contact.clone();
             let listing = reader.list(client, status)?.ok_or(CollectError::Rotating)?;
             let records = reader.read(client, reader.epoch, reader.offset, decode_records)?;

@@ -33,6 +33,8 @@ pub enum Instruction {
     Save,
     /// The replay differs from the real run, as described.
     ReportDifference(String),
+    /// Its process is about to be killed. The answer comes once its clients have theirs.
+    Drain,
 }
 
 impl Instruction {
@@ -158,7 +160,9 @@ impl<'a> Control<'a> {
             (Order::Admin(admin @ Admin::Change(Change::Remove(id)), at), Some(processes)) => {
                 self.administer(&admin, at)?;
                 super::log(format_args!("{id} is no longer a member."));
-                // A removed server may never learn of it, and would ask for votes for ever.
+                // A removed server would ask for votes for ever.
+                let _ =
+                    self.status(Some(id)).and_then(|it| Instruction::Drain.send(self.client, &it.address));
                 Ok(processes
                     .apply(id, ProcessAction::Kill)
                     .map_or("OK".into(), |end| format!("Removed. {end}")))

@@ -7,7 +7,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
-use tokio::time::{sleep_until, timeout};
+use tokio::time::{sleep, sleep_until, timeout};
 
 use super::journal_files::JournalWriter;
 use super::links::Links;
@@ -15,10 +15,11 @@ use super::storage::Storage;
 use crate::live::frame::{Contacts, Frame};
 use crate::live::gateway::{Failure, MAX_COMMAND_BYTES, MAX_OPEN_REQUESTS, RequestName, Ticket};
 use crate::live::node::{Node, Output};
-use crate::raft::Micros;
 use crate::raft::server::Write;
+use crate::raft::{Micros, ServerId};
+use crate::sim::settings::Reads;
 use crate::sim::statement::{Operation, ReadMode};
-use crate::store::{Command, Response};
+use crate::store::{Code, Command, Response, Store};
 
 /// The number of jobs that may wait for the loop. Their senders wait if there are more.
 const MAX_WAITING_JOBS: usize = 1024;
@@ -27,6 +28,8 @@ const MAX_QUEUE_TIME: Duration = Duration::from_secs(5);
 /// The size that counts as one more open request, so that about 1 MiB is open at a time. Every checkpoint copies
 /// the open requests, and copying much more would block the server for an election timeout.
 const BYTES_PER_REQUEST: usize = 5 << 10;
+const MAX_CATCH_UP_TIME: Duration = Duration::from_secs(2);
+const RETRY_INTERVAL: Duration = Duration::from_millis(100);
 
 type Job = Box<dyn FnOnce(&mut EventLoop) + Send>;
 type DiskJob = (Vec<Write>, Option<Contacts>);
@@ -35,6 +38,8 @@ type Reply = oneshot::Sender<Result<Response, Failure>>;
 /// How other tasks reach the node.
 #[derive(Clone)]
 pub struct Handle {
+    id: ServerId,
+    reads: Reads,
     jobs: mpsc::Sender<Job>,
     open_requests: Arc<Semaphore>,
 }
@@ -51,6 +56,55 @@ impl Handle {
         operation: Operation,
         name: Option<RequestName>,
     ) -> Result<Response, Failure> {
+        if !operation.command.reads_only() {
+            return self.submit(operation, name).await;
+        }
+        let mut result = self.submit(operation.clone(), None).await;
+        if result == Err(Failure::Busy) && operation.how == ReadMode::Follower {
+            // The follower holds a key that has expired, and only the leader can advance log time.
+            result = self.submit(Operation { at: None, ..operation.clone() }, None).await;
+        }
+        match result {
+            Ok(Response::Error(error)) if error.code == Code::TooLong => {
+                self.catch_up().await?;
+                Ok(self
+                    .call(move |node, _| node.host().store.read(&operation.command, operation.revision))
+                    .await)
+            }
+            result => result,
+        }
+    }
+
+    /// Reads this server's own store, which is as fresh then as for any other read.
+    pub async fn read_store<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&Store) -> T + Send + 'static,
+    ) -> Result<T, Failure> {
+        // This waits for a leader, and lets overdue keys expire.
+        self.run(probe()).await?;
+        if self.reads != Reads::Local {
+            self.catch_up().await?;
+        }
+        Ok(self.call(|node, _| read(&node.host().store)).await)
+    }
+
+    /// Waits until this server has applied everything that was committed before.
+    pub async fn catch_up(&self) -> Result<(), Failure> {
+        let read = Operation { command: probe(), at: Some(self.id), how: ReadMode::Follower, revision: None };
+        let attempts = async {
+            loop {
+                match self.submit(read.clone(), None).await {
+                    Err(Failure::NotLeader(_) | Failure::NoLeader | Failure::Busy) => {
+                        sleep(RETRY_INTERVAL).await
+                    }
+                    result => return result.map(drop),
+                }
+            }
+        };
+        timeout(MAX_CATCH_UP_TIME, attempts).await.unwrap_or(Err(Failure::NoLeader))
+    }
+
+    async fn submit(&self, operation: Operation, name: Option<RequestName>) -> Result<Response, Failure> {
         let permits = self.open_requests.clone().acquire_many_owned(weight(&operation.command));
         let permit = timeout(MAX_QUEUE_TIME, permits).await;
         // A named request may have been sent before.
@@ -66,8 +120,19 @@ impl Handle {
         answer.await.unwrap_or(Err(Failure::Unknown))
     }
 
-    pub async fn receive(&self, frame: Frame) {
-        self.send(|owner| owner.node.receive(frame, owner.uptime())).await;
+    /// Passes on a frame, unless its sender's name has turned out to belong to another disk.
+    pub async fn receive(&self, frame: Frame, disk: u64) {
+        self.send(move |owner| {
+            if owner.node.admit(frame.from, disk, false) {
+                owner.node.receive(frame, owner.uptime());
+            }
+        })
+        .await;
+    }
+
+    /// Ends the server with an error.
+    pub async fn fail(&self, why: String) {
+        self.send(|owner| owner.failure = Some(why)).await;
     }
 
     /// Calls the node with its uptime. If the loop has ended, this waits for the process to end too.
@@ -92,6 +157,11 @@ impl Handle {
     }
 }
 
+/// Returns a read whose answer doesn't matter.
+fn probe() -> Command {
+    Command::Exists { keys: vec![b"ready".into()] }
+}
+
 /// Returns how many of the [`MAX_OPEN_REQUESTS`] a command takes.
 fn weight(command: &Command) -> u32 {
     let bytes: usize = command.words().iter().map(Vec::len).sum();
@@ -112,6 +182,8 @@ pub struct EventLoop {
     disk_delay: Arc<AtomicU64>,
     replies: BTreeMap<Ticket, (Reply, OwnedSemaphorePermit)>,
     last_ticket: Ticket,
+    /// Why another task wants the server to end, or `None` if none does.
+    failure: Option<String>,
 }
 
 impl EventLoop {
@@ -129,7 +201,7 @@ impl EventLoop {
         let disk_delay = Arc::new(AtomicU64::new(0));
         let delay = disk_delay.clone();
         thread::spawn(move || run_disk(storage, &disk_jobs, &report, &delay));
-        let replies = BTreeMap::new();
+        let (replies, id, reads) = (BTreeMap::new(), node.current().server, node.settings().reads);
         let owner = EventLoop {
             node,
             started,
@@ -141,8 +213,12 @@ impl EventLoop {
             disk_delay,
             replies,
             last_ticket: 0,
+            failure: None,
         };
-        (owner, Handle { jobs: sender, open_requests: Arc::new(Semaphore::new(MAX_OPEN_REQUESTS)) })
+        (
+            owner,
+            Handle { id, reads, jobs: sender, open_requests: Arc::new(Semaphore::new(MAX_OPEN_REQUESTS)) },
+        )
     }
 
     /// Runs until the disk or the journal fails, or the log holds something that this release can't read.
@@ -171,7 +247,7 @@ impl EventLoop {
         &mut self,
         Output { failure, journal, contacts, writes, frames, answers }: Output,
     ) -> Result<(), String> {
-        failure.map_or(Ok(()), Err)?;
+        failure.or(self.failure.take()).map_or(Ok(()), Err)?;
         journal.iter().try_for_each(|(epoch, bytes)| self.journal.append(*epoch, bytes))?;
         let current = self.node.current();
         let delay =

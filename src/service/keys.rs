@@ -149,12 +149,17 @@ async fn submit(
         });
         operation.at = Some(resolved.await.map_err(HttpError::refused)?);
     }
+    let _busy = shared.clients.busy();
     match shared.node.request(operation, name).await {
         Ok(response) => Ok(response),
         Err(failure @ (Failure::TooLarge | Failure::Invalid)) => Err(HttpError::invalid(failure.to_string())),
         Err(failure @ Failure::Unknown) => Err(HttpError(StatusCode::GATEWAY_TIMEOUT, failure.to_string())),
-        Err(failure @ (Failure::NoLeader | Failure::NotLeader(_) | Failure::Busy)) => {
-            Err(HttpError::unavailable(failure.to_string()))
-        }
+        Err(
+            failure @ (Failure::NoLeader
+            | Failure::NotLeader(_)
+            | Failure::Busy
+            | Failure::Stopping
+            | Failure::Removed(_)),
+        ) => Err(HttpError::unavailable(failure.to_string())),
     }
 }

@@ -48,8 +48,16 @@ struct Waiting {
     _room: OwnedSemaphorePermit,
 }
 
-struct Link {
+/// Where a link leads, and what it says of its sender. If that changes, a new link replaces it.
+#[derive(PartialEq, Eq)]
+struct Route {
     address: String,
+    disk: u64,
+    is_agreed: bool,
+}
+
+struct Link {
+    route: Route,
     queue: mpsc::Sender<Waiting>,
     /// The bytes that still fit into the queue.
     free_bytes: Arc<Semaphore>,
@@ -68,10 +76,15 @@ impl Links {
 
     /// Queues a frame, or drops it if the queue is full.
     pub fn send(&mut self, node: &Node, to: ServerId, frame: &Frame) {
-        let Some(address) = node.contacts().get(&to).map(|contact| &contact.address) else { return };
-        if self.links.get(&to).is_none_or(|link| link.address != *address) {
+        let Some(contact) = node.contacts().get(&to) else { return };
+        let is_agreed = node.agreed_disk(frame.from).is_some();
+        let route = Route { address: contact.address.clone(), disk: contact.disk_id, is_agreed };
+        if self.links.get(&to).is_none_or(|link| link.route != route) {
             let (cluster, from, disk) = (node.current().cluster.id, frame.from.0, node.own_contact().disk_id);
-            let url = format!("ws://{address}/peer?cluster={cluster}&from={from}&disk={disk}&to={}", to.0);
+            let url = format!(
+                "ws://{}/peer?cluster={cluster}&from={from}&disk={disk}&agreed={is_agreed}&to={}&to_disk={}",
+                route.address, to.0, route.disk
+            );
             let (queue, waiting) = mpsc::channel(MAX_WAITING_FRAMES);
             tokio::spawn(run_link(
                 format!("{} can't connect to {to}", frame.from),
@@ -79,10 +92,7 @@ impl Links {
                 self.secret.clone(),
                 waiting,
             ));
-            self.links.insert(
-                to,
-                Link { address: address.clone(), queue, free_bytes: Semaphore::new(MAX_FRAME_BYTES).into() },
-            );
+            self.links.insert(to, Link { route, queue, free_bytes: Semaphore::new(MAX_FRAME_BYTES).into() });
         }
         let (link, bytes, (low, high)) = (&self.links[&to], frame.encode(), node.settings().link.latency);
         if let Ok(room) =
@@ -162,18 +172,25 @@ pub struct Greeting {
     cluster: u64,
     from: u16,
     disk: u64,
+    /// Whether the sender's log says that the name is its disk's.
+    #[serde(default)]
+    agreed: bool,
     to: u16,
+    /// `None` from an older server.
+    to_disk: Option<u64>,
 }
 
 impl Greeting {
-    fn check(self, node: &Node) -> Result<(), String> {
+    fn check(self, node: &mut Node) -> Result<(), String> {
         let (id, from) = (node.current().server, ServerId(self.from));
         if self.cluster != node.current().cluster.id {
             Err("the server at this address belongs to another cluster".into())
         } else if self.to != id.0 {
             Err(format!("the server at this address is {id}"))
-        } else if node.contacts().get(&from).is_some_and(|contact| contact.disk_id != self.disk) {
-            Err(format!("the cluster knows another {from}; join with a new name"))
+        } else if self.to_disk.is_some_and(|disk| disk != node.own_contact().disk_id) {
+            Err(format!("the server at this address calls itself {id}, but has another disk"))
+        } else if !node.admit(from, self.disk, self.agreed) {
+            Err(format!("the cluster knows another machine as {from}"))
         } else {
             Ok(())
         }
@@ -191,17 +208,17 @@ pub async fn accept(
     let permit = permit.map_err(|_| HttpError(StatusCode::SERVICE_UNAVAILABLE, "too many links".into()))?;
     let upgrade = upgrade.max_message_size(MAX_FRAME_BYTES).max_frame_size(MAX_FRAME_BYTES);
     Ok(upgrade.read_buffer_size(READ_BUFFER_BYTES).on_upgrade(async move |socket| {
-        receive_all(socket, &shared, ServerId(greeting.from)).await;
+        receive_all(socket, &shared, ServerId(greeting.from), greeting.disk).await;
         drop(permit);
     }))
 }
 
-async fn receive_all(mut socket: ws::WebSocket, shared: &Shared, from: ServerId) -> Option<()> {
+async fn receive_all(mut socket: ws::WebSocket, shared: &Shared, from: ServerId, disk: u64) -> Option<()> {
     let mut pinged = Instant::now();
     loop {
         if let ws::Message::Binary(bytes) = timeout(MAX_SILENCE, socket.recv()).await.ok()??.ok()? {
             let frame = Frame::decode(&bytes).inspect_err(|why| log(format_args!("from {from}: {why}")));
-            shared.node.receive(frame.ok().filter(|frame| frame.from == from)?).await;
+            shared.node.receive(frame.ok().filter(|frame| frame.from == from)?, disk).await;
         }
         if pinged.elapsed() > PING_INTERVAL {
             pinged = Instant::now();

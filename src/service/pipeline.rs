@@ -6,6 +6,7 @@
 use std::collections::VecDeque;
 use std::io::{self, Read};
 use std::pin::pin;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
@@ -14,6 +15,8 @@ use tokio::net::TcpStream;
 use tokio::time::sleep;
 
 use super::listener::{self, MAX_CLIENT_WAIT, MAX_REQUEST_BYTES};
+use super::routes::Shared;
+use super::stopping::Busy;
 
 /// The maximum size of one connection's waiting replies, and of the requests that are read ahead.
 const MAX_WAITING_BYTES: usize = 32 << 20;
@@ -33,6 +36,9 @@ pub struct Pipeline {
     /// Whether the client may have more than one request's worth of memory.
     pub is_trusted: bool,
     stream: TcpStream,
+    shared: Arc<Shared>,
+    /// `None` while every request has been answered and no other has begun.
+    busy: Option<Busy>,
     chunk: Vec<u8>,
     input: VecDeque<u8>,
     output: VecDeque<u8>,
@@ -49,10 +55,12 @@ pub struct Pipeline {
 }
 
 impl Pipeline {
-    pub fn new(stream: TcpStream) -> Pipeline {
+    pub fn new(stream: TcpStream, shared: Arc<Shared>) -> Pipeline {
         Pipeline {
             is_trusted: true,
             stream,
+            shared,
+            busy: None,
             chunk: Vec::with_capacity(CHUNK_BYTES),
             input: VecDeque::new(),
             output: VecDeque::new(),
@@ -74,8 +82,10 @@ impl Pipeline {
         // What was read ahead must not keep the other tasks waiting.
         tokio::task::coop::consume_budget().await;
         while self.input.is_empty() && !self.has_ended {
+            self.busy.take_if(|_| may_idle && self.output.is_empty());
             self.transfer(may_idle).await?;
         }
+        self.busy.get_or_insert_with(|| self.shared.clients.busy());
         Ok(Read::take(&mut self.input, max.min(CHUNK_BYTES) as u64).read_to_end(bytes)? > 0)
     }
 
@@ -129,6 +139,7 @@ impl Pipeline {
         self.flush().await?;
         self.send(last);
         self.flush().await?;
+        self.busy = None;
         listener::close(&mut self.stream).await;
         Ok(())
     }

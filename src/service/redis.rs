@@ -1,6 +1,7 @@
 //! `--redis-port`: one connection of a Redis client, with its login and its transaction.
 
 mod commands;
+mod listing;
 mod protocol;
 
 use std::io;
@@ -17,8 +18,9 @@ use super::routes::Shared;
 use super::store_errors;
 use crate::live::gateway::Failure;
 use crate::store::multi::MAX_COMMANDS;
-use crate::store::{Bytes, Command, Error, Response, text};
+use crate::store::{Bytes, Command, Error, Response, Store, text};
 use commands::Translation;
+use listing::Listing;
 use protocol::{Decoder, Reply, Request, Version};
 
 pub const TOO_MANY: &[u8] = b"-ERR max number of clients reached\r\n";
@@ -51,8 +53,8 @@ struct Connection {
 /// Answers requests in order until the client leaves or breaks the protocol.
 pub async fn serve(stream: TcpStream, shared: Arc<Shared>, secret: Option<Secret>) -> io::Result<()> {
     let (is_trusted, version) = (secret.is_none(), Version::Two);
+    let (mut pipeline, mut decoder) = (Pipeline::new(stream, shared.clone()), Decoder::default());
     let mut connection = Connection { shared, secret, is_trusted, version, transaction: None, refusal: None };
-    let (mut pipeline, mut decoder) = (Pipeline::new(stream), Decoder::default());
     let last_reply = loop {
         pipeline.is_trusted = connection.is_trusted;
         let request = match decoder.next() {
@@ -177,6 +179,15 @@ impl Connection {
     ) -> Result<Vec<Reply>, String> {
         let mut parts: Vec<Command> = translations.iter().flat_map(|it| it.commands.clone()).collect();
         let count = parts.len();
+        // A time to live must come through the log.
+        let may_list =
+            count <= MAX_COMMANDS && parts.iter().all(|part| part.reads_only() && !part.reads_time());
+        if may_list
+            && translations.iter().any(|it| it.listing.is_some())
+            && let Some(replies) = self.list(translations).await?
+        {
+            return Ok(replies);
+        }
         let response = match count {
             0 => Response::Each(Vec::new()),
             1 => self.submit(parts.remove(0)).await?,
@@ -199,13 +210,42 @@ impl Connection {
             .collect())
     }
 
-    /// Sends a command to the cluster, and waits for at most [`MAX_COMMAND_TIME`].
+    /// Answers reads from this server's own store. Returns `None` if one fails, which the usual way explains.
+    async fn list(&mut self, translations: &[Translation]) -> Result<Option<Vec<Reply>>, String> {
+        let reads: Vec<_> = translations.iter().map(|it| (it.listing.clone(), it.commands.clone())).collect();
+        let read = move |store: &Store| -> Vec<Vec<Response>> {
+            let answer = |(listing, commands): (Option<Listing>, Vec<Command>)| match listing {
+                Some(listing) => vec![listing.answer(store)],
+                None => commands.iter().map(|command| store.read(command, None)).collect(),
+            };
+            reads.into_iter().map(answer).collect()
+        };
+        let shared = self.shared.clone();
+        let responses = self.wait_for(true, shared.node.read_store(read)).await?;
+        let has_failed = responses.iter().flatten().any(|response| matches!(response, Response::Error(_)));
+        Ok((!has_failed)
+            .then(|| translations.iter().zip(responses).map(|(it, responses)| it.reply(responses)).collect()))
+    }
+
     async fn submit(&mut self, command: Command) -> Result<Response, String> {
+        let shared = self.shared.clone();
+        self.wait_for(command.reads_only(), shared.node.run(command)).await
+    }
+
+    /// Sends a request to the cluster, and waits for at most [`MAX_COMMAND_TIME`].
+    async fn wait_for<T>(
+        &mut self,
+        is_read: bool,
+        request: impl Future<Output = Result<T, Failure>>,
+    ) -> Result<T, String> {
         if let Some(why) = self.refusal {
             return Err(format!("ERR not done: {why}"));
         }
-        let is_read = command.reads_only();
-        if let Ok(result) = timeout(MAX_COMMAND_TIME, self.shared.node.run(command)).await {
+        if let Ok(result) = timeout(MAX_COMMAND_TIME, request).await {
+            if matches!(result, Err(Failure::Stopping)) {
+                // The rest of a long pipeline must be refused before the process ends.
+                self.refusal = Some("this server is stopping; ask another one");
+            }
             return result.map_err(|why| format!("ERR {why}"));
         }
         // Otherwise each of the waiting commands would take as long, and could overtake this one.

@@ -10,19 +10,20 @@ use axum::routing::{get, post};
 use axum::{Json, Router};
 use serde::Deserialize;
 use tokio::sync::Semaphore;
-use tokio::time::timeout;
 
-use super::client::{Client, HttpError, SHORT_TIMEOUT};
+use super::client::{Client, HttpError};
 use super::control::{self, Control, Instruction, blocking};
 use super::event_loop::Handle;
 use super::journal_files::{JournalFolder, Listing};
 use super::keys::{self, RequestOptions};
 use super::status::Status;
-use super::{backup, links, log};
+use super::stopping::Clients;
+use super::{backup, links, log, peers, stopping};
 use crate::live::codec;
+use crate::live::gateway::Failure;
 use crate::live::merge::Liveness;
 use crate::raft::{ServerId, Time};
-use crate::sim::statement::{Operation, ReadMode, Statement};
+use crate::sim::statement::Statement;
 use crate::store::Command;
 
 /// What a server's connections share.
@@ -35,6 +36,7 @@ pub struct Shared {
     pub incoming_links: Arc<Semaphore>,
     /// The address of the `raftarium cluster` that started this server, if one did.
     pub supervisor: Option<String>,
+    pub clients: Clients,
 }
 
 type Server = State<Arc<Shared>>;
@@ -66,6 +68,8 @@ async fn execute(
         return Ok(format!("{}\n", keys::request(&shared, operation.clone(), &options).await?));
     }
     options.check_absent()?;
+    // A supervisor may be about to end this very server.
+    let _busy = shared.supervisor.is_none().then(|| shared.clients.busy());
     let status = shared.node.call(Status::of).await;
     let answer = blocking(move || match &shared.supervisor {
         Some(address) => shared.client.post(address, "/do", line.as_bytes()),
@@ -96,32 +100,42 @@ async fn ready(State(shared): Server) -> Result<&'static str, HttpError> {
 }
 
 async fn backup(State(shared): Server) -> Result<Vec<u8>, HttpError> {
+    let _busy = shared.clients.busy();
+    let began = shared.node.call(|node, uptime| node.time(uptime)).await;
+    catch_up(&shared).await?;
+    // This read goes through the log, and so brings every time to live up to date.
+    let advanced = shared.node.run(Command::Ttl { key: b"ready".into() }).await;
+    advanced.map_err(|why| HttpError::unavailable(why.to_string()))?;
     catch_up(&shared).await?;
     let (cluster, store) =
         shared.node.call(|node, _| (node.current().cluster.clone(), node.host().store.clone())).await;
-    blocking(move || Ok(backup::encode(cluster, store))).await
+    blocking(move || Ok(backup::encode(cluster, store.data_at(began.0)))).await
 }
 
-/// Waits until this server has applied everything that was committed before.
 async fn catch_up(shared: &Shared) -> Result<(), HttpError> {
-    let command = Command::Exists { keys: vec![b"ready".into()] };
-    let read = Operation { command, at: Some(shared.id), how: ReadMode::Follower, revision: None };
-    match timeout(SHORT_TIMEOUT * 2, shared.node.request(read, None)).await {
-        Ok(Ok(_)) => Ok(()),
-        Ok(Err(_)) | Err(_) => Err(HttpError::unavailable(format!(
-            "{} is not ready: it has no leader, or hasn't caught up",
-            shared.id
-        ))),
-    }
+    shared.node.catch_up().await.map_err(|failure| {
+        let why = match failure {
+            Failure::Stopping => "it is stopping",
+            Failure::Removed(_) => "it was removed and is not a member",
+            _ => "it has no leader, or hasn't caught up",
+        };
+        HttpError::unavailable(format!("{} is not ready: {why}", shared.id))
+    })
 }
 
 async fn handle_instruction(State(shared): Server, body: Bytes) -> Result<(), HttpError> {
     let instruction: Instruction =
         codec::decode(&mut &body[..]).map_err(|why| HttpError::invalid(why.to_string()))?;
+    if let Instruction::Admin(admin) = &instruction {
+        peers::record_disks(&shared, admin.new_members()).await;
+    } else if matches!(instruction, Instruction::Drain) {
+        stopping::drain(&shared, false).await;
+    }
     let done = shared.node.call(|node, uptime| {
         match instruction {
             Instruction::Admin(admin) => return node.administer(admin, uptime),
             Instruction::Fault(fault) => node.cause_fault(fault, uptime),
+            Instruction::Drain => {}
             Instruction::Save => node.save(uptime),
             Instruction::ReportDifference(why) => {
                 log(format_args!("The replay differs from the real run: {why}. /run?oldest has it."));

@@ -8,28 +8,22 @@ use std::time::Duration;
 
 use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
 use super::access::{SECRET_VARIABLE, Secret};
 use super::client::Client;
-use super::control::Control;
 use super::event_loop::{EventLoop, Handle};
 use super::journal_files::{JournalFolder, JournalWriter};
 use super::links::{Links, MAX_INCOMING_LINKS};
 use super::routes::{self, Shared};
+use super::startup::Started;
 use super::status::Status;
+use super::stopping::Clients;
 use super::storage::Folder;
-use super::{PageFiles, audit, cache, listener, log, redis, startup, viewer};
-use crate::live::journal::Admin;
-use crate::live::node::Node;
-use crate::raft::server::Role;
+use super::{PageFiles, audit, cache, listener, log, peers, redis, startup, stopping, viewer};
 use crate::raft::{Micros, ServerId};
-use crate::sim::statement::Statement;
 
-/// How long a server that is asked to stop tries to hand over, and then how long it waits for open requests.
-const MAX_HANDOVER_TIME: Duration = Duration::from_secs(3);
-const MAX_DRAIN_TIME: Duration = Duration::from_millis(500);
-const POLL_INTERVAL: Duration = Duration::from_millis(10);
+const REPORT_INTERVAL: Duration = Duration::from_millis(200);
 
 /// How to run a server.
 pub struct ServerOptions {
@@ -77,16 +71,24 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
     let ports = Ports::bind(listen, options)?;
     let address = options.advertise.clone().unwrap_or(ports.listen.to_string());
 
-    let storage = startup::open(options, &folder, &address, &client)?;
-    let (node, started) = startup::start_node(&storage, &folder, &client, options.clock_ahead)?;
+    let Started { storage, node, started, hints } = startup::start(options, &folder, &address, &client)?;
     let (journal, disk_id) = (JournalFolder::of(node.own_contact()), node.own_contact().disk_id);
     let (writer, links) = (JournalWriter::new(journal.clone()), Links::new(options.secret.clone()));
     let (event_loop, node) = EventLoop::new(node, started, storage, writer, links);
 
     let (incoming_links, supervisor) =
         (Semaphore::new(MAX_INCOMING_LINKS).into(), options.supervisor.clone());
-    let shared =
-        Arc::new(Shared { id, disk_id, node: node.clone(), client, journal, incoming_links, supervisor });
+    let clients = Clients::default();
+    let shared = Arc::new(Shared {
+        id,
+        disk_id,
+        node: node.clone(),
+        client,
+        journal,
+        incoming_links,
+        supervisor,
+        clients,
+    });
     ports.serve(&shared, options);
     audit::spawn(shared.clone());
 
@@ -98,12 +100,15 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
             "{id} listens on http://{address}/ and keeps its data in {}",
             folder.path.display()
         ));
-        tokio::spawn(ask_to_be_added(shared, folder.joining_marker()));
+        if folder.joining_marker().exists() {
+            tokio::spawn(peers::ask_to_be_added(shared.clone(), folder.joining_marker()));
+        }
     }
+    tokio::spawn(peers::watch(shared.clone(), hints, folder.joining_marker()));
     tokio::spawn(report_leaders(node.clone(), options.supervisor.is_none()));
     tokio::select! {
         failure = tokio::spawn(event_loop.run()) => failure.map_err(|error| error.to_string())?,
-        () = async { interrupt.await; stop(&node).await } => Ok(()),
+        () = async { interrupt.await; stopping::drain(&shared, true).await } => Ok(()),
     }
 }
 
@@ -191,51 +196,11 @@ fn exit_with_supervisor() {
     std::process::exit(0);
 }
 
-/// Makes a new server a voter, however long that takes. Does nothing for one that has been in the cluster.
-async fn ask_to_be_added(shared: Arc<Shared>, marker: PathBuf) {
-    let (id, mut status) = (shared.id, shared.node.call(Status::of).await);
-    if !marker.exists() {
-        let cluster = status.cluster.id;
-        let answers = tokio::task::spawn_blocking(move || shared.client.statuses(status.addresses())).await;
-        if answers
-            .iter()
-            .flatten()
-            .any(|(other, _)| other.cluster.id == cluster && other.is_leader() && !other.is_member(id))
-        {
-            log(format_args!("{id} is not a member; the statement `add {id}` makes it one again."));
-        }
-        return;
-    }
-    let mut last_error = None;
-    loop {
-        let client = shared.client.clone();
-        let added = super::control::blocking(move || {
-            let mut control = Control::new(&client, status.cluster.id, status.addresses(), None);
-            match control.leader()? {
-                leader if leader.voters.contains(&id) && !leader.changing => Ok(String::new()),
-                leader if leader.learners.contains(&id) => {
-                    control.run(&Statement::Promote { server: id, at: None })
-                }
-                _ => control.run(&Statement::Add { server: id, learner: false, at: None }),
-            }
-        });
-        let Err(error) = added.await else {
-            let _ = std::fs::remove_file(marker);
-            return log(format_args!("{id} has joined the cluster as a voter."));
-        };
-        if last_error.replace(error.clone()).as_ref() != Some(&error) {
-            log(format_args!("{id} waits to be added: {}", error.1));
-        }
-        sleep(POLL_INTERVAL * 20).await;
-        status = shared.node.call(Status::of).await;
-    }
-}
-
 /// Logs when this server is elected, and optionally every other change of leader.
 async fn report_leaders(node: Handle, reports_others: bool) {
     let mut last = None;
     loop {
-        sleep(POLL_INTERVAL * 20).await;
+        sleep(REPORT_INTERVAL).await;
         let Status { server, leader, term, .. } = node.call(Status::of).await;
         let now = leader.map(|leader| (leader, term));
         match leader {
@@ -246,35 +211,4 @@ async fn report_leaders(node: Handle, reports_others: bool) {
             None => log(format_args!("{server} has no leader.")),
         }
     }
-}
-
-/// Hands the leadership over and lets open requests finish. The server stays a member.
-async fn stop(node: &Handle) {
-    let wait_until = async |limit, holds: fn(&Node) -> bool| {
-        let poll = async {
-            while !node.call(move |node, _| holds(node)).await {
-                sleep(POLL_INTERVAL).await;
-            }
-        };
-        let _ = timeout(limit, poll).await;
-    };
-    if let Some(successor) = node.call(hand_over).await {
-        log(format_args!("Handing the leadership over to {successor}."));
-        // The successor may need this server's vote.
-        let has_successor =
-            |node: &Node| node.host().server.leader().is_some_and(|id| id != node.current().server);
-        wait_until(MAX_HANDOVER_TIME, has_successor).await;
-    }
-    wait_until(MAX_DRAIN_TIME, |node| !node.has_open_requests()).await;
-    // Let the last answers leave.
-    sleep(POLL_INTERVAL).await;
-}
-
-/// Begins a transfer to the voter that is furthest ahead. Returns `None` if there is nothing to hand over.
-fn hand_over(node: &mut Node, uptime: Micros) -> Option<ServerId> {
-    let server = &node.host().server;
-    let Role::Leader(leader) = &server.role else { return None };
-    let voters = leader.progress.iter().filter(|(id, _)| server.configuration().is_voter(**id));
-    let (&successor, _) = voters.max_by_key(|(_, progress)| (progress.match_index, progress.heard_at))?;
-    node.administer(Admin::Transfer(successor), uptime).ok().map(|()| successor)
 }

@@ -1,6 +1,6 @@
 //! Gets a server from a folder to a running node: it founds or joins a cluster, or reads its disk and its journal.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::fs::File;
 use std::hash::{BuildHasher, RandomState};
 use std::thread;
@@ -10,6 +10,7 @@ use super::access::is_loopback;
 use super::client::Client;
 use super::journal_files::JournalFolder;
 use super::log;
+use super::peers::Hints;
 use super::server::ServerOptions;
 use super::status::{Status, unix_time};
 use super::storage::{Folder, Identity, Storage, damage_message, write_failed};
@@ -24,8 +25,6 @@ use crate::raft::{Micros, Time};
 use crate::sim::saved::ServerState;
 use crate::store::Store;
 
-/// How long a new server waits for the one that it is to join, which may be starting too.
-const MAX_JOIN_WAIT: Duration = Duration::from_secs(10);
 /// Calendars that differ by more seconds than this get a warning.
 const MAX_CALENDAR_DIFFERENCE: u64 = 60;
 
@@ -34,13 +33,22 @@ pub(super) fn random_id() -> u64 {
     RandomState::new().hash_one(Instant::now()) >> 11
 }
 
-/// Opens the disk, after creating it if the folder is new, and counts this start.
-pub(super) fn open(
+/// A server that is ready to run.
+pub(super) struct Started {
+    pub storage: Storage,
+    pub node: Node,
+    /// The moment at which the node's uptime was zero.
+    pub started: Instant,
+    pub hints: Hints,
+}
+
+/// Opens the disk, after creating it if the folder is new, counts this start, and starts the node.
+pub(super) fn start(
     options: &ServerOptions,
     folder: &Folder,
     address: &str,
     client: &Client,
-) -> Result<Storage, String> {
+) -> Result<Started, String> {
     if !folder.has_disk() {
         create(options, folder, address, client)?;
     }
@@ -54,27 +62,81 @@ pub(super) fn open(
         ));
     }
     cluster.check_unchanged(&options.settings)?;
-    // A server whose peers have all moved finds them again through `--join`.
-    if let Some(status) = options.join.as_ref().and_then(|address| client.status(address).ok()) {
-        let mismatch =
-            format!("{} belongs to another cluster than {}", folder.path.display(), status.address);
-        if status.cluster.id == cluster.id {
-            contacts
-                .extend(status.contacts.into_iter().filter(|(id, _)| *id == status.server && *id != server));
-        } else if contacts.len() > 1 {
-            // The other server may have lost its folder. This one's cluster needs it all the more then.
-            log(format_args!("{mismatch}, so {server} ignores --join and stays in its own cluster."));
-        } else {
-            return Err(format!(
-                "{mismatch}. Leave --join out to serve its data, or choose a new --dir to join"
-            ));
+    match options.join.as_ref().map(|address| client.status(address)) {
+        Some(Ok(status)) => check_join(&storage.identity, folder, &status)?,
+        Some(Err(error)) if !error.0.is_server_error() => {
+            log(format_args!("--join is of no use yet: {}", error.1))
         }
+        Some(Err(_)) | None => {}
     }
+    if lacks_confirmed_writes(&storage, folder) {
+        return Err(damage_message(
+            &Folder::disk_file(&folder.path),
+            "it lacks writes that it had confirmed",
+        ));
+    }
+    let last = repair(&own_journal(&storage, folder), storage.written)?;
+
+    let hints = Hints { join: options.join.clone(), previous: contacts[&server].address.clone() };
+    let addresses = contacts.values().map(|contact| contact.address.clone()).chain(hints.addresses());
+    let mut peers = client
+        .statuses(addresses.filter(|other| other != address && !other.is_empty()).collect::<BTreeSet<_>>());
+    peers.retain(|(status, _)| status.cluster.id == cluster.id);
+    peers.iter().try_for_each(|(peer, _)| check_not_a_copy(&storage, folder, peer))?;
+
     let own = contacts.entry(server).or_default();
     (own.starts, own.address, own.folder) =
         (own.starts + 1, address.into(), folder.path.to_string_lossy().into());
     storage.write(Vec::new(), Some(contacts))?;
-    Ok(storage)
+    let (node, started) = start_node(&storage, last, peers, options.clock_ahead)?;
+    Ok(Started { storage, node, started, hints })
+}
+
+/// Fails if `--join` names another cluster, unless this server's own cluster needs it.
+fn check_join(
+    Identity { cluster, server, contacts }: &Identity,
+    folder: &Folder,
+    other: &Status,
+) -> Result<(), String> {
+    let mismatch = format!("{} belongs to another cluster than {}", folder.path.display(), other.address);
+    if other.cluster.id != cluster.id {
+        if contacts.len() == 1 {
+            return Err(format!(
+                "{mismatch}. Leave --join out to serve its data, or choose a new --dir to join"
+            ));
+        }
+        // The other server may have lost its folder.
+        log(format_args!("{mismatch}, so {server} ignores --join and stays in its own cluster."));
+    }
+    Ok(())
+}
+
+/// Fails if another server shows that this folder is a copy of one that runs or has run since.
+fn check_not_a_copy(
+    Storage { identity, disk, .. }: &Storage,
+    folder: &Folder,
+    peer: &Status,
+) -> Result<(), String> {
+    let (id, own) = (identity.server, &identity.contacts[&identity.server]);
+    let Some(known) = peer.contacts.get(&id).filter(|known| known.disk_id == own.disk_id) else {
+        return Ok(());
+    };
+    let has_confirmed_more = peer.term >= disk.current_term
+        && peer.match_indexes.get(&id).is_some_and(|index| *index > disk.log.last_index());
+    let why = if peer.server == id {
+        format!("{id} runs already at {}", peer.address)
+    } else if known.starts > own.starts {
+        format!("{id} has been started since, from {}", known.folder)
+    } else if has_confirmed_more {
+        format!("{id} has confirmed entries that it lacks")
+    } else {
+        return Ok(());
+    };
+    Err(format!(
+        "{} is a copy of {id}'s folder, or an old state of it: {why}. A server that has forgotten a promise must not run. \
+         If the real folder is lost, `remove {id}` and join with a new name and a new --dir",
+        folder.path.display()
+    ))
 }
 
 fn create(options: &ServerOptions, folder: &Folder, address: &str, client: &Client) -> Result<(), String> {
@@ -88,7 +150,7 @@ fn create(options: &ServerOptions, folder: &Folder, address: &str, client: &Clie
     let mut configuration = Configuration::default();
     let (cluster, mut contacts) = if let Some(join) = &options.join {
         let status = wait_for(client, join)?;
-        if status.contacts.contains_key(&id) {
+        if status.contacts.contains_key(&id) || status.disks.contains_key(&id) {
             return Err(format!(
                 "the cluster already has or had a server {id}. Start it with its own --dir; or, if that is lost, \
                  `remove {id}` and join with a new name, because {id} may have voted"
@@ -110,11 +172,15 @@ fn create(options: &ServerOptions, folder: &Folder, address: &str, client: &Clie
     folder.create_disk(&Identity { cluster, server: id, contacts }, Durable::new(configuration))
 }
 
+/// Waits for the server that a new one is to join, which may be starting too.
 fn wait_for(client: &Client, address: &str) -> Result<Status, String> {
-    let began = Instant::now();
+    let (began, mut has_complained) = (Instant::now(), false);
     loop {
         match client.status(address) {
-            Err(error) if error.0.is_server_error() && began.elapsed() < MAX_JOIN_WAIT => {
+            Err(error) if error.0.is_server_error() => {
+                if began.elapsed() > Duration::from_secs(1) && !std::mem::replace(&mut has_complained, true) {
+                    log(format_args!("This server can't join yet, and keeps trying: {}", error.1));
+                }
                 thread::sleep(Duration::from_millis(100));
             }
             result => return result.map_err(|error| format!("can't join: {}", error.1)),
@@ -123,24 +189,14 @@ fn wait_for(client: &Client, address: &str) -> Result<Status, String> {
 }
 
 /// Starts the node with the time, the epoch and the faults of the other servers. Also returns when it started.
-pub(super) fn start_node(
+fn start_node(
     storage: &Storage,
-    folder: &Folder,
-    client: &Client,
+    own: Option<(Segment, usize)>,
+    peers: Vec<(Status, Instant)>,
     ahead: Micros,
 ) -> Result<(Node, Instant), String> {
     let Identity { cluster, server, contacts } = storage.identity.clone();
     let journal = JournalFolder::of(&contacts[&server]);
-    if lacks_confirmed_writes(storage, folder) {
-        return Err(damage_message(
-            &Folder::disk_file(&folder.path),
-            "it lacks writes that it had confirmed",
-        ));
-    }
-    let own = repair(&journal, storage.written)?;
-    let others = contacts.iter().filter(|(id, _)| **id != server).map(|(_, contact)| contact.address.clone());
-    let mut peers = client.statuses(others);
-    peers.retain(|(status, _)| status.cluster.id == cluster.id);
     peers.first().into_iter().for_each(|(peer, _)| compare_calendars(peer));
     // If no server runs, time goes on from the last moment that is known here.
     let journals =
@@ -170,9 +226,18 @@ pub(super) fn start_node(
 
 /// Whether the journal, as far as it is readable, knows of more finished writes than the disk has.
 pub(super) fn lacks_confirmed_writes(storage: &Storage, folder: &Folder) -> bool {
+    last_segment(&own_journal(storage, folder)).is_some_and(|segment| segment.written() > storage.written)
+}
+
+/// Returns the cluster's time when a server stopped, or zero if its journal is gone.
+pub(super) fn stopped_at(storage: &Storage, folder: &Folder) -> Time {
+    last_segment(&own_journal(storage, folder)).map(|segment| segment.end()).unwrap_or_default()
+}
+
+/// Returns a disk's journal, also if its folder has moved.
+fn own_journal(storage: &Storage, folder: &Folder) -> JournalFolder {
     let own = storage.identity.contacts[&storage.identity.server].clone();
-    let journal = JournalFolder::of(&Contact { folder: folder.path.to_string_lossy().into(), ..own });
-    last_segment(&journal).is_some_and(|segment| segment.written() > storage.written)
+    JournalFolder::of(&Contact { folder: folder.path.to_string_lossy().into(), ..own })
 }
 
 fn last_segment(journal: &JournalFolder) -> Option<Segment> {
@@ -194,7 +259,7 @@ fn repair(journal: &JournalFolder, written: u64) -> Result<Option<(Segment, usiz
                 let cut = File::options().write(true).open(&file).and_then(|file| file.set_len(intact));
                 cut.map_err(|error| write_failed(&file, error))?;
             }
-            let size = (intact as usize).saturating_sub(codec::encode(&segment.checkpoint).len());
+            let size = (intact as usize).saturating_sub(codec::block_size(&bytes).unwrap_or(0));
             Ok(Some((segment, size)))
         }
         _ => {

@@ -1,6 +1,6 @@
 //! What a server reports about itself: `/status` as JSON, and `/metrics` for Prometheus.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde::{Deserialize, Serialize};
@@ -48,7 +48,21 @@ pub struct Status {
     pub replay_checks: u64,
     /// Where the replay last differed from the servers, or `None` if it never has since this process started.
     pub replay_difference: Option<String>,
+    /// The format of the log's new entries, and the highest one that this program can read. Zero if it knows only 1.
+    #[serde(default)]
+    pub log_format: u8,
+    #[serde(default)]
+    pub max_log_format: u8,
+    /// The disk that each name belongs to, as far as the log is applied. Empty in log format 1.
+    #[serde(default)]
+    pub disks: BTreeMap<ServerId, u64>,
+    /// The last entry that each follower has confirmed. Empty unless this server leads.
+    #[serde(default)]
+    pub match_indexes: BTreeMap<ServerId, Index>,
 }
+
+/// The newest log format: see `store/system.rs`.
+pub(super) const LOG_FORMAT: u8 = 2;
 
 impl Status {
     pub(super) fn of(node: &mut Node, uptime: Micros) -> Status {
@@ -61,6 +75,7 @@ impl Status {
             Role::Follower { .. } if server.is_learner() => ("learner", false),
             Role::Follower { .. } => ("follower", false),
         };
+        let progress = if let Role::Leader(leader) = &server.role { Some(&leader.progress) } else { None };
         Status {
             server: server.id,
             role: role.into(),
@@ -90,6 +105,10 @@ impl Status {
             faults: current.faults.clone(),
             replay_checks: node.replay_checks,
             replay_difference: node.replay_difference.clone(),
+            log_format: if store.disks().is_some() { LOG_FORMAT } else { 1 },
+            max_log_format: LOG_FORMAT,
+            disks: store.disks().into_iter().flatten().map(|(id, disk)| (ServerId(*id), *disk)).collect(),
+            match_indexes: progress.into_iter().flatten().map(|(id, it)| (*id, it.match_index)).collect(),
         }
     }
 

@@ -2,6 +2,9 @@
 //!
 //! The disk is a list of records, each with a series of writes. A snapshot replaces them all with one record, which
 //! keeps the file bounded. The newest writes are only in the [write-ahead log](super::write_ahead).
+//!
+//! redb rounds a value up to a power of two, and writes a large one twice. So once the log has format 2, a large record
+//! is kept in parts. Its row then has version 2 and only gives their number, and an older program names that version.
 
 use std::fmt::Display;
 use std::fs::{self, File, TryLockError};
@@ -9,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{io, panic, thread};
 
-use redb::{Database, ReadableDatabase, ReadableTable, TableDefinition};
+use redb::{Database, ReadTransaction, ReadableDatabase, ReadableTable, TableDefinition};
 use serde::{Deserialize, Serialize};
 
 use super::write_ahead::WriteAheadLog;
@@ -18,6 +21,7 @@ use crate::live::frame::Contacts;
 use crate::live::settings::ClusterInfo;
 use crate::raft::ServerId;
 use crate::raft::server::{Durable, Write};
+use crate::store::system;
 
 /// The format of the disk, stored as the version of its identity. Format 1 has no write-ahead log.
 const FORMAT: u8 = 2;
@@ -27,6 +31,11 @@ const LOCK_FILE: &str = "lock";
 const IDENTITY: TableDefinition<(), &[u8]> = TableDefinition::new("identity");
 /// The key is the number of writes up to and including the record.
 const RECORDS: TableDefinition<u64, &[u8]> = TableDefinition::new("records");
+/// The key is that of the record, and the part's position.
+const PARTS: TableDefinition<(u64, u64), &[u8]> = TableDefinition::new("parts");
+const PARTS_VERSION: u8 = 2;
+/// A part and its key just fit into one of redb's pages.
+const PART_BYTES: usize = (64 << 10) - 64;
 /// The disk is only read at the start, so it needs little cache.
 const CACHE_BYTES: usize = 4 << 20;
 /// Readers of the journal hold the lock for an instant, so a server tries this often to get it.
@@ -119,7 +128,7 @@ impl Folder {
             create_log(&file)?;
             File::create(&draft)?;
             let database = Database::create(&draft)?;
-            commit(&database, Some(identity), Some((0, DiskRecord::Whole(disk))))?;
+            commit(&database, Some(identity), Some((0, DiskRecord::Whole(disk))), false)?;
             database.close()?;
             fs::rename(&draft, &file)?;
             Ok(sync_folders(&file)?)
@@ -196,7 +205,7 @@ impl Storage {
         let (mut disk, mut written) = (None, 0);
         for row in transaction.open_table(RECORDS)?.iter()? {
             let (count, bytes) = row?;
-            match (codec::decode(&mut bytes.value())?, &mut disk) {
+            match (decode_record(&transaction, count.value(), bytes.value())?, &mut disk) {
                 (DiskRecord::Whole(whole), _) => disk = Some(whole),
                 (DiskRecord::Writes(writes), Some(disk))
                     if written + writes.len() as u64 == count.value() =>
@@ -262,7 +271,8 @@ impl Storage {
             writes if has_snapshot(&writes) => Some((self.written, DiskRecord::Whole(self.disk.clone()))),
             writes => Some((self.written, DiskRecord::Writes(writes))),
         };
-        commit(&self.database, changes_identity.then_some(&self.identity), record)?;
+        let may_split = self.disk.snapshot.as_ref().is_some_and(|it| it.data.starts_with(&[system::VERSION]));
+        commit(&self.database, changes_identity.then_some(&self.identity), record, may_split)?;
         log.clear();
         Ok(())
     }
@@ -301,6 +311,7 @@ fn commit(
     database: &Database,
     identity: Option<&Identity>,
     record: Option<(u64, DiskRecord)>,
+    may_split: bool,
 ) -> Fallible<()> {
     let transaction = database.begin_write()?;
     if let Some(identity) = identity {
@@ -309,10 +320,30 @@ fn commit(
     if let Some((count, record)) = record {
         if matches!(record, DiskRecord::Whole(_)) {
             transaction.delete_table(RECORDS)?;
+            transaction.delete_table(PARTS)?;
         }
-        transaction.open_table(RECORDS)?.insert(count, &codec::encode(&record)[..])?;
+        let mut block = codec::encode(&record);
+        if may_split && block.len() > PART_BYTES {
+            let mut parts = transaction.open_table(PARTS)?;
+            (0..)
+                .zip(block.chunks(PART_BYTES))
+                .try_for_each(|(nth, part)| parts.insert((count, nth), part).map(drop))?;
+            block = codec::encode_version(PARTS_VERSION, &(block.len().div_ceil(PART_BYTES) as u64));
+        }
+        transaction.open_table(RECORDS)?.insert(count, &block[..])?;
     }
     Ok(transaction.commit()?)
+}
+
+fn decode_record(transaction: &ReadTransaction, count: u64, mut row: &[u8]) -> Fallible<DiskRecord> {
+    if !row.starts_with(&[PARTS_VERSION]) {
+        return Ok(codec::decode(&mut row)?);
+    }
+    let (parts, mut block) = (transaction.open_table(PARTS)?, Vec::new());
+    for nth in 0..codec::decode_version(PARTS_VERSION, &mut row)? {
+        block.extend_from_slice(parts.get((count, nth))?.ok_or("a part of a record is missing")?.value());
+    }
+    Ok(codec::decode(&mut &block[..])?)
 }
 
 /// Returns the message for a file that can't be written.

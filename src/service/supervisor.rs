@@ -8,16 +8,19 @@ use axum::Router;
 use axum::extract::{Query, RawQuery, State};
 use axum::response::IntoResponse;
 use axum::routing::{get, post};
+use futures_util::future::join_all;
+use tokio::time::timeout;
 
 use super::access::Secret;
 use super::client::{Client, HttpError};
-use super::control::{self, Control, blocking};
+use super::control::{self, Control, Instruction, blocking};
 use super::keys::RequestOptions;
 pub use super::processes::Layout;
 use super::processes::{Processes, port_of};
 use super::server::{block_on, interrupt};
 use super::startup::random_id;
 use super::status::Status;
+use super::stopping::MAX_STOP_TIME;
 use super::storage::{Folder, Identity, Storage};
 use super::{PageFiles, listener, routes, terminal, viewer};
 use crate::live::frame::{Contact, Contacts};
@@ -86,6 +89,12 @@ pub fn run(options: &ClusterOptions, announce: impl FnOnce(&Started)) -> Result<
             () = interrupt => {}
             () = terminal_closed => {}
         }
+        let drain = |address: String| {
+            let client = supervisor.client.clone();
+            blocking(move || Instruction::Drain.send(&client, &address))
+        };
+        let _ =
+            timeout(MAX_STOP_TIME, join_all(supervisor.processes.addresses().into_iter().map(drain))).await;
         supervisor.processes.kill_all();
         Ok(())
     })

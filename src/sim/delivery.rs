@@ -147,7 +147,7 @@ impl Cluster {
 
 impl ClientRequest {
     /// Chooses how the request is served if it is a read.
-    pub(super) fn read_path(&self, reads: Reads) -> ReadPath {
+    pub(crate) fn read_path(&self, reads: Reads) -> ReadPath {
         match (self.operation.how, reads) {
             (ReadMode::Local, _) | (ReadMode::AsSet, Reads::Local) => ReadPath::Local,
             (ReadMode::Follower, _) => ReadPath::Follower,

@@ -57,6 +57,8 @@ pub enum RealEvent {
     Compact(ServerId),
     /// `real off`
     Off,
+    /// `real propose S1 BYTES`: it appends an entry of its own, to record disks or to let keys expire.
+    Propose(ServerId, Vec<u8>, Durations),
 }
 
 /// The measured durations of an event's messages and write. They are only used for drawing.
@@ -176,6 +178,14 @@ impl Cluster {
             RealEvent::Compact(id) => self.as_event(Statement::Snapshot(*id), |cluster| {
                 cluster.with_host(*id, Host::compact_routinely);
             }),
+            RealEvent::Propose(id, command, durations) => {
+                self.require_running(*id)?;
+                self.with_durations(durations, |cluster| {
+                    cluster.as_event(event.clone().into(), |cluster| {
+                        cluster.with_host(*id, |host, call| host.propose(command, call));
+                    });
+                });
+            }
             RealEvent::Refused(id) => {
                 self.as_event(Statement::Timeout((*id).into()), |cluster| {
                     cluster.close(*id, Outcome::NotLeader)

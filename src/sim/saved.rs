@@ -62,7 +62,7 @@ impl Process {
 
 /// A state without what follows from its disk, which makes it less than half as large.
 #[derive(Serialize, Deserialize)]
-struct Reduced {
+pub(crate) struct Reduced {
     clock: Time,
     /// The process has neither a log nor a snapshot here.
     state: ServerState,
@@ -71,16 +71,12 @@ struct Reduced {
 }
 
 impl Reduced {
-    fn new(clock: Time, mut state: ServerState) -> Reduced {
+    pub fn new(clock: Time, mut state: ServerState) -> Reduced {
         let mut applied = None;
         if let Some(Process { host, .. }) = &mut state.process {
+            // A store that waits for a snapshot to reach the disk is older than the log.
             let index = Index(host.store.applied());
-            if host
-                .server
-                .durable()
-                .store_at(index)
-                .is_some_and(|store| store.digest() == host.store.digest())
-            {
+            if index >= host.server.log.prefix.index {
                 (host.store, applied) = (Store::new(), Some(index));
             }
             (host.server.log, host.server.snapshot) = (Log::new(Default::default()), None);
@@ -89,7 +85,7 @@ impl Reduced {
     }
 
     /// Returns `None` if the parts don't fit together.
-    fn restore(mut self) -> Option<(Time, ServerState)> {
+    pub fn restore(mut self) -> Option<(Time, ServerState)> {
         let mut latest = Some(self.state.disk.clone()).filter(is_plausible)?;
         for (_, write) in &self.state.pending {
             latest.write(write);

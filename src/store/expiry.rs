@@ -10,14 +10,47 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::{Bytes, Record, Store};
+use super::{Bytes, Command, Record, Response, Store};
 
 /// Builds the index of deadlines, earliest first.
 pub(super) fn deadlines(records: &BTreeMap<Bytes, Arc<Record>>) -> BTreeSet<(u64, Bytes)> {
     records.iter().filter_map(|(key, record)| Some((record.deadline?, key.clone()))).collect()
 }
 
+impl Command {
+    /// Whether the command is or contains `TTL`, whose answer changes with time alone.
+    pub(crate) fn reads_time(&self) -> bool {
+        self.parts().iter().any(|part| matches!(part, Command::Ttl { .. }))
+    }
+}
+
 impl Store {
+    /// Whether a read could have another answer if log time had reached `now`.
+    pub(crate) fn is_outdated(&self, read: &Command, now: u64) -> bool {
+        let is_due = |deadline: Option<u64>| deadline.is_some_and(|deadline| deadline <= now);
+        let reads_overdue_key = || {
+            read.reads_all_keys()
+                || read.keys().iter().any(|key| is_due(self.get(key).and_then(|it| it.deadline)))
+        };
+        self.clock < now && (read.reads_time() || is_due(self.next_deadline()) && reads_overdue_key())
+    }
+
+    /// Answers a read as if log time had reached `now`. That isn't linearizable: an earlier entry may yet renew a key.
+    pub(crate) fn read_ahead(&self, read: &Command, now: u64) -> Response {
+        let named = read.keys().into_iter().filter_map(|key| Some((key.clone(), self.shared_record(key)?)));
+        let prefixes = read.parts().iter().filter_map(|part| match part {
+            Command::Keys { prefix } => Some(prefix),
+            _ => None,
+        });
+        let listed = prefixes.flat_map(|prefix| {
+            self.records.range(prefix.clone()..).take_while(move |(key, _)| key.starts_with(prefix))
+        });
+        let records = named.chain(listed.map(|(key, record)| (key.clone(), record.clone())));
+        let records = records.filter(|(_, record)| record.deadline.is_none_or(|deadline| deadline > now));
+        Store { records: Arc::new(records.collect()), clock: self.clock.max(now), ..self.clone() }
+            .read(read, None)
+    }
+
     /// Returns the log time `ttl` microseconds from now.
     pub(super) fn deadline_after(&self, ttl: u64) -> u64 {
         self.clock.saturating_add(ttl)

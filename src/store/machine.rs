@@ -14,6 +14,7 @@ use std::sync::Arc;
 
 use super::changes::Changes;
 use super::revisions::PendingChange;
+use super::system::Disks;
 use super::{Bytes, Command, Error, Guarantee, Record, Request, Response, Session, multi};
 
 /// The replicated state.
@@ -29,6 +30,8 @@ pub struct Store {
     pub(super) sessions: Arc<BTreeMap<u32, Session>>,
     /// The recent changes. The last one made `revision`.
     pub(super) changes: Changes,
+    /// The disks of real servers. `None` in a simulation, and until the log has [format 2](super::system).
+    pub(super) disks: Option<Arc<Disks>>,
 }
 
 /// The result of applying a request.
@@ -90,7 +93,7 @@ impl Store {
     }
 
     fn serve_with_guarantee(&mut self, request: &Request, guarantee: Guarantee) -> Applied {
-        if request.client == 0 {
+        if request.client == 0 || self.disks.is_some() && request.command.reads_only() {
             return self.execute_request(request);
         }
         let once = guarantee == Guarantee::ExactlyOnce;
@@ -149,6 +152,12 @@ impl Store {
     ) -> impl Iterator<Item = (&'a [u8], &'a Record)> {
         let from = self.records.range(prefix.to_vec()..).take_while(move |(key, _)| key.starts_with(prefix));
         from.map(|(key, record)| (key.as_slice(), record.as_ref()))
+    }
+
+    /// Iterates over the keys from `first` on, sorted.
+    #[cfg(feature = "servers")]
+    pub(crate) fn keys_from<'a>(&'a self, first: &[u8]) -> impl Iterator<Item = &'a Bytes> + use<'a> {
+        self.records.range(first.to_vec()..).map(|(key, _)| key)
     }
 
     /// Returns the number of keys.
@@ -233,6 +242,9 @@ impl Store {
         let session = sessions.entry(request.client).or_insert_with(|| Session::new(request.sequence));
         session.cache_response(request, response.clone());
         session.renew(request, self.clock);
+        if self.disks.is_some() {
+            session.limit_large_answers(self.clock);
+        }
     }
 
     /// Extends a session because its client retried. An expired session is only revived by a new request.
@@ -241,6 +253,9 @@ impl Store {
         let session = Arc::make_mut(&mut self.sessions).get_mut(&request.client);
         if let Some(session) = session.filter(|session| !session.answers.is_empty()) {
             session.renew(request, now);
+            if self.disks.is_some() {
+                session.limit_large_answers(now);
+            }
         }
     }
 

@@ -58,6 +58,27 @@ pub enum Code {
     SessionExpired,
 }
 
+impl Response {
+    /// Returns an upper bound of its encoded size, in bytes.
+    pub(crate) fn size(&self) -> usize {
+        const MAX_HEAD_BYTES: usize = 12;
+        const MAX_LENGTH_BYTES: usize = 3;
+        MAX_HEAD_BYTES
+            + match self {
+                Response::Value(value) => value.len(),
+                Response::List(values) => values.iter().map(|value| MAX_LENGTH_BYTES + value.len()).sum(),
+                Response::Each(answers) => answers.iter().map(Response::size).sum(),
+                Response::Error(error) => error.sentence.len(),
+                Response::Ok
+                | Response::Nil
+                | Response::Count(_)
+                | Response::Yes
+                | Response::No
+                | Response::Lasts(_) => 0,
+            }
+    }
+}
+
 impl Error {
     pub(super) fn wrong_type(key: &[u8], holds: Kind, command: &str, needs: Kind) -> Error {
         let sentence = format!("{} holds a {holds}, {command} needs a {needs}", text::name(key));

@@ -19,6 +19,10 @@ use serde::{Deserialize, Serialize};
 
 use super::{Command, DEFAULT_REVISIONS, Error, Response};
 
+/// The size above which real servers keep an answer only briefly, and for how many microseconds.
+const MAX_LASTING_ANSWER_BYTES: usize = 4 << 10;
+const LARGE_ANSWER_TIMEOUT: u64 = 60_000_000;
+
 /// A client's command, with the data needed to detect retries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
@@ -83,6 +87,14 @@ impl Session {
     pub(super) fn renew(&mut self, request: &Request, now: u64) {
         self.expires =
             Some(request.session_timeout).filter(|span| *span > 0).map(|span| now.saturating_add(span));
+    }
+
+    /// Makes the session expire soon if it holds a large answer, such as that of a transaction which also reads.
+    pub(super) fn limit_large_answers(&mut self, now: u64) {
+        let latest = now.saturating_add(LARGE_ANSWER_TIMEOUT);
+        if self.outlives(latest) && self.answers.values().any(|it| it.size() > MAX_LASTING_ANSWER_BYTES) {
+            self.expires = Some(latest);
+        }
     }
 
     /// Whether the session's timeout has run out.

@@ -4,7 +4,7 @@
 //! request could be applied twice (D 6.3). The format, in terms of [`octets`](super::octets):
 //!
 //! ```text
-//! version   1 byte     2
+//! version   1 byte     2; or 130, followed by the disks, as in `system.rs`
 //! applied, clock, revision   numbers
 //! records   count, then for each: key bytes, revision number, deadline number or 0 for none, and
 //!           0 and bytes for a STRING; 1, number, and fields and values for a HASH; 2, number, and members for a SET
@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 use super::changes::{Change, Changes};
 use super::octets::{Reader, WireError, Writer};
-use super::{Bytes, Record, Response, Session, Store, Value, expiry};
+use super::{Bytes, Record, Response, Session, Store, Value, expiry, system};
 
 /// The version of a snapshot's encoding.
 pub const VERSION: u8 = 2;
@@ -29,7 +29,8 @@ pub const VERSION: u8 = 2;
 impl Store {
     /// Encodes the whole state.
     pub fn to_snapshot(&self) -> Vec<u8> {
-        let mut writer = Writer::new(VERSION);
+        let mut writer = Writer::new(if self.disks.is_some() { system::VERSION } else { VERSION });
+        self.disks.iter().for_each(|disks| writer.disks(disks));
         writer.number(self.applied);
         writer.number(self.clock);
         writer.number(self.revision);
@@ -49,7 +50,9 @@ impl Store {
 
     /// Decodes a snapshot. Trailing bytes are an error.
     pub fn from_snapshot(bytes: &[u8]) -> Result<Store, WireError> {
-        let mut reader = Reader::new(bytes, VERSION)?;
+        let has_disks = bytes.starts_with(&[system::VERSION]);
+        let mut reader = Reader::new(bytes, if has_disks { system::VERSION } else { VERSION })?;
+        let disks = has_disks.then(|| reader.disks().map(Arc::new)).transpose()?;
         let (applied, clock, revision) = (reader.number()?, reader.number()?, reader.number()?);
         let records = reader.map(|reader| reader.key(revision))?;
         let sessions = reader.map(Reader::session)?;
@@ -57,12 +60,21 @@ impl Store {
         reader.end()?;
         let deadlines = Arc::new(expiry::deadlines(&records));
         let (records, sessions) = (Arc::new(records), Arc::new(sessions));
-        Ok(Store { applied, clock, revision, records, deadlines, sessions, changes })
+        Ok(Store { applied, clock, revision, records, deadlines, sessions, changes, disks })
     }
 
     /// Returns a copy that has no sessions.
     pub fn without_sessions(&self) -> Store {
         Store { sessions: Arc::default(), ..self.clone() }
+    }
+
+    /// Returns the data alone, as it is at log time `now`: what a new cluster may begin with.
+    #[cfg(feature = "servers")]
+    pub(crate) fn data_at(&self, now: u64) -> Store {
+        let mut data = Store { disks: None, ..self.without_sessions() };
+        data.apply_nothing(self.applied, now);
+        data.keep_revisions(self.changes.len() as u64);
+        data
     }
 
     /// Returns a hash of the whole state (FNV-1a of the snapshot).
@@ -191,7 +203,7 @@ impl Reader<'_> {
     }
 
     /// Reads a count and that many pairs. Their keys must be strictly increasing.
-    fn map<K: Ord, V>(
+    pub(super) fn map<K: Ord, V>(
         &mut self,
         mut pair: impl FnMut(&mut Self) -> Result<(K, V), WireError>,
     ) -> Result<BTreeMap<K, V>, WireError> {

@@ -361,7 +361,10 @@ fn label(cluster: &Cluster, own: &Log, index: Index) -> Option<String> {
     let entry = own.get(index)?;
     let label = match &entry.payload {
         Payload::Noop => return None,
-        Payload::Command(_) => trace::label(&command(&entry.payload)?),
+        Payload::Command(_) => match command(&entry.payload) {
+            Some(command) => trace::label(&command),
+            None => words::system_label(&entry.payload)?,
+        },
         Payload::Configuration(new) => {
             // A server that joined later doesn't know the first configuration, but its entry must read the same.
             let logs = cluster.machines.values().map(log);

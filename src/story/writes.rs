@@ -55,7 +55,9 @@ pub(super) fn uncommitted_commands(cluster: &Cluster, id: ServerId) -> impl Iter
     server.into_iter().flat_map(|server| {
         let indexes = (server.commit_index.0 + 1..=server.log.last_index().0).map(Index);
         let entries = indexes.filter_map(|index| Some((index, server.log.get(index)?)));
-        entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
+        entries.filter(|(_, entry)| {
+            matches!(entry.payload, Payload::Command(_)) && entry.payload.system_command().is_none()
+        })
     })
 }
 

@@ -26,6 +26,7 @@ fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
     match statement {
         Statement::Real(event) => match **event {
             RealEvent::Skip(s, by) => phrase!("act.real.skip", s = s, by = span(by)),
+            RealEvent::Propose(s, ..) => phrase!("act.real.propose", s = s),
             // Other real events are never described here: they are shown as the simulator events that they replay.
             _ => phrase!("act.real.off"),
         },

@@ -9,11 +9,21 @@ use crate::sim::fate::Fate;
 use crate::sim::packet::Answer;
 use crate::sim::statement::ClientId;
 use crate::sim::watch::WatchEvent;
+use crate::store::system::SystemCommand;
 use crate::store::{self, Bytes, Command, KeyChange, Report, Response};
 
 /// Describes an entry's payload: `SET x 1`, `a no-op`, `the configuration of S1, S2 and S3`.
 pub fn payload(payload: &Payload) -> String {
     payload_phrase(payload).to_string()
+}
+
+/// Returns the short label of an entry that a real server wrote by itself, or `None` for any other entry.
+pub(crate) fn system_label(payload: &Payload) -> Option<String> {
+    let label = match payload.system_command()? {
+        SystemCommand::Disks(_) => phrase!("entry.disks"),
+        SystemCommand::Expire => phrase!("entry.expire"),
+    };
+    Some(label.to_string())
 }
 
 fn payload_phrase(payload: &Payload) -> Phrase {
@@ -24,7 +34,13 @@ fn payload_phrase(payload: &Payload) -> Phrase {
         }
         Payload::Command(bytes) => match store::decode_command(bytes) {
             Ok((request, _)) => phrase!("payload.command", command = &request.command),
-            Err(_) => phrase!("payload.unreadable"),
+            Err(_) => match payload.system_command() {
+                Some(SystemCommand::Disks(disks)) => {
+                    phrase!("payload.disks", servers = Slot::list(disks.into_keys().map(ServerId)))
+                }
+                Some(SystemCommand::Expire) => phrase!("payload.expire"),
+                None => phrase!("payload.unreadable"),
+            },
         },
     }
 }

@@ -2,6 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod format_2;
 mod random;
 mod replay;
 mod requests;

@@ -32,6 +32,8 @@ fn random_run(seed: u64) -> MemoryCluster {
         };
         match below(40) {
             _ if step == 150 => cluster.start(ServerId(4), Micros(0)),
+            // Most runs change to log format 2 on the way.
+            _ if step % 30 == 10 && step >= seed % 5 * 80 => cluster.record_disks(),
             _ if step % 40 == 39 => drop(cluster.with_node(id, |node, uptime| node.save(uptime))),
             0 => cluster.kill(id, below(3) as usize),
             1 if cluster.server(id).process.is_some() => cluster.server(id).is_paused = true,
@@ -51,6 +53,7 @@ fn random_run(seed: u64) -> MemoryCluster {
             18..=22 => submit(&mut cluster, id, "INCR named", RequestName::new(1, step / 20 + 1).ok()),
             23 => submit(&mut cluster, id, &format!("SET k{key} {step} TTL 300ms"), None),
             24 => submit(&mut cluster, id, &format!("GET k{key} @{id} follower"), None),
+            25 if key > 1 => submit(&mut cluster, id, &format!("MULTI GET k{key}; TTL k0 EXEC"), None),
             25 => submit(&mut cluster, id, &format!("INCR k{key} @S1"), None),
             26..=32 => submit(&mut cluster, id, &format!("SET k{key} {step}"), None),
             _ => submit(&mut cluster, id, &format!("GET k{key}"), None),
@@ -84,7 +87,7 @@ fn random_runs_replay_from_every_epoch() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    for rare in ["late", "lost", "skip"] {
+    for rare in ["late", "lost", "skip", "propose"] {
         assert!(kinds.contains(rare), "no run has `real {rare}`");
     }
 }

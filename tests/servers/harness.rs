@@ -136,6 +136,33 @@ impl TestEnv {
         self.try_serve(n, options).wait_for("listens on")
     }
 
+    /// Starts server `n` on another port than its own, without waiting for it.
+    pub fn try_serve_at(&self, n: u16, port: u16, options: &str) -> Process {
+        self.raftarium(&format!("serve S{n} --listen {} {options}", self.address(port)))
+    }
+
+    /// Returns the option that joins the server on a port.
+    pub fn join(&self, port: u16) -> String {
+        format!("--join {}", self.address(port))
+    }
+
+    /// Unpacks an archive of `tests/specimens/real` into the folder.
+    pub fn unpack(self, name: &str) -> TestEnv {
+        let specimens = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens/real");
+        self.spawn(Command::new("tar").arg("xzf").arg(specimens.join(name))).ends_with(0);
+        self
+    }
+
+    pub fn copy_folder(&self, from: &str, to: &str) {
+        self.spawn(Command::new("cp").args(["-R", from, to])).ends_with(0);
+    }
+
+    /// Waits until the server on a port has a leader and has caught up.
+    #[track_caller]
+    pub fn wait_until_ready(&self, port: u16) {
+        eventually(|| self.get(port, "/readyz").ok());
+    }
+
     /// Starts S1, and lets the others join it all at once.
     pub fn servers(&self, count: u16, options: &str) -> Vec<Option<Process>> {
         let first = self.serve(1, options);

@@ -121,13 +121,6 @@ fn the_disk_stays_bounded() {
     assert!(size < 5 << 20, "{size} bytes after 10 MB of writes");
 }
 
-fn unpack_specimen(name: &str) -> TestEnv {
-    let env = TestEnv::new();
-    let specimens = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens/real");
-    env.spawn(std::process::Command::new("tar").arg("xzf").arg(specimens.join(name))).ends_with(0);
-    env
-}
-
 /// Checks that a server has a specimen's data, and keeps it and a new write when it is killed.
 fn assert_serves_specimen(env: &TestEnv, n: u16) {
     for count in ["1", "2"] {
@@ -140,7 +133,7 @@ fn assert_serves_specimen(env: &TestEnv, n: u16) {
 
 #[test]
 fn a_folder_and_a_backup_of_format_1_still_open() {
-    let env = unpack_specimen("format-1.tar.gz");
+    let env = TestEnv::new().unpack("format-1.tar.gz");
     env.raftarium("restore backup --name S2 --dir data/s2").ends_with(0);
     assert_serves_specimen(&env, 1);
     assert_serves_specimen(&env, 2);
@@ -148,7 +141,7 @@ fn a_folder_and_a_backup_of_format_1_still_open() {
 
 #[test]
 fn a_folder_of_format_2_still_opens() {
-    assert_serves_specimen(&unpack_specimen("disk-2.tar.gz"), 1);
+    assert_serves_specimen(&TestEnv::new().unpack("disk-2.tar.gz"), 1);
 }
 
 #[test]
@@ -156,8 +149,10 @@ fn an_interrupted_join_goes_on_and_a_removed_server_says_so() {
     let env = TestEnv::new();
     let first = env.serve(1, "");
     env.run(1, "SET x 1");
-    env.run(1, "disk S1 60s");
+    env.run(1, "disk S1 2s");
     let second = env.serve(2, &format!("--join {}", env.address(1)));
+    eventually(|| (env.status(1).disks.len() == 2).then_some(()));
+    env.run(1, "disk S1 60s");
     eventually(|| Some(env.status(2)).filter(|it| !it.voters.is_empty() && it.pending_writes == 0));
     drop((first, second));
     let _first = env.serve(1, "");

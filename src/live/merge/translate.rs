@@ -183,6 +183,7 @@ impl Translator {
             JournalEvent::Skipped(by) => self.emit(RealEvent::Skip(id, by)),
             JournalEvent::Digest(digest) => self.emit(RealEvent::Digest(id, digest)),
             JournalEvent::Compacted => self.emit(RealEvent::Compact(id)),
+            JournalEvent::Proposed(command) => self.emit(RealEvent::Propose(id, command, self.durations(id))),
             JournalEvent::Alive => Ok(()),
         }
     }

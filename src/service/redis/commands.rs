@@ -2,6 +2,7 @@
 //!
 //! Scripts accept Redis' commands too, but guess at what people type. Here every word is taken as it is.
 
+use super::listing::Listing;
 use super::protocol::Reply;
 use crate::service::store_errors;
 use crate::store::multi::MAX_COMMANDS;
@@ -39,6 +40,8 @@ enum ReplyShape {
 pub struct Translation {
     pub name: String,
     pub commands: Vec<Command>,
+    /// A cheaper way to answer than `commands`, which fetch every key.
+    pub listing: Option<Listing>,
     shape: ReplyShape,
     /// The reply of a command that doesn't need the store.
     fixed: Option<Reply>,
@@ -53,7 +56,22 @@ pub fn translate(name: &str, arguments: &[Bytes]) -> Result<Translation, String>
         return Err(invalid(format!("it takes at most {MAX_COMMANDS} items")));
     }
     let commands: Result<_, _> = lines.iter().map(|words| store_errors::parse(words)).collect();
-    Ok(Translation { name: name.into(), commands: commands.map_err(invalid)?, shape, fixed: None })
+    let commands: Vec<Command> = commands.map_err(invalid)?;
+    let listing = match (shape, &commands[..]) {
+        (ReplyShape::Length, _) => Some(Listing::Count),
+        (ReplyShape::Scan, [Command::Keys { prefix }]) => {
+            let cursor = String::from_utf8_lossy(arguments[0])
+                .parse()
+                .map_err(|_| invalid("invalid cursor".into()))?;
+            Some(Listing::Page {
+                cursor,
+                prefix: prefix.clone(),
+                count: scan_options(&arguments[1..]).map_err(invalid)?.1,
+            })
+        }
+        _ => None,
+    };
+    Ok(Translation { name: name.into(), commands, listing, shape, fixed: None })
 }
 
 /// Returns the error for a command that doesn't exist, or not with this number of arguments.
@@ -116,7 +134,7 @@ fn rewrite(name: &str, all: &[&[u8]]) -> Result<Option<(Lines, ReplyShape)>, Str
         ("TYPE", [_]) => one("TYPE", all, ReplyShape::TypeName),
         ("KEYS", [pattern]) => (keys(pattern)?, ReplyShape::First),
         ("DBSIZE", []) => one("KEYS", &[], ReplyShape::Length),
-        ("SCAN", [_, options @ ..]) => (keys(scan_pattern(options)?)?, ReplyShape::Scan),
+        ("SCAN", [_, options @ ..]) => (keys(scan_options(options)?.0)?, ReplyShape::Scan),
         // The empty word tells the store that fields and values alternate, even if they contain colons.
         ("HSET" | "HMSET", [key, pairs @ ..]) if !pairs.is_empty() && pairs.len().is_multiple_of(2) => one(
             "HSET",
@@ -160,10 +178,14 @@ fn keys(pattern: &[u8]) -> Result<Vec<Vec<Bytes>>, String> {
     }
 }
 
-fn scan_pattern<'a>(options: &[&'a [u8]]) -> Result<&'a [u8], String> {
-    options.chunks(2).try_fold(&b"*"[..], |pattern, option| match option {
-        [name, pattern] if name.eq_ignore_ascii_case(b"MATCH") => Ok(*pattern),
-        [name, _] if name.eq_ignore_ascii_case(b"COUNT") => Ok(pattern),
+/// Returns the pattern and the number of keys on a page.
+fn scan_options<'a>(options: &[&'a [u8]]) -> Result<(&'a [u8], usize), String> {
+    options.chunks(2).try_fold((&b"*"[..], 10), |(pattern, count), option| match option {
+        [name, pattern] if name.eq_ignore_ascii_case(b"MATCH") => Ok((*pattern, count)),
+        [name, count] if name.eq_ignore_ascii_case(b"COUNT") => {
+            let count = usize::try_from(integer(count)?).ok().filter(|count| *count > 0);
+            Ok((pattern, count.ok_or("COUNT must be at least 1")?))
+        }
         _ => Err("it takes MATCH and COUNT".into()),
     })
 }
@@ -182,7 +204,13 @@ fn duration(word: &[u8], unit: &str) -> Result<Bytes, String> {
 
 impl Translation {
     pub fn fixed(name: &str, reply: Reply) -> Translation {
-        Translation { name: name.into(), commands: Vec::new(), shape: ReplyShape::First, fixed: Some(reply) }
+        Translation {
+            name: name.into(),
+            commands: Vec::new(),
+            listing: None,
+            shape: ReplyShape::First,
+            fixed: Some(reply),
+        }
     }
 
     /// Returns the reply for the responses to its commands.
@@ -208,6 +236,7 @@ impl Translation {
             (ReplyShape::TypeName, _) => Reply::Simple("none".into()),
             (ReplyShape::Pairs, _) => Reply::Map(pairs.collect()),
             (ReplyShape::Values, _) => Reply::Array(pairs.map(|(_, value)| value).collect()),
+            (ReplyShape::Length, Response::Count(_)) | (ReplyShape::Scan, Response::Each(_)) => plain(first),
             (ReplyShape::Length, _) => Reply::Integer(list.len() as i64),
             (ReplyShape::Scan, _) => Reply::Array(vec![Reply::Bulk(b"0".into()), plain(first)]),
         }

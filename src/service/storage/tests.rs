@@ -1,5 +1,6 @@
 use super::*;
-use crate::raft::log::{Entry, Payload};
+use crate::raft::log::{Entry, Payload, Prefix};
+use crate::raft::server::{Snapshot, SnapshotWrite};
 use crate::raft::{Index, Term, Time};
 
 fn new_folder() -> (tempfile::TempDir, Folder) {
@@ -95,4 +96,40 @@ fn every_folder_above_a_file_is_synced_if_its_file_system_can() {
         assert_eq!(sync(error).unwrap(), ["/a/b/c", "/a/b", "/a", "/"]);
     }
     assert!(sync(Errno::EIO).is_err());
+}
+
+#[test]
+fn large_records_are_kept_in_parts_only_in_log_format_2_and_are_there_after_a_restart() {
+    for (version, parts) in [(crate::store::snapshot::VERSION, 0), (system::VERSION, 4 + 2)] {
+        let (_temporary, folder) = new_folder();
+        let mut storage = Storage::open(&folder).unwrap();
+        for size in [500_000, 200_000] {
+            let prefix = Prefix { index: Index(storage.written + 1), ..storage.disk.log.prefix.clone() };
+            let data = (0..size).map(|n| version.wrapping_add((n % 251) as u8)).collect();
+            let snapshot = Some(SnapshotWrite {
+                snapshot: Snapshot { prefix, data }.into(),
+                keeps_log: false,
+                with_state: true,
+            });
+            storage
+                .write(
+                    vec![Write {
+                        term: None,
+                        vote: None,
+                        entries: None,
+                        snapshot,
+                        state: None,
+                        awaited: true,
+                    }],
+                    None,
+                )
+                .unwrap();
+        }
+        append(&mut storage, &"x".repeat(100_000));
+        let table = storage.database.begin_read().unwrap().open_table(PARTS);
+        assert_eq!(table.map_or(0, |table| table.iter().unwrap().count()), parts);
+        let expected = storage.disk.clone();
+        drop(storage);
+        assert_eq!(Storage::open(&folder).unwrap().disk, expected);
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::host::{Host, HostContext, ReadPath};
+use crate::host::{Action, Answer, Host, HostContext, ReadPath};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
@@ -14,12 +14,24 @@ use crate::store::Command;
 /// Gives a request to a real server, or to its replay.
 ///
 /// Keys expire in log time, which stands still while nobody writes. So a read goes through the log if it would
-/// otherwise see a key that is overdue, or report a time to live that is too long.
+/// otherwise see a key that is overdue, or report a time to live that is too long. A local read goes by the server's
+/// own clock instead. With log format 1 only the leader's plain reads do this, as old journals expect.
 pub fn serve(host: &mut Host, request: &ClientRequest, settings: &Settings, call: &mut HostContext) {
-    let needs_time = matches!(request.operation.command, Command::Ttl { .. })
-        || host.store.next_deadline().is_some_and(|deadline| deadline <= call.now.0);
+    let (Operation { command, revision, .. }, store, now) = (&*request.operation, &host.store, call.now.0);
+    let has_format_2 = store.disks().is_some();
+    let needs_time = matches!(command, Command::Ttl { .. })
+        || has_format_2 && command.reads_time()
+        || store.next_deadline().is_some_and(|deadline| deadline <= now);
+    let reads_present =
+        || command.reads_only() && revision.is_none() && !matches!(command, Command::History { .. });
     let path = match request.read_path(settings.reads) {
         ReadPath::Leader if needs_time => ReadPath::Log,
+        ReadPath::Follower if needs_time && has_format_2 && host.server.is_leader() => ReadPath::Log,
+        ReadPath::Local if has_format_2 && reads_present() && store.is_outdated(command, now) => {
+            let (client, sequence) = (request.client_id.0, request.sequence_num);
+            let answer = Answer::Done(store.read_ahead(command, now));
+            return call.actions.push(Action::Answer { client, sequence, answer });
+        }
         path => path,
     };
     host.request(request.for_store(settings), path, call);

@@ -14,8 +14,10 @@ const MAX_LETTERS: usize = 18;
 pub fn entry_label(payload: &Payload) -> String {
     match payload {
         Payload::Noop => "∅".into(),
-        Payload::Command(bytes) => store::decode_command(bytes)
-            .map_or_else(|_| "?".into(), |(request, _)| command_label(&request.command)),
+        Payload::Command(bytes) => match store::decode_command(bytes) {
+            Ok((request, _)) => command_label(&request.command),
+            Err(_) => crate::words::system_label(payload).unwrap_or_else(|| "?".into()),
+        },
         Payload::Configuration(configuration) => configuration_label(configuration),
     }
 }

@@ -1,0 +1,154 @@
+//! The entries that real servers write by themselves, and the log format that the first of them begins.
+//!
+//! An older server stops at such an entry. So the first one is written only once every member can read it,
+//! and all that a store does differently in format 2 begins at its index:
+//!
+//! - A read in the log leaves nothing in its session.
+//! - A session keeps a large answer for only a minute.
+//! - A snapshot includes the disks.
+//!
+//! ```text
+//! version   1 byte     130
+//! kind      1 byte     1 for disks, then a count, and each server's number and disk, sorted; 2 to expire keys
+//! ```
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::Store;
+use super::octets::{Reader, WireError, Writer};
+
+/// The first byte of these entries, and of a snapshot in format 2. The low numbers are left for requests.
+pub(crate) const VERSION: u8 = 130;
+
+/// The id of each server's disk, by the server's number.
+pub(crate) type Disks = BTreeMap<u16, u64>;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum SystemCommand {
+    /// Gives each name that has no disk yet to this disk, for good.
+    Disks(Disks),
+    /// Only advances log time, so that keys expire while nobody writes.
+    Expire,
+}
+
+impl SystemCommand {
+    pub fn encode(&self) -> Vec<u8> {
+        let mut writer = Writer::new(VERSION);
+        match self {
+            SystemCommand::Disks(disks) => {
+                writer.byte(1);
+                writer.disks(disks);
+            }
+            SystemCommand::Expire => writer.byte(2),
+        }
+        writer.bytes
+    }
+
+    /// Returns `None` if the bytes are anything else, such as a client's request.
+    pub fn decode(bytes: &[u8]) -> Option<SystemCommand> {
+        let mut reader = Reader::new(bytes.starts_with(&[VERSION]).then_some(bytes)?, VERSION).ok()?;
+        let command = match reader.byte().ok()? {
+            1 => SystemCommand::Disks(reader.disks().ok()?),
+            2 => SystemCommand::Expire,
+            _ => return None,
+        };
+        reader.end().ok().map(|()| command)
+    }
+}
+
+impl Store {
+    /// Returns the disks that the cluster has agreed on, or `None` if the log has format 1.
+    pub(crate) fn disks(&self) -> Option<&Disks> {
+        self.disks.as_deref()
+    }
+
+    /// Executes the command of the current entry. Call [`Store::advance`] first.
+    pub(crate) fn serve_system(&mut self, command: SystemCommand) {
+        let SystemCommand::Disks(mut disks) = command else { return };
+        match &self.disks {
+            Some(earlier) => disks.extend(earlier.iter()),
+            None => {
+                let sessions = Arc::make_mut(&mut self.sessions).values_mut();
+                sessions.for_each(|session| session.limit_large_answers(self.clock));
+            }
+        }
+        self.disks = Some(disks.into());
+    }
+}
+
+impl Writer {
+    pub(super) fn disks(&mut self, disks: &Disks) {
+        self.number(disks.len() as u64);
+        for (server, disk) in disks {
+            self.number((*server).into());
+            self.number(*disk);
+        }
+    }
+}
+
+impl Reader<'_> {
+    pub(super) fn disks(&mut self) -> Result<Disks, WireError> {
+        self.map(|reader| {
+            let server =
+                reader.number()?.try_into().map_err(|_| reader.wrong("no server has this number"))?;
+            Ok((server, reader.number()?))
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::{Command, Guarantee, Request, Response, decode_command};
+
+    const MINUTE: u64 = 60_000_000;
+
+    fn run(store: &mut Store, client: u32, line: &str) -> Response {
+        let command = Command::parse(&line.split(' ').map(Vec::from).collect::<Vec<_>>()).unwrap();
+        let request = Request { client, sequence: 1, revisions: 0, ..Request::without_session(command) };
+        store.apply(store.applied() + 1, 0, &request, Guarantee::ExactlyOnce).response
+    }
+
+    fn clients_with_answers(store: &Store) -> Vec<u32> {
+        store
+            .sessions()
+            .filter(|(_, session)| !session.answers.is_empty())
+            .map(|(client, _)| client)
+            .collect()
+    }
+
+    #[test]
+    fn the_first_disk_keeps_a_name_also_in_a_snapshot() {
+        let mut store = Store::new();
+        for disks in [Disks::from([(1, 10), (3, 30)]), Disks::from([(3, 31), (4, 40)])] {
+            let bytes = SystemCommand::Disks(disks).encode();
+            assert!(decode_command(&bytes).is_err());
+            assert_eq!(SystemCommand::decode(&bytes[..bytes.len() - 1]), None);
+            store.serve_system(SystemCommand::decode(&bytes).unwrap());
+        }
+        let restored = Store::from_snapshot(&store.to_snapshot()).unwrap();
+        assert_eq!(restored.disks(), Some(&[(1, 10), (3, 30), (4, 40)].into()));
+    }
+
+    #[test]
+    fn format_2_keeps_no_answer_of_a_read_and_a_large_one_only_briefly() {
+        let mut store = Store::new();
+        run(&mut store, 1, &format!("SET big {}", "x".repeat(4096)));
+        run(&mut store, 2, "GET big");
+        assert_eq!(clients_with_answers(&store), [1, 2]);
+
+        store.serve_system(SystemCommand::Disks(Disks::new()));
+        run(&mut store, 3, "GET big");
+        let answer = run(&mut store, 4, "MULTI INCR n; GET big EXEC");
+        run(&mut store, 5, "MULTI INCR m; STRLEN big EXEC");
+        store.apply_nothing(store.applied() + 1, MINUTE - 1);
+        assert_eq!(clients_with_answers(&store), [1, 2, 4, 5]);
+        assert_eq!(run(&mut store, 4, "MULTI INCR n; GET big EXEC"), answer);
+
+        store.apply_nothing(store.applied() + 1, 2 * MINUTE);
+        assert_eq!(clients_with_answers(&store), [1, 5]);
+        assert!(run(&mut store, 4, "MULTI INCR n; GET big EXEC").to_string().contains("SESSIONEXPIRED"));
+        assert_eq!(run(&mut store, 6, "GET n"), Response::Value(b"1".into()));
+    }
+}
