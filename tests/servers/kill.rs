@@ -1,25 +1,29 @@
-//! The kill test: clients read and write while servers are killed, stopped, cut off and restarted at random.
+//! The kill test: clients read and write while servers are killed, stopped, cut off, moved and replaced at random.
 //!
 //! `SEED=7 MINUTES=60 cargo test --release --test servers kill -- --nocapture` runs rounds with that seed and the
 //! following ones for an hour.
 
+mod nemesis;
+
 use std::collections::BTreeMap;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU16, AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use nix::sys::signal::Signal;
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 
-use crate::harness::{Process, TestEnv, assert_contains, eventually};
+use crate::harness::{TestEnv, assert_contains, eventually};
+use nemesis::{Fault, Nemesis};
 
 const SERVERS: u16 = 5;
 const CLIENTS: u64 = 8;
 const OPERATIONS: u64 = 10_000;
 /// Clients and faults wait for each other, so that every machine sees the same number of faults.
 const OPERATIONS_PER_FAULT: u64 = 250;
+/// A key that lives 50 ms must be gone after this time. The rest allows for the servers' clocks to differ.
+const EXPIRED_AFTER: Duration = Duration::from_millis(400);
 
 #[test]
 fn nothing_is_lost_or_stale() {
@@ -50,53 +54,81 @@ struct Round {
     /// How many operations were answered, and how many may be.
     answered: AtomicU64,
     allowed: AtomicU64,
+    /// The port of each of the five seats.
+    ports: [AtomicU16; SERVERS as usize],
+    /// How far each client has counted, as far as that is confirmed.
+    counts: [AtomicU64; CLIENTS as usize],
+    /// Rises when all servers are killed and when they are back. The cluster's time stands still in between.
+    outages: AtomicU64,
+    /// How often a key was found to have expired.
+    expiries: AtomicU64,
 }
 
 /// Returns how often each fault happened.
-fn run_round(seed: u64, settings: &str, clock_skew_flags: &str) -> BTreeMap<&'static str, u32> {
-    let round =
-        Round { env: TestEnv::new(), history: Mutex::default(), answered: 0.into(), allowed: 0.into() };
-    let (round, env) = (&round, &round.env);
-    let servers =
-        env.servers(SERVERS, &format!("{settings} --set snapshot-every=300 --set snapshot-chunk=500"));
-    let mut nemesis =
-        Nemesis { env, servers, clock_skew_flags, random: Pcg32::new(seed, 0), counts: BTreeMap::new() };
-    let counters: Vec<u64> = thread::scope(|scope| {
+fn run_round(seed: u64, settings: &str, clock_skew_flags: &str) -> BTreeMap<Fault, u32> {
+    let (history, answered, allowed, counts, outages, expiries) = Default::default();
+    let ports = std::array::from_fn(|seat| AtomicU16::new(seat as u16 + 1));
+    let round = &Round { env: TestEnv::new(), history, answered, allowed, ports, counts, outages, expiries };
+    let (env, settings) =
+        (&round.env, format!("{settings} --set snapshot-every=300 --set snapshot-chunk=500"));
+    let mut nemesis = Nemesis::new(round, &settings, clock_skew_flags, seed);
+    thread::scope(|scope| {
         let clients: Vec<_> =
             (1..=CLIENTS).map(|id| scope.spawn(move || round.run_client(seed, id))).collect();
+        // Without this, the clients would wait a minute for their turn after the nemesis has failed.
+        let _release = Release(round);
         while !clients.iter().any(|client| client.is_finished()) {
             let due = round.allowed.fetch_add(OPERATIONS_PER_FAULT, Ordering::Relaxed).min(OPERATIONS);
             eventually(|| (round.answered.load(Ordering::Relaxed) >= due).then_some(()));
+            if due == OPERATIONS / 2 {
+                // A replay begins no earlier than the journal of the newest server, so this is the last whole one.
+                let run = env.replay(round.port(0), "");
+                assert!(run.matches(" real request ").count() as u64 >= due);
+                let starts = run.matches(" real start ").count();
+                assert_eq!(run.matches(" kill S").count(), starts - usize::from(SERVERS));
+                nemesis.may_change_members = true;
+            }
             nemesis.cause_fault();
         }
-        clients.into_iter().map(|client| client.join().unwrap()).collect()
     });
 
     // Only the disks may be what remembers.
-    nemesis.servers.fill_with(|| None);
-    nemesis.repair();
-    for (id, count) in (1..).zip(counters) {
-        assert_eq!(eventually(|| env.try_run(1, &format!("GET n{id}")).ok()), format!("\"{count}\""));
+    nemesis.restart_all();
+    for (id, count) in (1..).zip(&round.counts) {
+        let expected = format!("\"{}\"", count.load(Ordering::Relaxed));
+        assert_eq!(eventually(|| env.try_run(round.port(0), &format!("GET n{id}")).ok()), expected);
     }
     std::fs::write(env.path("history.edn"), round.history.lock().unwrap().join("\n")).unwrap();
     assert_contains(&env.raftarium("linearize history.edn").ends_with(0), "linearizable");
-    let run = env.replay(1, "");
-    assert!(run.matches(" real request ").count() as u64 >= OPERATIONS);
-    assert_eq!(run.matches(" kill S").count(), run.matches(" real start ").count() - usize::from(SERVERS));
+    env.replay(round.port(0), "");
+    assert!(round.expiries.load(Ordering::Relaxed) > 0);
     nemesis.counts
 }
 
+/// Lets the clients end when it is dropped.
+struct Release<'a>(&'a Round);
+
+impl Drop for Release<'_> {
+    fn drop(&mut self) {
+        self.0.answered.fetch_max(OPERATIONS, Ordering::Relaxed);
+    }
+}
+
 impl Round {
-    /// Reads and writes shared keys, and counts in a key of its own. Returns how far it counted.
-    fn run_client(&self, seed: u64, id: u64) -> u64 {
-        let (mut random, mut count, mut process) = (Pcg32::new(seed, id), 0, id);
+    fn port(&self, seat: usize) -> u16 {
+        self.ports[seat].load(Ordering::Relaxed)
+    }
+
+    /// Reads and writes shared keys, counts in a key of its own, and lets another one expire.
+    fn run_client(&self, seed: u64, id: u64) {
+        let (mut random, mut count, mut process, mut lease) = (Pcg32::new(seed, id), 0, id, None);
         let has_turn = || self.answered.load(Ordering::Relaxed) < self.allowed.load(Ordering::Relaxed);
         while self.answered.load(Ordering::Relaxed) < OPERATIONS {
             eventually(|| (has_turn() || self.answered.load(Ordering::Relaxed) >= OPERATIONS).then_some(()));
             thread::sleep(Duration::from_micros(random.next_u64() % 8000));
             let (kind, key, value) =
-                (random.next_u32() % 5, format!("k{}", random.next_u32() % 8), random.next_u32());
-            let mut server = || 1 + (random.next_u32() % u32::from(SERVERS)) as u16;
+                (random.next_u32() % 6, format!("k{}", random.next_u32() % 8), random.next_u32());
+            let mut server = || self.port((random.next_u32() % u32::from(SERVERS)) as usize);
             let is_answered = if kind == 0 {
                 count += 1;
                 let (path, line) = (format!("/do?client={id}&number={count}"), format!("INCR n{id}"));
@@ -104,7 +136,11 @@ impl Round {
                     self.env.client.post(&self.env.address(server()), &path, line.as_bytes()).ok()
                 });
                 assert_eq!(answer, count.to_string(), "a confirmed write was lost or applied twice");
+                self.counts[id as usize - 1].store(count, Ordering::Relaxed);
                 true
+            } else if kind == 5 {
+                self.use_lease(id, server(), &mut lease);
+                continue;
             } else {
                 self.call(process, server(), &key, (kind > 2).then_some(value))
             };
@@ -112,7 +148,24 @@ impl Round {
             // A process whose call is unanswered may not make another.
             process += if is_answered { 0 } else { CLIENTS };
         }
-        count
+    }
+
+    /// Writes a key that expires, or reads it once it must be gone. `lease` has its name, when it was confirmed, and
+    /// the number of outages before it was written.
+    fn use_lease(&self, id: u64, server: u16, lease: &mut Option<(String, Instant, u64)>) {
+        let outages = self.outages.load(Ordering::SeqCst);
+        if lease.is_none() {
+            let key = format!("lease{id}-{}", self.answered.load(Ordering::Relaxed));
+            let written = self.env.try_run(server, &format!("SET {key} 1 TTL 50ms"));
+            *lease = written.ok().map(|_| (key, Instant::now(), outages));
+        } else if let Some((key, _, before)) = lease.take_if(|(_, at, _)| at.elapsed() > EXPIRED_AFTER)
+            && let Ok(answer) = self.env.try_run(server, &format!("MULTI GET {key}; TTL {key} EXEC"))
+            && before.is_multiple_of(2)
+            && self.outages.load(Ordering::SeqCst) == before
+        {
+            assert_eq!(answer, "nil; nil", "{key} has outlived its time");
+            self.expiries.fetch_add(1, Ordering::Relaxed);
+        }
     }
 
     /// Writes a value or reads, and records that. Returns whether it was answered.
@@ -137,83 +190,5 @@ impl Round {
             Err(_) => record("info", &argument),
         }
         result.is_ok()
-    }
-}
-
-/// Causes the faults.
-struct Nemesis<'a> {
-    env: &'a TestEnv,
-    servers: Vec<Option<Process>>,
-    clock_skew_flags: &'a str,
-    random: Pcg32,
-    counts: BTreeMap<&'static str, u32>,
-}
-
-impl Nemesis<'_> {
-    fn below(&mut self, limit: u16) -> u16 {
-        (self.random.next_u32() % u32::from(limit)) as u16
-    }
-
-    fn sleep_up_to(&mut self, millis: u16) {
-        thread::sleep(Duration::from_millis(self.below(millis).into()));
-    }
-
-    /// Causes one fault, mostly at the leader, and repairs it after a while.
-    fn cause_fault(&mut self) {
-        self.sleep_up_to(40);
-        let (any, other) = (1 + self.below(SERVERS), 1 + self.below(SERVERS));
-        let victim = if self.below(3) == 0 { any } else { self.env.leader(any) };
-        let index = usize::from(victim) - 1;
-        let fault = [
-            "kill",
-            "kill",
-            "kill two",
-            "kill all",
-            "stop",
-            "stop",
-            "cut off",
-            "cut off",
-            "slow disk and kill",
-        ];
-        let fault = fault[usize::from(self.below(9))];
-        *self.counts.entry(fault).or_default() += 1;
-        match fault {
-            "kill" => self.servers[index] = None,
-            "kill two" => (self.servers[index], self.servers[usize::from(other) - 1]) = (None, None),
-            "kill all" => self.servers.fill_with(|| None),
-            "stop" => self.servers[index].iter().for_each(|process| process.signal(Signal::SIGSTOP)),
-            "cut off" => {
-                let rest =
-                    (1..=SERVERS).filter(|n| *n != victim).map(|n| format!(" S{n}")).collect::<String>();
-                self.run(any, &format!("partition S{victim} |{rest}"));
-                // Restart a server while the old leader may still hold its lease.
-                self.servers[usize::from(victim % SERVERS)] = None;
-                self.repair();
-            }
-            _ => {
-                self.run(any, &format!("disk S{victim} 40ms"));
-                self.sleep_up_to(100);
-                self.servers[index] = None;
-            }
-        }
-        self.sleep_up_to(800);
-        self.repair();
-        self.run(any, "heal");
-        self.run(any, &format!("disk S{victim} usual"));
-    }
-
-    fn run(&self, server: u16, line: &str) {
-        eventually(|| self.env.try_run(server, line).ok());
-    }
-
-    /// Resumes and restarts all servers.
-    fn repair(&mut self) {
-        for n in 1..=SERVERS {
-            let options = if self.below(2) == 0 { self.clock_skew_flags } else { "" };
-            let process = self.servers[usize::from(n) - 1].get_or_insert_with(|| self.env.serve(n, options));
-            assert!(!process.has_ended(), "S{n} ended by itself");
-            assert!(!process.output().contains("replay differs"));
-            process.signal(Signal::SIGCONT);
-        }
     }
 }
