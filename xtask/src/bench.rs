@@ -28,12 +28,12 @@ pub fn measure_core(words: &[&str]) -> Outcome {
     run(&mut bench)
 }
 
-/// Measures real servers beside etcd.
-pub fn measure_servers() -> Outcome {
+/// Measures real servers beside etcd, or with `size` at two amounts of data.
+pub fn measure_servers(words: &[&str]) -> Outcome {
     run(&mut cargo(&["build", "--locked", "--release"]))?;
     let mut bench = cargo(&["run", "--locked", "--release", "--target-dir", "target"]);
     bench.args(["--manifest-path", "benches/servers/Cargo.toml", "--"]);
-    run(bench.arg(root().join("target/release/raftarium")))
+    run(bench.arg(root().join("target/release/raftarium")).args(words))
 }
 
 /// Measures the npm package beside other libraries for JavaScript.

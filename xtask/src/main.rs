@@ -50,7 +50,7 @@ cargo xtask cases FOLDER                            run the scripts below FOLDER
 cargo xtask histories FOLDER                        judge the recorded histories in FOLDER by its verdicts.json
 cargo xtask bench [WORD...]                         measure the core (against raft-rs) and the simulator
 cargo xtask bench seek [SECONDS]                    record an hour, and measure its memory and seek times
-cargo xtask bench servers                           measure real servers beside etcd
+cargo xtask bench servers [size]                    measure real servers beside etcd, or with ten times the data
 cargo xtask bench library [failover]                measure the npm package beside two other libraries
 cargo xtask bench histories FOLDER                  time the judging of the recorded histories in FOLDER
 cargo xtask bench-load                              measure what a first visit of the page weighs and how long it takes
@@ -95,7 +95,7 @@ fn run(words: &[&str]) -> Outcome {
             tools::print_path_hint();
             Ok(())
         }
-        ["bench", "servers"] => bench::measure_servers(),
+        ["bench", "servers", words @ ..] => bench::measure_servers(words),
         ["bench", "library", words @ ..] => bench::measure_library(words),
         ["bench", "histories", folder] => histories::measure_folder(folder.as_ref()),
         ["bench", "seek"] => bench::measure_seeking("3600"),

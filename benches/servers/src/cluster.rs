@@ -12,7 +12,7 @@ use hyper_util::rt::TokioExecutor;
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
 
-const CLIENT_PORT: usize = 23_001;
+pub const CLIENT_PORT: usize = 23_001;
 const PEER_PORT: usize = 23_011;
 const KEYS: u64 = 1000;
 const VALUE: &[u8; 100] = &[b'x'; 100];
@@ -35,7 +35,14 @@ impl fmt::Display for System {
     }
 }
 
-struct Process(Child);
+pub struct Process(pub Child);
+
+impl Process {
+    pub fn spawn(command: &mut Command) -> Process {
+        let child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+        Process(child.unwrap_or_else(|error| panic!("{:?}: {error}", command.get_program())))
+    }
+}
 
 impl Drop for Process {
     fn drop(&mut self) {
@@ -69,9 +76,7 @@ impl Cluster {
             System::Raftarium => raftarium(n),
             System::Etcd { election_millis } => etcd(n, election_millis),
         };
-        command.arg(self.folder.path().join(n.to_string())).stdout(Stdio::null()).stderr(Stdio::null());
-        let child = command.spawn().unwrap_or_else(|error| panic!("{:?}: {error}", command.get_program()));
-        self.processes[n] = Some(Process(child));
+        self.processes[n] = Some(Process::spawn(command.arg(self.folder.path().join(n.to_string()))));
     }
 
     pub fn kill(&mut self, n: usize) {
@@ -113,7 +118,7 @@ impl Cluster {
 }
 
 /// Returns a command whose last argument, the folder, is still missing.
-fn raftarium(n: usize) -> Command {
+pub fn raftarium(n: usize) -> Command {
     let mut command =
         Command::new(env::args_os().nth(1).expect("the path of raftarium is the first argument"));
     command.args(["serve", &format!("S{}", n + 1), "--listen", &url(CLIENT_PORT + n)]);

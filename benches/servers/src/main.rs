@@ -2,8 +2,10 @@
 //! next successful write.
 //!
 //! `bench-servers RAFTARIUM` needs `etcd` on the path, or named in `ETCD`. The systems take turns, and medians count.
+//! `bench-servers RAFTARIUM size` compares two amounts of data instead.
 
 mod cluster;
+mod size;
 
 use std::time::{Duration, Instant};
 
@@ -19,6 +21,9 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(10);
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
+    if std::env::args().nth(2).is_some_and(|word| word == "size") {
+        return size::measure();
+    }
     let systems =
         [System::Raftarium, System::Etcd { election_millis: 1000 }, System::Etcd { election_millis: 150 }];
     let mut rows = systems.map(|system| (system, [const { Vec::new() }; CLIENTS.len() + 1]));
