@@ -7,6 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::{env, fs, process, thread};
 
 use journeys::{Page, journey_allowing_errors};
+use serde_json::json;
 
 const SERVERS: u16 = 3;
 
@@ -17,11 +18,12 @@ struct RealCluster {
 }
 
 impl RealCluster {
-    /// Serves the page on `port`, and the servers on the next ones.
-    fn start(port: u16, name: &str) -> RealCluster {
+    /// Serves the page on `port`, and the servers on the next ones. An empty secret is none.
+    fn start(port: u16, name: &str, secret: &str) -> RealCluster {
         let folder = env::temp_dir().join(format!("raftarium-journey-{}-{name}", process::id()));
         let program = env::var_os("RAFTARIUM_INSTALLED").expect("RAFTARIUM_INSTALLED names the program");
         let mut command = Command::new(program);
+        command.env("RAFTARIUM_SECRET", secret);
         command.args(["cluster", &SERVERS.to_string(), "--no-browser", "--dir"]).arg(&folder);
         command.args([format!("--page-port={port}"), format!("--port={}", port + 1)]);
         // With these timeouts a busy machine causes no election.
@@ -67,7 +69,7 @@ fn a_double_click_kills_the_real_leader_except_in_a_simulated_branch() {
     journey_allowing_errors("real servers", async |page: Page| {
         let port =
             (21_000..22_000).step_by(10).find(|port| are_ports_free(*port)).expect("some ports are free");
-        let cluster = RealCluster::start(port, "first");
+        let cluster = RealCluster::start(port, "first", "");
         page.navigate(&format!("http://127.0.0.1:{port}/")).await;
         wait_for_bar(&page, "live").await;
         let old = page.wait_for("a leader", async |page| page.leader().await).await;
@@ -91,8 +93,42 @@ fn a_double_click_kills_the_real_leader_except_in_a_simulated_branch() {
         drop(cluster);
         wait_for_bar(&page, "disconnected").await;
         page.wait_for("that the servers have ended", async |_| are_ports_free(port).then_some(())).await;
-        let _cluster = RealCluster::start(port, "second");
+        let _cluster = RealCluster::start(port, "second", "");
         wait_for_bar(&page, "live").await;
+    });
+}
+
+#[test]
+#[ignore = "`cargo xtask test --all` installs the program first"]
+fn sixteen_tabs_work_and_the_next_is_told_why_it_does_not() {
+    journey_allowing_errors("live tabs", async |page: Page| {
+        let port =
+            (21_500..22_000).step_by(10).find(|port| are_ports_free(*port)).expect("some ports are free");
+        let _cluster = RealCluster::start(port, "tabs", "0123456789abcdef");
+        page.navigate(&format!("http://me:0123456789abcdef@127.0.0.1:{port}/")).await;
+        wait_for_bar(&page, "live").await;
+        // Seven pages are more than the browser has connections for. The other viewers need no page, which saves time.
+        let open = "const [count, done] = arguments;
+            window.sockets = Array.from({ length: count }, () => new WebSocket(`ws://${location.host}/run?follow`));
+            Promise.all(sockets.map(it => new Promise(heard => { it.onmessage = heard; }))).then(() => done(true));";
+        assert!(page.eval_async::<bool>(open, vec![json!(9)]).await);
+        let open_tab = async |showing: &str| {
+            page.eval::<bool>("return !!(window.tab = window.open(location.href))", vec![]).await;
+            let bar = &format!(
+                "return tab.document.querySelector('[data-showing={showing}]')?.textContent ?? null"
+            );
+            page.wait_for(showing, async |page| page.eval::<Option<String>>(bar, vec![]).await).await
+        };
+        for _ in 0..6 {
+            open_tab("live").await;
+        }
+        assert!(open_tab("waiting").await.contains("Too many pages"));
+        page.eval::<bool>("sockets[0].close(); return true", vec![]).await;
+        let is_live = "return !!tab.document.querySelector('[data-showing=live]')";
+        page.wait_for("the last tab", async |page| page.eval::<bool>(is_live, vec![]).await.then_some(()))
+            .await;
+        page.switch_to_window(0).await;
+        page.run_command_expecting("SET color blue", "→ OK").await;
     });
 }
 
