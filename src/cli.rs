@@ -7,6 +7,7 @@ mod figures;
 mod file;
 mod fuzz;
 mod json;
+mod judge;
 pub mod lesson;
 mod linearize;
 mod link;
@@ -18,6 +19,7 @@ mod search;
 #[cfg(feature = "servers")]
 mod servers;
 mod stop;
+mod tap;
 mod trace;
 pub mod verify;
 
@@ -78,6 +80,20 @@ enum Command {
     ///
     /// Exit status: 0 if all are linearizable, 1 if one is not or is undecided, 2 if any file cannot be read.
     Linearize(linearize::Linearize),
+    /// Makes the tests of MIT's Raft labs record their messages, for `judge`.
+    ///
+    /// Adds one file to the folder, and six lines to its labrpc.go. Your raft.go doesn't change. Then
+    /// `RAFT_TAP=logs go test` writes a log for each test.
+    ///
+    /// Exit status: 0 on success, 2 if labrpc.go isn't recognised or cannot be changed.
+    Tap(tap::Tap),
+    /// Names the first rule of the paper that your own Raft broke, from the messages of its test runs.
+    ///
+    /// Reads the logs that `tap` records, or that your own code writes as `docs/your-own-raft.md` describes. It says
+    /// only what the messages prove, so a run without a finding may still have a mistake.
+    ///
+    /// Exit status: 1 if a rule is broken, otherwise 2 if a log was read only in part or not at all, otherwise 0.
+    Judge(judge::Judge),
     /// Checks or renders lessons. Their format is described in `docs/lessons.md`.
     #[command(subcommand)]
     Lesson(lesson::Lesson),
@@ -160,6 +176,8 @@ pub fn main() -> ExitCode {
         Command::Repl(arguments) => repl::repl(&arguments),
         Command::Fuzz(arguments) => fuzz::fuzz(&arguments),
         Command::Linearize(arguments) => linearize::linearize(&arguments),
+        Command::Tap(arguments) => tap::tap(&arguments),
+        Command::Judge(arguments) => judge::judge(&arguments),
         Command::Lesson(arguments) => lesson::lesson(&arguments),
         Command::Verify(arguments) => verify::verify(&arguments),
         Command::Diff(arguments) => diff::diff(&arguments),

@@ -103,7 +103,8 @@ pub fn read_text_lossy(path: &Path, max_bytes: usize) -> Result<String, String> 
         .or_else(|_| decode(String::from_utf8_lossy(&bytes).into_owned().into_bytes()))
 }
 
-fn read_bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
+/// Reads a file; `-` is the standard input.
+pub fn read_bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read_limit = max_bytes as u64 + 1;
     let read = if path == Path::new("-") {

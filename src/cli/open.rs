@@ -1,5 +1,6 @@
 //! `raftarium open`: serves the page on this machine and opens it in the browser.
 
+mod log;
 mod site;
 
 use std::borrow::Cow;
@@ -79,10 +80,16 @@ pub fn open(arguments: &Open) -> ExitCode {
 fn serve(arguments: &Open) -> Result<(), String> {
     check_own_page()?;
     let path = arguments.file.as_deref();
-    let folder = path.and_then(lesson::read_lessons).transpose()?.and(arguments.file.clone());
-    let fragment = match folder {
-        Some(_) => FOLDER_QUERY.into(),
-        None => path.map_or(Ok(String::new()), encode_fragment)?,
+    let log = path.map_or(Ok(None), log::read)?;
+    let folder = path
+        .filter(|_| log.is_none())
+        .and_then(lesson::read_lessons)
+        .transpose()?
+        .and(arguments.file.clone());
+    let fragment = match (&log, &folder) {
+        (Some(log), _) => log.fragment.clone(),
+        (None, Some(_)) => FOLDER_QUERY.into(),
+        (None, None) => path.map_or(Ok(String::new()), encode_fragment)?,
     };
     let listener = listen(arguments.port)?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
@@ -91,9 +98,10 @@ fn serve(arguments: &Open) -> Result<(), String> {
     if !arguments.no_browser && open::that_detached(&address).is_err() {
         println!("No browser could be started: open the address yourself.");
     }
-    let find = move |path: &str| match &folder {
-        Some(folder) if path == FOLDER_FILE => Some(describe_folder(folder).into_bytes().into()),
-        Some(_) | None => find_file(path),
+    let find = move |path: &str| match (&log, &folder) {
+        (Some(log), _) if path == crate::foreign::SERVED_LOG_PATH => Some(log.bytes.clone().into()),
+        (_, Some(folder)) if path == FOLDER_FILE => Some(describe_folder(folder).into_bytes().into()),
+        _ => find_file(path),
     };
     site::serve(listener, find).map_err(|error| format!("the page can't be served: {error}"))
 }

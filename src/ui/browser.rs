@@ -8,6 +8,7 @@ pub(crate) mod files;
 pub(crate) mod focus;
 pub(crate) mod lessons;
 pub(crate) mod live;
+pub(crate) mod message_log;
 pub mod notes;
 pub mod picker;
 pub mod picture;

@@ -28,3 +28,4 @@ mod specimens;
 mod stories;
 mod styles;
 mod watchers;
+mod your_own_raft;

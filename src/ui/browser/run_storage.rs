@@ -6,7 +6,7 @@ use yew::Callback;
 
 use crate::export::history;
 use crate::script::file::MAX_SCRIPT_BYTES;
-use crate::ui::browser::{can_use_storage, fetching, files, picker, storage};
+use crate::ui::browser::{can_use_storage, fetching, files, message_log, picker, storage};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
@@ -155,10 +155,13 @@ fn store_run(name: &str, text: &str, model: &Model) -> Result<Vec<SavedRunInfo>,
     })
 }
 
-/// Reads a file and opens it as a run.
+/// Reads a file and opens it as a run, or as the message log of another Raft.
 pub fn import(file: File, send: Callback<Msg>) {
     let name = file.name();
     spawn_local(async move {
+        if message_log::is_log(&name, &file).await {
+            return message_log::open(name, &file, &send).await;
+        }
         let decoded = if file.size() > MAX_SCRIPT_BYTES as f64 {
             Err(format!("it is larger than {} MB", MAX_SCRIPT_BYTES >> 20))
         } else {

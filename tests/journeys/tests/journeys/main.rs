@@ -17,6 +17,7 @@ mod lecturer;
 mod lessons;
 mod live;
 mod marks;
+mod message_log;
 mod notes;
 mod opening;
 mod panic_recovery;

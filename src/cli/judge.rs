@@ -1,0 +1,160 @@
+//! `raftarium judge PATH…`: names the first broken rule in each message log of another Raft.
+
+mod report;
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use clap::Args;
+use indicatif::{ProgressBar, ProgressStyle};
+use rayon::prelude::*;
+
+use super::file;
+use super::output::Output;
+use crate::foreign::{Corrections, Rule, Run, Verdict};
+use crate::script::error::escaped;
+
+const MAX_LOG_BYTES: usize = 200 << 20;
+/// The number of logs that are judged at once. It bounds the memory, and lets results appear in order.
+const MAX_PARALLEL_LOGS: usize = 32;
+/// The number of files that the summary names for each rule.
+const MAX_LISTED_FILES: usize = 3;
+
+/// The arguments of `raftarium judge`.
+#[derive(Debug, Args)]
+pub struct Judge {
+    /// Logs, plain or gzip, or folders with *.jsonl and *.jsonl.gz; `-` is the standard input.
+    #[arg(required = true, value_name = "PATH")]
+    paths: Vec<PathBuf>,
+    /// Print one JSON object for each log.
+    #[arg(long)]
+    json: bool,
+    /// Say what your code calls an RPC or a field, as in `AppendEntries=SyncLog` or
+    /// `AppendEntries.prevLogIndex=Before`.
+    #[arg(long = "name", value_name = "PAPER=YOURS")]
+    names: Vec<String>,
+}
+
+/// What is kept of a judged log.
+struct Outcome {
+    name: String,
+    verdict: Verdict,
+    rule: Option<Rule>,
+    text: String,
+}
+
+/// Judges all logs, and prints each verdict and a summary.
+pub fn judge(arguments: &Judge) -> ExitCode {
+    let mut corrections = Corrections::default();
+    for name in &arguments.names {
+        let pair =
+            name.split_once('=').ok_or_else(|| "write it as AppendEntries.entries=YourField".to_owned());
+        if let Err(why) = pair.and_then(|(ours, theirs)| corrections.add(ours, theirs)) {
+            eprintln!("--name {}: {why}", escaped(name));
+            return ExitCode::from(2);
+        }
+    }
+    let logs: Vec<_> = arguments.paths.iter().flat_map(|path| find_logs(path)).collect();
+    let style = ProgressStyle::with_template("{bar:30} {pos} of {len} logs, {eta} left");
+    let bar = ProgressBar::new(logs.len() as u64)
+        .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
+    let (mut output, mut outcomes) = (Output::new(), Vec::new());
+    bar.tick();
+    for logs in logs.chunks(MAX_PARALLEL_LOGS) {
+        let judged = logs
+            .par_iter()
+            .map(|(path, error)| judge_file(path, error.clone(), &corrections, arguments.json));
+        let judged: Vec<Outcome> = judged.inspect(|_| bar.inc(1)).collect();
+        bar.suspend(|| {
+            judged.iter().for_each(|outcome| output.line(&outcome.text));
+            output.flush();
+        });
+        outcomes.extend(judged);
+    }
+    bar.finish_and_clear();
+    if !arguments.json {
+        output.line(summarize(&outcomes));
+    }
+    let has = |verdict| outcomes.iter().any(|outcome| outcome.verdict == verdict);
+    ExitCode::from(match has(Verdict::Broken) {
+        true => 1,
+        false if has(Verdict::PartlyRead) || has(Verdict::Unread) => 2,
+        false => 0,
+    })
+}
+
+/// Returns a file, or the logs in a folder and below it in the order of their names. A folder that can't be read or has
+/// no logs is returned with the reason.
+fn find_logs(path: &Path) -> Vec<(PathBuf, Option<String>)> {
+    if !path.is_dir() {
+        return vec![(path.into(), None)];
+    }
+    let (mut folders, mut logs) = (vec![path.to_owned()], Vec::new());
+    while let Some(folder) = folders.pop() {
+        match fs::read_dir(&folder).and_then(Iterator::collect::<Result<Vec<_>, _>>) {
+            Err(error) => logs.push((folder, Some(format!("cannot be read: {error}")))),
+            Ok(entries) => {
+                for entry in entries {
+                    let name = entry.file_name().to_string_lossy().to_lowercase();
+                    // A link to a folder isn't followed, because it may lead back here.
+                    if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+                        folders.push(entry.path());
+                    } else if name.ends_with(".jsonl") || name.ends_with(".jsonl.gz") {
+                        logs.push((entry.path(), None));
+                    }
+                }
+            }
+        }
+    }
+    logs.sort();
+    if logs.is_empty() {
+        logs.push((path.into(), Some("has no files that end in .jsonl or .jsonl.gz".into())));
+    }
+    logs
+}
+
+fn judge_file(path: &Path, error: Option<String>, corrections: &Corrections, is_json: bool) -> Outcome {
+    let bytes = error.map_or_else(|| file::read_bytes(path, MAX_LOG_BYTES), Err);
+    let run = bytes.and_then(|bytes| Run::judge(bytes, MAX_LOG_BYTES, corrections));
+    let name = escaped(&path.display().to_string());
+    Outcome {
+        verdict: run.as_ref().map_or(Verdict::Unread, Run::verdict),
+        rule: run.as_ref().ok().and_then(|run| Some(run.fault.as_ref()?.rule)),
+        text: match (&run, is_json) {
+            (_, true) => report::to_json(&path.display().to_string(), &run).to_string(),
+            (Ok(run), false) => report::describe(&name, run),
+            (Err(why), false) => format!("{name}: {why}"),
+        },
+        name,
+    }
+}
+
+/// Groups the runs by their first broken rule, the most frequent first.
+fn summarize(outcomes: &[Outcome]) -> String {
+    let mut groups: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    for outcome in outcomes {
+        groups.entry((outcome.verdict, outcome.rule)).or_default().push(&outcome.name);
+    }
+    let mut groups: Vec<_> = groups.into_iter().collect();
+    groups.sort_by_key(|((verdict, _), names)| (*verdict, std::cmp::Reverse(names.len())));
+    let mut lines = Vec::new();
+    if outcomes.len() > 1 {
+        lines.push(format!("\n{} runs:", outcomes.len()));
+        for ((verdict, rule), names) in &groups {
+            let title = rule.map_or(report::title(*verdict), |rule| rule.info().id);
+            let more = if names.len() > MAX_LISTED_FILES { ", …" } else { "" };
+            let listed = format!("{}{more}", names[..names.len().min(MAX_LISTED_FILES)].join(", "));
+            let listed = if *verdict == Verdict::Clean { "" } else { &listed };
+            lines.push(format!("{:6}  {title:24} {listed}", names.len()).trim_end().to_owned());
+        }
+    }
+    if outcomes.iter().any(|outcome| outcome.verdict == Verdict::Clean) {
+        lines.push("\nMessages don't show every mistake, and another run may take another path.".into());
+    }
+    if let Some(outcome) = outcomes.iter().find(|outcome| outcome.rule.is_some() && outcome.name != "-") {
+        lines.push(format!("\nTo watch a fault happen: raftarium open {}", outcome.name));
+    }
+    lines.join("\n")
+}

@@ -1,0 +1,418 @@
+// Added by `raftarium tap`; `raftarium tap --undo` removes it.
+//
+// With RAFT_TAP=folder, each test writes all messages of Raft to folder/TestName-PID-N.jsonl, for `raftarium judge`.
+// Without that variable nothing happens. Six lines in labrpc.go call the functions here. They are in the network, not in
+// ClientEnd.Call, which knows no sender, sees no crash, and misses the replies that are lost.
+
+package labrpc
+
+import (
+	"encoding/json"
+	"fmt"
+	"hash/fnv"
+	"log"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"runtime/debug"
+	"strings"
+	"sync"
+	"time"
+)
+
+// The log of an older network is closed, so that `go test -count 1000` doesn't run out of files.
+const tapMaxOpenLogs = 64
+
+type tapLife struct { // one server, from a start to a crash
+	name   string
+	server *Server
+	dead   bool
+}
+
+type tapEnd struct {
+	from      *tapLife // nil until its server starts
+	to        string
+	goroutine string // the one that connected it
+	drawn     bool   // whether its state is written as a link
+	up        bool
+}
+
+type tapCall struct {
+	id        int
+	end       *tapEnd
+	unwritten func() // writes a request whose sender isn't running, if it is ever delivered
+}
+
+type tapLog struct {
+	sync.Mutex
+	file    *os.File
+	began   time.Time
+	lines   int
+	ends    map[interface{}]*tapEnd
+	pending []*tapEnd // these belong to a server that is about to start
+	lives   map[string]*tapLife
+	calls   map[chan replyMsg]*tapCall
+	count   int
+	items   map[string]int
+}
+
+var (
+	tapFolder   = os.Getenv("RAFT_TAP")
+	tapMutex    sync.Mutex
+	tapLogs     = map[*Network]*tapLog{}
+	tapNetworks []*Network // those in tapLogs, the oldest first
+	tapRuns     int
+)
+
+// tapOpen begins the log of a network, unless it has one.
+func tapOpen(rn *Network) {
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	if tapFolder == "" || tapLogs[rn] != nil {
+		return
+	}
+	test := "run"
+	if m := regexp.MustCompile(`\.(Test\w+)[(.]`).FindSubmatch(debug.Stack()); m != nil {
+		test = string(m[1])
+	}
+	if err := os.MkdirAll(tapFolder, 0755); err != nil {
+		log.Fatalf("RAFT_TAP: %v", err)
+	}
+	file, err := os.Create(filepath.Join(tapFolder, fmt.Sprintf("%s-%d-%d.jsonl", test, os.Getpid(), tapRuns)))
+	if err != nil {
+		log.Fatalf("RAFT_TAP: %v", err)
+	}
+	t := &tapLog{file: file, began: time.Now(), ends: map[interface{}]*tapEnd{}, lives: map[string]*tapLife{},
+		calls: map[chan replyMsg]*tapCall{}, items: map[string]int{}}
+	t.line("run", `"format":1,"name":%s`, tapJSON(test))
+	tapRuns++
+	tapLogs[rn], tapNetworks = t, append(tapNetworks, rn)
+	if len(tapNetworks) > tapMaxOpenLogs {
+		tapLogs[tapNetworks[0]].file.Close()
+		delete(tapLogs, tapNetworks[0])
+		tapNetworks[0], tapNetworks = nil, tapNetworks[1:]
+	}
+}
+
+// tapWith runs f while it alone holds the log of this network. It does nothing if there is none.
+func tapWith(rn *Network, f func(t *tapLog)) {
+	tapMutex.Lock()
+	t := tapLogs[rn]
+	tapMutex.Unlock()
+	if t != nil {
+		t.Lock()
+		defer t.Unlock()
+		f(t)
+	}
+}
+
+// line uses one write, so that a panic or log.Fatal loses nothing. If a write fails, the judge sees the gap in "seq".
+func (t *tapLog) line(event, format string, args ...interface{}) {
+	t.lines++
+	fmt.Fprintf(t.file, "{\"at\":%d,\"seq\":%d,\"event\":%q,%s}\n",
+		time.Since(t.began)/time.Microsecond, t.lines, event, fmt.Sprintf(format, args...))
+}
+
+func tapJSON(value interface{}) []byte {
+	text, _ := json.Marshal(value)
+	return text
+}
+
+// tapGoroutine returns the number in "goroutine 7 [running]:".
+func tapGoroutine() string {
+	stack := make([]byte, 40)
+	return strings.Fields(string(stack[:runtime.Stack(stack, false)]))[1]
+}
+
+func tapConnect(rn *Network, end, server interface{}) {
+	tapOpen(rn)
+	tapWith(rn, func(t *tapLog) {
+		e := &tapEnd{to: fmt.Sprint(server), goroutine: tapGoroutine()}
+		t.ends[end], t.pending = e, append(t.pending, e)
+	})
+}
+
+func tapLink(rn *Network, end interface{}, up bool) {
+	tapWith(rn, func(t *tapLog) {
+		if e := t.ends[end]; e != nil && e.drawn && !e.from.dead && e.up != up {
+			e.up = up
+			t.line("link", `"from":%s,"to":%s,"up":%v`, tapJSON(e.from.name), tapJSON(e.to), up)
+		}
+	})
+}
+
+// tapServer notes that a server starts, or with nil that it crashes.
+func tapServer(rn *Network, server interface{}, rs *Server) {
+	tapWith(rn, func(t *tapLog) {
+		name := fmt.Sprint(server)
+		if old := t.lives[name]; old != nil && !old.dead {
+			old.dead = true
+			t.line("crash", `"server":%s`, tapJSON(name))
+		}
+		if life := (&tapLife{name: name, server: rs}); rs != nil && t.adopt(life) {
+			t.lives[name] = life
+			t.line("start", `"server":%s`, tapJSON(name))
+		}
+	})
+}
+
+// adopt gives a server the ends that were connected since the last start, and returns whether it has peers. If several
+// servers start at once, each gets those of its own goroutine.
+func (t *tapLog) adopt(life *tapLife) bool {
+	goroutine, connectedHere := tapGoroutine(), false
+	for _, e := range t.pending {
+		connectedHere = connectedHere || e.goroutine == goroutine && e.to == life.name
+	}
+	others, newest := []*tapEnd{}, map[string]*tapEnd{}
+	for _, e := range t.pending {
+		if connectedHere && e.goroutine != goroutine {
+			others = append(others, e)
+		} else {
+			e.from, newest[e.to] = life, e
+		}
+	}
+	t.pending = others
+	delete(newest, life.name)
+	for _, e := range newest {
+		e.drawn = true
+	}
+	return len(newest) > 0
+}
+
+// tapSend writes a request, and returns it with a channel that lets the tap see its outcome.
+func tapSend(rn *Network, req reqMsg) reqMsg {
+	if tapFolder == "" || !strings.HasPrefix(req.svcMeth, "Raft.") {
+		return req
+	}
+	body := tapDecode(req.args)
+	tapWith(rn, func(t *tapLog) {
+		e := t.ends[req.endname]
+		if e == nil {
+			return
+		}
+		t.count++
+		call, caller, ours := &tapCall{id: t.count, end: e}, req.replyCh, make(chan replyMsg)
+		t.calls[ours], req.replyCh = call, ours
+		rpc := tapJSON(strings.TrimPrefix(req.svcMeth, "Raft."))
+		call.unwritten = func() {
+			// A crashed server's goroutines run on, and some testers deliver what they send.
+			ghost := map[bool]string{true: `"ghost":true,`}[e.from.dead]
+			t.line("send", `"id":%d,"from":%s,"to":%s,"rpc":%s,%s"body":%s`,
+				call.id, tapJSON(e.from.name), tapJSON(e.to), rpc, ghost, t.text(body))
+			call.unwritten = nil
+		}
+		if e.from != nil && !e.from.dead {
+			call.unwritten()
+		}
+		go func() {
+			reply := <-ours
+			t.Lock()
+			if call.unwritten == nil {
+				t.line(map[bool]string{true: "return", false: "lost"}[reply.ok], `"id":%d`, call.id)
+			}
+			// A handler that has not begun yet still needs the call.
+			time.AfterFunc(time.Minute, func() { t.Lock(); delete(t.calls, ours); t.Unlock() })
+			t.Unlock()
+			caller <- reply
+		}()
+	})
+	return req
+}
+
+// tapHandle writes that a handler begins, and returns a channel that writes its reply before it passes it on.
+func tapHandle(rn *Network, req reqMsg, rs *Server, replies chan replyMsg) chan replyMsg {
+	ours := replies
+	tapWith(rn, func(t *tapLog) {
+		call := t.calls[req.replyCh]
+		if call == nil || call.end.from == nil {
+			return
+		}
+		if call.unwritten != nil {
+			call.unwritten()
+		}
+		t.line("receive", `"id":%d`, call.id)
+		life := t.lives[call.end.to]
+		ours = make(chan replyMsg)
+		go func() {
+			reply := <-ours
+			body := tapDecode(reply.reply)
+			t.Lock()
+			if reply.ok && life != nil && life.server == rs && !life.dead { // a crashed server's answer promises nothing
+				t.line("reply", `"id":%d,"body":%s`, call.id, t.text(body))
+			}
+			t.Unlock()
+			replies <- reply
+		}()
+	})
+	return ours
+}
+
+// text writes a body. Leaders send the same entries again and again, so the items of a list
+// of more than three are written once, and the list becomes {"$items":[first,last,first,last…]}.
+func (t *tapLog) text(body interface{}) []byte {
+	if fields, ok := body.(map[string]interface{}); ok {
+		for name, value := range fields {
+			if list, ok := value.([]interface{}); ok && len(list) > 3 {
+				runs := []int{}
+				for _, item := range list {
+					text := tapJSON(item)
+					n, known := t.items[string(text)]
+					if !known {
+						n = len(t.items)
+						t.items[string(text)] = n
+						t.line("item", `"n":%d,"value":%s`, n, text)
+					}
+					if len(runs) > 0 && runs[len(runs)-1] == n-1 {
+						runs[len(runs)-1] = n
+					} else {
+						runs = append(runs, n, n)
+					}
+				}
+				fields[name] = map[string][]int{"$items": runs}
+			}
+		}
+	}
+	return tapJSON(body)
+}
+
+// The network has only gob's bytes: since 2026 each server is a process of its own. Gob describes
+// its own types, so the rest of this file reads it without knowing yours.
+
+type tapType struct {
+	key, elem int // of a map or a list
+	names     []string
+	fields    []int
+}
+
+type tapGob struct {
+	data  []byte
+	types map[int]*tapType
+}
+
+func tapDecode(data []byte) (body interface{}) {
+	defer func() { recover() }()         // an unreadable body is null
+	g := &tapGob{data, map[int]*tapType{ // the types with which gob describes types
+		16: {names: []string{"list", "list", "struct", "map", "raw", "raw", "raw"}, fields: []int{17, 19, 20, 23, 24, 24, 24}},
+		17: {names: []string{"", "elem", ""}, fields: []int{18, 2, 2}},
+		18: {names: []string{"", ""}, fields: []int{6, 2}},
+		19: {names: []string{"", "elem"}, fields: []int{18, 2}},
+		20: {names: []string{"", "fields"}, fields: []int{18, 22}},
+		21: {names: []string{"name", "id"}, fields: []int{6, 2}},
+		22: {elem: 21},
+		23: {names: []string{"", "key", "elem"}, fields: []int{18, 2, 2}},
+		24: {names: []string{""}, fields: []int{18}},
+	}}
+	g.uint()
+	return g.whole(g.typeID())
+}
+
+func (g *tapGob) take(n uint64) []byte {
+	b := g.data[:n]
+	g.data = g.data[n:]
+	return b
+}
+
+func (g *tapGob) uint() uint64 {
+	first := g.take(1)[0]
+	if first < 128 {
+		return uint64(first)
+	}
+	n := uint64(0)
+	for _, b := range g.take(256 - uint64(first)) {
+		n = n<<8 | uint64(b)
+	}
+	return n
+}
+
+func (g *tapGob) int() int {
+	n := g.uint()
+	return int(n>>1) ^ -int(n&1)
+}
+
+// typeID reads descriptions of types until a value begins.
+func (g *tapGob) typeID() int {
+	for {
+		id := g.int()
+		if id >= 0 {
+			return id
+		}
+		for kind, value := range g.value(16).(map[string]interface{}) {
+			if about, ok := value.(map[string]interface{}); ok && kind != "raw" {
+				t := &tapType{}
+				t.key, _ = about["key"].(int)
+				t.elem, _ = about["elem"].(int)
+				fields, _ := about["fields"].([]interface{})
+				for _, f := range fields {
+					t.names = append(t.names, f.(map[string]interface{})["name"].(string))
+					t.fields = append(t.fields, f.(map[string]interface{})["id"].(int))
+				}
+				g.types[-id] = t
+			}
+		}
+		g.uint()
+	}
+}
+
+func (g *tapGob) whole(id int) interface{} {
+	if t := g.types[id]; t == nil || t.elem != 0 {
+		g.uint() // a value that is no struct is sent as field 0
+	}
+	return g.value(id)
+}
+
+func (g *tapGob) value(id int) interface{} {
+	t := g.types[id]
+	switch {
+	case id == 1:
+		return g.uint() != 0
+	case id == 2:
+		return g.int()
+	case id == 3 || id == 4: // a float stays as its bits
+		return g.uint()
+	case id == 8:
+		if len(g.take(g.uint())) == 0 {
+			return nil
+		}
+		id = g.typeID()
+		g.uint()
+		return g.whole(id)
+	case t == nil: // text and bytes; long ones become a hash
+		b := g.take(g.uint())
+		if id == 6 && len(b) <= 48 {
+			return string(b)
+		}
+		h := fnv.New32a()
+		h.Write(b)
+		return fmt.Sprintf("#%08x", h.Sum32())
+	case t.elem != 0:
+		list, pairs := []interface{}{}, map[string]interface{}{}
+		for n := g.uint(); n > 0; n-- {
+			if t.key == 0 {
+				list = append(list, g.value(t.elem))
+			} else {
+				key := fmt.Sprint(g.value(t.key))
+				pairs[key] = g.value(t.elem)
+			}
+		}
+		if t.key != 0 {
+			return pairs
+		}
+		return list
+	}
+	fields := map[string]interface{}{}
+	for i, name := range t.names { // gob leaves out zeros
+		fields[name] = tapZeros[t.fields[i]]
+	}
+	for i := int(g.uint()) - 1; i >= 0; {
+		fields[t.names[i]] = g.value(t.fields[i])
+		step := int(g.uint())
+		if step == 0 {
+			break
+		}
+		i += step
+	}
+	return fields
+}
+
+var tapZeros = map[int]interface{}{1: false, 2: 0, 3: 0, 4: 0, 6: ""}

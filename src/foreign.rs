@@ -1,0 +1,201 @@
+//! Judges the message log of somebody else's Raft: which rule of the paper do the messages prove broken first?
+//!
+//! `docs/your-own-raft.md` describes the format and the checks. `reader` reads the lines, with `names` and `bodies` for
+//! the author's fields. `counting` converts their indexes, and `judge` infers and checks. Nothing here uses our own
+//! core, so that core can test it.
+
+mod bodies;
+mod counting;
+mod entries;
+mod evidence;
+mod json;
+mod judge;
+pub(crate) mod log;
+mod names;
+mod progress;
+mod reader;
+mod rules;
+#[cfg(feature = "app")]
+pub(crate) mod scene;
+mod spans;
+mod unpack;
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+pub(crate) use judge::Fault;
+pub(crate) use names::{Corrections, Matching};
+pub(crate) use progress::Progress;
+pub(crate) use reader::is_log;
+#[cfg(feature = "cli")]
+pub(crate) use rules::Rule;
+
+use counting::Counting;
+use judge::Judge;
+use log::{Event, Log, Rpc, ServerId, StepId};
+
+/// The number of spans that any log may need. Each 16 bytes of it allow one more, which keeps the time linear.
+const BASE_WORK: usize = 4_000_000;
+
+/// The largest log that the page opens, when unpacked. It judges the log again for each step that it draws.
+pub(crate) const MAX_PAGE_BYTES: usize = 20 << 20;
+/// The number of bytes at the beginning of a file in which [`is_log`] looks for an event.
+pub(crate) const SNIFFED_BYTES: usize = 64 << 10;
+/// The page fetches a log from this path if its address ends in this prefix and the log's name.
+pub(crate) const SERVED_LOG_PATH: &str = "message-log";
+pub(crate) const SERVED_LOG_PREFIX: &str = "#log=";
+
+/// A log and its verdict.
+#[derive(Debug)]
+pub(crate) struct Run {
+    pub log: Log,
+    /// The first fault; `None` if the messages prove none.
+    pub fault: Option<Fault>,
+    /// What wasn't read or judged, and why, as parts of a sentence.
+    pub limits: Vec<String>,
+    #[cfg(feature = "app")]
+    counting: Counting,
+    /// The step at which judging stopped; `None` if it went to the end.
+    #[cfg(feature = "app")]
+    judged_to: Option<StepId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Verdict {
+    Broken,
+    /// All was read, and it proves no fault. That doesn't make the code correct.
+    Clean,
+    PartlyRead,
+    /// No message of Raft was understood.
+    Unread,
+}
+
+/// The result of judging a log in one reading.
+struct Trial {
+    counting: Counting,
+    fault: Option<Fault>,
+    score: (usize, usize),
+    stop: Option<(StepId, &'static str)>,
+}
+
+impl Run {
+    /// Reads and judges a file, plain or gzip, that has at most `max_bytes` when unpacked.
+    ///
+    /// # Errors
+    /// If it is too large, or no message log. The message continues a sentence that begins with the file's name.
+    pub(crate) fn judge(file: Vec<u8>, max_bytes: usize, corrections: &Corrections) -> Result<Run, String> {
+        let log = reader::read(unpack::unpack(file, max_bytes)?, corrections)?;
+        let (clusters, readings) = (log.clusters(), Counting::readings(&log));
+        let mut best = Trial::run(&log, &clusters, readings[0], None);
+        // A fault may be just our misreading. Believe the reading with the fewest impossible positions.
+        for counting in &readings[1..] {
+            if best.fault.is_some() {
+                let trial = Trial::run(&log, &clusters, *counting, Some(best.score));
+                best = if trial.score < best.score { trial } else { best };
+            }
+        }
+        let stop =
+            best.stop.map(|(step, why)| format!("stopped at line {}, because {why}", log.steps[step].line));
+        let mut limits: Vec<String> = stop.or(log.stop.clone()).into_iter().collect();
+        let doubt = log.doubt.or(best.counting.begins_late.then_some("its servers begin with entries"));
+        limits.extend(doubt.map(|why| format!("some checks are off, because {why}")));
+        Ok(Run {
+            log,
+            fault: best.fault,
+            limits,
+            #[cfg(feature = "app")]
+            counting: best.counting,
+            #[cfg(feature = "app")]
+            judged_to: best.stop.map(|(step, _)| step),
+        })
+    }
+
+    pub(crate) fn verdict(&self) -> Verdict {
+        let is_read = |rpc| matches!(rpc, Rpc::Vote | Rpc::Append | Rpc::Snapshot);
+        match self.fault {
+            Some(_) => Verdict::Broken,
+            None if !self.log.calls.iter().any(|call| is_read(call.rpc)) => Verdict::Unread,
+            None if self.limits.is_empty() && self.unread().is_empty() => Verdict::Clean,
+            None => Verdict::PartlyRead,
+        }
+    }
+
+    /// Returns the RPCs and fields that weren't understood.
+    pub(crate) fn unread(&self) -> Vec<String> {
+        let mut unread: Vec<String> = self.log.matchings.iter().flat_map(Matching::unread).collect();
+        unread.sort();
+        unread.dedup();
+        unread
+    }
+
+    pub(crate) fn progress(&self) -> Progress {
+        Progress::of(&self.log)
+    }
+}
+
+impl Trial {
+    /// Judges each cluster of a log. Gives up once the score is no better than `rival`.
+    fn run(log: &Log, clusters: &[ServerId], counting: Counting, rival: Option<(usize, usize)>) -> Trial {
+        let mut trial = Trial { counting, fault: None, score: (counting.handicap, 0), stop: None };
+        let (mut judges, mut work) = (BTreeMap::new(), 0);
+        for step in 0..log.steps.len() {
+            let Some(cluster) = log.server_at(step).map(|server| clusters[server]) else { continue };
+            let size = || clusters.iter().filter(|other| **other == cluster).count();
+            let judge = judges.entry(cluster).or_insert_with(|| Judge::new(log, counting, size()));
+            judge.step(step);
+            let score = std::mem::take(&mut judge.score);
+            trial.score = (trial.score.0 + score.0, trial.score.1 + score.1);
+            trial.fault = trial.fault.or_else(|| judge.first_fault.clone());
+            work += std::mem::take(&mut judge.work);
+            let is_too_long = work > BASE_WORK + log.text.len() / 16;
+            let stop = judge
+                .stop
+                .or(is_too_long.then_some("its requests repeat too many entries of different terms"));
+            trial.stop = stop.map(|why| (step, why));
+            if stop.is_some() || rival.is_some_and(|rival| trial.score >= rival) {
+                break;
+            }
+        }
+        trial
+    }
+}
+
+impl Log {
+    /// Returns a server that takes part in a step; `None` for a link.
+    fn server_at(&self, step: StepId) -> Option<ServerId> {
+        match self.steps[step].event {
+            Event::Start(id) | Event::Crash(id) => Some(id),
+            _ => self.call_at(step).map(|call| call.from),
+        }
+    }
+}
+
+/// Adds to the refusal of a large log that the command line has a higher limit than the page.
+pub(crate) fn name_page_limit(why: String) -> String {
+    match why.starts_with("has more than") {
+        true => format!("{why}, the limit of the page; `raftarium judge` reads up to 200 MiB"),
+        false => why,
+    }
+}
+
+/// Formats microseconds as seconds.
+pub(crate) fn seconds(micros: u64) -> String {
+    format!("{}.{:03} s", micros / 1_000_000, micros / 1_000 % 1_000)
+}
+
+/// Makes a name from a log safe to print, and short.
+fn printable(name: &str) -> String {
+    shorten(name, 60)
+}
+
+/// Cuts a text after `max` characters, and replaces those that would control a terminal or turn the text around.
+fn shorten(text: &str, max: usize) -> String {
+    let is_unsafe = |letter: char| {
+        letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    };
+    let mut letters = text.chars().map(|letter| if is_unsafe(letter) { '\u{fffd}' } else { letter });
+    let short: String = letters.by_ref().take(max).collect();
+    if letters.next().is_some() { short + "…" } else { short }
+}

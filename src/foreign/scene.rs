@@ -1,0 +1,189 @@
+//! What the messages show about a cluster after one step, for drawing. What they don't show is `None` or unknown.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Run;
+use super::judge::server::Server;
+use super::judge::{Judge, entry_key};
+use super::log::{CallId, Event, Index, ServerId, StepId, Term};
+
+/// The number of indexes in a scene.
+pub(crate) const COLUMNS: Index = 10;
+/// The number of steps whose terms a scene remembers.
+pub(crate) const HISTORY_STEPS: usize = 48;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    /// No message since its start shows a role in its highest known term.
+    Unknown,
+    Follower,
+    /// With the votes that have arrived, its own included.
+    Candidate(usize),
+    Leader,
+}
+
+/// What is known of one index of a log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cell {
+    /// The server has sent or confirmed an entry of this term, and nothing can have removed it.
+    Held(Term),
+    /// It may have stored an entry of this term.
+    Maybe(Term),
+    Unknown,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ServerScene {
+    pub id: ServerId,
+    pub is_down: bool,
+    /// Its term is at least this.
+    pub term: Option<Term>,
+    /// Its vote in that term.
+    pub vote: Option<ServerId>,
+    pub role: Role,
+    /// The highest commit index that it has announced as leader of that term, in the author's numbers.
+    pub commit: Option<Index>,
+    /// Its log from [`Scene::first_index`] on.
+    pub cells: Vec<Cell>,
+    /// Its term after each of the latest steps, the newest last; `None` while it is down or unknown.
+    pub terms: Vec<Option<Term>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Scene {
+    pub servers: Vec<ServerScene>,
+    pub majority: usize,
+    /// The index of the first cell, in the author's numbers.
+    pub first_index: Index,
+    /// Whether there are indexes before that.
+    pub has_earlier: bool,
+    /// The links that are down, as sender and receiver.
+    pub cuts: BTreeSet<(ServerId, ServerId)>,
+    /// For each sender and receiver, the latest call that has not ended.
+    pub calls: Vec<CallId>,
+}
+
+impl Run {
+    /// Returns the step at which to open the run: the one before the fault, or the last commit, or the last one.
+    pub(crate) fn opening_step(&self) -> StepId {
+        let before_fault = self.fault.as_ref().map(|fault| fault.step.saturating_sub(1));
+        before_fault.or_else(|| self.progress().last_commit).unwrap_or(self.log.steps.len().saturating_sub(1))
+    }
+
+    /// Returns the scene after the step `now`. Of several clusters it shows the one with the fault, or else the one of
+    /// that step. The logs show the indexes that the step is about, or `pages` of [`COLUMNS`] further on.
+    pub(crate) fn scene(&self, now: StepId, pages: Index) -> Scene {
+        let (log, clusters) = (&self.log, self.log.clusters());
+        let anchor = self.fault.as_ref().map(|fault| fault.server).or_else(|| log.server_at(now));
+        let members: Vec<ServerId> =
+            (0..clusters.len()).filter(|id| clusters[*id] == clusters[anchor.unwrap_or(0)]).collect();
+        let mut judge = Judge::new(log, self.counting, members.len());
+        let has_links = log.steps.iter().any(|step| matches!(step.event, Event::Link { .. }));
+        let (mut cuts, mut calls, mut terms) =
+            (BTreeSet::new(), BTreeMap::new(), vec![Vec::new(); members.len()]);
+        for step in 0..=now {
+            let is_member = log.server_at(step).is_some_and(|id| members.contains(&id));
+            match log.steps[step].event {
+                Event::Link { from, to, is_up: true } => _ = cuts.remove(&(from, to)),
+                Event::Link { from, to, is_up: false } => _ = cuts.insert((from, to)),
+                Event::Start(id) if has_links => cuts.extend(members.iter().map(|to| (id, *to))),
+                Event::Send(id) | Event::Receive(id) | Event::Reply(id) if is_member => {
+                    calls.insert((log.calls[id].from, log.calls[id].to), id);
+                }
+                _ => {}
+            }
+            // Beyond the point at which judging stopped, the work is no longer bounded.
+            if is_member && self.judged_to.is_none_or(|last| step <= last) {
+                judge.step(step);
+            }
+            if step + HISTORY_STEPS > now {
+                let term =
+                    |id| Some(judge.servers.get(id).filter(|server: &&Server| !server.is_down)?.bound?.0);
+                terms.iter_mut().zip(&members).for_each(|(terms, id)| terms.push(term(id)));
+            }
+        }
+        let first = (self.last_shown_index(&judge, now) + pages * COLUMNS - COLUMNS + 1).max(1);
+        let describe =
+            |(id, terms): (&ServerId, _)| ServerScene { terms, ..self.describe_server(&judge, *id, first) };
+        Scene {
+            servers: members.iter().zip(terms).map(describe).collect(),
+            majority: members.len() / 2 + 1,
+            first_index: self.counting.own_index(first),
+            has_earlier: first > 1,
+            cuts,
+            calls: calls
+                .into_values()
+                .filter(|id| log.calls[*id].ended.is_none_or(|ended| ended >= now))
+                .collect(),
+        }
+    }
+
+    /// Returns the last index to show: near the one that the fault is about, or else after the longest log.
+    fn last_shown_index(&self, judge: &Judge, now: StepId) -> Index {
+        let near = self.fault.as_ref().filter(|fault| fault.step.abs_diff(now) <= HISTORY_STEPS);
+        let position = near.and_then(|fault| self.log.call_at(fault.step)?.position);
+        let longest = || {
+            judge
+                .servers
+                .values()
+                .filter_map(|server| server.held.within(1, Index::MAX).next())
+                .map(|span| span.last)
+                .max()
+        };
+        position
+            .map(|position| self.counting.index(position.index) + 3)
+            .or_else(|| Some(longest()? + 1))
+            .unwrap_or(0)
+            .max(COLUMNS)
+    }
+
+    fn describe_server(&self, judge: &Judge, id: ServerId, first: Index) -> ServerScene {
+        let unseen = Server::default();
+        let server = judge.servers.get(&id).unwrap_or(&unseen);
+        let term = server.bound.map(|(term, _)| term);
+        let is_recent = |step: &StepId| *step > server.started && !server.is_down;
+        let led = term
+            .and_then(|term| judge.leaderships.get(&term))
+            .filter(|led| led.leader == id && is_recent(&led.first));
+        let accepted = server.last_accepted.filter(is_recent).and_then(|step| self.log.call_at(step));
+        let has_voted_for_other = |term| server.votes.get(&term).is_some_and(|(vote, _)| *vote != id);
+        let role = match term {
+            _ if server.last_led.is_some_and(|(led, step)| Some(led) == term && is_recent(&step)) => {
+                Role::Leader
+            }
+            _ if accepted.is_some_and(|call| Some(call.term) == term) => Role::Follower,
+            Some(term) if server.campaigns.get(&term).is_some_and(is_recent) => {
+                Role::Candidate(1 + judge.grants.get(&(id, term)).map_or(0, BTreeMap::len))
+            }
+            Some(term) if has_voted_for_other(term) && !server.is_down => Role::Follower,
+            _ => Role::Unknown,
+        };
+        // Once it has broken a rule, the others may not hold for it either.
+        let is_blamed = judge.first_fault.as_ref().is_some_and(|fault| fault.server == id);
+        let cell = |index| match server.held.get(index) {
+            Some(held) if is_blamed => Cell::Maybe(held.term),
+            Some(held) => Cell::Held(held.term),
+            None => server.newest_offer(index).map_or(Cell::Unknown, Cell::Maybe),
+        };
+        ServerScene {
+            id,
+            is_down: server.is_down,
+            term,
+            vote: term.and_then(|term| Some(server.votes.get(&term)?.0)),
+            role,
+            commit: led.filter(|led| led.announced > 0).map(|led| self.counting.own_index(led.announced)),
+            cells: (first..first + COLUMNS).map(cell).collect(),
+            terms: Vec::new(),
+        }
+    }
+}
+
+impl Server {
+    /// Returns the highest term of an entry that it may have stored at this index.
+    fn newest_offer(&self, index: Index) -> Option<Term> {
+        self.offered.within(i64::MIN, i64::MAX).find_map(|span| {
+            let term = span.first.div_euclid(entry_key(1, 0));
+            (span.first..=span.last).contains(&entry_key(term, index)).then_some(term)
+        })
+    }
+}

@@ -1,0 +1,336 @@
+//! Judges random runs of our own core, written as other people would write them, and with their steps torn apart.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use super::judge;
+use crate::foreign::{Run, Verdict};
+use crate::raft::message::Message;
+use crate::raft::rules::Rule;
+use crate::raft::{Index, ServerId, Term};
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail, Trigger};
+use crate::sim::packet::{Body, MessageId, Packet};
+use crate::sim::statement::{Party, Statement};
+use crate::world::{Dice, World};
+
+const EVENTS: usize = 500;
+
+/// One author's habits.
+struct Style {
+    /// What is added to each index, and the index of an empty log.
+    offset: i64,
+    empty: i64,
+    /// What is added to each term.
+    lift: i64,
+    /// An index into the alternatives of [`Style::rename`].
+    names: usize,
+    has_codes: bool,
+    has_items: bool,
+    states_match: bool,
+}
+
+impl Style {
+    fn random(dice: &mut Dice) -> Style {
+        let (offset, empty) = dice.pick(&[(0, 0), (0, 0), (-1, -1), (1, 1), (0, -1), (-1, 0)]);
+        let (lift, names) = (dice.pick(&[0, 0, -1, 1]), dice.throw(3) as usize);
+        Style {
+            offset,
+            empty,
+            lift,
+            names,
+            has_codes: dice.one_in(4),
+            has_items: dice.one_in(2),
+            states_match: dice.one_in(2),
+        }
+    }
+
+    fn index(&self, index: Index) -> i64 {
+        if index.0 == 0 { self.empty } else { index.0 as i64 + self.offset }
+    }
+
+    fn term(&self, term: Term) -> i64 {
+        term.0 as i64 + self.lift
+    }
+
+    fn rename(&self, text: &str) -> String {
+        let names = [
+            ["AppendEntries", "append_entries", "AppendEntryHandler"],
+            ["RequestVote", "request_vote", "RequestVoteHandler"],
+            ["PrevLogIndex", "prev_log_index", "PreLogIndex"],
+            ["LastLogIndex", "last_log_index", "LastIndex"],
+            ["Entries", "entries", "LogEntries"],
+            ["Term", "term", "CurrentTerm"],
+        ];
+        names.iter().fold(text.into(), |text, names| {
+            text.replace(&format!("\"{}\"", names[0]), &format!("\"{}\"", names[self.names]))
+        })
+    }
+}
+
+/// Turns events into lines.
+struct Writer {
+    style: Style,
+    lines: Vec<Value>,
+    /// The requests that were written, and the request of each reply.
+    calls: BTreeMap<MessageId, u64>,
+    /// The requests that have arrived and wait for their reply, the oldest first.
+    handlers: Vec<Packet>,
+    items: BTreeMap<String, usize>,
+    /// The latest message before each server's latest crash.
+    crashes: BTreeMap<Party, MessageId>,
+}
+
+impl Writer {
+    fn request(&mut self, message: &Message) -> Option<Value> {
+        let style = &self.style;
+        let mut body = match message {
+            Message::RequestVote(m) | Message::PreVote(m) => {
+                json!({"LastLogIndex": style.index(m.last_log_index), "LastLogTerm": style.term(m.last_log_term)})
+            }
+            Message::AppendEntries(m) => {
+                let entry = |entry: &crate::raft::log::Entry| json!({"Term": style.term(entry.term), "Command": format!("{:?}", entry.payload)});
+                let mut entries: Value = m.entries.iter().map(entry).collect();
+                if let Some(list) = entries.as_array().filter(|list| style.has_items && list.len() > 1) {
+                    let number = |entry: &Value| {
+                        let next = self.items.len();
+                        let n = *self.items.entry(entry.to_string()).or_insert(next);
+                        self.lines
+                            .extend((n == next).then(|| json!({"event": "item", "n": n, "value": entry})));
+                        [n, n]
+                    };
+                    entries = json!({"$items": list.iter().flat_map(number).collect::<Vec<_>>()});
+                }
+                let (index, term) = (style.index(m.prev_log_index), style.term(m.prev_log_term));
+                json!({"PrevLogIndex": index, "PrevLogTerm": term, "Entries": entries, "LeaderCommit": style.index(m.leader_commit)})
+            }
+            Message::InstallSnapshot(m) => {
+                json!({"LastIncludedIndex": style.index(m.last_included_index), "LastIncludedTerm": style.term(m.last_included_term)})
+            }
+            _ => return None,
+        };
+        body["Term"] = style.term(message.term()).into();
+        Some(body)
+    }
+
+    fn reply(&self, message: &Message) -> Option<Value> {
+        let mut body = match message {
+            Message::RequestVoteReply(m) | Message::PreVoteReply(m) => json!({"VoteGranted": m.vote_granted}),
+            Message::AppendEntriesReply(m) if self.style.has_codes => {
+                json!({"Success": u8::from(!m.success)})
+            }
+            Message::AppendEntriesReply(m) => json!({"Success": m.success}),
+            Message::InstallSnapshotReply(_) => json!({}),
+            _ => return None,
+        };
+        if let (Message::AppendEntriesReply(m), true) = (message, self.style.states_match) {
+            body["MatchIndex"] = self.style.index(m.match_index).into();
+        }
+        body["Term"] = self.style.term(message.term()).into();
+        Some(body)
+    }
+
+    fn send(&mut self, packet: &Packet) {
+        let Body::Server(message) = &packet.body else { return };
+        if let Some(body) = self.request(message) {
+            let (from, to) = (packet.from.to_string(), packet.to.to_string());
+            self.calls.insert(packet.id, packet.id.0);
+            // A copy may be made after its sender has crashed.
+            let is_ghost =
+                packet.copy_of.is_some_and(|original| self.crashes.get(&packet.from) >= Some(&original));
+            self.lines.push(json!({"event": "send", "id": packet.id.0, "from": from, "to": to, "rpc": message.kind(), "ghost": is_ghost, "body": body}));
+        } else if let Some(original) = packet.copy_of {
+            self.calls.extend(self.calls.get(&original).map(|call| (packet.id, *call)));
+        } else if let Some(body) = self.reply(message) {
+            let is_answered = |request: &Packet| {
+                let Body::Server(asked) = &request.body else { return false };
+                (request.from, request.to) == (packet.to, packet.from)
+                    && message.kind().strip_suffix("Reply") == Some(asked.kind())
+            };
+            let request =
+                self.handlers.remove(self.handlers.iter().position(is_answered).expect("a request"));
+            self.calls.insert(packet.id, request.id.0);
+            self.lines.push(json!({"event": "reply", "id": request.id.0, "body": body}));
+        }
+    }
+
+    fn write(&mut self, event: &Event) {
+        let arrived = match &event.trigger {
+            Trigger::Arrival(packet) => Some(packet),
+            Trigger::Act(statement) if matches!(**statement, Statement::Deliver(_)) => event.handled.as_ref(),
+            _ => None,
+        };
+        let is_lost = |packet: &Packet| {
+            event.news.iter().any(|news| matches!(news, EventDetail::Lost(lost, _) if lost.id == packet.id))
+        };
+        if let Some((packet, call)) = arrived
+            .filter(|packet| !is_lost(packet))
+            .and_then(|packet| Some((packet, *self.calls.get(&packet.id)?)))
+        {
+            let is_request = call == packet.id.0;
+            self.handlers.extend(is_request.then(|| (**packet).clone()));
+            self.lines.push(json!({"event": if is_request { "receive" } else { "return" }, "id": call}));
+        }
+        for news in &event.news {
+            match news {
+                EventDetail::Sent(packet) => self.send(packet),
+                EventDetail::Started { server } => {
+                    self.lines.push(json!({"event": "start", "server": server.to_string()}))
+                }
+                EventDetail::Crashed { server, .. } => {
+                    self.crashes
+                        .extend(self.calls.keys().next_back().map(|id| (Party::Server(*server), *id)));
+                    self.handlers.retain(|request| request.to != Party::Server(*server));
+                    self.lines.push(json!({"event": "crash", "server": server.to_string()}));
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+/// Moves lines as a busy machine would: a `send` or `reply` is written late, a `receive` or `return` early.
+fn tear(lines: &mut [Value], dice: &mut Dice) {
+    let kinds = ["send", "reply", "receive", "return"];
+    let kind = |line: &Value| kinds.iter().position(|kind| line["event"] == *kind);
+    let mut order: Vec<_> =
+        lines.iter_mut().map(|line| (kind(line), line["id"].as_u64(), line.take())).collect();
+    for _ in 0..order.len() * dice.pick(&[0, 3, 12]) {
+        let at = dice.throw(order.len() as u64 - 1) as usize;
+        if let [(Some(first), one, _), (Some(second), other, _)] = &order[at..at + 2]
+            && one != other
+            && (*first < 2 || *second >= 2)
+        {
+            order.swap(at, at + 1);
+        }
+    }
+    lines.iter_mut().zip(order).for_each(|(line, (.., torn))| *line = torn);
+}
+
+/// Returns statements to run after an event, the last one first. Most worlds are calm, and most mistakes need rival
+/// candidates, or a crash at the wrong moment.
+fn make_trouble(event: &Event, servers: u16, dice: &mut Dice) -> Vec<Statement> {
+    use Statement::{Kill, Start, Timeout};
+    let grants = |packet: &&Arc<Packet>| matches!(&packet.body, Body::Server(Message::RequestVoteReply(reply)) if reply.vote_granted);
+    let [one, other] = [(); 2].map(|()| ServerId(1 + dice.throw(servers.into()) as u16));
+    match (event.sent().find(grants).map(|packet| packet.from), dice.throw(125)) {
+        (Some(Party::Server(voter)), ..25) => vec![Start(voter), Kill(voter)],
+        (_, 0) => vec![Timeout(one.into())],
+        (_, 1) => vec![Timeout(one.into()), Timeout(other.into())],
+        (_, 2) => vec![Kill(one)],
+        (_, 3 | 4) => vec![Start(one)],
+        _ => Vec::new(),
+    }
+}
+
+/// Plays a seed without changes of membership, which the format doesn't have, and judges its messages.
+fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
+    let (mut world, mut dice) = (World::new(seed), Dice::new(!seed));
+    world.setup.servers = dice.pick(&[2, 3, 3, 3, 4, 5, 5]);
+    broken.into_iter().for_each(|rule| world.setup.rules.break_rule(rule));
+    let mut cluster = Cluster::new(&world.setup).unwrap();
+    let starts = cluster.machines.keys().map(|id| json!({"event": "start", "server": id.to_string()}));
+    let lines = [json!({"event": "run", "format": 1})].into_iter().chain(starts).collect();
+    let mut writer = Writer {
+        style: Style::random(&mut dice),
+        lines,
+        calls: BTreeMap::new(),
+        handlers: Vec::new(),
+        items: BTreeMap::new(),
+        crashes: BTreeMap::new(),
+    };
+    let mut trouble = Vec::new();
+    for _ in 0..EVENTS {
+        use Statement::{Add, Demote, Promote, Reconfigure, Remove, Settle, Wipe};
+        match trouble.pop().or_else(|| world.statement(&cluster)) {
+            Some(
+                Add { .. }
+                | Demote { .. }
+                | Promote { .. }
+                | Reconfigure { .. }
+                | Remove { .. }
+                | Settle(_)
+                | Wipe(_),
+            ) => {}
+            Some(statement) => _ = cluster.act(&statement),
+            None => _ = cluster.step(),
+        }
+        for event in cluster.take_events() {
+            writer.write(&event);
+            if seed.is_multiple_of(2) {
+                trouble.extend(make_trouble(&event, world.setup.servers, &mut dice));
+            }
+        }
+    }
+    tear(&mut writer.lines, &mut dice);
+    judge(&writer.style.rename(&writer.lines.iter().map(|line| format!("{line}\n")).collect::<String>()))
+}
+
+fn check_seeds(seeds: std::ops::Range<u64>) {
+    let (mut alarms, mut doubts) = (Vec::new(), Vec::new());
+    for seed in seeds.clone() {
+        let run = judge_seed(seed, None);
+        doubts.extend((run.verdict() != Verdict::Clean).then(|| (seed, run.limits.clone(), run.unread())));
+        let evidence = |step: &usize| run.log.describe(*step).join("; ");
+        alarms.extend(run.fault.as_ref().map(|fault| {
+            (seed, fault.text.clone(), fault.evidence.iter().map(evidence).collect::<Vec<_>>())
+        }));
+    }
+    assert!(alarms.is_empty(), "{} false alarms: {:#?}", alarms.len(), &alarms[..alarms.len().min(8)]);
+    assert!(
+        doubts.len() * 5 < seeds.count(),
+        "{} runs weren't read to their end: {:?}",
+        doubts.len(),
+        &doubts[..20]
+    );
+}
+
+#[test]
+fn with_all_rules_on_there_is_no_alarm() {
+    check_seeds(0..500);
+}
+
+#[test]
+fn with_all_rules_on_there_is_no_alarm_in_further_runs() {
+    check_seeds(500..1_000);
+}
+
+#[test]
+#[ignore = "takes a minute; .ci/run runs it"]
+fn with_all_rules_on_there_is_no_alarm_in_many_runs() {
+    check_seeds(1_000..3_000);
+}
+
+#[test]
+fn a_rule_that_is_off_is_named() {
+    const MAX_SEEDS: u64 = 1_000;
+    let revealed = [
+        (Rule::RefuseStaleTerm, "stale-term-accepted"),
+        (Rule::PersistTerm, "term-forgotten"),
+        (Rule::PersistVote, "vote-forgotten"),
+        (Rule::OneVoteATerm, "two-votes"),
+        (Rule::KeepVote, "two-votes"),
+        (Rule::VoteForFreshLog, "vote-for-stale-log"),
+        (Rule::FreshByTerm, "vote-for-stale-log"),
+        (Rule::FreshByLength, "vote-for-stale-log"),
+        (Rule::MajorityElects, "leader-without-majority"),
+        (Rule::CountAVoteOnce, "leader-without-majority"),
+        (Rule::CountOwnTermVotes, "leader-without-majority"),
+        (Rule::StepDown, "leader-without-majority"),
+        (Rule::LogMatchingCheck, "accepted-mismatch"),
+        (Rule::KeepMatching, "entry-dropped"),
+        (Rule::PersistEntries, "log-forgotten"),
+        (Rule::MatchWhatWasAcknowledged, "commit-without-majority"),
+        (Rule::MajorityCommits, "commit-without-majority"),
+        (Rule::CommitOwnTerm, "commit-of-old-term"),
+    ];
+    let is_missed = |(rule, id): &(Rule, &str)| {
+        let names = |seed: &u64| {
+            judge_seed(*seed, Some(*rule)).fault.is_some_and(|fault| fault.rule.info().id == *id)
+        };
+        (0..MAX_SEEDS).map(|seed| seed * 2).find(names).is_none()
+    };
+    assert_eq!(revealed.into_iter().filter(is_missed).collect::<Vec<_>>(), []);
+}

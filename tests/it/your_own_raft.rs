@@ -1,0 +1,119 @@
+//! End-to-end tests of `raftarium tap` and `raftarium judge`.
+
+use std::fs;
+use std::path::Path;
+
+use crate::command_line::{raftarium, text};
+
+const NETWORK: &str = include_str!("../tap/labrpc/labrpc.go");
+
+const ELECTION: &str = r#"{"at":0,"seq":1,"event":"run","format":1,"name":"Test"}
+{"at":10,"seq":2,"event":"send","id":1,"from":"0","to":"1","rpc":"RequestVote","body":{"Term":1,"LastIndex":-1,"LastTerm":-1}}
+{"at":20,"seq":3,"event":"receive","id":1}
+{"at":30,"seq":4,"event":"reply","id":1,"body":{"Term":1,"Granted":true}}
+"#;
+const SECOND_VOTE: &str = r#"{"at":1500000,"seq":5,"event":"send","id":2,"from":"1","to":"2","rpc":"RequestVote","body":{"Term":1,"LastIndex":-1,"LastTerm":-1,"X\u001b":1}}
+"#;
+
+/// Returns standard output and error, with `folder` left out of paths, and the exit status.
+fn run(arguments: &[&str], folder: &Path) -> (String, Option<i32>) {
+    let folder = folder.to_str().unwrap();
+    let output = raftarium(&[arguments, &[folder]].concat(), "");
+    let printed = text(&[output.stdout, output.stderr].concat());
+    (printed.replace(&format!("{folder}{}", std::path::MAIN_SEPARATOR), ""), output.status.code())
+}
+
+#[test]
+fn a_fault_is_reported_with_its_evidence() {
+    let output = raftarium(&["judge", "-"], format!("{ELECTION}{SECOND_VOTE}"));
+    let expected = "-: two-votes on line 5, at 1.500 s
+  Server 1 voted for server 0 and then for itself in term 1.
+    line 4: server 1 answers RequestVote from server 0
+      request {Term: 1, LastIndex: -1, LastTerm: -1}
+      reply {Term: 1, Granted: true}
+    line 5: server 1 sends RequestVote to server 2
+      request {Term: 1, LastIndex: -1, LastTerm: -1, X\u{fffd}: 1}
+  Assumption: A candidate votes for itself, as Figure 2 says.
+  The paper: A server votes for at most one candidate in a term";
+    assert!(text(&output.stdout).starts_with(expected), "{}", text(&output.stdout));
+    assert_eq!(output.status.code(), Some(1));
+}
+
+#[test]
+fn a_folder_is_summarized_and_the_worst_verdict_decides_the_status() {
+    let folder = tempfile::tempdir().unwrap();
+    let (folder, add) = (folder.path(), |name, log: &str| fs::write(folder.path().join(name), log).unwrap());
+    assert!(
+        matches!(run(&["judge"], folder), (printed, Some(2)) if printed.contains("has no files that end in .jsonl"))
+    );
+    add("a.jsonl", ELECTION);
+    add("notes.txt", "not a log");
+    let (printed, status) = run(&["judge"], folder);
+    assert!(
+        printed.starts_with("a.jsonl: no broken rule found in 4 lines") && status == Some(0),
+        "{printed}"
+    );
+    add("b.jsonl", &ELECTION.replace("Granted", "Yes"));
+    let (printed, status) = run(&["judge"], folder);
+    assert!(
+        printed.contains("--name RequestVoteReply.voteGranted=YourField") && status == Some(2),
+        "{printed}"
+    );
+    assert_eq!(
+        run(&["judge", "--name", "RequestVoteReply.voteGranted=Yes"], &folder.join("b.jsonl")).1,
+        Some(0)
+    );
+    ["c.jsonl", "d.jsonl"].into_iter().for_each(|name| add(name, &format!("{ELECTION}{SECOND_VOTE}")));
+    let (printed, status) = run(&["judge"], folder);
+    let summary = "4 runs:\n     2  two-votes                c.jsonl, d.jsonl\n     1  no broken rule found\n     1  partly read ";
+    assert!(printed.contains(summary) && status == Some(1), "{printed}");
+    let (printed, _) = run(&["judge", "--json"], folder);
+    let objects: Vec<serde_json::Value> =
+        printed.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert_eq!(
+        objects.iter().map(|run| &run["verdict"]).collect::<Vec<_>>(),
+        ["clean", "partly-read", "broken", "broken"]
+    );
+    assert_eq!((&objects[2]["rule"], &objects[2]["evidence"][0]["line"]), (&"two-votes".into(), &4.into()));
+}
+
+#[test]
+fn the_tap_adds_one_file_and_six_lines_and_can_be_undone() {
+    for network in [NETWORK.to_owned(), NETWORK.replace('\n', "\r\n")] {
+        let folder = tempfile::tempdir().unwrap();
+        let (folder, file) = (folder.path(), folder.path().join("labrpc.go"));
+        let state = || (fs::read_to_string(&file).unwrap(), fs::read_dir(folder).unwrap().count());
+        fs::write(&file, &network).unwrap();
+        assert_eq!(run(&["tap"], folder).1, Some(0));
+        let tapped = state();
+        let added: Vec<&str> = tapped.0.lines().filter(|line| !network.contains(line)).collect();
+        let expected = [
+            "\trequest = tapSend(n, request)",
+            "\t\tdone := tapHandle(n, request, target, done)",
+            "\ttapConnect(n, end, server)",
+            "\ttapLink(n, end, up)",
+            "\ttapServer(n, name, server)",
+            "\ttapServer(n, name, nil)",
+        ];
+        assert_eq!((added, tapped.1), (expected.into(), 2));
+        assert!(run(&["tap"], folder).0.contains("has the tap already") && state() == tapped);
+        for _ in 0..2 {
+            assert_eq!((run(&["tap", "--undo"], folder).1, state()), (Some(0), (network.clone(), 1)));
+        }
+    }
+}
+
+#[test]
+fn the_tap_changes_nothing_that_it_does_not_recognise() {
+    for name in ["DeleteServer", "dispatch", "svcMeth"] {
+        let (folder, network) = (tempfile::tempdir().unwrap(), NETWORK.replace(name, "other"));
+        fs::write(folder.path().join("labrpc.go"), &network).unwrap();
+        let (printed, status) = run(&["tap"], folder.path());
+        assert!(
+            printed.contains(name) && printed.contains("Nothing was changed") && status == Some(2),
+            "{printed}"
+        );
+        assert_eq!(fs::read_to_string(folder.path().join("labrpc.go")).unwrap(), network);
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
+    }
+}
