@@ -155,8 +155,8 @@ fn front_matter(all: &Passage, faults: &mut Vec<Fault>) -> (Vec<(String, Passage
     (head, 0)
 }
 
-/// Removes a comment after a value. In a title or a question it needs a space after its `#` too, so that
-/// `Lesson #3` stays whole.
+/// Removes a comment after a value. In a title or a question it must follow two spaces or a closing quote, so that
+/// `Lesson # 3` stays whole.
 fn without_comment<'a>(key: &str, value: &'a str) -> &'a str {
     let is_prose = ["title", "question"].contains(&&*key.trim().to_lowercase());
     let is_comment = |at: &usize| {
@@ -167,7 +167,7 @@ fn without_comment<'a>(key: &str, value: &'a str) -> &'a str {
         };
         before.ends_with(char::is_whitespace)
             && !['"', '\''].into_iter().any(is_quoted)
-            && (!is_prose || after.starts_with(char::is_whitespace))
+            && (!is_prose || before.ends_with("  ") || without_quotes(before.trim()) != before.trim())
     };
     value.match_indices('#').map(|(at, _)| at).find(is_comment).map_or(value, |at| &value[..at])
 }

@@ -150,7 +150,8 @@ mod tests {
         };
         check("minutes: 5 # about", "5");
         check("minutes: 5 #about", "5");
-        check("title: Raft # for now", "Raft");
+        check("title: Raft  # for now", "Raft");
+        check("title: The # of servers", "The # of servers");
         check("title: Lesson #3, in C# too", "Lesson #3, in C# too");
         check("title: \"a # b\" # quoted", "a # b");
     }
