@@ -54,6 +54,11 @@ pub(super) fn check(run: &mut FuzzRun) -> Option<Fault> {
     let longest = longest_timeout(&run.checked.cluster);
     let to_elect = begun + Micros(longest.0 * MAX_ELECTION_TIMEOUTS);
     if !run.run_until(to_elect, |cluster| leader(cluster, &healthy).is_some()) {
+        // A server that was paused may have found a configuration in its inbox that needs one of the others.
+        if !is_majority(&healthy, &active_configurations(&run.checked.cluster)) {
+            *run.counts.progress.entry("not promised").or_default() += 1;
+            return None;
+        }
         return run.is_safe().then(|| Fault::Stuck {
             text: format!("no leader within {MAX_ELECTION_TIMEOUTS} of the longest election timeouts"),
             expectation: "expect leader".into(),
