@@ -13,13 +13,15 @@ use crate::ui::browser::{current_fragment, document, fetching};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
 
+type Show = fn(String, Run);
+
 thread_local! {
     /// Shows a log with this name. The view that does so is in a layer above this one.
-    static SHOW: Cell<Option<fn(String, Run)>> = const { Cell::new(None) };
+    static SHOW: Cell<Option<Show>> = const { Cell::new(None) };
 }
 
 /// Sets the function that shows logs, and opens the one that the address names.
-pub(crate) fn listen(show: fn(String, Run), send: &Callback<Msg>) {
+pub(crate) fn listen(show: Show, send: &Callback<Msg>) {
     SHOW.set(Some(show));
     if let Some(name) = current_fragment().strip_prefix(SERVED_LOG_PREFIX) {
         open_served(name, send.clone());

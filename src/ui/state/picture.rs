@@ -190,7 +190,7 @@ mod tests {
         ] {
             assert!(drawn.marks.contains(part), "{part} in {}", drawn.marks);
         }
-        assert_eq!(drawn.marks.matches(r##"r="6" fill="#15181d""##).count(), 4);
+        assert_eq!(drawn.marks.matches(&format!(r#"r="6" fill="{}""#, palette::LIGHT.ink)).count(), 4);
     }
 
     #[test]
