@@ -58,7 +58,9 @@ pub fn parse(line: &str) -> Result<Vec<Statement>, HttpError> {
     if line.contains(['\n', '\r']) {
         return Err(HttpError::invalid("send one line at a time"));
     }
-    let lines = parse_lines(line).map_err(|error| HttpError::invalid(error.message))?;
+    let lines = parse_lines(line).map_err(|error| {
+        HttpError::invalid(super::store_errors::rename_in_syntax_error(error.message, line))
+    })?;
     if lines.is_empty() {
         return Err(HttpError::invalid("expected a statement such as `SET x 1` or `transfer S2`"));
     }

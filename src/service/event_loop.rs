@@ -85,7 +85,13 @@ impl Handle {
         if self.reads != Reads::Local {
             self.catch_up().await?;
         }
-        Ok(self.call(|node, _| read(&node.host().store)).await)
+        let is_local = self.reads == Reads::Local;
+        let read = move |node: &mut Node, uptime| {
+            let (store, now) = (&node.host().store, node.time(uptime).0);
+            let is_overdue = is_local && store.next_deadline().is_some_and(|deadline| deadline <= now);
+            if is_overdue { read(&store.data_at(now)) } else { read(store) }
+        };
+        Ok(self.call(read).await)
     }
 
     /// Waits until this server has applied everything that was committed before.

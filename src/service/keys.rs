@@ -112,17 +112,26 @@ async fn run(
     accept_success(response)
 }
 
-/// Runs an operation on the cluster. An error of the store becomes an error of HTTP.
+/// Runs an operation on the cluster. An error of the store becomes an error of HTTP, and names the command `sent`.
 pub async fn request(
     shared: &Shared,
     operation: Operation,
+    sent: &str,
     options: &RequestOptions,
 ) -> Result<Response, HttpError> {
-    accept_success(submit(shared, operation, options).await?)
+    let name = operation.command.name();
+    let mut response = submit(shared, operation, options).await?;
+    if let Response::Error(error) = &mut response {
+        store_errors::rename(error, name, sent);
+    }
+    accept_success(response)
 }
 
 fn accept_success(response: Response) -> Result<Response, HttpError> {
     match response {
+        Response::Error(error) if error.sentence.starts_with("the transaction was done") => {
+            Err(HttpError(StatusCode::GATEWAY_TIMEOUT, error.sentence))
+        }
         Response::Error(_) => Err(HttpError::refused(response.to_string())),
         response => Ok(response),
     }
@@ -153,7 +162,16 @@ async fn submit(
     match shared.node.request(operation, name).await {
         Ok(response) => Ok(response),
         Err(failure @ (Failure::TooLarge | Failure::Invalid)) => Err(HttpError::invalid(failure.to_string())),
-        Err(failure @ Failure::Unknown) => Err(HttpError(StatusCode::GATEWAY_TIMEOUT, failure.to_string())),
+        Err(failure @ Failure::Unknown) => {
+            let why = match shared.node.call(|node, _| node.refusal()).await {
+                Some(Failure::Stopping) => format!("{failure}. This server is stopping; ask another one"),
+                Some(_) => {
+                    format!("{failure}. {} was removed and is not a member; ask another server", shared.id)
+                }
+                None => failure.to_string(),
+            };
+            Err(HttpError(StatusCode::GATEWAY_TIMEOUT, why))
+        }
         Err(
             failure @ (Failure::NoLeader
             | Failure::NotLeader(_)

@@ -85,7 +85,7 @@ impl Pipeline {
             self.busy.take_if(|_| may_idle && self.output.is_empty());
             self.transfer(may_idle).await?;
         }
-        self.busy.get_or_insert_with(|| self.shared.clients.busy());
+        self.busy.get_or_insert_with(|| self.shared.clients.busy_with_pipeline());
         Ok(Read::take(&mut self.input, max.min(CHUNK_BYTES) as u64).read_to_end(bytes)? > 0)
     }
 

@@ -17,8 +17,8 @@ use super::event_loop::Handle;
 use super::journal_files::{JournalFolder, Listing};
 use super::keys::{self, RequestOptions};
 use super::status::Status;
-use super::stopping::Clients;
-use super::{backup, links, log, peers, stopping};
+use super::stopping::{Busy, Clients};
+use super::{backup, links, log, peers, stopping, store_errors};
 use crate::live::codec;
 use crate::live::gateway::Failure;
 use crate::live::merge::Liveness;
@@ -63,9 +63,11 @@ async fn execute(
     Query(options): Query<RequestOptions>,
     line: String,
 ) -> Result<String, HttpError> {
+    let sent = store_errors::redis_name(&line);
     let statements = control::parse(&line)?;
     if let [Statement::Ask { operation, .. }] = &statements[..] {
-        return Ok(format!("{}\n", keys::request(&shared, operation.clone(), &options).await?));
+        let sent = sent.as_deref().unwrap_or(operation.command.name());
+        return Ok(format!("{}\n", keys::request(&shared, operation.clone(), sent, &options).await?));
     }
     options.check_absent()?;
     // A supervisor may be about to end this very server.
@@ -99,8 +101,8 @@ async fn ready(State(shared): Server) -> Result<&'static str, HttpError> {
     catch_up(&shared).await.map(|()| "ready\n")
 }
 
-async fn backup(State(shared): Server) -> Result<Vec<u8>, HttpError> {
-    let _busy = shared.clients.busy();
+async fn backup(State(shared): Server) -> Result<Bytes, HttpError> {
+    let busy = shared.clients.busy();
     let began = shared.node.call(|node, uptime| node.time(uptime)).await;
     catch_up(&shared).await?;
     // This read goes through the log, and so brings every time to live up to date.
@@ -109,7 +111,20 @@ async fn backup(State(shared): Server) -> Result<Vec<u8>, HttpError> {
     catch_up(&shared).await?;
     let (cluster, store) =
         shared.node.call(|node, _| (node.current().cluster.clone(), node.host().store.clone())).await;
-    blocking(move || Ok(backup::encode(cluster, store.data_at(began.0)))).await
+    let bytes = blocking(move || Ok(backup::encode(cluster, store.data_at(began.0)))).await?;
+    Ok(Bytes::from_owner(Download { bytes, _busy: busy }))
+}
+
+/// A body that keeps a stopping server running until it is sent.
+struct Download {
+    bytes: Vec<u8>,
+    _busy: Busy,
+}
+
+impl AsRef<[u8]> for Download {
+    fn as_ref(&self) -> &[u8] {
+        &self.bytes
+    }
 }
 
 async fn catch_up(shared: &Shared) -> Result<(), HttpError> {

@@ -20,7 +20,7 @@ use super::startup::Started;
 use super::status::Status;
 use super::stopping::Clients;
 use super::storage::Folder;
-use super::{PageFiles, audit, cache, listener, log, peers, redis, startup, stopping, viewer};
+use super::{PageFiles, audit, cache, listener, log, peers, redis, startup, stopping, terminal, viewer};
 use crate::raft::{Micros, ServerId};
 
 const REPORT_INTERVAL: Duration = Duration::from_millis(200);
@@ -92,7 +92,15 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
     ports.serve(&shared, options);
     audit::spawn(shared.clone());
 
-    let interrupt = interrupt()?;
+    let (interrupt, terminal_closed) =
+        (interrupt()?, options.supervisor.is_none().then(terminal::closed).transpose()?);
+    let interrupt = async {
+        let Some(terminal_closed) = terminal_closed else { return interrupt.await };
+        tokio::select! {
+            () = interrupt => {}
+            () = terminal_closed => {}
+        }
+    };
     if options.supervisor.is_some() {
         thread::spawn(exit_with_supervisor);
     } else {
@@ -170,7 +178,7 @@ fn resolve(options: &ServerOptions) -> Result<SocketAddr, String> {
     Ok(listen)
 }
 
-/// Returns a future that waits for Ctrl-C or SIGTERM. SIGHUP is left alone, so that `nohup` works.
+/// Returns a future that waits for Ctrl-C or SIGTERM.
 #[cfg(unix)]
 pub(super) fn interrupt() -> Result<impl Future<Output = ()>, String> {
     use tokio::signal::unix::{SignalKind, signal};

@@ -81,6 +81,11 @@ pub(super) fn start(
     let addresses = contacts.values().map(|contact| contact.address.clone()).chain(hints.addresses());
     let mut peers = client
         .statuses(addresses.filter(|other| other != address && !other.is_empty()).collect::<BTreeSet<_>>());
+    // The others may know of a copy at an address that this folder has never had.
+    let elsewhere = peers.iter().filter_map(|(peer, _)| Some(peer.contacts.get(&server)?.address.clone()));
+    let elsewhere: BTreeSet<_> =
+        elsewhere.filter(|other| other != address && *other != hints.previous).collect();
+    peers.extend(client.statuses(elsewhere));
     peers.retain(|(status, _)| status.cluster.id == cluster.id);
     peers.iter().try_for_each(|(peer, _)| check_not_a_copy(&storage, folder, peer))?;
 

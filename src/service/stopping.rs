@@ -20,29 +20,35 @@ const MAX_HANDOVER_TIME: Duration = Duration::from_secs(3);
 const MAX_REQUEST_TIME: Duration = Duration::from_secs(4);
 /// When the server ends even if a client hasn't read its answers. Docker would kill it after ten seconds.
 pub const MAX_STOP_TIME: Duration = Duration::from_secs(9);
-/// A client counts as served once it has been silent for this long.
-const MIN_SILENCE: Duration = Duration::from_millis(100);
-/// A client that keeps sending is refused for this long before its connection may close between two requests.
-const MAX_REFUSAL_TIME: Duration = Duration::from_secs(1);
+/// A pipeline counts as complete once its client has been silent for this long.
+const MIN_SILENCE: Duration = Duration::from_millis(300);
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// The connections that are in the middle of a request or an answer.
 #[derive(Clone, Debug, Default)]
 pub struct Clients {
-    /// When one last finished, or `None` if none has.
+    /// When a pipeline last ran dry, or `None` if none has.
     finished_at: Arc<Mutex<Option<Instant>>>,
 }
 
 /// Keeps a server that is stopping from ending while it lives.
 #[derive(Debug)]
-pub struct Busy(Clients);
+pub struct Busy {
+    clients: Clients,
+    is_pipeline: bool,
+}
 
 impl Clients {
     pub fn busy(&self) -> Busy {
-        Busy(self.clone())
+        Busy { clients: self.clone(), is_pipeline: false }
     }
 
-    /// Returns for how long no connection has been busy, or `None` if one is.
+    /// Like [`busy`](Clients::busy), for a client that may send more before it reads its answers.
+    pub fn busy_with_pipeline(&self) -> Busy {
+        Busy { clients: self.clone(), is_pipeline: true }
+    }
+
+    /// Returns for how long no pipeline has been busy, or `None` if any connection is.
     fn silence(&self) -> Option<Duration> {
         let finished_at = *self.finished_at.lock().unwrap_or_else(PoisonError::into_inner);
         (Arc::strong_count(&self.finished_at) == 1)
@@ -52,7 +58,9 @@ impl Clients {
 
 impl Drop for Busy {
     fn drop(&mut self) {
-        *self.0.finished_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        if self.is_pipeline {
+            *self.clients.finished_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        }
     }
 }
 
@@ -79,11 +87,11 @@ pub async fn drain(shared: &Shared, hands_over: bool) {
         !node.has_open_requests()
     })
     .await;
-    let answered_at = Instant::now();
-    let is_served = |silence| silence >= MIN_SILENCE || answered_at.elapsed() >= MAX_REFUSAL_TIME;
     loop {
         sleep(POLL_INTERVAL).await;
-        if shared.clients.silence().is_some_and(is_served) || began.elapsed() >= MAX_STOP_TIME {
+        if shared.clients.silence().is_some_and(|silence| silence >= MIN_SILENCE)
+            || began.elapsed() >= MAX_STOP_TIME
+        {
             return;
         }
     }

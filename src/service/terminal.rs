@@ -1,4 +1,4 @@
-//! The terminal in which `raftarium cluster` and its servers run.
+//! The terminal in which servers and `raftarium cluster` run.
 
 /// Returns a future that waits until the terminal is closed. Under `nohup` it waits for ever.
 #[cfg(unix)]

@@ -35,6 +35,11 @@ pub fn assert_contains(text: &str, part: &str) {
     assert!(text.contains(part), "expected {part:?} in {text:?}");
 }
 
+/// Whether SIGHUP is ignored here, and so in every child.
+pub fn is_under_nohup() -> bool {
+    Command::new("sh").args(["-c", "kill -HUP $$"]).status().unwrap().success()
+}
+
 /// A process that is killed when it is dropped.
 pub struct Process {
     child: Child,

@@ -10,7 +10,7 @@ use std::time::SystemTime;
 
 use nix::sys::signal::Signal;
 
-use crate::harness::{PROGRAM, Process, TestEnv, assert_contains};
+use crate::harness::{PROGRAM, Process, TestEnv, assert_contains, is_under_nohup};
 
 /// Starts a cluster without `--dir`, after a command for the shell. Its temporary folder is in `tmp`.
 fn cluster(env: &TestEnv, before: &str) -> Process {
@@ -23,7 +23,7 @@ fn cluster(env: &TestEnv, before: &str) -> Process {
 #[test]
 fn a_closed_terminal_leaves_nothing_behind() {
     let env = TestEnv::new();
-    if Command::new("sh").args(["-c", "kill -HUP $$"]).status().unwrap().success() {
+    if is_under_nohup() {
         return eprintln!("skipped, because the tests run under nohup");
     }
     let cluster = cluster(&env, "true");

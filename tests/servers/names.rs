@@ -87,6 +87,18 @@ fn a_copy_of_a_folder_is_refused() {
 }
 
 #[test]
+fn a_folder_and_its_copy_that_start_together_do_not_both_go_on() {
+    let env = TestEnv::new();
+    drop(env.servers(2, CALM));
+    env.copy_folder("data/s2", "copy");
+    let copy = env.try_serve_at(2, 4, "--dir copy").wait_for("listens");
+    let mut machines = vec![copy, env.serve(2, "")];
+    let _first = env.serve(1, "");
+    let ended = eventually(|| machines.iter_mut().position(|machine| machine.has_ended()));
+    assert_contains(&machines.remove(ended).ends_with(2), "One of the two folders is a copy");
+}
+
+#[test]
 fn a_removed_server_says_so_until_it_is_added_again() {
     let env = TestEnv::new();
     let mut servers = env.servers(3, CALM);
@@ -107,6 +119,7 @@ fn a_removed_server_says_so_until_it_is_added_again() {
         let refusal = env.try_run(removed, "SET x 1").unwrap_err();
         assert_eq!(refusal.0, 503);
         assert_contains(&refusal.1, "not a member");
+        assert_contains(&env.http(removed, "POST /do?client=1&number=1", "", "SET x 1").1, "was removed");
         assert_contains(&env.get(removed, "/readyz").unwrap_err().1, "was removed");
         eventually(|| env.try_run(other, &format!("add S{removed}")).ok());
         env.run(removed, "SET x 1");

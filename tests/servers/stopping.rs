@@ -6,7 +6,7 @@ use std::thread;
 
 use nix::sys::signal::Signal;
 
-use crate::harness::{TestEnv, assert_contains, eventually};
+use crate::harness::{TestEnv, assert_contains, eventually, is_under_nohup};
 
 const REDIS: u16 = 10;
 const INCR: &[u8] = b"*2\r\n$4\r\nINCR\r\n$1\r\nn\r\n";
@@ -64,7 +64,8 @@ fn every_write_that_counts_is_answered() {
             confirmed.fetch_add(1, Ordering::Relaxed);
         }
     };
-    for leads in [false, true] {
+    let hangup = if is_under_nohup() { Signal::SIGINT } else { Signal::SIGHUP };
+    for (leads, signal) in [(false, hangup), (true, Signal::SIGTERM)] {
         let server = env.serve(3, &options);
         eventually(|| {
             Some(env.status(3)).filter(|it| it.voters.len() == 3 && !it.changing && it.leader.is_some())
@@ -77,7 +78,7 @@ fn every_write_that_counts_is_answered() {
                 drop((scope.spawn(|| count_until_refused(&env, &confirmed)), scope.spawn(http_client)))
             });
             wait_for_load(&confirmed);
-            server.signal(Signal::SIGTERM);
+            server.signal(signal);
         });
         server.ends_with(0);
         assert_eq!(env.run(1, "GET n"), format!("\"{}\"", confirmed.load(Ordering::Relaxed)));

@@ -111,6 +111,19 @@ fn a_scan_goes_in_steps_that_any_server_can_continue_and_misses_no_key() {
 }
 
 #[test]
+fn local_reads_list_no_expired_key_even_without_a_majority() {
+    let env = TestEnv::new();
+    let _first = env.serve(1, &format!("--set reads=local --redis-port {}", env.port(11)));
+    let second = env.serve(2, &env.join(1)).wait_for("has joined");
+    env.run(1, "MULTI SET user ada; SET lock me TTL 2s EXEC");
+    eventually(|| (env.run(1, "GET user") != "nil").then_some(()));
+    drop(second);
+    let_time_pass(&env, 1, 2_200_000);
+    let mut port = BufReader::new(env.connect(11));
+    assert_eq!([redis(&mut port, "DBSIZE"), redis(&mut port, "SCAN 0")].concat(), [":1", "0", "user"]);
+}
+
+#[test]
 fn a_follower_gives_a_large_answer_or_names_its_size() {
     let env = TestEnv::new();
     let (_servers, [mut leader, mut follower]) = servers_with_redis(&env);

@@ -4,10 +4,12 @@
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::process::Command;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::{fs, thread};
 
 use nix::sys::signal::Signal;
+use raftarium::raft::ServerId;
 
 use crate::harness::{Process, TestEnv, assert_contains, eventually};
 
@@ -29,38 +31,39 @@ fn its_backup_its_run_and_each_of_its_disks_open() {
 #[test]
 fn the_log_keeps_its_format_until_the_last_member_is_upgraded() {
     let env = TestEnv::new().unpack("log-1.tar.gz");
-    // S3 still runs the old program, at a new address. Here it only says so.
+    // S3 still runs the old program, at a new address. Here it only says so, after one start to count.
+    drop(env.serve(3, ""));
     let mut status: serde_json::Value =
         serde_json::from_slice(&fs::read(env.path("status.json")).unwrap()).unwrap();
     status["contacts"]["3"]["address"] = env.address(3).into();
-    status["contacts"]["3"]["starts"] = 1.into();
+    status["contacts"]["3"]["starts"] = 2.into();
+    status["contacts"]["3"]["folder"] = env.path("data/s3").canonicalize().unwrap().to_str().into();
     let old = TcpListener::bind(env.address(3)).unwrap();
-    let (asked, body) = (AtomicU64::new(0), status.to_string());
-    let _servers = thread::scope(|scope| {
-        let mock = scope.spawn(|| {
-            while asked.load(Ordering::Relaxed) < 30 {
-                let mut stream = old.accept().unwrap().0;
-                let head: Vec<_> = BufReader::new(&stream)
-                    .lines()
-                    .map_while(Result::ok)
-                    .take_while(|it| !it.is_empty())
-                    .collect();
-                if head.first().is_some_and(|line| line.starts_with("GET /status")) {
-                    asked.fetch_add(1, Ordering::Relaxed);
-                    let _ = write!(
-                        stream,
-                        "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: {}\r\n\r\n{body}",
-                        body.len()
-                    );
-                }
+    let (has_leader, body) = (Arc::new(AtomicBool::new(false)), status.to_string());
+    let counts = has_leader.clone();
+    let mock = thread::spawn(move || {
+        let mut asked = 0;
+        while asked < 5 {
+            let mut stream = old.accept().unwrap().0;
+            let lines = BufReader::new(&stream).lines().map_while(Result::ok);
+            let head: Vec<_> = lines.take_while(|it| !it.is_empty()).collect();
+            if head.first().is_some_and(|line| line.starts_with("GET /status")) {
+                asked += u32::from(counts.load(Ordering::Relaxed));
+                let ours = "x-frame-options: DENY\r\nx-content-type-options: nosniff\r\nconnection: close";
+                let _ = write!(
+                    stream,
+                    "HTTP/1.1 200 OK\r\n{ours}\r\ncontent-length: {}\r\n\r\n{body}",
+                    body.len()
+                );
             }
-        });
-        let servers = [env.serve(1, &env.join(3)), env.serve(2, &env.join(1))];
-        mock.join().unwrap();
-        servers
+        }
     });
-    drop(old);
+    let _servers = [env.serve(1, &env.join(3)), env.serve(2, &env.join(1))];
+    env.wait_until_ready(2);
+    has_leader.store(true, Ordering::Relaxed);
+    eventually(|| mock.is_finished().then_some(()));
     assert_eq!(env.run(2, READ), DATA);
+    assert_eq!(env.status(env.leader(1)).contacts[&ServerId(3)].address, env.address(3));
     assert_eq!([1, 2].map(|n| env.status(n).log_format), [1, 1]);
 
     let _last = env.serve(3, &env.join(1));

@@ -72,15 +72,16 @@ impl Node {
     pub(crate) fn add_contact(&mut self, id: ServerId, contact: Contact) {
         let is_newer = |known: &Contact| known.disk_id == contact.disk_id && known.starts < contact.starts;
         let may_have_name = self.agreed_disk(id).is_none_or(|disk| disk == contact.disk_id);
-        if !may_have_name || !self.contacts.get(&id).is_none_or(is_newer) {
-            return;
-        }
-        if id == self.current.server {
+        let own = self.own_contact();
+        // A folder and its copy count their starts alike.
+        let is_copy = own.disk_id == contact.disk_id && own.starts <= contact.starts && *own != contact;
+        if id == self.current.server && is_copy {
             self.output.failure = Some(format!(
-                "{id} was started again at {} from a copy of this folder. Two copies must never both run, so this one ends",
-                contact.address
+                "{id} was also started at {}, from {}. One of the two folders is a copy, and they must never both run, \
+                 so this server ends",
+                contact.address, contact.folder
             ));
-        } else {
+        } else if may_have_name && self.contacts.get(&id).is_none_or(is_newer) {
             self.contacts.insert(id, contact);
             self.output.contacts = Some(self.contacts.clone());
             self.gossip_at = self.current.at;
