@@ -15,8 +15,18 @@ pub const RELEASE_FOLDER: &str = "target/given";
 pub const AXE: &str = "axe::";
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling) or only count bytes.
-const NOT_IN_FIREFOX: [&str; 8] =
-    [AXE, "screens::", "touch::", "gestures::touch_", "gestures::mouse_", "slow", "bytes", "stage::no_text"];
+const NOT_IN_FIREFOX: [&str; 10] = [
+    "classroom::",
+    "stage::a_crowded_ring",
+    AXE,
+    "screens::",
+    "touch::",
+    "gestures::touch_",
+    "gestures::mouse_",
+    "slow",
+    "bytes",
+    "stage::no_text",
+];
 
 /// The journeys that also run in WebKit.
 const IN_WEBKIT: &str = "free_play::";

@@ -296,7 +296,7 @@ impl Page {
     /// Clicks the button of that name.
     pub async fn click_button(&self, name: &str) {
         let button =
-            format!("//button[normalize-space(.)='{name}' or @aria-label='{name}' or .//b/text()='{name}']");
+            format!("//button[normalize-space(.)='{name}' or @aria-label='{name}' or .//b//text()='{name}']");
         self.click(Locator::XPath(&button)).await;
     }
 

@@ -97,7 +97,8 @@ fn a_strangers_lesson_stays_text_and_travels_in_its_link() {
         page.wait_for_text("Healthy.").await;
         page.eval::<()>(CHOOSE_A_FILE, vec![json!(LESSON)]).await;
         page.wait_for_text("A first step").await;
-        assert!(page.address().await.contains("#own-lesson="));
+        page.wait_for("its link", async |page| page.address().await.contains("#own-lesson=").then_some(()))
+            .await;
         page.reload_on_screen(
             &Screen { name: "phone", size: (390, 844), phone: true, presenter_view: false },
             THEMES[0],

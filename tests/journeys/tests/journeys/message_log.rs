@@ -40,7 +40,7 @@ fn a_dropped_log_opens_just_before_its_fault() {
         drop_file(&page, "output.txt", &format!("{CLEAN}{FAULT}"), 1).await;
         wait_for_line(&page, 12).await;
         page.wait_for_text(
-            "server <b> confirmed entry 0 of term 1, but now says that its log ends at index -1",
+            "Server <b> confirmed entry 0 of term 1, but now says that its log ends at index -1",
         )
         .await;
         let column = "return [...document.querySelectorAll('.log-table tr > :nth-child(2)')].map(cell => cell.textContent)";
