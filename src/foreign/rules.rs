@@ -6,7 +6,7 @@ pub(crate) struct RuleInfo {
     pub id: &'static str,
     /// What the paper says, and where.
     pub paper: &'static str,
-    /// The mistake that is most often behind it.
+    /// The mistake that usually causes it.
     pub mistake: &'static str,
     /// The folder of its lesson.
     #[cfg_attr(not(feature = "app"), allow(dead_code, reason = "only the page links to lessons"))]

@@ -53,7 +53,7 @@ fn requests(solution: &str) -> impl Iterator<Item = (ClientId, Operation)> {
     })
 }
 
-/// Returns the client that sends a command that names none: the one that the solution uses. If it uses several, it is
+/// Returns the client that sends a command without a client: the one that the solution uses. If it uses several, it is
 /// the first that isn't waiting for an answer.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn default_client(solution: &str, cluster: &Cluster) -> ClientId {

@@ -1,6 +1,6 @@
 //! A lesson that travels in a link: `#own-lesson=…` holds its source files.
 //!
-//! A link never holds rendered HTML. Whoever opens it renders the Markdown, so a stranger's text stays text.
+//! A link never holds rendered HTML. The page that opens it renders the Markdown, so a stranger's text stays text.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -63,7 +63,7 @@ impl JournalFolder {
 
     /// Lists the journal. `growth` is what the previous call saw; without it, this may watch for up to [`MIN_PAUSE`].
     ///
-    /// A pause is told by the file's length, because some file systems round its time to seconds.
+    /// The file's length shows a pause, because some file systems round its time to seconds.
     pub fn listing(&self, growth: &mut Option<Growth>) -> Listing {
         let liveness = if !self.0.parent().is_some_and(Folder::is_locked) {
             *growth = None;

@@ -103,13 +103,8 @@ async fn run(
     options: &RequestOptions,
 ) -> Result<Response, HttpError> {
     let command = store_errors::parse(words).map_err(HttpError::invalid)?;
-    let name = command.name();
     let operation = Operation { command, at: None, how: ReadMode::AsSet, revision: None };
-    let mut response = submit(shared, operation, options).await?;
-    if let Response::Error(error) = &mut response {
-        store_errors::rename(error, name, method.as_str());
-    }
-    accept_success(response)
+    request(shared, operation, method.as_str(), options).await
 }
 
 /// Runs an operation on the cluster. An error of the store becomes an error of HTTP, and names the command `sent`.
@@ -120,19 +115,14 @@ pub async fn request(
     options: &RequestOptions,
 ) -> Result<Response, HttpError> {
     let name = operation.command.name();
-    let mut response = submit(shared, operation, options).await?;
-    if let Response::Error(error) = &mut response {
-        store_errors::rename(error, name, sent);
-    }
-    accept_success(response)
-}
-
-fn accept_success(response: Response) -> Result<Response, HttpError> {
-    match response {
+    match submit(shared, operation, options).await? {
         Response::Error(error) if error.sentence.starts_with("the transaction was done") => {
             Err(HttpError(StatusCode::GATEWAY_TIMEOUT, error.sentence))
         }
-        Response::Error(_) => Err(HttpError::refused(response.to_string())),
+        Response::Error(mut error) => {
+            store_errors::rename(&mut error, name, sent);
+            Err(HttpError::refused(Response::Error(error).to_string()))
+        }
         response => Ok(response),
     }
 }

@@ -6,8 +6,8 @@
 use std::collections::VecDeque;
 use std::io::{self, Read};
 use std::pin::pin;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -31,6 +31,34 @@ const TICK: Duration = Duration::from_secs(1);
 const MIN_FREEZE: Duration = Duration::from_secs(3);
 
 static TOTAL_BYTES: AtomicUsize = AtomicUsize::new(0);
+/// `None` until [`watch_for_pauses`] runs.
+static LAST_TICK: Mutex<Option<Tick>> = Mutex::new(None);
+
+#[derive(Clone, Copy)]
+struct Tick {
+    ticked_at: Instant,
+    /// Whether the process was paused just before that tick.
+    was_paused: bool,
+}
+
+impl Tick {
+    fn shows_pause(self) -> bool {
+        self.was_paused || self.ticked_at.elapsed() > MIN_FREEZE
+    }
+}
+
+/// Notes pauses of the process. The system accepts connections during one, and their clients may have given up.
+pub async fn watch_for_pauses() {
+    let mut was_paused = false;
+    loop {
+        let ticked_at = Instant::now();
+        if let Ok(mut tick) = LAST_TICK.lock() {
+            *tick = Some(Tick { ticked_at, was_paused });
+        }
+        sleep(TICK).await;
+        was_paused = ticked_at.elapsed() > MIN_FREEZE;
+    }
+}
 
 pub struct Pipeline {
     /// Whether the client may have more than one request's worth of memory.
@@ -67,7 +95,7 @@ impl Pipeline {
             refusals: (b"", 0),
             counted_bytes: 0,
             has_ended: false,
-            was_frozen: false,
+            was_frozen: LAST_TICK.lock().is_ok_and(|tick| tick.is_some_and(Tick::shows_pause)),
             received_at: Instant::now(),
             sent_at: Instant::now(),
         }

@@ -148,6 +148,7 @@ impl Ports {
             routes::routes(shared.clone()).merge(viewer::routes(shared.client.clone(), options.page, status));
         tokio::spawn(listener::serve_http(self.http, routes, options.secret.clone()));
         if let Some(port) = self.redis {
+            tokio::spawn(super::pipeline::watch_for_pauses());
             let (shared, secret) = (shared.clone(), options.secret.clone());
             let serve = move |stream| redis::serve(stream, shared.clone(), secret.clone());
             tokio::spawn(listener::accept(port, redis::TOO_MANY, serve));

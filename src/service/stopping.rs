@@ -16,7 +16,7 @@ use crate::raft::server::Role;
 use crate::raft::{Micros, ServerId};
 
 const MAX_HANDOVER_TIME: Duration = Duration::from_secs(3);
-/// How long open requests may take before their clients are told that the outcome is unknown.
+/// How long open requests may take before they are answered with "outcome unknown".
 const MAX_REQUEST_TIME: Duration = Duration::from_secs(4);
 /// When the server ends even if a client hasn't read its answers. Docker would kill it after ten seconds.
 pub const MAX_STOP_TIME: Duration = Duration::from_secs(9);

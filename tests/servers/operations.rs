@@ -39,6 +39,7 @@ fn bad_requests_get_their_reason() {
         ("PUT /kv/x?clint=7", "1", 400, "clint"),
         ("POST /do?client=7&number=1", "INCR a; INCR b", 400, "MULTI"),
         ("POST /do", "sadd s", 400, "`SADD` needs"),
+        ("POST /do", "INCRBY n", 400, "an amount"),
         ("POST /do", "kil S1", 400, "kill"),
         ("POST /do", "kill S1", 422, "raftarium cluster"),
         ("POST /do", "drop m1", 422, "simulated"),

@@ -105,6 +105,21 @@ fn a_pipeline_gets_a_reply_for_each_command_although_its_client_reads_late() {
 }
 
 #[test]
+fn a_client_that_connects_and_leaves_during_a_pause_changes_nothing() {
+    let env = TestEnv::new();
+    let server = env.serve(1, &format!("--redis-port {}", env.port(REDIS)));
+    env.wait_until_ready(1);
+    server.signal(Signal::SIGSTOP);
+    let mut stream = env.connect(REDIS);
+    stream.write_all(INCR).unwrap();
+    stream.shutdown(std::net::Shutdown::Write).unwrap();
+    thread::sleep(std::time::Duration::from_millis(3200));
+    server.signal(Signal::SIGCONT);
+    assert_contains(&std::io::read_to_string(stream).unwrap(), "not done");
+    assert_eq!(env.run(1, "GET n"), "nil");
+}
+
+#[test]
 fn a_write_that_cannot_commit_is_told_that_its_outcome_is_unknown() {
     let env = TestEnv::new();
     let mut servers = env.servers(2, "--set election-timeout=2000..3000ms --set checkquorum=off");

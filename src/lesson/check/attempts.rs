@@ -27,7 +27,7 @@ pub struct Attempts {
     pub accepted: usize,
     /// The number after which the solution still reaches it.
     pub solvable: usize,
-    /// The number that are told why it is too late.
+    /// The number that get a remark on why it is too late.
     pub too_late: usize,
     /// The number that are only told that the solution no longer works.
     pub off_the_way: usize,

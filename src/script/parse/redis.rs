@@ -77,6 +77,9 @@ pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let (_, form) = COMMANDS.iter().find(|(name, _)| first.is(name))?;
     let name = |name: &str| Word::typed(name, first.span);
     Some(match *form {
+        Translation::Renamed(_) if first.is("incrby") && rest.len() < 2 => {
+            Err(first.error("`INCRBY` needs a key and an amount: `INCRBY key 5`"))
+        }
         Translation::Renamed(ours) => Ok([vec![name(ours)], rest.to_vec()].concat()),
         Translation::PerArgument(ours, before) if rest.len() > before => Ok(multi(
             first,

@@ -27,7 +27,7 @@ pub struct StepState {
     pub(crate) picked: Option<BTreeSet<ServerId>>,
     /// The indexes of the goals that didn't hold when time last stopped after an action.
     pub(crate) unmet_goals: Vec<usize>,
-    /// What the learner is told about the run as it is now.
+    /// What the panel says about the run as it is now.
     pub(crate) outlook: Outlook,
     /// How many hints are shown.
     pub hints: usize,
