@@ -114,13 +114,14 @@ fn a_removed_server_says_so_until_it_is_added_again() {
                 .eq(&2)
                 .then(String::new))
         });
+        // The output alone won't do, because the same server may be removed in both rounds.
+        eventually(|| env.get(removed, "/readyz").err().filter(|error| error.1.contains("was removed")));
         let slot = &mut servers[usize::from(removed) - 1];
         *slot = slot.take().map(|server| server.wait_for("was removed"));
         let refusal = env.try_run(removed, "SET x 1").unwrap_err();
         assert_eq!(refusal.0, 503);
         assert_contains(&refusal.1, "not a member");
         assert_contains(&env.http(removed, "POST /do?client=1&number=1", "", "SET x 1").1, "was removed");
-        assert_contains(&env.get(removed, "/readyz").unwrap_err().1, "was removed");
         eventually(|| env.try_run(other, &format!("add S{removed}")).ok());
         env.run(removed, "SET x 1");
     }
