@@ -31,6 +31,12 @@ impl Default for DigestTrail {
 }
 
 impl DigestTrail {
+    /// Returns an empty trail for a run of real servers. It begins with few samples, because the stores may be large from
+    /// the start, and because such a run contains digests of its own.
+    pub(super) fn sparse() -> DigestTrail {
+        DigestTrail { interval: 1 << 13, ..DigestTrail::default() }
+    }
+
     /// Returns whether it holds no digest.
     pub fn is_empty(&self) -> bool {
         self.samples.is_empty() && self.final_digest.is_none()

@@ -80,9 +80,9 @@ impl Player {
             latest_event: None,
         };
         Ok(Player {
+            trail: if recording.is_real() { DigestTrail::sparse() } else { DigestTrail::default() },
             recording,
             timeline: Timeline::new(&checked.cluster),
-            trail: DigestTrail::default(),
             other_version: None,
             memory_limit: None,
             checked,

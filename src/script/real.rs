@@ -39,7 +39,7 @@ fn saved(words: &mut Cursor) -> Result<Line, Error> {
     let server = server(words)?;
     words.parse_next("the saved state", |word| {
         let saved = Saved { server, bytes: bytes(word)?.into() };
-        saved.decode().map_err(|why| word.error(why))?;
+        saved.unpack().map_err(|why| word.error(why))?;
         Ok(Line::Saved(saved))
     })
 }

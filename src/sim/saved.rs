@@ -148,20 +148,29 @@ impl Saved {
     /// If the bytes are damaged, or belong to another server or version.
     #[inline(never)]
     pub fn decode(&self) -> Result<(Time, ServerState), String> {
-        let damaged = || format!("the saved state of {} is damaged or incomplete", self.server);
+        self.unpack()?.restore().ok_or_else(|| self.describe_damage())
+    }
+
+    /// Checks and decodes the bytes, without the slow work of rebuilding the store.
+    #[inline(never)]
+    pub(crate) fn unpack(&self) -> Result<Reduced, String> {
+        let damaged = || self.describe_damage();
         let (version, packed) = self.bytes.split_first().ok_or_else(damaged)?;
         if *version != VERSION {
             return Err(format!("{}, or a later version of Raftarium wrote it", damaged()));
         }
         let bytes = decompress_to_vec_zlib_with_limit(packed, MAX_STATE_BYTES).map_err(|_| damaged())?;
-        let (clock, state) =
-            postcard::from_bytes(&bytes).ok().and_then(Reduced::restore).ok_or_else(damaged)?;
-        match state.process.as_ref().map(|process| process.host.server.id) {
+        let reduced: Reduced = postcard::from_bytes(&bytes).map_err(|_| damaged())?;
+        match reduced.state.process.as_ref().map(|process| process.host.server.id) {
             Some(id) if id != self.server => {
                 Err(format!("this is the state of {id}, not of {}", self.server))
             }
-            _ => Ok((clock, state)),
+            _ => Ok(reduced),
         }
+    }
+
+    fn describe_damage(&self) -> String {
+        format!("the saved state of {} is damaged or incomplete", self.server)
     }
 }
 

@@ -11,9 +11,11 @@ use crate::live::settings::ClusterInfo;
 use crate::raft::membership::Change;
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::timeline::lanes::Part;
+use crate::recording::{Origin, Player};
 use crate::sim::statement::Statement;
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
+use crate::ui::state::console::command::run_command_line;
 use crate::ui::state::keys::{Focus, KeyPress};
 use crate::ui::state::live::adapt_suggestion;
 use crate::ui::state::live::banner::{Banner, DisplayMode};
@@ -479,4 +481,19 @@ fn a_removed_server_whose_process_has_ended_is_not_called_crashed() {
     page.cluster.with_node(leader, |node, uptime| node.administer(remove, uptime).unwrap());
     page.advance(1);
     assert_eq!(crate::words::role_in(&page.model.frame.cluster, other), "removed");
+}
+
+#[test]
+fn a_real_run_opens_without_a_pass_over_its_data_for_each_early_event() {
+    let mut page = LiveFixture::new();
+    run_command_line(&mut page.model, "SSET s a b c d e f g h i j k l m n o p q r s t");
+    page.advance(1);
+    page.begin_epoch();
+    let recording = page.model.player.recording().clone();
+    let mut player = Player::open(recording).unwrap();
+    let items = crate::store::work::of(|| assert!((0..100).all(|_| player.step())));
+    assert!(items <= 10 * 3 * 20, "{items} items in three stores of 20");
+    let origin = player.origin();
+    assert!(!origin.trail.is_empty());
+    assert_eq!(Origin::read(&origin.to_string()), Some(origin));
 }
