@@ -85,13 +85,15 @@ pub use ParseError as Misread;
 /// The beginning of the names of the scenarios' phrases.
 const SCENARIO_PREFIX: &str = "scenario.";
 
-const ENGLISH_FILE: &str = include_str!("languages/english.txt");
+const FIRST_ENGLISH_FILE: &str = include_str!("languages/english-first.txt");
+const STAGE_ENGLISH_FILE: &str = include_str!("languages/english.txt");
 const LATER_ENGLISH_FILE: &str = include_str!("languages/english-later.txt");
 
+// English is in three files. The page loads and parses each only when something asks for one of its phrases.
 static ENGLISH: LazyLock<Language> =
-    LazyLock::new(|| Language::read(ENGLISH_FILE).expect("a test reads it too"));
-
-/// The phrases that the first screen doesn't need. While nothing asks for one, the page doesn't load them.
+    LazyLock::new(|| Language::read(FIRST_ENGLISH_FILE).expect("a test reads it too"));
+static STAGE_ENGLISH: LazyLock<Language> =
+    LazyLock::new(|| Language::read(STAGE_ENGLISH_FILE).expect("a test reads it too"));
 static LATER_ENGLISH: LazyLock<Language> =
     LazyLock::new(|| Language::read(LATER_ENGLISH_FILE).expect("a test reads it too"));
 
@@ -137,14 +139,14 @@ impl Language {
 
     /// Iterates over the names of the language's phrases.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        let later = (*self == *ENGLISH).then(|| LATER_ENGLISH.phrases.keys());
-        self.phrases.keys().chain(later.into_iter().flatten()).map(String::as_str)
+        let later = (*self == *ENGLISH).then(|| [&*STAGE_ENGLISH, &*LATER_ENGLISH]).into_iter().flatten();
+        std::iter::once(self).chain(later).flat_map(|file| file.phrases.keys()).map(String::as_str)
     }
 
     /// Returns the parts of a phrase, in English if this language lacks it.
     fn parts(&self, name: &str) -> Option<&[Part]> {
         let early = self.phrases.get(name).or_else(|| ENGLISH.phrases.get(name));
-        early.or_else(|| later_parts(name)).map(Vec::as_slice)
+        early.or_else(|| stage_parts(name)).map(Vec::as_slice)
     }
 
     /// Renders a phrase, falling back on English if this language lacks it.
@@ -165,8 +167,9 @@ impl Language {
     /// Translates a scenario's title, description or note, or a lesson's note. Any other text is returned as it is.
     ///
     /// Runs and links store a note as English text, so that is what a phrase is found by.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn translate_scenario<'a>(&'a self, english: &'a str) -> &'a str {
-        let later = ENGLISH.phrases.range(SCENARIO_PREFIX.to_string()..);
+        let later = STAGE_ENGLISH.phrases.range(SCENARIO_PREFIX.to_string()..);
         let mut phrases = later.take_while(|(name, _)| name.starts_with(SCENARIO_PREFIX));
         let found = phrases.find(|(_, parts)| matches!(&parts[..], [Part::Text(text)] if text == english));
         let name = found.map_or_else(|| note_name(english), |(name, _)| name.clone());
@@ -181,14 +184,17 @@ impl Language {
             Some(Slot::Word(word)) => word.clone(),
             Some(Slot::Number(number)) => number.to_string(),
             Some(Slot::List(names)) => self.list(names),
-            Some(Slot::Rule(rule)) => {
-                match self.phrases.get(&format!("rule.{}", rule.id())).map(Vec::as_slice) {
-                    Some([Part::Text(text)]) => text.clone(),
-                    _ => rule.info().text.into(),
-                }
-            }
+            Some(Slot::Rule(rule)) => self.render_rule(*rule),
             Some(Slot::Phrase(phrase)) => self.render(phrase),
             None => String::new(),
+        }
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn render_rule(&self, rule: Rule) -> String {
+        match self.phrases.get(&format!("rule.{}", rule.id())).map(Vec::as_slice) {
+            Some([Part::Text(text)]) => text.clone(),
+            _ => rule.info().text.into(),
         }
     }
 
@@ -230,6 +236,11 @@ pub(crate) fn note_name(english: &str) -> String {
     format!("note.{}", english.replace('=', "").trim())
 }
 
+#[inline(never)] // Keeps these phrases out of what the ring waits for.
+fn stage_parts(name: &str) -> Option<&'static Vec<Part>> {
+    STAGE_ENGLISH.phrases.get(name).or_else(|| later_parts(name))
+}
+
 #[inline(never)] // Keeps these phrases out of what a first visit loads.
 fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
     LATER_ENGLISH.phrases.get(name)
@@ -238,7 +249,8 @@ fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
 /// Returns the name and the English of everything that a language's `phrases.txt` may translate.
 #[cfg(feature = "cli")]
 pub(crate) fn english_phrases() -> Vec<(String, String)> {
-    let lines = phrase_lines(ENGLISH_FILE).chain(phrase_lines(LATER_ENGLISH_FILE));
+    let lines =
+        [FIRST_ENGLISH_FILE, STAGE_ENGLISH_FILE, LATER_ENGLISH_FILE].into_iter().flat_map(phrase_lines);
     let phrases = lines.map(|(_, name, text)| (name.unwrap_or_default().into(), text.into()));
     phrases
         .chain(crate::raft::rules::RULES.iter().map(|rule| (format!("rule.{}", rule.id), rule.text.into())))

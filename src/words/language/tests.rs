@@ -72,8 +72,9 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
 }
 
 #[test]
-fn no_phrase_is_in_both_english_files() {
-    assert_eq!(ENGLISH.phrases.keys().find(|name| LATER_ENGLISH.phrases.contains_key(*name)), None);
+fn no_phrase_is_in_two_english_files() {
+    let mut seen = BTreeSet::new();
+    assert_eq!(Language::english().names().find(|name| !seen.insert(*name)), None);
 }
 
 #[test]

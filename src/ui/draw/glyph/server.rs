@@ -139,6 +139,7 @@ fn body(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
 }
 
 /// Covers the disc from the top down to the level that it is filled to.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn empty_part(percent: u64, radius: f64) -> Html {
     let level = radius * (1.0 - percent.clamp(1, 99) as f64 / 50.0);
     let (x, r, is_large) = (px((radius * radius - level * level).sqrt()), px(radius), u8::from(level > 0.0));
@@ -156,6 +157,7 @@ fn outline_dashes(mark: &ServerMark) -> Option<&'static str> {
     }
 }
 
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn halo(scale: Scale) -> Html {
     html! { <circle r={px(scale.radius * TIMER_RADIUS + 7.0 * scale.k)} stroke-width={px(7.0 * scale.k)} /> }
 }
@@ -197,6 +199,7 @@ fn badges(mark: &ServerMark, scale: Scale) -> Html {
 }
 
 /// Draws a pause sign at the upper left.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn pause_badge(edge: f64, k: f64) -> Html {
     let at = Point { x: -0.72 * edge, y: -0.72 * edge };
     html! {
@@ -208,6 +211,7 @@ fn pause_badge(edge: f64, k: f64) -> Html {
 }
 
 /// Draws a disk at the lower right, with a sheet for each waiting message.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn disk_badge(held_back: usize, edge: f64, k: f64) -> Html {
     let at = Point { x: 0.87 * edge, y: 0.55 * edge };
     let sheets = (0..held_back.min(3)).rev().map(|i| {
@@ -225,6 +229,7 @@ fn disk_badge(held_back: usize, edge: f64, k: f64) -> Html {
 }
 
 /// Draws a clock and its speed at the bottom.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn clock_badge(percent: u32, edge: f64, k: f64) -> Html {
     let text = format!("{percent}%");
     let half = 14.0 + 3.6 * text.len() as f64;
@@ -254,6 +259,7 @@ fn removed_badge(word: &'static str, scale: Scale) -> Html {
     word_badge(word, scale.radius + 5.0 * k, k)
 }
 
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn word_badge(word: &'static str, y: f64, k: f64) -> Html {
     html! {
         <g transform={svg_translate_and_scale(Point { x: 0.0, y }, k)}>
@@ -302,6 +308,7 @@ pub(crate) fn label_width(word: &str, font: f64) -> f64 {
     count_letters(word) as f64 * font * 0.52
 }
 
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn crowned_label(label: Label, word: &str, scale: Scale) -> Html {
     let half = scale.font * 0.62;
     let x = match label.anchor {
@@ -314,6 +321,7 @@ fn crowned_label(label: Label, word: &str, scale: Scale) -> Html {
 }
 
 /// Draws the letter of a server's group while a partition is edited.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn group_letter(place: ServerPosition, scale: Scale, letter: char) -> Html {
     let edge = scale.radius * TIMER_RADIUS;
     let at = Point { x: place.at.x + 0.72 * edge, y: place.at.y - 0.72 * edge };

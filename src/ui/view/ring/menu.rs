@@ -38,6 +38,7 @@ pub fn open_handler(props: &Props, scene: &Scene, set: Callback<Option<Point>>) 
 }
 
 /// Draws the menu at a point.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn menu(
     at: Point,
     size: Size,

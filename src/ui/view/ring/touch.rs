@@ -63,7 +63,10 @@ pub fn use_touch(
     // Time stops during the drag, so that the message doesn't arrive.
     let grasped = drag.as_ref().is_some_and(|drag| drag.holds_message());
     let on_message_drag = on_message_drag.clone();
-    use_effect_with(grasped, move |grasped| on_message_drag.emit(*grasped));
+    use_effect_with(grasped, move |grasped| {
+        let report = grasped.then_some(on_message_drag).inspect(|report| report.emit(true));
+        move || report.iter().for_each(|report| report.emit(false))
+    });
     use_escape(&drag);
     let zones = use_zones(drag.as_deref(), field);
     Touch {

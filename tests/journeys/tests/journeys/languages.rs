@@ -62,8 +62,9 @@ impl Reader {
         let chinese = fetch(page, "zh/phrases.txt").await;
         let keys: BTreeSet<&str> = phrases(&chinese).map(|(key, _)| key).collect();
         assert!(keys.len() > 1_000, "only {} phrases are translated", keys.len());
-        let english =
-            source("src/words/languages/english.txt") + &source("src/words/languages/english-later.txt");
+        let english = ["-first", "", "-later"]
+            .map(|part| source(&format!("src/words/languages/english{part}.txt")))
+            .concat();
         let untranslated = phrases(&english).filter(|(key, _)| !keys.contains(key));
         let without_slots =
             |(_, text): (&str, &str)| text.split(['{', '}']).step_by(2).collect::<Vec<_>>().join(" ");
