@@ -6,8 +6,8 @@
 //! virtual DOM ([`crate::ui::draw::motion`]). At slow speeds the browser animates all but the timers, so
 //! fewer frames are needed (`frames`). While paused, no frames are requested.
 //!
-//! At real-time speed there are events in every frame. Only the ring is then rendered each time, and the
-//! other views are throttled ([`crate::ui::state::time::throttled_frame`]).
+//! At real-time speed there are events in every frame. Only the ring's canvas is then drawn each time. Its
+//! elements and the other views are throttled ([`crate::ui::state::time::throttled_frame`]).
 
 pub(crate) mod frames;
 pub mod panic_backup;
@@ -18,6 +18,7 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
+use crate::raft::Micros;
 use crate::recording::Bound;
 use crate::sim::statement::Statement;
 use crate::ui::base::selection::Selection;
@@ -38,6 +39,7 @@ use crate::ui::state::msg::{Msg, SideEffect, UserAction};
 use crate::ui::state::picture::cells;
 use crate::ui::state::run::runs;
 use crate::ui::state::time::picture::parts::Picture;
+use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::types::live::{LiveMsg, Tracking};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::update::update;
@@ -45,6 +47,7 @@ use crate::ui::view;
 
 pub struct App {
     model: Model,
+    ring: RingFrame,
     /// The cached views around the ring.
     outer_regions: OuterRegions,
     send: Callback<Msg>,
@@ -79,7 +82,8 @@ pub struct App {
 
 /// Minimum time between renders of long logs during a drag, in milliseconds.
 const LOGS_RENDER_INTERVAL: f64 = 1_000.0;
-/// Minimum time between renders of long logs or the side panels at real-time speed, in milliseconds.
+/// Minimum time between renders of long logs or the side panels at real-time speed, in milliseconds. Slow frames
+/// stretch it to a second.
 const REAL_TIME_RENDER_INTERVAL_MS: f64 = 400.0;
 
 /// The views around the ring, as last rendered.
@@ -145,6 +149,7 @@ impl Component for App {
             listeners.extend(browser::article::listen(&send));
         }
         let mut app = App {
+            ring: RingFrame::of(&model),
             model,
             outer_regions: OuterRegions::default(),
             on_statement: send.reform(Msg::Say),
@@ -206,6 +211,15 @@ impl Component for App {
         let passes = matches!(msg, Msg::Tick(_) | Msg::Drag(_) | Msg::Live(LiveMsg::More(_)));
         let is_asked = matches!(msg, Msg::Notes(presenter::PresenterMsg::Tell));
         changed |= update(&mut self.model, msg);
+        let is_moving = passes && self.model.needs_frames() && !self.frames.glides;
+        if is_moving && self.ring.may_stay(&self.model) {
+            self.motion.set_newer_frame(Some(self.model.frame.clone()));
+            changed = false;
+        } else {
+            self.motion.set_newer_frame(None);
+            changed |= !Rc::ptr_eq(&self.ring.frame, &self.model.frame);
+            self.ring = RingFrame::of(&self.model);
+        }
         if let Some(notes_sender) = &mut self.notes_sender {
             notes_sender.send_state(&self.model, is_asked);
         }
@@ -217,8 +231,7 @@ impl Component for App {
             _ => {}
         }
         self.update_highlights();
-        changed |=
-            self.draw_outer_regions(passes && self.model.needs_frames() && self.frames.clock.is_none());
+        changed |= self.draw_outer_regions(is_moving);
         self.request_frame(ctx);
         // While a script runs, the next frame may arrive before this render has finished.
         if !changed || script_runner::is_running(&self.model) {
@@ -314,7 +327,11 @@ impl App {
     /// Returns the current time and offsets for animations.
     fn display_time(&self) -> DisplayTime {
         let Model { now, latest, window, stretch, player, .. } = &self.model;
-        let next = self.frames.clock.and_then(|_| self.model.player.next_at());
+        // In real time the next event can be too near to tell the speed of scrolling from.
+        let next = self.frames.clock.and_then(|_| match self.frames.glides {
+            true => player.next_at(),
+            false => Some(*now + Micros::millis(10)),
+        });
         DisplayTime {
             now: *now,
             seen: window.offsets_at(*now),
@@ -393,7 +410,7 @@ impl App {
             RegionGroup::Logs if !cells::are_logs_long(&self.model.frame.cluster) => 0.0,
             RegionGroup::Logs if self.model.window.is_dragged() => LOGS_RENDER_INTERVAL,
             RegionGroup::Logs | RegionGroup::Panels if self.model.min_visible_flight().0 > 0 => {
-                REAL_TIME_RENDER_INTERVAL_MS
+                REAL_TIME_RENDER_INTERVAL_MS + 2.0 * self.model.reading.last_delay() / 1_000.0
             }
             RegionGroup::Logs | RegionGroup::Panels | RegionGroup::Timeline => 0.0,
         }

@@ -6,18 +6,36 @@ use std::fs;
 /// no class, tag or attribute, it is the whole page, which doubles a frame's cost.
 #[test]
 fn no_universal_selector_depends_on_has() {
-    let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/styles")).unwrap();
     let is_universal =
         |part: &str| part.starts_with('*') || part.starts_with(':') && !part.starts_with(":is(");
-    for file in entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()) {
-        for line in fs::read_to_string(file).unwrap().lines() {
-            for after_has in line.split(":has(").skip(1) {
-                let selector = without_arguments(after_has);
-                let selector = selector.split([',', '{']).next().unwrap();
-                assert!(!selector.split_whitespace().skip(1).last().is_some_and(is_universal), "{line}");
-            }
+    for line in all_styles().lines() {
+        for after_has in line.split(":has(").skip(1) {
+            let selector = without_arguments(after_has);
+            let selector = selector.split([',', '{']).next().unwrap();
+            assert!(!selector.split_whitespace().skip(1).last().is_some_and(is_universal), "{line}");
         }
     }
+}
+
+/// Chromium restyles an element with `:has` whenever anything is added below it, which takes half a millisecond for the
+/// page's root. With `[style]` inside any `:has`, it does so whenever a mark moves.
+#[test]
+fn has_does_not_watch_what_changes_in_every_frame() {
+    let roots = [".app", ".embedded", ".teaches", ".stacked", ".has-", "[data-panel", ".stage:", ".store"];
+    for line in all_styles().lines() {
+        for (at, _) in line.match_indices(":has(") {
+            let before = without_arguments(&format!("){}", &line[..=at]));
+            let subject = before.rsplit([' ', ',']).next().unwrap();
+            assert!(!roots.iter().any(|root| subject.contains(root)), "{line}");
+            assert!(!line[at..].contains("[style]"), "{line}");
+        }
+    }
+}
+
+fn all_styles() -> String {
+    let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/styles")).unwrap();
+    let files = entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file());
+    files.map(|file| fs::read_to_string(file).unwrap()).collect()
 }
 
 /// Empties all parentheses of a text that begins inside one.

@@ -47,7 +47,7 @@ impl App {
         Moment(self.model.frame.clone())
     }
 
-    /// Returns the classes from which the stylesheets choose a layout.
+    /// Returns the classes from which the stylesheets choose a layout. `:has()` would restyle the page for every new element.
     pub(super) fn layout_classes(&self) -> Classes {
         let model = &self.model;
         let (screen, panes, in_lesson) = (&model.screen, model.panes(), model.learning.link.is_some());
@@ -61,6 +61,9 @@ impl App {
             ("has-legend", panes.has(Pane::Legend)),
             ("bench", model.is_workbench()),
             ("stacked", model.is_workbench()),
+            ("has-field", model.has_stage_field()),
+            ("has-script", model.stepping.is_some()),
+            ("narrates", model.guide.unmodified_scenario().is_some() || model.guide.shows_notes),
             ("has-menu", model.has_menu()),
             ("pinned", is_pinned),
             ("embedded", screen.embedded),
@@ -70,6 +73,7 @@ impl App {
             ("no-entries", in_lesson && model.frame.cluster.machines.values().all(is_empty)),
             ("has-task", model.learning.task().is_some()),
             ("quiz", model.learning.is_asking()),
+            ("hectic", model.min_visible_flight().0 > 0 && !model.frame.cluster.loads.is_empty()),
             ("paused", !model.playback.playing),
         ];
         classes.into_iter().filter(|(_, applies)| *applies).map(|(class, _)| class).collect()
@@ -185,9 +189,9 @@ impl App {
                 </section>
                 <div class="cluster">
                     <ContextProvider<FreePlay> context={play}>
-                    <Ring frame={model.frame.clone()} now={model.now} selection={model.selection} select={self.select.clone()}
+                    <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
                         say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
-                        lost={model.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
+                        lost={self.ring.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
                         plain={model.is_plain()} quiz={model.learning.is_asking()} {suggestion}
                         playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
                         picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
@@ -207,7 +211,7 @@ impl App {
         let (model, send, quiz) = (&self.model, &self.send, self.model.learning.is_asking());
         html! {
             <>
-                <div class="store" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
+                <div class={classes!("store", model.has_stage_field().then_some("has-field"))} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                     { field::view(model, send) }
                     <Logs moment={self.moment()} selection={model.selection} plain={model.is_plain()} {quiz} send={send.clone()} />
                     <DataSheet moment={self.moment()} {quiz} has_example={guide::begins_with_idle_write(model)} />

@@ -13,6 +13,7 @@ mod live;
 pub(crate) mod newcomers;
 pub(crate) mod origins;
 pub(crate) mod palette;
+mod real_time;
 pub(crate) mod runs;
 mod scenarios;
 pub(crate) mod script_runner;
@@ -114,30 +115,6 @@ fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
     }
     let passed = model.now - before;
     assert!((8_000..80_000).contains(&passed.0), "{passed:?} in a second at 1/100");
-}
-
-#[test]
-fn text_updates_are_throttled_until_paused() {
-    let mut model = new_model();
-    play_until(&mut model, has_leader);
-    update(&mut model, Msg::Speed(playback::SPEEDS.len() - 1));
-    command::run_command_line(&mut model, "load c1 rate=100/s");
-    let (mut watched, mut read) = (0, 0);
-    for _ in 0..60 {
-        let before = (model.frame.clone(), model.reading.frame.clone());
-        update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
-        watched += u32::from(!Rc::ptr_eq(&before.0, &model.frame));
-        read += u32::from(!Rc::ptr_eq(&before.1, &model.reading.frame));
-    }
-    assert!(watched > 40 && read <= 10, "{watched} frames with events, {read} to read");
-    let updates_in_slow_second = (0..20).filter(|_| {
-        let before = model.reading.frame.clone();
-        update(&mut model, Msg::Tick(50_000.0));
-        !Rc::ptr_eq(&before, &model.reading.frame)
-    });
-    assert!((3..=4).contains(&updates_in_slow_second.count()));
-    update(&mut model, Msg::PlayOrPause);
-    assert!(Rc::ptr_eq(&model.reading.frame, &model.frame));
 }
 
 #[test]

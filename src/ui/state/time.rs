@@ -6,6 +6,7 @@ pub mod origins;
 pub mod overview;
 pub mod picture;
 pub mod playback;
+pub(crate) mod ring_frame;
 pub(crate) mod scrubbing;
 pub(crate) mod seek;
 pub mod throttled_frame;

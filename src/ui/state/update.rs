@@ -27,8 +27,8 @@ use crate::ui::state::screen::{self, Dialog, Panel};
 use crate::ui::state::statements::{self, apply_from_ui, perform};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::picture::parts::Picture;
+use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
-use crate::ui::state::time::{scrubbing, throttled_frame};
 use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
@@ -79,7 +79,6 @@ fn change(model: &mut Model, msg: Msg) -> bool {
 fn throttle_elapsed(model: &Model, wall: Option<f64>) -> Option<f64> {
     match model.window.is_dragged() {
         true => Some(wall.unwrap_or(0.0)),
-        false if model.min_visible_flight().0 > 0 => wall.map(throttled_frame::discount_slow_frame),
         false => wall.filter(|_| model.playback.playing || model.goal.is_some()),
     }
 }
@@ -306,15 +305,20 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     lesson::sync::sync_step(model);
     guide::sync(model);
     screen::sync_panel(model);
-    model.reading.update(&model.frame, throttle_elapsed(model, wall), model.window.is_dragged());
     let is_real_time = model.min_visible_flight().0 > 0;
+    let real_time_frame = wall.filter(|_| is_real_time && !model.window.is_dragged());
+    real_time_frame.inspect(|wall| model.reading.postpone_after(*wall));
+    model.reading.update(&model.frame, throttle_elapsed(model, wall), model.window.is_dragged());
     if !(model.window.is_dragged() || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
         model.reading.told = model.telling.told.clone();
     }
     model.window.large = model.screen.present;
     // A closed history would cost frames in real time, and bytes on a first visit.
     if !(is_real_time || model.guide.idle_time.is_some()) || model.panes().has(Pane::History) {
-        model.window.update(&model.player, &model.reading.frame, model.now, model.latest);
+        let (frame, now, latest) = (&model.reading.frame, model.now, model.latest);
+        if !(real_time_frame.is_some() && model.window.scroll_within_picture(frame, now, latest)) {
+            model.window.update(&model.player, frame, now, latest);
+        }
     }
     if Rc::ptr_eq(&model.reading.frame, &model.frame) {
         event_list::sync(model);

@@ -52,7 +52,7 @@ use crate::ui::view::ring::gesture::Gesture;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::handlers::{bar_action, on_click, on_double_click, on_key_down};
 use crate::ui::view::ring::picture::Picture;
-use crate::ui::view::ring::scene::{Scene, SceneCache};
+use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
 use crate::ui::view::ring::touch::{OwnedStage, use_touch};
 use crate::ui::view::ring::wording::Wording;
@@ -218,7 +218,7 @@ pub fn Ring(props: &Props) -> Html {
                 <div>{ for bubble }</div>
                 <div>{ for menu }</div>
             </div>
-            { bar(&scene, props, groups.as_ref(), &bar_action(props)) }
+            if groups.is_some() || props.selection.is_some() { { bar(&scene, props, groups.as_ref(), &bar_action(props)) } }
         </div>
     }
 }
@@ -265,12 +265,13 @@ fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
 /// Returns the scene of the current frame.
 #[hook]
 fn use_scene(props: &Props, wording: Wording) -> Rc<Scene> {
-    let cache = use_mut_ref(SceneCache::default);
+    let latest = use_mut_ref(Scene::default);
     let play = use_context::<FreePlay>().unwrap_or_default();
     use_memo(
-        (Moment(props.frame.clone()), wording, props.blink, props.upcoming.clone(), play),
-        |(moment, wording, blink, upcoming, play)| {
-            let mut scene = cache.borrow_mut().update(&moment.cluster, *wording, *blink > Micros(0));
+        (Moment(props.frame.clone()), wording, props.upcoming.clone(), play),
+        |(moment, wording, upcoming, play)| {
+            let mut scene = Scene::with_wording(&moment.cluster, &latest.borrow(), *wording);
+            latest.replace(scene.clone());
             upcoming.iter().for_each(|request| scene.add_upcoming(request, *wording));
             let is_idle = |mark: &ClientMark| !mark.open && !moment.cluster.loads.contains_key(&mark.id);
             if play.omits_idle_clients && scene.clients.iter().any(is_idle) {
@@ -287,7 +288,7 @@ fn use_scene(props: &Props, wording: Wording) -> Rc<Scene> {
 /// Returns the groups while a partition is edited. All servers start in one.
 #[hook]
 fn use_groups(parting: bool, scene: &Scene) -> UseStateHandle<Option<Groups>> {
-    let groups = use_state(|| None::<Groups>);
+    let groups = use_state_eq(|| None::<Groups>);
     let servers = scene.server_ids();
     let set = groups.setter();
     use_effect_with((parting, servers), move |(parting, servers)| {

@@ -1,8 +1,8 @@
-//! Messages that were just lost.
+//! Which messages the ring draws in full: those that fly long enough, and those that were just lost.
 
 use std::sync::Arc;
 
-use crate::raft::Time;
+use crate::raft::{Micros, Time};
 use crate::sim::event::{Event, EventDetail};
 use crate::sim::packet::Packet;
 
@@ -10,6 +10,11 @@ use crate::sim::packet::Packet;
 pub const MAX_DETAILED_MESSAGES: usize = 200;
 /// The maximum number of lost messages on the stage.
 const MAX_LOST: usize = 12;
+
+/// Returns whether a message is drawn as a dot, because there are too many or because it flies for less than `min_flight`.
+pub(crate) fn is_dot(packet: &Packet, is_held: bool, in_flight: usize, min_flight: Micros) -> bool {
+    in_flight > MAX_DETAILED_MESSAGES || (!is_held && packet.arrives_at - packet.sent_at < min_flight)
+}
 
 /// A message that was lost, and when.
 #[derive(Clone, Debug, PartialEq, Eq)]

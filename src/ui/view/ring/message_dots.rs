@@ -10,11 +10,12 @@ use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, MediaQueryLi
 use yew::prelude::*;
 
 use crate::raft::Time;
+use crate::sim::packet::Packet;
 use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::ui::draw::geometry::{Plan, Point, TIMER_RADIUS};
 use crate::ui::draw::glyph::timer;
-use crate::ui::draw::motion::{DisplayTime, use_motion};
-use crate::ui::view::ring::scene::{FlightMark, TimerMark};
+use crate::ui::draw::motion::{DisplayTime, Motion, use_motion};
+use crate::ui::view::ring::scene::{self, FlightMark, TimerMark};
 
 /// The radius of a dot, and the smaller one used from `MIN_COUNT_FOR_SMALL_DOTS` dots on.
 const DOT_RADIUS: f64 = 7.0;
@@ -40,24 +41,30 @@ struct Dot {
     arrives_at: Time,
 }
 
-/// Draws the messages as dots.
+/// Draws the messages as dots. While the ring lags behind, they and the timers come from the newer frame.
 #[component]
 pub fn MessageDots(props: &Props) -> Html {
     let canvas = use_node_ref();
-    let (node, dots_by_hue) = (canvas.clone(), by_hue(props));
-    let radius = if props.flights.len() < MIN_COUNT_FOR_SMALL_DOTS { DOT_RADIUS } else { SMALL_DOT_RADIUS };
+    let (node, dots_by_hue) =
+        (canvas.clone(), by_hue(props.flights.iter().map(|mark| &*mark.packet), &props.plan));
     let (size, plan, timers) = (props.plan.size, props.plan.clone(), props.timers.clone());
     let otherwise = DisplayTime { now: props.now, ..DisplayTime::default() };
     let painter = use_mut_ref(|| None::<Rc<Painter>>);
+    let motion = use_context::<Motion>().unwrap_or_default();
     use_motion(otherwise, move || {
         let find = || node.cast::<HtmlCanvasElement>().and_then(Painter::new).map(Rc::new);
         let mut known = painter.borrow_mut();
         *known = known.take().or_else(find);
         let painter = known.clone();
         move |at: &DisplayTime| {
-            if let Some(painter) = &painter {
-                painter.draw(&dots_by_hue, radius, at.now);
-                painter.draw_timers(&timers, &plan, at.now);
+            let Some(painter) = &painter else { return };
+            if let Some(frame) = motion.newer_frame() {
+                let packets = frame.cluster.network.in_flight.values().map(|flight| &*flight.packet);
+                painter.draw(&by_hue(packets, &plan), at.now);
+                painter.draw_timers(scene::timers(&frame.cluster).filter(|mark| mark.runs), &plan, at.now);
+            } else {
+                painter.draw(&dots_by_hue, at.now);
+                painter.draw_timers(timers.iter().copied(), &plan, at.now);
             }
         }
     });
@@ -73,11 +80,10 @@ pub fn MessageDots(props: &Props) -> Html {
     }
 }
 
-fn by_hue(props: &Props) -> [Vec<Dot>; HUES] {
+fn by_hue<'a>(packets: impl Iterator<Item = &'a Packet>, plan: &Plan) -> [Vec<Dot>; HUES] {
     let mut dots_by_hue: [Vec<Dot>; HUES] = Default::default();
-    for mark in props.flights.iter() {
-        let packet = &mark.packet;
-        if let Some(lane) = props.plan.lane(packet.from, packet.to) {
+    for packet in packets {
+        if let Some(lane) = plan.lane(packet.from, packet.to) {
             let hue = packet.body.term().map_or(HUES - 1, |term| (term.0 % 6) as usize);
             dots_by_hue[hue].push(Dot { lane, sent_at: packet.sent_at, arrives_at: packet.arrives_at });
         }
@@ -130,8 +136,10 @@ impl Painter {
         })
     }
 
-    fn draw(&self, dots_by_hue: &[Vec<Dot>; HUES], radius: f64, now: Time) {
-        let is_empty = dots_by_hue.iter().all(Vec::is_empty);
+    fn draw(&self, dots_by_hue: &[Vec<Dot>; HUES], now: Time) {
+        let count: usize = dots_by_hue.iter().map(Vec::len).sum();
+        let radius = if count < MIN_COUNT_FOR_SMALL_DOTS { DOT_RADIUS } else { SMALL_DOT_RADIUS };
+        let is_empty = count == 0;
         if self.is_empty.replace(is_empty) && is_empty {
             return;
         }
@@ -160,12 +168,12 @@ impl Painter {
         }
     }
 
-    fn draw_timers(&self, timers: &[TimerMark], plan: &Plan, now: Time) {
+    fn draw_timers(&self, timers: impl Iterator<Item = TimerMark>, plan: &Plan, now: Time) {
         let colours = self.colours.borrow();
         let Some(colour) = colours.as_ref().and_then(|colours| colours.hues.get(HUES)) else { return };
         self.context.set_stroke_style_str(colour);
         self.context.set_line_width(timer::WIDTH * plan.scale.k);
-        for (mark, at) in timers.iter().filter_map(|mark| Some((mark, plan.at(mark.server.into())?))) {
+        for (mark, at) in timers.filter_map(|mark| Some((mark, plan.at(mark.server.into())?))) {
             self.is_empty.set(false);
             self.context.begin_path();
             let _ = self.context.arc(

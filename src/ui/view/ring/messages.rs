@@ -18,7 +18,7 @@ use crate::ui::draw::glyph::message::{
 };
 use crate::ui::draw::glyph::{css_translate, px, svg_translate_and_scale};
 use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, use_motion};
-use crate::ui::state::time::lost::{LostMark, MAX_DETAILED_MESSAGES};
+use crate::ui::state::time::lost::{self, LostMark, MAX_DETAILED_MESSAGES};
 use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::message_dots::MessageDots;
 use crate::ui::view::ring::scene::{FlightMark, TimerMark};
@@ -89,7 +89,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
             }
         }
     });
-    let crowd = (is_crowded(props) || props.blink > Micros(0)).then(|| {
+    let crowd = (props.flights.len() > MAX_DETAILED_MESSAGES || props.blink > Micros(0)).then(|| {
         let flights: Vec<FlightMark> =
             props.flights.iter().filter(|mark| is_dot(props, mark)).cloned().collect();
         html! { <MessageDots {flights} timers={props.timers.clone()} plan={props.plan.clone()} now={props.now} /> }
@@ -105,14 +105,9 @@ pub fn Flights(props: &FlightsProps) -> Html {
     }
 }
 
-fn is_crowded(props: &FlightsProps) -> bool {
-    props.flights.len() > MAX_DETAILED_MESSAGES
-}
-
 /// Returns whether a message is drawn as a dot.
 fn is_dot(props: &FlightsProps, mark: &FlightMark) -> bool {
-    let packet = &mark.packet;
-    is_crowded(props) || (!mark.held && packet.arrives_at - packet.sent_at < props.blink)
+    lost::is_dot(&mark.packet, mark.held, props.flights.len(), props.blink)
 }
 
 /// A message and its path.

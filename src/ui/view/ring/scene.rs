@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use crate::raft::quorum::majority;
 use crate::raft::server::{Effect, Role, Server};
-use crate::raft::{Micros, ServerId, Term, Time};
+use crate::raft::{Micros, ServerId, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
@@ -95,19 +95,15 @@ impl Scene {
 
     /// Like [`Scene::of`], in the given wording.
     pub(crate) fn with_wording(cluster: &Cluster, before: &Scene, wording: Wording) -> Scene {
-        let machines = || cluster.machines.iter();
         Scene {
             servers: reuse_if_equal(
                 &before.servers,
-                machines().map(|(id, machine)| server(cluster, *id, machine, wording)),
+                cluster.machines.iter().map(|(id, machine)| server(cluster, *id, machine, wording)),
             ),
             clients: reuse_if_equal(&before.clients, clients(cluster, wording).into_iter()),
             links: reuse_if_equal(&before.links, links(cluster).into_iter()),
             flights: reuse_if_equal(&before.flights, cluster.network.in_flight.values().map(flight)),
-            timers: reuse_if_equal(
-                &before.timers,
-                machines().filter_map(|(id, machine)| timer(cluster, *id, machine)),
-            ),
+            timers: reuse_if_equal(&before.timers, timers(cluster)),
             summary: words::summary(cluster),
         }
     }
@@ -141,44 +137,6 @@ impl Scene {
     /// Returns the clients' ids in order.
     pub fn client_ids(&self) -> Vec<ClientId> {
         self.clients.iter().map(|mark| mark.id).collect()
-    }
-}
-
-/// The interval between updates of labels and links at real-time speed.
-const REFRESH_INTERVAL: Micros = Micros(250_000);
-
-/// The latest scene. In real time most frames change only its messages and timers.
-#[derive(Default)]
-pub(crate) struct SceneCache {
-    scene: Scene,
-    /// The time of the last full update.
-    refreshed: Time,
-    /// The role and term of each server at that time.
-    roles: Vec<(&'static str, Option<Term>)>,
-}
-
-impl SceneCache {
-    /// Returns the scene of a cluster. A change of role or term always shows at once.
-    pub(crate) fn update(&mut self, cluster: &Cluster, wording: Wording, is_real_time: bool) -> Scene {
-        let role = |machine: &Machine| {
-            (words::role(machine), machine.host.as_ref().map(|host| host.server.current_term))
-        };
-        let roles: Vec<_> = cluster.machines.values().map(role).collect();
-        // With nothing in flight there may be no further frame to catch up in.
-        let is_busy = is_real_time && !cluster.network.in_flight.is_empty();
-        if is_busy
-            && roles == self.roles
-            && (self.refreshed..self.refreshed + REFRESH_INTERVAL).contains(&cluster.now)
-        {
-            self.scene.flights = Rc::new(cluster.network.in_flight.values().map(flight).collect());
-            self.scene.timers = Rc::new(
-                cluster.machines.iter().filter_map(|(id, machine)| timer(cluster, *id, machine)).collect(),
-            );
-        } else {
-            self.scene = Scene::with_wording(cluster, &self.scene, wording);
-            (self.refreshed, self.roles) = (cluster.now, roles);
-        }
-        self.scene.clone()
     }
 }
 
@@ -237,11 +195,13 @@ fn count_waiting_for_disk(machine: &Machine) -> usize {
     effects.filter(|effect| matches!(effect, Effect::Send { .. } | Effect::Reject { .. })).count()
 }
 
-/// Returns `None` while the clock is off, because no timer can run out then.
-fn timer(cluster: &Cluster, id: ServerId, machine: &Machine) -> Option<TimerMark> {
-    let (due, _) = machine.election_due().filter(|_| cluster.settings.timers)?;
+/// Returns the election timers. There are none while the clock is off, because none can run out then.
+pub(super) fn timers(cluster: &Cluster) -> impl Iterator<Item = TimerMark> {
     let longest = cluster.settings.server.election_timeout.1;
-    Some(TimerMark { server: id, due, longest, runs: machine.is_running() })
+    cluster.machines.iter().filter(|_| cluster.settings.timers).filter_map(move |(id, machine)| {
+        let (due, _) = machine.election_due()?;
+        Some(TimerMark { server: *id, due, longest, runs: machine.is_running() })
+    })
 }
 
 fn flight(flight: &Flight) -> FlightMark {
@@ -353,24 +313,6 @@ mod tests {
         assert!(!Rc::ptr_eq(&before.links, &after.links));
         assert_eq!(after.links.iter().filter(|link| link.cut == (true, false)).count(), 1);
         assert_eq!(after.timers.len(), 2, "all but {leader} wait");
-    }
-
-    #[test]
-    fn in_real_time_only_label_updates_are_throttled() {
-        let (mut cluster, mut cache) = (new_cluster(3), SceneCache::default());
-        let leader = until_leader(&mut cluster);
-        let mut show =
-            |cluster: &Cluster, is_real_time| cache.update(cluster, Wording::default(), is_real_time);
-        let exact = |cluster: &Cluster| Scene::of(cluster, &Scene::default());
-        let before = show(&cluster, true);
-        while cluster.network.in_flight.is_empty() || exact(&cluster).servers == before.servers {
-            cluster.step();
-        }
-        let after = show(&cluster, true);
-        assert_eq!((after.servers, after.flights), (before.servers, exact(&cluster).flights));
-        assert_eq!(show(&cluster, false), exact(&cluster));
-        cluster.act(&Statement::Pause(leader)).expect("it runs");
-        assert_eq!(show(&cluster, true), exact(&cluster));
     }
 
     #[test]

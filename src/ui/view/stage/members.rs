@@ -5,6 +5,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::raft::ServerId;
+use crate::story::sides::sides;
 use crate::ui::browser::document;
 use crate::ui::draw::geometry::popup;
 use crate::ui::draw::geometry::rect::Rect;
@@ -31,10 +32,13 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let waiting: Vec<ServerId> = queue::waiting_servers(model).collect();
     let name = phrase!("seat.add").to_string();
     let servers = model.frame.cluster.machines.len();
+    let is_split = !sides(&model.frame.cluster).is_empty();
+    let class =
+        classes!("seat", (servers > MAX_ROOMY_SERVERS).then_some("crowded"), is_split.then_some("in-split"));
     html! {
         <>
             if has_seat {
-                <button class={classes!("seat", (servers > MAX_ROOMY_SERVERS).then_some("crowded"))} aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
+                <button {class} aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
                     <i>{ OutlineIcon::PLUS.view() }</i>
                     if let Some(next) = waiting.first() {
                         <b>{ next.to_string() }</b>

@@ -94,3 +94,36 @@ async fn entry(page: &Page, server: &str, key: &str) -> Option<Entry> {
     let log = page.log_of(server).await;
     log.into_iter().find(|entry| entry.text.contains(key))
 }
+
+/// Counts in how many of 40 frames the dots, the ring's elements, the history's position and the clock change.
+const COUNT_CHANGES: &str =
+    "const done = arguments[0], counts = [0, 0, 0, 0], find = name => document.querySelector(name);
+    const read = () => [
+        find('canvas.crowd').toDataURL(),
+        find('[data-flights]').dataset.flights + find('.hits').innerHTML,
+        getComputedStyle(find('.strip .reel')).transform,
+        find('.reels').innerHTML,
+    ];
+    let before = read(), frames = 0;
+    requestAnimationFrame(function count() {
+        const now = read();
+        now.forEach((value, nth) => { counts[nth] += value !== before[nth] });
+        before = now;
+        if (++frames < 40) requestAnimationFrame(count); else done(counts);
+    })";
+
+#[test]
+fn in_real_time_dots_and_history_move_in_every_frame_and_the_rest_less_often() {
+    journey("real time", async |page: Page| {
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.run_command("load c1 rate=50/s").await;
+        page.run_command("run 2s").await;
+        page.open_panes(&["History"]).await;
+        page.switch_to_real_time().await;
+        page.wait_for("the dots", async |page| (page.count("canvas.crowd").await == 1).then_some(())).await;
+        let [dots, elements, history, clock]: [u32; 4] = page.eval_async(COUNT_CHANGES, vec![]).await;
+        assert!(dots >= 35 && history >= 30, "the dots moved {dots} times, the history {history} times");
+        assert!((1..25).contains(&elements), "the ring's elements changed {elements} times");
+        assert!((1..25).contains(&clock), "the clock changed {clock} times");
+    });
+}

@@ -75,6 +75,17 @@ impl Window {
         self.drawn = Some(PictureKey { frame: frame.clone(), viewport });
     }
 
+    /// Scrolls to `now`, and returns whether the picture is of `frame` and still fills the view. In real time, a new picture
+    /// for every step of its origin would double the number of drawings.
+    pub(crate) fn scroll_within_picture(&mut self, frame: &Rc<Frame>, now: Time, latest: Time) -> bool {
+        self.clamp_to_run(latest);
+        self.auto_scroll(now);
+        self.drawn.as_ref().is_some_and(|PictureKey { frame: drawn, viewport }| {
+            let origins = viewport.origin..viewport.origin + self.span;
+            Rc::ptr_eq(drawn, frame) && viewport.span == self.span && origins.contains(&self.start)
+        })
+    }
+
     /// Returns a copy scrolled to the later time `at`, without redrawing.
     pub fn ahead(&self, at: Time, latest: Time) -> Window {
         let mut window = self.clone();

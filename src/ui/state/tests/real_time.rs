@@ -1,0 +1,83 @@
+//! Tests of what is drawn how often in real time.
+
+use std::rc::Rc;
+
+use super::{has_leader, new_model, play_until};
+use crate::ui::state::console::command::run_command_line;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::time::playback::REAL_TIME;
+use crate::ui::state::time::ring_frame::RingFrame;
+use crate::ui::state::types::panes::Pane;
+use crate::ui::state::update::update;
+
+fn under_load() -> Model {
+    let mut model = new_model();
+    play_until(&mut model, has_leader);
+    update(&mut model, Msg::Speed(REAL_TIME));
+    update(&mut model, Msg::Toggle(Pane::History));
+    assert!(run_command_line(&mut model, "load c1 rate=100/s"));
+    play(&mut model, 60, |_| ());
+    model
+}
+
+/// Plays one second in this many frames, and returns in how many of them `part` changed.
+fn play<T: PartialEq>(model: &mut Model, frames: u32, mut part: impl FnMut(&Model) -> T) -> usize {
+    let mut before = part(model);
+    let has_changed = |_: &u32| {
+        update(model, Msg::Tick(1_000_000.0 / f64::from(frames)));
+        std::mem::replace(&mut before, part(model)) != before
+    };
+    (0..frames).filter(has_changed).count()
+}
+
+#[test]
+fn texts_change_ten_times_a_second_and_less_often_on_a_slow_device() {
+    let mut model = under_load();
+    assert!(play(&mut model, 60, |model| model.frame.cluster.now) > 40);
+    for (frames, expected) in [(60, 8..=10), (50, 4..=7), (20, 2..=3)] {
+        let updates = play(&mut model, frames, |model| model.reading.frame.cluster.now);
+        assert!(expected.contains(&updates), "{updates} updates in {frames} frames");
+    }
+    update(&mut model, Msg::PlayOrPause);
+    assert!(Rc::ptr_eq(&model.reading.frame, &model.frame));
+}
+
+#[test]
+fn the_history_is_drawn_only_with_the_texts_and_always_fills_the_view() {
+    let mut model = under_load();
+    let drawings = play(&mut model, 20, |model| model.reading.edition);
+    assert!((2..=3).contains(&drawings), "{drawings} drawings");
+    ["load c1 off", "set timers=off"].iter().for_each(|line| assert!(run_command_line(&mut model, line)));
+    let is_filled = |model: &Model| {
+        let (from, to) = model.window.visible_range();
+        (0.0..to - from).contains(&(from - model.window.picture.origin))
+    };
+    assert!(is_filled(&model) && (0..3).all(|_| play(&mut model, 60, is_filled) == 0));
+}
+
+#[test]
+fn the_ring_lags_only_while_nothing_but_its_canvas_changes() {
+    let mut model = under_load();
+    let count_drawings = |model: &mut Model| {
+        let mut ring = RingFrame::of(model);
+        play(model, 60, |model| {
+            if !ring.may_stay(model) {
+                ring = RingFrame::of(model);
+            }
+            assert_eq!(ring.frame.cluster.leader(), model.frame.cluster.leader());
+            assert_eq!(ring.lost, model.lost);
+            ring.now
+        })
+    };
+    assert!((8..=10).contains(&count_drawings(&mut model)));
+    let leader = model.frame.cluster.leader().unwrap();
+    assert!(run_command_line(&mut model, &format!("crash {leader}")));
+    count_drawings(&mut model);
+    assert!(model.frame.cluster.leader().is_some_and(|next| next != leader));
+    assert!(run_command_line(&mut model, "set latency=60ms"));
+    assert!(count_drawings(&mut model) > 50, "slow messages are elements");
+    assert!(run_command_line(&mut model, "set latency=5ms"));
+    update(&mut model, Msg::Slower);
+    assert!(count_drawings(&mut model) > 50, "so are all at other speeds");
+}
