@@ -18,7 +18,6 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-use crate::raft::Micros;
 use crate::recording::Bound;
 use crate::sim::statement::Statement;
 use crate::ui::base::selection::Selection;
@@ -211,12 +210,12 @@ impl Component for App {
         let passes = matches!(msg, Msg::Tick(_) | Msg::Drag(_) | Msg::Live(LiveMsg::More(_)));
         let is_asked = matches!(msg, Msg::Notes(presenter::PresenterMsg::Tell));
         changed |= update(&mut self.model, msg);
-        let is_moving = passes && self.model.needs_frames() && !self.frames.glides;
+        let is_moving = passes && self.model.needs_frames() && self.frames.clock.is_none();
         if is_moving && self.ring.may_stay(&self.model) {
-            self.motion.set_newer_frame(Some(self.model.frame.clone()));
+            self.motion.set_present(Some((self.model.frame.clone(), self.model.now)));
             changed = false;
         } else {
-            self.motion.set_newer_frame(None);
+            self.motion.set_present(None);
             changed |= !Rc::ptr_eq(&self.ring.frame, &self.model.frame);
             self.ring = RingFrame::of(&self.model);
         }
@@ -327,14 +326,11 @@ impl App {
     /// Returns the current time and offsets for animations.
     fn display_time(&self) -> DisplayTime {
         let Model { now, latest, window, stretch, player, .. } = &self.model;
-        // In real time the next event can be too near to tell the speed of scrolling from.
-        let next = self.frames.clock.and_then(|_| match self.frames.glides {
-            true => player.next_at(),
-            false => Some(*now + Micros::millis(10)),
-        });
+        let next = self.frames.clock.and_then(|_| player.next_at());
+        let lags = self.motion.present().is_some();
         DisplayTime {
-            now: *now,
-            seen: window.offsets_at(*now),
+            now: if lags { self.ring.now } else { *now },
+            seen: if lags && window.blurs_in_real_time() { self.ring.seen } else { window.offsets_at(*now) },
             course: self.frames.clock,
             next: next.map(|next| (next, window.ahead(next, *latest).offsets_at(next))),
             travelling: stretch.as_ref().and_then(|stretch| stretch.travelling(player)),

@@ -3,7 +3,7 @@
 //! Yew creates a mark when something happens. Its position is a function of time and is written directly to its
 //! style, as a transform or a dash offset. Neither causes a layout, and unchanged values aren't written.
 //!
-//! At a steady speed the whole path goes to the Web Animations API. If it is slow, the page is nearly idle between
+//! At a slow, steady speed the whole path goes to the Web Animations API, and the page is nearly idle between
 //! events.
 
 pub(crate) mod scroll;
@@ -82,11 +82,6 @@ impl PlaybackClock {
         self.page + (run.0 as f64 - self.run.0 as f64) / self.rate
     }
 
-    /// Returns whether the run is as fast as the page's time.
-    pub(crate) fn is_real_time(&self) -> bool {
-        self.rate >= 1_000.0
-    }
-
     /// Returns whether both have the same rate and nearly the same offset.
     pub fn is_in_step_with(&self, other: &PlaybackClock) -> bool {
         self.rate == other.rate && (self.page_time_of(other.run) - other.page).abs() < MAX_DRIFT
@@ -125,7 +120,7 @@ pub struct Motion(Rc<Inner>);
 #[derive(Default)]
 struct Inner {
     time: Cell<DisplayTime>,
-    newer_frame: RefCell<Option<Rc<Frame>>>,
+    present: RefCell<Option<(Rc<Frame>, Time)>>,
     next_id: Cell<u64>,
     callbacks: RefCell<BTreeMap<u64, PositionCallback>>,
 }
@@ -143,13 +138,13 @@ impl Motion {
         self.0.callbacks.borrow().values().for_each(|place| place(&at));
     }
 
-    /// Returns the current frame, or `None` if that is the one which the ring was rendered from.
-    pub(crate) fn newer_frame(&self) -> Option<Rc<Frame>> {
-        self.0.newer_frame.borrow().clone()
+    /// Returns the current frame and time while the page lags behind them, and `None` otherwise.
+    pub(crate) fn present(&self) -> Option<(Rc<Frame>, Time)> {
+        self.0.present.borrow().clone()
     }
 
-    pub(crate) fn set_newer_frame(&self, frame: Option<Rc<Frame>>) {
-        self.0.newer_frame.replace(frame);
+    pub(crate) fn set_present(&self, present: Option<(Rc<Frame>, Time)>) {
+        self.0.present.replace(present);
     }
 
     fn register(&self, callback: PositionCallback) -> impl FnOnce() + use<> {

@@ -28,8 +28,6 @@ pub struct FrameScheduler {
     played_until: Option<f64>,
     /// The playback clock while the browser runs the animations.
     pub clock: Option<PlaybackClock>,
-    /// Whether the speed is slow and steady, so that frames are only needed for changes.
-    pub glides: bool,
 }
 
 /// What the run waits for.
@@ -50,7 +48,7 @@ impl FrameScheduler {
     /// Returns how many microseconds the browser's animations are ahead of the run, so that input applies to what is
     /// on screen.
     pub fn catch_up(&mut self) -> Option<f64> {
-        self.glides.then(|| self.advance_to(browser::now()))
+        self.clock.is_some().then(|| self.advance_to(browser::now()))
     }
 
     fn advance_to(&mut self, at: f64) -> f64 {
@@ -70,8 +68,7 @@ impl FrameScheduler {
     /// Schedules the next frame. `steady_rate` is the playback rate if it is slow and steady; `is_drawn` is false if a
     /// redraw is pending.
     pub fn schedule(&mut self, ctx: &Context<App>, model: &Model, steady_rate: Option<f64>, is_drawn: bool) {
-        self.update_clock(model.now, steady_rate.or(model.is_steady_in_real_time().then_some(1.0)));
-        self.glides = steady_rate.is_some() && self.clock.is_some();
+        self.update_clock(model.now, steady_rate);
         if !model.needs_frames() {
             (self.next, self.played_until) = (None, None);
         } else if self.next.is_none() {
@@ -102,7 +99,7 @@ impl FrameScheduler {
 
     /// Returns the milliseconds until the next event or update of the timers.
     fn until_change(&self, model: &Model) -> f64 {
-        self.clock.filter(|_| self.glides).map_or(0.0, |clock| {
+        self.clock.map_or(0.0, |clock| {
             let until_step = (CLOCK_STEP - model.now.0 % CLOCK_STEP) as f64 / clock.rate;
             until_step.max(MIN_INTERVAL).min(model.until_next() / 1_000.0)
         })

@@ -37,15 +37,6 @@ impl Model {
         self.playback.steady_rate(&self.player).filter(|_| glides)
     }
 
-    /// Returns whether the run passes exactly as fast as the page's time, so that the browser can scroll the history.
-    pub(crate) fn is_steady_in_real_time(&self) -> bool {
-        self.min_visible_flight().0 > 0
-            && !self.is_busy()
-            && !self.tracks_real_time()
-            && self.playback.reading_time_left <= 0.0
-            && self.pace() == Pace::Chosen
-    }
-
     /// Returns the real microseconds until the next event or text update.
     pub fn until_next(&self) -> f64 {
         let read =

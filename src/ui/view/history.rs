@@ -108,11 +108,11 @@ pub fn History(props: &Props) -> Html {
             past.iter()
                 .for_each(|strip| strip.place((left, right), at.seen, on, |seen| seen.playhead - width));
             ahead.iter().for_each(|strip| strip.place((left, right), at.seen, on, |seen| seen.playhead));
-            let mut ends = (left - RULER_OVERHANG, right + RULER_OVERHANG);
-            // In real time labels fly past, and a new clip would repaint the page in every frame.
-            if !at.course.is_some_and(|clock| clock.is_real_time()) {
-                ends = ruler::clip_range(&drawn.0, ends, at.seen.rounded().shift);
-            }
+            let ends = ruler::clip_range(
+                &drawn.0,
+                (left - RULER_OVERHANG, right + RULER_OVERHANG),
+                at.seen.rounded().shift,
+            );
             words.iter().for_each(|strip| strip.place(ends, at.seen, on, |_| 0.0));
             marks.borrow().slide(at.seen, on, |seen| seen.playhead);
         }

@@ -1,4 +1,4 @@
-//! Scrolls the history at steady speeds with one long browser animation, in whole pixels.
+//! Scrolls the history at slow speeds with one long browser animation, in whole pixels.
 
 use crate::raft::Time;
 use crate::ui::base::history_offset::HistoryOffset;

@@ -77,7 +77,10 @@ fn the_ring_lags_only_while_nothing_but_its_canvas_changes() {
     assert!(model.frame.cluster.leader().is_some_and(|next| next != leader));
     assert!(run_command_line(&mut model, "set latency=60ms"));
     assert!(count_drawings(&mut model) > 50, "slow messages are elements");
-    assert!(run_command_line(&mut model, "set latency=5ms"));
+    for line in ["load c1 off", "set latency=5ms timers=off", "run 2s"] {
+        assert!(run_command_line(&mut model, line));
+    }
+    assert!((8..=11).contains(&count_drawings(&mut model)), "the clock moves without events");
     update(&mut model, Msg::Slower);
     assert!(count_drawings(&mut model) > 50, "so are all at other speeds");
 }

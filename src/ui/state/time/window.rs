@@ -23,6 +23,8 @@ const PLAYHEAD_FRACTION: f64 = 0.72;
 const MIN_AND_DEFAULT_SPAN: (f64, f64) = (2_000.0, 800_000.0);
 /// The visible duration while real servers are watched, in microseconds.
 const REAL_TIME_SPAN: f64 = 12_000_000.0;
+/// The fastest scrolling that an eye can keep up with, in pixels per second.
+const MAX_READABLE_SPEED: f64 = 400.0;
 /// How far right of the playhead the pointer can still hit something, in pixels.
 const HIT_MARGIN: f64 = 5.0;
 /// Height of a lane's label including padding, in pixels.
@@ -221,6 +223,11 @@ impl Window {
     pub fn scale(&self) -> f64 {
         let margins = self.margins();
         (self.width - margins.left - margins.right).max(1.0) / self.span
+    }
+
+    /// Returns whether real time would scroll the history too fast to be read, so that still pictures show more.
+    pub(crate) fn blurs_in_real_time(&self) -> bool {
+        self.scale() * 1_000_000.0 > MAX_READABLE_SPEED
     }
 
     /// Converts a time to an x coordinate, which may be far outside the element.

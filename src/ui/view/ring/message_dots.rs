@@ -41,7 +41,7 @@ struct Dot {
     arrives_at: Time,
 }
 
-/// Draws the messages as dots. While the ring lags behind, they and the timers come from the newer frame.
+/// Draws the messages as dots. While the rest of the page lags behind, they and the timers show the present.
 #[component]
 pub fn MessageDots(props: &Props) -> Html {
     let canvas = use_node_ref();
@@ -58,10 +58,10 @@ pub fn MessageDots(props: &Props) -> Html {
         let painter = known.clone();
         move |at: &DisplayTime| {
             let Some(painter) = &painter else { return };
-            if let Some(frame) = motion.newer_frame() {
+            if let Some((frame, now)) = motion.present() {
                 let packets = frame.cluster.network.in_flight.values().map(|flight| &*flight.packet);
-                painter.draw(&by_hue(packets, &plan), at.now);
-                painter.draw_timers(scene::timers(&frame.cluster).filter(|mark| mark.runs), &plan, at.now);
+                painter.draw(&by_hue(packets, &plan), now);
+                painter.draw_timers(scene::timers(&frame.cluster).filter(|mark| mark.runs), &plan, now);
             } else {
                 painter.draw(&dots_by_hue, at.now);
                 painter.draw_timers(timers.iter().copied(), &plan, at.now);

@@ -3,13 +3,10 @@
 
 use yew::prelude::*;
 
-use crate::raft::{Micros, Time};
+use crate::raft::Time;
 use crate::ui::base::clock;
 use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, use_motion};
 use crate::words::language::phrase;
-
-/// In real time the clock moves with the other texts, unless they haven't changed for this long.
-const MAX_LAG: Micros = Micros::millis(500);
 
 /// Returns the animation of the last digit: one turn per 10 ms of the run.
 fn last_digit_animation() -> Animation {
@@ -28,7 +25,7 @@ pub fn Clock(props: &Props) -> Html {
     let (whole, parts) = (use_node_ref(), use_node_ref());
     let marks = use_mut_ref(<[AnimatedStyles; 3]>::default);
     let seconds = clock::digits(props.now).len() - 3;
-    let (nodes, drawn_at) = ((whole.clone(), parts.clone()), props.now);
+    let nodes = (whole.clone(), parts.clone());
     use_motion(DisplayTime { now: props.now, ..DisplayTime::default() }, move || {
         let [whole, parts, last] = &mut *marks.borrow_mut();
         whole.sync(children(&nodes.0), "transform");
@@ -36,15 +33,13 @@ pub fn Clock(props: &Props) -> Html {
         last.sync(children(&nodes.1).skip(2), "transform");
         let marks = marks.clone();
         move |at: &DisplayTime| {
-            let is_real_time = at.course.is_some_and(|clock| clock.is_real_time());
-            let lags = is_real_time && (drawn_at..drawn_at + MAX_LAG).contains(&at.now);
-            let digits = clock::digits(if lags { drawn_at } else { at.now });
+            let digits = clock::digits(at.now);
             let turned = |digit: char| format!("translateY(-{}%)", digit.to_digit(10).unwrap_or(0) * 10);
             let [whole, parts, last] = &*marks.borrow();
             let (seconds, parted) = digits.split_at(digits.len() - 3);
             whole.set(seconds.chars().map(turned));
             parts.set(parted.chars().map(turned));
-            match at.course.filter(|_| !is_real_time) {
+            match at.course {
                 Some(clock) => last.animate(clock, std::iter::once(last_digit_animation())),
                 None => last.set(parted.chars().skip(2).map(turned)),
             }

@@ -113,7 +113,7 @@ const COUNT_CHANGES: &str =
     })";
 
 #[test]
-fn in_real_time_dots_and_history_move_in_every_frame_and_the_rest_less_often() {
+fn in_real_time_dots_move_in_every_frame_and_the_rest_less_often() {
     journey("real time", async |page: Page| {
         page.wait_for("a leader", async |page| page.leader().await).await;
         page.run_command("load c1 rate=50/s").await;
@@ -121,9 +121,8 @@ fn in_real_time_dots_and_history_move_in_every_frame_and_the_rest_less_often() {
         page.open_panes(&["History"]).await;
         page.switch_to_real_time().await;
         page.wait_for("the dots", async |page| (page.count("canvas.crowd").await == 1).then_some(())).await;
-        let [dots, elements, history, clock]: [u32; 4] = page.eval_async(COUNT_CHANGES, vec![]).await;
-        assert!(dots >= 35 && history >= 30, "the dots moved {dots} times, the history {history} times");
-        assert!((1..25).contains(&elements), "the ring's elements changed {elements} times");
-        assert!((1..25).contains(&clock), "the clock changed {clock} times");
+        let [dots, others @ ..]: [u32; 4] = page.eval_async(COUNT_CHANGES, vec![]).await;
+        assert!(dots >= 35, "the dots moved {dots} times");
+        assert!(others.iter().all(|count| (1..25).contains(count)), "ring, history and clock: {others:?}");
     });
 }
