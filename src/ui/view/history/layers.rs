@@ -195,7 +195,9 @@ fn call_bars(row: &ClientRow, Picture { left, letter, .. }: &Picture) -> Html {
         html! {
             <g key={call.events.0.0}>
                 <rect {class} x={call.from.to_string()} y={top.to_string()} width={width.to_string()} height={height.to_string()} rx="3" />
-                <text class="call-text" x={(begin + 5.0).to_string()} y={(row.y + 4.2).to_string()}>{ text.unwrap_or_default() }</text>
+                if let Some(text) = text {
+                    <text class="call-text" x={(begin + 5.0).to_string()} y={(row.y + 4.2).to_string()}>{ text }</text>
+                }
             </g>
         }
     };

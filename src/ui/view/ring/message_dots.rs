@@ -63,6 +63,7 @@ pub fn MessageDots(props: &Props) -> Html {
                 painter.draw(&by_hue(packets, &plan), now);
                 painter.draw_timers(scene::timers(&frame.cluster).filter(|mark| mark.runs), &plan, now);
             } else {
+                painter.forget_outdated_colours();
                 painter.draw(&dots_by_hue, at.now);
                 painter.draw_timers(timers.iter().copied(), &plan, at.now);
             }
@@ -150,11 +151,7 @@ impl Painter {
         self.context.clear_rect(0.0, 0.0, width, height);
         self.context.set_line_width(0.75);
         let mut known = self.colours.borrow_mut();
-        let colour_inputs = self.colour_inputs();
-        let colours = match known.take() {
-            Some(colours) if colours.colour_inputs == colour_inputs => known.insert(colours),
-            _ => known.insert(self.read(colour_inputs)),
-        };
+        let colours = known.get_or_insert_with(|| self.read(self.colour_inputs()));
         self.context.set_stroke_style_str(&colours.ink);
         for (dots, hue) in dots_by_hue.iter().zip(&colours.hues).filter(|(dots, _)| !dots.is_empty()) {
             self.context.begin_path();
@@ -190,6 +187,10 @@ impl Painter {
     fn circle(&self, at: Point, radius: f64) {
         self.context.move_to(at.x + radius, at.y);
         let _ = self.context.arc(at.x, at.y, radius, 0.0, TAU);
+    }
+
+    fn forget_outdated_colours(&self) {
+        self.colours.borrow_mut().take_if(|colours| colours.colour_inputs != self.colour_inputs());
     }
 
     /// Returns everything that the colours depend on.
