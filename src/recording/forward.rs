@@ -140,7 +140,7 @@ impl Player {
         if taken > bound.most {
             bound.most = taken;
             self.keyframes.free_memory();
-        } else if taken > bound.most / 4 * 3 && !self.keyframes.is_thinned() {
+        } else if taken > bound.most / 8 * 7 && !self.keyframes.is_thinned() {
             self.keyframes.free_memory();
         }
     }
