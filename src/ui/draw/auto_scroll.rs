@@ -8,6 +8,7 @@ use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition
 use yew::prelude::*;
 
 use crate::ui::draw::measure::use_size;
+use crate::ui::draw::motion::AnimatedStyle;
 
 /// The direction in which a box grows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,6 +39,9 @@ struct ScrollState {
 impl ScrollState {
     /// Scrolls to the end unless the reader has scrolled away.
     fn auto_scroll(&mut self, axis: Axis, element: &Element) {
+        // When old content goes, the browser's anchoring scrolls the box, which would look like the reader's doing.
+        let anchoring = if self.is_scrolled_away { "auto" } else { "none" };
+        AnimatedStyle::new(element.clone(), "overflow-anchor").set(anchoring.into());
         if !self.is_scrolled_away {
             go_to_end(axis, element);
         }

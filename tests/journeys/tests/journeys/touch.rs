@@ -1,6 +1,7 @@
 //! Tests that the page can be used on a phone by touch alone.
 
 use journeys::{Page, journey};
+use serde_json::json;
 
 #[test]
 fn a_session_by_touch_on_a_phone() {
@@ -132,5 +133,25 @@ fn servers_are_picked_by_dragging_across_them() {
         .await;
         page.click_button("Answer").await;
         page.wait_for_text("Yes! That's what happened.").await;
+    });
+}
+
+#[test]
+fn a_slow_phone_keeps_the_newest_events_in_view_in_real_time() {
+    journey("the newest events", async |page: Page| {
+        page.emulate_phone().await;
+        page.switch_to_real_time().await;
+        page.run_command("load c1 rate=50/s").await;
+        page.tap_button("History").await;
+        page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 3 })).await;
+        let time = "return Number(document.querySelector('[data-time]').dataset.time)";
+        let end = page.eval::<u64>(time, vec![]).await + 3_000_000;
+        page.wait_for("old rows gone", async |page| {
+            (page.eval::<u64>(time, vec![]).await > end).then_some(())
+        })
+        .await;
+        let is_at_end = "const list = document.querySelector('.upright ol');
+            return list.scrollTop > 0 && list.scrollHeight - list.scrollTop - list.clientHeight < 8";
+        page.wait_for("the end", async |page| page.eval::<bool>(is_at_end, vec![]).await.then_some(())).await;
     });
 }
