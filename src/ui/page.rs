@@ -20,6 +20,7 @@ use yew::prelude::*;
 
 use crate::recording::Bound;
 use crate::sim::statement::Statement;
+use crate::ui::base::history_offset::HistoryOffset;
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::live::Subscription;
 use crate::ui::browser::notes::NotesSender;
@@ -94,6 +95,8 @@ struct OuterRegions {
     drawn_at: [f64; 3],
     /// The rendered history picture, which the scroll animation is relative to.
     picture: Rc<Picture>,
+    /// The offsets at which it was rendered.
+    seen: HistoryOffset,
     story: Story,
     /// `None` if the page has nothing to do with real servers.
     live_bar: Option<Html>,
@@ -327,10 +330,11 @@ impl App {
     fn display_time(&self) -> DisplayTime {
         let Model { now, latest, window, stretch, player, .. } = &self.model;
         let next = self.frames.clock.and_then(|_| player.next_at());
-        let lags = self.motion.present().is_some();
+        let is_still =
+            self.model.min_visible_flight().0 > 0 && window.blurs_in_real_time() && !window.is_dragged();
         DisplayTime {
-            now: if lags { self.ring.now } else { *now },
-            seen: if lags && window.blurs_in_real_time() { self.ring.seen } else { window.offsets_at(*now) },
+            now: if self.motion.present().is_some() { self.ring.now } else { *now },
+            seen: if is_still { self.outer_regions.seen } else { window.offsets_at(*now) },
             course: self.frames.clock,
             next: next.map(|next| (next, window.ahead(next, *latest).offsets_at(next))),
             travelling: stretch.as_ref().and_then(|stretch| stretch.travelling(player)),
@@ -382,6 +386,7 @@ impl App {
             match part {
                 RegionGroup::Logs => self.outer_regions.store = self.store(),
                 RegionGroup::Timeline => {
+                    self.outer_regions.seen = self.model.window.offsets_at(self.model.now);
                     (self.outer_regions.picture, self.outer_regions.time) = (picture.clone(), self.time())
                 }
                 RegionGroup::Panels => {

@@ -1,4 +1,4 @@
-//! The moment that the ring's elements, the clock and the playhead show. In real time most events change only dots and
+//! The moment that the ring's elements and the clock show. In real time most events change only dots and
 //! timers, which are on a canvas, so the rest moves only with the texts.
 
 use std::rc::Rc;
@@ -7,7 +7,6 @@ use crate::raft::{Micros, Time};
 use crate::recording::Frame;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::ui::base::history_offset::HistoryOffset;
 use crate::ui::state::caption::CaptionText;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::lost::{LostMark, is_dot};
@@ -19,7 +18,6 @@ const CLOCK_INTERVAL: Micros = Micros::millis(100);
 pub(crate) struct RingFrame {
     pub frame: Rc<Frame>,
     pub now: Time,
-    pub seen: HistoryOffset,
     pub lost: Rc<Vec<LostMark>>,
     /// The edition and the caption of the texts at that time.
     texts: (u32, Rc<CaptionText>),
@@ -29,13 +27,7 @@ impl RingFrame {
     /// Returns the model's present.
     pub fn of(model: &Model) -> RingFrame {
         let texts = (model.reading.edition, model.reading.told.clone());
-        RingFrame {
-            frame: model.frame.clone(),
-            now: model.now,
-            seen: model.window.offsets_at(model.now),
-            lost: model.lost.clone(),
-            texts,
-        }
+        RingFrame { frame: model.frame.clone(), now: model.now, lost: model.lost.clone(), texts }
     }
 
     /// Returns whether the ring may go on showing this frame. A change of role or term always shows at once.
