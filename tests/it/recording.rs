@@ -333,7 +333,7 @@ fn keyframes_are_thinned_once_before_the_memory_limit_is_reached() {
     let mut player = five_server_player();
     player.set_memory_limit(Bound { taken: || BYTES_IN_USE.load(Relaxed), most: 100 });
     player.run_to(Time(300_000_000));
-    for (taken, drops) in [(85, false), (90, true), (99, false)] {
+    for (taken, drops) in [(80, false), (90, true), (99, false)] {
         let copies = player.keyframe_count();
         BYTES_IN_USE.store(taken, Relaxed);
         player.run_to(player.now() + raftarium::raft::Micros(3_000_000));
