@@ -141,8 +141,9 @@ fn a_slow_phone_keeps_the_newest_events_in_view_in_real_time() {
     journey("the newest events", async |page: Page| {
         page.emulate_phone().await;
         page.switch_to_real_time().await;
-        page.run_command("load c1 rate=50/s").await;
+        page.enter_line("load c1 rate=50/s").await;
         page.tap_button("History").await;
+        page.wait_for("the list", async |page| (page.count(".upright ol").await == 1).then_some(())).await;
         page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 3 })).await;
         let time = "return Number(document.querySelector('[data-time]').dataset.time)";
         let end = page.eval::<u64>(time, vec![]).await + 3_000_000;
