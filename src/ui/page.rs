@@ -214,14 +214,7 @@ impl Component for App {
         let is_asked = matches!(msg, Msg::Notes(presenter::PresenterMsg::Tell));
         changed |= update(&mut self.model, msg);
         let is_moving = passes && self.model.needs_frames() && self.frames.clock.is_none();
-        if is_moving && self.ring.may_stay(&self.model) {
-            self.motion.set_present(Some((self.model.frame.clone(), self.model.now)));
-            changed = false;
-        } else {
-            self.motion.set_present(None);
-            changed |= !Rc::ptr_eq(&self.ring.frame, &self.model.frame);
-            self.ring = RingFrame::of(&self.model);
-        }
+        changed = self.update_ring(is_moving, changed);
         if let Some(notes_sender) = &mut self.notes_sender {
             notes_sender.send_state(&self.model, is_asked);
         }
@@ -319,6 +312,17 @@ impl App {
         }
     }
 
+    /// Gives the current moment to the ring, or only to its canvas. Returns whether the page must be rendered.
+    fn update_ring(&mut self, is_moving: bool, has_changed: bool) -> bool {
+        let stays = is_moving && self.ring.may_stay(&self.model);
+        self.motion.set_newer_moment(stays.then(|| (self.model.frame.clone(), self.model.now)));
+        if stays {
+            return false;
+        }
+        let before = std::mem::replace(&mut self.ring, RingFrame::of(&self.model));
+        has_changed || !Rc::ptr_eq(&before.frame, &self.ring.frame)
+    }
+
     fn request_frame(&mut self, ctx: &Context<App>) {
         let edition = Some(self.model.reading.edition);
         let is_drawn = self.outer_regions.revisions.iter().all(|drawn| *drawn == edition);
@@ -333,7 +337,7 @@ impl App {
         let is_still =
             self.model.min_visible_flight().0 > 0 && window.blurs_in_real_time() && !window.is_dragged();
         DisplayTime {
-            now: if self.motion.present().is_some() { self.ring.now } else { *now },
+            now: if self.motion.newer_moment().is_some() { self.ring.now } else { *now },
             seen: if is_still { self.outer_regions.seen } else { window.offsets_at(*now) },
             course: self.frames.clock,
             next: next.map(|next| (next, window.ahead(next, *latest).offsets_at(next))),

@@ -120,7 +120,7 @@ pub struct Motion(Rc<Inner>);
 #[derive(Default)]
 struct Inner {
     time: Cell<DisplayTime>,
-    present: RefCell<Option<(Rc<Frame>, Time)>>,
+    newer_moment: RefCell<Option<(Rc<Frame>, Time)>>,
     next_id: Cell<u64>,
     callbacks: RefCell<BTreeMap<u64, PositionCallback>>,
 }
@@ -138,13 +138,13 @@ impl Motion {
         self.0.callbacks.borrow().values().for_each(|place| place(&at));
     }
 
-    /// Returns the current frame and time while the page lags behind them, and `None` otherwise.
-    pub(crate) fn present(&self) -> Option<(Rc<Frame>, Time)> {
-        self.0.present.borrow().clone()
+    /// Returns the current frame and time, or `None` if the ring was rendered from them.
+    pub(crate) fn newer_moment(&self) -> Option<(Rc<Frame>, Time)> {
+        self.0.newer_moment.borrow().clone()
     }
 
-    pub(crate) fn set_present(&self, present: Option<(Rc<Frame>, Time)>) {
-        self.0.present.replace(present);
+    pub(crate) fn set_newer_moment(&self, moment: Option<(Rc<Frame>, Time)>) {
+        self.0.newer_moment.replace(moment);
     }
 
     fn register(&self, callback: PositionCallback) -> impl FnOnce() + use<> {

@@ -307,7 +307,9 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     screen::sync_panel(model);
     let is_real_time = model.min_visible_flight().0 > 0;
     let real_time_frame = wall.filter(|_| is_real_time && !model.window.is_dragged());
-    real_time_frame.inspect(|wall| model.reading.postpone_after(*wall));
+    if let Some(wall) = real_time_frame {
+        model.reading.postpone_after(wall);
+    }
     model.reading.update(&model.frame, throttle_elapsed(model, wall), model.window.is_dragged());
     if !(model.window.is_dragged() || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
         model.reading.told = model.telling.told.clone();

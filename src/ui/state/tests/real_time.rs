@@ -44,16 +44,26 @@ fn texts_change_ten_times_a_second_and_less_often_on_a_slow_device() {
 }
 
 #[test]
-fn the_history_is_drawn_only_with_the_texts_and_always_fills_the_view() {
+fn the_history_is_drawn_with_the_texts_and_keeps_up_without_events() {
     let mut model = under_load();
     let drawings = play(&mut model, 20, |model| model.reading.edition);
     assert!((2..=3).contains(&drawings), "{drawings} drawings");
     ["load c1 off", "set timers=off"].iter().for_each(|line| assert!(run_command_line(&mut model, line)));
     let is_filled = |model: &Model| {
         let (from, to) = model.window.visible_range();
-        (0.0..to - from).contains(&(from - model.window.picture.origin))
+        (0.0..2.0 * (to - from)).contains(&(model.now.0 as f64 - model.window.picture.origin))
     };
     assert!(is_filled(&model) && (0..3).all(|_| play(&mut model, 60, is_filled) == 0));
+}
+
+#[test]
+fn a_press_on_a_still_history_hits_the_moment_that_is_shown() {
+    let mut model = under_load();
+    let moves = play(&mut model, 20, |model| model.window.moment(500.0));
+    assert!((2..=3).contains(&moves), "the moment under the pointer changed {moves} times");
+    model.window.fit_speed(1);
+    assert!(run_command_line(&mut model, "run 20s"));
+    assert_eq!(play(&mut model, 20, |model| model.window.moment(500.0)), 20, "zoomed out, it scrolls");
 }
 
 #[test]
@@ -82,5 +92,5 @@ fn the_ring_lags_only_while_nothing_but_its_canvas_changes() {
     }
     assert!((8..=11).contains(&count_drawings(&mut model)), "the clock moves without events");
     update(&mut model, Msg::Slower);
-    assert!(count_drawings(&mut model) > 50, "so are all at other speeds");
+    assert!(count_drawings(&mut model) > 50, "at other speeds the ring never lags");
 }

@@ -15,7 +15,7 @@ const DRAG_INTERVAL: f64 = 200_000.0;
 /// A frame at 60 Hz, in microseconds.
 const FRAME: f64 = 17_000.0;
 
-/// In real time, what a frame takes beyond that postpones the next update this many times over, up to a limit. So a device
+/// In real time, what a frame takes beyond [`FRAME`] postpones the next update this many times over, up to a limit. So a device
 /// that can't keep up spends its time on the ring.
 const DELAY_PER_OVERRUN: f64 = 4.0;
 const MAX_DELAY: f64 = 300_000.0;

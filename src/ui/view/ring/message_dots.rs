@@ -41,7 +41,7 @@ struct Dot {
     arrives_at: Time,
 }
 
-/// Draws the messages as dots. While the rest of the page lags behind, they and the timers show the present.
+/// Draws the messages as dots. They and the timers show the current moment, even if the properties are older.
 #[component]
 pub fn MessageDots(props: &Props) -> Html {
     let canvas = use_node_ref();
@@ -58,7 +58,7 @@ pub fn MessageDots(props: &Props) -> Html {
         let painter = known.clone();
         move |at: &DisplayTime| {
             let Some(painter) = &painter else { return };
-            if let Some((frame, now)) = motion.present() {
+            if let Some((frame, now)) = motion.newer_moment() {
                 let packets = frame.cluster.network.in_flight.values().map(|flight| &*flight.packet);
                 painter.draw(&by_hue(packets, &plan), now);
                 painter.draw_timers(scene::timers(&frame.cluster).filter(|mark| mark.runs), &plan, now);

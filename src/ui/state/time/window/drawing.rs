@@ -76,14 +76,20 @@ impl Window {
     }
 
     /// Scrolls to `now`, and returns whether the picture is of `frame` and still fills the view. In real time, a new picture
-    /// for every step of its origin would double the number of drawings.
+    /// for every step of its origin would double the number of drawings. A still picture isn't scrolled, so that a press
+    /// hits what is shown.
     pub(crate) fn scroll_within_picture(&mut self, frame: &Rc<Frame>, now: Time, latest: Time) -> bool {
+        let start = self.start;
         self.clamp_to_run(latest);
         self.auto_scroll(now);
-        self.drawn.as_ref().is_some_and(|PictureKey { frame: drawn, viewport }| {
+        let fills_view = self.drawn.as_ref().is_some_and(|PictureKey { frame: drawn, viewport }| {
             let origins = viewport.origin..viewport.origin + self.span;
             Rc::ptr_eq(drawn, frame) && viewport.span == self.span && origins.contains(&self.start)
-        })
+        });
+        if fills_view && self.blurs_in_real_time() {
+            self.start = start;
+        }
+        fills_view
     }
 
     /// Returns a copy scrolled to the later time `at`, without redrawing.
