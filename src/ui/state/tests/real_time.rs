@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{has_leader, new_model, play_until};
+use super::{has_leader, new_model, play_until, watch};
 use crate::ui::state::console::command::run_command_line;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
@@ -62,7 +62,7 @@ fn a_press_on_a_still_history_hits_the_moment_that_is_shown() {
     let moves = play(&mut model, 20, |model| model.window.moment(500.0));
     assert!((2..=3).contains(&moves), "the moment under the pointer changed {moves} times");
     model.window.fit_speed(1);
-    assert!(run_command_line(&mut model, "run 20s"));
+    watch(&mut model, 9);
     assert_eq!(play(&mut model, 20, |model| model.window.moment(500.0)), 20, "zoomed out, it scrolls");
 }
 
