@@ -75,7 +75,7 @@ fn run_round(seed: u64, settings: &str, clock_skew_flags: &str) -> BTreeMap<Faul
     thread::scope(|scope| {
         let clients: Vec<_> =
             (1..=CLIENTS).map(|id| scope.spawn(move || round.run_client(seed, id))).collect();
-        // Without this, the clients would wait a minute for their turn after the nemesis has failed.
+        // Without this, the clients would wait for their turn forever after the nemesis has failed.
         let _release = Release(round);
         while !clients.iter().any(|client| client.is_finished()) {
             let due = round.allowed.fetch_add(OPERATIONS_PER_FAULT, Ordering::Relaxed).min(OPERATIONS);
@@ -124,7 +124,10 @@ impl Round {
         let (mut random, mut count, mut process, mut lease) = (Pcg32::new(seed, id), 0, id, None);
         let has_turn = || self.answered.load(Ordering::Relaxed) < self.allowed.load(Ordering::Relaxed);
         while self.answered.load(Ordering::Relaxed) < OPERATIONS {
-            eventually(|| (has_turn() || self.answered.load(Ordering::Relaxed) >= OPERATIONS).then_some(()));
+            // The nemesis has time limits of its own, and one of its turns may wait for several things.
+            while !has_turn() && self.answered.load(Ordering::Relaxed) < OPERATIONS {
+                thread::sleep(Duration::from_millis(20));
+            }
             thread::sleep(Duration::from_micros(random.next_u64() % 8000));
             let (kind, key, value) =
                 (random.next_u32() % 6, format!("k{}", random.next_u32() % 8), random.next_u32());
