@@ -116,6 +116,8 @@ impl<T: Clone> ChunkedVec<T> {
     pub fn truncate(&mut self, keep: usize) {
         let at = keep + self.skipped;
         match at.checked_sub(self.bound) {
+            // Every write to a disk truncates first, mostly by nothing. That must not copy a shared page.
+            Some(tail_index) if tail_index >= self.tail.len() => {}
             Some(tail_index) => Arc::make_mut(&mut self.tail).truncate(tail_index),
             None => {
                 let (volume, page) =
@@ -295,6 +297,7 @@ mod tests {
         assert!(Arc::ptr_eq(&shorter.full[2][0], &longer.full[2][0]), "but not in their first page");
         shorter.extend(2 * volume + 40..2 * volume + 70);
         shorter.share_memory_with(&longer);
+        shorter.truncate(longer.len());
         assert!(Arc::ptr_eq(&shorter.full, &longer.full) && Arc::ptr_eq(&shorter.tail, &longer.tail));
     }
 }
