@@ -117,6 +117,11 @@ fn a_presented_scenario_shows_every_log_above_the_history() {
             return !!rows && rows.scrollHeight - rows.clientHeight < 10";
         page.wait_for("both sides' logs", async |page| page.eval::<bool>(fits, vec![]).await.then_some(()))
             .await;
+        // A press gives the focus first. If that moved the log, the click would miss its entry.
+        let shift = "const log = document.querySelector('.log'), top = log.offsetTop;
+            log.querySelector('.log-rows').focus();
+            return [log.matches(':focus-within'), log.offsetTop - top]";
+        assert_eq!(page.eval::<(bool, i32)>(shift, vec![]).await, (true, 0));
     });
 }
 
