@@ -14,6 +14,7 @@ use super::client::{Client, LONG_TIMEOUT};
 use super::log;
 use super::startup::{lacks_confirmed_writes, random_id, stopped_at};
 use super::storage::{Folder, Identity, Storage, sync_folders};
+use crate::host::store_at;
 use crate::live::codec;
 use crate::live::frame::Contact;
 use crate::live::settings::ClusterInfo;
@@ -100,7 +101,7 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
     let stopped_at = stopped_at(&storage, &folder);
     let Storage { identity, disk, .. } = storage;
     let store =
-        disk.store_at(disk.log.last_index()).ok_or("the snapshot can't be read")?.data_at(stopped_at.0);
+        store_at(&disk, disk.log.last_index()).ok_or("the snapshot can't be read")?.data_at(stopped_at.0);
     let contents = create_cluster(&new, identity.server, identity.cluster, &store)?;
     Ok((
         identity.server,

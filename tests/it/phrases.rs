@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use raftarium::examples::scenarios::SCENARIOS;
 use regex::Regex;
 
-const ENGLISH: &str = include_str!("../../src/words/languages/english.txt");
+const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english.txt");
 
 /// The modules that draw the stage, its bars and the lessons, or choose their words, each with its submodules.
 const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/announcements ui/state/caption ui/state/guide

@@ -10,13 +10,12 @@ mod entries;
 mod evidence;
 mod json;
 mod judge;
-pub(crate) mod log;
+pub mod log;
 mod names;
 mod progress;
 mod reader;
 mod rules;
-#[cfg(feature = "app")]
-pub(crate) mod scene;
+pub mod scene;
 mod spans;
 mod unpack;
 
@@ -25,12 +24,11 @@ mod tests;
 
 use std::collections::BTreeMap;
 
-pub(crate) use judge::Fault;
-pub(crate) use names::{Corrections, Matching};
+pub use judge::Fault;
+pub use names::{Corrections, Matching};
 pub(crate) use progress::Progress;
-pub(crate) use reader::is_log;
-#[cfg(feature = "cli")]
-pub(crate) use rules::Rule;
+pub use reader::is_log;
+pub use rules::Rule;
 
 use counting::Counting;
 use judge::Judge;
@@ -40,30 +38,28 @@ use log::{Event, Log, Rpc, ServerId, StepId};
 const BASE_WORK: usize = 4_000_000;
 
 /// The largest log that the page opens, when unpacked. It judges the log again for each step that it draws.
-pub(crate) const MAX_PAGE_BYTES: usize = 20 << 20;
+pub const MAX_PAGE_BYTES: usize = 20 << 20;
 /// The number of bytes at the beginning of a file in which [`is_log`] looks for an event.
-pub(crate) const SNIFFED_BYTES: usize = 64 << 10;
+pub const SNIFFED_BYTES: usize = 64 << 10;
 /// The page fetches a log from this path if its address ends in this prefix and the log's name.
-pub(crate) const SERVED_LOG_PATH: &str = "message-log";
-pub(crate) const SERVED_LOG_PREFIX: &str = "#log=";
+pub const SERVED_LOG_PATH: &str = "message-log";
+pub const SERVED_LOG_PREFIX: &str = "#log=";
 
 /// A log and its verdict.
 #[derive(Debug)]
-pub(crate) struct Run {
+pub struct Run {
     pub log: Log,
     /// The first fault; `None` if the messages prove none.
     pub fault: Option<Fault>,
     /// What wasn't read or judged, and why, as parts of a sentence.
     pub limits: Vec<String>,
-    #[cfg(feature = "app")]
     counting: Counting,
     /// The step at which judging stopped; `None` if it went to the end.
-    #[cfg(feature = "app")]
     judged_to: Option<StepId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Verdict {
+pub enum Verdict {
     Broken,
     /// All was read, and it proves no fault. That doesn't make the code correct.
     Clean,
@@ -85,7 +81,7 @@ impl Run {
     ///
     /// # Errors
     /// If it is too large, or no message log. The message continues a sentence that begins with the file's name.
-    pub(crate) fn judge(file: Vec<u8>, max_bytes: usize, corrections: &Corrections) -> Result<Run, String> {
+    pub fn judge(file: Vec<u8>, max_bytes: usize, corrections: &Corrections) -> Result<Run, String> {
         let log = reader::read(unpack::unpack(file, max_bytes)?, corrections)?;
         let (clusters, readings) = (log.clusters(), Counting::readings(&log));
         let mut best = Trial::run(&log, &clusters, readings[0], None);
@@ -105,14 +101,12 @@ impl Run {
             log,
             fault: best.fault,
             limits,
-            #[cfg(feature = "app")]
             counting: best.counting,
-            #[cfg(feature = "app")]
             judged_to: best.stop.map(|(step, _)| step),
         })
     }
 
-    pub(crate) fn verdict(&self) -> Verdict {
+    pub fn verdict(&self) -> Verdict {
         let is_read = |rpc| matches!(rpc, Rpc::Vote | Rpc::Append | Rpc::Snapshot);
         match self.fault {
             Some(_) => Verdict::Broken,
@@ -123,14 +117,14 @@ impl Run {
     }
 
     /// Returns the RPCs and fields that weren't understood.
-    pub(crate) fn unread(&self) -> Vec<String> {
+    pub fn unread(&self) -> Vec<String> {
         let mut unread: Vec<String> = self.log.matchings.iter().flat_map(Matching::unread).collect();
         unread.sort();
         unread.dedup();
         unread
     }
 
-    pub(crate) fn progress(&self) -> Progress {
+    pub fn progress(&self) -> Progress {
         Progress::of(&self.log)
     }
 }
@@ -173,7 +167,7 @@ impl Log {
 }
 
 /// Adds to the refusal of a large log that the command line has a higher limit than the page.
-pub(crate) fn name_page_limit(why: String) -> String {
+pub fn name_page_limit(why: String) -> String {
     match why.starts_with("has more than") {
         true => format!("{why}, the limit of the page; `raftarium judge` reads up to 200 MiB"),
         false => why,
@@ -181,7 +175,7 @@ pub(crate) fn name_page_limit(why: String) -> String {
 }
 
 /// Formats microseconds as seconds.
-pub(crate) fn seconds(micros: u64) -> String {
+pub fn seconds(micros: u64) -> String {
     format!("{}.{:03} s", micros / 1_000_000, micros / 1_000 % 1_000)
 }
 

@@ -32,14 +32,14 @@ const MAX_BLAME_STEPS: usize = 2_000_000;
 const MAX_LISTED_CALLS: usize = 50;
 
 /// The result for one history.
-pub(crate) struct Judgement {
-    pub(crate) verdict: Verdict,
+pub struct Judgement {
+    pub verdict: Verdict,
     /// Lines that explain the verdict.
-    pub(crate) explanation: Vec<String>,
+    pub explanation: Vec<String>,
 }
 
 /// Judges a history in at most `budget` steps for each key. Registers and counters start at `initial`, if it is given.
-pub(crate) fn judge_text(text: &str, budget: usize, initial: Option<&str>) -> Result<Judgement, String> {
+pub fn judge_text(text: &str, budget: usize, initial: Option<&str>) -> Result<Judgement, String> {
     let steps = match (maps::detect(text), text.trim_start().chars().next()) {
         (Some(reader), _) => maps::read(text, reader)?,
         (None, None) => return Err("is empty; expected a recorded history".into()),

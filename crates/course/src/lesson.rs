@@ -6,19 +6,19 @@
 //! The feature `texts` adds parsing ([`markdown`], [`read`]), assembling a [`course`] and [checking](check) it. The
 //! page loads [`data`] that was rendered at build time; only its worker parses texts, to preview drafts.
 
-#[cfg(any(feature = "app", feature = "texts"))]
-pub(crate) mod attempt;
+#[doc(hidden)] // internal
+pub mod attempt;
 pub mod challenge;
 pub mod code;
 pub mod data;
 pub mod describe;
-#[cfg_attr(not(any(feature = "app", feature = "texts")), allow(dead_code))]
-pub(crate) mod means;
+#[doc(hidden)] // internal
+pub mod means;
 #[cfg(feature = "texts")]
-pub(crate) mod parcel;
+#[doc(hidden)] // internal
+pub mod parcel;
 pub mod pasted;
 pub mod stage;
-#[cfg(any(feature = "app", feature = "texts"))]
 mod too_late;
 pub mod verdict;
 

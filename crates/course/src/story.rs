@@ -13,36 +13,46 @@
 mod action;
 #[doc(hidden)]
 pub mod audit;
-pub(crate) mod card;
-pub(crate) mod data;
+#[doc(hidden)] // internal
+pub mod card;
+#[doc(hidden)] // internal
+pub mod data;
 mod headline;
 mod health;
 mod insight;
-pub(crate) mod last_action;
-pub(crate) mod log;
+#[doc(hidden)] // internal
+pub mod last_action;
+#[doc(hidden)] // internal
+pub mod log;
 mod narration;
 mod next;
 mod portrait;
-pub(crate) mod saved;
+#[doc(hidden)] // internal
+pub mod saved;
 mod scene;
-pub(crate) mod sides;
+#[doc(hidden)] // internal
+pub mod sides;
 mod standing;
 mod trace;
 mod writes;
 
-pub(crate) use action::idle_client;
+#[doc(hidden)] // internal
+pub use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
-#[cfg(feature = "app")]
-pub(crate) use action::{describe_revival, describe_side, redirect_write};
+#[doc(hidden)] // internal
+pub use action::{describe_revival, describe_side, redirect_write};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
 pub use next::{Step, Suggestion, TriedActions, next};
 pub use portrait::{ServerDescription, portrait};
 pub use scene::Scene;
-#[cfg(feature = "app")]
-pub(crate) use standing::{is_old_leader, outsider_label};
+#[doc(hidden)] // internal
+pub use standing::{is_old_leader, outsider_label};
 pub use writes::{first_write, prompt_retry};
 
+#[cfg(debug_assertions)]
+#[cfg(test)]
+mod growth_tests;
 #[cfg(test)]
 mod table_tests;
 #[cfg(test)]

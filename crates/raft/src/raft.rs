@@ -25,8 +25,8 @@
 //!
 //! ```
 //! use std::collections::VecDeque;
-//! use raftarium::raft::{Configuration, Durable, Effect, Input, Options, Rules, Server};
-//! use raftarium::raft::{Micros, RandomSource, ServerId, Time};
+//! use raftarium_raft::raft::{Configuration, Durable, Effect, Input, Options, Rules, Server};
+//! use raftarium_raft::raft::{Micros, RandomSource, ServerId, Time};
 //!
 //! struct Shortest; // enough for one server; several need random timeouts
 //! impl RandomSource for Shortest {
@@ -71,7 +71,8 @@ pub mod rules;
 pub mod effect;
 pub mod server;
 
-pub(crate) mod bulk_bytes;
+#[doc(hidden)] // internal
+pub mod bulk_bytes;
 mod disk;
 mod step_context;
 

@@ -207,7 +207,8 @@ impl Host {
     }
 
     /// Appends an encoded [`SystemCommand`] if this server leads. Nobody waits for its answer.
-    pub(crate) fn propose(&mut self, command: &[u8], call: &mut HostContext) {
+    #[doc(hidden)] // internal
+    pub fn propose(&mut self, command: &[u8], call: &mut HostContext) {
         let request = self.next_request;
         self.next_request = RequestId(request.0 + 1);
         self.input(Input::Propose { request, command: command.into() }, call);
@@ -326,7 +327,7 @@ impl Host {
             self.recompute_record_sum();
             call.actions.push(Action::Expired { index, keys: expired });
         }
-        entry.payload.system_command().into_iter().for_each(|command| self.store.serve_system(command));
+        system_command(&entry.payload).into_iter().for_each(|command| self.store.serve_system(command));
         let asked = decoded.as_ref().map(|(request, _)| (request.client, request.sequence));
         let applied = decoded.map(|(request, guarantee)| {
             let serve = |store: &mut Store| store.serve(&request, guarantee);
@@ -384,35 +385,31 @@ impl Host {
     }
 }
 
-impl Payload {
-    /// Returns the command of an entry that a real server wrote by itself, or `None` for any other entry.
-    pub(crate) fn system_command(&self) -> Option<SystemCommand> {
-        if let Payload::Command(bytes) = self { SystemCommand::decode(bytes) } else { None }
+/// Returns the command of an entry that a real server wrote by itself, or `None` for any other entry.
+#[doc(hidden)] // internal
+pub fn system_command(payload: &Payload) -> Option<SystemCommand> {
+    if let Payload::Command(bytes) = payload { SystemCommand::decode(bytes) } else { None }
+}
+
+/// Applies an entry to a store that no server is running.
+pub(crate) fn apply_to(entry: &Entry, store: &mut Store, index: Index) {
+    store.apply_nothing(index.0, entry.stamp.0);
+    system_command(&entry.payload).into_iter().for_each(|command| store.serve_system(command));
+    if let Payload::Command(bytes) = &entry.payload
+        && let Ok((request, guarantee)) = decode_command(bytes)
+    {
+        store.serve(&request, guarantee);
     }
 }
 
-impl Entry {
-    /// Applies the entry to a store that no server is running.
-    pub(crate) fn apply_to(&self, store: &mut Store, index: Index) {
-        store.apply_nothing(index.0, self.stamp.0);
-        self.payload.system_command().into_iter().for_each(|command| store.serve_system(command));
-        if let Payload::Command(bytes) = &self.payload
-            && let Ok((request, guarantee)) = decode_command(bytes)
-        {
-            store.serve(&request, guarantee);
-        }
-    }
-}
-
-impl Durable {
-    /// Returns the store after the entries up to `last`, or `None` if the snapshot can't be decoded.
-    pub(crate) fn store_at(&self, last: Index) -> Option<Store> {
-        let snapshot = self.snapshot.as_ref().map(|snapshot| Store::from_snapshot(&snapshot.data));
-        let mut store = snapshot.transpose().ok()?.unwrap_or_default();
-        let entries = self.log.iter().take_while(|(index, _)| *index <= last);
-        entries.for_each(|(index, entry)| entry.apply_to(&mut store, index));
-        Some(store)
-    }
+/// Returns the store after a disk's entries up to `last`, or `None` if its snapshot can't be decoded.
+#[doc(hidden)] // internal
+pub fn store_at(disk: &Durable, last: Index) -> Option<Store> {
+    let snapshot = disk.snapshot.as_ref().map(|snapshot| Store::from_snapshot(&snapshot.data));
+    let mut store = snapshot.transpose().ok()?.unwrap_or_default();
+    let entries = disk.log.iter().take_while(|(index, _)| *index <= last);
+    entries.for_each(|(index, entry)| apply_to(entry, &mut store, index));
+    Some(store)
 }
 
 fn restore(snapshot: &Snapshot) -> Store {

@@ -89,7 +89,8 @@ fn timed_line(Timed { at, nth, statement }: &Timed) -> Line {
 }
 
 /// Returns the script lines for a set-up.
-pub(crate) fn setup_lines(setup: &Setup) -> Vec<Line> {
+#[doc(hidden)] // internal
+pub fn setup_lines(setup: &Setup) -> Vec<Line> {
     let mut lines = vec![Line::Cluster(setup.servers), Line::Seed(setup.seed)];
     let settings = changed_settings(&setup.settings, setup.rules);
     if !settings.is_empty() {
@@ -107,6 +108,3 @@ pub(crate) fn setup_lines(setup: &Setup) -> Vec<Line> {
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use {ReadError as Unread, timeline as chronicle};
-
-#[cfg(test)]
-mod growth_tests;

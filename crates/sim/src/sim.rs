@@ -23,7 +23,8 @@ mod delivery;
 pub mod fate;
 mod leader;
 pub mod load;
-pub(crate) mod parties;
+#[doc(hidden)] // internal
+pub mod parties;
 pub mod real;
 pub mod saved;
 pub mod setup;

@@ -19,7 +19,7 @@
 //! run atomically ([`multi`]). The store does not depend on Raft; the host connects the two.
 //!
 //! ```
-//! use raftarium::store::{Command, Guarantee, Request, Store};
+//! use raftarium_sim::store::{Command, Guarantee, Request, Store};
 //!
 //! let words = ["SET", "x", "1"].map(|word| word.as_bytes().to_vec());
 //! let command = Command::parse(&words).unwrap();
@@ -55,7 +55,8 @@ pub mod execute;
 pub mod expiry;
 pub mod revisions;
 pub mod session;
-pub(crate) mod system;
+#[doc(hidden)] // internal
+pub mod system;
 pub mod watch;
 
 // Binary and text formats.
@@ -65,7 +66,8 @@ pub mod wire;
 
 pub mod compat;
 pub mod duration;
-pub(crate) mod fnv;
+#[doc(hidden)] // internal
+pub mod fnv;
 pub mod snapshot;
 pub mod text;
 
@@ -73,8 +75,9 @@ pub mod text;
 mod naive;
 #[cfg(test)]
 pub(crate) mod random;
-#[cfg(test)]
-pub(crate) mod work;
+#[cfg(debug_assertions)]
+#[doc(hidden)] // internal
+pub mod work;
 
 pub use command::Command;
 pub(crate) use items::Items;
@@ -84,7 +87,8 @@ pub use octets::WireError;
 pub use parse::CommandError;
 pub use response::{Code, Error, Response};
 pub use session::{Guarantee, Request, Session};
-pub(crate) use stored::{Contents, StoredRecord};
+#[doc(hidden)] // internal
+pub use stored::{Contents, StoredRecord};
 pub use usage::{USAGES, Usage};
 pub use value::{Kind, Record, Value};
 pub use watch::{KeyChange, Report, WatchTarget};

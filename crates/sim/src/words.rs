@@ -31,9 +31,11 @@ pub use act::act;
 #[doc(hidden)]
 pub use caption::main_news as told;
 pub use caption::{Weight, caption, caption_after, caption_in, main_news, weight};
-pub(crate) use client::system_label;
+#[doc(hidden)] // internal
+pub use client::system_label;
 pub use client::{answer, payload};
-pub(crate) use grammar::count_letters;
+#[doc(hidden)] // internal
+pub use grammar::count_letters;
 pub use grammar::{format_list, format_time, span};
 pub use message::{contents, message_label};
 pub use stability::{Concern, concerns, concerns_for_settings};

@@ -22,7 +22,7 @@ impl Log {
     }
 
     /// Describes a step: who does what, and then the request and the reply that it is about.
-    pub(crate) fn describe(&self, step: StepId) -> Vec<String> {
+    pub fn describe(&self, step: StepId) -> Vec<String> {
         let name = |id| self.server_name(id);
         let Some(call) = self.call_at(step) else {
             return vec![match self.steps[step].event {

@@ -22,7 +22,7 @@ use server::Server;
 
 /// A broken rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Fault {
+pub struct Fault {
     pub rule: Rule,
     pub server: ServerId,
     /// The step that completes the proof.
@@ -34,7 +34,6 @@ pub(crate) struct Fault {
     /// What must be true of the author's code for the proof to hold; `None` if it needs nothing.
     pub assumption: Option<&'static str>,
     /// The index of the entry that it is about, counted from 1; `None` if it is about terms or votes.
-    #[cfg_attr(not(feature = "app"), allow(dead_code, reason = "only the page marks it"))]
     pub index: Option<Index>,
 }
 

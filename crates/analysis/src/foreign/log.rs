@@ -5,20 +5,20 @@ use std::ops::Range;
 use super::entries::Entries;
 use super::names::Matching;
 
-pub(crate) type Index = i64;
-pub(crate) type Term = i64;
+pub type Index = i64;
+pub type Term = i64;
 /// An index into [`Log::servers`].
-pub(crate) type ServerId = usize;
+pub type ServerId = usize;
 /// An index into [`Log::calls`].
 pub(crate) type CallId = usize;
 /// An index into [`Log::steps`].
-pub(crate) type StepId = usize;
+pub type StepId = usize;
 
 /// Terms and indexes beyond this, in either direction, are not read. Both then fit into one number.
 pub(super) const MAX_NUMBER: i64 = 1 << 29;
 
 #[derive(Debug, Default)]
-pub(crate) struct Log {
+pub struct Log {
     pub text: String,
     /// The name in the `run` line; empty if there is none.
     pub name: String,
@@ -40,7 +40,7 @@ pub(crate) struct Log {
 
 /// One line of the log.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Step {
+pub struct Step {
     /// Its number in the file, from 1.
     pub line: usize,
     /// Where its JSON begins in [`Log::text`].
@@ -51,7 +51,7 @@ pub(crate) struct Step {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Event {
+pub enum Event {
     Start(ServerId),
     Crash(ServerId),
     Link { from: ServerId, to: ServerId, is_up: bool },
@@ -63,7 +63,7 @@ pub(crate) enum Event {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Rpc {
+pub enum Rpc {
     Vote,
     Append,
     Snapshot,
@@ -74,7 +74,7 @@ pub(crate) enum Rpc {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Answer {
+pub enum Answer {
     Yes,
     No,
     /// There is no reply, or it wasn't understood.
@@ -83,14 +83,14 @@ pub(crate) enum Answer {
 
 /// The place of an entry. The order is that of §5.4.1: the later one is more up to date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Position {
+pub struct Position {
     pub term: Term,
     pub index: Index,
 }
 
 /// A request and its reply. A field that wasn't understood is `None`.
 #[derive(Clone, Debug)]
-pub(crate) struct Call {
+pub struct Call {
     pub rpc: Rpc,
     pub from: ServerId,
     pub to: ServerId,
@@ -123,7 +123,7 @@ impl Log {
     }
 
     /// Returns the call that a step is about.
-    pub(crate) fn call_at(&self, step: StepId) -> Option<&Call> {
+    pub fn call_at(&self, step: StepId) -> Option<&Call> {
         match self.steps[step].event {
             Event::Send(id) | Event::Receive(id) | Event::Reply(id) | Event::Return(id) | Event::Lost(id) => {
                 Some(&self.calls[id])
@@ -133,7 +133,7 @@ impl Log {
     }
 
     /// Returns the number of entries in a call; zero if they weren't understood.
-    pub(crate) fn entry_count(&self, call: &Call) -> i64 {
+    pub fn entry_count(&self, call: &Call) -> i64 {
         call.entries.clone().map_or(0, |pieces| self.entries.count(pieces))
     }
 

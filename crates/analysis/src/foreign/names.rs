@@ -119,7 +119,7 @@ impl Part {
 
 /// Names that the author has corrected.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Corrections {
+pub struct Corrections {
     /// By the author's name.
     rpcs: BTreeMap<String, Rpc>,
     /// The author's name, by the paper's.
@@ -136,7 +136,7 @@ const RPCS: [(&str, Rpc); 4] = [
 impl Corrections {
     /// Adds that `ours`, such as `AppendEntries` or `AppendEntries.entries`, is called `theirs`. An earlier correction
     /// wins.
-    pub(crate) fn add(&mut self, ours: &str, theirs: &str) -> Result<(), String> {
+    pub fn add(&mut self, ours: &str, theirs: &str) -> Result<(), String> {
         let is = |name: &str, other: &str| name.eq_ignore_ascii_case(other);
         let unknown =
             |names: Vec<&str>| format!("`{}` is not known; use {}", printable(ours), names.join(", "));
@@ -197,7 +197,7 @@ impl Corrections {
 
 /// How the fields of one kind of message were understood.
 #[derive(Clone, Debug)]
-pub(crate) struct Matching {
+pub struct Matching {
     /// `None` for an RPC that wasn't recognised.
     part: Option<Part>,
     theirs: String,
@@ -241,7 +241,7 @@ impl Matching {
     }
 
     /// Returns a correction that the author can complete; `None` if all was read.
-    pub(crate) fn example(&self) -> Option<(String, String)> {
+    pub fn example(&self) -> Option<(String, String)> {
         match self.part {
             None => Some(("AppendEntries".into(), self.theirs.clone())),
             Some(_) => Some((self.unread().into_iter().next()?, "YourField".into())),
@@ -249,7 +249,7 @@ impl Matching {
     }
 
     /// Describes the matching in one line.
-    pub(crate) fn describe(&self) -> String {
+    pub fn describe(&self) -> String {
         const MAX_OTHER_FIELDS: usize = 12;
         let Some(part) = self.part else { return format!("{}: not an RPC that is known", self.theirs) };
         let describe = |(name, meaning, is_required, _): &Field| {

@@ -7,7 +7,7 @@ use super::seconds;
 
 /// The last commit, and what happened after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Progress {
+pub struct Progress {
     /// The request that announced the last commit; `None` if there was none.
     pub last_commit: Option<StepId>,
     /// The first of the repeated refusals after it; `None` if there are none.

@@ -71,7 +71,7 @@ pub(super) fn read(text: String, corrections: &Corrections) -> Result<Log, Strin
 }
 
 /// Whether a file with this name and these first bytes is meant as a message log, and not as a script.
-pub(crate) fn is_log(name: &str, head: &[u8]) -> bool {
+pub fn is_log(name: &str, head: &[u8]) -> bool {
     const GO_TEST_LINES: [&str; 3] = ["=== RUN ", "--- FAIL: ", "Test ("];
     // A script may quote such a line in a comment or a value.
     let is_event = |line: &str| {

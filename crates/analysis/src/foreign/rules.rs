@@ -2,21 +2,20 @@
 
 /// The description of a rule.
 #[derive(Debug)]
-pub(crate) struct RuleInfo {
+pub struct RuleInfo {
     pub id: &'static str,
     /// What the paper says, and where.
     pub paper: &'static str,
     /// The mistake that usually causes it.
     pub mistake: &'static str,
     /// The folder of its lesson.
-    #[cfg_attr(not(feature = "app"), allow(dead_code, reason = "only the page links to lessons"))]
     pub lesson: &'static str,
 }
 
 macro_rules! rules {
     ($($rule:ident $id:literal $lesson:literal $paper:literal $mistake:literal;)*) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub(crate) enum Rule {
+        pub enum Rule {
             $($rule,)*
         }
 
@@ -84,7 +83,7 @@ rules! {
 }
 
 impl Rule {
-    pub(crate) fn info(self) -> &'static RuleInfo {
+    pub fn info(self) -> &'static RuleInfo {
         &RULES[self as usize]
     }
 

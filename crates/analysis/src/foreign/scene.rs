@@ -8,12 +8,12 @@ use super::judge::{Fault, Judge, entry_key};
 use super::log::{CallId, Event, Index, ServerId, StepId, Term};
 
 /// The number of indexes in a scene.
-pub(crate) const COLUMNS: Index = 10;
+pub const COLUMNS: Index = 10;
 /// The number of steps whose terms a scene remembers.
-pub(crate) const HISTORY_STEPS: usize = 48;
+pub const HISTORY_STEPS: usize = 48;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Role {
+pub enum Role {
     /// No message since its start shows a role in its highest known term.
     Unknown,
     Follower,
@@ -24,7 +24,7 @@ pub(crate) enum Role {
 
 /// What is known of one index of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Cell {
+pub enum Cell {
     /// The server has sent or confirmed an entry of this term, and nothing can have removed it.
     Held(Term),
     /// It may have stored an entry of this term.
@@ -33,7 +33,7 @@ pub(crate) enum Cell {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ServerScene {
+pub struct ServerScene {
     pub id: ServerId,
     pub is_down: bool,
     /// Its term is at least this.
@@ -50,7 +50,7 @@ pub(crate) struct ServerScene {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Scene {
+pub struct Scene {
     pub servers: Vec<ServerScene>,
     pub majority: usize,
     /// The index of the first cell, in the author's numbers.
@@ -67,14 +67,14 @@ pub(crate) struct Scene {
 
 impl Run {
     /// Returns the step at which to open the run: the one before the fault, or the last commit, or the last one.
-    pub(crate) fn opening_step(&self) -> StepId {
+    pub fn opening_step(&self) -> StepId {
         let before_fault = self.fault.as_ref().map(|fault| fault.step.saturating_sub(1));
         before_fault.or_else(|| self.progress().last_commit).unwrap_or(self.log.steps.len().saturating_sub(1))
     }
 
     /// Returns the scene after the step `now`. Of several clusters it shows the one with the fault, or else the one of
     /// that step. The logs show the indexes that the step is about, or `pages` of [`COLUMNS`] further on.
-    pub(crate) fn scene(&self, now: StepId, pages: Index) -> Scene {
+    pub fn scene(&self, now: StepId, pages: Index) -> Scene {
         let (log, clusters) = (&self.log, self.log.clusters());
         let anchor = self.fault.as_ref().map(|fault| fault.server).or_else(|| log.server_at(now));
         let members: Vec<ServerId> =

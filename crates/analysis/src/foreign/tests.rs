@@ -3,7 +3,6 @@
 mod checks;
 mod own_core;
 mod reading;
-#[cfg(feature = "app")]
 mod scenes;
 
 use serde_json::{Value, json};

@@ -25,7 +25,8 @@ const MAX_RESUMPTIONS: usize = 16;
 
 /// What an attempt is judged by.
 #[derive(Clone, Copy)]
-pub(crate) struct Assignment<'a> {
+#[doc(hidden)] // internal
+pub struct Assignment<'a> {
     pub goals: &'a [Goal],
     pub means: &'a Means,
     pub solution: &'a str,
@@ -35,7 +36,8 @@ pub(crate) struct Assignment<'a> {
 
 /// Why a learner should start again.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum DeadEnd {
+#[doc(hidden)] // internal
+pub enum DeadEnd {
     /// The goal can no longer be reached, for this reason.
     TooLate(String),
     /// The stored solution no longer reaches the goal. It would miss this part of it.
@@ -44,7 +46,8 @@ pub(crate) enum DeadEnd {
 
 /// The run as the learner has left it.
 #[derive(Clone)]
-pub(crate) struct Attempt<'a> {
+#[doc(hidden)] // internal
+pub struct Attempt<'a> {
     assignment: Assignment<'a>,
     pub checked: CheckedCluster,
     /// The client of the latest request, to which `reply` refers.

@@ -25,7 +25,8 @@ pub const ALL_CHALLENGES: &str = "challenges.all";
 
 /// How `index.json` begins on a site that has its owner's lessons in place of the course.
 #[cfg(feature = "texts")]
-pub(crate) const OWN_COURSE_START: &str = r#"{"own":true,"#;
+#[doc(hidden)] // internal
+pub const OWN_COURSE_START: &str = r#"{"own":true,"#;
 
 /// The table of contents of a course.
 #[derive(Clone, Debug, Serialize, Deserialize)]

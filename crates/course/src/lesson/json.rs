@@ -165,7 +165,8 @@ fn render_sheet(sheet: &Sheet) -> data::Sheet {
 }
 
 /// Returns the notes of a script, at which playback pauses.
-pub(crate) fn cues(script: &Passage) -> Vec<String> {
+#[doc(hidden)] // internal
+pub fn cues(script: &Passage) -> Vec<String> {
     let note = |line| if let Line::Act(Statement::Note(text)) = line { Some(text) } else { None };
     parse_lines(&script.text).filter_map(note).collect()
 }

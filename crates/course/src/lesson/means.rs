@@ -22,7 +22,8 @@ pub struct Means {
 
 impl Means {
     /// Checks that a statement is allowed. Each setting of a `set` counts by itself.
-    pub(crate) fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
+    #[doc(hidden)] // internal
+    pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
         let texts = match statement {
             Statement::Note(_) => Vec::new(),
             Statement::Set(settings) => {
@@ -42,7 +43,8 @@ impl Means {
 }
 
 /// Returns the lines of a script that can be read.
-pub(crate) fn parse_lines(script: &str) -> impl Iterator<Item = Line> {
+#[doc(hidden)] // internal
+pub fn parse_lines(script: &str) -> impl Iterator<Item = Line> {
     script.lines().filter_map(|line| parse_line(line).ok().flatten())
 }
 
@@ -56,7 +58,8 @@ fn requests(solution: &str) -> impl Iterator<Item = (ClientId, Operation)> {
 /// Returns the client that sends a command without a client: the one that the solution uses. If it uses several, it is
 /// the first that isn't waiting for an answer.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn default_client(solution: &str, cluster: &Cluster) -> ClientId {
+#[doc(hidden)] // internal
+pub fn default_client(solution: &str, cluster: &Cluster) -> ClientId {
     let mut clients = requests(solution).map(|(client, _)| client);
     let first = clients.next().unwrap_or(ClientId(1));
     if clients.all(|other| other == first) { first } else { idle_client(cluster) }
@@ -64,7 +67,8 @@ pub(crate) fn default_client(solution: &str, cluster: &Cluster) -> ClientId {
 
 /// Addresses a command that names no client as the solution does. In a challenge, the server is left to the learner.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn address(statement: &mut Statement, solution: &str, is_challenge: bool, cluster: &Cluster) {
+#[doc(hidden)] // internal
+pub fn address(statement: &mut Statement, solution: &str, is_challenge: bool, cluster: &Cluster) {
     let Statement::Ask { client, operation } = statement else { return };
     *client = default_client(solution, cluster);
     if !is_challenge {
@@ -74,7 +78,8 @@ pub(crate) fn address(statement: &mut Statement, solution: &str, is_challenge: b
 
 /// Returns the write that a task is about; `None` unless its solution has exactly one `SET`.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
+#[doc(hidden)] // internal
+pub fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
     let mut writes =
         requests(solution).filter(|(_, operation)| matches!(operation.command, Command::Set { .. }));
     writes.next().filter(|_| writes.next().is_none())
@@ -82,7 +87,8 @@ pub(crate) fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
 
 /// Makes the Write button send the task's write, and returns its command; `None` if the offer stays as it is. In a
 /// challenge, who sends it where is left to the learner.
-pub(crate) fn fit_write(offer: &mut Offer, solution: &str, is_challenge: bool) -> Option<Command> {
+#[doc(hidden)] // internal
+pub fn fit_write(offer: &mut Offer, solution: &str, is_challenge: bool) -> Option<Command> {
     let (Action::Write, [Statement::Ask { client, operation }]) = (offer.action, &mut offer.statements[..])
     else {
         return None;

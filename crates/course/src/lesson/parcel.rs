@@ -9,13 +9,15 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 
 use super::course::Files;
 
-pub(crate) const MARK: &str = "#own-lesson=";
+#[doc(hidden)] // internal
+pub const MARK: &str = "#own-lesson=";
 const VERSION: u8 = 1;
 const MAX_BYTES: usize = 256 << 10;
 const TOO_LARGE: &str = "This lesson is larger than the 256 KiB that a link may hold.";
 
 /// Returns the fragment that holds these files, or says that they are too large.
-pub(crate) fn encode(files: &Files) -> Result<String, &'static str> {
+#[doc(hidden)] // internal
+pub fn encode(files: &Files) -> Result<String, &'static str> {
     let text = serde_json::json!(files).to_string();
     if text.len() > MAX_BYTES {
         return Err(TOO_LARGE);
@@ -25,7 +27,8 @@ pub(crate) fn encode(files: &Files) -> Result<String, &'static str> {
 }
 
 /// Returns the files of the link in a text, or why they can't be read. Returns `None` if it has no such link.
-pub(crate) fn decode(text: &str) -> Option<Result<Files, &'static str>> {
+#[doc(hidden)] // internal
+pub fn decode(text: &str) -> Option<Result<Files, &'static str>> {
     let unwrapped = text.split_once(MARK)?.1.chars().filter(|c| !c.is_whitespace() && *c != '>');
     let letters = unwrapped.take_while(|c| c.is_ascii_alphanumeric() || "-_".contains(*c));
     let mut letters: String = letters.take(2 * MAX_BYTES).collect();
@@ -47,7 +50,8 @@ fn unpack(bytes: &[u8]) -> Result<Files, &'static str> {
 }
 
 /// Returns a lesson's text as a folder with one lesson, or `None` if the text has no front matter with a title.
-pub(crate) fn of_text(file_name: &str, text: &str) -> Option<Files> {
+#[doc(hidden)] // internal
+pub fn of_text(file_name: &str, text: &str) -> Option<Files> {
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
     let is_lesson = lines.next()?.starts_with(['-', '—', '–'])
         && lines.any(|line| line.to_lowercase().starts_with("title"));
@@ -56,13 +60,14 @@ pub(crate) fn of_text(file_name: &str, text: &str) -> Option<Files> {
 }
 
 /// Turns the name of a file or folder into one that an address can hold.
-pub(crate) fn id_of(name: &str) -> String {
+#[doc(hidden)] // internal
+pub fn id_of(name: &str) -> String {
     name.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-")
 }
 
 /// Returns the file at `path` with all that it needs: the challenges and scripts that it names, and the two lists.
-#[cfg(feature = "app")]
-pub(crate) fn select(files: &Files, path: &str) -> Files {
+#[doc(hidden)] // internal
+pub fn select(files: &Files, path: &str) -> Files {
     let is_main = |other: &str| [path, "glossary.md", "misconceptions.md"].contains(&other);
     let mut chosen: Files = files.clone().into_iter().filter(|(other, _)| is_main(other)).collect();
     // A lesson names challenges, and both name scripts.
@@ -115,7 +120,6 @@ mod tests {
         assert_eq!(unpack(&[vec![VERSION], packed].concat()), Err(TOO_LARGE));
     }
 
-    #[cfg(feature = "app")]
     #[test]
     fn one_lesson_takes_only_what_it_needs() {
         let all = [

@@ -84,8 +84,8 @@ fn source_markup(bracket: &str, shown: &str, language: &Language) -> String {
 }
 
 /// Translates what [`mark_sources`] has marked up.
-#[cfg(feature = "cli")]
-pub(crate) fn translate_sources(html: &str, language: &Language) -> String {
+#[doc(hidden)] // internal
+pub fn translate_sources(html: &str, language: &Language) -> String {
     let translate = |marked: &str| {
         let (bracket, after) = marked.split_once("\">(")?.1.split_once(")</small>")?;
         let shown: Vec<String> = split_citations(bracket).map(|it| language.translate_message(&it)).collect();

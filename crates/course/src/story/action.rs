@@ -89,8 +89,8 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
 }
 
 /// Sends the write of a button to the leader that the user has chosen, as long as there are two.
-#[cfg(feature = "app")]
-pub(crate) fn redirect_write(cluster: &Cluster, mut offer: Offer, chosen: Option<ServerId>) -> Offer {
+#[doc(hidden)] // internal
+pub fn redirect_write(cluster: &Cluster, mut offer: Offer, chosen: Option<ServerId>) -> Offer {
     if let (Some(leader), [Statement::Ask { operation, .. }]) = (chosen, &mut offer.statements[..]) {
         let scene = Scene::of(cluster);
         if scene.old_leader.is_some() && [scene.old_leader, scene.working_leader()].contains(&chosen) {
@@ -102,7 +102,8 @@ pub(crate) fn redirect_write(cluster: &Cluster, mut offer: Offer, chosen: Option
 }
 
 /// Returns the first client that has no open request and no automatic load.
-pub(crate) fn idle_client(cluster: &Cluster) -> ClientId {
+#[doc(hidden)] // internal
+pub fn idle_client(cluster: &Cluster) -> ClientId {
     let is_busy = |id: &ClientId| {
         let waits = cluster.clients.get(id).is_some_and(|client| client.open.is_some());
         waits || cluster.loads.contains_key(id)
@@ -111,8 +112,8 @@ pub(crate) fn idle_client(cluster: &Cluster) -> ClientId {
 }
 
 /// Returns `to S5` for a write that goes to one side of a split network.
-#[cfg(feature = "app")]
-pub(crate) fn describe_side(cluster: &Cluster, write: &Offer) -> Option<Phrase> {
+#[doc(hidden)] // internal
+pub fn describe_side(cluster: &Cluster, write: &Offer) -> Option<Phrase> {
     let [Statement::Ask { operation, .. }] = &write.statements[..] else { return None };
     let target = operation.at.filter(|_| cluster.network.any_cut())?;
     Scene::of(cluster).is_split().then(|| phrase!("story.write.side", s = target))
@@ -178,8 +179,8 @@ fn name_revived(statements: &[Statement]) -> Option<Slot> {
 }
 
 /// Returns the title for screens without hints, if the button first starts servers that its title doesn't name.
-#[cfg(feature = "app")]
-pub(crate) fn describe_revival(offer: &Offer) -> Option<Phrase> {
+#[doc(hidden)] // internal
+pub fn describe_revival(offer: &Offer) -> Option<Phrase> {
     let servers = name_revived(&offer.statements)?;
     match offer.action {
         Action::Split => Some(phrase!("story.split.revives", servers = servers)),

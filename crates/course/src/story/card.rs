@@ -24,7 +24,8 @@ const MAX_STATEMENT_CHARS: usize = 32;
 ///
 /// A phone shows only `status`, `next` and `buttons`, so these make sense without the rest.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Card {
+#[doc(hidden)] // internal
+pub struct Card {
     pub title: Phrase,
     /// The reason behind the title, in two lines.
     pub text: Phrase,
@@ -41,14 +42,16 @@ pub(crate) struct Card {
 
 /// One step of an action, such as *Copied* `into 3 of 5 logs`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Milestone {
+#[doc(hidden)] // internal
+pub struct Milestone {
     pub name: Phrase,
     pub detail: Phrase,
     pub state: MilestoneState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MilestoneState {
+#[doc(hidden)] // internal
+pub enum MilestoneState {
     Done,
     UnderWay,
     Later,
@@ -56,7 +59,8 @@ pub(crate) enum MilestoneState {
 
 /// A button that runs one statement.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct CardButton {
+#[doc(hidden)] // internal
+pub struct CardButton {
     pub label: Phrase,
     pub statement: Statement,
     /// Whether it is the best next step, instead of one of the three buttons.

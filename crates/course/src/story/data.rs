@@ -24,7 +24,8 @@ const MAX_VALUE_LETTERS: [usize; 2] = [60, 4_000];
 
 /// The data of a cluster at one moment.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Data {
+#[doc(hidden)] // internal
+pub struct Data {
     /// The members. In a split network there is one group for each side.
     pub groups: Vec<Vec<ServerId>>,
     /// The members that have crashed, and so hold no data.
@@ -40,7 +41,8 @@ pub(crate) struct Data {
 
 /// Whether the stores are the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Agreement {
+#[doc(hidden)] // internal
+pub enum Agreement {
     Agree,
     /// Some have not applied all saved writes.
     Behind,
@@ -50,7 +52,8 @@ pub(crate) enum Agreement {
 
 /// One value of one key.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct DataLine {
+#[doc(hidden)] // internal
+pub struct DataLine {
     pub key: Bytes,
     /// The value as text; `None` if the key is deleted.
     pub value: Option<String>,
@@ -63,7 +66,8 @@ pub(crate) struct DataLine {
 
 /// Which lines to list.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Sight {
+#[doc(hidden)] // internal
+pub struct Sight {
     /// The number of lines that fit.
     pub lines: usize,
     /// What the keys must begin with.
@@ -100,7 +104,6 @@ impl Data {
     }
 
     /// Says of the page's own first write that it is an example.
-    #[cfg(feature = "app")]
     pub fn mark_example(&mut self) {
         let (key, value) = super::writes::EXAMPLE;
         let is_example =

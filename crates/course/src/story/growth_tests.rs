@@ -1,8 +1,8 @@
 //! A hash or set that keeps growing costs work in proportion to its additions, in the stores, the judge and the player.
 
-use super::Player;
 use crate::check::Verdict;
 use crate::raft::{Micros, Time};
+use crate::recording::Player;
 use crate::script::{self, Line};
 use crate::sim::statement::Setup;
 use crate::store::work;

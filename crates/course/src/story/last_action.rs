@@ -13,11 +13,13 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Ends, Operation, Party, Statement};
 
 /// Maximum number of statements that [`LastAction::find`] needs. It bounds the cost in long runs.
-pub(crate) const MAX_STATEMENTS: usize = 64;
+#[doc(hidden)] // internal
+pub const MAX_STATEMENTS: usize = 64;
 
 /// The action that the card speaks of.
 #[derive(Clone, Debug)]
-pub(crate) struct LastAction<'a> {
+#[doc(hidden)] // internal
+pub struct LastAction<'a> {
     pub(super) at: Time,
     pub(super) kind: ActionKind<'a>,
 }
@@ -86,7 +88,6 @@ impl<'a> LastAction<'a> {
     }
 
     /// Returns the action for a button that was pressed on real servers. Their recording has only its effects.
-    #[cfg(feature = "app")]
     pub fn of_button(cluster: &'a Cluster, action: super::Action) -> LastAction<'a> {
         use super::{Action, Scene, writes};
         let kind = match action {

@@ -8,17 +8,14 @@ use super::sides::sides;
 use super::standing::{is_old_leader, outsider_label};
 use super::trace;
 use crate::raft::configuration::Configuration;
-#[cfg(feature = "app")]
 use crate::raft::log::Entry;
 use crate::raft::log::{Log, Payload};
-#[cfg(feature = "app")]
 use crate::raft::message::Message;
 use crate::raft::quorum::majority;
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-#[cfg(feature = "app")]
 use crate::sim::packet::{Body, Packet};
 use crate::store::{self, Command, text};
 use crate::words;
@@ -39,7 +36,8 @@ const MIN_GROUPED_SERVERS: usize = 10;
 
 /// The visible part of all logs.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct LogTable {
+#[doc(hidden)] // internal
+pub struct LogTable {
     /// The columns in sight, oldest first.
     pub columns: Vec<Column>,
     /// The number of entries before and after them.
@@ -49,7 +47,8 @@ pub(crate) struct LogTable {
 
 /// One index, or several crowns in a row that look the same in every log.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Column {
+#[doc(hidden)] // internal
+pub struct Column {
     /// The last index, whose entries are drawn.
     pub index: Index,
     /// The number of indexes.
@@ -58,7 +57,8 @@ pub(crate) struct Column {
 
 /// Logs that don't conflict, on one side of a wall.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct LogGroup {
+#[doc(hidden)] // internal
+pub struct LogGroup {
     pub follows_wall: bool,
     pub rows: Vec<LogLine>,
     /// The number of columns under the brace "saved".
@@ -69,7 +69,8 @@ pub(crate) struct LogGroup {
 
 /// The log of one server, or of several that are equal.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct LogLine {
+#[doc(hidden)] // internal
+pub struct LogLine {
     pub servers: Vec<ServerId>,
     /// Its role or state; empty for a follower.
     pub role: &'static str,
@@ -82,7 +83,8 @@ pub(crate) struct LogLine {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum LogCell {
+#[doc(hidden)] // internal
+pub enum LogCell {
     Missing,
     InSnapshot,
     /// An entry. The label is `None` for the empty one with which a leader begins.
@@ -97,7 +99,8 @@ pub(crate) enum LogCell {
 
 /// How much of the logs fits.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Room {
+#[doc(hidden)] // internal
+pub struct Room {
     /// The width of all columns, in characters.
     pub letters: usize,
     /// The number of rows, braces and walls.
@@ -348,7 +351,8 @@ impl LogGroup {
 }
 
 /// Returns the name by which an entry and a line of the data are matched.
-pub(crate) fn key_name(key: &[u8]) -> String {
+#[doc(hidden)] // internal
+pub fn key_name(key: &[u8]) -> String {
     text::escaped(&key[..key.len().min(MAX_KEY_BYTES)])
 }
 
@@ -378,8 +382,8 @@ fn label(cluster: &Cluster, own: &Log, index: Index) -> Option<String> {
 }
 
 /// Returns each change of members that these messages carry, with the words that it has in the log.
-#[cfg(feature = "app")]
-pub(crate) fn label_changes<'a>(
+#[doc(hidden)] // internal
+pub fn label_changes<'a>(
     cluster: &Cluster,
     packets: impl Iterator<Item = &'a Packet>,
 ) -> Vec<(Entry, String)> {

@@ -19,7 +19,6 @@ pub enum Status {
     Applied,
 }
 
-#[cfg(any(feature = "app", test))]
 impl Status {
     /// Returns the name used in classes and for screen readers.
     pub fn name(self) -> &'static str {
@@ -48,7 +47,8 @@ pub(super) fn newest_log<'a>(cluster: &'a Cluster, servers: &[ServerId]) -> Opti
 }
 
 /// The saved entries of a cluster at one moment.
-pub(crate) struct SavedEntries<'a> {
+#[doc(hidden)] // internal
+pub struct SavedEntries<'a> {
     cluster: &'a Cluster,
     /// The most up-to-date log. It contains every committed entry (§5.4).
     pub newest: Option<&'a Log>,

@@ -33,7 +33,8 @@ pub fn sides(cluster: &Cluster) -> Vec<Side> {
 }
 
 /// Returns whether a server was removed and switched off. It neither joins two sides nor is one.
-pub(crate) fn is_gone(cluster: &Cluster, id: ServerId) -> bool {
+#[doc(hidden)] // internal
+pub fn is_gone(cluster: &Cluster, id: ServerId) -> bool {
     cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none()) && !words::is_member(cluster, id)
 }
 

@@ -43,7 +43,8 @@ pub(super) fn standing(cluster: &Cluster, id: ServerId) -> Standing {
 }
 
 /// Returns the word beside a server that is no member: it is leaving until its removal is committed.
-pub(crate) fn outsider_label(cluster: &Cluster, id: ServerId) -> Phrase {
+#[doc(hidden)] // internal
+pub fn outsider_label(cluster: &Cluster, id: ServerId) -> Phrase {
     if standing(cluster, id) == Standing::Leaving { phrase!("log.leaving") } else { phrase!("log.removed") }
 }
 
@@ -108,7 +109,8 @@ pub(super) fn rival(cluster: &Cluster, leader: ServerId) -> Option<ServerId> {
 }
 
 /// Returns whether a server believes that it leads, although a later leader was elected.
-pub(crate) fn is_old_leader(cluster: &Cluster, id: ServerId) -> bool {
+#[doc(hidden)] // internal
+pub fn is_old_leader(cluster: &Cluster, id: ServerId) -> bool {
     let leader_term = |machine: &Machine| {
         Some(&machine.host.as_ref()?.server).filter(|server| server.is_leader()).map(|it| it.current_term)
     };

@@ -1,13 +1,16 @@
 //! Tests the three actions in every order, and the card, on simulated clusters.
 
+mod fixture;
+
 use std::collections::BTreeSet;
+
+pub(crate) use fixture::cluster;
 
 use super::card::Card;
 use super::last_action::LastAction;
 use super::*;
 use crate::check::CheckedCluster;
 use crate::raft::{Micros, ServerId};
-use crate::recording::Player;
 use crate::script;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
@@ -21,23 +24,6 @@ const ORDERS: [[Action; 3]; 6] = [
     [Action::Split, Action::Write, Action::Crash],
     [Action::Split, Action::Crash, Action::Write],
 ];
-
-/// Returns the cluster after running these lines.
-pub(crate) fn cluster(lines: &str) -> Cluster {
-    let mut setup = Setup::default();
-    let mut player = None;
-    for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        match script::parse_line(line).unwrap().unwrap() {
-            script::Line::Given(given) => setup.given.push(given),
-            script::Line::Act(statement) => {
-                let player = player.get_or_insert_with(|| Player::new(setup.clone()).unwrap());
-                player.act(statement).unwrap();
-            }
-            other => panic!("{other:?}"),
-        }
-    }
-    player.unwrap().checked().cluster.clone()
-}
 
 /// A run that is driven by the three buttons.
 struct Visit {
@@ -312,7 +298,7 @@ fn every_situation_is_narrated() {
 #[test]
 fn offered_actions_work_in_random_worlds() {
     for seed in 0..30 {
-        let mut world = crate::world::World::new(seed);
+        let mut world = raftarium_sim::world::World::new(seed);
         let mut watched = CheckedCluster::new(&world.setup).unwrap();
         for step in 0..200 {
             match world.statement(&watched.cluster) {

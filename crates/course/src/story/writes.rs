@@ -2,6 +2,7 @@
 
 use super::scene::{Scene, name_servers, running_servers};
 use super::trace::{Trace, WriteState, request_in};
+use crate::host::system_command;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::{Index, ServerId};
 use crate::sim::client::{Call, Client};
@@ -56,7 +57,7 @@ pub(super) fn uncommitted_commands(cluster: &Cluster, id: ServerId) -> impl Iter
         let indexes = (server.commit_index.0 + 1..=server.log.last_index().0).map(Index);
         let entries = indexes.filter_map(|index| Some((index, server.log.get(index)?)));
         entries.filter(|(_, entry)| {
-            matches!(entry.payload, Payload::Command(_)) && entry.payload.system_command().is_none()
+            matches!(entry.payload, Payload::Command(_)) && system_command(&entry.payload).is_none()
         })
     })
 }

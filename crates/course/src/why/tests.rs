@@ -5,7 +5,7 @@ use super::*;
 use crate::recording::Player;
 use crate::script;
 use crate::sim::statement::Setup;
-use crate::world::World;
+use raftarium_sim::world::World;
 
 /// Runs these lines on three servers.
 fn play(lines: &str) -> Player {

@@ -151,13 +151,11 @@ impl Gateway {
         Gateway { id, settings, idle, open: BTreeMap::new(), leader: None, refusal: None }
     }
 
-    #[cfg(feature = "servers")]
     pub(super) fn refusal(&self) -> Option<Failure> {
         self.refusal
     }
 
     /// Refuses new requests, and gives up the open ones by `deadline`. A server that stops goes on saying so.
-    #[cfg(feature = "servers")]
     pub(super) fn close(&mut self, why: Failure, deadline: Time) {
         self.refusal = self.refusal.filter(|it| *it == Failure::Stopping).or(Some(why));
         self.open.values_mut().for_each(|request| request.give_up_at = request.give_up_at.min(deadline));

@@ -155,8 +155,8 @@ impl Node {
     }
 
     /// Whether this server leads, or has heard its leader within an election timeout.
-    #[cfg(feature = "servers")]
-    pub(crate) fn is_in_touch(&self, uptime: Micros) -> bool {
+    #[doc(hidden)] // internal
+    pub fn is_in_touch(&self, uptime: Micros) -> bool {
         let (server, silence) = (&self.host().server, self.time(uptime) - self.heard_leader_at);
         server.is_leader() || server.leader().is_some() && silence < self.settings.server.election_timeout.1
     }

@@ -46,7 +46,8 @@ pub struct CatchUp {
 
 impl CatchUp {
     /// Whether the new servers have caught up.
-    pub(crate) fn is_ready(&self) -> bool {
+    #[doc(hidden)] // internal
+    pub fn is_ready(&self) -> bool {
         self.ready
     }
 }

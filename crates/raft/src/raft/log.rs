@@ -144,7 +144,8 @@ impl Log {
     }
 
     /// Makes a copy of the entries share memory with them.
-    pub(crate) fn share_memory_with_copy(&self, copy: &mut ChunkedVec<Entry>) {
+    #[doc(hidden)] // internal
+    pub fn share_memory_with_copy(&self, copy: &mut ChunkedVec<Entry>) {
         copy.share_memory_with(&self.entries);
     }
 

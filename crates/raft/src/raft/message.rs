@@ -2,6 +2,8 @@
 //!
 //! Requests and replies are messages of their own: the network may lose, copy and reorder them.
 
+use std::fmt::{self, Display, Formatter};
+
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -186,6 +188,27 @@ pub enum Field {
     Server(ServerId),
     /// The terms of entries.
     Terms(Vec<Term>),
+}
+
+impl Display for Field {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            Field::Number(number) => number.fmt(f),
+            Field::Bool(truth) => truth.fmt(f),
+            Field::Server(id) => id.fmt(f),
+            Field::Terms(terms) => f.write_str(&print_terms(terms)),
+        }
+    }
+}
+
+/// Formats terms, writing three or more equal ones as `2*3`.
+#[doc(hidden)] // internal
+pub fn print_terms(terms: &[Term]) -> String {
+    let runs = terms.chunk_by(|a, b| a == b).flat_map(|run| match run.len() {
+        1 | 2 => run.iter().map(Term::to_string).collect(),
+        times => vec![format!("{}*{times}", run[0])],
+    });
+    if terms.is_empty() { "none".into() } else { runs.collect::<Vec<_>>().join(",") }
 }
 
 /// What values a field takes.

@@ -39,7 +39,8 @@ pub struct Leader {
     /// The last index that it inherited from earlier terms.
     pub(super) inherited: Index,
     /// Compacted entries that it keeps in memory for followers that lag a little.
-    pub(crate) compacted: Option<Log>,
+    #[doc(hidden)] // internal
+    pub compacted: Option<Log>,
     /// The handover in progress (D 3.10).
     pub transfer: Option<Transfer>,
     /// Whether it ever sent TimeoutNow. That can't be recalled and overrides stickiness, so it ends leases for the

@@ -13,6 +13,7 @@ use std::sync::Arc;
 use super::linearize::Model;
 use super::model::{ExpectedAnswer, State, StoreModel, StoredKey, reads_only};
 use super::sparse_table::SparseTable;
+use crate::host::system_command;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::statement::Given;
@@ -139,7 +140,7 @@ impl Changes {
 
     fn apply_entry(&mut self, applied: &AppliedEntry) -> Vec<EntryEffect> {
         let gone = applied.expired_keys.as_ref().and_then(|keys| self.expire(keys));
-        let (Payload::Command(bytes), None) = (&applied.payload, applied.payload.system_command()) else {
+        let (Payload::Command(bytes), None) = (&applied.payload, system_command(&applied.payload)) else {
             return gone.map(EntryEffect::Change).into_iter().collect();
         };
         let Ok((request, _)) = decode_command(bytes) else {

@@ -138,8 +138,8 @@ impl Link {
 }
 
 /// Fails with advice if an encoded link holds more than a link may, so that nobody could open it.
-#[cfg(any(feature = "cli", feature = "app"))]
-pub(crate) fn check_size(fragment: &str) -> Result<(), &'static str> {
+#[doc(hidden)] // internal
+pub fn check_size(fragment: &str) -> Result<(), &'static str> {
     match Link::decode(fragment) {
         Err(LinkError::TooLarge) => Err("This run is too large for a link. Send it as a file instead."),
         Ok(_) | Err(_) => Ok(()),

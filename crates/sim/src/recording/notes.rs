@@ -7,10 +7,10 @@ use super::player::Player;
 use crate::sim::event::EventId;
 use crate::sim::statement::{Refused, Statement};
 
-#[cfg(any(feature = "cli", feature = "app"))]
 impl super::Recording {
     /// Returns the moment just after the first note, or `None` if there is no note.
-    pub(crate) fn first_note(&self) -> Option<super::Moment> {
+    #[doc(hidden)] // internal
+    pub fn first_note(&self) -> Option<super::Moment> {
         let note = self.acts.iter().find(|act| matches!(act.statement, Statement::Note(_)))?;
         Some(super::Moment { at: note.at, after: Some(note.nth + 1) })
     }

@@ -124,8 +124,8 @@ impl Player {
     }
 
     /// Returns the number of recorded statements that were executed up to now.
-    #[cfg(feature = "app")]
-    pub(crate) fn executed_statement_count(&self) -> usize {
+    #[doc(hidden)] // internal
+    pub fn executed_statement_count(&self) -> usize {
         self.executed_statements
     }
 

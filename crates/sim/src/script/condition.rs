@@ -274,7 +274,8 @@ impl Scene<'_> {
 const MAX_LISTED_KINDS: usize = 6;
 
 /// Describes a violation, for the end of a sentence.
-pub(crate) fn describe_violation(violation: &Violation) -> String {
+#[doc(hidden)] // internal
+pub fn describe_violation(violation: &Violation) -> String {
     format!("{} is broken: {}", violation.invariant.id(), violation.text)
 }
 

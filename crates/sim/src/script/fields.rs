@@ -7,7 +7,8 @@ use super::line::{FieldClaim, ServerField, Value};
 use super::names::Names;
 use super::suggest::did_you_mean;
 use super::text::Word;
-use super::values::{self, MAX_NUMBER, print_servers, print_terms};
+use super::values::{self, MAX_NUMBER, print_servers};
+use crate::raft::message::print_terms;
 use crate::sim::packet::Comparison;
 
 /// A server field.

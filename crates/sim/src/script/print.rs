@@ -5,8 +5,7 @@ use std::fmt::{self, Display, Formatter};
 use super::line::{Claim, ClaimSubject, Condition, ExpectedWatchEvent, Item, Line, Reply};
 use super::measures::{print_range, print_share, print_span};
 use super::parse::ask::DEFAULT_CLIENT;
-use super::values::print_terms;
-use crate::raft::message::{Field, KINDS, Message};
+use crate::raft::message::{KINDS, Message};
 use crate::raft::{Micros, ServerId};
 use crate::sim::load::Load;
 use crate::sim::packet::{Between, FieldTest, Pattern};
@@ -204,17 +203,6 @@ impl Display for Between {
 impl Display for FieldTest {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}{}", self.name, self.comparison, self.value)
-    }
-}
-
-impl Display for Field {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Field::Number(number) => number.fmt(f),
-            Field::Bool(truth) => truth.fmt(f),
-            Field::Server(id) => id.fmt(f),
-            Field::Terms(terms) => f.write_str(&print_terms(terms)),
-        }
     }
 }
 

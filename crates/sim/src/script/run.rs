@@ -107,7 +107,8 @@ pub fn run(script: &Script, observer: &mut dyn Observer) -> Report {
 }
 
 /// Runs one case. Returns the session at its end, and the statements that it executed.
-pub(crate) fn run_case(
+#[doc(hidden)] // internal
+pub fn run_case(
     script: &Script,
     case: &Case,
     report: &mut Report,
@@ -117,7 +118,8 @@ pub(crate) fn run_case(
 }
 
 /// Like [`run_case`], but stops before a line that could take the run past `max_events`, and returns that line's number.
-pub(crate) fn run_case_within(
+#[doc(hidden)] // internal
+pub fn run_case_within(
     script: &Script,
     case: &Case,
     report: &mut Report,

@@ -326,13 +326,15 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
 }
 
 /// Returns the settings that differ from their defaults.
-pub(crate) fn changed_settings(settings: &Settings, rules: Rules) -> Vec<Setting> {
+#[doc(hidden)] // internal
+pub fn changed_settings(settings: &Settings, rules: Rules) -> Vec<Setting> {
     let (all, usual) = (all(settings, rules), all(&Settings::default(), Rules::default()));
     all.into_iter().zip(usual).filter(|(is, usual)| is != usual).map(|(is, _)| is).collect()
 }
 
 /// Returns every setting with its value, in the order of the table.
-pub(crate) fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
+#[doc(hidden)] // internal
+pub fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
     let Settings { server, link, .. } = settings;
     [
         Setting::ElectionTimeout(server.election_timeout.0, server.election_timeout.1),
@@ -371,7 +373,8 @@ impl fmt::Display for Setting {
 }
 
 /// Returns the name and the value as a script writes them.
-pub(crate) fn name_and_value(setting: Setting) -> (&'static str, String) {
+#[doc(hidden)] // internal
+pub fn name_and_value(setting: Setting) -> (&'static str, String) {
     match setting {
         Setting::ElectionTimeout(low, high) => ("election-timeout", print_range(low, high)),
         Setting::Heartbeat(span) => ("heartbeat", print_span(span)),

@@ -130,15 +130,6 @@ pub(super) fn repeated_term(word: &Word) -> Result<(Term, usize), Error> {
     }
 }
 
-/// Formats terms, writing three or more equal ones as `2*3`.
-pub(super) fn print_terms(terms: &[Term]) -> String {
-    let runs = terms.chunk_by(|a, b| a == b).flat_map(|run| match run.len() {
-        1 | 2 => run.iter().map(Term::to_string).collect(),
-        times => vec![format!("{}*{times}", run[0])],
-    });
-    list(runs.collect())
-}
-
 /// Formats servers as `S1,S2`, or `none`.
 pub(super) fn print_servers<'a>(servers: impl IntoIterator<Item = &'a ServerId>) -> String {
     list(servers.into_iter().map(ServerId::to_string).collect())
@@ -151,6 +142,7 @@ fn list(parts: Vec<String>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::raft::message::print_terms;
     use crate::script::text::words;
 
     fn word(text: &str) -> Word {

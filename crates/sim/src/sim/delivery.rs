@@ -147,7 +147,8 @@ impl Cluster {
 
 impl ClientRequest {
     /// Chooses how the request is served if it is a read.
-    pub(crate) fn read_path(&self, reads: Reads) -> ReadPath {
+    #[doc(hidden)] // internal
+    pub fn read_path(&self, reads: Reads) -> ReadPath {
         match (self.operation.how, reads) {
             (ReadMode::Local, _) | (ReadMode::AsSet, Reads::Local) => ReadPath::Local,
             (ReadMode::Follower, _) => ReadPath::Follower,

@@ -122,7 +122,8 @@ impl Cluster {
     }
 
     /// Whether a request is in a message, an unapplied entry or a pending write.
-    pub(crate) fn holds_request(&self, id: ClientId, sequence: u64) -> bool {
+    #[doc(hidden)] // internal
+    pub fn holds_request(&self, id: ClientId, sequence: u64) -> bool {
         self.pending_requests().any(|asked| asked == (id.0, sequence))
     }
 

@@ -6,14 +6,16 @@ use crate::raft::ServerId;
 use crate::raft::message::Field;
 
 /// Callbacks for each server and client in a statement. They may change the ids.
-pub(crate) struct Visitor<'a> {
+#[doc(hidden)] // internal
+pub struct Visitor<'a> {
     pub server: &'a mut dyn FnMut(&mut ServerId),
     pub client: &'a mut dyn FnMut(&mut ClientId),
 }
 
 impl Statement {
     /// Visits each server that the statement names.
-    pub(crate) fn each_server(&mut self, server: &mut dyn FnMut(&mut ServerId)) {
+    #[doc(hidden)] // internal
+    pub fn each_server(&mut self, server: &mut dyn FnMut(&mut ServerId)) {
         Visitor { server, client: &mut |_| {} }.statement(self);
     }
 }

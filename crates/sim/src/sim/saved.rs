@@ -21,6 +21,7 @@ use super::rng::{RandomStream, StreamPurpose};
 use super::settings::Settings;
 use super::statement::{Refused, Setup};
 use crate::host::{Host, HostContext};
+use crate::host::{apply_to, store_at};
 use crate::raft::log::{Log, Payload};
 use crate::raft::rules::Rules;
 use crate::raft::server::{Durable, Role, Write, WriteId};
@@ -62,7 +63,8 @@ impl Process {
 
 /// A state without what follows from its disk, which makes it less than half as large.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Reduced {
+#[doc(hidden)] // internal
+pub struct Reduced {
     clock: Time,
     /// The process has neither a log nor a snapshot here.
     state: ServerState,
@@ -102,7 +104,7 @@ impl Reduced {
                     .then_some(())?;
             }
             if let Some(index) = self.applied {
-                host.store = latest.store_at(index)?;
+                host.store = store_at(&latest, index)?;
             }
             (host.server.log, host.server.snapshot) = (latest.log, latest.snapshot);
         }
@@ -222,7 +224,7 @@ impl Cluster {
             let mut copies = self.machines.values().map(|machine| machine.disk.durable.log.get(index));
             let first = copies.next().flatten();
             let Some(entry) = first.filter(|_| copies.all(|copy| copy == first)) else { break };
-            entry.apply_to(&mut store, index);
+            apply_to(entry, &mut store, index);
         }
         let next = Index(store.applied()).next();
         let logs = self.latest_logs();

@@ -19,14 +19,16 @@ pub(super) fn deadlines(records: &BTreeMap<Bytes, Arc<StoredRecord>>) -> BTreeSe
 
 impl Command {
     /// Whether the command is or contains `TTL`, whose answer changes with time alone.
-    pub(crate) fn reads_time(&self) -> bool {
+    #[doc(hidden)] // internal
+    pub fn reads_time(&self) -> bool {
         self.parts().iter().any(|part| matches!(part, Command::Ttl { .. }))
     }
 }
 
 impl Store {
     /// Whether a read could have another answer if log time had reached `now`.
-    pub(crate) fn is_outdated(&self, read: &Command, now: u64) -> bool {
+    #[doc(hidden)] // internal
+    pub fn is_outdated(&self, read: &Command, now: u64) -> bool {
         let is_due = |deadline: Option<u64>| deadline.is_some_and(|deadline| deadline <= now);
         let reads_overdue_key = || {
             read.reads_all_keys()

@@ -17,7 +17,8 @@ const MAX_COMPARED_ITEMS: usize = 64;
 /// items, a change copies only a path in a tree, and large collections are compared by a fingerprint of 128 bits.
 /// No answer of the store depends on a fingerprint, and none is stored.
 #[derive(Clone, Default)]
-pub(crate) struct Items {
+#[doc(hidden)] // internal
+pub struct Items {
     map: RedBlackTreeMapSync<Bytes, Bytes>,
     /// The exclusive or of [`fingerprint`] over all items, which doesn't depend on the order of changes. It is boxed,
     /// because it would make every record larger, also that of a string.
@@ -39,7 +40,7 @@ impl Items {
 
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&Bytes, &Bytes)> {
         let items = self.map.iter();
-        #[cfg(test)]
+        #[cfg(debug_assertions)]
         let items = items.inspect(|_| super::work::count());
         items
     }
@@ -76,7 +77,7 @@ impl Items {
 
 /// Hashes an item, with the same result on every platform.
 fn fingerprint(name: &[u8], value: &[u8]) -> [u64; 2] {
-    #[cfg(test)]
+    #[cfg(debug_assertions)]
     super::work::count();
     let mut hasher = DefaultHasher::new();
     [&(name.len() as u64).to_le_bytes(), name, value].into_iter().for_each(|bytes| hasher.write(bytes));

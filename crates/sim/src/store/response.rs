@@ -60,7 +60,8 @@ pub enum Code {
 
 impl Response {
     /// Returns an upper bound of its encoded size, in bytes.
-    pub(crate) fn size(&self) -> usize {
+    #[doc(hidden)] // internal
+    pub fn size(&self) -> usize {
         const MAX_HEAD_BYTES: usize = 12;
         const MAX_LENGTH_BYTES: usize = 3;
         MAX_HEAD_BYTES

@@ -69,8 +69,8 @@ impl Store {
     }
 
     /// Returns the data alone, as it is at log time `now`: what a new cluster may begin with.
-    #[cfg(feature = "servers")]
-    pub(crate) fn data_at(&self, now: u64) -> Store {
+    #[doc(hidden)] // internal
+    pub fn data_at(&self, now: u64) -> Store {
         let mut data = Store { disks: None, ..self.without_sessions() };
         data.apply_nothing(self.applied, now);
         data.keep_revisions(self.changes.len() as u64);

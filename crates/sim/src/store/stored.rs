@@ -13,7 +13,8 @@ use super::{Bytes, Items, Kind, Record, Value};
 
 /// The store's form of a [`Value`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Contents {
+#[doc(hidden)] // internal
+pub enum Contents {
     String(Bytes),
     Hash(Items),
     Set(Items),
@@ -21,7 +22,8 @@ pub(crate) enum Contents {
 
 /// The store's form of a [`Record`].
 #[derive(Debug)]
-pub(crate) struct StoredRecord {
+#[doc(hidden)] // internal
+pub struct StoredRecord {
     pub value: Contents,
     pub revision: u64,
     pub deadline: Option<u64>,

@@ -19,13 +19,16 @@ use super::Store;
 use super::octets::{Reader, WireError, Writer};
 
 /// The first byte of these entries, and of a snapshot in format 2. The low numbers are left for requests.
-pub(crate) const VERSION: u8 = 130;
+#[doc(hidden)] // internal
+pub const VERSION: u8 = 130;
 
 /// The id of each server's disk, by the server's number.
-pub(crate) type Disks = BTreeMap<u16, u64>;
+#[doc(hidden)] // internal
+pub type Disks = BTreeMap<u16, u64>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum SystemCommand {
+#[doc(hidden)] // internal
+pub enum SystemCommand {
     /// Gives each name that has no disk yet to this disk, for good.
     Disks(Disks),
     /// Only advances log time, so that keys expire while nobody writes.
@@ -59,7 +62,8 @@ impl SystemCommand {
 
 impl Store {
     /// Returns the disks that the cluster has agreed on, or `None` if the log has format 1.
-    pub(crate) fn disks(&self) -> Option<&Disks> {
+    #[doc(hidden)] // internal
+    pub fn disks(&self) -> Option<&Disks> {
         self.disks.as_deref()
     }
 

@@ -2,6 +2,7 @@
 
 use super::CitedPhrase;
 use super::language::{Phrase, Slot, phrase};
+use crate::host::system_command;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 use crate::sim::event::Outcome;
@@ -18,8 +19,9 @@ pub fn payload(payload: &Payload) -> String {
 }
 
 /// Returns the short label of an entry that a real server wrote by itself, or `None` for any other entry.
-pub(crate) fn system_label(payload: &Payload) -> Option<String> {
-    let label = match payload.system_command()? {
+#[doc(hidden)] // internal
+pub fn system_label(payload: &Payload) -> Option<String> {
+    let label = match system_command(payload)? {
         SystemCommand::Disks(_) => phrase!("entry.disks"),
         SystemCommand::Expire => phrase!("entry.expire"),
     };
@@ -34,7 +36,7 @@ fn payload_phrase(payload: &Payload) -> Phrase {
         }
         Payload::Command(bytes) => match store::decode_command(bytes) {
             Ok((request, _)) => phrase!("payload.command", command = &request.command),
-            Err(_) => match payload.system_command() {
+            Err(_) => match system_command(payload) {
                 Some(SystemCommand::Disks(disks)) => {
                     phrase!("payload.disks", servers = Slot::list(disks.into_keys().map(ServerId)))
                 }

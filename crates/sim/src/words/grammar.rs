@@ -11,7 +11,8 @@ pub fn format_list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
 }
 
 /// Returns how many Latin letters are as wide as a text. A Chinese, Japanese or Korean character takes the room of two.
-pub(crate) fn count_letters(text: &str) -> usize {
+#[doc(hidden)] // internal
+pub fn count_letters(text: &str) -> usize {
     text.chars().map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 

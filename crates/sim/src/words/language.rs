@@ -22,7 +22,8 @@ use std::sync::LazyLock;
 
 use crate::raft::rules::Rule;
 
-pub(crate) use messages::translate;
+#[doc(hidden)] // internal
+pub use messages::translate;
 
 /// A message that has not been rendered in a language yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,6 +49,8 @@ pub enum Slot {
 }
 
 /// Builds a [`Phrase`]: `phrase!("vote.granted", s = server, term = term)`.
+#[doc(hidden)] // internal
+#[macro_export]
 macro_rules! phrase {
     ($name:literal $(, $slot:ident = $value:expr)* $(,)?) => {
         $crate::words::language::Phrase {
@@ -56,7 +59,8 @@ macro_rules! phrase {
         }
     };
 }
-pub(crate) use phrase;
+#[doc(hidden)] // internal
+pub use phrase;
 
 /// The phrases of one language.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -214,7 +218,8 @@ impl Language {
 
 impl Phrase {
     /// Returns the text of a phrase that has no slots, in the current language.
-    pub(crate) fn text(&self) -> &'static str {
+    #[doc(hidden)] // internal
+    pub fn text(&self) -> &'static str {
         match Language::current().parts(self.name) {
             Some([Part::Text(text)]) => text,
             _ => "",
@@ -227,12 +232,14 @@ impl Phrase {
 }
 
 /// Returns a scenario's title, description or note in the current language, and any other text as it is.
-pub(crate) fn scenario_text(english: &str) -> &str {
+#[doc(hidden)] // internal
+pub fn scenario_text(english: &str) -> &str {
     current::translation().map_or(english, |language| language.translate_scenario(english))
 }
 
 /// Returns the name under which the page finds the translation of a note in a lesson's script.
-pub(crate) fn note_name(english: &str) -> String {
+#[doc(hidden)] // internal
+pub fn note_name(english: &str) -> String {
     format!("note.{}", english.replace('=', "").trim())
 }
 
@@ -247,8 +254,8 @@ fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
 }
 
 /// Returns the name and the English of everything that a language's `phrases.txt` may translate.
-#[cfg(feature = "cli")]
-pub(crate) fn english_phrases() -> Vec<(String, String)> {
+#[doc(hidden)] // internal
+pub fn english_phrases() -> Vec<(String, String)> {
     let lines =
         [FIRST_ENGLISH_FILE, STAGE_ENGLISH_FILE, LATER_ENGLISH_FILE].into_iter().flat_map(phrase_lines);
     let phrases = lines.map(|(_, name, text)| (name.unwrap_or_default().into(), text.into()));

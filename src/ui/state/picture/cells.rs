@@ -311,7 +311,7 @@ fn format_id_ranges(ids: impl Iterator<Item = ServerId>) -> String {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    pub(crate) use crate::story::tests::cluster;
+    pub(crate) use crate::fixture::cluster;
 
     fn table(lines: &str) -> Table {
         Table::of(&cluster(lines))

@@ -67,7 +67,6 @@ pub(in crate::foreign) struct Server {
     /// As leader, it has counted its own copy up to here.
     pub(super) counted: Index,
     /// The term and the step of its latest AppendEntries or snapshot.
-    #[cfg_attr(not(feature = "app"), allow(dead_code, reason = "only the page shows roles"))]
     pub last_led: Option<(Term, StepId)>,
     /// Its latest yes to an AppendEntries.
     pub last_accepted: Option<StepId>,

@@ -11,6 +11,7 @@
 use std::collections::BTreeSet;
 
 use super::Node;
+use crate::host::system_command;
 use crate::live::frame::Contact;
 use crate::live::journal::{Admin, JournalEvent};
 use crate::raft::membership::Change;
@@ -28,7 +29,8 @@ pub(super) struct KnownDisks {
 
 impl Admin {
     /// Returns the servers that the instruction would make members.
-    pub(crate) fn new_members(&self) -> BTreeSet<ServerId> {
+    #[doc(hidden)] // internal
+    pub fn new_members(&self) -> BTreeSet<ServerId> {
         match self {
             Admin::Change(Change::Add { server, .. }) => [*server].into(),
             Admin::Change(Change::Reconfigure(voters)) => voters.clone(),
@@ -41,13 +43,14 @@ impl Admin {
 
 impl Node {
     /// Returns the disk that the cluster has agreed on for a name, or `None` if this server knows of none.
-    pub(crate) fn agreed_disk(&self, id: ServerId) -> Option<u64> {
+    #[doc(hidden)] // internal
+    pub fn agreed_disk(&self, id: ServerId) -> Option<u64> {
         self.disks.agreed.get(&id.0).copied()
     }
 
     /// Whether to take a frame from a disk that calls itself `from`. `is_agreed` is set if its own log says so.
-    #[cfg(feature = "servers")]
-    pub(crate) fn admit(&mut self, from: ServerId, disk: u64, is_agreed: bool) -> bool {
+    #[doc(hidden)] // internal
+    pub fn admit(&mut self, from: ServerId, disk: u64, is_agreed: bool) -> bool {
         if is_agreed && self.agreed_disk(from).is_none() {
             self.disks.agreed.insert(from.0, disk);
             self.forget_wrong_contacts();
@@ -58,7 +61,8 @@ impl Node {
 
     /// Appends an entry with the disks of these servers, unless this server doesn't lead or the entry would leave out
     /// a member. The first such entry begins log format 2, so check first that all of them can read that.
-    pub(crate) fn record_disks(&mut self, servers: &BTreeSet<ServerId>, uptime: Micros) {
+    #[doc(hidden)] // internal
+    pub fn record_disks(&mut self, servers: &BTreeSet<ServerId>, uptime: Micros) {
         let disks: Disks =
             servers.iter().filter_map(|id| Some((id.0, self.contacts.get(id)?.disk_id))).collect();
         let host = self.host();
@@ -69,7 +73,8 @@ impl Node {
     }
 
     /// Notes where a server is, unless something newer is known or the name belongs to another disk.
-    pub(crate) fn add_contact(&mut self, id: ServerId, contact: Contact) {
+    #[doc(hidden)] // internal
+    pub fn add_contact(&mut self, id: ServerId, contact: Contact) {
         let is_newer = |known: &Contact| known.disk_id == contact.disk_id && known.starts < contact.starts;
         let may_have_name = self.agreed_disk(id).is_none_or(|disk| disk == contact.disk_id);
         let own = self.own_contact();
@@ -113,7 +118,7 @@ impl Node {
         let mut agreed = self.disks.agreed.clone();
         // After a restart nothing is known to be committed. But a member's entry was before the member was added.
         let earlier = server.log.iter().rev().filter(|(at, _)| *at < index);
-        for command in earlier.filter_map(|(_, entry)| entry.payload.system_command()) {
+        for command in earlier.filter_map(|(_, entry)| system_command(&entry.payload)) {
             if let SystemCommand::Disks(disks) = command {
                 agreed.extend(
                     disks.into_iter().filter(|(id, _)| server.configuration().contains(ServerId(*id))),

@@ -29,14 +29,14 @@ pub(super) struct Asked {
 
 impl Node {
     /// Refuses new requests, and gives up the open ones that take longer than `patience`.
-    #[cfg(feature = "servers")]
-    pub(crate) fn close_gateway(&mut self, why: Failure, patience: crate::raft::Micros) {
+    #[doc(hidden)] // internal
+    pub fn close_gateway(&mut self, why: Failure, patience: crate::raft::Micros) {
         self.gateway.close(why, self.current.at + patience);
     }
 
     /// Returns why new requests are refused, or `None` if they are taken.
-    #[cfg(feature = "servers")]
-    pub(crate) fn refusal(&self) -> Option<Failure> {
+    #[doc(hidden)] // internal
+    pub fn refusal(&self) -> Option<Failure> {
         self.gateway.refusal()
     }
 

@@ -235,7 +235,6 @@ proptest! {
 }
 
 #[test]
-#[cfg(feature = "cli")]
 fn a_link_that_could_not_be_opened_is_not_offered() {
     let check = |writes: usize| {
         let lines = (1..=writes).map(|n| format!("at {n}s/0 SET x {}\n", "y".repeat(4000)));

@@ -112,7 +112,8 @@ impl Cluster {
 
 impl Refused {
     /// Explains why a server refused an instruction.
-    pub(crate) fn by_server(id: ServerId, why: &ChangeRefusal) -> Refused {
+    #[doc(hidden)] // internal
+    pub fn by_server(id: ServerId, why: &ChangeRefusal) -> Refused {
         Refused(explain(id, why))
     }
 }

@@ -13,14 +13,16 @@ pub(super) const MESSAGE_PREFIX: &str = "message.";
 const MAX_MESSAGE_BYTES: usize = 1_000;
 
 /// Returns a message in the current language, and any other text as it is.
-pub(crate) fn translate(english: &str) -> String {
+#[doc(hidden)] // internal
+pub fn translate(english: &str) -> String {
     current::translation().map_or_else(|| english.into(), |language| language.translate_message(english))
 }
 
 impl Language {
     /// Like [`translate`], in this language. Of several phrases that fit, the one with the most words of its own wins.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(crate) fn translate_message(&self, english: &str) -> String {
+    #[doc(hidden)] // internal
+    pub fn translate_message(&self, english: &str) -> String {
         let is_message = |name: &str| name.starts_with(MESSAGE_PREFIX) && english.len() <= MAX_MESSAGE_BYTES;
         let known = LATER_ENGLISH.phrases.iter().filter(|(name, _)| is_message(name));
         let fitting = known.filter_map(|(name, parts)| Some((name, capture_slots(parts, english)?)));
