@@ -83,7 +83,7 @@ fn the_log_keeps_its_format_until_the_last_member_is_upgraded() {
     assert_contains(&env.replay(1, "expect linearizable"), "SET color blue");
 }
 
-/// `RAFTARIUM_OLD=PROGRAM cargo test --test servers upgrade -- --ignored`
+/// `cargo xtask upgrade` runs this, with the latest release's program in `RAFTARIUM_OLD`.
 #[test]
 #[ignore = "needs an older program"]
 fn a_running_cluster_is_upgraded_one_server_at_a_time() {

@@ -1,4 +1,4 @@
-//! Packages the command line with the page, and tests the ways to install it and to build the page with Trunk.
+//! Packages the command line with the page, and tests the ways to install it and the library, and to build with Trunk.
 
 use std::env;
 use std::fs;
@@ -7,8 +7,8 @@ use std::process::Command;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{cargo, command, executable_name, root, run};
-use crate::{journeys, page, tools};
+use crate::command::{cargo, command, executable_name, output_of, root, run};
+use crate::{journeys, page, sources, tools};
 
 /// The build folder for test installations. It is inside `target/`, so `cargo clean` removes it. It must not be `target/`
 /// itself: cargo takes its git checkout and our sources for one package, and would mix up what it built from them.
@@ -20,20 +20,64 @@ pub const TRUNK_FOLDER: &str = "target/trunk";
 /// What the README writes in place of the repository's address.
 const URL_PLACEHOLDER: &str = "URL";
 
+/// How the README of 85a0f566 added the library.
+const EARLIER_LIBRARY_LINE: &str = "cargo add raftarium --no-default-features --git URL";
+
 /// Builds the page and packs it with the command line. Returns the packed crate.
 pub fn package() -> Outcome<PathBuf> {
     page::publish_into(&root().join("dist"))?;
     pack()
 }
 
-/// Packages the crate with `dist/`. It is not compiled until `cargo install`.
+/// Packs the workspace with `dist/`. It is not compiled until `cargo install`.
+///
+/// `cargo package` would pack each crate alone, and the top one would then look for the others on crates.io.
 fn pack() -> Outcome<PathBuf> {
-    let mut pack = cargo(&["package", "--locked", "--package", "raftarium", "--no-verify", "--allow-dirty"]);
-    run(pack.args(["--target-dir", TARGET_FOLDER]))?;
-    let folder = root().join(TARGET_FOLDER).join("package");
-    let name = format!("raftarium-{}.crate", version()?);
-    println!("xtask: Packed {TARGET_FOLDER}/package/{name}");
-    Ok(folder.join(name))
+    let (folder, name) = (root().join(TARGET_FOLDER).join("package"), format!("raftarium-{}", version()?));
+    let (top, file) = (folder.join(&name), format!("{name}.crate"));
+    sources::copy_workspace(&top)?;
+    page::copy(&root().join("dist"), &top.join("dist"))?;
+    let _ = fs::remove_dir_all(top.join("dist/lessons")); // The program renders them itself.
+    // By this file `build.rs` knows a packed crate, and its commit.
+    let commit = output_of(command("git").args(["rev-parse", "HEAD"])).ok_or("git names no commit")?;
+    let written =
+        fs::write(top.join(".cargo_vcs_info.json"), format!(r#"{{"git": {{"sha1": "{commit}"}}}}"#));
+    written.map_err(|error| format!("{}: {error}", top.display()))?;
+    // Without the variable, macOS adds a `._` file for each file's attributes.
+    run(command("tar").args(["-czf", &file, &name]).env("COPYFILE_DISABLE", "1").current_dir(&folder))?;
+    println!("xtask: Packed {TARGET_FOLDER}/package/{file}");
+    Ok(folder.join(file))
+}
+
+/// Adds the last commit's library to new projects, with the README's line and with the earlier one. Also packs it.
+pub(crate) fn test_library() -> Outcome {
+    let readme = read("README.md")?;
+    let line =
+        readme.lines().find(|line| line.starts_with("cargo add")).ok_or("README.md has no `cargo add`")?;
+    in_empty_folder(|project| {
+        run_counter(line, project)?;
+        let tree = output_of(cargo(&["tree", "--prefix=none"]).current_dir(project)).unwrap_or_default();
+        let names = tree.lines().filter_map(|line| line.split(' ').next());
+        match names.filter(|name| name.starts_with("raftarium")).collect::<Vec<_>>()[..] {
+            ["raftarium-raft"] => Ok(()),
+            ref ours => Err(format!("the README's line should build only raftarium-raft, not {ours:?}")),
+        }
+    })?;
+    in_empty_folder(|project| run_counter(EARLIER_LIBRARY_LINE, project))?;
+    let mut pack = cargo(&["package", "--locked", "--package", "raftarium-raft", "--allow-dirty"]);
+    run(pack.arg("--target-dir").arg(root().join(TARGET_FOLDER).join("library")))
+}
+
+/// Runs `examples/counter.rs` as a new project, which gets its dependency from this line.
+fn run_counter(line: &str, project: &Path) -> Outcome {
+    let url = format!("file://{}", root().display());
+    let words = line.split_whitespace().skip(1).take_while(|word| *word != "#");
+    let words = words.map(|word| if word == URL_PLACEHOLDER { &url } else { word });
+    run(cargo(&["init", "--quiet", "--vcs=none", "--name=counter"]).current_dir(project))?;
+    run(cargo(&[]).args(words).current_dir(project))?;
+    let copied = fs::copy(root().join("examples/counter.rs"), project.join("src/main.rs"));
+    copied.map_err(|error| format!("examples/counter.rs: {error}"))?;
+    run(cargo(&["run", "--target-dir"]).arg(root().join(TARGET_FOLDER).join("library")).current_dir(project))
 }
 
 /// Installs the last commit with the README's command, and tests the program. The browser starts on the page in `page`.
@@ -69,7 +113,7 @@ pub fn test_trunk(browser: &Browser) -> Outcome {
     tools::set_up()?;
     let mut trunk = command("trunk");
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env_remove("NO_COLOR"); // trunk 0.21 refuses NO_COLOR=1
-    run(unoptimised(&mut trunk, "PAGE").args(["build", "--dist", TRUNK_FOLDER]))?;
+    run(trunk.args(["build", "--dist", TRUNK_FOLDER]))?;
     run(journeys::in_chromium(browser, TRUNK_FOLDER)?.arg("the_remaining_code_loads_when_idle"))
 }
 
@@ -90,14 +134,14 @@ fn install_and_open(browser: &Browser, page: &str, install: &mut Command, folder
     install.env("CARGO_INSTALL_ROOT", folder).env("CARGO_TARGET_DIR", &target);
     install.env("CARGO_PROFILE_WEB_CODEGEN_UNITS", "16");
     install.env("RAFTARIUM_PAGE_TARGET", target.join("page"));
-    run(["RELEASE", "WEB", "DEV"].into_iter().fold(install, unoptimised))?;
+    run(["RELEASE", "WEB"].into_iter().fold(install, unoptimised))?;
     let mut journeys = journeys::in_chromium(browser, page)?;
     journeys.args(["--ignored", "installed::", "live::"]);
     run(journeys.env("RAFTARIUM_INSTALLED", folder.join("bin").join(executable_name("raftarium"))))
 }
 
 /// Switches the optimiser off in a profile. These tests check what goes into a build, not how fast it runs.
-pub fn unoptimised<'a>(command: &'a mut Command, profile: &str) -> &'a mut Command {
+fn unoptimised<'a>(command: &'a mut Command, profile: &str) -> &'a mut Command {
     let settings = [("OPT_LEVEL", "0"), ("LTO", "off"), ("DEBUG", "false")];
     command.envs(settings.map(|(name, value)| (format!("CARGO_PROFILE_{profile}_{name}"), value)))
 }

@@ -81,7 +81,6 @@ fn wrap(mut wrapper: Command, journeys: &Command) -> Command {
 
 /// Builds the release page, and runs all journeys that work in Firefox.
 pub fn test_in_firefox() -> Outcome {
-    tools::build_own_tools()?;
     page::build_release_into(&root().join(RELEASE_FOLDER))?;
     run(&mut in_firefox()?)
 }

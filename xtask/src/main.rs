@@ -5,7 +5,8 @@
 //!
 //! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds and
 //! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] tests, [`journeys`] drives the page, [`cases`] runs scripts by the folder,
-//! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`npm`] the library, [`bench`] measures.
+//! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`npm`] the library, [`bench`] measures,
+//! [`released`] checks against earlier releases, and [`sources`] copies files for that and for packing.
 
 mod bench;
 mod browser;
@@ -18,6 +19,8 @@ mod journeys;
 mod npm;
 mod page;
 mod pins;
+mod released;
+mod sources;
 mod test;
 mod tools;
 
@@ -43,7 +46,9 @@ cargo xtask pictures                                update the pictures in the R
 cargo xtask package                                 pack the command line with the page, for `cargo install`
 cargo xtask npm                                     pack the library for JavaScript into target/npm/
 cargo xtask npm --test                              also lint it, install it elsewhere, and test it in Node and Chromium
-cargo xtask installed                               install the command line in the ways that people do, and open the page
+cargo xtask installed                               install the library and the command line in the ways that people do
+cargo xtask released                                type-check the integration tests of earlier releases
+cargo xtask upgrade                                 upgrade a running cluster of the latest release
 cargo xtask trunk                                   install Trunk, and see that it makes a page that opens
 cargo xtask setup                                   install what plain `trunk serve` needs, Trunk included
 cargo xtask cases FOLDER                            run the scripts below FOLDER, judged by tests/cases.txt
@@ -90,6 +95,8 @@ fn run(words: &[&str]) -> Outcome {
         ["npm"] => npm::pack().map(drop),
         ["npm", "--test"] => npm::test(&browser::Browser::find_for_tests()?),
         ["installed"] => test::test_installation(),
+        ["released"] => released::check_tests(),
+        ["upgrade"] => released::test_upgrade(),
         ["trunk"] => installed::test_trunk(&browser::Browser::find_for_tests()?),
         ["setup"] => {
             tools::set_up()?;

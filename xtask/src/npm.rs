@@ -52,11 +52,11 @@ fn build_core(folder: &Path) -> Outcome {
     tools::build_own_tools()?;
     // For a `cdylib`, rustc generates only the code that the binding reaches.
     let mut compile = cargo(&["rustc", "--locked", "--lib", "--crate-type", "cdylib", "--profile", "web"]);
-    compile.args(["--no-default-features", "--features", "js", "--target", "wasm32-unknown-unknown"]);
+    compile.args(["--package", "raftarium-raft", "--features", "js", "--target", "wasm32-unknown-unknown"]);
     run(compile.args(["--target-dir", "target"]))?;
     let mut bindgen = command(built_program("bindgen"));
     bindgen.args([
-        "target/wasm32-unknown-unknown/web/raftarium.wasm",
+        "target/wasm32-unknown-unknown/web/raftarium_raft.wasm",
         "--target",
         "web",
         "--out-name",

@@ -16,6 +16,10 @@ use crate::tools::{self, Profile};
 /// The arguments with which the builder has cargo compile the development page. It reads them from `index.html`.
 const PAGE_ARGUMENTS: &str = "--locked --target wasm32-unknown-unknown --bin app --bin message_log --profile page --features app --no-default-features";
 
+/// The folders whose changes make a development build render the lessons again.
+const LESSON_SOURCES: [&str; 4] =
+    ["lessons", "crates/course/src/lesson", "src/cli/lesson", "crates/sim/src/words/languages"];
+
 /// The options of `cargo xtask serve`.
 pub struct ServeOptions {
     profile: Profile,
@@ -69,14 +73,13 @@ pub fn render_lessons() -> Outcome {
 
 fn render_lessons_into(page: &Path, working: bool) -> Outcome {
     let rendered = root().join("target/lessons");
-    let changed = ["lessons", "src/lesson", "src/cli/lesson", "src/words/languages"]
-        .map(|folder| latest_change(&root().join(folder)));
+    let changed = LESSON_SOURCES.map(|folder| latest_change(&root().join(folder)));
     if !working || changed.iter().max() >= Some(&latest_change(&rendered)) {
-        println!(
-            "xtask: Rendering the lessons (about four minutes the first time, on two cores: it compiles the command line)"
-        );
+        println!("xtask: Rendering the lessons (about a minute the first time, on two cores)");
         let _ = fs::remove_dir_all(&rendered);
-        run(cargo(&["run", "--locked", "--quiet", "--", "lesson", "build", "lessons"]).arg(&rendered))?;
+        let mut render = cargo(&["run", "--locked", "--quiet", "--profile", "lessons"]);
+        render.args(["--no-default-features", "--features", "cli"]);
+        run(render.args(["--", "lesson", "build", "lessons"]).arg(&rendered))?;
     }
     copy(&rendered, &page.join("lessons"))
 }
@@ -113,18 +116,16 @@ pub fn build_for_journeys(folder: &Path) -> Outcome {
 
 /// Builds the release page for publishing: its version names the commit.
 pub fn publish_into(folder: &Path) -> Outcome {
-    build_tools_for_splitting()?;
+    if Browser::find().is_ok() {
+        tools::build_release_tools()?;
+    }
     build_release(folder, &[("RAFTARIUM_RELEASE", "1")])
 }
 
 /// Builds the release page for tests and benchmarks. It doesn't name the commit, so a commit doesn't recompile it.
 pub fn build_release_into(folder: &Path) -> Outcome {
-    build_tools_for_splitting()?;
+    tools::build_own_tools()?;
     build_release(folder, &[])
-}
-
-fn build_tools_for_splitting() -> Outcome {
-    if Browser::find().is_ok() { tools::build_own_tools() } else { Ok(()) }
 }
 
 /// Builds the release page with these environment variables. If there is a browser, our tools must have been built.
@@ -183,4 +184,14 @@ fn page_command(arguments: &[&str]) -> Command {
     let mut page = cargo(&["run", "--locked", "--package", "page", "--"]);
     page.args(arguments);
     page
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn all_sources_of_the_lessons_exist() {
+        assert_eq!(LESSON_SOURCES.iter().find(|folder| !root().join(folder).is_dir()), None);
+    }
 }

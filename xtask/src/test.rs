@@ -51,7 +51,7 @@ impl Tiers {
                 "the WebAssembly tests, the npm package, the journeys and the page builder's tests: `cargo xtask test --browser`",
             ),
             (self.installations, "installing with cargo, and building with Trunk: `cargo xtask test --all`"),
-            (false, "format, Clippy and the documentation: `.ci/run`"),
+            (false, "format, Clippy, the documentation and the tests of earlier releases: `.ci/run`"),
         ];
         tiers.into_iter().filter(|(runs, _)| !runs).map(|(_, what)| what).collect()
     }
@@ -80,7 +80,7 @@ fn test_natively(sections: &mut Sections) {
     let others = integration_commands().and_then(|commands| run_in_background(commands, "target/others.log"));
     sections.run_section("xtask", || run(&mut cargo(&["test", "--locked", "--package", "xtask"])));
     sections.run_section("Unit tests: core, store, simulator, script, the interface's logic", || {
-        run(&mut cargo(&["unit", "--locked"]))
+        run(&mut cargo(&["unit", "--locked", "--no-fail-fast"]))
     });
     sections
         .run_section("Beside them: scripts, properties, the command line, random worlds", || others?.wait());
@@ -121,6 +121,7 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, with_installatio
         sections.run_section("Installed from a git URL", || {
             installed::test_from_git(browser, installed::TRUNK_FOLDER)
         });
+        sections.run_section("The library for Rust, in a project of its own", installed::test_library);
     }
     sections.run_section("The release page, built in the background", || page?.wait());
     match find("npm") {
@@ -190,6 +191,7 @@ pub fn test_installation() -> Outcome {
     if !root().join(RELEASE_FOLDER).join("index.html").is_file() {
         page::build_release_into(&root().join(RELEASE_FOLDER))?;
     }
+    installed::test_library()?;
     installed::test_from_crate(&browser, RELEASE_FOLDER)?;
     installed::test_from_git(&browser, RELEASE_FOLDER)
 }
@@ -199,7 +201,7 @@ fn web_tests(browser: &Browser) -> Outcome<Command> {
     let mut cargo = cargo(&["test", "--locked", "--target", "wasm32-unknown-unknown"]);
     cargo.args(["--no-default-features", "--features", "app", "--test", "web"]);
     // Trunk and Clippy use this profile too, so its dependencies are compiled once.
-    installed::unoptimised(&mut cargo, "PAGE").args(["--profile", "page"]);
+    cargo.args(["--profile", "page"]);
     // The runner of `.cargo/config.toml` would compile its dependencies again.
     let runner = built_program("runner");
     let runner = runner.strip_prefix(root()).unwrap_or(&runner);
@@ -272,15 +274,37 @@ mod tests {
         assert!(lines(".ci/run").contains(&command.unwrap()));
     }
 
+    /// Returns a line for each package in the output of `cargo tree`, with its features.
+    fn list_packages(arguments: &[&str]) -> String {
+        let mut tree = cargo(&["tree", "--locked", "--prefix=none", "--no-dedupe", "--format={p} {f}"]);
+        output_of(tree.args(arguments)).unwrap()
+    }
+
     /// If a dev-dependency added a feature to a dependency, the library would be compiled twice after each edit.
     #[test]
     fn tests_and_the_command_line_share_their_dependencies() {
-        let tree = |edges: &str| {
-            let mut tree = cargo(&["tree", "--locked", "--prefix=none", "--no-dedupe", "--format={p} {f}"]);
-            output_of(tree.args(["--edges", edges])).unwrap()
-        };
-        let (for_program, for_tests) = (tree("normal"), tree("normal,dev"));
-        let is_shared = |line: &&str| for_tests.lines().any(|other| other == *line);
+        let (for_program, for_tests) =
+            (list_packages(&["--edges=normal"]), list_packages(&["--edges=normal,dev"]));
+        let is_shared = |line: &&str| for_tests.lines().any(|other| other.trim() == line.trim());
         assert_eq!(for_program.lines().find(|line| !is_shared(line)), None);
+    }
+
+    #[test]
+    fn the_feature_app_changes_nothing_below_the_top_crate() {
+        let below_the_top = |features: &str| {
+            let all = list_packages(&["--edges=normal,build", features]);
+            let trees = all.split("\n\n").filter(|tree| tree.starts_with("raftarium-"));
+            trees.map(str::to_owned).collect::<Vec<_>>()
+        };
+        let without_app = below_the_top("--features=default");
+        assert_eq!(without_app.len(), 5);
+        assert_eq!(without_app, below_the_top("--features=app"));
+
+        // A macro's dependency is also compiled again if the program itself begins to use it.
+        let linked = |features| list_packages(&["--edges=normal,no-proc-macro", features]);
+        let (before, after, below) =
+            (linked("--features=default"), linked("--features=app"), without_app.concat());
+        let added = after.lines().map(str::trim).filter(|line| !before.contains(line));
+        assert_eq!({ added }.find(|line| below.contains(line)), None);
     }
 }

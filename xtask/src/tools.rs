@@ -42,12 +42,19 @@ pub fn set_up() -> Outcome {
 /// Creates a cargo command for all of our own tools. If each were built alone, cargo would choose other features for
 /// each, and compile the dependencies that they share several times.
 pub fn cargo_for_own_tools(action: &str) -> Command {
-    cargo(&[action, "--locked", "--workspace", "--exclude", "raftarium"])
+    cargo(&[action, "--locked", "--workspace", "--exclude", "raftarium*"])
 }
 
 /// Builds `page`, `split`, `runner`, `bindgen` and the journeys' programs. See [`built_program`].
 pub fn build_own_tools() -> Outcome {
     run(cargo_for_own_tools("build").args(["--exclude", "xtask"]))
+}
+
+/// Builds only the programs that make, split and picture a release page.
+pub(crate) fn build_release_tools() -> Outcome {
+    let mut build = cargo(&["build", "--locked"]);
+    build.args(["page", "split", "journeys"].map(|name| format!("--package={name}")));
+    run(build.args(["page", "split", "needed", "first-picture"].map(|name| format!("--bin={name}"))))
 }
 
 /// Installs the WebAssembly target if it is missing.

@@ -1,0 +1,72 @@
+//! Checks today's code against earlier releases: their tests must compile, and their servers must be upgradable.
+
+use std::fs;
+use std::path::Path;
+
+use crate::command::{cargo, executable_name, root, run};
+use crate::{Outcome, sources};
+
+/// The commits whose programs must keep working, oldest first. CONTRIBUTING.md states the promise.
+const RELEASES: [&str; 3] = [
+    "567b522948d2405c8bcac2afd0afd87d4ac91ed8",
+    "8ce973d1d81ac1f26096b7efbc73c2343cd3aec6",
+    "85a0f56616a4255085e1bed309e2d0a39489bf84",
+];
+
+/// A release's integration tests, and the files that they include, as git's pathspecs.
+const TESTS: [&str; 4] = ["tests", ":!tests/journeys", "fuzz/src", "src/words/languages/english.txt"];
+
+/// The folder for copies of the sources. Their builds stay out of `target/` itself, because cargo would take a copy and
+/// the checkout for one package.
+const FOLDER: &str = "target/released";
+
+/// Type-checks the native integration tests of each release in a copy of today's workspace.
+pub(crate) fn check_tests() -> Outcome {
+    let copy = root().join(FOLDER).join("today");
+    for (nth, commit) in RELEASES.into_iter().filter(|commit| is_available(commit)).enumerate() {
+        println!("xtask: The tests of {commit}");
+        match nth {
+            0 => sources::copy_workspace(&copy)?,
+            _ => remove_tests(&copy).map_err(|error| format!("{}: {error}", copy.display()))?,
+        }
+        sources::extract(commit, &TESTS, &copy)?;
+        run(cargo(&["check", "--locked", "--test", "*", "--target-dir", "../checked"]).current_dir(&copy))?;
+    }
+    Ok(())
+}
+
+/// Returns whether the clone has a release, and says so if it doesn't.
+fn is_available(commit: &str) -> bool {
+    let is_there = sources::has_commit(commit);
+    if !is_there {
+        println!("xtask: Left out: the tests of {commit}, which this clone lacks");
+    }
+    is_there
+}
+
+/// Empties a copy's `tests/`, except for the journeys, which are a member of the workspace.
+fn remove_tests(copy: &Path) -> std::io::Result<()> {
+    for entry in fs::read_dir(copy.join("tests"))? {
+        match entry?.path() {
+            path if path.ends_with("journeys") => {}
+            path if path.is_dir() => fs::remove_dir_all(path)?,
+            path => fs::remove_file(path)?,
+        }
+    }
+    Ok(())
+}
+
+/// Builds the latest release's program, and upgrades a running cluster of it.
+pub(crate) fn test_upgrade() -> Outcome {
+    let [.., latest] = RELEASES;
+    if !sources::has_commit(latest) {
+        return Err(format!("this clone lacks the release {latest}; `git fetch --unshallow` gets it"));
+    }
+    let old = root().join(FOLDER).join(latest);
+    sources::extract(latest, &["."], &old)?;
+    let mut build =
+        cargo(&["build", "--locked", "--target-dir", "target", "--config=profile.dev.opt-level=0"]);
+    run(build.current_dir(&old))?;
+    let mut test = cargo(&["test", "--locked", "--test", "servers", "upgrade", "--", "--ignored"]);
+    run(test.env("RAFTARIUM_OLD", old.join("target/debug").join(executable_name("raftarium"))))
+}
