@@ -21,7 +21,7 @@ pub struct ChunkedVec<T> {
     /// The full pages, grouped into volumes.
     full: Arc<Vec<Arc<Volume<T>>>>,
     /// The items after the full pages.
-    tail: Arc<Vec<T>>,
+    tail: Tail<T>,
     /// The number of items in all volumes.
     bound: usize,
     /// The number of dropped items at the start of the first volume.
@@ -30,6 +30,9 @@ pub struct ChunkedVec<T> {
 
 /// A group of pages. All volumes but the last are full.
 type Volume<T> = Vec<Arc<[T]>>;
+
+/// The last page. Each push asks whether it is shared, which costs `std`'s `Arc` an atomic write, and this one a read.
+type Tail<T> = triomphe::Arc<Vec<T>>;
 
 impl<T: Clone> ChunkedVec<T> {
     /// Returns how many items there are.
@@ -56,7 +59,7 @@ impl<T: Clone> ChunkedVec<T> {
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         let at = index + self.skipped;
         match at.checked_sub(self.bound) {
-            Some(tail_index) => Arc::make_mut(&mut self.tail).get_mut(tail_index),
+            Some(tail_index) => Tail::make_mut(&mut self.tail).get_mut(tail_index),
             None => {
                 let volume =
                     Arc::make_mut(&mut Arc::make_mut(&mut self.full)[at / ITEMS_PER_PAGE / PAGES_PER_VOLUME]);
@@ -93,16 +96,23 @@ impl<T: Clone> ChunkedVec<T> {
 
     /// Puts an item at the end.
     pub fn push(&mut self, item: T) {
-        let tail = Arc::make_mut(&mut self.tail);
+        let tail = Tail::make_mut(&mut self.tail);
         tail.push(item);
         if tail.len() == ITEMS_PER_PAGE {
-            let (page, full) = (tail.drain(..).collect(), Arc::make_mut(&mut self.full));
-            match full.last_mut().filter(|volume| volume.len() < PAGES_PER_VOLUME) {
-                Some(volume) => Arc::make_mut(volume).push(page),
-                None => full.push(Arc::new(vec![page])),
-            }
-            self.bound += ITEMS_PER_PAGE;
+            self.close_page();
         }
+    }
+
+    /// Moves the tail, which is full, into the last volume.
+    #[cold]
+    fn close_page(&mut self) {
+        let page = Tail::make_mut(&mut self.tail).drain(..).collect();
+        let full = Arc::make_mut(&mut self.full);
+        match full.last_mut().filter(|volume| volume.len() < PAGES_PER_VOLUME) {
+            Some(volume) => Arc::make_mut(volume).push(page),
+            None => full.push(Arc::new(vec![page])),
+        }
+        self.bound += ITEMS_PER_PAGE;
     }
 
     /// Takes the first item out.
@@ -118,7 +128,7 @@ impl<T: Clone> ChunkedVec<T> {
         match at.checked_sub(self.bound) {
             // Every write to a disk truncates first, mostly by nothing. That must not copy a shared page.
             Some(tail_index) if tail_index >= self.tail.len() => {}
-            Some(tail_index) => Arc::make_mut(&mut self.tail).truncate(tail_index),
+            Some(tail_index) => Tail::make_mut(&mut self.tail).truncate(tail_index),
             None => {
                 let (volume, page) =
                     (at / ITEMS_PER_PAGE / PAGES_PER_VOLUME, at / ITEMS_PER_PAGE % PAGES_PER_VOLUME);
@@ -172,7 +182,7 @@ impl<T: Clone> ChunkedVec<T> {
     fn free_dropped_volumes(&mut self) {
         if self.skipped >= self.bound {
             Arc::make_mut(&mut self.full).clear();
-            Arc::make_mut(&mut self.tail).drain(..self.skipped - self.bound);
+            Tail::make_mut(&mut self.tail).drain(..self.skipped - self.bound);
             (self.bound, self.skipped) = (0, 0);
         }
     }
@@ -180,7 +190,7 @@ impl<T: Clone> ChunkedVec<T> {
 
 impl<T> Default for ChunkedVec<T> {
     fn default() -> ChunkedVec<T> {
-        ChunkedVec { full: Arc::default(), tail: Arc::default(), bound: 0, skipped: 0 }
+        ChunkedVec { full: Arc::default(), tail: Tail::default(), bound: 0, skipped: 0 }
     }
 }
 
@@ -298,6 +308,6 @@ mod tests {
         shorter.extend(2 * volume + 40..2 * volume + 70);
         shorter.share_memory_with(&longer);
         shorter.truncate(longer.len());
-        assert!(Arc::ptr_eq(&shorter.full, &longer.full) && Arc::ptr_eq(&shorter.tail, &longer.tail));
+        assert!(Arc::ptr_eq(&shorter.full, &longer.full) && Tail::ptr_eq(&shorter.tail, &longer.tail));
     }
 }
