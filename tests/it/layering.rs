@@ -1,52 +1,45 @@
-//! Checks the layering rules of ARCHITECTURE.md against the source code.
+//! Checks the layering rules of ARCHITECTURE.md against the source code. The compiler enforces those between crates.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The top-level modules, and the modules that each may use.
+use crate::sources::{source_folder_of, source_folders};
+
+/// The top-level modules, and the other modules that each may use.
 const MODULES: &[(&str, &[&str])] = &[
-    ("raft", &["raft"]),
-    ("replica", &["replica", "raft"]),
-    ("store", &["store"]),
-    ("host", &["host", "raft", "store"]),
-    ("sim", &["sim", "host", "raft", "store"]),
-    ("check", &["check", "sim", "host", "raft", "store"]),
-    ("words", &["words", "check", "sim", "host", "raft", "store"]),
-    ("why", &["why", "words", "check", "sim", "host", "raft", "store"]),
+    ("raft", &[]),
+    ("replica", &["raft"]),
+    ("store", &[]),
+    ("host", &["raft", "store"]),
+    ("sim", &["host", "raft", "store"]),
+    ("check", &["sim", "host", "raft", "store"]),
+    ("words", &["check", "sim", "host", "raft", "store"]),
+    ("why", &["words", "check", "sim", "host", "raft", "store"]),
     ("examples", &[]),
-    ("figures", &["figures", "words", "sim", "host", "raft", "store"]),
-    ("script", &["script", "words", "check", "sim", "host", "raft", "store"]),
-    ("world", &["world", "sim", "host", "raft", "store"]),
-    ("search", &["search", "world", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("fuzz", &["fuzz", "world", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("compare", &["compare", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("export", &["export", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("foreign", &["foreign"]),
-    ("histories", &["histories", "export", "script", "check", "store"]),
+    ("figures", &["words", "sim", "host", "raft", "store"]),
+    ("script", &["words", "check", "sim", "host", "raft", "store"]),
+    ("world", &["sim", "host", "raft", "store"]),
+    ("search", &["world", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
+    ("fuzz", &["world", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
+    ("compare", &["recording", "script", "words", "check", "sim", "host", "raft", "store"]),
+    ("export", &["recording", "script", "words", "check", "sim", "host", "raft", "store"]),
+    ("foreign", &[]),
+    ("histories", &["export", "script", "check", "store"]),
     (
         "lesson",
-        &[
-            "lesson",
-            "story",
-            "examples",
-            "recording",
-            "script",
-            "words",
-            "check",
-            "sim",
-            "host",
-            "raft",
-            "store",
-        ],
+        &["story", "examples", "recording", "script", "words", "check", "sim", "host", "raft", "store"],
     ),
-    ("live", &["live", "recording", "script", "words", "sim", "host", "raft", "store"]),
-    ("story", &["story", "why", "examples", "words", "check", "sim", "host", "raft", "store"]),
-    ("recording", &["recording", "script", "figures", "words", "check", "sim", "host", "raft", "store"]),
+    ("live", &["recording", "script", "words", "sim", "host", "raft", "store"]),
+    ("story", &["why", "examples", "words", "check", "sim", "host", "raft", "store"]),
+    ("recording", &["script", "figures", "words", "check", "sim", "host", "raft", "store"]),
 ];
 
 /// The modules that use a browser, JavaScript, a socket, a file or a terminal. None of [`MODULES`] may use them.
 const WITH_IO: [&str; 4] = ["ui", "cli", "service", "binding"];
+
+/// The files at the top of a crate that belong to no layer.
+const WITHOUT_LAYER: [&str; 4] = ["lib", "bin", "old_names", "version"];
 
 /// The layers of the user interface, and which of them each may use.
 const UI_LAYERS: &[(&str, &[&str])] = &[
@@ -91,6 +84,8 @@ const BANNED: &[&str] = &[
     "SystemTime",
     "std::thread",
     "std::fs",
+    "std::net",
+    "std::process",
     "std::env",
     "println!",
     "web_sys",
@@ -109,28 +104,36 @@ const BANNED: &[&str] = &[
 fn layers_point_one_way() {
     for (module, may_use) in MODULES {
         for (file, text) in files_of(module) {
-            for named in text.split("crate::").skip(1).map(first_word) {
-                let known = MODULES.iter().any(|(module, _)| *module == named) || WITH_IO.contains(&named);
-                let allowed = !known || may_use.contains(&named);
-                assert!(allowed, "{}: {module} may not name {named}", file.display());
+            for named in modules_named(&file, &text) {
+                let is_allowed = named == *module || may_use.contains(&named.as_str());
+                assert!(is_allowed, "{}: {module} may not name {named}", file.display());
             }
         }
     }
 }
 
-/// Then the linker leaves the library out of the page, and the simulator out of the npm package.
+#[test]
+fn every_module_has_a_layer() {
+    let entries = source_folders().into_iter().flat_map(|folder| fs::read_dir(folder).unwrap());
+    let names =
+        entries.map(|entry| entry.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned());
+    let found: BTreeSet<String> = names.filter(|name| !name.starts_with('.')).collect();
+    let listed = MODULES.iter().map(|(module, _)| *module).chain(WITH_IO).chain(WITHOUT_LAYER);
+    assert_eq!(found, listed.map(String::from).collect());
+}
+
+#[test]
+fn modules_are_found_in_every_spelling() {
+    let code = "use crate::{a, b::C};\nuse super::super::d;\nuse raftarium_sim::{e};\nfn f() { raftarium_raft::g::h() }";
+    assert_eq!(Vec::from_iter(modules_named(Path::new("src/m/n.rs"), code)), ["a", "b", "d", "e", "g"]);
+}
+
+/// Then the linker leaves the library out of the page.
 #[test]
 fn the_page_and_the_npm_package_share_only_the_core() {
-    let named = |module: &str| -> BTreeSet<String> {
-        let texts = files_of(module).into_iter().map(|(_, text)| text);
-        texts
-            .flat_map(|text| {
-                text.split("crate::").skip(1).map(|rest| first_word(rest).into()).collect::<Vec<_>>()
-            })
-            .collect()
-    };
-    assert!(!named("ui").contains("replica") && !named("ui").contains("binding"));
-    assert_eq!(named("binding"), BTreeSet::from(["raft".into(), "replica".into()]));
+    let named: BTreeSet<String> =
+        files_of("ui").iter().flat_map(|(file, text)| modules_named(file, text)).collect();
+    assert!(named.contains("raft") && !named.contains("replica"), "{named:?}");
 }
 
 #[test]
@@ -212,7 +215,9 @@ fn ui_logic_does_not_depend_on_the_browser() {
 #[test]
 fn the_library_uses_no_clock_browser_or_environment() {
     for (module, _) in MODULES {
-        for (file, text) in files_of(module) {
+        // Only tests read the counter in `work.rs`.
+        for (file, text) in files_of(module).into_iter().filter(|(file, _)| !file.ends_with("store/work.rs"))
+        {
             // A reader of JSON must accept a fraction, which it cuts off at once.
             let text = text.replace("visit_f64<E>(self, number: f64)", "");
             for banned in BANNED {
@@ -238,18 +243,25 @@ fn feature_position(module: &str) -> usize {
     found.unwrap_or_else(|| panic!("{module} uses the model, so it needs a place in FEATURES")).0
 }
 
+/// Returns the path of a file's module in its crate, such as `ui::state`.
+fn module_of(file: &Path) -> String {
+    let source = file.ancestors().find(|folder| folder.ends_with("src")).unwrap();
+    let path = file.strip_prefix(source).unwrap().with_extension("");
+    path.iter().map(|part| part.to_str().unwrap()).collect::<Vec<_>>().join("::")
+}
+
+/// Returns the top-level modules that a file's code names, in any of our crates.
+fn modules_named(file: &Path, code: &str) -> BTreeSet<String> {
+    paths_in(&module_of(file), code).iter().map(|path| first_word(path).into()).collect()
+}
+
 /// For each module that has a file, the others that it names.
 type Imports = BTreeMap<String, BTreeSet<String>>;
 
 /// Returns the imports among the files of a top-level module.
 fn imports_in(top: &str) -> Imports {
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    let name = |file: &Path| {
-        let path = file.strip_prefix(&source).unwrap().with_extension("");
-        path.iter().map(|part| part.to_str().unwrap()).collect::<Vec<_>>().join("::")
-    };
     let files: BTreeMap<String, String> =
-        files_of(top).into_iter().map(|(file, code)| (name(&file), code)).collect();
+        files_of(top).into_iter().map(|(file, code)| (module_of(&file), code)).collect();
     let file_of = |path: &String| {
         let mut outwards = std::iter::successors(Some(path.as_str()), |path| parent(path));
         outwards.find(|module| files.contains_key(*module)).map(String::from)
@@ -269,7 +281,7 @@ fn reachable<'a>(imports: &'a Imports, from: &'a str) -> BTreeSet<&'a str> {
     seen
 }
 
-/// Returns the paths that a module's code names, each from the root of the crate. A path of another crate looks like
+/// Returns the paths that a module's code names, each from the root of the crate. A path of a dependency looks like
 /// an item of the module itself.
 fn paths_in(module: &str, code: &str) -> Vec<String> {
     let (mut imported, mut other_code) = (Vec::new(), String::new());
@@ -320,9 +332,11 @@ fn flatten_import(tree: &str) -> Vec<String> {
 fn resolve(module: &str, names: &BTreeMap<String, String>, path: &str) -> String {
     match path.split_once("::") {
         Some(("crate", rest)) => rest.into(),
+        Some((first, rest)) if first.starts_with("raftarium_") => rest.into(),
         Some(("self", rest)) => format!("{module}::{rest}"),
         Some(("super", rest)) => resolve(parent(module).unwrap_or_default(), &BTreeMap::new(), rest),
         Some((first, rest)) if names.contains_key(first) => format!("{}::{rest}", names[first]),
+        _ if module.is_empty() => path.into(),
         _ => format!("{module}::{path}"),
     }
 }
@@ -338,7 +352,7 @@ fn first_word(text: &str) -> &str {
 
 /// Returns the files of a module, without comments and tests.
 fn files_of(module: &str) -> Vec<(PathBuf, String)> {
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let source = source_folder_of(module);
     let mut paths = vec![source.join(format!("{module}.rs"))];
     collect(&source.join(module), &mut paths);
     let texts: Vec<(PathBuf, String)> = paths

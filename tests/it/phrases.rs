@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 use raftarium::examples::scenarios::SCENARIOS;
 use regex::Regex;
 
+use crate::sources::source_folder_of;
+
 const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english.txt");
 
 /// The modules that draw the stage, its bars and the lessons, or choose their words, each with its submodules.
@@ -48,14 +50,14 @@ fn text_finder() -> impl Fn(&str) -> Vec<String> {
 
 #[test]
 fn the_code_of_the_stage_has_no_text_of_its_own() {
-    let (find_texts, source) = (text_finder(), Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    let find_texts = text_finder();
     assert_eq!(
         find_texts(r#"<b class="a big" title="more">{ f("Crash", "asks {s}", "kill {s}") }"#).len(),
         3
     );
     let mut texts = Vec::new();
-    for path in STAGE.split_whitespace().flat_map(|module| files(&source.join(module))) {
-        let name = path.strip_prefix(&source).unwrap().display().to_string();
+    for path in STAGE.split_whitespace().flat_map(|module| files(&source_folder_of(module).join(module))) {
+        let name = path.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap().display().to_string();
         if !name.contains("tests") && !name.contains("audit") {
             let code = fs::read_to_string(&path).unwrap();
             let lines = code.lines().take_while(|line| !line.ends_with("mod tests {"));

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use raftarium::check::{CheckedCluster, Invariant};
 use raftarium::raft::rules::{RULES, RuleInfo};
@@ -74,7 +74,7 @@ fn each_rule_is_exercised_by_some_script() {
 
 #[test]
 fn each_rule_is_checked_in_exactly_one_place() {
-    let code = source_code(Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    let code: String = crate::sources::source_folders().into_iter().map(source_code).collect();
     for (RuleInfo { id, rule, .. }, _) in switchable_rules() {
         let occurrences = code.matches(&format!(".keep(Rule::{rule:?})")).count();
         assert_eq!(occurrences, 1, "{id} is asked for at {occurrences} places");

@@ -189,8 +189,7 @@ fn current_digests() -> BTreeMap<String, String> {
 }
 
 /// What to do when specimens play differently.
-const VERSION_BUMP_HINT: &str =
-    "Raise CORE in src/recording/origin.rs by one, then run `UPDATE=1 cargo test --test it specimens`.";
+const VERSION_BUMP_HINT: &str = "Raise CORE in crates/sim/src/recording/origin.rs by one, then run `UPDATE=1 cargo test --test it specimens`.";
 
 /// `played.txt` holds the digests for each core version, and those for the current version must match. `UPDATE=1` adds
 /// digests but never changes existing ones.

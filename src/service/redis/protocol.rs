@@ -198,6 +198,10 @@ pub fn describe_size_limit() -> String {
 
 #[cfg(test)]
 mod tests {
+    use proptest::collection::vec;
+    use proptest::prelude::*;
+    use proptest::sample::select;
+
     use super::*;
 
     fn requests(bytes: &[u8], chunk: usize) -> Result<Vec<Vec<Bytes>>, String> {
@@ -209,6 +213,29 @@ mod tests {
             }
         }
         Ok(requests)
+    }
+
+    /// Generates random bytes among pieces of the protocol, without which the first line would end most inputs.
+    fn noise() -> impl Strategy<Value = Vec<u8>> {
+        let pieces = "*|$|\r\n|\n|0|-1|a |*1\r\n|*2\r\n$1\r\na\r\n|$0\r\n\r\n|$2\r\n|$200000\r\n|$18446744073709551615\r\n";
+        let pieces: Vec<Vec<u8>> = pieces.split('|').map(Vec::from).collect();
+        vec(prop_oneof![8 => select(pieces), 1 => vec(any::<u8>(), 0..8)], 0..12)
+            .prop_map(|parts| parts.concat())
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(2_000))]
+
+        #[test]
+        fn random_bytes_give_one_result_however_they_are_split(bytes in noise(), chunk in 1..9_usize) {
+            prop_assert_eq!(requests(&bytes, chunk), requests(&bytes, usize::MAX));
+        }
+
+        #[test]
+        fn words_of_random_bytes_arrive_unchanged(words in vec(noise(), 1..4), chunk in 1..40_usize) {
+            let bytes = Reply::Array(words.iter().cloned().map(Reply::Bulk).collect()).encode(Version::Two);
+            prop_assert_eq!(requests(&bytes, chunk), Ok(vec![words]));
+        }
     }
 
     #[test]

@@ -192,3 +192,52 @@ fn is_space(c: char) -> bool {
 pub fn excerpt(text: &str) -> String {
     quoted(cut(text.trim(), 60).as_bytes())
 }
+
+#[cfg(test)]
+mod tests {
+    use proptest::collection::vec;
+    use proptest::prelude::*;
+    use proptest::sample::select;
+
+    use super::*;
+    use crate::histories::judge_text;
+
+    /// Generates random bytes among pieces of the syntax.
+    fn noise() -> impl Strategy<Value = String> {
+        let pieces =
+            "{|}|[|]|(|)|#|#{|\"|\\|;|\n| |,|:|:r|nil|-1|é|\u{2003}|170141183460469231731687303715884105727";
+        let piece = select(pieces.split('|').map(String::from).collect::<Vec<_>>());
+        let bytes = vec(any::<u8>(), 0..6).prop_map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+        vec(prop_oneof![6 => piece, 1 => bytes], 0..12).prop_map(|parts| parts.concat())
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(2_000))]
+
+        #[test]
+        fn a_value_in_random_bytes_does_not_depend_on_what_follows(text in noise(), is_json: bool) {
+            let reader = |text| Reader { text, offset: 0, is_json };
+            let mut whole = reader(&text);
+            if let Ok(value) = whole.read_value(0) {
+                prop_assert!(reader(&text[..whole.offset]).read_value(0) == Ok(value));
+            }
+        }
+
+        #[test]
+        fn a_string_of_random_bytes_is_read_back(text in noise()) {
+            let written = format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""));
+            prop_assert!(Reader::new(&written).read_value(0) == Ok(Edn::Text(text)));
+        }
+
+        #[test]
+        fn a_history_with_random_bytes_is_judged_or_refused_in_one_line(
+            value in noise(),
+            call in select(&["read", "write", "cas", "add", "txn", "enqueue"][..]),
+        ) {
+            let step = |kind| format!("{{:process 0 :type :{kind} :f :{call} :value {value}}}\n");
+            if let Err(why) = judge_text(&["invoke", "ok"].map(step).concat().repeat(2), 1_000, None) {
+                prop_assert!(!why.is_empty() && !why.contains(char::is_control), "{why:?}");
+            }
+        }
+    }
+}

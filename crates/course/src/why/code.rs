@@ -64,7 +64,7 @@ pub fn function(rule: Rule) -> &'static str {
     }
 }
 
-/// Returns the file that contains a rule's function, relative to the package.
+/// Returns the file that contains a rule's function, relative to its crate: `crates/raft` or `crates/sim`.
 pub fn file(rule: Rule) -> String {
     let modules: Vec<&str> =
         function(rule).split("::").take_while(|part| part.starts_with(char::is_lowercase)).collect();
@@ -90,7 +90,8 @@ mod tests {
     #[test]
     fn each_rule_is_checked_in_the_named_function() {
         for info in RULES {
-            let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file(info.rule));
+            let package = if function(info.rule).starts_with("raft::") { "../raft" } else { "../sim" };
+            let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(package).join(file(info.rule));
             let text = fs::read_to_string(&path).unwrap_or_else(|_| panic!("there is no {}", path.display()));
             let mut parts = function(info.rule).rsplit("::");
             let (name, owner) = (parts.next().unwrap(), parts.next().unwrap());

@@ -277,7 +277,7 @@ fn a_duplicate_write_is_blamed_on_the_setting_or_the_rule() {
 /// For each rule there is a script in which it is off and its invariant breaks.
 #[test]
 fn a_violation_is_blamed_on_the_rule_that_is_off() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scripts/rules");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/scripts/rules");
     let mut explained = 0;
     for rule in crate::raft::rules::RULES.iter().filter(|rule| rule.breaks.is_some()) {
         let Ok(text) = fs::read_to_string(folder.join(format!("{}.raft", rule.id))) else { continue };

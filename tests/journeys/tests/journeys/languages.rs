@@ -63,7 +63,7 @@ impl Reader {
         let keys: BTreeSet<&str> = phrases(&chinese).map(|(key, _)| key).collect();
         assert!(keys.len() > 1_000, "only {} phrases are translated", keys.len());
         let english = ["-first", "", "-later"]
-            .map(|part| source(&format!("src/words/languages/english{part}.txt")))
+            .map(|part| source(&format!("crates/sim/src/words/languages/english{part}.txt")))
             .concat();
         let untranslated = phrases(&english).filter(|(key, _)| !keys.contains(key));
         let without_slots =
@@ -73,7 +73,7 @@ impl Reader {
         if phrases(&source("lessons/languages/zh/phrases.txt"))
             .any(|(key, _)| key.starts_with("rule.") && !keys.contains(key))
         {
-            texts.push(source("src/raft/rules.rs"));
+            texts.push(source("crates/raft/src/raft/rules.rs"));
         }
         let index: Value = serde_json::from_str(&fetch(page, "zh/index.json").await).unwrap();
         let listed = ["lessons", "challenges"].into_iter().flat_map(|list| index[list].as_array().unwrap());

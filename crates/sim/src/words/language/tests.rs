@@ -15,18 +15,28 @@ fn sources(folder: &Path) -> Vec<String> {
         Some(end) if end == "rs" => vec![fs::read_to_string(path).unwrap()],
         Some(_) => Vec::new(),
     };
-    paths.filter(|path| path.file_stem().is_some_and(|name| name != "tests")).flat_map(read).collect()
+    paths
+        .filter(|path| path.file_stem().is_some_and(|name| !name.to_string_lossy().ends_with("tests")))
+        .flat_map(read)
+        .collect()
+}
+
+fn workspace() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
+/// Returns each source file of the six crates as one line, without comments and tests.
+fn code_of_all_crates() -> Vec<String> {
+    let strip = |text: String| {
+        let lines = text.lines().take_while(|line| !line.ends_with("mod tests {"));
+        lines.filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join(" ")
+    };
+    ["crates", "src"].iter().flat_map(|folder| sources(&workspace().join(folder))).map(strip).collect()
 }
 
 /// Finds every `phrase!` in the source code, and returns its name and slots.
 fn used_phrases() -> Vec<(String, BTreeSet<String>)> {
-    let texts = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
-    let code: Vec<String> = texts
-        .iter()
-        .map(|text| {
-            text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join(" ")
-        })
-        .collect();
+    let code = code_of_all_crates();
     let calls =
         code.iter().flat_map(|text| text.match_indices("phrase!(").map(move |(at, _)| &text[at + 8..]));
     calls.filter_map(parse_call).collect()
@@ -77,10 +87,10 @@ fn no_phrase_is_in_two_english_files() {
     assert_eq!(Language::english().names().find(|name| !seen.insert(*name)), None);
 }
 
+/// This finds a name that has changed. `tests/it/translated_errors.rs` provokes real errors.
 #[test]
 fn every_message_has_the_words_that_the_code_has() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let code = sources(&root.join("src")).concat() + &fs::read_to_string(root.join("index.html")).unwrap();
+    let code = code_of_all_crates().concat() + &fs::read_to_string(workspace().join("index.html")).unwrap();
     for (name, parts) in LATER_ENGLISH.phrases.iter().filter(|(name, _)| name.starts_with(MESSAGE_PREFIX)) {
         // The code may put a message together at its punctuation.
         let texts =
