@@ -3,7 +3,7 @@
 
 const MAX_BYTES = 1 << 20;
 const MAX_FILES = 500;
-const isText = path => /\.(md|raft)$/.test(path) && !path.split('/').some(part => part.startsWith('.'));
+const isText = (path) => /\.(md|raft)$/.test(path) && !path.split('/').some((part) => part.startsWith('.'));
 
 let rescan = null; // reads the folder once more
 let lastTexts = '';
@@ -13,7 +13,7 @@ const guessed = new Set(); // the paths that were read as Windows-1252
 const LISTS = ['glossary.md', 'misconceptions.md'];
 let lists = null;
 async function loadFallbacks() {
-  const load = async name => {
+  const load = async (name) => {
     const response = await fetch(`lessons/${name}`);
     return [name, response.ok ? await response.text() : ''];
   };
@@ -21,7 +21,7 @@ async function loadFallbacks() {
   return lists;
 }
 
-const report = detail => dispatchEvent(new CustomEvent('folder', { detail: JSON.stringify(detail) }));
+const report = (detail) => dispatchEvent(new CustomEvent('folder', { detail: JSON.stringify(detail) }));
 
 // Reads the folder now, and once a second while the page is visible. `lost` is the message for browsers that cannot read a
 // file again after it changed.
@@ -30,10 +30,11 @@ async function watch(name, read, lost) {
   rescan = async () => {
     guessed.clear();
     const files = await read();
-    const notice = guessed.size > 0 && `Read as Windows-1252: ${[...guessed].join(', ')}. If letters look wrong, save as UTF-8.`;
+    const notice =
+      guessed.size > 0 && `Read as Windows-1252: ${[...guessed].join(', ')}. If letters look wrong, save as UTF-8.`;
     // Treat a single lesson as a course with one lesson.
     const alone = 'lesson.md' in files;
-    const within = path => (alone ? `${name.replace(/\W/g, '-')}/${path}` : path);
+    const within = (path) => (alone ? `${name.replace(/\W/g, '-')}/${path}` : path);
     const texts = Object.fromEntries(Object.entries(files).map(([path, text]) => [within(path), text]));
     const now = JSON.stringify(texts);
     if (now !== lastTexts) report({ name, texts, notice, lent: await loadFallbacks() });
@@ -65,7 +66,7 @@ async function add(files, path, file) {
   files[path] = decode(new Uint8Array(await file.arrayBuffer()), path);
 }
 
-// Decodes UTF-8, UTF-16 or Windows-1252 by the rules of `src/script/decode.rs`, and normalizes line ends.
+// Decodes UTF-8, UTF-16 or Windows-1252 by the rules of `crates/sim/src/script/decode.rs`, and normalizes line ends.
 function decode(bytes, path) {
   const [first, second] = bytes;
   const encoding = first === 0xff || second === 0 ? 'utf-16le' : first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8';
@@ -73,8 +74,10 @@ function decode(bytes, path) {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
   } catch {
     const text = new TextDecoder('windows-1252').decode(bytes).replace(/\r\n?/g, '\n');
-    const count = pattern => new TextDecoder().decode(bytes).match(pattern)?.length ?? 0;
-    const isUnicode = encoding !== 'utf-8' || text.startsWith('\xef\xbb\xbf') || count(/[^\0-\x7f\ufffd]/gu) > count(/\ufffd/g);
+    const count = (pattern) => new TextDecoder().decode(bytes).match(pattern)?.length ?? 0;
+    const isUnicode =
+      encoding !== 'utf-8' || text.startsWith('\xef\xbb\xbf') || count(/[^\0-\x7f\ufffd]/gu) > count(/\ufffd/g);
+    // eslint-disable-next-line no-control-regex -- DOS ends a text with \x1a.
     if (isUnicode || /(?![\t\n\x1a])\p{Cc}/u.test(text)) throw new Error(`${path} is not UTF-8 text; save it as UTF-8`);
     guessed.add(path);
     return text;
@@ -103,43 +106,59 @@ async function readDirectory(folder, path, files) {
   }
 }
 
-const makeReader = fill => async () => {
+const makeReader = (fill) => async () => {
   const files = {};
   await fill(files);
   return files;
 };
 
-addEventListener('drop', event => {
-  const entries = [...(event.dataTransfer?.items ?? [])].map(item => item.webkitGetAsEntry?.()).filter(Boolean);
-  const folder = entries.find(entry => entry.isDirectory) ?? entries.find(entry => entry.name.endsWith('.md'));
-  if (!folder) return;
-  event.preventDefault();
-  event.stopImmediatePropagation();
-  const path = folder.isFile ? 'lesson.md' : '';
-  watch(folder.name.replace(/\.md$/, ''), makeReader(files => walk(folder, path, files)));
-}, true);
+addEventListener(
+  'drop',
+  (event) => {
+    const entries = [...(event.dataTransfer?.items ?? [])].map((item) => item.webkitGetAsEntry?.()).filter(Boolean);
+    const folder = entries.find((entry) => entry.isDirectory) ?? entries.find((entry) => entry.name.endsWith('.md'));
+    if (!folder) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    const path = folder.isFile ? 'lesson.md' : '';
+    watch(
+      folder.name.replace(/\.md$/, ''),
+      makeReader((files) => walk(folder, path, files)),
+    );
+  },
+  true,
+);
 
 async function choose() {
   // Browsers forbid the picker in a frame of another site.
   if ('showDirectoryPicker' in window && window === top) {
     const folder = await window.showDirectoryPicker();
-    return watch(folder.name, makeReader(files => readDirectory(folder, '', files)));
+    return watch(
+      folder.name,
+      makeReader((files) => readDirectory(folder, '', files)),
+    );
   }
   const input = Object.assign(document.createElement('input'), { type: 'file', webkitdirectory: true });
   input.addEventListener('change', () => {
     const name = input.files[0]?.webkitRelativePath.split('/')[0] ?? 'lessons';
-    const inner = file => file.webkitRelativePath.slice(name.length + 1);
-    watch(name, makeReader(async files => {
-      for (const file of input.files) if (isText(inner(file))) await add(files, inner(file), file);
-    }), 'a text has changed since; drop the folder on the page, and this browser reads it whenever you save');
+    const inner = (file) => file.webkitRelativePath.slice(name.length + 1);
+    watch(
+      name,
+      makeReader(async (files) => {
+        for (const file of input.files) if (isText(inner(file))) await add(files, inner(file), file);
+      }),
+      'a text has changed since; drop the folder on the page, and this browser reads it whenever you save',
+    );
   });
   input.click();
 }
 
-addEventListener('click', event => {
+addEventListener('click', (event) => {
   if (!event.target.closest?.('[data-open-folder]')) return;
   // Closing the picker is not an error.
-  choose().catch(error => { if (error.name !== 'AbortError') report({ name: 'lessons', error: error.message }); });
+  choose().catch((error) => {
+    if (error.name !== 'AbortError') report({ name: 'lessons', error: error.message });
+  });
 });
 
 // `raftarium open FOLDER` serves the folder's texts, and opens the page with this query.
@@ -154,6 +173,11 @@ if (location.search === '?folder') {
     if (error) throw new Error(error);
     return texts;
   };
-  load().then(({ name }) => watch(name, read), error => report({ name: 'lessons', error: error.message }));
+  load().then(
+    ({ name }) => watch(name, read),
+    (error) => report({ name: 'lessons', error: error.message }),
+  );
 }
-addEventListener('close-folder', () => { rescan = null; });
+addEventListener('close-folder', () => {
+  rescan = null;
+});

@@ -1,4 +1,4 @@
-// The interface of `src/binding.rs`. `build.js` puts the compiled code behind these two names.
+// The interface of `crates/raft/src/binding.rs`. `build.js` puts the compiled code behind these two names.
 
 declare module 'raftarium:wasm' {
   /** The WebAssembly, compressed with gzip, in base64. */
