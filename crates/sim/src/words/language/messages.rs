@@ -27,7 +27,13 @@ impl Language {
         let known = LATER_ENGLISH.phrases.iter().filter(|(name, _)| is_message(name));
         let fitting = known.filter_map(|(name, parts)| Some((name, capture_slots(parts, english)?)));
         let best = fitting.min_by_key(|(_, slots)| slots.iter().map(|(_, text)| text.len()).sum::<usize>());
-        let Some((name, slots)) = best else { return english.into() };
+        let Some((name, slots)) = best else {
+            // The parser appends a statement's usage to any of its errors.
+            return match english.split_once(": `") {
+                Some((why, usage)) => format!("{}: `{usage}", self.translate_message(why)),
+                None => english.into(),
+            };
+        };
         let fill = |(slot, text): (&'static str, &str)| match slot {
             "why" | "what" | "run" => (slot, Slot::Word(self.translate_message(text))),
             _ if text == "1" => (slot, Slot::Number(1)),
