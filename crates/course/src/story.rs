@@ -50,7 +50,6 @@ pub use scene::Scene;
 pub use standing::{is_old_leader, outsider_label};
 pub use writes::{first_write, prompt_retry};
 
-#[cfg(debug_assertions)]
 #[cfg(test)]
 mod growth_tests;
 #[cfg(test)]

@@ -75,7 +75,6 @@ pub mod text;
 mod naive;
 #[cfg(test)]
 pub(crate) mod random;
-#[cfg(debug_assertions)]
 #[doc(hidden)] // internal
 pub mod work;
 

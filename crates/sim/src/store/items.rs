@@ -39,10 +39,7 @@ impl Items {
     }
 
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&Bytes, &Bytes)> {
-        let items = self.map.iter();
-        #[cfg(debug_assertions)]
-        let items = items.inspect(|_| super::work::count());
-        items
+        self.map.iter().inspect(|_| super::work::count())
     }
 
     pub fn names(&self) -> impl ExactSizeIterator<Item = &Bytes> {
@@ -77,7 +74,6 @@ impl Items {
 
 /// Hashes an item, with the same result on every platform.
 fn fingerprint(name: &[u8], value: &[u8]) -> [u64; 2] {
-    #[cfg(debug_assertions)]
     super::work::count();
     let mut hasher = DefaultHasher::new();
     [&(name.len() as u64).to_le_bytes(), name, value].into_iter().for_each(|bytes| hasher.write(bytes));

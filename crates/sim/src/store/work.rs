@@ -1,6 +1,6 @@
 //! Counts the items of hashes and sets that a test's thread writes, or reads in a pass over a collection.
 //!
-//! Tests of other crates read the count too, so it exists in every build with debug assertions. No run depends on it.
+//! Tests of other crates read the count too, so it exists in every build. No run depends on it.
 
 use std::cell::Cell;
 

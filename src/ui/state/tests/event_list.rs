@@ -86,7 +86,7 @@ fn the_list_is_bounded_and_can_be_paged() {
 #[test]
 fn old_events_are_found_over_several_frames() {
     let mut model = with_event_list();
-    update(&mut model, Msg::Try("run 60s".into()));
+    update(&mut model, Msg::Try("run 200s".into()));
     let rest = |model: &mut Model| {
         while model.needs_frames() {
             update(model, Msg::Tick(16_000.0));

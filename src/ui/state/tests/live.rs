@@ -484,7 +484,6 @@ fn a_removed_server_whose_process_has_ended_is_not_called_crashed() {
 }
 
 #[test]
-#[cfg(debug_assertions)]
 fn a_real_run_opens_without_a_pass_over_its_data_for_each_early_event() {
     let mut page = LiveFixture::new();
     run_command_line(&mut page.model, "SSET s a b c d e f g h i j k l m n o p q r s t");
