@@ -16,6 +16,8 @@ use crate::tools::{self, Profile};
 /// The arguments with which the builder has cargo compile the development page. It reads them from `index.html`.
 const PAGE_ARGUMENTS: &str = "--locked --target wasm32-unknown-unknown --bin app --bin message_log --profile page --features app --no-default-features";
 
+const RENDERED_FOLDER: &str = "target/lessons";
+
 /// The folders whose changes make a development build render the lessons again.
 const LESSON_SOURCES: [&str; 4] =
     ["lessons", "crates/course/src/lesson", "src/cli/lesson", "crates/sim/src/words/languages"];
@@ -59,7 +61,7 @@ pub fn build(profile: Profile) -> Outcome {
         return publish_into(&dist);
     }
     tools::add_target()?;
-    println!("xtask: Building the page into dist/ (about six minutes the first time, on two cores)");
+    println!("xtask: Building the page into dist/ (about five minutes the first time, on two cores)");
     run(page_command(&["make", "--to"]).arg(&dist))?;
     render_lessons_into(&dist, true)
 }
@@ -72,12 +74,12 @@ pub fn render_lessons() -> Outcome {
 }
 
 fn render_lessons_into(page: &Path, working: bool) -> Outcome {
-    let rendered = root().join("target/lessons");
+    let rendered = root().join(RENDERED_FOLDER);
     let changed = LESSON_SOURCES.map(|folder| latest_change(&root().join(folder)));
     if !working || changed.iter().max() >= Some(&latest_change(&rendered)) {
         println!("xtask: Rendering the lessons (about a minute the first time, on two cores)");
         let _ = fs::remove_dir_all(&rendered);
-        let mut render = cargo(&["run", "--locked", "--quiet", "--profile", "lessons"]);
+        let mut render = cargo(&["run", "--locked", "--quiet", "--profile", "unoptimised"]);
         render.args(["--no-default-features", "--features", "cli"]);
         run(render.args(["--", "lesson", "build", "lessons"]).arg(&rendered))?;
     }
@@ -148,7 +150,7 @@ pub fn build_release(folder: &Path, variables: &[(&str, &str)]) -> Outcome {
 pub fn serve(options: &ServeOptions) -> Outcome {
     tools::add_target()?;
     let port = options.port.map_or_else(|| pins::read().map(|pins| pins.port), Ok)?;
-    println!("xtask: Compiling the page and its builder (about five minutes the first time, on two cores)");
+    println!("xtask: Compiling the page and its builder (about four minutes the first time, on two cores)");
     if options.profile == Profile::Dev {
         compile_page_and_builder()?;
     }
@@ -189,6 +191,13 @@ fn page_command(arguments: &[&str]) -> Command {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// Cargo builds a profile in a folder of its name, which would then be published with the lessons.
+    #[test]
+    fn no_profile_builds_into_the_rendered_lessons() {
+        let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
+        assert!(!manifest.contains(&RENDERED_FOLDER.replace("target/", "[profile.")));
+    }
 
     #[test]
     fn all_sources_of_the_lessons_exist() {
