@@ -93,7 +93,7 @@ fn advance_within_step(model: &mut Model) -> bool {
     match show::is_under_way(model) {
         true if model.playback.playing => show::finish(model),
         true => model.playback.playing = true,
-        false if asks && model.learning.at.answer == AnswerState::Open => predict(model, None),
+        false if asks && model.learning.at.answer == AnswerState::Open => reveal_answer(model),
         false if is_unsolved && !model.locks.has(Lock::Solutions) => {
             state_mut(model).at.solution = SolutionState::Played;
             load_step_run(model, true);
@@ -101,6 +101,14 @@ fn advance_within_step(model: &mut Model) -> bool {
         false => return false,
     }
     true
+}
+
+/// Plays the answer to the open question. Servers that were picked count as the room's answer.
+fn reveal_answer(model: &mut Model) {
+    match answers::picked_servers(model).is_some_and(|picked| !picked.is_empty()) {
+        true => answers::answer_picked(model),
+        false => step(model, LessonMsg::Answer(None)),
+    }
 }
 
 fn go_to_next_step(model: &mut Model) {

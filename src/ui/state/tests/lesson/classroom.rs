@@ -162,3 +162,17 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
         press_in_field(&mut reader, "PageDown");
     }
 }
+
+#[test]
+fn the_clicker_submits_the_servers_that_are_picked() {
+    for (picks, choice) in [(&[4, 5][..], Some(2)), (&[4, 4], None), (&[], None)] {
+        let mut model = open(Link::lesson("08-repairing-logs", None));
+        model.screen.set_presenting(true);
+        learn(&mut model, LessonMsg::Skip);
+        picks.iter().for_each(|id| learn(&mut model, LessonMsg::Pick(ServerId(*id))));
+        press_in_field(&mut model, "PageDown");
+        learn(&mut model, LessonMsg::Skip);
+        assert_eq!(model.learning.at.answer, AnswerState::Told(choice, vec![false, false, true]));
+        assert_eq!(model.learning.at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
+    }
+}
