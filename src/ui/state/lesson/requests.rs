@@ -8,7 +8,7 @@ use crate::sim::statement::{ClientId, Statement};
 use crate::store::Command;
 use crate::story::Offer;
 use crate::ui::base::label::command_label;
-use crate::ui::state::lesson::data::Part;
+use crate::ui::state::lesson::data::{Part, Task};
 use crate::ui::state::lesson::place::SolutionState;
 use crate::ui::state::types::lesson::LessonState;
 use crate::words::language::phrase;
@@ -84,4 +84,18 @@ pub(crate) fn fit_typed(learning: &LessonState, cluster: &Cluster, text: &str, l
 pub(crate) fn names_client(text: &str, statement: &Statement) -> bool {
     let begins_with = |name: String| text.trim_start().to_lowercase().starts_with(&name);
     matches!(statement, Statement::Ask { client, .. } if begins_with(client.to_string()))
+}
+
+/// Returns the statements of *Deliver all messages*; none if the task doesn't need that button. Held messages stay held,
+/// unless the solution releases them.
+pub(crate) fn delivery_statements(task: &Task) -> Vec<Statement> {
+    let (mut statements, mut settles) = (Vec::new(), false);
+    for line in parse_lines(&task.solution) {
+        settles |= matches!(line, Line::Act(Statement::Settle(_)));
+        if let Line::Act(release @ Statement::Release(_)) = line {
+            statements.push(release);
+        }
+    }
+    statements.push(Statement::Settle(Default::default()));
+    if settles { statements } else { Vec::new() }
 }

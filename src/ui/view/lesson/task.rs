@@ -8,15 +8,16 @@ use crate::lesson::describe::describe;
 use crate::lesson::{Challenge, Grade};
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, parse_line, print_span};
-use crate::sim::statement::{ClientId, Statement};
+use crate::sim::statement::ClientId;
 use crate::ui::state::lesson::data::Task;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::place::{SolutionState, StepState};
+use crate::ui::state::lesson::requests::delivery_statements;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::console::line::{self, CommandLine};
 use crate::ui::view::lesson::dial::Slider;
-use crate::ui::view::lesson::{Props, VERDICT_ID, button, prose, run_line};
+use crate::ui::view::lesson::{Props, VERDICT_ID, button, prose};
 use crate::words::language::{phrase, translate};
 
 /// Draws the task's card.
@@ -75,9 +76,10 @@ fn time_buttons(task: &Task, challenge: Option<&Challenge>, send: &Callback<Msg>
     let lines: Vec<Line> = task.solution.lines().filter_map(|line| parse_line(line).ok().flatten()).collect();
     let acts = lines.iter().any(|line| matches!(line, Line::Act(_)));
     let waits = lines.iter().any(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
-    let settles = lines.iter().any(|line| matches!(line, Line::Act(Statement::Settle(_))));
-    let sender = send.clone();
-    let settle = Callback::from(move |_: MouseEvent| run_line(&sender, "settle"));
+    let (delivery, sender) = (delivery_statements(task), send.clone());
+    let settles = !delivery.is_empty();
+    let settle =
+        move |_: MouseEvent| delivery.iter().for_each(|statement| sender.emit(Msg::Say(statement.clone())));
     html! {
         <>
             if settles { <button class="btn" onclick={settle}>{ phrase!("task.deliver_all").text() }</button> }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::story::Action;
 use crate::ui::state::guide::shows_headline;
-use crate::ui::state::lesson::requests::upcoming;
+use crate::ui::state::lesson::requests::{delivery_statements, upcoming};
 
 fn open_step(lesson: &str, step: &str) -> Model {
     let mut model = open(Link::lesson(lesson, Some(step)));
@@ -64,4 +64,23 @@ fn only_beginner_tasks_keep_the_plain_headline() {
         play_until(&mut model, |model| !model.playback.playing);
         assert_eq!(shows_headline(&model), keeps, "{step}");
     }
+}
+
+#[test]
+fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
+    let mut solutions = Vec::new();
+    for lesson in files().values().filter_map(|text| lesson::data::lesson(text).ok()) {
+        for step in &lesson.steps {
+            let Part::Do(task) = &step.part else { continue };
+            if task.solution.lines().all(|line| ["release", "settle"].contains(&line)) {
+                let mut model = open_step(&lesson.id, &step.id);
+                for statement in delivery_statements(task) {
+                    update(&mut model, Msg::Say(statement));
+                }
+                assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
+                solutions.push(task.solution.clone());
+            }
+        }
+    }
+    assert!(solutions.concat().contains("release"), "{solutions:?}");
 }
