@@ -30,7 +30,7 @@ use crate::ui::state::lesson::data::Part;
 use crate::ui::state::lesson::place::AnswerState;
 use crate::ui::state::lesson::preview::LessonPreview;
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::lesson::{LessonState, LoadState, steps};
+use crate::ui::state::lesson::{LessonState, LoadState, loading, steps};
 use crate::ui::state::msg::Msg;
 use crate::words::language::{phrase, scenario_text, translate};
 
@@ -155,6 +155,15 @@ fn prose(text: &str) -> Html {
 
 /// Draws an error, with a retry button if loading failed.
 fn error_view(props: &Props, why: &str) -> Html {
+    if loading::is_unknown_link(&props.learning) {
+        return html! {
+            <div class="lesson-text" role="alert">
+                <h2>{ phrase!("lesson.unknown").text() }</h2>
+                <p>{ phrase!("lesson.unknown.text").text() }</p>
+                <p class="row">{ button(&props.send, "primary", phrase!("lesson.all_lessons").text(), LessonMsg::Leave) }</p>
+            </div>
+        };
+    }
     if steps::pending_file(&props.learning).is_none() {
         return html! {
             <div class="lesson-text" role="alert">

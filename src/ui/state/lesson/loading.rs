@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::lesson::data::{ALL_CHALLENGES, OWN_COURSE_START};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::is_safe_name;
-use crate::ui::state::lesson::{data, results, review, state_mut, steps};
+use crate::ui::state::lesson::{LessonState, data, results, review, state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 
@@ -67,6 +67,15 @@ pub(crate) fn on_file_loaded(model: &mut Model, file: &str, text: Result<String,
             steps::on_loaded(model, file, text);
         }
     }
+}
+
+/// Returns whether the link failed because the course has no such lesson or challenge.
+pub(crate) fn is_unknown_link(learning: &LessonState) -> bool {
+    let (Some(link), LoadState::Here(index)) = (&learning.link, &learning.index) else { return false };
+    let (id, listed) =
+        link.to_challenge().map_or((&*link.file, &index.lessons), |id| (id, &index.challenges));
+    let has_failed = learning.trouble.is_some() && learning.lesson.is_none() && learning.sheet.is_none();
+    has_failed && listed.iter().all(|entry| entry.id != id)
 }
 
 /// Requests everything again that failed to load.

@@ -124,3 +124,18 @@ fn a_progress_file_is_imported_wherever_it_is_opened() {
     assert_eq!(model.runs.name, run, "the run that is open stays");
     assert!(model.notice.is_some_and(|notice| notice.text.starts_with("Imported")));
 }
+
+#[test]
+fn only_a_link_that_is_not_in_the_list_counts_as_unknown() {
+    for (link, is_unknown) in [
+        (Link::lesson("02-leader", None), true),
+        (Link::challenge("02-leader-election"), true),
+        (Link::lesson("02-leader-election", None), false),
+    ] {
+        let mut model = new_model();
+        learn(&mut model, LessonMsg::Show);
+        update(&mut model, Msg::Learn(LessonMsg::Open(link.clone())));
+        update(&mut model, Msg::Learn(LessonMsg::Loaded { file: link.file, text: Err("it failed".into()) }));
+        assert_eq!(lesson::loading::is_unknown_link(&model.learning), is_unknown);
+    }
+}
