@@ -90,6 +90,7 @@ pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
         Step::Act(Action::Start) if scene.startable.is_empty() && !scene.paused.is_empty() => {
             phrase!("next.resume")
         }
+        Step::Act(Action::Start) if scene.startable.len() > 1 => phrase!("next.start.many"),
         Step::Act(Action::Start) => phrase!("next.start"),
         Step::Act(Action::Heal) if !scene.is_split() => phrase!("next.heal.links"),
         Step::Act(Action::Heal) => phrase!("next.heal"),

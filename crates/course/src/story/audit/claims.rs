@@ -167,7 +167,10 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
         }
         "card.down" => facts.is_down(s),
         "card.down.enough" => facts.is_down(s) && slots.number("count") == running && facts.anyone_can_win(),
-        "card.down.too_few" => facts.is_down(s) && slots.number("count") == running && running < needed,
+        "card.down.too_few" => {
+            facts.is_down(s) && slots.number("count") == running && (1..needed).contains(&running)
+        }
+        "card.down.all" => facts.cluster.machines.keys().all(|id| facts.is_down(*id)),
         "card.paused" => facts.is_paused(s),
         "card.resumed" => facts.runs(s),
         "card.cut" => facts.is_cut(a, b) && facts.is_cut(b, a),

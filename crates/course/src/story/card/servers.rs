@@ -46,7 +46,9 @@ fn crash_card(now: &Situation, id: ServerId) -> Card {
     let (running, needed, voters) =
         (now.scene.running_voters(), now.scene.majority_size(), now.scene.voters.len());
     let stuck = || phrase!("card.stuck.text", needed = needed, voters = voters);
-    let (title, text) = if running < needed {
+    let (title, text) = if voters > 1 && now.cluster.machines.values().all(|machine| machine.host.is_none()) {
+        (phrase!("card.down.all"), stuck())
+    } else if (1..needed).contains(&running) {
         (phrase!("card.down.too_few", s = id, count = spell(running), n = running), stuck())
     } else if now.scene.majority_side.is_none() {
         (phrase!("card.down", s = id), stuck())
