@@ -392,7 +392,8 @@ pub fn system_command(payload: &Payload) -> Option<SystemCommand> {
 }
 
 /// Applies an entry to a store that no server is running.
-pub(crate) fn apply_to(entry: &Entry, store: &mut Store, index: Index) {
+#[doc(hidden)] // internal
+pub fn apply_to(entry: &Entry, store: &mut Store, index: Index) {
     store.apply_nothing(index.0, entry.stamp.0);
     system_command(&entry.payload).into_iter().for_each(|command| store.serve_system(command));
     if let Payload::Command(bytes) = &entry.payload

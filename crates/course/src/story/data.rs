@@ -1,13 +1,15 @@
 //! What each server's store holds, and whether they agree.
 //!
 //! A value is listed once, with the servers that hold it. The work doesn't grow with the number of keys: recent keys are
-//! read from the end of the log, and only the first few others from the stores.
+//! read from the end of the log, and only the first few others from the stores. Only while no running server has applied
+//! all saved entries, a copy of a store applies them.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::saved::SavedEntries;
 use super::sides::sides;
+use crate::host::apply_to;
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, Micros, ServerId};
 use crate::sim::cluster::Cluster;
@@ -17,6 +19,8 @@ use crate::words::language::{Phrase, Slot, phrase};
 
 /// The number of entries at the end of the log that are read for recent keys and for writes that aren't applied.
 const MAX_READ_ENTRIES: usize = 64;
+/// The number of saved entries that are applied here, to show values that no running server has yet.
+const MAX_UNAPPLIED_ENTRIES: u64 = 512;
 /// The number of keys of a store that are compared besides the recent ones.
 const MAX_OTHER_KEYS: usize = 64;
 /// The number of characters of a value in its line, and when it is opened.
@@ -61,6 +65,7 @@ pub struct DataLine {
     pub remark: String,
     /// Whether a line with a newer value of the key comes before it.
     pub is_old: bool,
+    /// Empty if the value is saved, but no running server has applied it.
     pub holders: Vec<ServerId>,
 }
 
@@ -74,11 +79,15 @@ pub struct Sight {
     pub prefix: String,
     /// The key whose whole value is shown, if there is one.
     pub opened: Option<Bytes>,
+    /// Whether a lesson's question is open, which a value that is only saved might answer.
+    pub is_quiz: bool,
 }
 
 /// The members that are up, with their stores. The one that is furthest ahead comes first.
 struct Stores<'a> {
     all: Vec<(ServerId, &'a Store)>,
+    /// The data after all saved entries; `None` if a running server has that, or if it isn't shown.
+    saved: Option<Store>,
     /// Whether a guarantee is broken. Otherwise equal revisions mean equal values, which saves comparing large ones.
     is_suspect: bool,
 }
@@ -89,8 +98,12 @@ impl Data {
         let saved = SavedEntries::of(cluster);
         let members = saved.members();
         let store = |id: &ServerId| Some((*id, &cluster.machines[id].host.as_ref()?.store));
-        let mut stores = Stores { all: members.iter().filter_map(store).collect(), is_suspect };
+        let mut stores = Stores { all: members.iter().filter_map(store).collect(), saved: None, is_suspect };
         stores.all.sort_by_key(|(_, store)| Reverse(store.applied()));
+        let ahead = stores.all.first().map(|(_, store)| *store);
+        if !is_suspect && !sight.is_quiz && ahead.map_or(0, Store::applied) < saved.last_index().0 {
+            stores.saved = apply_saved_entries(cluster, &saved, ahead);
+        }
         let down: Vec<ServerId> = members.iter().copied().filter(|id| store(id).is_none()).collect();
         let writes = saved.newest.map_or_else(Vec::new, |log| recent_writes(log, saved.last_index()));
         let (agreement, verdict) = stores.judge(cluster, &writes, &down);
@@ -99,7 +112,7 @@ impl Data {
         groups.iter_mut().for_each(|group| group.retain(|id| members.contains(id)));
         groups.retain(|group| !group.is_empty());
         let groups = if groups.is_empty() { vec![members] } else { groups };
-        let key_count = stores.all.first().map_or(0, |(_, store)| store.key_count());
+        let key_count = stores.saved.as_ref().or(ahead).map_or(0, Store::key_count);
         Data { groups, down, agreement, verdict: verdict.to_string(), lines, key_count, has_more }
     }
 
@@ -111,6 +124,27 @@ impl Data {
         let plain = self.lines.iter_mut().filter(is_example).filter(|line| line.remark.is_empty());
         plain.for_each(|line| line.remark = phrase!("data.example").to_string());
     }
+}
+
+/// Returns the data after all saved entries, beginning with the store that is furthest ahead, or with a snapshot.
+/// Returns `None` if they are too many, or if no log has them.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn apply_saved_entries(cluster: &Cluster, saved: &SavedEntries, ahead: Option<&Store>) -> Option<Store> {
+    let (log, last) = (saved.newest?, saved.last_index().0);
+    let mut store = ahead.cloned().unwrap_or_default();
+    let applied = store.applied().max(log.prefix.index.0);
+    if last > applied + MAX_UNAPPLIED_ENTRIES {
+        return None;
+    }
+    if store.applied() < applied {
+        let mut snapshots =
+            cluster.machines.values().filter_map(|machine| machine.disk.durable.snapshot.as_ref());
+        store = Store::from_snapshot(&snapshots.find(|snapshot| snapshot.prefix == log.prefix)?.data).ok()?;
+    }
+    for index in (applied + 1..=last).map(Index) {
+        apply_to(log.get(index)?, &mut store, index);
+    }
+    Some(store)
 }
 
 /// Returns the latest saved writes, newest first.
@@ -185,7 +219,8 @@ impl Stores<'_> {
                 keys.entry(key).or_insert((index.0, index.0)).0 = index.0;
             }
         }
-        for (_, store) in self.all.first().into_iter().chain(self.all.last()) {
+        let ends = self.all.first().into_iter().chain(self.all.last()).map(|(_, store)| *store);
+        for store in ends.chain(&self.saved) {
             for (key, _) in store.stored_with_prefix(prefix).take(MAX_OTHER_KEYS.max(sight.lines + 1)) {
                 keys.entry(key).or_default();
             }
@@ -218,6 +253,9 @@ impl Stores<'_> {
             None => one.is_none() && other.is_none(),
         };
         let mut versions: Vec<Version> = Vec::new();
+        if let Some(store) = &self.saved {
+            versions.push(Version { record: store.stored(key), store, holders: Vec::new() });
+        }
         for (id, store) in &self.all {
             let record = store.stored(key);
             match versions.iter_mut().find(|version| is_same(version.record, record)) {
@@ -248,9 +286,10 @@ fn lines_of(cluster: &Cluster, key: &[u8], versions: Vec<Version>, is_opened: bo
             _ if Some(store.applied()) == newest => Some(phrase!("data.other")),
             _ => Some(phrase!("data.old")),
         };
+        let wait = holders.is_empty().then(|| phrase!("data.only_saved"));
         let kind = record.and_then(|record| kind(&record.value));
         let time = record.and_then(|record| time_left(cluster, record, store));
-        let remark: Vec<String> = [age, kind, time].iter().flatten().map(Phrase::to_string).collect();
+        let remark: Vec<String> = [age, wait, kind, time].iter().flatten().map(Phrase::to_string).collect();
         let value = record.map(|record| print(&record.value, MAX_VALUE_LETTERS[usize::from(is_opened)]));
         DataLine { key: key.to_vec(), value, remark: remark.join(", "), is_old: nth > 0, holders }
     };

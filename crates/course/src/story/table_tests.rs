@@ -177,3 +177,20 @@ fn only_the_earlier_of_two_leaders_is_old_and_no_question_is_given_away() {
     assert_eq!(roles(false), ["old leader", "leader", ""]);
     assert_eq!(roles(true), ["leader", "leader", ""]);
 }
+
+#[test]
+fn a_saved_value_stays_listed_when_all_who_applied_it_have_crashed() {
+    for compaction in ["", "snapshot S1\nsnapshot S2\nsnapshot S3"] {
+        let crash = format!("SET x 1\nSET y 7\n{HEARD}\n{compaction}\nINCR x\nsettle\nkill S1");
+        let listed = |script: &str, sight: &Sight| {
+            let mut listed = data(&after(script), sight).split_off(1);
+            listed.sort();
+            listed
+        };
+        let expected = ["x=1 (old value) S2 S3", "x=2 (saved, not applied yet)", "y=7 () S2 S3"];
+        assert_eq!(listed(&crash, &lines(9)), expected);
+        assert_eq!(listed(&crash, &Sight { is_quiz: true, ..lines(9) }), ["x=1 () S2 S3", "y=7 () S2 S3"]);
+        let expected = ["x=2 (saved, not applied yet)", "y=7 (saved, not applied yet)"];
+        assert_eq!(listed(&format!("{crash}\nkill S2\nkill S3"), &lines(9)), expected);
+    }
+}

@@ -36,7 +36,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example }: &Props) -> Html {
     let ((room_probe, room), (dot_probe, dot)) = (use_measure(), use_measure());
     let (prefix, opened) = (use_state_eq(String::new), use_state_eq(|| None::<Bytes>));
     let lines = count_fitting(room.1, dot.1, 4).max(1);
-    let sight = Sight { lines, prefix: (*prefix).clone(), opened: (*opened).clone() };
+    let sight = Sight { lines, prefix: (*prefix).clone(), opened: (*opened).clone(), is_quiz: *quiz };
     let mut data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
     if *has_example {
         data.mark_example();
@@ -150,8 +150,9 @@ fn dot(line: &DataLine, data: &Data, id: ServerId, class: Option<&'static str>) 
 fn count(line: &DataLine, data: &Data) -> Html {
     let (n, all) = (line.holders.len(), data.groups.concat().len() - data.down.len());
     let text = match n {
+        0 => "0".into(),
         _ if n == all => phrase!("data.held_by.all", n = n).to_string(),
-        ..=MAX_NAMED_HOLDERS => line.holders.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", "),
+        1..=MAX_NAMED_HOLDERS => line.holders.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", "),
         _ => phrase!("data.held_by.some", n = n, all = all).to_string(),
     };
     html! { <td class="count">{ text }</td> }

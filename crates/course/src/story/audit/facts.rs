@@ -12,8 +12,8 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::packet::Body;
 use crate::sim::statement::{ClientId, Ends, Party, Statement};
-use crate::store::decode_command;
 use crate::store::wire::client_and_sequence;
+use crate::store::{Bytes, Command, decode_command};
 use crate::story::trace::label;
 use crate::words;
 
@@ -28,6 +28,8 @@ pub(super) struct Record {
     pub committed_terms: BTreeMap<Index, Term>,
     /// The indexes of the committed writes.
     pub committed_writes: Vec<Index>,
+    /// The keys to which those writes gave a value.
+    pub saved_keys: BTreeSet<Bytes>,
     /// The latest committed configuration; `None` before the first change.
     pub configuration: Option<Configuration>,
     /// The event in which each server was last elected.
@@ -95,9 +97,13 @@ impl Record {
             let (index, payload) = (self.committed, log.get(self.committed).map(|entry| &entry.payload));
             self.committed_terms.extend(log.term(index).map(|term| (index, term)));
             if let Some(Payload::Command(bytes)) = payload
-                && decode_command(bytes).is_ok_and(|(request, _)| !request.command.reads_only())
+                && let Ok((request, _)) = decode_command(bytes)
+                && !request.command.reads_only()
             {
                 self.committed_writes.push(index);
+                if !matches!(request.command, Command::Del { .. }) {
+                    self.saved_keys.insert(request.command.key().to_vec());
+                }
             }
             if let Some(Payload::Configuration(configuration)) = payload {
                 self.configuration = Some(Configuration::clone(configuration));

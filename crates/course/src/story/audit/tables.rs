@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::facts::{Facts, log};
 use super::{Moment, require};
 use crate::raft::{Index, ServerId};
-use crate::store::Store;
+use crate::store::{Bytes, Store};
 use crate::story::data::{Agreement, Data, Sight};
 use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
 use crate::story::saved::Status;
@@ -80,14 +80,22 @@ pub(super) fn check_data(Moment { facts, .. }: &Moment) -> Result<(), String> {
     let lines = data.lines.iter().filter(|line| line.value.is_some());
     let dots = lines.clone().flat_map(|line| line.holders.iter().map(|id| (&line.key[..], *id)));
     require(held.collect::<BTreeSet<_>>() == dots.collect(), || format!("dots of {data:?}"))?;
-    for line in lines {
+    for line in lines.filter(|line| !line.holders.is_empty()) {
         let value = |id: &ServerId| stores[id].get(&line.key).map(|record| &record.value);
         let text = value(&line.holders[0]).and_then(|value| value.string());
         let is_true = line.holders.iter().all(|id| value(id) == value(&line.holders[0]))
             && text.is_none_or(|text| line.value.as_ref().is_some_and(|shown| shown.as_bytes() == &text[..]));
         require(is_true, || format!("wrong value: {line:?}"))?;
     }
+    check_saved_keys(facts, &data)?;
     require(is_verdict_true(facts, &data, &stores), || format!("false: {}", data.verdict))
+}
+
+/// Checks that each key that a saved write has set is listed. The visitor never deletes such a key.
+fn check_saved_keys(facts: &Facts, data: &Data) -> Result<(), String> {
+    let is_listed = |key: &Bytes| data.lines.iter().any(|line| line.key == *key && line.value.is_some());
+    let is_true = !facts.is_commit_known() || facts.record.saved_keys.iter().all(is_listed);
+    require(is_true, || format!("a saved key is missing in {data:?}"))
 }
 
 fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Store>) -> bool {
