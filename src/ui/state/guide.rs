@@ -174,6 +174,9 @@ pub(crate) fn sync(model: &mut Model) {
     if screen.dialog != Some(Dialog::Why) && guide.reason.take().is_some() {
         playback.held = false;
     }
+    if screen.dialog != Some(Dialog::Share) {
+        playback.playing |= std::mem::take(&mut guide.resumes_after_sharing);
+    }
     guide.shows_events &= !playback.playing;
     playback.fast_forwards &= guide.shortens_waits;
     playback.is_scenario = guide.unmodified_scenario().is_some();

@@ -71,6 +71,7 @@ pub(crate) fn describe_copy(done: bool) -> &'static str {
 }
 
 fn show_dialog(model: &mut Model, locks: Locks) {
+    model.guide.resumes_after_sharing |= model.playback.playing && !model.is_live();
     model.playback.playing = false;
     model.window.settle();
     let options = Options { locks, ..Options::default() };

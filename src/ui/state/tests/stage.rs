@@ -3,6 +3,7 @@
 use super::*;
 use crate::story::Action;
 use crate::ui::state::console::editing::Edit;
+use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::stage::{self, answers, menu, queue};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::{Help, StageMsg};
@@ -247,4 +248,16 @@ fn details_opens_the_inspector_in_the_place_of_the_menu() {
     assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
     update(&mut model, Msg::Toggle(Pane::Inspector));
     assert_eq!((labels(&model), model.panes().write()), (None, "inspector".into()));
+}
+
+#[test]
+fn closing_share_resumes_only_a_run_that_was_playing() {
+    for (was_playing, close) in [(true, Msg::CloseDialog), (true, Msg::Escape), (false, Msg::CloseDialog)] {
+        let mut model = settled();
+        model.playback.playing = was_playing;
+        update(&mut model, Msg::Share(ShareMsg::Show));
+        assert!(!model.playback.playing);
+        update(&mut model, close);
+        assert_eq!(model.playback.playing, was_playing);
+    }
 }

@@ -24,6 +24,8 @@ pub(crate) struct Guide {
     pub scenario: Option<OpenScenario>,
     /// The short answer to *Why?*, while it is shown.
     pub reason: Option<Reason>,
+    /// Whether *Share* has paused a simulation, which goes on when that dialog closes.
+    pub resumes_after_sharing: bool,
 }
 
 /// An open scenario, with the run and speed to restore when it closes.
