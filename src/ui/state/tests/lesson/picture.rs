@@ -77,6 +77,7 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
                 for statement in delivery_statements(task) {
                     update(&mut model, Msg::Say(statement));
                 }
+                watch(&mut model);
                 assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
                 solutions.push(task.solution.clone());
             }
