@@ -101,7 +101,7 @@ pub struct Call {
     pub term: Term,
     /// The candidate's last entry, the entry before the new ones, or the snapshot's last one.
     pub position: Option<Position>,
-    /// The pieces of [`Log::entries`] that it carries.
+    /// The pieces of `Log::entries` that it carries.
     pub entries: Option<Range<usize>>,
     pub commit: Option<Index>,
     pub answer: Answer,
