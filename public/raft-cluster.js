@@ -22,9 +22,10 @@
   }
 
   class RaftCluster extends HTMLElement {
-    static observedAttributes = ['scenario', 'link', 'slowed', 'height'];
+    static observedAttributes = ['scenario', 'link', 'slowed', 'height', 'words'];
 
     #frame;
+    // The end of the frame's address: the words, and the fragment.
     #fragment;
     #isReady = false;
     // The requests that wait for the page to load, and the promises of `run` by their numbers.
@@ -97,7 +98,7 @@
     // Shows an empty frame for what the element now names. A frame that only changed its address would add to the history.
     #render() {
       if (!this.isConnected || document.readyState === 'loading') return;
-      const fragment = this.#readFragment();
+      const fragment = (this.getAttribute('words') === 'paper' ? '&words=paper' : '') + this.#readFragment();
       if (fragment !== this.#fragment) {
         if (this.#frame) this.#removeFrame();
         this.#fragment = fragment;

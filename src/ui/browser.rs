@@ -40,10 +40,12 @@ use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::screen::{Preferences, Screen, Theme};
 use crate::ui::state::types::panes::Panes;
+use crate::words::language::current::has_paper_words;
 
 const THEME_KEY: &str = "theme";
 const LETTER_SHORTCUTS_KEY: &str = "letters";
 const INPUT_HISTORY_KEY: &str = "history";
+const WORDS_KEY: &str = "words";
 const PANES_KEY: &str = "panes";
 const DARK_THEME_QUERY: &str = "(prefers-color-scheme: dark)";
 const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
@@ -85,6 +87,34 @@ pub fn startup_input() -> StartupInput {
         embedded,
         fragment: current_fragment(),
     }
+}
+
+/// Returns whether the address asks for the paper's words, or else whether the visitor has chosen them before.
+pub(crate) fn wants_paper_words() -> bool {
+    let query = window().location().search().unwrap_or_default();
+    let is_saved =
+        || !embed::is_requested(&query) && load_setting(WORDS_KEY).is_some_and(|words| words == "paper");
+    embed::requests_paper_words(&query).unwrap_or_else(is_saved)
+}
+
+/// Saves the choice of words. An address that names other words would undo it at a reload, so they are taken out.
+fn save_words(screen: &Screen) {
+    if screen.wants_paper_words == wants_paper_words() {
+        return;
+    }
+    save_setting(WORDS_KEY, if screen.wants_paper_words { "paper" } else { "everyday" });
+    if let Ok(url) = window().location().href().and_then(|address| web_sys::Url::new(&address)) {
+        url.search_params().delete("words");
+        // A sandboxed iframe may refuse, which is harmless.
+        let _ = window()
+            .history()
+            .and_then(|it| it.replace_state_with_url(&JsValue::NULL, "", Some(&url.href())));
+    }
+}
+
+/// Returns the page's address as it is shared, without a fragment.
+pub(crate) fn shared_url() -> String {
+    embed::shared_url(&window().location().href().unwrap_or_default(), has_paper_words())
 }
 
 /// Returns whether an input method takes a key. Safari ends the composition before it reports Enter, and then only the
@@ -130,6 +160,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         SideEffect::KeepLook => {
             save_setting(THEME_KEY, model.screen.look.theme.name());
             save_setting(LETTER_SHORTCUTS_KEY, letter_shortcuts_value(&model.screen));
+            save_words(&model.screen);
         }
         SideEffect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
         SideEffect::KeepHistory => save_setting(INPUT_HISTORY_KEY, &model.talk.history.join("\n")),
@@ -294,8 +325,7 @@ fn on_hover(name: &'static str, send: Callback<Msg>) -> EventListener {
 
 /// Copies the page's URL with `fragment`, or an `<iframe>` of that URL if `frame` gives a size.
 fn copy_page_url(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>) {
-    let whole = window().location().href().unwrap_or_default();
-    let page = embed::base_url(&whole);
+    let page = &shared_url();
     let text = match frame {
         Some(size) => embed::snippet(page, fragment, size),
         None => format!("{page}{fragment}"),

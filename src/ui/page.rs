@@ -44,6 +44,7 @@ use crate::ui::state::types::live::{LiveMsg, Tracking};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::update::update;
 use crate::ui::view;
+use crate::words::language::current::{has_paper_words, select_paper_words};
 
 pub struct App {
     model: Model,
@@ -141,6 +142,8 @@ impl Component for App {
         let link = ctx.link().clone();
         let left = Callback::from(move |()| link.get_component().iter().for_each(|app| app.leave()));
         let mut model = Model::new(browser::startup_input());
+        model.screen.wants_paper_words = browser::wants_paper_words();
+        select_paper_words(model.screen.wants_paper_words);
         model.stopwatch = browser::live::page_time_ms;
         model.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
         browser::apply_preferences(&model.screen);
@@ -213,6 +216,13 @@ impl Component for App {
         let passes = matches!(msg, Msg::Tick(_) | Msg::Drag(_) | Msg::Live(LiveMsg::More(_)));
         let is_asked = matches!(msg, Msg::Notes(presenter::PresenterMsg::Tell));
         changed |= update(&mut self.model, msg);
+        // While a lesson loads, its words aren't known yet.
+        if self.model.learning.link.is_none()
+            || self.model.learning.lesson.is_some()
+            || self.model.learning.sheet.is_some()
+        {
+            select_paper_words(self.model.has_paper_words());
+        }
         let is_moving = passes && self.model.needs_frames() && self.frames.clock.is_none();
         changed = self.update_ring(is_moving, changed);
         if let Some(notes_sender) = &mut self.notes_sender {
@@ -242,16 +252,18 @@ impl Component for App {
         class.push(
             self.model.live.as_ref().filter(|live| live.tracking == Tracking::Soon).map(|_| "awaits-live"),
         );
+        let words = if has_paper_words() { "paper" } else { "everyday" };
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>
-            <div {class} data-panel={self.model.screen.panel.name()}>
+            // Components keep their texts until their properties change, so other words need new components.
+            <><div key={words} {class} data-panel={self.model.screen.panel.name()} data-words={words}>
                 { definitions() }
                 { self.outer_regions.before.clone() }
                 { self.outer_regions.live_bar.clone().unwrap_or_default() }
                 { self.stage() }
                 { self.outer_regions.after.clone() }
                 { self.outer_regions.time.clone() }
-            </div>
+            </div></>
             </ContextProvider<Motion>>
         }
     }

@@ -19,7 +19,7 @@ const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/announ
     ui/view/lesson/bar ui/view/lesson/list ui/view/lesson/review ui/view/lesson/sequence ui/view/lesson/task";
 
 /// The literals that only look like texts: keys, commands, CSS, and parts of messages that the code looks for.
-const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|Raftarium|help|unknown statement|; did you mean )$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|transfer) ([{\[]|$)|^(btn|on mono|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
+const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|AppendEntries|RequestVote|Raftarium|help|remove leader|unknown statement|; did you mean )$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|transfer) ([{\[]|$)|^(btn|on mono|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
 fn files(path: &Path) -> Vec<PathBuf> {
     let inside = fs::read_dir(path).into_iter().flatten().map(|it| it.unwrap().path().with_extension(""));

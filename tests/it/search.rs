@@ -56,6 +56,16 @@ fn counterexamples_are_at_most_twice_the_minimum_length() {
     check("change-after-own-commit", 12, 5);
 }
 
+/// Both need a snapshot that later entries overtake. The seed and the budget are the page's.
+#[test]
+fn the_rules_about_late_snapshots_are_broken_too() {
+    for rule in ["keep-log-behind-snapshot", "ignore-old-snapshot"] {
+        let found = first_counterexample(Task { seed: 1, budget: 20_000, ..task(rule) }, 40);
+        let script = Script::parse(&found.unwrap_or_else(|| panic!("{rule} stands")).script()).unwrap();
+        assert!(run(&script, &mut NoObserver).is_fine(), "{rule}");
+    }
+}
+
 /// As a recording, a counterexample takes time and ends with the same violation.
 #[test]
 fn a_counterexample_replays_as_a_recording() {

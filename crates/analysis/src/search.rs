@@ -81,6 +81,11 @@ impl Task {
         guarded.or(self.target) == Some(Invariant::Linearizability)
     }
 
+    /// Whether the rule only matters for a snapshot that arrives after later entries.
+    fn needs_late_snapshot(&self) -> bool {
+        matches!(self.rule, Some(Rule::KeepLogBehindSnapshot | Rule::IgnoreOldSnapshot))
+    }
+
     /// Whether the rule only matters with leases.
     fn needs_lease(&self) -> bool {
         matches!(self.rule, Some(Rule::LeaseWithinTimeout | Rule::TransferEndsLease))

@@ -34,13 +34,15 @@ mod scene;
 pub mod sides;
 mod standing;
 mod trace;
+#[doc(hidden)] // internal
+pub mod voters;
 mod writes;
 
 #[doc(hidden)] // internal
 pub use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
 #[doc(hidden)] // internal
-pub use action::{describe_revival, describe_side, redirect_write};
+pub use action::{describe_revival, describe_side, redirect_write, write_after};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
 pub use next::{Step, Suggestion, TriedActions, next};

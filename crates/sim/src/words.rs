@@ -37,6 +37,8 @@ pub use client::{answer, payload};
 #[doc(hidden)] // internal
 pub use grammar::count_letters;
 pub use grammar::{format_list, format_time, span};
+#[doc(hidden)] // internal
+pub use message::describe_message;
 pub use message::{contents, message_label};
 pub use stability::{Concern, concerns, concerns_for_settings};
 pub use status::{

@@ -53,7 +53,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
     let palette = palette::for_theme(model.screen.is_dark());
     let capture = |view| page::capture_drawing(&document(), view);
     let drawing = match view == View::Stage {
-        true => capture(View::Ring).map(|ring| picture::stage::drawing(&ring, &model.frame, palette)),
+        true => capture(View::Ring).map(|ring| picture::stage::drawing(&ring, model, palette)),
         false => picture::drawing(model, view, palette).or_else(|| capture(view)),
     };
     let Some(drawing) = drawing else {

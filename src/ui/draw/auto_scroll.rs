@@ -3,21 +3,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use crate::ui::draw::measure::use_size;
 use crate::ui::draw::motion::AnimatedStyle;
-
-/// The direction in which a box grows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Axis {
-    /// Columns are added at the right.
-    Right,
-    /// Lines are added at the bottom.
-    Down,
-}
 
 /// What to attach to an element to make it auto-scroll.
 pub struct AutoScroll {
@@ -38,53 +28,43 @@ struct ScrollState {
 
 impl ScrollState {
     /// Scrolls to the end unless the reader has scrolled away.
-    fn auto_scroll(&mut self, axis: Axis, element: &Element) {
+    fn auto_scroll(&mut self, element: &Element) {
         // When old content goes, the browser's anchoring scrolls the box, which would look like the reader's doing.
         let anchoring = if self.is_scrolled_away { "auto" } else { "none" };
         AnimatedStyle::new(element.clone(), "overflow-anchor").set(anchoring.into());
         if !self.is_scrolled_away {
-            go_to_end(axis, element);
+            go_to_end(element);
         }
-        self.position = Some(scroll_position(axis, element));
+        self.position = Some(element.scroll_top());
     }
 
     /// Forgets where the reader has scrolled to, and scrolls to the end.
-    fn return_to_end(&mut self, axis: Axis, element: &Element) {
+    fn return_to_end(&mut self, element: &Element) {
         self.is_scrolled_away = false;
         if is_shown(element) {
             element.set_scroll_top(0);
-            self.auto_scroll(axis, element);
+            self.auto_scroll(element);
         }
     }
 
     /// Handles a scroll event. Ignores those caused by auto-scrolling or by hiding the box.
-    fn on_scroll(&mut self, axis: Axis, element: &Element) {
-        if self
-            .position
-            .is_some_and(|position| self.is_scrolled_away || position != scroll_position(axis, element))
-        {
-            self.is_scrolled_away = !is_at_end(axis, element);
+    fn on_scroll(&mut self, element: &Element) {
+        if self.position.is_some_and(|position| self.is_scrolled_away || position != element.scroll_top()) {
+            self.is_scrolled_away = !is_at_end(element);
         }
     }
 }
 
-/// Scrolls a box to its end when `content` changes. After each scroll or resize, `on_scrolled` receives the box and
-/// whether it is at its end.
+/// Scrolls a box to its end when `content` changes.
 #[hook]
-pub fn use_auto_scroll<T: PartialEq + 'static>(
-    axis: Axis,
-    content: T,
-    on_scrolled: Callback<(Element, bool)>,
-) -> AutoScroll {
+pub fn use_auto_scroll<T: PartialEq + 'static>(content: T) -> AutoScroll {
     let reader = use_mut_ref(ScrollState::default);
-    let node = use_scroll_on_resize(axis, reader.clone(), on_scrolled.clone());
+    let node = use_scroll_on_resize(reader.clone());
     let onscroll = {
         let (node, reader) = (node.clone(), reader.clone());
         Callback::from(move |_: Event| {
             if let Some(element) = node.cast::<Element>().filter(is_shown) {
-                reader.borrow_mut().on_scroll(axis, &element);
-                let at_end = !reader.borrow().is_scrolled_away;
-                on_scrolled.emit((element, at_end));
+                reader.borrow_mut().on_scroll(&element);
             }
         })
     };
@@ -92,14 +72,14 @@ pub fn use_auto_scroll<T: PartialEq + 'static>(
         let (node, reader) = (node.clone(), reader.clone());
         Callback::from(move |()| {
             if let Some(element) = node.cast::<Element>() {
-                reader.borrow_mut().return_to_end(axis, &element);
+                reader.borrow_mut().return_to_end(&element);
             }
         })
     };
     let target = node.clone();
     use_effect_with(content, move |_| {
         if let Some(element) = target.cast::<Element>().filter(is_shown) {
-            reader.borrow_mut().auto_scroll(axis, &element);
+            reader.borrow_mut().auto_scroll(&element);
         }
     });
     AutoScroll { node, onscroll, return_to_end }
@@ -107,11 +87,7 @@ pub fn use_auto_scroll<T: PartialEq + 'static>(
 
 /// Keeps a box at its end when it is resized.
 #[hook]
-fn use_scroll_on_resize(
-    axis: Axis,
-    reader: Rc<RefCell<ScrollState>>,
-    on_scrolled: Callback<(Element, bool)>,
-) -> NodeRef {
+fn use_scroll_on_resize(reader: Rc<RefCell<ScrollState>>) -> NodeRef {
     let own = use_mut_ref(NodeRef::default);
     let there = own.clone();
     let node = use_size(Callback::from(move |_| {
@@ -119,9 +95,7 @@ fn use_scroll_on_resize(
             reader.borrow_mut().position = None;
             return;
         };
-        reader.borrow_mut().auto_scroll(axis, &element);
-        let at_end = !reader.borrow().is_scrolled_away;
-        on_scrolled.emit((element, at_end));
+        reader.borrow_mut().auto_scroll(&element);
     }));
     own.replace(node.clone());
     node
@@ -131,48 +105,22 @@ fn is_shown(element: &Element) -> bool {
     element.client_width() > 0
 }
 
-fn scroll_position(axis: Axis, element: &Element) -> i32 {
-    match axis {
-        Axis::Right => element.scroll_left(),
-        Axis::Down => element.scroll_top(),
-    }
+fn is_at_end(element: &Element) -> bool {
+    element.scroll_top() + element.client_height() + 8 >= content_end(element)
 }
 
-fn is_at_end(axis: Axis, element: &Element) -> bool {
-    let seen = match axis {
-        Axis::Right => element.client_width(),
-        Axis::Down => element.client_height(),
-    };
-    scroll_position(axis, element) + seen + 8 >= content_end(axis, element)
+/// Never scrolls up, because the reader may be in the middle of a long help text.
+fn go_to_end(element: &Element) {
+    element.set_scroll_top(element.scroll_top().max(content_end(element) - element.client_height()));
 }
 
-fn go_to_end(axis: Axis, element: &Element) {
-    match axis {
-        Axis::Right => element.set_scroll_left(content_end(axis, element) - element.client_width()),
-        // Never scroll up, because the reader may be in the middle of a long help text.
-        Axis::Down => element
-            .set_scroll_top(element.scroll_top().max(content_end(axis, element) - element.client_height())),
-    }
-}
-
-/// Returns the end of the content: the column marked `data-end`, or the bottom. A long text that is marked
-/// `data-beginning` is shown from there.
-fn content_end(axis: Axis, element: &Element) -> i32 {
-    let marked = || element.query_selector("[data-end]").ok()??.dyn_into::<HtmlElement>().ok();
-    match axis {
-        Axis::Right => {
-            let whole = element.scroll_width();
-            // Offsets are relative to another element and can exceed the scroll width.
-            marked().map_or(whole, |end| whole.min(end.offset_left() + end.offset_width()))
-        }
-        Axis::Down => {
-            let top = |element: &Element| element.get_bounding_client_rect().top() as i32;
-            let text = element.query_selector("[data-beginning]").ok().flatten();
-            let begins = text.map(|text| element.scroll_top() + top(&text) - top(element));
-            let whole = element.scroll_height();
-            begins.map_or(whole, |begins| whole.min(begins + element.client_height()))
-        }
-    }
+/// Returns the bottom of the content. A long text that is marked `data-beginning` is shown from there.
+fn content_end(element: &Element) -> i32 {
+    let top = |element: &Element| element.get_bounding_client_rect().top() as i32;
+    let text = element.query_selector("[data-beginning]").ok().flatten();
+    let begins = text.map(|text| element.scroll_top() + top(&text) - top(element));
+    let whole = element.scroll_height();
+    begins.map_or(whole, |begins| whole.min(begins + element.client_height()))
 }
 
 /// Scrolls the row with this id into view.

@@ -29,7 +29,11 @@ use crate::ui::view::stage::data::DataSheet;
 use crate::ui::view::stage::{field, mark_pointed_key};
 use crate::ui::view::transport::{PlaybackButtons, branch_button, clock_and_slowdown};
 use crate::ui::view::{self, embed, health, notice};
+use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
+
+/// The number of servers above which the history is higher.
+const MAX_LOW_HISTORY_LANES: usize = 5;
 
 /// The parts of the stage that describe the whole cluster, as they were drawn last.
 #[derive(Default)]
@@ -53,6 +57,7 @@ impl App {
         let (screen, panes, in_lesson) = (&model.screen, model.panes(), model.learning.link.is_some());
         let is_pinned = screen.open.has(Pane::Inspector) && !screen.folded && model.is_workbench();
         let is_empty = |machine| cells::log(machine).last_index().0 == 0;
+        let subject = lesson::subject::of(model);
         let classes = [
             ("app", true),
             ("has-console", panes.has(Pane::Console)),
@@ -71,6 +76,9 @@ impl App {
             ("is-modified", is_modified(&model.frame.cluster)),
             ("teaches", in_lesson),
             ("no-entries", in_lesson && model.frame.cluster.machines.values().all(is_empty)),
+            ("has-many-lanes", model.frame.cluster.machines.len() > MAX_LOW_HISTORY_LANES),
+            ("about-logs", subject.has_logs),
+            ("without-data", !subject.has_data),
             ("has-task", model.learning.task().is_some()),
             ("quiz", model.learning.is_asking()),
             ("hectic", model.min_visible_flight().0 > 0 && !model.frame.cluster.loads.is_empty()),
@@ -104,7 +112,7 @@ impl App {
         let open = model.screen.dialog;
         let server = model.selected_server().filter(|id| model.selection == Some(Selection::Server(*id)));
         let portrait = server
-            .filter(|_| panes.has(Pane::Inspector) && !model.is_workbench())
+            .filter(|_| panes.has(Pane::Inspector) && !model.has_paper_words() && !model.is_workbench())
             .map(|id| story::portrait(&model.frame.cluster, model.player.events(), id));
         html! {
             <>
@@ -113,7 +121,7 @@ impl App {
                         <Inspector moment={self.moment()} trails={model.trails.clone()} selection={model.selection}
                             asked={model.asked.clone()} {portrait} send={send.clone()} />
                     }
-                    if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={model.is_plain()} /> }
+                    if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={!has_paper_words()} /> }
                 </div>
                 <Dialogs {open} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look}
                     branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()}
@@ -192,7 +200,7 @@ impl App {
                     <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
                         say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
                         lost={self.ring.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
-                        plain={model.is_plain()} quiz={model.learning.is_asking()} {suggestion}
+                        plain={!has_paper_words()} quiz={model.learning.is_asking()} {suggestion}
                         playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
                         picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
                         next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} />
@@ -213,8 +221,9 @@ impl App {
             <>
                 <div class={classes!("store", model.has_stage_field().then_some("has-field"))} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                     { field::view(model, send) }
-                    <Logs moment={self.moment()} selection={model.selection} plain={model.is_plain()} {quiz} send={send.clone()} />
-                    <DataSheet moment={self.moment()} {quiz} has_example={guide::begins_with_idle_write(model)} />
+                    <Logs moment={self.moment()} selection={model.selection} plain={!has_paper_words()} {quiz} send={send.clone()} />
+                    <DataSheet moment={self.moment()} {quiz} has_example={guide::begins_with_idle_write(model)}
+                        is_brief={!lesson::subject::of(model).has_data} />
                 </div>
                 { vertical::view(model, &self.send) }
             </>

@@ -37,6 +37,7 @@ pub(crate) fn run_button_action(model: &mut Model, action: Action) {
 
 /// Fits a button to the side that the user has chosen, and to a lesson's task.
 pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
+    let offer = story::write_after(&model.stage.queue, offer);
     fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target))
 }
 
@@ -197,7 +198,8 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     let is_untouched =
         model.learning.is_staged() && model.learning.task().is_some() && at.shown && at.actions == 0;
     // The plain headlines assume that all of Raft's rules are on.
-    let is_expert = (model.is_workbench() && !is_untouched) || model.frame.cluster.rules.are_modified();
+    let is_expert =
+        (model.learning.link.is_some() && !is_untouched) || model.frame.cluster.rules.are_modified();
     let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event;
     let is_alarm = shown.broken && model.guide.unmodified_scenario().is_none();
     // The sentence about an event might answer a lesson's question.

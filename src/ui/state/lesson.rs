@@ -27,6 +27,7 @@ pub(crate) mod review;
 pub mod show;
 pub mod stage;
 pub mod steps;
+pub(crate) mod subject;
 pub mod sync;
 pub(crate) mod update;
 

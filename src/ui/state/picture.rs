@@ -68,7 +68,7 @@ impl Title {
 /// Draws a view from the model. Returns `None` for views that are copied from the page.
 pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
-        View::Logs => Some(logs::drawing(&model.frame.cluster, palette)),
+        View::Logs => Some(logs::drawing_in_words(&model.frame.cluster, palette, model.has_paper_words())),
         View::Figures => Some(charts::drawing(&model.frame.figures.up_to(model.now), None, palette)),
         View::Figure(name) => {
             Some(charts::drawing(&model.frame.figures.up_to(model.now), Some(name), palette))
@@ -179,15 +179,10 @@ mod tests {
     fn the_picture_for_slides_has_ring_log_and_data() {
         let model = model(&["run until leader within 5s", "SET x \"<&>\"", "run 500ms", "kill S2"]);
         let ring = Drawing { marks: "<g>ring</g>".into(), width: 700.0, height: 400.0 };
-        let drawn = stage::drawing(&ring, &model.frame, &palette::LIGHT);
+        let drawn = stage::drawing(&ring, &model, &palette::LIGHT);
         assert_standalone_svg(&svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, ""));
-        for part in [
-            ">ring<",
-            ">Log<",
-            ">x=&lt;&amp;&gt;<",
-            ">All four running servers agree<",
-            ">x = &lt;&amp;&gt;<",
-        ] {
+        for part in [">ring<", ">Log<", ">index<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
+        {
             assert!(drawn.marks.contains(part), "{part} in {}", drawn.marks);
         }
         assert_eq!(drawn.marks.matches(&format!(r#"r="6" fill="{}""#, palette::LIGHT.ink)).count(), 4);

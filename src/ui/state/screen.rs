@@ -16,15 +16,20 @@ impl Model {
     pub(crate) fn panes(&self) -> Panes {
         let screen = &self.screen;
         let mut panes = screen.open;
-        let inspects =
-            self.asked.is_some() || (self.selection.is_some() && !screen.present && !self.has_menu());
+        let inspects = self.asked.is_some()
+            || match self.selection {
+                Some(Selection::Message(_)) => true,
+                Some(Selection::Server(_)) if self.has_paper_words() => true,
+                selection => selection.is_some() && !screen.present && !self.has_menu(),
+            };
         panes.set(
             Pane::Inspector,
             (panes.has(Pane::Inspector) || inspects) && !screen.folded && !screen.embedded,
         );
         panes.set(Pane::Console, panes.has(Pane::Console) && !screen.folded);
         if self.has_lesson_history() {
-            panes.set(Pane::History, screen.lesson_history.unwrap_or(!self.learning.is_for_beginners()));
+            let has_room = || !self.learning.is_for_beginners() && !lesson::subject::of(self).has_logs;
+            panes.set(Pane::History, screen.lesson_history.unwrap_or_else(has_room));
         }
         panes
     }
@@ -50,16 +55,18 @@ impl Model {
         !has_console && self.learning.link.is_none() && !self.screen.embedded
     }
 
-    /// Returns whether ring and log use everyday words and marks.
-    pub(crate) fn is_plain(&self) -> bool {
-        !self.is_workbench() || self.learning.is_for_beginners()
+    /// Returns whether the page uses the paper's words: by the switch, or in a lesson that isn't for beginners.
+    pub(crate) fn has_paper_words(&self) -> bool {
+        let learning = &self.learning;
+        let is_chosen_by_lesson = learning.link.is_some() && !learning.is_lesson_for_beginners();
+        self.screen.wants_paper_words || is_chosen_by_lesson && !self.screen.overrules_lessons
     }
 
     fn has_lesson_history(&self) -> bool {
         self.learning.link.is_some() && !self.screen.present
     }
 
-    /// Returns whether to use the dense layout, with smaller type and Raft's terminology: in a lesson, or with two or
+    /// Returns whether to use the dense layout, with smaller type: in a lesson, or with two or
     /// more panes open.
     pub(crate) fn is_workbench(&self) -> bool {
         self.learning.link.is_some()
@@ -142,6 +149,15 @@ pub(crate) fn on_dialog_closed(model: &mut Model, dialog: Dialog) {
 pub(crate) fn toggle_presenting(model: &mut Model) {
     model.screen.set_presenting(!model.screen.present);
     model.errands.push(SideEffect::Paint);
+}
+
+/// Switches between the paper's words and everyday ones.
+pub(crate) fn toggle_paper_words(model: &mut Model) {
+    let wants = !model.has_paper_words();
+    let screen = &mut model.screen;
+    (screen.wants_paper_words, screen.overrules_lessons) = (wants, !wants && model.learning.link.is_some());
+    screen.dialog = None;
+    model.errands.push(SideEffect::KeepLook);
 }
 
 /// Makes a light page dark, and a dark one light.

@@ -12,15 +12,22 @@ use std::rc::Rc;
 
 use crate::raft::ServerId;
 use crate::script::{self, Line};
+use crate::sim::settings::Setting;
+use crate::sim::statement::Statement;
 use crate::story::saved::highest_index;
 use crate::story::sides::{is_gone, sides};
+use crate::story::{self, Action, Scene};
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
+use crate::ui::state::guide;
+use crate::ui::state::lesson::place::AnswerState;
 use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::screen;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::words;
+use crate::words::language::phrase;
 
 /// The beginning of the command that stores the visitor's name.
 const NAME_COMMAND: &str = "SET name ";
@@ -48,6 +55,27 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
     model.has_stage_field() && !model.is_workbench() && model.guide.unmodified_scenario().is_none()
 }
 
+/// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
+/// `None` otherwise, and where a lesson, a scenario or a script leads the way.
+pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
+    let (learning, cluster) = (&model.learning, &model.frame.cluster);
+    let is_led =
+        model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || model.stepping.is_some();
+    if is_led || model.screen.embedded || model.live.is_some() {
+        None
+    } else if model.now < model.latest && learning.link.is_none() {
+        Some((phrase!("stage.back_to_now").text(), Msg::Latest))
+    } else {
+        // In a step, the learner improvises once its question is answered and its leader is gone.
+        let is_improvising =
+            matches!(learning.at.answer, AnswerState::Told(..)) && !model.guide.is_untouched();
+        let lacks_timers = !cluster.settings.timers && Scene::of(cluster).working_leader().is_none();
+        let start = Msg::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]);
+        (lacks_timers && (!learning.is_staged() || is_improvising))
+            .then(|| (phrase!("stage.start_timers").text(), start))
+    }
+}
+
 /// Handles an action on the stage.
 pub(crate) fn update(model: &mut Model, msg: StageMsg) {
     match msg {
@@ -73,6 +101,16 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             model.stage.asks_name = true;
         }
         StageMsg::Target(leader) => model.stage.target = Some(leader),
+        StageMsg::SwitchWords => screen::toggle_paper_words(model),
+    }
+}
+
+/// Runs the action of one of the three buttons. Presses of *Write* keep their order.
+pub(crate) fn press_button(model: &mut Model, action: Action) {
+    let offer = guide::adapt_offer(model, story::offer(&model.frame.cluster, action));
+    match offer.statements.first().is_some_and(|first| queue::defer_write(model, first)) {
+        true => guide::resume(model),
+        false => guide::run_button_action(model, action),
     }
 }
 

@@ -22,6 +22,7 @@ pub(crate) mod specimens;
 mod stage;
 pub(crate) mod transcript;
 mod typing;
+mod visits;
 
 use std::rc::Rc;
 

@@ -252,7 +252,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Look(look) => screen::apply_preferences(model, look),
         Msg::DarkSystem(dark) => model.screen.dark_system = dark,
         Msg::Escape => screen::escape(model),
-        Msg::Act(action) => guide::run_button_action(model, action),
+        Msg::Act(action) => stage::press_button(model, action),
         Msg::StartOver => guide::start_over(model),
         Msg::LeaveScenario => scenario::leave(model),
         Msg::SkipToNote => notes::skip(model),

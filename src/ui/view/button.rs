@@ -4,6 +4,9 @@ use yew::prelude::*;
 
 use crate::ui::state::keys::tooltip;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::types::stage::StageMsg;
+use crate::words::language::current::has_paper_words;
+use crate::words::language::phrase;
 
 /// Returns a click handler that sends the message.
 pub(crate) fn send_on_click(msg: Msg, send: &Callback<Msg>) -> Callback<MouseEvent> {
@@ -25,4 +28,14 @@ pub(crate) fn icon_button(
 ) -> Html {
     let title = tooltip(name, &msg);
     html! { <button {class} aria-label={name} {title} onclick={send_on_click(msg, send)}>{ icon }</button> }
+}
+
+/// Draws the switch for the paper's words.
+pub(crate) fn words_switch(class: &'static str, send: &Callback<Msg>) -> Html {
+    let onclick = send_on_click(Msg::Stage(StageMsg::SwitchWords), send);
+    html! {
+        <button {class} role="switch" aria-checked={has_paper_words().to_string()} title={phrase!("words.paper.hint").text()} {onclick}>
+            <i class="switch"></i>{ phrase!("words.paper").text() }
+        </button>
+    }
 }

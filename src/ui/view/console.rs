@@ -9,7 +9,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::ui::base::clock;
-use crate::ui::draw::auto_scroll::{Axis, use_auto_scroll};
+use crate::ui::draw::auto_scroll::use_auto_scroll;
 use crate::ui::state::console::editing::Edit;
 use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::console::state::line::{ErrorSpan, Line, LineContent};
@@ -34,7 +34,7 @@ impl PartialEq for Props {
 #[component]
 pub fn Console(props: &Props) -> Html {
     let Props { talk, send } = props;
-    let follow = use_auto_scroll(Axis::Down, (talk.gone, talk.lines.clone()), Callback::noop());
+    let follow = use_auto_scroll((talk.gone, talk.lines.clone()));
     let return_to_end = follow.return_to_end;
     use_effect_with(last_entered_line(talk), move |_| return_to_end.emit(()));
     let draw_line = |(index, line): (usize, &Line)| {

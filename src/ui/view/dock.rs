@@ -9,7 +9,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Panel;
 use crate::ui::state::time::notes::Slide;
 use crate::ui::state::types::panes::{Pane, Panes};
-use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::button::{button, icon_button, send_on_click, words_switch};
 use crate::words::language::phrase;
 
 /// The open panes, whose buttons appear pressed.
@@ -70,6 +70,7 @@ pub(crate) fn presenter(slide: &Slide, has_history: bool, send: &Callback<Msg>) 
             if slide.count > 0 { <span>{ phrase!("dock.slide", n = slide.number + 1, all = slide.count + 1).to_string() }</span> }
             { button("btn page", phrase!("dock.back").text(), Msg::Page(Direction::Back), send) }
             { button("btn page primary", phrase!("dock.next").text(), Msg::Page(Direction::Onward), send) }
+            { words_switch("btn plain", send) }
             { tab(label(Pane::History), has_history, Msg::Toggle(Pane::History), send) }
             { button("btn plain", phrase!("dock.start_over").text(), Msg::StartOver, send) }
             { icon_button("btn plain", icons::close(), phrase!("dock.end_presenting").text(), Msg::Present, send) }

@@ -2,14 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::run::embed::{base_url, without_embed_option};
+use crate::ui::state::run::embed::without_embed_option;
 use crate::words::language::phrase;
 
 /// Renders a link that opens the full page in a new tab.
 pub fn full_page_link() -> Html {
     let address = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     let fragment = address.find('#').map_or("", |at| &address[at..]);
-    let whole = format!("{}{}", base_url(&address), without_embed_option(fragment));
+    let whole = format!("{}{}", crate::ui::browser::shared_url(), without_embed_option(fragment));
     html! {
         <a class="btn plain whole" href={whole} target="_blank" rel="noopener" title={phrase!("embed.open_raftarium").text()}>
             { "Raftarium" }<span aria-hidden="true">{ "↗" }</span>

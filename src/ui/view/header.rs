@@ -11,7 +11,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::screen::Dialog;
-use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::button::{button, icon_button, send_on_click, words_switch};
 use crate::words;
 use crate::words::language::{phrase, translate};
 
@@ -76,7 +76,7 @@ pub(crate) fn menu(send: &Callback<Msg>) -> Html {
         (phrase!("top.appearance_shortcuts").text(), Msg::Show(Dialog::Look)),
         (phrase!("top.about_raftarium").text(), Msg::Show(Dialog::About)),
     ];
-    html! { <div class="main-menu">{ for items.into_iter().map(|(text, msg)| button("btn", text, msg, send)) }<languages::Languages /></div> }
+    html! { <div class="main-menu">{ for items.into_iter().map(|(text, msg)| button("btn", text, msg, send)) }{ words_switch("btn", send) }<languages::Languages /></div> }
 }
 
 /// Returns whether a rule of the protocol is off.

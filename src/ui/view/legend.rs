@@ -11,12 +11,13 @@ use crate::story::sides::sides;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::geometry::{Point, Scale};
 use crate::ui::draw::glyph::hue;
+use crate::ui::draw::glyph::link::CUT_CROSS;
 use crate::ui::draw::glyph::message::{append_reply_shape, heartbeat, reply_pill, request_pill, value_box};
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::state::picture::cells::{Stored, Table, VisibleColumns};
-use crate::ui::view::logs::row::crown;
+use crate::ui::view::logs::row::{POINTERS, crown};
 use crate::words;
 use crate::words::language::phrase;
 
@@ -101,6 +102,7 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
     let pointer = |class: &'static str| html! { <i {class}></i> };
     let running = |role| server(role, StateMark::Running, None);
     let votes = Votes { got: 1, needed: 2, voters: 3, pre: false };
+    let asks = if plain { phrase!("legend.asks_vote").text() } else { "RequestVote" };
     match topic {
         Topic::Timer => vec![
             (running(RoleMark::Follower), phrase!("legend.time_until").text()),
@@ -114,7 +116,7 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         ],
         Topic::Election => vec![
             (running(RoleMark::Candidate(votes)), phrase!("role.candidate").text()),
-            (drawing(request_pill(phrase!("pill.vote").text(), None)), phrase!("legend.asks_vote").text()),
+            (drawing(request_pill(phrase!("pill.vote").text(), None)), asks),
             (drawing(reply_pill(phrase!("pill.yes").text(), None)), phrase!("legend.gives_vote").text()),
         ],
         Topic::Learner => vec![(running(RoleMark::Learner), phrase!("legend.learner_no").text())],
@@ -129,15 +131,16 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
             (entry("committed"), phrase!("legend.saved_committed").text()),
             (entry("applied"), phrase!("legend.saved_applied").text()),
         ],
-        Topic::Noop => vec![(
-            html! { <span class="entry">{ if plain { crown() } else { "∅".into() } }</span> },
-            phrase!("legend.leaders_first").text(),
-        )],
-        Topic::Bookkeeping => vec![(pointer("next"), "nextIndex"), (pointer("match"), "matchIndex")],
-        Topic::Conflict => vec![(entry("stored conflict"), phrase!("legend.differs_from").text())],
+        Topic::Noop => {
+            vec![(html! { <span class="entry">{ crown() }</span> }, phrase!("legend.leaders_first").text())]
+        }
+        Topic::Bookkeeping => POINTERS.iter().map(|(class, name)| (pointer(class), *name)).collect(),
+        Topic::Conflict => {
+            vec![(html! { <b class="differs">{ "≠" }</b> }, phrase!("legend.differs_from").text())]
+        }
         Topic::Snapshot => vec![(entry("compacted"), phrase!("legend.snapshot").text())],
         Topic::Cut => vec![(
-            drawing(html! { <path class="ink-line" d="M-3-9V9M3-9V9" stroke-width="2.4" /> }),
+            drawing(html! { <path class="ink-line" d={CUT_CROSS} stroke-width="2.4" /> }),
             phrase!("legend.cut_link").text(),
         )],
         Topic::Wall => vec![(html! { <span class="bricks"></span> }, phrase!("legend.no_message").text())],

@@ -246,7 +246,7 @@ fn challenge(props: &Props) -> Html {
             } else {
                 <h2 tabindex="-1">{ &sheet.challenge.title }</h2>
             }
-            { prose(&sheet.html) }
+            if learning.has_ended_plan() { { bar::plan_summary() } } else { { prose(&sheet.html) } }
             if learning.at.away && !is_step { { return_prompt(props) } } else { { task } }
             if !is_step { { playback_controls(props) } }
         </div>

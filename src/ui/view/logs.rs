@@ -1,37 +1,27 @@
-//! The logs: a table with a row for each server and a column for each index.
+//! The logs: a table with a row for each server and a column for each index. [`LogTable`] decides what fits.
 //!
 //! An entry is striped until it is saved, outlined until its server applies it, and then solid.
 
 pub(crate) mod row;
 
-use std::iter::once;
-
-use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
-use crate::story::saved::SavedEntries;
-use crate::story::sides::{Side, sides};
+use crate::story::log::{Column, LogCell, LogGroup, LogTable, Room};
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
-use crate::ui::draw::auto_scroll::{Axis, use_auto_scroll};
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::cells::{Columns, Row, Table, VisibleColumns};
-use crate::ui::view::logs::row::LogRow;
-use crate::ui::view::stage::log::Log;
-use crate::words;
+use crate::ui::view::stage::{count_fitting, use_measure};
 use crate::words::language::phrase;
 
-/// The measured box of the table.
-#[derive(Clone, Copy, PartialEq)]
-struct Viewport {
-    visible: VisibleColumns,
-    /// The number of columns that fill it.
-    columns: u64,
-}
+/// The width of a table that isn't measured, in characters, and that of a character, in pixels.
+const DEFAULT_LETTERS: usize = 80;
+const DEFAULT_LETTER_WIDTH: f64 = 8.0;
+/// The number of characters by which a square may grow.
+const MAX_STRETCH: f64 = 1.6;
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -53,172 +43,164 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// Draws the log table.
+/// Draws the logs. The stylesheet sizes two probes: all the room that they may take, and one character of the lowest row.
 #[component]
-pub fn Logs(props: &Props) -> Html {
-    let Props { moment, selection, quiz, send, .. } = props;
-    match props.plain {
-        true => html! { <Log moment={moment.clone()} quiz={*quiz} send={send.clone()} /> },
-        false => {
-            html! { <IndexedLogs moment={moment.clone()} selection={*selection} quiz={*quiz} send={send.clone()} /> }
-        }
-    }
-}
-
-/// Draws the logs with their indexes, terms and the leader's bookkeeping.
-#[component]
-fn IndexedLogs(props: &Props) -> Html {
-    let cluster = &props.moment.cluster;
-    let viewport = use_state_eq(|| Viewport { visible: VisibleColumns::end(12), columns: 4 });
-    let mut table = Table::padded(cluster, viewport.visible, viewport.columns);
-    if props.quiz {
-        let cells = table.rows.iter_mut().flat_map(|row| &mut row.cells);
-        cells.filter_map(|cell| cell.entry.as_mut()).for_each(|entry| entry.conflict = false);
-    }
-    let saved = SavedEntries::of(cluster);
-    table.rows.iter_mut().for_each(|row| row.mark_saved(&saved));
-    let set_viewport = viewport.setter();
-    let on_scrolled =
-        Callback::from(move |(scroller, at_end)| set_viewport.set(fit_columns(&scroller, at_end)));
-    let follow =
-        use_auto_scroll(Axis::Right, (table.columns, table.end, viewport.visible.width), on_scrolled);
-    let sides = sides(cluster);
-    let class = classes!(
-        "logs",
-        (table.rows.len() > 5).then_some("many"),
-        (table.rows.len() > 9).then_some("crowd"),
-        (table.columns.hidden != (0, 0)).then_some("long"),
-    );
-    let head = heading(&table, viewport.visible.width);
+pub fn Logs(Props { moment, selection, plain, quiz, send, .. }: &Props) -> Html {
+    let ((room_probe, room), (letter_probe, letter)) = (use_measure(), use_measure());
+    let until = use_state_eq(|| None::<Index>);
+    let (letters, rows) =
+        (count_fitting(room.0, letter.0, DEFAULT_LETTERS), count_fitting(room.1, letter.1, 12));
+    let room = Room { letters, rows, until: *until, is_quiz: *quiz, has_paper_words: !plain };
+    let table = LogTable::of(&moment.cluster, room);
+    let node = use_node_ref();
+    use_effect_with((node.clone(), table.height()), |(node, rows)| {
+        let store = node.cast::<Element>().and_then(|log| log.parent_element());
+        store.into_iter().for_each(|store| AnimatedStyle::new(store, "--rows").set(rows.to_string()));
+    });
+    let turn = Callback::from(move |to| until.set(to));
+    let letter = if letter.0 > 0.0 { letter.0 } else { DEFAULT_LETTER_WIDTH };
     html! {
-        <section {class} aria-label={phrase!("logs.logs").text()}>
-            <div class="log-scroll" ref={follow.node} onscroll={follow.onscroll} tabindex="0" role="group" aria-label={phrase!("logs.log_table").text()}>
-                <div class="cell-probe"></div>
-                <table aria-label={phrase!("log.title").to_string()}>
-                    <thead>{ head }</thead>
-                    <tbody onclick={select_entry(&props.send)}>{ rows(props, table, &sides) }</tbody>
-                </table>
+        <section class="log" ref={node}>
+            <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
+            { header(&table, &turn) }
+            <div class="log-rows" tabindex="0" onclick={on_click(send, &turn)} onwheel={on_wheel(&table, &turn)}>
+                { draw_table(&table, (letters, letter), *selection) }
             </div>
         </section>
     }
 }
 
-/// Stretches the columns so that a whole number of them fills the box, and returns which ones to draw.
-fn fit_columns(scroller: &Element, at_end: bool) -> Viewport {
-    let width_of =
-        |selector| scroller.query_selector(selector).ok().flatten().map_or(0, |found| found.client_width());
-    let head = width_of("thead th");
-    let room = (scroller.client_width() - head).max(1) as u64;
-    let columns = (room / width_of(".cell-probe").max(24) as u64).max(1);
-    let width = room / columns;
-    // While the reader scrolls, columns are drawn four at a time and beyond both edges.
-    let from = (!at_end).then(|| (scroller.scroll_left().max(0) as u64 / width / 4 * 4).saturating_sub(4));
-    AnimatedStyle::new(scroller.clone(), "--column").set(format!("{width}px"));
-    AnimatedStyle::new(scroller.clone(), "--room").set(format!("{}px", head as u64 + width * columns));
-    Viewport {
-        visible: VisibleColumns { from, columns: columns + if at_end { 1 } else { 12 }, width },
-        columns,
-    }
-}
-
-/// Draws a row for each server. In a split the rows of each side stay together, with a wall between the sides.
-fn rows(props: &Props, Table { columns, mut rows, .. }: Table, sides: &[Side]) -> Html {
-    let span = 1 + columns.drawn() + u64::from(columns.hidden.0 > 0) + u64::from(columns.hidden.1 > 0);
-    let across = |class: &'static str, nth: usize, content: Html| {
-        html! { <tr key={format!("{class}{nth}")} {class}><td colspan={span.to_string()}>{ content }</td></tr> }
+/// Draws the title, what the marks mean, and the buttons that lead to hidden entries.
+fn header(table: &LogTable, turn: &Callback<Option<Index>>) -> Html {
+    let link = |label: String, to: Option<Index>| {
+        html! { <button class="link-button" onclick={turn.reform(move |_| to)}>{ label }</button> }
     };
-    let mut drawn = Vec::new();
-    for (nth, side) in sides.iter().enumerate() {
-        if nth > 0 {
-            drawn.push(across(
-                "log-wall",
-                nth,
-                html! { <div class="bricks" role="img" aria-label={phrase!("logs.network_split").text()}></div> },
-            ));
-        }
-        drawn.extend(
-            rows.extract_if(.., |row| side.servers.contains(&row.server))
-                .map(|row| log_row(props, columns, row)),
-        );
+    let (older, newer) = table.hidden;
+    let has_squares = table.columns.iter().any(|column| !column.has_label);
+    html! {
+        <header>
+            <h2>{ phrase!("log.title").text() }</h2>
+            if table.has_terms {
+                <ul class="pointers">{ legend_items() }</ul>
+            } else {
+                <span>{ if has_squares { phrase!("log.terms") } else { phrase!("log.subtitle") }.text() }</span>
+            }
+            if older > 0 { { link(phrase!("log.older", n = older).to_string(), Some(Index(older))) } }
+            if newer > 0 { { link(phrase!("log.newer", n = newer).to_string(), None) } }
+        </header>
     }
-    drawn.into_iter().chain(rows.into_iter().map(|row| log_row(props, columns, row))).collect()
 }
 
-/// Returns the one click handler for all cells, which selects the clicked entry.
-pub(crate) fn select_entry(send: &Callback<Msg>) -> Callback<MouseEvent> {
-    let send = send.clone();
-    Callback::from(move |event: MouseEvent| {
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let cell = target.and_then(|target| target.closest("[data-entry]").ok().flatten());
-        let place = cell.and_then(|cell| cell.get_attribute("data-entry"));
-        if let Some((server, index)) = place.as_deref().and_then(parse_server_and_index) {
+/// Draws the table in a width of `letters` characters of `letter` pixels each. Squares share the width that is left.
+fn draw_table(table: &LogTable, (letters, letter): (usize, f64), selection: Option<Selection>) -> Html {
+    let squares = table.columns.iter().filter(|column| !column.has_label).count();
+    let stretch = (letters.saturating_sub(table.letters()) as f64 / squares.max(1) as f64).min(MAX_STRETCH);
+    let head = (table.head_letters() as f64 * letter) as usize;
+    let width =
+        |it: &Column| ((it.letters as f64 + if it.has_label { 0.0 } else { stretch }) * letter) as usize;
+    let heading = |column: &Column| {
+        let fold = (column.count > 1).then(|| column.index.to_string());
+        html! { <th scope="col" width={width(column).to_string()} data-fold={fold}><small>{ column.heading() }</small></th> }
+    };
+    let group = |(nth, it): (usize, &LogGroup)| {
+        let braced = table.columns[..it.saved].iter().map(width).sum();
+        group(it, nth > 0, table, selection, [head, braced])
+    };
+    let is_empty = table
+        .groups
+        .iter()
+        .flat_map(|it| &it.rows)
+        .flat_map(|row| &row.cells)
+        .all(|it| *it == LogCell::Missing);
+    html! {
+        <table aria-label={phrase!("log.title").text()} class={(!table.has_roles).then_some("no-roles")}>
+            <thead class={is_empty.then_some("blank")}><tr>
+                <th scope="col" width={head.to_string()}><small>{ phrase!("log.index").text() }</small></th>
+                <>{ for table.columns.iter().map(heading) }</>
+                <td></td>
+            </tr></thead>
+            <>{ for table.groups.iter().enumerate().map(group) }</>
+        </table>
+    }
+}
+
+/// Draws one side's logs. Under them, a brace begins `head` pixels from the left and is `braced` pixels wide, unless the
+/// words need that room.
+fn group(
+    group: &LogGroup,
+    follows_wall: bool,
+    table: &LogTable,
+    selection: Option<Selection>,
+    [head, braced]: [usize; 2],
+) -> Html {
+    let (LogGroup { rows, saved, waiting }, all) =
+        (group, AttrValue::from((table.columns.len() + 2).to_string()));
+    // The security policy allows no style attribute, but an empty picture may have a width.
+    let strut = |width: usize| html! { <svg width={width.to_string()} height="0" aria-hidden="true"></svg> };
+    html! {
+        <tbody>
+            if follows_wall {
+                <tr class="walled"><td colspan={all.clone()}>
+                    <div class="bricks" role="img" aria-label={phrase!("log.wall").text()}></div>
+                </td></tr>
+            }
+            <>{ for rows.iter().map(|line| row::draw(line, table, selection)) }</>
+            <tr class="under"><td colspan={all}><div>
+                { strut(head) }
+                if *saved > 0 { <b>{ strut(braced) }<span class="brace">{ phrase!("log.saved").text() }</span></b> }
+                <span class="waits">{ waiting }</span>
+            </div></td></tr>
+        </tbody>
+    }
+}
+
+/// Returns the one click handler of the table. It selects an entry or a server, or opens a folded column.
+fn on_click(send: &Callback<Msg>, turn: &Callback<Option<Index>>) -> impl Fn(MouseEvent) + use<> {
+    let (send, turn) = (send.clone(), turn.clone());
+    move |event| {
+        let read = |name: &str| {
+            event.target_dyn_into::<Element>()?.closest(&format!("[{name}]")).ok()??.get_attribute(name)
+        };
+        if let Some(last) = read("data-fold").and_then(|last| last.parse().ok()) {
+            turn.emit(Some(Index(last)));
+        } else if let Some((server, index)) = read("data-entry").as_deref().and_then(parse_server_and_index) {
             send.emit(Msg::Select(Some(Selection::Entry(server, index))));
+        } else if let Some(server) = read("data-of").as_deref().and_then(parse_server) {
+            send.emit(Msg::Select(Some(Selection::Server(server))));
         }
-    })
+    }
+}
+
+/// Returns the handler that scrolls sideways by one entry, while entries are hidden.
+fn on_wheel(table: &LogTable, turn: &Callback<Option<Index>>) -> impl Fn(WheelEvent) + use<> {
+    let (last, (older, newer), turn) =
+        (table.columns.last().map_or(0, |it| it.index.0), table.hidden, turn.clone());
+    move |event| match event.delta_x() {
+        x if x < -event.delta_y().abs() && older > 0 => turn.emit(Some(Index(last - 1))),
+        x if x > event.delta_y().abs() && newer > 0 => turn.emit((newer > 1).then_some(Index(last + 1))),
+        _ => {}
+    }
+}
+
+fn parse_server(name: &str) -> Option<ServerId> {
+    Some(ServerId(name.strip_prefix('S')?.parse().ok()?))
 }
 
 /// Parses `S1:5`.
 fn parse_server_and_index(place: &str) -> Option<(ServerId, Index)> {
-    let (server, index) = place.strip_prefix('S')?.split_once(':')?;
-    Some((ServerId(server.parse().ok()?), Index(index.parse().ok()?)))
+    let (server, index) = place.split_once(':')?;
+    Some((parse_server(server)?, Index(index.parse().ok()?)))
 }
 
-/// Draws a static table without selection or scrolling.
+/// Draws a static table in the paper's words, without selection or scrolling.
 pub fn static_view(cluster: &Cluster) -> Html {
-    let table = Table::of(cluster);
-    let head = heading(&table, 0);
-    let row = |row: Row| {
-        let (server, role) = (row.server, words::role_in(cluster, row.server));
-        html! { <LogRow key={server.to_string()} columns={table.columns} {row} {role} selection={None} send={Callback::noop()} /> }
-    };
-    html! {
-        <div class="logs">
-            <table><thead>{ head }</thead><tbody>{ for table.rows.clone().into_iter().map(row) }</tbody></table>
-        </div>
-    }
+    let room = Room { letters: DEFAULT_LETTERS, rows: usize::MAX, has_paper_words: true, ..Room::default() };
+    html! { <div class="log">{ draw_table(&LogTable::of(cluster, room), (DEFAULT_LETTERS, DEFAULT_LETTER_WIDTH), None) }</div> }
 }
 
-fn heading(table: &Table, width: u64) -> Html {
-    let corner =
-        html! { <th key="corner"><span class="out-of-sight">{ phrase!("logs.server").text() }</span></th> };
-    let Columns { hidden, .. } = table.columns;
-    let column = |index: Index| {
-        let end = (index.0 == table.end.0 + 1).then_some("");
-        let class = (index > table.columns.needed).then_some("beyond");
-        html! { <th {class} key={table.columns.key(index).to_string()} scope="col" data-end={end}>{ index.to_string() }</th> }
-    };
-    // Spacers replace the undrawn columns, so that one can scroll to them.
-    let room = |key: &'static str, columns: u64| {
-        (columns > 0).then(|| html! { <td {key} width={(columns * width).to_string()}></td> })
-    };
-    html! {
-        <tr>{ for once(corner).chain(room("before", hidden.0)).chain(table.columns.indexes().map(column)).chain(room("after", hidden.1)) }</tr>
-    }
-}
-
-fn log_row(props: &Props, columns: Columns, row: Row) -> Html {
-    let server = row.server;
-    let role = words::role_in(&props.moment.cluster, server);
-    let of_this = |selection: &Selection| matches!(selection, Selection::Server(id) | Selection::Entry(id, _) if *id == server);
-    html! {
-        <LogRow key={server.to_string()} {columns} {row} {role} selection={props.selection.filter(of_this)} send={props.send.clone()} />
-    }
-}
-
-/// Draws a list item for each state of an entry.
+/// Draws a list item for each index of Figure 2 that points into a log.
 pub fn legend_items() -> Html {
-    html! {
-        <>
-            <li><span class="entry hue-4 stored"></span>{ phrase!("logs.copied").text() }</li>
-            <li><span class="entry hue-4 committed"></span>{ phrase!("logs.saved_committed").text() }</li>
-            <li><span class="entry hue-4 applied"></span>{ phrase!("logs.applied").text() }</li>
-            <li><span class="entry hue-3 stored conflict"></span>{ phrase!("logs.conflict").text() }</li>
-            <li><span class="entry missing"></span>{ phrase!("logs.missing").text() }</li>
-            <li><span class="mark"><i class="next"></i></span>{ "nextIndex" }</li>
-            <li><span class="mark"><i class="match"></i></span>{ "matchIndex" }</li>
-            <li>{ phrase!("logs.small_number").text() }</li>
-        </>
-    }
+    row::POINTERS.iter().map(|(class, name)| html! { <li><i class={*class}></i>{ *name }</li> }).collect()
 }
 
 #[cfg(test)]

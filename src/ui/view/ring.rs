@@ -20,6 +20,7 @@ pub mod scenery;
 pub mod stroke;
 mod sweep;
 pub mod touch;
+mod voters;
 pub mod wording;
 pub mod zones;
 
@@ -29,17 +30,20 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use crate::check::Invariant;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
 use crate::sim::event::{Event as Happened, EventId};
+use crate::sim::statement::ClientId;
 use crate::sim::statement::Statement;
 use crate::story::log::label_changes;
 use crate::story::sides::sides;
+use crate::story::voters::voter_groups;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::layout::LayoutInput;
-use crate::ui::draw::geometry::{MIN_LAPTOP_WIDTH, Point, Size};
+use crate::ui::draw::geometry::{Point, Size};
 use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::lesson::requests::UpcomingRequest;
@@ -55,6 +59,7 @@ use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
 use crate::ui::view::ring::touch::{OwnedStage, use_touch};
+use crate::ui::view::ring::voters::{Voters, describe_voters};
 use crate::ui::view::ring::wording::Wording;
 
 /// What the ring is drawn from.
@@ -195,17 +200,23 @@ pub fn Ring(props: &Props) -> Html {
     // In real time these would only flicker.
     let is_slow = props.blink == Micros(0);
     let event = props.frame.event.as_ref().filter(|_| is_slow);
-    let clients = props.frame.cluster.clients.values().filter(|_| is_slow && props.plain);
+    let clients = props.frame.cluster.clients.values().filter(|_| is_slow);
     let calls: Vec<_> = clients.filter_map(|client| Some((client.id, client.open.as_ref()?.asked))).collect();
     let packets = scene.flights.iter().map(|it| &*it.packet).chain(props.lost.iter().map(|it| &*it.packet));
     let labels = label_changes(&props.frame.cluster, packets.filter(|_| is_slow && props.plain));
+    let groups_of_voters = voter_groups(&props.frame.cluster);
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
-            scenery={scenery.clone()} {wording} {calls} {labels} carried={drag.and_then(|drag| drag.dragged_message())}
+            scenery={scenery.clone()} {wording} {calls} {labels} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
+            if !groups_of_voters.is_empty() {
+                <svg class="air" role="img" aria-label={describe_voters(&groups_of_voters, props.quiz)}>
+                    <Voters groups={groups_of_voters} scenery={scenery.clone()} quiz={props.quiz} />
+                </svg>
+            }
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
                 cards={scenery.layout.cards.clone()} picked={props.picked.clone()} press={on_click(props, &groups)} strike={on_double_click(props, &scene)} />
         </Picture>
@@ -241,22 +252,13 @@ fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
         next.or_else(latest).or_else(|| sides.last()?.servers.first().copied())
     };
     let side_of = |server: ServerId| sides.iter().position(|side| side.servers.contains(&server));
-    // On a phone a split leaves no room for clients.
-    let omits_clients = use_context::<FreePlay>().is_some_and(|play| play.omits_idle_clients);
-    let has_room = !omits_clients || sides.is_empty() || size.width >= MIN_LAPTOP_WIDTH;
     let cast = LayoutInput {
-        client_groups: scene
-            .clients
-            .iter()
-            .filter(|_| has_room)
-            .filter_map(asked)
-            .filter_map(side_of)
-            .collect(),
+        client_groups: scene.clients.iter().filter_map(asked).filter_map(side_of).collect(),
         size,
         presenting: props.present,
-        client_cards: props.plain,
+        client_cards: true,
         servers: scene.server_ids(),
-        clients: if has_room { scene.client_ids() } else { Vec::new() },
+        clients: scene.client_ids(),
         groups: sides.iter().map(|side| side.servers.clone()).collect(),
     };
     use_scenery(cast, &sides)
@@ -329,4 +331,11 @@ fn pulse_target(event: &Happened) -> Option<(ServerId, EventId)> {
         )
     };
     event.notes().find(|(_, note)| turns(note)).map(|(id, _)| (id, event.id))
+}
+
+/// Returns the client whose latest answer broke linearizability.
+fn find_misled(frame: &Frame) -> Option<ClientId> {
+    let violation = frame.violations.iter().find(|it| it.invariant == Invariant::Linearizability)?;
+    let mut ends = frame.cluster.clients.values().filter_map(|it| Some((it.id, it.latest()?.end.as_ref()?)));
+    ends.find(|(_, end)| end.event == violation.event).map(|(id, _)| id)
 }

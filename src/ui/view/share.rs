@@ -33,8 +33,7 @@ struct Props {
 fn Share(props: &Props) -> Html {
     let Props { sharing, in_lesson, send } = props;
     let last_copy = use_state(|| ShareMsg::Copy);
-    let whole = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-    let page = embed::base_url(&whole);
+    let page = &crate::ui::browser::shared_url();
     let address = format!("{page}{}", sharing.fragment);
     let is_parcel = sharing.fragment.starts_with(parcel::MARK);
     let save = if is_parcel { Msg::Share(ShareMsg::SaveLesson) } else { Msg::Runs(RunsMsg::Export) };

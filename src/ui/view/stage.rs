@@ -1,8 +1,7 @@
-//! The parts of the stage around the ring: the command field, the log, the data, the seat and the menus.
+//! The parts of the stage around the ring: the command field, the data, the seat and the menus.
 
 pub(crate) mod data;
 pub(crate) mod field;
-pub(crate) mod log;
 pub(crate) mod members;
 
 use wasm_bindgen::JsCast;
@@ -17,14 +16,14 @@ use crate::ui::view::button::button;
 
 /// Measures an element that the stylesheet sizes. Both lengths are zero until it is drawn.
 #[hook]
-fn use_measure() -> (NodeRef, (f64, f64)) {
+pub(super) fn use_measure() -> (NodeRef, (f64, f64)) {
     let size = use_state_eq(|| (0.0, 0.0));
     let measured = size.setter();
     (use_size(Callback::from(move |size| measured.set(size))), *size)
 }
 
 /// Returns how many times `part` fits into `whole`, or `otherwise` before they are measured.
-fn count_fitting(whole: f64, part: f64, otherwise: usize) -> usize {
+pub(super) fn count_fitting(whole: f64, part: f64, otherwise: usize) -> usize {
     if part > 0.0 { (whole / part + 0.01) as usize } else { otherwise }
 }
 

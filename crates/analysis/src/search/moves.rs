@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::run::{SearchRun, is_request};
 use super::workload::Workload;
+use crate::raft::message::Message;
 use crate::raft::server::Server;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
@@ -162,6 +163,17 @@ pub(super) fn is_fresh(cluster: &Cluster, packet: &Packet) -> bool {
     let (Party::Server(to), Some(message)) = (packet.to, packet.message()) else { return true };
     let receiver = cluster.machines.get(&to).and_then(|machine| machine.host.as_ref());
     receiver.is_some_and(|host| message.term() >= host.server.current_term)
+}
+
+/// Whether a step lets a snapshot arrive.
+pub(super) fn delivers_snapshot(cluster: &Cluster, step: &Step) -> bool {
+    let mut snapshots =
+        in_flight(cluster).filter(|it| matches!(it.message(), Some(Message::InstallSnapshot(_))));
+    snapshots.any(|packet| match *step {
+        Step::Exchange(id) | Step::Deliver(id) => packet.id == id,
+        Step::ExchangeAll(one, other) => [one, other].map(Party::Server).contains(&packet.to),
+        _ => false,
+    })
 }
 
 /// Returns the pairs of servers with fresh messages between them.

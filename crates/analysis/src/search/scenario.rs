@@ -3,7 +3,7 @@
 //! Each scenario uses some steps often and others never (*swarm testing*), which finds more than using all of them.
 
 use super::Task;
-use super::moves::{KIND_COUNT, Kind, NEVER, Step, SyncPolicy, is_fresh, possible_steps};
+use super::moves::{KIND_COUNT, Kind, NEVER, Step, SyncPolicy, delivers_snapshot, is_fresh, possible_steps};
 use super::run::SearchRun;
 use super::workload::Workload;
 use crate::check::CheckedCluster;
@@ -25,6 +25,8 @@ pub(super) struct Scenario {
     sync_chance: u64,
     fresh_message_chance: u64,
     answer_chance: u64,
+    /// Whether snapshots mostly stay in flight while other messages pass them.
+    delays_snapshots: bool,
     workload: Workload,
 }
 
@@ -67,6 +69,7 @@ impl Scenario {
             sync_chance: syncs,
             fresh_message_chance: fresh,
             answer_chance,
+            delays_snapshots: task.needs_late_snapshot(),
             workload: dice.pick(&Workload::ALL),
         }
     }
@@ -115,6 +118,9 @@ impl Scenario {
                 _ => true,
             });
         }
+        if self.delays_snapshots && !dice.one_in(4) {
+            steps.retain(|step| !delivers_snapshot(&play.checked.cluster, step));
+        }
         if steps.is_empty() { None } else { Some(dice.pick(&steps)) }
     }
 
@@ -141,6 +147,7 @@ fn random_weights(task: &Task, dice: &mut Dice) -> [u64; KIND_COUNT] {
     let mut weights = [0; KIND_COUNT];
     for kind in Kind::ALL {
         weights[kind as usize] = match kind {
+            Kind::ElectionTimeout if task.needs_late_snapshot() => dice.pick(&[1, 2]),
             Kind::ElectionTimeout => dice.pick(&[4, 6, 8]),
             Kind::Exchange => dice.pick(&[16, 24, 32]),
             Kind::ExchangeAll => dice.pick(&[0, 0, 8, 16]),
@@ -148,6 +155,11 @@ fn random_weights(task: &Task, dice: &mut Dice) -> [u64; KIND_COUNT] {
             Kind::Deliver => dice.pick(&[0, 4, 8, 16]),
             // A wiped server can only return if this rule is broken.
             Kind::Wipe if task.rule != Some(Rule::NewDiskNewServer) => 0,
+            Kind::Snapshot | Kind::Heartbeat | Kind::Write | Kind::Duplicate | Kind::Restart
+                if task.needs_late_snapshot() =>
+            {
+                dice.pick(&[2, 4, 8])
+            }
             Kind::Write | Kind::Read if task.clients_matter() => dice.pick(&[2, 4, 8]),
             Kind::Write => dice.pick(&[0, 2, 4]),
             // Time must pass for a lease to run out.

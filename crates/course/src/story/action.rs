@@ -2,7 +2,7 @@
 //! cluster.
 
 use super::scene::Scene;
-use super::writes::{latest_value, uncommitted_commands};
+use super::writes::{latest_value, number_for_x, uncommitted_commands};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
@@ -77,15 +77,38 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let target = scene.old_leader.filter(tries).or(scene.leader);
     let hint = match target {
         Some(target) if scene.is_split() => phrase!("story.write.split", s = target),
+        Some(_) if scene.voters.len() == 1 => phrase!("story.write.alone"),
         Some(_) => phrase!("story.write.hint"),
         None => phrase!("story.write.waits"),
     };
     // A real server chooses the client, and finds the leader on its side of the network.
     let client = if cluster.is_replay() { ClientId(1) } else { idle_client(cluster) };
     let at = target.filter(|_| scene.is_split() || !cluster.is_replay());
-    let command = Command::Set { key: b"x".to_vec(), value: value.to_string().into_bytes(), ttl: None };
-    let operation = Operation { command, at, how: ReadMode::AsSet, revision: None };
+    let operation = Operation { command: write_x(value), at, how: ReadMode::AsSet, revision: None };
     (title, hint, vec![Statement::Ask { client, operation }])
+}
+
+/// Lets the write of a button count on from the writes to x that wait for their turn.
+#[doc(hidden)] // internal
+pub fn write_after(waiting: &[Statement], mut offer: Offer) -> Offer {
+    let number = |statement: &Statement| match statement {
+        Statement::Ask { operation, .. } => number_for_x(&operation.command),
+        _ => None,
+    };
+    let last = waiting
+        .iter()
+        .chain(&offer.statements)
+        .filter_map(number)
+        .reduce(|last, next| next.max(last.saturating_add(1)));
+    if let (Some(value), [Statement::Ask { operation, .. }]) = (last, &mut offer.statements[..]) {
+        operation.command = write_x(value);
+        offer.title = phrase!("story.write", value = value).to_string();
+    }
+    offer
+}
+
+fn write_x(value: u64) -> Command {
+    Command::Set { key: b"x".to_vec(), value: value.to_string().into_bytes(), ttl: None }
 }
 
 /// Sends the write of a button to the leader that the user has chosen, as long as there are two.
@@ -129,8 +152,10 @@ fn crash_button(scene: &Scene) -> ButtonParts {
     let enough = scene.voters.len() - unavailable > scene.majority_size();
     let mut statements = if enough { Vec::new() } else { revive(scene) };
     statements.push(Statement::Kill(leader));
+    let usual =
+        if scene.voters.len() > 2 { phrase!("story.crash.hint") } else { phrase!("story.crash.stops") };
     let hint = name_revived(&statements).map(|servers| phrase!("story.revives", servers = servers));
-    (title, hint.unwrap_or(phrase!("story.crash.hint")), statements)
+    (title, hint.unwrap_or(usual), statements)
 }
 
 /// Builds the split button. It revives all servers and separates the leader and one neighbour from the

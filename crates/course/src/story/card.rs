@@ -11,7 +11,7 @@ use super::last_action::{ActionKind, LastAction};
 use super::next::{Step, Suggestion};
 use super::scene::{Scene, running_servers};
 use super::standing::{self, committed_index, running_server};
-use crate::raft::{ServerId, Time};
+use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::text;
@@ -19,6 +19,8 @@ use crate::words::language::{Phrase, Slot, phrase};
 
 /// Maximum number of characters of a statement in a title.
 const MAX_STATEMENT_CHARS: usize = 32;
+/// The number of entries at the end of a log that are read to find the previous term.
+const MAX_READ_ENTRIES: usize = 64;
 
 /// What the card shows.
 ///
@@ -93,6 +95,11 @@ impl Card {
             ActionKind::Transfer { from, to } => changes::handed_over(&now, from, to),
             ActionKind::Other(statement) => other_card(&now, statement),
         };
+        let may_elect =
+            matches!(action.kind, ActionKind::Stop(_) | ActionKind::Cut(_) | ActionKind::Transfer { .. });
+        if may_elect && now.has_second_leader() {
+            card.text = phrase!("card.term.text");
+        }
         // The cure stays one press away, whatever the user does meanwhile.
         let lacks_cure = |id: &ServerId| card.buttons.iter().all(|it| it.statement != Statement::Kill(*id));
         if let Some(removed) = standing::disturber(cluster).filter(lacks_cure) {
@@ -158,6 +165,16 @@ impl Situation<'_> {
         let clock = &self.cluster.machines[&leader].clock;
         standing::leadership(self.cluster, leader)
             .is_some_and(|state| clock.simulation_time(state.led_since) > self.since)
+    }
+
+    /// Returns whether the user's action has brought the run's second leader, and so its first change of term and crown.
+    fn has_second_leader(&self) -> bool {
+        let leader = self.settled_leader().filter(|leader| self.is_elected_since(*leader));
+        leader.and_then(|id| running_server(self.cluster, id)).is_some_and(|server| {
+            let mut earlier = server.log.iter().rev().map(|(_, entry)| entry.term).take(MAX_READ_ENTRIES);
+            let previous = earlier.find(|term| *term < server.current_term);
+            previous.is_some() && previous == server.log.term(Index(1))
+        })
     }
 
     /// Says who leads, and whether that server can save.

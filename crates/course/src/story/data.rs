@@ -7,7 +7,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::saved::SavedEntries;
+use super::saved::{SavedEntries, highest_index, log_of};
 use super::sides::sides;
 use crate::host::apply_to;
 use crate::raft::log::{Log, Payload};
@@ -39,7 +39,7 @@ pub struct Data {
     pub lines: Vec<DataLine>,
     /// The number of keys in the store that is furthest ahead.
     pub key_count: usize,
-    /// Whether there are more lines than were asked for.
+    /// Whether there are more lines than fit.
     pub has_more: bool,
 }
 
@@ -75,6 +75,8 @@ pub struct DataLine {
 pub struct Sight {
     /// The number of lines that fit.
     pub lines: usize,
+    /// The number of further lines, to which the reader can scroll.
+    pub further_lines: usize,
     /// What the keys must begin with.
     pub prefix: String,
     /// The key whose whole value is shown, if there is one.
@@ -106,7 +108,10 @@ impl Data {
         }
         let down: Vec<ServerId> = members.iter().copied().filter(|id| store(id).is_none()).collect();
         let writes = saved.newest.map_or_else(Vec::new, |log| recent_writes(log, saved.last_index()));
-        let (agreement, verdict) = stores.judge(cluster, &writes, &down);
+        let (agreement, verdict) = match stores.find_lost_write(cluster, &saved) {
+            Some(id) => (Agreement::Disagree, phrase!("data.lost", s = id)),
+            None => stores.judge(cluster, &writes, &down),
+        };
         let (lines, has_more) = stores.lines(cluster, &writes, sight);
         let mut groups: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
         groups.iter_mut().for_each(|group| group.retain(|id| members.contains(id)));
@@ -191,12 +196,27 @@ impl Stores<'_> {
         let is_any_paused = self.all.iter().any(|(id, _)| cluster.machines[id].paused);
         let count = spelled(self.all.len() as u64);
         match (&self.all[..], down.is_empty()) {
+            ([(_, ahead), ..], _) if ahead.applied() == 0 && highest_index(cluster).0 > 1 => {
+                phrase!("data.nothing_applied")
+            }
             ([(only, _)], _) => phrase!("data.alone", s = *only),
             ([_, _], true) => phrase!("data.agree.both"),
             (_, true) => phrase!("data.agree", count = count),
             (_, false) if is_any_paused || self.all.len() == 2 => phrase!("data.agree.up", count = count),
             (_, false) => phrase!("data.agree.running", count = count),
         }
+    }
+
+    /// Returns a server that has applied an entry which the newest log lacks. That takes a broken rule.
+    fn find_lost_write(&self, cluster: &Cluster, saved: &SavedEntries) -> Option<ServerId> {
+        let newest = saved.newest.filter(|_| self.is_suspect && self.find_disagreement().is_none())?;
+        let has_lost = |(id, store): &&(ServerId, &Store)| {
+            let (index, own) = (Index(store.applied()), log_of(&cluster.machines[id]));
+            index >= newest.prefix.index.max(own.prefix.index)
+                && (own.term(index) != newest.term(index) || index > newest.last_index())
+                && store.key_count() > 0
+        };
+        self.all.iter().find(has_lost).map(|(id, _)| *id)
     }
 
     fn find_disagreement(&self) -> Option<(ServerId, ServerId)> {
@@ -211,7 +231,7 @@ impl Stores<'_> {
     /// Returns the lines that fit, and whether there are more. Keys that differ are chosen first, then the most recently
     /// written. New keys are listed on top, and then keep their place.
     fn lines(&self, cluster: &Cluster, writes: &[(Index, Command)], sight: &Sight) -> (Vec<DataLine>, bool) {
-        let prefix = sight.prefix.as_bytes();
+        let (prefix, all) = (sight.prefix.as_bytes(), sight.lines + sight.further_lines);
         // The first and the last index at which each key was recently written; zero if it wasn't.
         let mut keys: BTreeMap<&[u8], (u64, u64)> = BTreeMap::new();
         for (index, command) in writes {
@@ -221,7 +241,7 @@ impl Stores<'_> {
         }
         let ends = self.all.first().into_iter().chain(self.all.last()).map(|(_, store)| *store);
         for store in ends.chain(&self.saved) {
-            for (key, _) in store.stored_with_prefix(prefix).take(MAX_OTHER_KEYS.max(sight.lines + 1)) {
+            for (key, _) in store.stored_with_prefix(prefix).take(MAX_OTHER_KEYS.max(all + 1)) {
                 keys.entry(key).or_default();
             }
         }
@@ -231,17 +251,19 @@ impl Stores<'_> {
         keys.sort_by_key(|(_, (_, last), versions)| (versions.len() == 1, Reverse(*last)));
         let (mut chosen, mut count, mut has_more) = (Vec::new(), 0, false);
         for (key, (first, _), versions) in keys {
-            has_more = count >= sight.lines;
-            if has_more {
+            has_more |= count >= sight.lines;
+            if count >= all {
                 break;
             }
             let mut lines = lines_of(cluster, key, versions, sight.opened.as_deref() == Some(key));
-            has_more = count + lines.len() > sight.lines;
-            lines.truncate(sight.lines - count);
+            has_more |= count + lines.len() > sight.lines;
+            lines.truncate(all - count);
+            // Further lines keep the order in which they are chosen, so that scrolling only appends to them.
+            let place = (count.max(sight.lines.saturating_sub(1)), Reverse(first));
             count += lines.len();
-            chosen.push((Reverse(first), key, lines));
+            chosen.push((place, key, lines));
         }
-        chosen.sort_by_key(|(first, key, _)| (*first, *key));
+        chosen.sort_by_key(|(place, key, _)| (*place, *key));
         (chosen.into_iter().flat_map(|(_, _, lines)| lines).collect(), has_more)
     }
 

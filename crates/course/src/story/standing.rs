@@ -45,7 +45,22 @@ pub(super) fn standing(cluster: &Cluster, id: ServerId) -> Standing {
 /// Returns the word beside a server that is no member: it is leaving until its removal is committed.
 #[doc(hidden)] // internal
 pub fn outsider_label(cluster: &Cluster, id: ServerId) -> Phrase {
-    if standing(cluster, id) == Standing::Leaving { phrase!("log.leaving") } else { phrase!("log.removed") }
+    match standing(cluster, id) {
+        Standing::Leaving => phrase!("log.leaving"),
+        Standing::Member | Standing::Removed if has_failed_to_join(cluster, id) => phrase!("log.not_joined"),
+        Standing::Member | Standing::Removed => phrase!("log.removed"),
+    }
+}
+
+/// Returns whether a server was started to join, and has no entry of the cluster's log that lets it in.
+fn has_failed_to_join(cluster: &Cluster, id: ServerId) -> bool {
+    let (Some(machine), Some(newest)) = (cluster.machines.get(&id), newest_machine(cluster)) else {
+        return false;
+    };
+    let (own, newest) = (log_of(machine), log_of(newest));
+    let (index, configuration) = own.configuration_at(own.last_index());
+    let is_overwritten = index > newest.prefix.index && own.term(index) != newest.term(index);
+    configuration.voters.is_empty() || configuration.learners.contains(&id) && is_overwritten
 }
 
 /// Returns the first server with this standing.

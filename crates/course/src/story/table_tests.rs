@@ -1,7 +1,7 @@
 //! The log and the data in chosen situations.
 
 use super::data::{Data, DataLine, Sight};
-use super::log::{LogCell, LogLine, LogTable, Room};
+use super::log::{Label, LogCell, LogLine, LogTable, Room};
 use super::tests::cluster;
 use crate::raft::Index;
 use crate::sim::cluster::Cluster;
@@ -9,7 +9,7 @@ use crate::sim::cluster::Cluster;
 const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle";
 /// Lets the followers hear what is saved.
 const HEARD: &str = "settle\nbeat S1\nsettle";
-const ROOM: Room = Room { letters: 60, rows: 12, until: None, is_quiz: false };
+const ROOM: Room = Room { letters: 60, rows: 12, until: None, is_quiz: false, has_paper_words: false };
 
 fn after(lines: &str) -> Cluster {
     cluster(&format!("{ELECTED}\n{lines}"))
@@ -38,7 +38,8 @@ fn lines(lines: usize) -> Sight {
 fn log(cluster: &Cluster, room: Room) -> Vec<String> {
     let cell = |cell: &LogCell| match cell {
         LogCell::Entry { label, status, .. } => {
-            format!(" [{}]{}", label.as_deref().unwrap_or(""), &status.name()[..1])
+            let words = if let Label::Words(words) = label { words } else { "" };
+            format!(" [{words}]{}", &status.name()[..1])
         }
         LogCell::Missing => " .".into(),
         LogCell::InSnapshot => " #".into(),
@@ -129,42 +130,87 @@ fn copies_do_not_save_a_write_but_receipts_do() {
 #[test]
 fn a_doomed_entry_is_never_under_the_brace() {
     let cluster = after("partition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\nsettle\nheal");
-    let expected =
-        ["S2 []a []a", "S3 []c []c", "2 saved; ", "S1 []a [x = 1]s ✓", "1 saved; 1 receipt, needs 2"];
+    let expected = ["S1 []a [x = 1]s", "S2 []a []a", "S3 []c []c", "1 saved; "];
     assert_eq!(log(&cluster, ROOM), expected);
 }
 
+/// Returns the heading of each column, with a star if it shows its commands, and the numbers of hidden entries.
+fn columns(cluster: &Cluster, room: Room) -> (String, (u64, u64)) {
+    let table = LogTable::of(cluster, room);
+    assert!(table.letters() <= room.letters);
+    let headings = table.columns.iter().map(|it| it.heading() + if it.has_label { "*" } else { "" });
+    (headings.collect::<Vec<_>>().join(" "), table.hidden)
+}
+
 #[test]
-fn whole_entries_fit_and_equal_rows_are_shared_when_room_is_short() {
-    let cluster = after(&format!("SET x 1\nSET y 2\nSET z 3\n{HEARD}"));
-    let room = Room { letters: 17, rows: 3, ..ROOM };
-    assert_eq!(log(&cluster, room), ["S1 [y = 2]a [z = 3]a", "S2S3 [y = 2]a [z = 3]a", "2 saved; "]);
-    assert_eq!(LogTable::of(&cluster, Room { until: Some(Index(2)), ..room }).hidden, (0, 2));
+fn as_room_gets_short_entries_become_squares_then_fold_and_only_then_leave() {
+    let writes = "SET x 1\nsettle\n".repeat(4);
+    let cluster = after(&format!("{writes}timeout S2\nsettle\n{writes}beat S2\nsettle"));
+    let within = |letters| columns(&cluster, Room { letters, ..ROOM });
+    assert_eq!(within(99), ("1* 2* 3* 4* 5* 6* 7* 8* 9* 10*".into(), (0, 0)));
+    assert_eq!(within(47), ("1 2 3 4 5 6 7 8 9* 10*".into(), (0, 0)));
+    assert_eq!(within(37), ("1 2 3 4 5 6 7 8 9 10".into(), (0, 0)));
+    assert_eq!(within(21), ("1–5 6–8 9 10".into(), (0, 0)), "each term has its own fold");
+    assert_eq!(within(17), ("6–8 9 10".into(), (5, 0)));
+    assert_eq!(
+        columns(&cluster, Room { letters: 24, until: Some(Index(4)), ..ROOM }),
+        ("3* 4*".into(), (2, 6))
+    );
+}
+
+#[test]
+fn entries_in_which_logs_differ_are_never_folded() {
+    let writes = |server: &str| format!("c{server}: SET x 1 @S{server}\nsettle\n");
+    let agreed = writes("1").repeat(3) + HEARD;
+    let cluster = after(&format!(
+        "{agreed}\npartition S1 | S2 S3\ntimeout S2\nsettle\n{}{}",
+        writes("1"),
+        writes("2").repeat(2)
+    ));
+    assert_eq!(columns(&cluster, Room { letters: 20, ..ROOM }), ("1–4 5 6 7".into(), (0, 0)));
+    assert_eq!(columns(&cluster, Room { letters: 14, ..ROOM }), ("6 7".into(), (5, 0)));
+}
+
+#[test]
+fn equal_logs_share_a_row_when_rows_are_short() {
+    let cluster = after(&format!("SET x 1\n{HEARD}"));
+    assert_eq!(
+        log(&cluster, Room { rows: 3, ..ROOM }),
+        ["S1 []a [x = 1]a", "S2S3 []a [x = 1]a", "2 saved; "]
+    );
+}
+
+#[test]
+fn the_papers_words_mark_the_three_indexes() {
+    let cluster = after("kill S3\nSET x 1\nsettle");
+    let pointers = |has_paper_words| {
+        let rows = LogTable::of(&cluster, Room { has_paper_words, ..ROOM }).groups.remove(0).rows;
+        let indexes = rows.iter().map(|row| [row.pointers.commit, row.pointers.matched, row.pointers.next]);
+        indexes.map(|row| row.map(|index| index.map(|it| it.0))).collect::<Vec<_>>()
+    };
+    assert_eq!(pointers(true)[..2], [[Some(2), None, None], [Some(1), Some(2), Some(3)]]);
+    assert_eq!(pointers(true)[2][..2], [None, Some(1)]);
+    assert_eq!(pointers(false), [[None; 3]; 3]);
 }
 
 #[test]
 fn a_change_of_members_is_named() {
     let cluster = after("add S4\nsettle\nbeat S1\nsettle\nremove S2\nsettle\nbeat S1\nsettle");
     let row = log(&cluster, Room { letters: 99, ..ROOM }).remove(0);
-    assert_eq!(row, "S1 []a [S4 joins]a [S4 votes]a [S2 leaves]a");
+    assert_eq!(row, "S1 []a [S4 joins]a [S4 may vote]a [S2 leaves]a");
 }
 
 #[test]
 fn a_change_of_members_reads_the_same_in_the_log_of_the_new_server() {
     let rows = log(&after(&format!("add S4\n{HEARD}\n{HEARD}\n{HEARD}")), ROOM);
-    assert_eq!(rows[3], "S4 []a [S4 joins]a [S4 votes]a");
+    assert_eq!(rows[3], "S4 []a [S4 joins]a [S4 may vote]a");
     assert_eq!(rows[0][2..], rows[3][2..]);
 }
 
 #[test]
-fn crowns_in_a_row_share_a_column_while_they_look_the_same() {
-    let elections = format!("timeout S2\n{}", "settle\ntimeout S3\nsettle\ntimeout S2\n".repeat(2));
-    let counts = |lines: &str| {
-        let table = LogTable::of(&after(&format!("SET x 1\nsettle\n{elections}{lines}")), ROOM);
-        (table.hidden, table.columns.iter().map(|column| column.count).collect::<Vec<_>>())
-    };
-    assert_eq!(counts("settle\nbeat S2\nsettle"), ((0, 0), vec![1, 1, 5]));
-    assert_eq!(counts("settle"), ((0, 0), vec![1, 1, 3, 1, 1]), "only S2 has applied the last two");
+fn a_joint_configuration_names_both_groups() {
+    let cluster = after("set changes=book membership=joint\nreconfigure S2 S3");
+    assert_eq!(log(&cluster, ROOM)[0], "S1 []a [S1–3 → S2,3]s ✓");
 }
 
 #[test]

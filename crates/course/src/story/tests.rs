@@ -195,7 +195,7 @@ fn in_a_split_network_the_old_leader_gets_the_first_write_and_can_not_save_it() 
         let write = narrate(visit.cluster()).write.unwrap();
         assert!(
             write.starts_with(&format!(
-                "x = 1 is not saved yet: only {}",
+                "x = 1 is not saved: only {}",
                 first_server_of_minority(visit.cluster(), old)
             )),
             "{write}"

@@ -28,16 +28,21 @@ pub fn first_write(leader: ServerId) -> Statement {
 
 /// Returns the highest number that was recently written to x; 0 if none was.
 pub(super) fn latest_value(cluster: &Cluster) -> u64 {
-    let number = |call: &Call| match &call.operation.command {
-        Command::Set { key, value, .. } if **key == *b"x" => std::str::from_utf8(value).ok()?.parse().ok(),
-        _ => None,
-    };
+    let number = |call: &Call| number_for_x(&call.operation.command);
     let closed = cluster
         .clients
         .values()
         .flat_map(|client| client.closed.iter().rev().take(MAX_CALLS).filter_map(|call| number(call)));
     let open = cluster.clients.values().filter_map(|client| number(client.open.as_ref()?));
     closed.chain(open).chain(cluster.is_replay().then(|| stored_value(cluster))).max().unwrap_or(0)
+}
+
+/// Returns the number that a command writes to x; `None` for any other command.
+pub(super) fn number_for_x(command: &Command) -> Option<u64> {
+    match command {
+        Command::Set { key, value, .. } if **key == *b"x" => std::str::from_utf8(value).ok()?.parse().ok(),
+        _ => None,
+    }
 }
 
 /// Returns the highest value of x in any server's store. On real servers it may predate the recording.

@@ -15,6 +15,7 @@
 
 pub mod current;
 mod messages;
+mod paper;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Write};
@@ -149,7 +150,8 @@ impl Language {
 
     /// Returns the parts of a phrase, in English if this language lacks it.
     fn parts(&self, name: &str) -> Option<&[Part]> {
-        let early = self.phrases.get(name).or_else(|| ENGLISH.phrases.get(name));
+        let twin = current::has_paper_words().then(|| self.twin_of(name)).flatten();
+        let early = twin.or_else(|| self.phrases.get(name)).or_else(|| ENGLISH.phrases.get(name));
         early.or_else(|| stage_parts(name)).map(Vec::as_slice)
     }
 
@@ -177,7 +179,7 @@ impl Language {
         let mut phrases = later.take_while(|(name, _)| name.starts_with(SCENARIO_PREFIX));
         let found = phrases.find(|(_, parts)| matches!(&parts[..], [Part::Text(text)] if text == english));
         let name = found.map_or_else(|| note_name(english), |(name, _)| name.clone());
-        match self.phrases.get(&name).map(Vec::as_slice) {
+        match self.parts(&name) {
             Some([Part::Text(text)]) => text,
             _ => english,
         }
@@ -234,7 +236,8 @@ impl Phrase {
 /// Returns a scenario's title, description or note in the current language, and any other text as it is.
 #[doc(hidden)] // internal
 pub fn scenario_text(english: &str) -> &str {
-    current::translation().map_or(english, |language| language.translate_scenario(english))
+    let is_changed = current::translation().is_some() || current::has_paper_words();
+    if is_changed { Language::current().translate_scenario(english) } else { english }
 }
 
 /// Returns the name under which the page finds the translation of a note in a lesson's script.
@@ -250,7 +253,7 @@ fn stage_parts(name: &str) -> Option<&'static Vec<Part>> {
 
 #[inline(never)] // Keeps these phrases out of what a first visit loads.
 fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
-    LATER_ENGLISH.phrases.get(name)
+    LATER_ENGLISH.phrases.get(name).or_else(|| paper::twin_named(name))
 }
 
 /// Returns the name and the English of everything that a language's `phrases.txt` may translate.
@@ -260,6 +263,7 @@ pub fn english_phrases() -> Vec<(String, String)> {
         [FIRST_ENGLISH_FILE, STAGE_ENGLISH_FILE, LATER_ENGLISH_FILE].into_iter().flat_map(phrase_lines);
     let phrases = lines.map(|(_, name, text)| (name.unwrap_or_default().into(), text.into()));
     phrases
+        .chain(paper::english_twins())
         .chain(crate::raft::rules::RULES.iter().map(|rule| (format!("rule.{}", rule.id), rule.text.into())))
         .collect()
 }

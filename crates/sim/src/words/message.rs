@@ -18,6 +18,18 @@ pub(super) fn describe_send(packet: &Packet) -> CitedPhrase {
     phrase.citing(paper_section(packet))
 }
 
+/// Says in one sentence what a message carries. `entries` names those of an AppendEntries, and is empty otherwise.
+#[doc(hidden)] // internal
+pub fn describe_message(packet: &Packet, entries: Vec<String>) -> String {
+    let what = match packet.message() {
+        Some(Message::AppendEntries(m)) if !entries.is_empty() => {
+            phrase!("says.copy", to = packet.to, what = Slot::List(entries), index = m.prev_log_index)
+        }
+        Some(_) | None => verb_phrase(packet),
+    };
+    phrase!("sent", from = packet.from, what = what).to_string()
+}
+
 /// Describes a message without naming its sender: `sends S1 a heartbeat`.
 pub(super) fn verb_phrase(packet: &Packet) -> Phrase {
     let to = packet.to;

@@ -193,7 +193,7 @@ fn label_shift(size: Size, scale: Scale, at: Point, label: Label, out: Point) ->
     if label.anchor != Anchor::Middle || !scale.roles {
         return 0.0;
     }
-    let half = scale.font * (MAX_LABEL_WIDTH_EM / 2.0 + 0.4);
+    let half = scale.font * (MAX_LABEL_WIDTH_EM / 2.0 + 0.9); // "2 votes, needs 3" is a little wider
     let shift = if label.at.y > 0.0 { 0.0 } else { out.x * scale.font * 1.5 };
     shift.max(half - at.x).min(size.width - half - at.x)
 }

@@ -43,6 +43,18 @@ impl Lane {
         }
     }
 
+    /// Returns the rest of the lane after this many pixels, but at least half of it.
+    pub(crate) fn starting_later(self, by: f64) -> Lane {
+        let share = (by / self.start.distance(self.end).max(1.0)).clamp(0.0, 0.5);
+        let start = self.at(share);
+        let middle = if self.is_straight() {
+            start.toward(self.end, 0.5)
+        } else {
+            self.control_point.toward(self.end, share)
+        };
+        Lane { start, control_point: middle, ..self }
+    }
+
     /// Returns whether it has no curve.
     pub fn is_straight(&self) -> bool {
         self.control_point == self.start.toward(self.end, 0.5)

@@ -9,7 +9,9 @@ use crate::sim::statement::ClientId;
 use crate::ui::draw::geometry::label::label_box;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, Wall};
-use crate::ui::draw::geometry::{Lane, MIN_LAPTOP_WIDTH, Plan, Point, Scale, Size, TIMER_RADIUS, curve};
+use crate::ui::draw::geometry::{
+    Lane, MIN_LAPTOP_WIDTH, MIN_TOUCH_SIZE, Plan, Point, Scale, Size, TIMER_RADIUS, curve,
+};
 
 /// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
 const MAX_SIGNS: usize = 5;
@@ -141,7 +143,8 @@ impl Layout {
         let Plan { scale, servers, .. } = &*self.plan;
         let labelled = servers.iter().filter(|(id, _)| has_label(**id));
         let labels = labelled.map(|(_, place)| label_box(place, *scale, servers.len()));
-        let texts: Vec<Rect> = labels.chain(self.verdict_boxes.iter().copied()).chain(self.seat()).collect();
+        let texts: Vec<Rect> =
+            labels.chain(self.verdict_boxes.iter().copied()).chain([self.seat()]).collect();
         let share = |step: u8| f64::from(step) / 48.0;
         let steps: Vec<(u8, bool)> = (0..48)
             .map(|step| (step, [(line.at(share(step)), line.at(share(step + 1)))]))
@@ -151,9 +154,18 @@ impl Layout {
         stretches.map(|it| line.path(share(it[0].0), share(it[it.len() - 1].0 + 1))).collect()
     }
 
-    /// Returns the box of the seat; `None` where it is hidden, which is during a split on a phone.
-    fn seat(&self) -> Option<Rect> {
-        (self.walls.is_empty() || self.plan.size.width >= MIN_LAPTOP_WIDTH).then(|| seat_box(self.plan.scale))
+    /// Returns the box of the seat. During a split on a phone it has no label.
+    fn seat(&self) -> Rect {
+        let side = MIN_TOUCH_SIZE + self.plan.scale.font;
+        let bare = Rect {
+            center: Point { x: side / 2.0, y: MIN_TOUCH_SIZE / 2.0 },
+            size: Size { width: side, height: MIN_TOUCH_SIZE },
+        };
+        if self.walls.is_empty() || self.plan.size.width >= MIN_LAPTOP_WIDTH {
+            seat_box(self.plan.scale)
+        } else {
+            bare
+        }
     }
 }
 
@@ -182,8 +194,10 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let size = card_size(scale);
     let inset = (field.width / 2.0 - field.height * 0.95).max(field.width * 0.025) + size.width / 2.0;
     let top = size.height / 2.0 + if scale.beside { scale.font } else { 0.0 };
+    // The last two places are for a ring whose lower labels reach into the corners.
+    let rows = [(top, inset), (field.height, inset), (field.height * 0.66, 0.0)];
     let corners =
-        [top, field.height].into_iter().flat_map(|y| [field.width - inset, inset].map(|x| Point { x, y }));
+        rows.into_iter().flat_map(|(y, inset)| [field.width - inset, inset].map(|x| Point { x, y }));
     let is_free = |card: &Rect| {
         card.overlap(seat_box(scale)) == 0.0
             && plan
@@ -195,6 +209,10 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
         corners.map(|at| Rect { center: at, size }.clamped_to(field)).filter(is_free).collect();
     let labels = || plan.servers.values().map(|place| label_box(place, scale, plan.servers.len()));
     cards.sort_by_key(|card| labels().map(|label| card.overlap(label)).sum::<f64>() as u64);
+    let mut cards = cards.into_iter().fold(Vec::<Rect>::new(), |mut apart, card| {
+        apart.extend(apart.iter().all(|other| card.overlap(*other) == 0.0).then_some(card));
+        apart
+    });
     cards.truncate(plan.clients.len());
     if cards.len() < plan.clients.len() {
         return Vec::new();

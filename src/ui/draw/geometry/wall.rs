@@ -152,7 +152,7 @@ fn walls(floors: &[Vec<Point>], labels: &[Rect], size: Size, scale: Scale) -> Ve
 }
 
 /// Returns the mean of some points.
-pub(super) fn centre(points: &[Point]) -> Point {
+pub(crate) fn centre(points: &[Point]) -> Point {
     let mean = |part: fn(&Point) -> f64| points.iter().map(part).sum::<f64>() / points.len() as f64;
     Point { x: mean(|at| at.x), y: mean(|at| at.y) }
 }

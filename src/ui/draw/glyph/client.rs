@@ -46,16 +46,17 @@ pub fn client(mark: &ClientMark, at: Point, plan: &Plan, selected: bool) -> Html
 }
 
 /// Draws a client as a card with a title and what it does: `A client`, `writes a = 5`.
-pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, selected: bool) -> Html {
+pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, class: Classes) -> Html {
     let (width, height, x) = (rect.size.width, rect.size.height, font * 0.7);
     let room = (width - 2.0 * x) / 0.5;
-    let size = (room / count_letters(&mark.told) as f64).min(font * 0.95).max(12.0);
-    let class = classes!("client", mark.open.then_some("open"), selected.then_some("selected"));
+    let told = shorten(&mark.told, (room / (font * 0.8).max(12.0)).round() as usize);
+    let size = (room / count_letters(&told) as f64).min(font * 0.95).max(12.0);
+    let class = classes!("client", mark.open.then_some("open"), class);
     html! {
         <g key={mark.id.to_string()} {class} transform={svg_translate(rect.corner())}>
             <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
             <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px((font * 0.95).max(12.0))}>{ text::cut(title, (room / font) as usize) }</text>
-            <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ shorten(&mark.told, (room / size).round() as usize) }</text>
+            <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ told }</text>
         </g>
     }
 }

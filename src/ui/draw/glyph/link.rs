@@ -1,4 +1,4 @@
-//! A link: a thin line, dashed if slow, dotted with two bars if cut.
+//! A link: a thin line, dashed if slow, dotted with a cross if cut.
 
 use yew::prelude::*;
 
@@ -6,6 +6,8 @@ use crate::sim::statement::{Ends, Party};
 use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::px;
 use crate::words::language::phrase;
+
+pub(crate) const CUT_CROSS: &str = "M-7-7L7 7M7-7L-7 7";
 
 /// The visible state of a link in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,7 +74,7 @@ pub fn link(mark: &LinkMark, plan: &Plan, selected: bool) -> Option<Html> {
     })
 }
 
-/// Draws two bars near the sender of a cut direction.
+/// Draws a cross near the sender of a cut direction.
 fn cut_bars(plan: &Plan, mark: &LinkMark, onward: bool) -> Html {
     let (from, to) = if onward { mark.ends } else { (mark.ends.1, mark.ends.0) };
     let Some(lane) = plan.lane(from, to) else { return Html::default() };
@@ -82,5 +84,5 @@ fn cut_bars(plan: &Plan, mark: &LinkMark, onward: bool) -> Html {
     let at = Point { x: place.x + lane.along.y * back, y: place.y - lane.along.x * back };
     let turned =
         format!("translate({} {}) rotate({}) scale({})", px(at.x), px(at.y), px(lane.degrees()), px(k));
-    html! { <path class="bars" d="M-3.2-9V9M3.2-9V9" stroke-width="2.4" transform={turned} /> }
+    html! { <path class="bars" d={CUT_CROSS} stroke-width="2.4" transform={turned} /> }
 }

@@ -11,12 +11,13 @@ use crate::ui::base::label::{command_label, compact, entry_label};
 use crate::ui::draw::geometry::{Point, Size};
 use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, px, svg_translate};
 use crate::words::count_letters;
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, phrase};
 
 /// An AppendEntries with more entries shows the first one and the number of the others.
 const MAX_CELLS: usize = 2;
 const MAX_LETTERS: usize = 12;
 const LETTER_WIDTH: f64 = 7.8;
+const APPEND_ENTRIES: &str = "AppendEntries";
 
 const ROUNDED_BOX_PATH: &str =
     "M-7-10H7A3 3 0 0 1 10-7V7A3 3 0 0 1 7 10H-7A3 3 0 0 1-10 7V-7A3 3 0 0 1-7-10Z";
@@ -34,7 +35,7 @@ pub fn shape(packet: &Packet) -> Html {
     shape_for_wording(packet, false, &[])
 }
 
-/// Like [`shape`]. If `plain`, a no-op is a crown, as in the plain logs.
+/// Like [`shape`]. Unless `plain`, requests have the names that the paper gives them.
 pub(crate) fn shape_for_wording(packet: &Packet, plain: bool, labels: &[EntryLabel]) -> Html {
     match &packet.body {
         Body::Server(message) => raft_message_shape(message, plain, labels),
@@ -47,18 +48,27 @@ pub(crate) fn shape_for_wording(packet: &Packet, plain: bool, labels: &[EntryLab
 
 fn raft_message_shape(message: &Message, plain: bool, labels: &[EntryLabel]) -> Html {
     let vote = |granted| if granted { phrase!("pill.yes").text() } else { phrase!("pill.no").text() };
+    let request =
+        |word: Phrase, dashes| request_pill(if plain { word.text() } else { message.kind() }, dashes);
+    let named = |shape: Html, above: f64| match plain {
+        true => shape,
+        false => {
+            html! { <>{ shape }<text class="kind" y={px(-above)} font-size="13" text-anchor="middle">{ message.kind() }</text></> }
+        }
+    };
     match message {
-        Message::RequestVote(_) => request_pill(phrase!("pill.vote").text(), None),
-        Message::PreVote(_) => request_pill(phrase!("pill.prevote").text(), Some("3 3")),
+        Message::RequestVote(_) => request(phrase!("pill.vote"), None),
+        Message::PreVote(_) => request(phrase!("pill.prevote"), Some("3 3")),
         Message::RequestVoteReply(m) => reply_pill(vote(m.vote_granted), None),
         Message::PreVoteReply(m) => reply_pill(vote(m.vote_granted), Some("5 3")),
-        Message::AppendEntries(m) if m.entries.is_empty() => heartbeat(),
-        Message::AppendEntries(m) => entries(&m.entries, m.term, plain, labels),
+        Message::AppendEntries(m) if m.entries.is_empty() => named(heartbeat(), 14.0),
+        Message::AppendEntries(m) => named(entries(&m.entries, m.term, labels), 20.0),
+        Message::AppendEntriesReply(m) if m.success && m.match_index == m.prev_log_index => heartbeat_reply(),
         Message::AppendEntriesReply(m) => append_reply_shape(m.success),
-        Message::InstallSnapshot(_) => request_pill(phrase!("pill.snapshot").text(), None),
+        Message::InstallSnapshot(_) => request(phrase!("pill.snapshot"), None),
         Message::InstallSnapshotReply(_) => reply_pill(phrase!("pill.snapshot").text(), None),
-        Message::TimeoutNow(_) => request_pill(phrase!("pill.take_over").text(), None),
-        Message::ReadIndex(_) => request_pill(phrase!("pill.read").text(), None),
+        Message::TimeoutNow(_) => request(phrase!("pill.take_over"), None),
+        Message::ReadIndex(_) => request(phrase!("pill.read"), None),
         Message::ReadIndexReply(_) => reply_pill(phrase!("pill.read.reply").text(), None),
     }
 }
@@ -75,6 +85,11 @@ fn answer_label(answer: &Answer) -> String {
 
 pub(crate) fn heartbeat() -> Html {
     html! { <circle class="filled" r="7.5" stroke-width="1.5" /> }
+}
+
+/// Draws the answer to a heartbeat. It confirms no entry, so it has no tick.
+fn heartbeat_reply() -> Html {
+    hollow_outline("M-6 0a6 6 0 0 0 12 0a6 6 0 0 0-12 0Z".into(), None)
 }
 
 /// Draws a filled pill with a word.
@@ -122,8 +137,12 @@ fn hollow_outline(d: AttrValue, dashes: Option<&'static str>) -> Html {
 
 /// Returns the size of a message's shape.
 pub(crate) fn size_of(shape: &Html) -> Size {
-    let words = count_letters(&visible_text(shape)) as f64 * LETTER_WIDTH;
-    Size { width: total_box_width(shape).max(words + 16.0).max(22.0), height: 24.0 }
+    let text = visible_text(shape);
+    // The name of an AppendEntries is above its other words.
+    let (below, name) = text.split_at(text.strip_suffix(APPEND_ENTRIES).map_or(text.len(), str::len));
+    let words = count_letters(below).max(name.len()) as f64 * LETTER_WIDTH;
+    let height = if name.is_empty() { 24.0 } else { 44.0 };
+    Size { width: total_box_width(shape).max(words + 16.0).max(22.0), height }
 }
 
 /// Returns the width of the boxes in a drawing, which stand side by side unless one frames the others.
@@ -156,14 +175,14 @@ fn text(word: &str, class: &'static str) -> Html {
 }
 
 /// Draws entries in the colours of their own terms. Older ones get a frame in the colour of the message's term.
-fn entries(entries: &[Entry], term: Term, plain: bool, labels: &[EntryLabel]) -> Html {
+fn entries(entries: &[Entry], term: Term, labels: &[EntryLabel]) -> Html {
     let (shown, others) = entries.split_at(if entries.len() > MAX_CELLS { 1 } else { entries.len() });
     let cells = shown.iter().map(|entry| {
         let known = labels.iter().find(|(known, _)| known == entry).map(|(_, label)| label.clone());
         (
             known.unwrap_or_else(|| compact(&entry_label(&entry.payload))),
             entry.term,
-            plain && entry.payload == Payload::Noop,
+            entry.payload == Payload::Noop,
         )
     });
     let count = others.last().map(|last| (format!("+{}", others.len()), last.term, false));

@@ -83,37 +83,35 @@ impl ServerMark {
     }
 }
 
-/// The smallest radii of discs with room for `S25`, for `t2` under the name, and for `term 2`.
+/// The smallest radii of discs with room for `S25`, and for a term under the name.
 const MIN_RADIUS_FOR_NAME: f64 = 13.0;
 const MIN_RADIUS_FOR_TERM: f64 = 17.0;
-pub(crate) const MIN_RADIUS_FOR_WORD: f64 = 24.0;
 
 /// Draws a server with its name, term and role.
 pub fn server(mark: &ServerMark, place: ServerPosition, scale: Scale, selected: bool) -> Html {
-    labelled_server(mark, place, scale, selected, true, None)
+    labelled_server(mark, place, scale, selected, None)
 }
 
-/// Draws a server, with or without its term. `fill` is the percentage of the log that a new server has.
+/// Like [`server`]. `fill` is the percentage of the log that a new server has.
 pub(crate) fn labelled_server(
     mark: &ServerMark,
     place: ServerPosition,
     scale: Scale,
     selected: bool,
-    with_term: bool,
     fill: Option<u64>,
 ) -> Html {
     let crashed = mark.state == StateMark::Crashed;
     let mut class =
         classes!("server", hue(mark.term), (!mark.member).then_some("outside"), crashed.then_some("crashed"));
     class.push(fill.map(|_| "filling"));
-    let term = Some(mark.term).filter(|_| with_term && !crashed);
+    let term = Some(mark.term);
     let fits = scale.radius >= MIN_RADIUS_FOR_TERM;
     html! {
         <g key={mark.id.to_string()} {class} transform={svg_translate(place.at)}>
             { body(mark, scale, selected) }
             <g>{ for fill.map(|percent| empty_part(percent, scale.radius - scale.k)) }</g>
-            { name(mark.id, term.filter(|_| fits), scale.radius) }
             { badges(mark, scale) }
+            { name(mark.id, term.filter(|_| fits), scale) }
             if mark.has_slow_disk { { slow_disk_badge(place.label, scale) } }
             if !mark.member && !scale.roles { { removed_badge(mark.word, scale) } }
             { label(mark, term.filter(|_| !fits && mark.member), place.label, scale) }
@@ -162,16 +160,25 @@ fn halo(scale: Scale) -> Html {
     html! { <circle r={px(scale.radius * TIMER_RADIUS + 7.0 * scale.k)} stroke-width={px(7.0 * scale.k)} /> }
 }
 
-/// Draws the name inside a disc, and the term under it.
-fn name(id: ServerId, term: Option<Term>, radius: f64) -> Html {
-    let (large, small) = ((radius * 0.57).max((radius * 0.7).min(17.0)).max(12.0), (radius * 0.34).max(12.0));
+/// Draws the name inside a disc, and the term under it. A term that is wider than the disc gets a plate.
+fn name(id: ServerId, term: Option<Term>, Scale { radius, font, .. }: Scale) -> Html {
+    let (large, small) = ((radius * 0.57).max((radius * 0.7).min(17.0)), (radius * 0.34).max(font * 0.9));
+    let (large, small) = (large.max(small.min(radius * 0.8)).max(12.0), small.max(12.0));
     let name = if radius < MIN_RADIUS_FOR_NAME { id.0.to_string() } else { id.to_string() };
     let y = large * 0.36 - if term.is_some() { small * 0.55 } else { 0.0 };
     let term = term.map(|term| {
-        let digits = f64::from(term.0.max(1).ilog10());
-        let has_room = digits < 3.0 && radius >= MIN_RADIUS_FOR_WORD + 4.0 * digits;
-        let word = if has_room { phrase!("label.term", term = term).to_string() } else { phrase!("label.term.short", term = term).to_string() };
-        html! { <text class="term" y={px(y + small * 0.6 + large * 0.36)} font-size={px(small)}>{ word }</text> }
+        let word = phrase!("label.term", term = term).to_string();
+        let half = label_width(&word, small) / 2.0;
+        let has_plate = half > radius * 0.78;
+        let baseline = y + small * if has_plate { 1.15 } else { 0.6 } + if has_plate { 0.0 } else { large * 0.36 };
+        html! {
+            <g class={has_plate.then_some("plated")}>
+                if has_plate {
+                    <rect x={px(-half - 3.0)} y={px(baseline - small * 0.9)} width={px(2.0 * half + 6.0)} height={px(small * 1.15)} rx="5" />
+                }
+                <text class="term" y={px(baseline)} font-size={px(small)}>{ word }</text>
+            </g>
+        }
     });
     html! { <g><text class="disc-name" y={px(y)} font-size={px(large)}>{ name }</text>{ for term }</g> }
 }
@@ -210,10 +217,10 @@ fn pause_badge(edge: f64, k: f64) -> Html {
     }
 }
 
-/// Draws a disk at the lower right, with a sheet for each waiting message.
+/// Draws a disk at the upper right, with a sheet for each waiting message.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn disk_badge(held_back: usize, edge: f64, k: f64) -> Html {
-    let at = Point { x: 0.87 * edge, y: 0.55 * edge };
+    let at = Point { x: 0.9 * edge, y: -0.6 * edge };
     let sheets = (0..held_back.min(3)).rev().map(|i| {
         let (x, y) = (-5.5 + 1.5 * i as f64, 4.0 + 3.5 * i as f64);
         html! { <rect key={i} class="held-back" x={px(x)} y={px(y)} width="11" height="8" rx="1.5" /> }
@@ -228,13 +235,13 @@ fn disk_badge(held_back: usize, edge: f64, k: f64) -> Html {
     }
 }
 
-/// Draws a clock and its speed at the bottom.
+/// Draws a clock and its speed at the top.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn clock_badge(percent: u32, edge: f64, k: f64) -> Html {
     let text = format!("{percent}%");
     let half = 14.0 + 3.6 * text.len() as f64;
     html! {
-        <g transform={svg_translate_and_scale(Point { x: 0.0, y: 0.86 * edge }, k.max(0.9))}>
+        <g transform={svg_translate_and_scale(Point { x: 0.0, y: -edge }, k.max(0.9))}>
             <rect class="badge" x={px(-half)} y="-9.5" width={px(2.0 * half)} height="19" rx="9.5" />
             <g transform={svg_translate(Point { x: 9.5 - half, y: 0.0 })}>
                 <circle class="paper-line" r="5.5" stroke-width="1.6" />
@@ -253,10 +260,10 @@ fn slow_disk_badge(label: Label, scale: Scale) -> Html {
     word_badge(phrase!("label.slow_disk").text(), y, k)
 }
 
-/// Draws the word of a removed server on its lower rim, in a ring that is too crowded for roles.
+/// Draws the word of a removed server on its upper rim, in a ring that is too crowded for roles.
 fn removed_badge(word: &'static str, scale: Scale) -> Html {
     let k = (scale.font / 14.0).max(1.0);
-    word_badge(word, scale.radius + 5.0 * k, k)
+    word_badge(word, -scale.radius - 7.0 * k, k)
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -274,10 +281,9 @@ fn label(mark: &ServerMark, term: Option<Term>, label: Label, scale: Scale) -> H
     let crown = mark.role == RoleMark::Leader;
     let votes = if let RoleMark::Candidate(votes) = mark.role { Some(votes) } else { None };
     let word = match votes {
-        _ if !scale.roles => term
-            .filter(|_| !crown)
-            .map(|term| phrase!("label.term.short", term = term).to_string())
-            .unwrap_or_default(),
+        _ if !scale.roles => {
+            term.map(|term| phrase!("label.term.short", term = term).to_string()).unwrap_or_default()
+        }
         Some(votes) if !scale.beside && mark.member && mark.state == StateMark::Running => votes.describe(),
         _ => mark.word.into(),
     };

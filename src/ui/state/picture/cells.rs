@@ -1,4 +1,4 @@
-//! The content of the log table: a row for each server and a cell for each index.
+//! Each server's entries as that server sees them, for the inspector and the legend.
 //!
 //! An entry counts as committed by its own server's commitIndex. A crashed server has lost that, so the running
 //! servers' is used.
@@ -9,7 +9,6 @@ use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::story::saved::SavedEntries;
 use crate::words::language::phrase;
 
 pub use crate::story::saved::{Status, highest_index, log_of as log};
@@ -119,15 +118,10 @@ impl Table {
 
     /// Returns the visible part of long logs, or all of short ones.
     pub fn seen(cluster: &Cluster, sight: VisibleColumns) -> Table {
-        Table::padded(cluster, sight, MIN_COLUMNS)
-    }
-
-    /// Like [`Table::seen`], with at least `min_columns` columns. The one after the last entry is for nextIndex.
-    pub(crate) fn padded(cluster: &Cluster, sight: VisibleColumns, min_columns: u64) -> Table {
         let end = highest_index(cluster).0;
         let compacted =
             cluster.machines.values().map(|machine| log(machine).prefix.index.0).min().unwrap_or(0);
-        let all = (end + 1 - compacted).max(min_columns);
+        let all = (end + 1 - compacted).max(MIN_COLUMNS);
         let drawn = if all <= MAX_SHORT_LOG { all } else { sight.columns.min(all) };
         let before = sight.from.unwrap_or(all).min(all - drawn);
         let first = compacted + before + 1;
@@ -173,18 +167,6 @@ impl Columns {
     /// Returns the number of columns that are drawn.
     pub fn drawn(&self) -> u64 {
         self.last.0 + 1 - self.first.0
-    }
-}
-
-impl Row {
-    /// Marks the saved entries as committed, even if the server hasn't heard.
-    pub(crate) fn mark_saved(&mut self, saved: &SavedEntries) {
-        for cell in &mut self.cells {
-            let copied = cell.entry.as_mut().filter(|entry| entry.status == Status::Stored);
-            if let Some(entry) = copied.filter(|entry| saved.contains(cell.index, entry.term)) {
-                entry.status = Status::Committed;
-            }
-        }
     }
 }
 

@@ -1,64 +1,90 @@
-//! Draws the logs for export.
+//! Draws the logs for export, with the marks that they have on the page.
 
 pub(crate) mod legend;
 
 use std::fmt::Write;
 
-use crate::raft::Index;
+use crate::raft::{Index, Term};
 use crate::sim::cluster::Cluster;
-use crate::ui::base::label::{compact, entry_label};
-use crate::ui::state::picture::cells::{Cell, Row, Status, Stored, Table};
+use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Room};
+use crate::story::saved::Status;
 use crate::ui::state::picture::palette::{self, Palette};
 use crate::ui::state::picture::{Drawing, escape_xml};
-use crate::words;
+use crate::words::count_letters;
+use crate::words::language::phrase;
 
-const MIN_WIDTH: f64 = 58.0;
-const HEIGHT: f64 = 30.0;
-const GAP: f64 = 3.0;
-const CHAR_WIDTH: f64 = 7.3;
-const ROW_HEIGHT: f64 = 36.0;
-const LEFT_MARGIN: f64 = 132.0;
+/// The greatest width of the table, in characters.
+const MAX_LETTERS: usize = 120;
+const LETTER_WIDTH: f64 = 11.0;
+const HEIGHT: f64 = 34.0;
+const GAP: f64 = 5.0;
+const ROW_HEIGHT: f64 = 40.0;
+const MARGIN: f64 = 16.0;
 const TOP_MARGIN: f64 = 26.0;
+/// A crown, centred on the origin.
+const CROWN: &str = "M-10 7V-6L-5 0L0-8L5 0L10-6V7Z";
 
-/// Draws the logs of all servers with a legend.
-pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
-    let table = Table::of(cluster);
-    let width = cell_width(&table);
-    let mut marks = stripes(palette);
-    for Index(index) in table.columns.indexes() {
-        let x = left_edge(&table, index, width) + width / 2.0;
-        let _ = write!(
-            marks,
-            r#"<text x="{x}" y="14" font-size="12" text-anchor="middle" fill="{}">{index}</text>"#,
-            palette.ink_3
-        );
-    }
-    for (position, row) in table.rows.iter().enumerate() {
-        draw_row(
-            &mut marks,
-            &table,
-            row,
-            words::role_in(cluster, row.server),
-            TOP_MARGIN + ROW_HEIGHT * position as f64,
-            width,
-            palette,
-        );
-    }
-    let columns = table.columns.drawn() as f64;
-    let legend = TOP_MARGIN + ROW_HEIGHT * table.rows.len() as f64 + 12.0;
-    legend::draw(&mut marks, 16.0, legend, palette);
-    let width = (LEFT_MARGIN + (width + GAP) * columns).max(legend::SIZE.0) + 16.0;
-    Drawing { marks, width, height: legend + legend::SIZE.1 }
+/// Where a cell is: its upper left corner and its width.
+#[derive(Clone, Copy)]
+struct Place {
+    x: f64,
+    y: f64,
+    width: f64,
 }
 
-fn left_edge(table: &Table, index: u64, width: f64) -> f64 {
-    LEFT_MARGIN + (width + GAP) * (index - table.columns.first.0) as f64
+/// Draws the logs of all servers with a legend, in the paper's words.
+pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
+    drawing_in_words(cluster, palette, true)
+}
+
+pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_words: bool) -> Drawing {
+    let room = Room { letters: MAX_LETTERS, rows: usize::MAX, has_paper_words, ..Room::default() };
+    let table = LogTable::of(cluster, room);
+    let mut marks = stripes(palette);
+    for (column, Place { x, width, .. }) in places(&table, 0.0) {
+        marks += &text(x + width / 2.0, 16.0, 15.0, "middle", palette.ink_2, &column.heading());
+    }
+    let mut y = TOP_MARGIN;
+    let right =
+        places(&table, 0.0).last().map_or(0.0, |(_, place)| place.x + place.width) + 3.0 * LETTER_WIDTH;
+    for (nth, group) in table.groups.iter().enumerate() {
+        if nth > 0 {
+            let (ink, middle) = (palette.ink, y + 4.0);
+            let _ = write!(
+                marks,
+                r#"<path d="M{MARGIN} {middle}H{right}" stroke="{ink}" stroke-width="6" stroke-dasharray="20 2"/>"#
+            );
+            y += 16.0;
+        }
+        for line in &group.rows {
+            draw_row(&mut marks, &table, line, y, palette);
+            y += ROW_HEIGHT;
+        }
+    }
+    legend::draw(&mut marks, MARGIN, y + 12.0, palette, has_paper_words);
+    Drawing { marks, width: right.max(legend::SIZE.0) + MARGIN, height: y + 12.0 + legend::SIZE.1 }
+}
+
+fn places(table: &LogTable, y: f64) -> impl Iterator<Item = (Column, Place)> {
+    let mut right = MARGIN + table.head_letters() as f64 * LETTER_WIDTH;
+    table.columns.iter().map(move |column| {
+        let (x, width) = (right, column.letters as f64 * LETTER_WIDTH);
+        right += width;
+        (*column, Place { x, y, width: width - GAP })
+    })
+}
+
+fn text(x: f64, y: f64, size: f64, anchor: &str, fill: &str, words: &str) -> String {
+    let words = escape_xml(words);
+    format!(
+        r#"<text x="{x}" y="{y}" font-size="{size}" font-weight="600" text-anchor="{anchor}" fill="{fill}">{words}</text>"#
+    )
 }
 
 /// Defines a stripe pattern for each colour.
 fn stripes(palette: &Palette) -> String {
     let one = |n: u64| {
-        let hue = palette::term_colours(crate::raft::Term(n)).0;
+        let hue = palette::term_colours(Term(n)).0;
         format!(
             r#"<pattern id="stored-{n}" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="9" height="9" fill="{}"/><rect width="3" height="9" fill="{hue}"/></pattern>"#,
             palette.raised
@@ -67,132 +93,103 @@ fn stripes(palette: &Palette) -> String {
     format!("<defs>{}</defs>", (0..6).map(one).collect::<String>())
 }
 
-fn draw_row(to: &mut String, table: &Table, row: &Row, role: &str, y: f64, width: f64, palette: &Palette) {
-    let middle = y + HEIGHT / 2.0 + 4.5;
-    let _ = write!(
-        to,
-        r#"<text x="16" y="{middle}" font-size="13" font-weight="600" fill="{}">{} <tspan font-size="12" font-weight="450" fill="{}">{role}</tspan></text>"#,
-        palette.ink, row.server, palette.ink_3
-    );
-    if let Some(index) = row.compacted {
-        let (x, width) = (
-            left_edge(table, table.columns.first.0, width),
-            (width + GAP) * (index.0 - table.columns.first.0 + 1) as f64 - 3.0,
-        );
-        let Palette { ink_2, sunk, .. } = palette;
-        let _ = write!(
-            to,
-            r#"<rect x="{x}" y="{y}" width="{width}" height="{}" rx="4" fill="{sunk}" stroke="{ink_2}" stroke-width="4"/><rect x="{x}" y="{y}" width="{width}" height="{}" rx="4" fill="none" stroke="{sunk}" stroke-width="1.5"/><text x="{}" y="{middle}" font-size="12" font-family="JetBrains Mono, monospace" text-anchor="end" fill="{ink_2}">≤ {index}</text>"#,
-            HEIGHT,
-            HEIGHT,
-            x + width - 8.0
-        );
-    }
-    row.cells
-        .iter()
-        .for_each(|cell| draw_cell(to, cell, left_edge(table, cell.index.0, width), y, width, palette));
-}
-
-fn draw_cell(to: &mut String, cell: &Cell, x: f64, y: f64, width: f64, palette: &Palette) {
-    let outline = |stroke: &str, dashes: &str, fill: &str| {
-        format!(
-            r#"<rect x="{x}" y="{y}" width="{width}" height="{HEIGHT}" rx="4" fill="{fill}" stroke="{stroke}" stroke-width="1.5" stroke-dasharray="{dashes}"/>"#
-        )
+fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: &Palette) {
+    let baseline = y + HEIGHT / 2.0 + 6.0;
+    let name = match &line.servers[..] {
+        [only] => format!("{only} {}", line.role),
+        all => phrase!("count.servers", n = all.len()).to_string(),
     };
-    match &cell.entry {
-        None => to.push_str(&outline(palette.edge, "1.5 2.5", "none")),
-        Some(entry) => {
-            let (hue, _) = palette::term_colours(entry.term);
-            let fill = match entry.status {
-                Status::Stored => format!("url(#stored-{})", entry.term.0 % 6),
-                _ => hue.to_string(),
-            };
-            let dashes = match (entry.unsynced, entry.status) {
-                (true, _) => "1.5 2.5",
-                (_, Status::Stored) => "4 3",
-                _ => "none",
-            };
-            to.push_str(&outline(palette.ink, dashes, &fill));
-            draw_entry(to, entry, x, y, width, palette);
-        }
+    *to += &text(MARGIN, baseline, 16.0, "start", palette.ink, name.trim_end());
+    let mut edge = MARGIN + table.head_letters() as f64 * LETTER_WIDTH;
+    if line.pointers.commit == Some(Index(0)) {
+        *to += &pointer(0, Place { x: edge - GAP, y, width: 0.0 }, palette);
     }
-    draw_marks(to, cell, x, y, width, palette);
-}
-
-/// Draws the nextIndex and matchIndex marks of a cell.
-fn draw_marks(to: &mut String, cell: &Cell, x: f64, y: f64, width: f64, palette: &Palette) {
-    let Palette { ink, ink_2, surface, .. } = palette;
-    let (foot, middle) = (y + HEIGHT, y + HEIGHT / 2.0);
-    let triangle = match (cell.next, cell.entry.is_some()) {
-        (false, _) => String::new(),
-        (true, true) => format!(
-            r#"<path d="M{} {foot}h8l-4 -8z" fill="{ink}" stroke="{surface}" stroke-width="2" paint-order="stroke"/>"#,
-            x - 5.5
-        ),
-        (true, false) => format!(r#"<path d="M{} {}h10l-5 -9z" fill="{ink_2}"/>"#, x + 8.0, middle + 4.5),
+    let mut pointers = String::new();
+    let mut point = |first: Index, last: Index, place: Place| {
+        let all = [line.pointers.commit, line.pointers.next, line.pointers.matched].into_iter().enumerate();
+        let here = all.filter(|(_, index)| index.is_some_and(|index| (first..=last).contains(&index)));
+        pointers.extend(here.map(|(kind, _)| pointer(kind, place, palette)));
     };
-    to.push_str(&triangle);
-    if cell.matched {
-        let right = x + width + 1.5;
-        let _ = write!(to, r#"<circle cx="{right}" cy="{middle}" r="4" fill="{ink}" stroke="{surface}"/>"#);
+    for ((column, place), cell) in places(table, y).zip(&line.cells) {
+        *to += &draw_cell(cell, place, (column.has_label, table.has_terms), palette);
+        point(column.first(), column.index, place);
+        edge = place.x + place.width + GAP;
     }
+    let after = table.columns.last().map_or(Index(1), |column| column.index.next());
+    point(after, after, Place { x: edge, y, width: 2.0 * LETTER_WIDTH });
+    *to += &pointers;
 }
 
-fn draw_entry(to: &mut String, entry: &Stored, x: f64, y: f64, width: f64, palette: &Palette) {
-    let on = palette::term_colours(entry.term).1;
-    let (text, middle) = (label(entry), y + HEIGHT / 2.0 + 4.5);
-    let ink = match entry.status {
+/// Draws the mark of commitIndex, nextIndex or matchIndex, numbered in that order, at a cell.
+fn pointer(kind: usize, Place { x, y, width }: Place, Palette { ink, surface, .. }: &Palette) -> String {
+    let (right, foot) = (x + width, y + HEIGHT);
+    let shape = match kind {
+        0 => format!("M{} {}h4v{ROW_HEIGHT}h-4z", right + 0.5, y - 3.0),
+        1 => format!("M{} {}l7 10h-14z", x + width / 2.0, foot - 6.0),
+        _ => format!("M{} {}a4.5 4.5 0 1 0 0.01 0z", right - 2.0, foot - 6.0),
+    };
+    format!(r#"<path d="{shape}" fill="{ink}" stroke="{surface}" stroke-width="2" paint-order="stroke"/>"#)
+}
+
+/// Draws the box of an entry.
+fn entry_box(Place { x, y, width }: Place, term: Term, status: Status, palette: &Palette) -> String {
+    let (Palette { ink, raised, .. }, hue) = (palette, palette::term_colours(term).0);
+    let rect = |inset: f64, paint: String| {
+        let (x, y, width, height) = (x + inset, y + inset, width - 2.0 * inset, HEIGHT - 2.0 * inset);
+        format!(r#"<rect x="{x}" y="{y}" width="{width}" height="{height}" rx="4" {paint}/>"#)
+    };
+    match status {
         Status::Stored => {
-            // Text on stripes needs a plain background.
-            let breadth = text.chars().count() as f64 * CHAR_WIDTH + 5.0;
-            let raised = palette.raised;
-            let _ = write!(
-                to,
-                r#"<rect x="{}" y="{}" width="11" height="16" rx="3" fill="{raised}"/><rect x="{}" y="{}" width="{breadth}" height="18" rx="3" fill="{raised}"/>"#,
-                x + 3.0,
-                y + 7.0,
-                x + width - 3.0 - breadth,
-                y + 6.0
-            );
-            palette.ink
+            rect(0.0, format!(r#"fill="url(#stored-{})" stroke="{ink}" stroke-dasharray="4 3""#, term.0 % 6))
         }
-        _ => on,
+        Status::Committed => {
+            rect(0.0, format!(r#"fill="{hue}" stroke="{ink}""#)) + &rect(4.0, format!(r#"fill="{raised}""#))
+        }
+        Status::Applied => rect(0.0, format!(r#"fill="{hue}" stroke="{ink}""#)),
+    }
+}
+
+fn draw_cell(cell: &LogCell, place: Place, (has_label, has_term): (bool, bool), palette: &Palette) -> String {
+    let (Place { x, y, width }, Palette { ink, ink_2, raised, sunk, .. }) = (place, palette);
+    let (term, label, status) = match cell {
+        LogCell::Missing => return String::new(),
+        LogCell::InSnapshot => {
+            return format!(
+                r#"<rect x="{x}" y="{y}" width="{width}" height="{HEIGHT}" rx="4" fill="{sunk}" stroke="{ink_2}" stroke-width="3"/>"#
+            );
+        }
+        LogCell::Entry { term, label, status, .. } => {
+            (*term, if has_label { label } else { &Label::Blank }, *status)
+        }
     };
-    let line = if entry.conflict { r#" text-decoration="line-through""# } else { "" };
-    let _ = write!(
-        to,
-        r#"<g font-family="JetBrains Mono, monospace" fill="{ink}"><text x="{}" y="{middle}" font-size="11" font-weight="600">{}</text><text x="{}" y="{middle}" font-size="12" font-weight="600" text-anchor="end"{line}>{}</text></g>"#,
-        x + 5.0,
-        entry.term,
-        x + width - 5.0,
-        escape_xml(&text)
-    );
-    if entry.status == Status::Applied {
+    // The crown takes the place of two spaces.
+    let words = match (label, has_term) {
+        (Label::Blank, _) => term.to_string(),
+        (Label::Crown, true) => format!("{term}\u{a0}\u{a0}\u{a0}"),
+        (Label::Crown, false) => "\u{a0}\u{a0}".into(),
+        (Label::Words(words), true) => format!("{term}\u{a0}\u{a0}{words}"),
+        (Label::Words(words), false) => words.clone(),
+    };
+    let (middle, half) = (x + width / 2.0, count_letters(&words) as f64 * LETTER_WIDTH / 2.0);
+    let fill = if status == Status::Applied { palette::term_colours(term).1 } else { ink };
+    let mut drawn = entry_box(place, term, status, palette);
+    if status == Status::Stored {
         let _ = write!(
-            to,
-            r#"<rect x="{x}" y="{}" width="{}" height="4" fill="{}"/>"#,
-            y + HEIGHT - 4.0,
-            width,
-            palette.ink
+            drawn,
+            r#"<rect x="{}" y="{}" width="{}" height="22" rx="3" fill="{raised}"/>"#,
+            middle - half - 2.0,
+            y + 6.0,
+            2.0 * half + 4.0
         );
     }
-    if entry.conflict {
-        let (ink, surface) = (palette.ink, palette.surface);
+    if *label == Label::Crown {
         let _ = write!(
-            to,
-            r#"<circle cx="{x}" cy="{y}" r="8" fill="{ink}"/><text x="{x}" y="{}" font-size="12" text-anchor="middle" fill="{surface}">≠</text>"#,
-            y + 4.0
+            drawn,
+            r#"<path d="{CROWN}" transform="translate({} {})" fill="{fill}"/>"#,
+            middle + half - LETTER_WIDTH,
+            y + HEIGHT / 2.0
         );
     }
-}
-
-/// Returns the width of a cell that fits every term and label of the table.
-fn cell_width(table: &Table) -> f64 {
-    let entries = table.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.entry.as_ref());
-    let letters = entries.map(|entry| entry.term.to_string().len() + label(entry).chars().count());
-    (letters.max().unwrap_or(0) as f64 * CHAR_WIDTH + 18.0).ceil().max(MIN_WIDTH)
-}
-
-fn label(entry: &Stored) -> String {
-    compact(&entry_label(&entry.payload))
+    let words = text(middle, y + HEIGHT / 2.0 + 6.5, 18.0, "middle", fill, &words);
+    drawn + &format!(r#"<g font-family="JetBrains Mono, monospace">{words}</g>"#)
 }

@@ -5,6 +5,7 @@ use std::fmt::Write;
 use crate::recording::Frame;
 use crate::store::text;
 use crate::story::data::{Data, Sight};
+use crate::ui::state::model::Model;
 use crate::ui::state::picture::palette::Palette;
 use crate::ui::state::picture::{Drawing, escape_xml, logs};
 use crate::words::language::phrase;
@@ -18,8 +19,9 @@ const COLUMN_WIDTH: f64 = 36.0;
 const MARGIN: f64 = 16.0;
 
 /// Puts a ring that was copied from the page beside the logs and the data of a frame.
-pub(crate) fn drawing(ring: &Drawing, frame: &Frame, palette: &Palette) -> Drawing {
-    let (logs, data) = (logs::drawing(&frame.cluster, palette), data_table(frame, palette));
+pub(crate) fn drawing(ring: &Drawing, model: &Model, palette: &Palette) -> Drawing {
+    let logs = logs::drawing_in_words(&model.frame.cluster, palette, model.has_paper_words());
+    let data = data_table(&model.frame, palette);
     let data_top = 2.0 * ROW_HEIGHT + logs.height + MARGIN;
     let height = ring.height.max(data_top + data.height);
     let place = |part: &Drawing, x: f64, y: f64| {

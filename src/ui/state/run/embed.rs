@@ -19,6 +19,16 @@ pub(crate) fn requested_theme(query: &str) -> Option<&str> {
     query.split(['?', '&']).find_map(|pair| pair.strip_prefix("theme="))
 }
 
+/// Returns whether a URL's query asks for the paper's words or for everyday ones; `None` if it doesn't say.
+pub(crate) fn requests_paper_words(query: &str) -> Option<bool> {
+    query.split(['?', '&']).find_map(|pair| pair.strip_prefix("words=")).map(|words| words == "paper")
+}
+
+/// Returns the address that is shared: a URL without its fragment, and with no query but that of the paper's words.
+pub(crate) fn shared_url(address: &str, has_paper_words: bool) -> String {
+    format!("{}{}", base_url(address), if has_paper_words { "?words=paper" } else { "" })
+}
+
 /// Returns the `<raft-cluster>` element that embeds a link, after the script that defines it.
 pub(crate) fn element_snippet(page: &str, fragment: &str) -> String {
     let folder = &page[..page.rfind('/').map_or(0, |slash| slash + 1)];
@@ -26,7 +36,10 @@ pub(crate) fn element_snippet(page: &str, fragment: &str) -> String {
         Some(id) => format!("scenario=\"{id}\""),
         None => format!("link=\"{}\"", fragment.replace('&', "&amp;")),
     };
-    format!("<script src=\"{folder}raft-cluster.js\"></script>\n<raft-cluster {attribute}></raft-cluster>")
+    let words = if requests_paper_words(page) == Some(true) { " words=\"paper\"" } else { "" };
+    format!(
+        "<script src=\"{folder}raft-cluster.js\"></script>\n<raft-cluster {attribute}{words}></raft-cluster>"
+    )
 }
 
 /// Returns a URL without its query and fragment.
@@ -37,8 +50,9 @@ pub fn base_url(address: &str) -> &str {
 /// Returns the `<iframe>` element that embeds a link.
 pub fn snippet(page: &str, fragment: &str, (width, height): (u32, u32)) -> String {
     let fragment = fragment.replace('&', "&amp;");
+    let separator = if page.contains('?') { "&amp;" } else { "?" };
     format!(
-        "<iframe src=\"{page}?{EMBED}{fragment}\" width=\"{width}\" height=\"{height}\" title=\"Raftarium: a live Raft cluster\" \
+        "<iframe src=\"{page}{separator}{EMBED}{fragment}\" width=\"{width}\" height=\"{height}\" title=\"Raftarium: a live Raft cluster\" \
          loading=\"lazy\" allow=\"clipboard-write\"></iframe>"
     )
 }
@@ -66,6 +80,15 @@ mod tests {
         for other in ["", "#lessons", "#run=AQ", &Link::default().encode()] {
             assert_eq!(without_embed_option(other), other);
         }
+    }
+
+    #[test]
+    fn the_papers_words_travel_with_a_link_and_an_element() {
+        let shared = shared_url("https://example.org/raft/?lang=es#run=AQ", true);
+        assert_eq!(shared, "https://example.org/raft/?words=paper");
+        assert!(element_snippet(&shared, "#scenario=crash").contains(r#"scenario="crash" words="paper">"#));
+        let asked = ["?embed&words=paper", "?words=everyday", "?keywords=paper"].map(requests_paper_words);
+        assert_eq!(asked, [Some(true), Some(false), None]);
     }
 
     #[test]

@@ -138,7 +138,7 @@ fn capture_view(model: &Model) -> View {
     View {
         seen: Some((from as u64, (to - from) as u64)),
         slowed: Some(SPEEDS[model.playback.stop]),
-        told: model.telling.told.event.map(|event| event.0),
+        told: model.telling.told.event.filter(|_| model.guide.shows_events).map(|event| event.0),
         selected: model.selection.and_then(highlight::format_attribute),
     }
 }
@@ -244,7 +244,8 @@ fn open_link(model: &mut Model, Link { recording, end, now, options, view }: Lin
                 Rc::make_mut(&mut model.talk).clear();
             }
             model.playback.playing = options.playing;
-            (model.guide.shows_notes, model.guide.shows_events) = (has_notes, !options.playing && !has_notes);
+            (model.guide.shows_notes, model.guide.shows_events) =
+                (has_notes, !options.playing && !has_notes && view.told.is_some());
             apply_options(model, options);
         }
         Err(why) => show_error(model, phrase!("share.unplayable", why = why.to_string()).to_string()),

@@ -19,8 +19,9 @@ use crate::words::language::{Phrase, phrase};
 
 /// The number of answers that are shown.
 const MAX_ANSWERS: usize = 2;
-/// The number of commands among which one that hangs or has failed is looked for.
+/// The number of requests among which one that hangs or has failed is looked for, and of commands that are read for them.
 const MAX_RECENT_COMMANDS: usize = 4;
+const MAX_READ_COMMANDS: usize = 24;
 
 /// A command and what became of it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,7 +49,13 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     let run = (0..lines.len()).rev().filter(is_current);
     let run =
         run.filter(|nth| !completes_removal(&lines[..=*nth])).filter_map(|nth| answer(model, &lines[nth..]));
-    let mut answers: Vec<Answer> = waiting.chain(run).take(MAX_RECENT_COMMANDS).collect();
+    // Crashes and cuts don't push a write out of sight: they are how it gets lost.
+    let mut requests = 0;
+    let is_recent = |answer: &Answer| {
+        requests += usize::from(answer.is_pending || answer.offer.is_some());
+        requests <= MAX_RECENT_COMMANDS
+    };
+    let mut answers: Vec<Answer> = waiting.chain(run).take(MAX_READ_COMMANDS).take_while(is_recent).collect();
     let was_sent_again =
         |nth: usize| answers[..nth].iter().any(|newer| newer.command == answers[nth].command);
     let needs_attention =
@@ -71,9 +78,11 @@ fn completes_removal(lines: &[line::Line]) -> bool {
 }
 
 fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
-    let detail = match queue::is_change(statement) && Scene::of(cluster).working_leader().is_some() {
-        true => phrase!("result.waits.turn"),
-        false => phrase!("result.waits.leader"),
+    let scene = Scene::of(cluster);
+    let detail = match (scene.working_leader(), scene.leader) {
+        (Some(_), _) => phrase!("result.waits.turn"),
+        (None, Some(_)) => phrase!("result.waits.able_leader"),
+        (None, None) => phrase!("result.waits.leader"),
     };
     Answer {
         command: without_client(statement),
@@ -236,7 +245,7 @@ fn of_response(command: &Command, response: &Response) -> Answer {
     }
 }
 
-/// Describes a change of members or of the leader; `None` for other statements, and once another command came after it.
+/// Describes a change of members or of the leader; `None` for other statements.
 fn change(cluster: &Cluster, statement: &Statement, later: &[line::Line]) -> Option<Answer> {
     let is_voter = |id: ServerId| {
         let saved = SavedEntries::of(cluster);
@@ -263,7 +272,17 @@ fn change(cluster: &Cluster, statement: &Statement, later: &[line::Line]) -> Opt
         }
         _ => return None,
     };
-    let is_latest = later.iter().all(|line| line.later || line.undone || command_in(line).is_none());
+    let mut commands = later.iter().filter(|line| !line.later && !line.undone).filter_map(command_in);
+    let is_latest = match *statement {
+        // Only a command about the same server, or about all, takes a server out again.
+        Statement::Add { server, .. } => !commands.any(|command| {
+            let is_about_it = command.split(' ').any(|word| word == server.to_string());
+            is_about_it && !command.starts_with("partition")
+                || command.starts_with("reconfigure")
+                || command == "remove leader"
+        }),
+        _ => commands.next().is_none(),
+    };
     let again = (phrase!("result.retry").to_string(), StageMsg::Run(statement.to_string()));
     Some(match queue::settled_leader(cluster) {
         _ if is_done => result(done),
@@ -272,6 +291,7 @@ fn change(cluster: &Cluster, statement: &Statement, later: &[line::Line]) -> Opt
         Some(_) if !cluster.is_replay() => Answer {
             detail: phrase!("result.given_up.why").to_string(),
             offer: Some(again),
+            has_failed: true,
             ..result(phrase!("result.given_up"))
         },
         _ => pending(under_way),

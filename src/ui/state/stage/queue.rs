@@ -6,8 +6,9 @@ use crate::raft::ServerId;
 use crate::raft::log::Log;
 use crate::raft::server::{Role, Server};
 use crate::sim::cluster::Cluster;
+use crate::sim::packet::Body;
 use crate::sim::setup::MAX_SERVERS;
-use crate::sim::statement::{ReadMode, Statement};
+use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::story::saved::SavedEntries;
 use crate::story::{self, Scene};
 use crate::ui::state::guide;
@@ -89,13 +90,48 @@ fn run(model: &mut Model, mut statement: Statement) {
 fn is_due(model: &Model, statement: &Statement, before: &[Statement]) -> bool {
     match statement {
         Statement::Ask { operation, .. } if operation.at.is_none() && operation.how == ReadMode::AsSet => {
-            target(model).is_some() && before.iter().all(is_change)
+            target(model).is_some() && before.iter().all(is_change) && !could_overtake(&model.frame.cluster)
+        }
+        Statement::Ask { operation, .. } if !operation.command.reads_only() => {
+            !before.iter().any(|it| matches!(it, Statement::Ask { .. }))
+                && !could_overtake(&model.frame.cluster)
         }
         change if is_change(change) => {
             settled_leader(&model.frame.cluster).is_some() && !before.iter().any(is_change)
         }
         _ => true,
     }
+}
+
+/// Returns whether a request sent now could reach a log before one of the user's earlier writes.
+fn could_overtake(cluster: &Cluster) -> bool {
+    let is_in_flight = |id: ClientId| {
+        let mut flights = cluster.network.in_flight.values().filter(|flight| !flight.held);
+        flights.any(|it| it.packet.from == id.into() && matches!(it.packet.body, Body::Request(_)))
+    };
+    let mut clients = cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id));
+    clients.any(|client| {
+        let write = client.open.as_ref().filter(|call| !call.operation.command.reads_only());
+        // A request that names no server tries one after the other, until it has its answer.
+        write.is_some_and(|call| call.operation.at.is_none() || is_in_flight(client.id))
+    })
+}
+
+/// Queues the write of a button if it could overtake an earlier one. Returns whether it did.
+pub(crate) fn defer_write(model: &mut Model, write: &Statement) -> bool {
+    let (Statement::Ask { client, operation }, cluster) = (write, &model.frame.cluster) else { return false };
+    let is_behind_others = model.stage.queue.iter().any(|it| matches!(it, Statement::Ask { .. }));
+    let is_on_stage = model.learning.link.is_none() && !cluster.is_replay() && model.now >= model.latest;
+    if !(is_on_stage && (is_behind_others || could_overtake(cluster))) {
+        return false;
+    }
+    // The leader may change meanwhile. In a split, the button has chosen a side.
+    let at = operation.at.filter(|_| Scene::of(cluster).is_split());
+    model
+        .stage
+        .queue
+        .push(Statement::Ask { client: *client, operation: Operation { at, ..operation.clone() } });
+    true
 }
 
 /// Returns whether a statement asks the leader, whichever it is, to change the members or to hand over.

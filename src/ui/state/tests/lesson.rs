@@ -212,3 +212,22 @@ fn reading_and_writing_a_rendered_file_changes_nothing() {
         assert_eq!(serde_json::json!(data::sheet(text).unwrap()).to_string(), *text);
     }
 }
+
+#[test]
+fn only_the_switch_and_a_lesson_choose_the_words() {
+    use crate::ui::state::types::panes::Pane;
+    let switch = || Msg::Stage(crate::ui::state::types::stage::StageMsg::SwitchWords);
+    let mut model = new_model();
+    for has_paper_words in [false, true] {
+        for msg in [Msg::Toggle(Pane::Console), Msg::Toggle(Pane::History), Msg::Present] {
+            update(&mut model, msg);
+            assert_eq!(model.has_paper_words(), has_paper_words);
+        }
+        update(&mut model, switch());
+    }
+    assert!(!open(Link::lesson("01-one-server", None)).has_paper_words());
+    let mut model = open(Link::lesson("10-figure-8", None));
+    assert!(model.has_paper_words());
+    update(&mut model, switch());
+    assert!(!model.has_paper_words());
+}

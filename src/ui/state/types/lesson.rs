@@ -138,7 +138,18 @@ impl LessonState {
 
     /// Returns whether the open lesson is shown in everyday words.
     pub(crate) fn is_for_beginners(&self) -> bool {
-        self.is_staged() && self.lesson.as_ref().is_some_and(|lesson| lesson.for_beginners)
+        self.is_staged() && self.is_lesson_for_beginners()
+    }
+
+    /// Like [`LessonState::is_for_beginners`], also while the learner experiments.
+    pub(crate) fn is_lesson_for_beginners(&self) -> bool {
+        self.lesson.as_ref().is_some_and(|lesson| lesson.for_beginners)
+    }
+
+    /// Returns whether the challenge with which a lecture plan ends is solved.
+    pub(crate) fn has_ended_plan(&self) -> bool {
+        self.plan.is_some_and(|plan| plan.position + 1 == plan.count)
+            && matches!(self.at.reached, Some(Ok(_)))
     }
 
     /// Returns whether a question is open and unanswered. The page must not give its answer away meanwhile.

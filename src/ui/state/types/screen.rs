@@ -26,8 +26,13 @@ pub struct Screen {
     pub open: Panes,
     /// While presenting, the panes that come back afterwards.
     pub(crate) open_before_presenting: Panes,
-    /// Whether lessons show the history, whatever is open outside them. `None` means that they do, except to beginners.
+    /// Whether lessons show the history, whatever is open outside them. `None` means that they do, except to beginners and
+    /// in steps about the logs.
     pub(crate) lesson_history: Option<bool>,
+    /// Whether the visitor has chosen the paper's words. It is saved between visits.
+    pub(crate) wants_paper_words: bool,
+    /// Whether the visitor has switched them off in a lesson that chose them.
+    pub(crate) overrules_lessons: bool,
 }
 
 /// The user's preferences, which are saved between visits.
@@ -132,6 +137,8 @@ impl Screen {
             open: Panes::default(),
             open_before_presenting: Panes::default(),
             lesson_history: None,
+            wants_paper_words: false,
+            overrules_lessons: false,
         }
     }
 

@@ -57,4 +57,6 @@ pub enum StageMsg {
     AskName,
     /// Sends further commands to this leader.
     Target(ServerId),
+    /// Switches between the paper's words and everyday ones.
+    SwitchWords,
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::raft::{ServerId, Term};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
-use crate::ui::draw::auto_scroll::{Axis, use_auto_scroll};
+use crate::ui::draw::auto_scroll::use_auto_scroll;
 use crate::ui::draw::glyph::{CROSS, CROWN, hue, px};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
@@ -47,7 +47,7 @@ pub struct Props {
 /// The panel that holds the vertical history.
 #[component]
 pub fn VerticalHistoryPanel(props: &Props) -> Html {
-    let follow = use_auto_scroll(Axis::Down, props.rows.clone(), Callback::noop());
+    let follow = use_auto_scroll(props.rows.clone());
     let lane = if props.servers.len() > MAX_FULL_WIDTH_LANES {
         LANE_WIDTH * MAX_FULL_WIDTH_LANES as f64 / props.servers.len() as f64
     } else {

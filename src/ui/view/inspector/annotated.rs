@@ -35,8 +35,7 @@ pub fn AnnotatedMessage(props: &Props) -> Html {
     let length: usize = parts.iter().map(|part| part.bytes.len()).sum();
     html! {
         <>
-            <h3><span>{ "Fields" }</span></h3>
-            <dl class="fields">{ for fields(packet).into_iter().map(|row| field(row, &highlight)) }</dl>
+            <dl class="fields paired">{ for fields(packet).into_iter().map(|row| field(row, &highlight)) }</dl>
             <h3><span>{ "Bytes" }</span><span>{ format!("{length} bytes") }</span></h3>
             { byte_rows(&parts, &highlight) }
             { for fixed }

@@ -3,15 +3,21 @@
 use yew::prelude::*;
 
 use crate::raft::ServerId;
-use crate::raft::message::Field;
+use crate::raft::log::{Entry, Payload};
+use crate::raft::message::{Field, Message};
 use crate::sim::network::Flight;
 use crate::sim::packet::{Body, Packet, all_kinds};
 use crate::ui::base::clock;
+use crate::ui::base::label::entry_label;
 use crate::ui::state::keys::tooltip;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::zone::Zone;
 use crate::ui::view::inspector::annotated::AnnotatedMessage;
 use crate::words;
+use crate::words::language::phrase;
+
+/// The number of entries that a message's sentence names.
+const MAX_NAMED_ENTRIES: usize = 2;
 
 /// Renders a message's details and action buttons.
 pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
@@ -20,14 +26,30 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
         <>
             <div class="inspector" key={packet.id.to_string()}>
                 <h2>{ packet.kind() }{ " " }<span>{ packet.id.to_string() }</span></h2>
-                <p>{ format!("{} → {}, {}", packet.from, packet.to, words::contents(packet)) }</p>
+                <p class="carries">{ words::describe_message(packet, name_entries(packet)) }</p>
+                <AnnotatedMessage packet={flight.packet.clone()} />
                 <h3><span>{ "Timing" }</span></h3>
                 <dl class="fields">{ for timing(flight).into_iter().map(field) }</dl>
-                <AnnotatedMessage packet={flight.packet.clone()} />
                 <p>{ "Selecting a message pauses the run. Press Space to continue, or M for the next message." }</p>
             </div>
             { actions(flight, send) }
         </>
+    }
+}
+
+/// Names the first entries of an AppendEntries, and counts the others. Other messages have none.
+fn name_entries(packet: &Packet) -> Vec<String> {
+    let Some(Message::AppendEntries(message)) = packet.message() else { return Vec::new() };
+    let others = message.entries.len().checked_sub(MAX_NAMED_ENTRIES).filter(|others| *others > 0);
+    let others = others.map(|n| phrase!("inspector.more_entries", n = n).to_string());
+    message.entries.iter().take(MAX_NAMED_ENTRIES).map(describe_entry).chain(others).collect()
+}
+
+fn describe_entry(entry: &Entry) -> String {
+    match entry.payload {
+        Payload::Command(_) => entry_label(&entry.payload),
+        Payload::Noop => phrase!("inspector.empty_entry").to_string(),
+        Payload::Configuration(_) => words::payload(&entry.payload),
     }
 }
 
@@ -55,7 +77,14 @@ fn format_field(field: &Field) -> String {
         Field::Bool(truth) => truth.to_string(),
         Field::Server(ServerId(id)) => format!("S{id}"),
         Field::Terms(terms) if terms.is_empty() => "none".into(),
-        Field::Terms(terms) => terms.iter().map(|term| term.to_string()).collect::<Vec<_>>().join(", "),
+        Field::Terms(terms) => {
+            let all: Vec<String> = terms.iter().map(|term| term.to_string()).collect();
+            format!(
+                "{} of term {}",
+                terms.len(),
+                all.chunk_by(|one, next| one == next).map(|it| &*it[0]).collect::<Vec<_>>().join(", ")
+            )
+        }
     }
 }
 

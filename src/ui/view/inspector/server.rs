@@ -4,9 +4,11 @@ mod one_way;
 
 use yew::prelude::*;
 
+use crate::raft::configuration::Configuration;
 use crate::raft::log::Log;
+use crate::raft::progress::Leader;
 use crate::raft::server::{Durable, Effect, Role, Server, Write};
-use crate::raft::{Micros, ServerId, Term, Time};
+use crate::raft::{Index, Micros, ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::statement::{Ends, Statement};
@@ -21,6 +23,7 @@ use crate::why::Subject;
 use crate::words;
 use crate::words::language::{phrase, translate};
 
+const MAX_FOLLOWERS_IN_A_ROW: usize = 6;
 const MAX_LISTED_KEYS: usize = 50;
 /// The number of fields or members that are listed for one key.
 const MAX_LISTED_ITEMS: usize = 100;
@@ -32,10 +35,13 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
         <>
             <div class="inspector" key={id.to_string()}>
                 <h2>{ id.to_string() }{ " " }<span>{ translate(words::role_in(cluster, id)) }</span></h2>
-                { persistent_state(id, machine, send) }
-                { pending_writes(cluster, machine) }
-                <div>{ for running.map(|host| volatile_state(&host.server, send)) }</div>
+                <div class="figure-2">
+                    <div>{ persistent_state(id, machine, send) }</div>
+                    <div>{ for running.map(|host| volatile_state(&host.server, send)) }</div>
+                </div>
                 <div>{ for running.and_then(|host| role_state(&host.server)) }</div>
+                { pending_writes(cluster, machine) }
+                <div>{ for running.map(|host| members(&host.server)) }</div>
                 { links(cluster, id, send) }
                 <h3><span>{ phrase!("inspector.clock_disk").text() }</span></h3>
                 { clock_and_disk(id, machine, send) }
@@ -174,46 +180,56 @@ fn describe_entries(log: &Log) -> String {
 }
 
 fn volatile_state(server: &Server, send: &Callback<Msg>) -> Html {
-    let voters: Vec<String> = server.configuration().voters.iter().map(ServerId::to_string).collect();
-    let learners: Vec<String> = server.configuration().learners.iter().map(ServerId::to_string).collect();
-    let fields = [
-        ("lastApplied", server.last_applied.to_string()),
-        ("leader", server_or_dash(server.leader())),
-        ("voters", voters.join(" ")),
-    ];
-    let learning = (!learners.is_empty()).then(|| ("learners", learners.join(" ")));
+    let fields =
+        [("lastApplied", server.last_applied.to_string()), ("leader", server_or_dash(server.leader()))];
     html! {
         <>
             <h3><span>{ phrase!("inspector.volatile_state").text() }</span></h3>
             <dl class="fields">
                 { field_with_why(("commitIndex", Subject::Commit(server.id), server.commit_index.to_string()), true, send) }
-                { for fields.into_iter().chain(learning).map(field) }
+                { for fields.into_iter().map(field) }
             </dl>
         </>
     }
 }
 
+fn members(server: &Server) -> Html {
+    let Configuration { voters, outgoing, learners } = server.configuration();
+    let sets = [("old voters", outgoing.as_ref()), ("voters", Some(voters)), ("learners", Some(learners))];
+    let fields = sets.into_iter().filter_map(|(name, set)| {
+        let names: Vec<String> = set?.iter().map(ServerId::to_string).collect();
+        (!names.is_empty()).then(|| field((name, names.join(" "))))
+    });
+    html! { <><h3><span>{ phrase!("ring.servers").text() }</span></h3><dl class="fields">{ for fields }</dl></> }
+}
+
 fn role_state(server: &Server) -> Option<Html> {
-    let (heading, note, fields) = match &server.role {
-        Role::Leader(leader) => {
-            let progress = leader.progress.iter();
-            let fields =
-                progress.map(|(id, p)| (id.to_string(), format!("{} · {}", p.next_index, p.match_index)));
-            (phrase!("inspector.volatile_state_on").text(), "next · match", fields.collect())
-        }
+    let (heading, state) = match &server.role {
+        Role::Leader(leader) => (phrase!("inspector.volatile_state_on"), progress_table(leader)),
         Role::Candidate { votes } | Role::PreCandidate { votes } => {
             let names: Vec<String> = votes.iter().map(ServerId::to_string).collect();
-            (phrase!("inspector.votes_so").text(), "", vec![(names.len().to_string(), names.join(" "))])
+            let votes = field((names.len().to_string(), names.join(" ")));
+            (phrase!("inspector.votes_so"), html! { <dl class="fields">{ votes }</dl> })
         }
         Role::Follower { .. } => return None,
     };
-    let fields: Vec<(String, String)> = fields;
-    Some(html! {
-        <>
-            <h3><span>{ heading }</span><span>{ note }</span></h3>
-            <dl class="fields">{ for fields.into_iter().map(field) }</dl>
-        </>
-    })
+    Some(html! { <><h3><span>{ heading.text() }</span></h3>{ state }</> })
+}
+
+/// Renders nextIndex and matchIndex, with a column for each follower. Many followers take several tables.
+fn progress_table(leader: &Leader) -> Html {
+    let all: Vec<_> = leader.progress.iter().map(|(id, it)| (*id, it.next_index, it.match_index)).collect();
+    let table = |followers: &[(ServerId, Index, Index)]| {
+        html! {
+            <table class="progress">
+                <tr><td></td>{ for followers.iter().map(|it| html! { <th scope="col">{ it.0.to_string() }</th> }) }</tr>
+                <tr><th scope="row">{ "nextIndex[]" }</th>{ for followers.iter().map(|it| html! { <td>{ it.1.to_string() }</td> }) }</tr>
+                <tr><th scope="row">{ "matchIndex[]" }</th>{ for followers.iter().map(|it| html! { <td>{ it.2.to_string() }</td> }) }</tr>
+            </table>
+        }
+    };
+    let is_wide = all.iter().any(|(_, next, _)| next.0 > 99);
+    all.chunks(if is_wide { MAX_FOLLOWERS_IN_A_ROW / 2 } else { MAX_FOLLOWERS_IN_A_ROW }).map(table).collect()
 }
 
 fn field((name, value): (impl Into<AttrValue>, String)) -> Html {

@@ -73,7 +73,7 @@ fn name(learning: &LessonState) -> String {
 /// Draws the navigation buttons. The forward button is highlighted once the step is done.
 pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
     if let Some(plan) = learning.plan {
-        return plan_bar(plan, send);
+        return plan_bar(plan, learning.has_ended_plan(), send);
     }
     let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return html! {} };
     let at = &learning.at;
@@ -109,12 +109,17 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the buttons that do what a clicker does in a plan.
-fn plan_bar(plan: Plan, send: &Callback<Msg>) -> Html {
+fn plan_bar(plan: Plan, is_over: bool, send: &Callback<Msg>) -> Html {
+    let is_last = plan.position + 1 == plan.count;
     html! {
         <nav class="lesson-bar" aria-label={phrase!("lesson.steps").text()}>
             { button(send, "plain", phrase!("lesson.back").text(), LessonMsg::Back) }
-            if plan.position + 1 == plan.count { <span class="over">{ phrase!("lesson.last_step").text() }</span> }
-            { button(send, "onward primary", phrase!("lesson.next").text(), LessonMsg::Next) }
+            if is_last { <span class="over">{ phrase!("lesson.last_step").text() }</span> }
+            if is_over {
+                { button(send, "onward plain", phrase!("lesson.finish").text(), LessonMsg::Leave) }
+            } else {
+                { button(send, "onward primary", phrase!("lesson.next").text(), LessonMsg::Next) }
+            }
         </nav>
     }
 }
@@ -168,4 +173,17 @@ fn step_titles(learning: &LessonState, lesson: &Lesson) -> Html {
         }
     };
     html! { <ol class="step-titles">{ for (0..lesson.steps.len()).map(row) }</ol> }
+}
+
+/// Draws what the class takes home from a plan.
+pub(crate) fn plan_summary() -> Html {
+    let points =
+        [phrase!("plan.summary.leader"), phrase!("plan.summary.majority"), phrase!("plan.summary.split")];
+    html! {
+        <div class="card plan-summary">
+            <h3>{ phrase!("plan.summary").text() }</h3>
+            <ul>{ for points.iter().map(|point| html! { <li>{ point.text() }</li> }) }</ul>
+            <p>{ phrase!("plan.assignment").text() }</p>
+        </div>
+    }
 }

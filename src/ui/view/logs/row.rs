@@ -1,161 +1,182 @@
-//! One row of the log table. It is redrawn only when it changes.
-
-use std::iter::once;
+//! One row of the log table: a server, its entries, and the indexes that point into them.
 
 use yew::prelude::*;
 
-use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
-use crate::store::text;
-use crate::ui::base::label::{compact, entry_label};
+use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Pointers, SNAPSHOT_LETTERS};
+use crate::story::saved::Status;
 use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::glyph::CROWN;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::cells::{Cell, Columns, Row, Stored};
-use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::ui::draw::icons::OutlineIcon;
+use crate::words::language::phrase;
 
-/// The number of letters that fit into a column of a long log.
-const MAX_LETTERS: usize = 10;
+/// The class and the name of each mark of [`Pointers`].
+pub(crate) const POINTERS: [(&str, &str); 3] =
+    [("commit", "commitIndex"), ("next", "nextIndex"), ("match", "matchIndex")];
+/// The numbers of servers that a shared row names, without and with room for a role. More are counted.
+const MAX_NAMED_SERVERS: [usize; 2] = [2, 3];
 
-/// What a row shows.
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    /// The columns.
-    pub columns: Columns,
-    /// The row.
-    pub row: Row,
-    /// What the server is doing, in one word.
-    pub role: &'static str,
-    /// Has no effect; the stage has a log of its own.
-    #[prop_or_default]
-    pub plain: bool,
-    /// What is selected, if it is this server or one of its entries.
-    pub selection: Option<Selection>,
-    /// Sends a message to the model.
-    pub send: Callback<Msg>,
-}
-
-/// Draws one server's log. Cells have keys, so adding one doesn't recreate the others.
-#[component]
-pub fn LogRow(props: &Props) -> Html {
-    let Props { columns, row, selection, .. } = props;
-    let before = match row.compacted {
-        Some(to) => Some(snapshot_cell(*columns, to)),
-        None => (columns.hidden.0 > 0).then(|| html! { <td key="before"></td> }),
+pub(super) fn draw(line: &LogLine, table: &LogTable, selection: Option<Selection>) -> Html {
+    let cells = match line.ends_at {
+        Some(end) => bar(end, table),
+        None => cells(line, table, selection),
     };
-    let is_cut = columns.hidden != (0, 0);
-    let cells = row.cells.iter().map(|cell| {
-        let chosen = *selection == Some(Selection::Entry(row.server, cell.index));
-        let is_padding = cell.index > columns.needed;
-        html! { <LogCell key={columns.key(cell.index).to_string()} server={row.server} cell={cell.clone()} {chosen} {is_padding} {is_cut} /> }
-    });
     html! {
-        <tr class={selection.is_some().then_some("chosen-row")}>
-            { for once(row_header(props)).chain(before).chain(cells) }
+        <tr key={line.servers[0].0} class={classes!(line.leads.then_some("leads"), line.is_down.then_some("down"))}>
+            { head(line, table) }
+            { cells }
         </tr>
     }
 }
 
-fn row_header(props: &Props) -> Html {
-    let Props { row, role, send, .. } = props;
-    let server = row.server;
-    let select = send.reform(move |_: MouseEvent| Msg::Select(Some(Selection::Server(server))));
+fn head(line: &LogLine, table: &LogTable) -> Html {
+    let names: Vec<String> = line.servers.iter().map(ServerId::to_string).collect();
+    let name = match names.len() {
+        n if n <= MAX_NAMED_SERVERS[usize::from(table.has_roles)] => names.join(" "),
+        n if table.has_roles => phrase!("count.servers", n = n).to_string(),
+        n => format!("{}+{}", names[0], n - 1),
+    };
+    let commit = line.pointers.commit.map(|index| format!(" · commitIndex {index}")).unwrap_or_default();
+    let has_role = table.has_roles && names.len() == 1;
     html! {
-        <th key="head" scope="row">
-            <button class="row-head" data-of={server.to_string()} onclick={select} title={row.summary()}>{ format!("{server} ") }<small>{ translate(role) }</small></button>
+        <th scope="row" title={format!("{} {}{commit}", names.join(", "), line.role)}>
+            <b data-of={(names.len() == 1).then(|| names[0].clone())}>{ name }</b>{ " " }
+            if has_role {
+                <small>{ line.role }</small>
+            } else {
+                <span class="out-of-sight">{ line.role }</span>{ for line.leads.then(crown) }
+            }
         </th>
     }
 }
 
-/// Draws one wide cell for the entries in a snapshot.
-fn snapshot_cell(Columns { first, last, hidden, .. }: Columns, to: Index) -> Html {
-    let columns = to.min(last).0 - first.0 + 1 + u64::from(hidden.0 > 0);
-    html! {
-        <td key="compacted" colspan={columns.to_string()} aria-label={phrase!("logs.compacted", index = to.to_string()).to_string()}>
-            <div class="entry compacted"><span>{ format!("≤ {to}") }</span></div>
-        </td>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct CellProps {
-    server: ServerId,
-    cell: Cell,
-    chosen: bool,
-    is_padding: bool,
-    /// Whether the label has at most [`MAX_LETTERS`].
-    is_cut: bool,
-}
-
-/// Draws one cell. It is a component so that unchanged cells are skipped.
-#[component]
-fn LogCell(props: &CellProps) -> Html {
-    let cell = &props.cell;
-    match &cell.entry {
-        Some(entry) => entry_cell(props, entry),
-        None => html! {
-            <td class={props.is_padding.then_some("beyond")} aria-label={phrase!("logs.absent", index = cell.index).to_string()}>
-                <div class={classes!("entry", "missing", pointer_class(cell))}>{ index_markers(cell) }</div>
-            </td>
-        },
-    }
-}
-
-fn entry_cell(CellProps { server, cell, chosen, is_cut, .. }: &CellProps, entry: &Stored) -> Html {
-    let place = format!("{server}:{}", cell.index);
-    let description = AttrValue::from(describe_entry(cell.index, entry));
-    let status = if entry.conflict { "conflict" } else { entry.status.name() };
-    let class = classes!(
-        "entry",
-        hue(entry.term),
-        entry.status.name(),
-        entry.conflict.then_some("conflict"),
-        entry.unsynced.then_some("unsynced"),
-        pointer_class(cell),
-        chosen.then_some("chosen-entry"),
-    );
-    html! {
-        <td data-entry={place} data-term={entry.term.to_string()} data-status={status}
-            aria-label={description.clone()} title={description}>
-            <div {class}><small>{ entry.term.to_string() }</small>{ label(&entry.payload, *is_cut) }{ index_markers(cell) }</div>
-        </td>
-    }
-}
-
-fn pointer_class(cell: &Cell) -> Option<&'static str> {
-    (cell.next || cell.matched).then_some("with-pointer")
-}
-
-fn index_markers(cell: &Cell) -> Html {
+/// Draws the entries, and after them the receipt or the sign of a conflict.
+fn cells(line: &LogLine, table: &LogTable, selection: Option<Selection>) -> Html {
+    let count = |cell: LogCell| line.cells.iter().filter(|it| **it == cell).count();
+    let (compacted, missing) = (count(LogCell::InSnapshot), count(LogCell::Missing));
+    let end = line.cells.len() - missing;
+    let entries = (compacted..end).map(|at| entry(line, at, table, selection));
+    let rest = table.columns[end..].iter().map(|column| Some(*column)).chain([None]).enumerate();
+    let after = |(nth, column): (usize, Option<Column>)| {
+        let last = table.columns.last().map_or(Index(0), |column| column.index);
+        let index = column.map_or(last.next(), |column| column.index);
+        let sign = (nth == 0).then(|| sign(line, table.has_terms));
+        // An empty log has its commitIndex before the first column.
+        html! { <td class="after">{ for sign }{ pointers(line.pointers, index, index, index.0 == 1) }</td> }
+    };
     html! {
         <>
-            { for cell.next.then(|| html! { <i key="next" class="next"></i> }) }
-            { for cell.matched.then(|| html! { <i key="match" class="match"></i> }) }
+            if compacted > 0 { { snapshot(line, &table.columns[..compacted]) } }
+            <>{ for entries }</>
+            <>{ for rest.map(after) }</>
         </>
     }
 }
 
-fn label(payload: &Payload, is_cut: bool) -> Html {
-    let label = compact(&entry_label(payload));
-    html! { <b>{ if is_cut { text::cut(&label, MAX_LETTERS) } else { label } }</b> }
-}
-
-/// Draws the mark of the empty entry with which a leader starts.
-pub fn crown() -> Html {
-    html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} /></svg> }
-}
-
-/// Describes an entry for a screen reader: `index 4, term 3, SET z 9, stored`.
-fn describe_entry(index: Index, entry: &Stored) -> String {
-    let (what, status) = (words::payload(&entry.payload), translate(entry.status.name()));
-    let mut phrase = phrase!("logs.entry", index = index, term = entry.term, what = what, status = status);
-    if entry.unsynced {
-        phrase = phrase!("logs.entry.unsynced", entry = phrase);
+fn sign(line: &LogLine, shows_conflicts: bool) -> Html {
+    if line.has_receipt {
+        html! { <span class="receipt" role="img" aria-label={phrase!("log.receipt").text()}>{ OutlineIcon::TICK.view() }</span> }
+    } else if line.conflict.is_some() && shows_conflicts {
+        html! { <b class="differs" role="img" aria-label={phrase!("log.differs").text()} title={phrase!("log.differs").text()}>{ "≠" }</b> }
+    } else {
+        Html::default()
     }
-    if entry.conflict {
-        phrase = phrase!("logs.entry.conflicts", entry = phrase);
+}
+
+/// Draws the marks that point at the indexes of a cell. With `is_first`, a commitIndex of zero is drawn before it.
+fn pointers(Pointers { commit, next, matched }: Pointers, first: Index, last: Index, is_first: bool) -> Html {
+    let is_here = |pointer: Option<Index>| pointer.is_some_and(|index| (first..=last).contains(&index));
+    let marks = [
+        (is_first && commit == Some(Index(0)), "commit none"),
+        (is_here(commit), "commit"),
+        (is_here(next), "next"),
+        (is_here(matched), "match"),
+    ];
+    marks.into_iter().filter(|(is_drawn, _)| *is_drawn).map(|(_, class)| html! { <i {class}></i> }).collect()
+}
+
+/// Draws how much a log has that ends before the columns.
+fn bar(end: Index, table: &LogTable) -> Html {
+    let all = table.columns.last().map_or(0, |last| last.index.0) + table.hidden.1;
+    let text = phrase!("log.part", n = end.0, all = all).to_string();
+    html! {
+        <td colspan={(table.columns.len() + 1).to_string()} class="part">
+            <div><progress value={end.to_string()} max={all.to_string()} aria-hidden="true"></progress>{ text }</div>
+        </td>
+    }
+}
+
+/// Draws one wide cell for the entries in a snapshot.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn snapshot(line: &LogLine, columns: &[Column]) -> Html {
+    let (name, last) = (phrase!("log.snapshot").text(), columns[columns.len() - 1].index);
+    let has_word = columns.iter().map(|column| column.letters).sum::<usize>() >= SNAPSHOT_LETTERS;
+    html! {
+        <td colspan={columns.len().to_string()} aria-label={name} title={name} data-snapshot={format!("{}:{last}", line.servers[0])}>
+            <div class="entry compacted"><span>{ if has_word { phrase!("log.snapshot.short").text() } else { "…" } }</span></div>
+            { pointers(line.pointers, columns[0].first(), last, false) }
+        </td>
+    }
+}
+
+fn entry(line: &LogLine, at: usize, table: &LogTable, selection: Option<Selection>) -> Html {
+    let (server, column) = (line.servers[0], table.columns[at]);
+    let LogCell::Entry { term, label, key, status, is_unsynced } = &line.cells[at] else {
+        return Html::default();
+    };
+    let conflicts = line.conflict.is_some_and(|from| from <= column.index);
+    let name = AttrValue::from(describe_entry(&line.cells[at], column, conflicts));
+    let label = match label {
+        Label::Crown if column.has_label => Some(crown()),
+        Label::Words(words) if column.has_label => Some(html! { <span>{ words }</span> }),
+        Label::Blank | Label::Crown | Label::Words(_) => None,
+    };
+    let class = classes!(
+        "entry",
+        hue(*term),
+        status.name(),
+        is_unsynced.then_some("unsynced"),
+        (column.count > 1).then_some("folded"),
+        (selection == Some(Selection::Entry(server, column.index))).then_some("chosen-entry"),
+    );
+    html! {
+        <td key={column.index.0} data-entry={format!("{server}:{}", column.index)} data-term={term.to_string()}
+            data-status={if conflicts { "conflict" } else { status.name() }} data-about={key.clone()}
+            data-fold={(column.count > 1).then(|| column.index.to_string())} aria-label={name.clone()} title={name}>
+            <div {class}><span>
+                if table.has_terms || label.is_none() { <b class="entry-term">{ term.to_string() }</b> }
+                { for label }
+            </span></div>
+            { pointers(line.pointers, column.first(), column.index, column.first().0 == 1) }
+        </td>
+    }
+}
+
+/// Describes an entry for a screen reader: `index 4, term 3, z = 9, copied, not saved`.
+fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) -> String {
+    let LogCell::Entry { term, label, status, is_unsynced, .. } = cell else { return String::new() };
+    let what = match label {
+        Label::Blank => phrase!("count.entries", n = column.count).to_string(),
+        Label::Crown => phrase!("log.crown").to_string(),
+        Label::Words(words) => words.clone(),
+    };
+    let what = phrase!("log.entry", index = column.heading(), term = *term, what = what);
+    let mut phrase = match status {
+        Status::Stored => phrase!("log.entry.copied", what = what),
+        Status::Committed => phrase!("log.entry.saved", what = what),
+        Status::Applied => phrase!("log.entry.applied", what = what),
+    };
+    if *is_unsynced {
+        phrase = phrase!("log.entry.unsynced", entry = phrase);
+    }
+    if conflicts {
+        phrase = phrase!("log.entry.conflicts", entry = phrase);
     }
     phrase.to_string()
+}
+
+/// Draws the mark of a leader, and of the empty entry with which it starts.
+pub fn crown() -> Html {
+    html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} /></svg> }
 }

@@ -14,7 +14,7 @@ use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::client::{ClientMark, card, client};
 use crate::ui::draw::glyph::link::{LinkMark, link};
-use crate::ui::draw::glyph::server::{MIN_RADIUS_FOR_WORD, ServerMark, group_letter, labelled_server};
+use crate::ui::draw::glyph::server::{ServerMark, group_letter, labelled_server};
 use crate::ui::draw::glyph::timer::{dash_offset, moving_arc, track};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::{AnimatedStyles, DisplayTime, children, use_motion};
@@ -62,7 +62,7 @@ pub struct ServersProps {
     pub plan: Rc<Plan>,
     pub selected: Option<ServerId>,
     pub groups: Option<Groups>,
-    /// Whether the stage uses everyday words.
+    /// Has no effect; terms are always drawn.
     #[prop_or_default]
     pub plain: bool,
 }
@@ -72,15 +72,13 @@ pub struct ServersProps {
 pub fn Servers(props: &ServersProps) -> Html {
     let plan = &props.plan;
     let filling = use_context::<FreePlay>().map(|play| play.filling).unwrap_or_default();
-    let with_term = !props.plain
-        || plan.scale.radius >= MIN_RADIUS_FOR_WORD && props.servers.iter().any(|mark| mark.term.0 > 1);
     let one = |mark: &ServerMark| {
         let place = plan.servers.get(&mark.id)?;
         // The screen reader's name changes with every entry, but is not drawn.
         let (id, mark) = (mark.id, ServerMark { name: String::new(), ..*mark });
         let fill = filling.iter().find(|(server, _)| *server == id).map(|(_, percent)| *percent);
         Some(
-            html! { <Disc key={id.0} {mark} {fill} place={*place} scale={plan.scale} selected={props.selected == Some(id)} {with_term} /> },
+            html! { <Disc key={id.0} {mark} {fill} place={*place} scale={plan.scale} selected={props.selected == Some(id)} /> },
         )
     };
     let letter = |mark: &ServerMark| {
@@ -101,14 +99,13 @@ struct DiscProps {
     place: ServerPosition,
     scale: Scale,
     selected: bool,
-    with_term: bool,
     fill: Option<u64>,
 }
 
 /// Draws one server, and only when it has changed.
 #[component]
 fn Disc(props: &DiscProps) -> Html {
-    labelled_server(&props.mark, props.place, props.scale, props.selected, props.with_term, props.fill)
+    labelled_server(&props.mark, props.place, props.scale, props.selected, props.fill)
 }
 
 #[derive(Properties, PartialEq)]
@@ -116,6 +113,9 @@ pub struct ClientsProps {
     pub clients: Rc<Vec<ClientMark>>,
     pub plan: Rc<Plan>,
     pub selected: Option<ClientId>,
+    /// The client whose answer breaks linearizability.
+    #[prop_or_default]
+    pub misled: Option<ClientId>,
     /// A card for each client; empty if they are drawn as tags.
     #[prop_or_default]
     pub cards: Vec<Rect>,
@@ -136,7 +136,9 @@ pub fn Clients(props: &ClientsProps) -> Html {
                 (false, _) => format!("{}: {}", mark.id, mark.wants),
             };
             let font = props.plan.scale.font * rect.size.width / card_size(props.plan.scale).width;
-            return Some(card(mark, &title, *rect, font, selected));
+            let class =
+                classes!(selected.then_some("selected"), (props.misled == Some(mark.id)).then_some("misled"));
+            return Some(card(mark, &title, *rect, font, class));
         }
         let at = props.plan.clients.get(&mark.id)?;
         Some(client(mark, *at, &props.plan, selected))

@@ -12,7 +12,7 @@ use crate::raft::{Micros, Time};
 use crate::sim::packet::MessageId;
 use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{MIN_TOUCH_SIZE, Plan, Point, Size};
+use crate::ui::draw::geometry::{MIN_TOUCH_SIZE, Plan, Point, ServerPosition, Size};
 use crate::ui::draw::glyph::message::{
     EntryLabel, duplicate_outline, held_badge, hue_of, lost_cross, shape_for_wording, size_of, visible_text,
 };
@@ -66,6 +66,9 @@ pub fn Flights(props: &FlightsProps) -> Html {
     let marks = use_mut_ref(<[AnimatedStyles; 3]>::default);
     let routes = routes(props);
     let node = bodies.clone();
+    let side = 1.9 * props.plan.scale.radius;
+    let disc = |place: &ServerPosition| Rect { center: place.at, size: Size { width: side, height: side } };
+    let discs: Vec<Rect> = props.plan.servers.values().filter(|_| !props.plain).map(disc).collect();
     let drawn: Vec<Html> = routes.iter().map(|route| message_box(props, route)).collect();
     let arrows = routes.iter().filter(|route| route.drag_position.is_none() && route.reduced_motion);
     let arrows: Vec<Html> = arrows.map(|route| arrow(route, &props.plan)).collect();
@@ -78,7 +81,9 @@ pub fn Flights(props: &FlightsProps) -> Html {
         let marks = marks.clone();
         move |at: &DisplayTime| {
             let [body, tail, whole] = &*marks.borrow();
-            whole.set(find_room(&routes, at).into_iter().map(|has_room| u8::from(has_room).to_string()));
+            whole.set(
+                find_room(&routes, &discs, at).into_iter().map(|has_room| u8::from(has_room).to_string()),
+            );
             let tailed = routes.iter().filter(|route| route.has_tail());
             if let Some(clock) = at.course {
                 body.animate(clock, routes.iter().map(Route::flight_animation));
@@ -123,21 +128,23 @@ struct Route {
     is_selected: bool,
 }
 
-/// Returns for each message whether it is drawn whole. One that would cover another is a dot until it has room. The
-/// selected one comes first, then those with words, and of these the oldest.
-fn find_room(routes: &[Route], at: &DisplayTime) -> Vec<bool> {
+/// Returns for each message whether it is drawn whole. One that would cover another is a dot until it has room, and so is
+/// one under a disc, unless no other is whole. The selected one comes first, then those with words, and of these the oldest.
+fn find_room(routes: &[Route], discs: &[Rect], at: &DisplayTime) -> Vec<bool> {
+    let touch = |one: Rect, other: &Rect| {
+        2.0 * ((one.center.x - other.center.x).abs() + MAX_OVERLAP) < one.size.width + other.size.width
+            && 2.0 * ((one.center.y - other.center.y).abs() + MAX_OVERLAP)
+                < one.size.height + other.size.height
+    };
+    let rect = |route: &Route| Rect { center: route.at(at), size: route.size };
+    let is_covered = |route: &Route| discs.iter().any(|disc| touch(rect(route), disc));
     let mut order: Vec<(usize, &Route)> = routes.iter().enumerate().collect();
-    order.sort_by_key(|(_, route)| (!route.is_selected, route.size.width < 1.5 * route.size.height));
+    order.sort_by_key(|(_, it)| (!it.is_selected, is_covered(it), it.size.width < 1.5 * it.size.height));
     let (mut has_room, mut taken) = (vec![false; routes.len()], Vec::<Rect>::new());
     for (nth, route) in order {
-        let (center, size) = (route.at(at), route.size);
-        let touches = |other: &Rect| {
-            2.0 * ((center.x - other.center.x).abs() + MAX_OVERLAP) < size.width + other.size.width
-                && 2.0 * ((center.y - other.center.y).abs() + MAX_OVERLAP) < size.height + other.size.height
-        };
-        if !taken.iter().any(touches) {
+        if taken.is_empty() || !is_covered(route) && !taken.iter().any(|other| touch(rect(route), other)) {
             has_room[nth] = true;
-            taken.push(Rect { center, size });
+            taken.push(rect(route));
         }
     }
     has_room
@@ -197,6 +204,9 @@ fn routes(props: &FlightsProps) -> Vec<Route> {
         let carried = props.carried.filter(|carried| carried.id == mark.packet.id).map(|carried| carried.to);
         let shape = shape_for_wording(&mark.packet, props.plain, &props.labels);
         let (Size { width, height }, k) = (size_of(&shape), message_scale(&props.plan));
+        // The paper's names are long. They start further out, so that their sender doesn't cover them.
+        let reach = k * (width * lane.along.x.abs() + height * lane.along.y.abs()) / 2.0;
+        let lane = if props.plain { lane } else { lane.starting_later(reach - 12.0 * k) };
         Some(Route {
             mark: mark.clone(),
             lane,

@@ -41,6 +41,9 @@ pub struct Props {
     /// The clients that wait for an answer, each with the server it asked.
     #[prop_or_default]
     pub calls: Vec<(ClientId, ServerId)>,
+    /// The client whose answer breaks linearizability.
+    #[prop_or_default]
+    pub misled: Option<ClientId>,
     /// Whether labels use everyday words or Raft's terminology.
     #[prop_or_default]
     pub wording: Wording,
@@ -128,7 +131,7 @@ pub fn Picture(props: &Props) -> Html {
                 <PulseRing plan={plan.clone()} pulse={*pulse} />
             </svg>
             <svg class="air" aria-hidden="true">
-                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} {cards} {plain} />
+                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} misled={props.misled} {cards} {plain} />
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>

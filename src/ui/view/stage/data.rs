@@ -1,6 +1,6 @@
 //! The data: each value once, with a dot for every server that holds it, under one verdict.
 
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::raft::ServerId;
@@ -20,6 +20,10 @@ const MIN_COUNTED_SERVERS: usize = 10;
 const MAX_NAMED_HOLDERS: usize = 2;
 /// The number of characters of a key.
 const MAX_KEY_LETTERS: usize = 14;
+/// The number of lines that are drawn beyond those in sight, and added whenever the reader scrolls near the end.
+const FURTHER_LINES: usize = 8;
+/// The number of values in the brief form.
+const MAX_BRIEF_VALUES: usize = 3;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -28,16 +32,28 @@ pub(crate) struct Props {
     pub quiz: bool,
     /// Whether the page made the first write by itself.
     pub has_example: bool,
+    /// Whether it takes only one line.
+    pub is_brief: bool,
 }
 
 /// Draws the data. The stylesheet sizes two probes: the room for the lines, and one dot's cell.
 #[component]
-pub(crate) fn DataSheet(Props { moment, quiz, has_example }: &Props) -> Html {
+pub(crate) fn DataSheet(Props { moment, quiz, has_example, is_brief }: &Props) -> Html {
     let ((room_probe, room), (dot_probe, dot)) = (use_measure(), use_measure());
     let (prefix, opened) = (use_state_eq(String::new), use_state_eq(|| None::<Bytes>));
-    let lines = count_fitting(room.1, dot.1, 4).max(1);
-    let sight = Sight { lines, prefix: (*prefix).clone(), opened: (*opened).clone(), is_quiz: *quiz };
+    let further = use_state_eq(|| FURTHER_LINES);
+    let lines = if *is_brief { MAX_BRIEF_VALUES } else { count_fitting(room.1, dot.1, 4).max(1) };
+    let sight = Sight {
+        lines,
+        further_lines: *further,
+        prefix: (*prefix).clone(),
+        opened: (*opened).clone(),
+        is_quiz: *quiz,
+    };
     let mut data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
+    if *is_brief {
+        return one_line(&data, *quiz);
+    }
     if *has_example {
         data.mark_example();
     }
@@ -62,7 +78,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example }: &Props) -> Html {
                 }
             </header>
             <i class="room-probe" ref={room_probe}></i><i class="dot-probe" ref={dot_probe}></i>
-            <div class="sheet">
+            <div class="sheet" onscroll={extend_at_end(further, data.lines.len() > lines)}>
                 <table aria-label={title}>
                     <thead><tr>{ verdict(&data, *quiz) }{ heads(&data, has_dots) }</tr></thead>
                     <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().enumerate().map(line) }</tbody>
@@ -75,6 +91,46 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example }: &Props) -> Html {
     }
 }
 
+/// Returns the handler that asks for more lines when the reader scrolls near the last one.
+fn extend_at_end(further: UseStateHandle<usize>, has_more: bool) -> impl Fn(Event) {
+    move |event| {
+        let sheet: Element = event.target_unchecked_into();
+        if has_more && sheet.scroll_top() + 2 * sheet.client_height() >= sheet.scroll_height() {
+            further.set(*further + FURTHER_LINES);
+        }
+    }
+}
+
+/// Draws the newest values and the verdict in one line. Without a key there is nothing to agree on.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn one_line(data: &Data, quiz: bool) -> Html {
+    let newest = data.lines.iter().filter(|line| !line.is_old && !line.holders.is_empty());
+    let value = |line: &DataLine| {
+        let (key, value) = (text::escaped(&line.key), line.value.as_ref()?);
+        Some(html! { <code data-key={key.clone()}>{ format!("{key} = {value}") }</code> })
+    };
+    let values: Vec<Html> = newest.filter_map(value).take(MAX_BRIEF_VALUES).collect();
+    let verdict = match (values.is_empty(), quiz) {
+        (true, _) => describe_emptiness(data, ""),
+        (false, true) => "",
+        (false, false) => &data.verdict,
+    };
+    let agreement = if quiz { "hidden" } else { name_agreement(data.agreement) };
+    html! {
+        <section class="data brief-data">
+            <header><h2>{ phrase!("data.title").text() }</h2>{ for values }<p data-agreement={agreement}>{ verdict }</p></header>
+        </section>
+    }
+}
+
+fn name_agreement(agreement: Agreement) -> &'static str {
+    match agreement {
+        Agreement::Agree => "agree",
+        Agreement::Behind => "behind",
+        Agreement::Disagree => "disagree",
+    }
+}
+
 fn describe_emptiness(data: &Data, prefix: &str) -> &'static str {
     match (prefix.is_empty(), data.agreement) {
         (false, _) => phrase!("data.not_found").text(),
@@ -84,12 +140,13 @@ fn describe_emptiness(data: &Data, prefix: &str) -> &'static str {
 }
 
 fn verdict(data: &Data, quiz: bool) -> Html {
-    let (icon, state) = match data.agreement {
-        _ if quiz => (OutlineIcon::QUESTION, "hidden"),
-        Agreement::Agree => (OutlineIcon::EQUAL, "agree"),
-        Agreement::Behind => (OutlineIcon::CLOCK, "behind"),
-        Agreement::Disagree => (OutlineIcon::WARNING, "disagree"),
+    let icon = match data.agreement {
+        _ if quiz => OutlineIcon::QUESTION,
+        Agreement::Agree => OutlineIcon::EQUAL,
+        Agreement::Behind => OutlineIcon::CLOCK,
+        Agreement::Disagree => OutlineIcon::WARNING,
     };
+    let state = if quiz { "hidden" } else { name_agreement(data.agreement) };
     let text = if quiz { phrase!("data.quiz").to_string() } else { data.verdict.clone() };
     html! { <th scope="col" class="agreement" data-agreement={state}><div>{ icon.view() }<b>{ text }</b></div></th> }
 }

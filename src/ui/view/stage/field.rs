@@ -56,6 +56,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             <h2>{ phrase!("field.title").to_string() }</h2>
             <div class="chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
                 onkeydown={move_focus_with_arrows(".command > .chips button")}>
+                <small aria-hidden="true">{ phrase!("field.for_example").text() }</small>
                 { for EXAMPLES.iter().enumerate().map(example) }
                 <button tabindex="-1" onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button>
             </div>
@@ -115,6 +116,7 @@ fn Field(Props { talk, targets, send }: &Props) -> Html {
 
 /// Draws a button that puts a command into the field, and selects the part that is in brackets.
 fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<Msg>) -> Html {
+    let title = phrase!("field.example", command = command.replace(['[', ']'], "")).to_string();
     let command = command.to_string();
     let fill = send.reform(move |_: MouseEvent| {
         let text = command.replace(['[', ']'], "");
@@ -128,7 +130,7 @@ fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<M
         }
         Msg::Edit(Edit::Type(text))
     });
-    html! { <button {tabindex} onclick={fill}>{ label }</button> }
+    html! { <button {tabindex} {title} onclick={fill}>{ label }</button> }
 }
 
 fn answer(

@@ -16,7 +16,7 @@ use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::stage::menu::{self, Menu, MenuItem, Symbol};
-use crate::ui::state::stage::queue;
+use crate::ui::state::stage::{self, queue};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
@@ -26,7 +26,7 @@ use crate::words::language::phrase;
 /// With more servers than this, a phone has no room for the seat's label.
 const MAX_ROOMY_SERVERS: usize = 5;
 
-/// Draws the seat and the open menu.
+/// Draws the seat, the way out of the past or of a stopped clock, and the open menu.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let has_seat = !model.is_workbench() && !model.screen.embedded && queue::next_server(model).is_some();
     let waiting: Vec<ServerId> = queue::waiting_servers(model).collect();
@@ -48,6 +48,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                     }
                 </button>
             }
+            if let Some((label, msg)) = stage::way_on(model) { { button("btn primary way-on", label, msg, send) } }
             if let Some(menu) = menu::open(model) { <PressMenu {menu} {servers} send={send.clone()} /> }
         </>
     }

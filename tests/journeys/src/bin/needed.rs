@@ -67,7 +67,7 @@ const COLLECT_COVERAGE: &str = "const [begins, frames, after, done] = arguments;
         for (const type of ['pointerover', 'pointermove', 'mouseenter', 'pointerout', 'mouseleave', 'focusin', 'focusout'])
             element.dispatchEvent(new PointerEvent(type, { bubbles: !/mouse/.test(type), clientX: 400, clientY: 300 }));
     }
-    for (const element of document.querySelectorAll('.log-scroll, .history, .output'))
+    for (const element of document.querySelectorAll('.log-rows, .sheet, .history, .output'))
         element.dispatchEvent(new Event('scroll'));
     for (const type of ['resize', 'blur', 'focus']) dispatchEvent(new Event(type));
     document.dispatchEvent(new Event('visibilitychange'));

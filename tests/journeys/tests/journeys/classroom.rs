@@ -1,9 +1,12 @@
 //! A lecturer plays a plan with a clicker, and a student opens a lesson that a stranger wrote.
 
-use journeys::{Page, Screen, THEMES, journey};
-use serde_json::json;
+use journeys::{Page, Screen, THEMES, journey, long_journey};
+use serde_json::{Value, json};
 
 const FIND_FAULTS: &str = include_str!("stage/faults.js");
+const VISIT_STEP: &str = include_str!("classroom/visit.js");
+const SCENARIOS: [&str; 6] =
+    ["crash", "split-brain", "six-hour-outage", "stale-read", "slow-disk", "figure-8"];
 
 /// Returns the position in the plan, and what can't be read from the back of the room.
 const INSPECT: &str = "const body = document.querySelector('.lesson-body'), faults = [];
@@ -11,7 +14,7 @@ const INSPECT: &str = "const body = document.querySelector('.lesson-body'), faul
     const size = element => parseFloat(getComputedStyle(element).fontSize);
     if (body.scrollHeight > body.clientHeight || body.scrollTop > 0) faults.push('the text needs scrolling');
     if (size(body) < 16) faults.push('the text is small');
-    const data = document.querySelector('table[aria-label=Data]');
+    const data = document.querySelector('table[aria-label=Data], .brief-data header');
     if (data.getBoundingClientRect().bottom > innerHeight || size(data) < 15) faults.push('the data is hard to see');
     return [document.querySelector('.lesson-name').textContent, faults]";
 
@@ -82,6 +85,41 @@ fn page_down_plays_the_short_plan() {
 #[test]
 fn page_down_plays_the_long_plan() {
     play_plan(90, (1024, 768), 41);
+}
+
+/// Returns the address and the title of each step of each lesson.
+fn list_steps() -> Vec<(String, String)> {
+    let index = std::fs::read(journeys::folder().join("lessons/index.json")).expect("the lessons");
+    let index: Value = serde_json::from_slice(&index).expect("the list of lessons");
+    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
+    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+    let steps_of = |lesson: Value| {
+        let place = format!("#lesson={}&step=", text(&lesson["id"]));
+        list(&lesson["steps"])
+            .into_iter()
+            .map(move |step| (place.clone() + &text(&step["id"]), text(&step["title"])))
+    };
+    list(&index["lessons"]).into_iter().flat_map(steps_of).collect()
+}
+
+#[test]
+fn the_back_row_can_read_every_step_of_every_lesson_and_scenario() {
+    long_journey("every step", async |page: Page| {
+        let projector = Screen { name: "projector", size: (1280, 720), phone: false, presenter_view: true };
+        page.emulate_screen(&projector, THEMES[0]).await;
+        page.click_button("Present").await;
+        let scenarios = SCENARIOS.map(|id| (format!("#scenario={id}"), String::new()));
+        let places = [scenarios.into(), list_steps()].concat();
+        assert!(places.len() > 170, "{}", places.len());
+        let mut faults = Vec::new();
+        for (place, title) in places {
+            let (looks, found): (usize, Vec<String>) =
+                page.eval_async(VISIT_STEP, vec![json!(place), json!(title)]).await;
+            assert!(looks > 3 || !title.is_empty(), "{place} had {looks} notes");
+            faults.extend(found.iter().map(|fault| format!("{place}: {fault}")));
+        }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
+    });
 }
 
 const LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: <b>Who?</b>\n---\n## A first step\n\n\

@@ -95,7 +95,8 @@ async fn entry(page: &Page, server: &str, key: &str) -> Option<Entry> {
     log.into_iter().find(|entry| entry.text.contains(key))
 }
 
-/// Counts in how many of 40 frames the dots, the ring's elements, the history's position and the clock change.
+/// Counts the frames, and in how many of them the dots, the ring's elements, the history's position and the clock change. It
+/// watches 40 frames, and more until each has changed.
 const COUNT_CHANGES: &str =
     "const done = arguments[0], counts = [0, 0, 0, 0], find = name => document.querySelector(name);
     const read = () => [
@@ -109,7 +110,7 @@ const COUNT_CHANGES: &str =
         const now = read();
         now.forEach((value, nth) => { counts[nth] += value !== before[nth] });
         before = now;
-        if (++frames < 40) requestAnimationFrame(count); else done(counts);
+        if (++frames < 40 || counts.includes(0)) requestAnimationFrame(count); else done([frames, ...counts]);
     })";
 
 #[test]
@@ -121,8 +122,11 @@ fn in_real_time_dots_move_in_every_frame_and_the_rest_less_often() {
         page.open_panes(&["History"]).await;
         page.switch_to_real_time().await;
         page.wait_for("the dots", async |page| (page.count("canvas.crowd").await == 1).then_some(())).await;
-        let [dots, others @ ..]: [u32; 4] = page.eval_async(COUNT_CHANGES, vec![]).await;
-        assert!(dots >= 35, "the dots moved {dots} times");
-        assert!(others.iter().all(|count| (1..25).contains(count)), "ring, history and clock: {others:?}");
+        let [frames, dots, others @ ..]: [u32; 5] = page.eval_async(COUNT_CHANGES, vec![]).await;
+        assert!(8 * dots >= 7 * frames, "the dots moved in {dots} of {frames} frames");
+        assert!(
+            others.iter().all(|count| 8 * count < 5 * frames),
+            "ring, history and clock: {others:?} of {frames}"
+        );
     });
 }

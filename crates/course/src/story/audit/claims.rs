@@ -37,6 +37,7 @@ const GENERAL: &[&str] = &[
     "card.step.copied",
     "card.switch_off",
     "card.switch_on",
+    "card.term.text",
     "card.topples.text",
     "card.transfer.asks",
     "card.transfer.asks.detail",

@@ -12,7 +12,8 @@ use crate::story::saved::Status;
 use crate::story::sides::sides;
 use crate::words::language::phrase;
 
-const ROOM: Room = Room { letters: 30, rows: usize::MAX, until: None, is_quiz: false };
+const ROOM: Room =
+    Room { letters: 38, rows: usize::MAX, until: None, is_quiz: false, has_paper_words: false };
 const NUMBERS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 /// Checks the look of each entry, the brace, the receipts and the word "old leader".
@@ -24,8 +25,20 @@ pub(super) fn check_log(Moment { facts, .. }: &Moment) -> Result<(), String> {
     let table = LogTable::of(facts.cluster, ROOM);
     table.groups.iter().try_for_each(|group| {
         check_receipts(group)?;
+        check_end_of_brace(group)?;
         group.rows.iter().try_for_each(|row| check_row(facts, &table.columns, group, row))
     })
+}
+
+fn is_unsaved(cell: &LogCell) -> bool {
+    matches!(cell, LogCell::Entry { status: Status::Stored, .. })
+}
+
+/// Checks that the column after the brace has an entry that isn't saved, or none at all.
+fn check_end_of_brace(group: &LogGroup) -> Result<(), String> {
+    let mut cells = group.rows.iter().filter_map(|row| row.cells.get(group.saved));
+    let is_true = cells.clone().any(is_unsaved) || cells.all(|cell| *cell == LogCell::Missing);
+    require(is_true, || format!("too short a brace: {group:?}"))
 }
 
 fn check_receipts(group: &LogGroup) -> Result<(), String> {
@@ -41,13 +54,12 @@ fn check_receipts(group: &LogGroup) -> Result<(), String> {
 fn check_row(facts: &Facts, columns: &[Column], group: &LogGroup, row: &LogLine) -> Result<(), String> {
     let id = row.servers[0];
     for (nth, (column, cell)) in columns.iter().zip(&row.cells).enumerate() {
-        let shown = if let LogCell::Entry { status, .. } = cell { Some(*status) } else { None };
-        let mut indexes = (0..column.count).map(|back| Index(column.index.0 - back));
-        require(indexes.all(|index| status(facts, id, index) == shown), || format!("{column:?} of {row:?}"))?;
-        let is_braced = nth < group.saved;
-        require(shown.is_none_or(|it| (it != Status::Stored) == is_braced), || {
-            format!("brace of {group:?}")
-        })?;
+        let shown =
+            if let LogCell::Entry { term, status, .. } = cell { Some((*term, *status)) } else { None };
+        let actual = |index| Some(log(facts.cluster, id).get(index)?.term).zip(status(facts, id, index));
+        let mut indexes = (column.first().0..=column.index.0).map(Index);
+        require(indexes.all(|index| actual(index) == shown), || format!("{column:?} of {row:?}"))?;
+        require(nth >= group.saved || !is_unsaved(cell), || format!("too long a brace: {group:?}"))?;
     }
     let elected_in = |id: ServerId| facts.record.elected_in.get(&id);
     let is_true = match row.role {

@@ -1,6 +1,7 @@
 //! Selects the current language. The default is English.
 
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::Language;
 
@@ -9,6 +10,7 @@ use super::Language;
 pub const TRANSLATIONS: &[(&str, &str)] = &[];
 
 static CURRENT: OnceLock<Language> = OnceLock::new();
+static HAS_PAPER_WORDS: AtomicBool = AtomicBool::new(false);
 
 impl Language {
     /// Returns the current language.
@@ -28,6 +30,18 @@ pub fn select_phrases(text: &str) {
     if let Ok(language) = Language::read(text) {
         let _ = CURRENT.set(language);
     }
+}
+
+/// Chooses between the paper's words and everyday ones, in every language.
+#[doc(hidden)] // internal
+pub fn select_paper_words(is_on: bool) {
+    HAS_PAPER_WORDS.store(is_on, Ordering::Relaxed);
+}
+
+/// Returns whether the paper's words are chosen.
+#[doc(hidden)] // internal
+pub fn has_paper_words() -> bool {
+    HAS_PAPER_WORDS.load(Ordering::Relaxed)
 }
 
 /// Does nothing, because no translation is compiled in. Programs of earlier releases may call it.

@@ -90,6 +90,23 @@ impl Layout {
         cheapest(self.boxes_around(server, size, scale.floor_radius() + 8.0), cost)
     }
 
+    /// Returns a box for the sign of each group of voters. One that finds no free place goes into a lower corner.
+    pub(crate) fn place_signs_of_voters(&self, groups: &[Vec<Point>]) -> Vec<Rect> {
+        let mut layout = Layout { floors: groups.to_vec(), ..self.clone() };
+        let Plan { size: field, scale, .. } = *self.plan;
+        let is_first_left = groups.iter().take(2).map(|corners| wall::centre(corners).x).is_sorted();
+        let shares = if is_first_left { [0.0, 1.0, 0.5] } else { [1.0, 0.0, 0.5] };
+        for (nth, corners) in groups.iter().enumerate() {
+            let center = Point { x: field.width * shares[nth % 3], y: field.height };
+            let sign = (!corners.is_empty()).then(|| layout.place_sign(corners));
+            let free = sign.filter(|sign| sign.size.width > 2.0 * sign.size.height);
+            layout
+                .verdict_boxes
+                .push(free.unwrap_or(Rect { center, size: sign_size(scale) }.clamped_to(field)));
+        }
+        layout.verdict_boxes.split_off(self.verdict_boxes.len())
+    }
+
     /// Returns the box of a group's verdict, without a size if it has no room.
     pub(super) fn place_sign(&self, floor: &[Point]) -> Rect {
         let scale = self.plan.scale;
@@ -156,7 +173,7 @@ impl Layout {
         let Plan { scale, servers, .. } = &*self.plan;
         let labels = servers.values().map(|place| label_box(place, *scale, servers.len()));
         let mut boxes =
-            labels.chain(self.cards.iter().chain(&self.verdict_boxes).copied()).chain(self.seat());
+            labels.chain(self.cards.iter().chain(&self.verdict_boxes).copied()).chain([self.seat()]);
         boxes.any(|other| rect.overlap(other) > 0.0)
             || servers
                 .values()
@@ -191,8 +208,12 @@ impl Layout {
         let tags =
             tags.map(|at| rect.circle_overlap(*at, scale.font * if self.plan.worded { 5.0 } else { 2.0 }));
         let seat = self.seat();
-        let boxes =
-            self.cards.iter().chain(&self.verdict_boxes).chain(&seat).map(|other| 5.0 * rect.overlap(*other));
+        let boxes = self
+            .cards
+            .iter()
+            .chain(&self.verdict_boxes)
+            .chain([&seat])
+            .map(|other| 5.0 * rect.overlap(*other));
         let walls =
             self.walls.iter().map(|wall| 2.0 * rect.line_overlap(wall.from, wall.to, THICKNESS * scale.k));
         servers.chain(tags).chain(boxes).chain(walls).sum()

@@ -20,6 +20,7 @@ use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::search::SearchMsg;
+use crate::ui::state::types::stage::StageMsg;
 
 pub use crate::ui::state::items::Item;
 
@@ -35,6 +36,7 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(cluster.machines.keys().flat_map(|id| server_items(cluster, *id)));
     items.extend(links::all(cluster));
     items.extend(themes(model));
+    items.push(words_item(model));
     items.extend(settings());
     items.extend(starting_points::all(model));
     items.extend(files::all());
@@ -117,6 +119,14 @@ fn speeds() -> Vec<Item> {
         Item::new("Time", name, "", Msg::Speed(stop))
     };
     SPEEDS.iter().enumerate().map(speed).collect()
+}
+
+fn words_item(model: &Model) -> Item {
+    let name = match model.has_paper_words() {
+        true => "Everyday words, instead of the paper's",
+        false => "The paper's words: committed, RequestVote, commitIndex",
+    };
+    Item::new("Screen", name, "", Msg::Stage(StageMsg::SwitchWords))
 }
 
 fn themes(model: &Model) -> Vec<Item> {

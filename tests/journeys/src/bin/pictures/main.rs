@@ -46,6 +46,14 @@ fn main() {
         let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
         page.wait_until_idle().await;
         std::fs::write(docs.join("stage.png"), page.screenshot().await).expect("docs/ can be written");
+        let lecture = Screen { name: "figure-7", size: (1280, 720), phone: false, presenter_view: true };
+        page.emulate_screen(&lecture, "light").await;
+        page.click_button("Present").await;
+        let _: Value =
+            page.eval("location.hash = '#lesson=08-repairing-logs&step=the-first-try'", vec![]).await;
+        page.wait_for_text("Which followers can take it at once?").await;
+        page.wait_until_idle().await;
+        std::fs::write(docs.join("figure-7.png"), page.screenshot().await).expect("docs/ can be written");
         page.reload_on_screen(&ANIMATION_SCREEN, "light").await;
         page.open_file(&docs.join("election.raft"), &ANIMATION_SCREEN).await;
         let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;

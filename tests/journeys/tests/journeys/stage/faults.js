@@ -24,7 +24,9 @@ while (walker.nextNode()) {
 
 const faults = [];
 for (const it of texts) {
-    if (it.element.closest('.scenario-cards, .log-scroll')) it.box = null; // these scroll sideways
+    if (it.element.closest('.scenario-cards')) it.box = null; // these scroll sideways
+    const sheet = it.element.closest('.sheet tbody')?.closest('.sheet'); // further lines are reached by scrolling
+    if (it.box && sheet && it.box.bottom > sheet.getBoundingClientRect().bottom) it.box = null;
     for (let outer = it.element; it.box && outer; outer = outer.parentElement) {
         const style = getComputedStyle(outer), edge = outer.getBoundingClientRect(), box = it.box;
         if (style.clipPath !== 'none') it.box = null; // only for screen readers
@@ -64,7 +66,7 @@ for (const one of messages) {
 
 const removed = document.querySelectorAll('.hit[data-member=false]').length;
 const translated = key => globalThis.language?.phrases.match(new RegExp(`^${key} = (.*)`, 'm'))?.[1];
-const words = ['leaving', 'removed', translated('log.leaving'), translated('log.removed')];
+const words = ['leaving', 'removed', 'didn’t join', translated('log.leaving'), translated('log.removed')];
 const worded = whole.filter(it => words.includes(it.text) && it.element.closest('.server')).length;
 if (worded !== removed) faults.push(`${worded} of ${removed} removed servers say so`);
 return [...new Set(faults)];

@@ -1,0 +1,218 @@
+//! Fits the logs into their width. As room gets short, the table gives up one thing after the other:
+//!
+//! 1. Entries drop their commands, the oldest first, and become squares with their term.
+//! 2. The beginning on which all logs agree is folded. A folded column has one term and one state in each log.
+//! 3. The oldest columns are left out, and the reader turns back to them.
+
+use super::{Builder, Label, log};
+use crate::raft::log::Payload;
+use crate::raft::{Index, ServerId};
+use crate::words::count_letters;
+
+/// The width of a square with a term of two digits, of a crown, and of what surrounds a label, in characters.
+const SQUARE_LETTERS: usize = 3;
+const CROWN_LETTERS: usize = 2;
+const PADDING_LETTERS: usize = 3;
+/// The width that a snapshot needs for its word, in characters.
+#[doc(hidden)] // internal
+pub const SNAPSHOT_LETTERS: usize = 11;
+/// The number of newest entries that are never folded.
+const MIN_UNFOLDED: u64 = 2;
+/// In longer logs the newest entry keeps its command, even if others are folded for it.
+const MAX_SHORT_LOG: u64 = 12;
+
+/// One index, or several that look the same in every log.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[doc(hidden)] // internal
+pub struct Column {
+    /// The last index.
+    pub index: Index,
+    /// The number of indexes.
+    pub count: u64,
+    /// Its width, in characters.
+    pub letters: usize,
+    /// Whether its entries show their commands.
+    pub has_label: bool,
+}
+
+impl Column {
+    /// Returns its first index.
+    pub fn first(self) -> Index {
+        Index(self.index.0 + 1 - self.count)
+    }
+
+    /// Returns what is written above it: `7` or `1–6`.
+    pub fn heading(self) -> String {
+        if self.count == 1 { self.index.to_string() } else { format!("{}–{}", self.first(), self.index) }
+    }
+}
+
+pub(super) fn total_letters(columns: &[Column]) -> usize {
+    columns.iter().map(|column| column.letters).sum()
+}
+
+fn count_digits(number: u64) -> usize {
+    number.max(1).ilog10() as usize + 1
+}
+
+/// Returns the highest number up to `max` that passes a test, or zero. The numbers that pass must come first.
+fn find_highest(max: u64, passes: &dyn Fn(u64) -> bool) -> u64 {
+    let (mut low, mut high) = (0, max);
+    while low < high {
+        let middle = high - (high - low) / 2;
+        (low, high) = if passes(middle) { (middle, high) } else { (low, middle - 1) };
+    }
+    low
+}
+
+impl Builder<'_> {
+    /// Returns the columns that fit, oldest first, and whether they show every entry with its command.
+    pub(super) fn fit_columns(&self, letters: usize) -> (Vec<Column>, bool) {
+        if let Some(until) = self.room.until.filter(|until| *until < self.end) {
+            return (self.page_until(until, letters), false);
+        }
+        let mut columns = self.collect_back(self.end, letters, &|index| self.column(index, Index(0)));
+        let is_whole = columns.first().is_none_or(|oldest| oldest.first().0 == 1);
+        if !is_whole {
+            columns = self.fold(letters);
+        }
+        let has_all_labels = self.add_labels(&mut columns, letters);
+        (columns, is_whole && has_all_labels)
+    }
+
+    /// Returns the columns that end at an index and fit, oldest first. There is at least one, unless the index is zero.
+    fn collect_back(&self, last: Index, letters: usize, column_at: &dyn Fn(Index) -> Column) -> Vec<Column> {
+        let (mut columns, mut index) = (Vec::new(), last);
+        while index.0 > 0 {
+            let column = column_at(index);
+            if total_letters(&columns) + column.letters > letters && !columns.is_empty() {
+                break;
+            }
+            columns.insert(0, column);
+            index = column.first().previous();
+        }
+        columns
+    }
+
+    /// Returns the entries up to an index with their commands, and later ones if room is left at the log's beginning.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn page_until(&self, until: Index, letters: usize) -> Vec<Column> {
+        let column_at = |index| self.with_label(self.column(index, Index(0)));
+        let mut columns = self.collect_back(until, letters, &column_at);
+        for column in (until.0 + 1..=self.end.0).map(Index).map(column_at) {
+            if column.count > 1 {
+                columns.clear(); // it covers the same snapshot, and more of it
+            } else if total_letters(&columns) + column.letters > letters {
+                break;
+            }
+            columns.push(column);
+        }
+        columns
+    }
+
+    /// Folds as little of the agreed beginning as it takes.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn fold(&self, letters: usize) -> Vec<Column> {
+        let newest = self.square(self.end, 1);
+        let is_long = self.end.0 - self.compacted().0 > MAX_SHORT_LOG;
+        let reserved = if is_long { self.with_label(newest).letters - newest.letters } else { 0 };
+        let letters = letters.saturating_sub(reserved);
+        let agreed = Index(self.find_agreed().min(self.end.0.saturating_sub(MIN_UNFOLDED)));
+        let mut columns = self.collect_back(self.end, letters, &|index| self.column(index, agreed));
+        let is_foldable = |column: &Column| column.count > 1 && column.index > self.compacted();
+        while let Some(at) = columns.iter().rposition(is_foldable).filter(|_| columns[0].first().0 == 1) {
+            let Column { index, count, letters: before, .. } = columns[at];
+            let parts = [self.square(index.previous(), count - 1), self.square(index, 1)];
+            if total_letters(&columns) + total_letters(&parts) - before > letters {
+                break;
+            }
+            columns[at] = parts[0];
+            columns.insert(at + 1, parts[1]);
+        }
+        columns
+    }
+
+    /// Gives columns their labels while there is room: first the configurations, then the newest entries. Returns
+    /// whether all have theirs.
+    fn add_labels(&self, columns: &mut [Column], letters: usize) -> bool {
+        let is_configuration = |index: Index| {
+            let mut entries = self.machines().filter_map(|machine| log(machine).get(index));
+            entries.any(|entry| matches!(entry.payload, Payload::Configuration(_)))
+        };
+        let mut has_all = true;
+        for wants_configurations in [true, false] {
+            for at in (0..columns.len()).rev() {
+                if is_configuration(columns[at].index) != wants_configurations {
+                    continue;
+                }
+                let labelled = self.with_label(columns[at]);
+                if total_letters(columns) + labelled.letters - columns[at].letters > letters {
+                    has_all = false;
+                    break;
+                }
+                columns[at] = labelled;
+            }
+        }
+        has_all
+    }
+
+    /// Returns the last index that every server has compacted.
+    fn compacted(&self) -> Index {
+        self.machines().map(|machine| log(machine).prefix.index).min().unwrap_or_default()
+    }
+
+    /// Returns the last index up to which all logs agree. Equal entries have equal ones before them (§5.3).
+    fn find_agreed(&self) -> u64 {
+        let shortest = self.machines().map(|machine| log(machine).last_index().0).min().unwrap_or(0);
+        find_highest(shortest, &|index| {
+            let mut terms = self.machines().filter_map(|machine| Some(log(machine).get(Index(index))?.term));
+            terms.next().is_none_or(|first| terms.all(|term| term == first))
+        })
+    }
+
+    /// Returns the column that ends at an index. It is folded up to `folded`, and where every server has a snapshot.
+    fn column(&self, last: Index, folded: Index) -> Column {
+        if last > folded.max(self.compacted()) {
+            return self.square(last, 1);
+        }
+        let look = |id: &ServerId, index: Index| {
+            let (machine, pointers) = (&self.cluster.machines[id], self.pointers(*id));
+            let entry = log(machine).get(index).map(|it| (it.term, self.status(machine, index, it.term)));
+            let before_next = pointers.next.map(Index::previous);
+            (entry, [pointers.commit, pointers.matched, before_next].map(|pointer| Some(index) <= pointer))
+        };
+        // Terms and states only ever change in one direction along a log, so equal ends mean that all between is equal.
+        let count = find_highest(last.0, &|count| {
+            self.servers.iter().all(|id| look(id, Index(last.0 + 1 - count)) == look(id, last))
+        });
+        self.square(last, count)
+    }
+
+    /// Returns a column without labels.
+    fn square(&self, index: Index, count: u64) -> Column {
+        let column = Column { index, count, letters: 0, has_label: false };
+        let terms = self.machines().filter_map(|machine| log(machine).term(index));
+        let digits = terms.map(|term| count_digits(term.0)).max().unwrap_or(0);
+        let letters = SQUARE_LETTERS.max(digits * 3 / 2).max(count_letters(&column.heading()) + 1);
+        Column { letters, ..column }
+    }
+
+    /// Widens a column for its longest label. It stays a square if it has none.
+    fn with_label(&self, column: Column) -> Column {
+        if column.index <= self.compacted() {
+            return Column { letters: column.letters.max(SNAPSHOT_LETTERS), has_label: true, ..column };
+        }
+        let (mut terms, mut widest) = (Vec::new(), 0);
+        for log in self.machines().map(log).filter(|_| column.count == 1) {
+            let Some(entry) = log.get(column.index).filter(|it| !terms.contains(&it.term)) else { continue };
+            terms.push(entry.term);
+            let term = if self.room.has_paper_words { count_digits(entry.term.0) + 1 } else { 0 };
+            widest = widest.max(match self.label(log, column.index) {
+                Label::Blank => 0,
+                Label::Crown => term + CROWN_LETTERS + PADDING_LETTERS - 1,
+                Label::Words(words) => term + count_letters(&words) + PADDING_LETTERS,
+            });
+        }
+        Column { letters: widest.max(column.letters), has_label: widest > 0, ..column }
+    }
+}

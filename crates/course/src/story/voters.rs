@@ -1,0 +1,109 @@
+//! The groups of voters during a joint change, or while servers disagree about the members.
+
+use std::collections::BTreeSet;
+
+use super::log::name_servers;
+use super::saved::log_of;
+use super::scene::running_servers;
+use crate::raft::ServerId;
+use crate::raft::quorum::majority;
+use crate::raft::server::{Role, Server};
+use crate::sim::cluster::Cluster;
+use crate::words::language::phrase;
+
+/// The number of groups that are shown. Of more, these are the newest.
+const MAX_GROUPS: usize = 3;
+
+/// Servers of which some server needs a majority.
+#[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)] // internal
+pub struct VoterGroup {
+    pub servers: Vec<ServerId>,
+    /// Its age and members: `Old: S1–3`.
+    pub title: String,
+    /// How far it is from a majority: `1 copy, needs 2`.
+    pub count: String,
+    /// The same without the count, which might answer a lesson's question: `majority: 2`.
+    pub majority: String,
+}
+
+/// Returns the groups, oldest first; empty if all running servers count the same voters.
+#[doc(hidden)] // internal
+pub fn voter_groups(cluster: &Cluster) -> Vec<VoterGroup> {
+    // A new server has no configuration yet.
+    let servers = || running_servers(cluster).filter(|server| !server.configuration().voters.is_empty());
+    let Some(first) = servers().next().map(Server::configuration) else { return Vec::new() };
+    let agrees = |it: &Server| !it.configuration().is_joint() && it.configuration().voters == first.voters;
+    if servers().all(agrees) { Vec::new() } else { list_groups(cluster, servers().collect()) }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn list_groups(cluster: &Cluster, mut servers: Vec<&Server>) -> Vec<VoterGroup> {
+    servers.sort_by_key(|it| (it.log.term(it.configuration_index()), it.configuration_index()));
+    let mut sets: Vec<&BTreeSet<ServerId>> = Vec::new();
+    for voters in servers.iter().flat_map(|server| sets_of(server)) {
+        sets.retain(|known| *known != voters);
+        sets.push(voters);
+    }
+    let shown = &sets[sets.len().saturating_sub(MAX_GROUPS)..];
+    let group = |(nth, voters): (usize, &&BTreeSet<ServerId>)| {
+        let (names, needed) = (name_servers(voters), majority(voters.len()));
+        let title = match nth {
+            0 => phrase!("voters.old", servers = names),
+            _ => phrase!("voters.new", servers = names),
+        };
+        let users = servers.iter().filter(|server| sets_of(server).any(|own| own == *voters));
+        let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
+        let ahead = users.max_by_key(|it| (it.current_term, is_active(it), it.log.last_index()));
+        VoterGroup {
+            servers: voters.iter().copied().collect(),
+            title: title.to_string(),
+            count: ahead.map(|server| count_towards_majority(cluster, server, voters)).unwrap_or_default(),
+            majority: phrase!("voters.majority", needed = needed).to_string(),
+        }
+    };
+    shown.iter().enumerate().map(group).collect()
+}
+
+/// Returns the sets of which a server needs a majority, the old one first.
+fn sets_of(server: &Server) -> impl Iterator<Item = &BTreeSet<ServerId>> {
+    server.configuration().outgoing.iter().chain([&server.configuration().voters])
+}
+
+/// Counts a candidate's votes among these voters, or the copies of another server's last entry.
+fn count_towards_majority(cluster: &Cluster, server: &Server, voters: &BTreeSet<ServerId>) -> String {
+    let needed = majority(voters.len());
+    if let Role::Candidate { votes } = &server.role {
+        let n = votes.iter().filter(|id| voters.contains(id)).count();
+        return phrase!("label.votes", n = n, needed = needed).to_string();
+    }
+    let (index, term) = (server.log.last_index(), server.log.last_term());
+    let logs = voters.iter().filter_map(|id| cluster.machines.get(id)).map(log_of);
+    let n = logs.filter(|log| index < log.prefix.index || log.term(index) == Some(term)).count();
+    phrase!("voters.copies", n = n, needed = needed).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::story::tests::cluster;
+
+    fn groups(lines: &str) -> Vec<String> {
+        let cluster = cluster(&format!("set timers=off fsync=0ms changes=book\ntimeout S1\nsettle\n{lines}"));
+        voter_groups(&cluster).iter().map(|it| format!("{}; {}", it.title, it.count)).collect()
+    }
+
+    #[test]
+    fn each_group_of_a_joint_change_has_its_own_count() {
+        let joint = "set membership=joint\nreconfigure S2 S3\ndeliver S1 -> S2 AppendEntries";
+        assert_eq!(groups(joint), ["Old: S1–3; 2 copies, needs 2", "New: S2,3; 1 copy, needs 2"]);
+    }
+
+    #[test]
+    fn there_are_groups_only_while_servers_disagree() {
+        assert!(groups("add S4 learner\nsettle").is_empty());
+        let expected = ["Old: S1–3; 1 vote, needs 2", "New: S1,2; 1 copy, needs 2"];
+        assert_eq!(groups("remove S3\ntimeout S3"), expected);
+        assert!(groups("remove S3\nsettle\nkill S3").is_empty());
+    }
+}

@@ -1,0 +1,66 @@
+//! What a step or a scenario is about, so that the page gives it the room. Its scripts and conditions show that in every
+//! language.
+
+use crate::lesson::Goal;
+use crate::ui::state::lesson::data::{Part, Step, Task};
+use crate::ui::state::model::Model;
+
+/// What scripts and conditions contain if they are about the logs, or about the data.
+const LOG_WORDS: [&str; 7] = ["log=", "last=", "last>", "commit", "next(", "snapshot", "AppendEntries"];
+const DATA_WORDS: [&str; 6] = ["holds ", "lacks ", "GET ", "INCR ", "agree", "applied"];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Subject {
+    /// Whether the logs matter more than the ring.
+    pub has_logs: bool,
+    pub has_data: bool,
+}
+
+/// Returns the subject of what is open. Free play has the data, and favours the ring.
+pub(crate) fn of(model: &Model) -> Subject {
+    let is_free = model.learning.link.is_none() && model.guide.unmodified_scenario().is_none();
+    if is_free { FREE_PLAY } else { find(model) }
+}
+
+const FREE_PLAY: Subject = Subject { has_logs: false, has_data: true };
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn find(model: &Model) -> Subject {
+    let learning = &model.learning;
+    let texts = match (&learning.sheet, &learning.lesson, model.guide.unmodified_scenario()) {
+        (Some(sheet), ..) if learning.is_staged() => texts_of_task(&sheet.task),
+        (None, Some(lesson), _) if learning.is_staged() => {
+            // A step without scripts speaks of the picture that the one before has left.
+            let earlier = lesson.steps.iter().take(learning.at.step + 1).rev();
+            earlier.map(texts_of_step).find(|texts| texts.iter().any(|it| !it.is_empty())).unwrap_or_default()
+        }
+        (_, _, Some(scenario)) => {
+            let has_data =
+                scenario.script.lines().any(|line| line.contains("note ") && line.contains(" data "));
+            return Subject { has_logs: false, has_data };
+        }
+        _ => return FREE_PLAY,
+    };
+    let has = |words: &[&str]| texts.iter().any(|text| words.iter().any(|word| text.contains(word)));
+    Subject { has_logs: has(&LOG_WORDS), has_data: has(&DATA_WORDS) || learning.is_for_beginners() }
+}
+
+fn texts_of_step(step: &Step) -> Vec<&str> {
+    let mut texts = match &step.part {
+        Part::Read | Part::Challenge(_) => Vec::new(),
+        Part::Ask(ask) => {
+            ask.choices.iter().flat_map(|choice| &choice.when).map(text_of).chain([&*ask.reveal]).collect()
+        }
+        Part::Do(task) => texts_of_task(task),
+    };
+    texts.push(&step.show);
+    texts
+}
+
+fn texts_of_task(task: &Task) -> Vec<&str> {
+    task.goals.iter().map(text_of).chain([&*task.solution]).collect()
+}
+
+fn text_of(goal: &Goal) -> &str {
+    &goal.said.text
+}
