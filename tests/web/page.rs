@@ -255,6 +255,7 @@ async fn an_unreadable_saved_run_is_reported_and_kept() {
 #[wasm_bindgen_test]
 async fn the_caption_shows_its_time_only_while_paused() {
     let page = Page::new().await;
+    page.press("ArrowRight").await;
     assert_eq!(page.text(".caption time"), page.text(".clock"));
     page.press(" ").await;
     assert_eq!(page.text(".caption time"), "");

@@ -366,6 +366,7 @@ impl Cluster {
         let (now, fsync, event) = (self.now, self.settings.fsync, self.current.id);
         let disk = &mut self.machines.get_mut(&id)?.disk;
         let was_idle = disk.pending.is_empty();
+        self.current.should_check_fates |= disk.would_delete(&write);
         let until = match &mut self.replay {
             Some(replay) => disk.replay_write(write_id, write, replay.durations.write.take(), now, event),
             None => disk.write(write_id, write, fsync, now, event),
@@ -416,6 +417,7 @@ impl Cluster {
     /// Finishes a disk's oldest write and returns the event in which it began.
     pub(super) fn finish_write(&mut self, id: ServerId) -> Option<EventId> {
         let machine = self.machines.get_mut(&id)?;
+        self.current.should_check_fates |= machine.disk.would_delete(&machine.disk.pending.front()?.write);
         let done = machine.disk.finish_first()?;
         if machine.paused {
             machine.inbox.push_back(InboxItem::Written(done.id));

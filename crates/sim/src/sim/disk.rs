@@ -148,4 +148,9 @@ impl Disk {
         self.durable.write(&done.write);
         Some(done)
     }
+
+    /// Returns whether a write deletes entries that are on the disk.
+    pub(super) fn would_delete(&self, write: &Write) -> bool {
+        write.entries.as_ref().is_some_and(|(from, _)| *from <= self.durable.log.last_index())
+    }
 }

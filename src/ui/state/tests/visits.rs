@@ -56,7 +56,7 @@ fn recover(model: &mut Model) {
             return;
         }
     }
-    panic!("{:?} after {:?}", answers::latest(model), statements(model));
+    panic!("{:?} after\n{}", answers::latest(model), saved_run::write(model));
 }
 
 /// Returns whether the latest write or the latest join has failed. Each failure must be shown, with an offer.
