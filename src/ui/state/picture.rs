@@ -181,7 +181,8 @@ mod tests {
         let ring = Drawing { marks: "<g>ring</g>".into(), width: 700.0, height: 400.0 };
         let drawn = stage::drawing(&ring, &model, &palette::LIGHT);
         assert_standalone_svg(&svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, ""));
-        for part in [">ring<", ">Log<", ">S1 leader<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
+        for part in
+            [">ring<", ">Log<", ">S1 leader<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
         {
             assert!(drawn.marks.contains(part), "{part} in {}", drawn.marks);
         }

@@ -78,14 +78,14 @@ pub fn Dialogs(props: &Props) -> Html {
         }
     });
     html! {
-        <dialog ref={node} closedby="any" onclose={closed} class={matches!(props.open, Some(Dialog::Palette)).then_some("top-dialog")} aria-labelledby="dialog-title">{ content(props) }</dialog>
+        <dialog ref={node} closedby="any" onclose={closed} class={matches!(props.open, Some(Dialog::Palette)).then_some("top-dialog")} aria-labelledby="dialog-title">{ props.open.map_or_else(|| html! { <div></div> }, |open| content(props, open)) }</dialog>
     }
 }
 
 /// Renders the open dialog's title, body and close button.
-fn content(props: &Props) -> Html {
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn content(props: &Props, open: Dialog) -> Html {
     let send = &props.send;
-    let Some(open) = props.open else { return html! { <div></div> } };
     let (title, body) = match open {
         Dialog::Keys => return shortcut_list(props),
         Dialog::Palette => {

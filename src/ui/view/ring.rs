@@ -59,7 +59,6 @@ use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
 use crate::ui::view::ring::touch::{OwnedStage, use_touch};
-use crate::ui::view::ring::voters::{Voters, describe_voters};
 use crate::ui::view::ring::wording::Wording;
 
 /// What the ring is drawn from.
@@ -203,7 +202,9 @@ pub fn Ring(props: &Props) -> Html {
     let clients = props.frame.cluster.clients.values().filter(|_| is_slow);
     let calls: Vec<_> = clients.filter_map(|client| Some((client.id, client.open.as_ref()?.asked))).collect();
     let packets = scene.flights.iter().map(|it| &*it.packet).chain(props.lost.iter().map(|it| &*it.packet));
-    let labels = label_changes(&props.frame.cluster, packets.filter(|_| is_slow && props.plain));
+    let mut packets = packets.filter(|_| is_slow && props.plain).peekable();
+    let labels =
+        if packets.peek().is_some() { label_changes(&props.frame.cluster, packets) } else { Vec::new() };
     let groups_of_voters = voter_groups(&props.frame.cluster);
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
@@ -212,11 +213,7 @@ pub fn Ring(props: &Props) -> Html {
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
-            if !groups_of_voters.is_empty() {
-                <svg class="air" role="img" aria-label={describe_voters(&groups_of_voters, props.quiz)}>
-                    <Voters groups={groups_of_voters} scenery={scenery.clone()} quiz={props.quiz} />
-                </svg>
-            }
+            if !groups_of_voters.is_empty() { { voters::layer(groups_of_voters, &scenery, props.quiz) } }
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
                 cards={scenery.layout.cards.clone()} picked={props.picked.clone()} press={on_click(props, &groups)} strike={on_double_click(props, &scene)} />
         </Picture>

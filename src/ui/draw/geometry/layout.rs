@@ -59,7 +59,7 @@ pub struct Layout {
 impl Layout {
     /// Lays out a stage.
     pub fn new(input: &LayoutInput) -> Layout {
-        let LayoutInput { size, presenting, client_cards, servers, clients, groups, client_groups } = input;
+        let LayoutInput { size, presenting, client_cards, servers, clients, groups, .. } = input;
         if groups.is_empty() {
             let mut plan = Plan::new(*size, *presenting, servers, clients);
             let cards =
@@ -70,6 +70,12 @@ impl Layout {
             let (walls, floors, verdict_boxes) = Default::default();
             return Layout { plan: Rc::new(plan), cards, walls, floors, verdict_boxes };
         }
+        Layout::of_split(input)
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn of_split(input: &LayoutInput) -> Layout {
+        let LayoutInput { clients, client_groups, .. } = input;
         let has_cards = clients.len() <= MAX_CARDS && clients.len() == client_groups.len();
         let attempt = |inset| Layout::with_signs(input, if has_cards { &[] } else { clients }, inset);
         let add_cards = |mut layout: Layout| {
@@ -189,6 +195,7 @@ pub(crate) fn card_size(scale: Scale) -> Size {
 
 /// Puts a card for each client in a corner, and lets its messages start at the card's inner edge. Returns no cards,
 /// and leaves the plan alone, unless all fit.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let Plan { size: field, scale, .. } = *plan;
     let size = card_size(scale);

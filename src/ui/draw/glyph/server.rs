@@ -287,12 +287,14 @@ fn label(mark: &ServerMark, term: Option<Term>, label: Label, scale: Scale) -> H
         Some(votes) if !scale.beside && mark.member && mark.state == StateMark::Running => votes.describe(),
         _ => mark.word.into(),
     };
+    // A phone has room for the votes, but not for what they need.
+    let (head, tail) = word.split_at(word.find([',', '，']).unwrap_or(word.len()));
     let is_quiet = !scale.roles || mark.role == RoleMark::Follower && mark.state == StateMark::Running;
     let x = label.at.x + if crown { room_for_crown(label.anchor, scale) } else { 0.0 };
     html! {
         <g>
             <text class={if is_quiet { "word" } else { "id" }} x={px(x)} y={px(label.at.y)} font-size={px(scale.font)}
-                text-anchor={label.anchor.attribute()}>{ &word }</text>
+                text-anchor={label.anchor.attribute()}>{ head }if !tail.is_empty() { <tspan class="wide-only">{ tail }</tspan> }</text>
             <g>{ if crown { crowned_label(label, &word, scale) } else { Html::default() } }</g>
             <g>{ for votes.filter(|_| scale.roles && scale.beside).map(|votes| pips(votes, label, scale, &word)) }</g>
         </g>

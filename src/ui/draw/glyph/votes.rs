@@ -22,7 +22,7 @@ pub struct Votes {
 }
 
 impl Votes {
-    /// Returns `2 of 3 votes`.
+    /// Returns `2 votes, needs 3`.
     pub(crate) fn describe(self) -> String {
         match self.pre {
             true => phrase!("label.prevotes", n = self.got, needed = self.needed).to_string(),

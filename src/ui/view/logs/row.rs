@@ -35,7 +35,10 @@ fn head(line: &LogLine, table: &LogTable) -> Html {
     let name = match names.len() {
         n if n <= MAX_NAMED_SERVERS[usize::from(table.has_roles)] => names.join(" "),
         n if table.has_roles => phrase!("count.servers", n = n).to_string(),
-        n => format!("{}+{}", names[0], n - 1),
+        n if line.servers[n - 1].0 - line.servers[0].0 == n as u16 - 1 => {
+            format!("{}–{}", names[0], line.servers[n - 1].0)
+        }
+        _ => format!("{}…", names[0]),
     };
     let commit = line.pointers.commit.map(|index| format!(" · commitIndex {index}")).unwrap_or_default();
     let has_role = table.has_roles && names.len() == 1;

@@ -12,15 +12,25 @@ use crate::ui::view::ring::scenery::Scenery;
 const DASHES: [Option<&str>; 3] = [Some("9 6"), None, Some("2 6")];
 
 #[derive(Properties, PartialEq)]
-pub(super) struct Props {
+struct Props {
     pub groups: Vec<VoterGroup>,
     pub scenery: Scenery,
     /// Whether a lesson's question is open, which a count might answer.
     pub quiz: bool,
 }
 
+/// Draws the groups in a layer of their own.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn layer(groups: Vec<VoterGroup>, scenery: &Scenery, quiz: bool) -> Html {
+    html! {
+        <svg class="air" role="img" aria-label={describe_voters(&groups, quiz)}>
+            <Voters {groups} scenery={scenery.clone()} {quiz} />
+        </svg>
+    }
+}
+
 #[component]
-pub(super) fn Voters(Props { groups, scenery, quiz }: &Props) -> Html {
+fn Voters(Props { groups, scenery, quiz }: &Props) -> Html {
     let plan = &scenery.layout.plan;
     let corners_of = |group: &VoterGroup| {
         let mut corners: Vec<Point> = group.servers.iter().filter_map(|id| plan.at((*id).into())).collect();
@@ -39,7 +49,7 @@ pub(super) fn Voters(Props { groups, scenery, quiz }: &Props) -> Html {
         html! {
             <g class="voters" stroke-dasharray={DASHES[nth]} data-voters={group.title.clone()}>
                 <path d={outline(&corners[nth], distance)} />
-                { sign(signs[nth], &group.title, count) }
+                if signs[nth].size.width > 0.0 { { sign(signs[nth], &group.title, count) } }
             </g>
         }
     };
@@ -81,7 +91,7 @@ fn sign(rect: Rect, title: &str, count: &str) -> Html {
 }
 
 /// Describes the groups for a screen reader.
-pub(super) fn describe_voters(groups: &[VoterGroup], quiz: bool) -> String {
+fn describe_voters(groups: &[VoterGroup], quiz: bool) -> String {
     groups
         .iter()
         .map(|it| format!("{}, {}. ", it.title, if quiz { &it.majority } else { &it.count }))

@@ -126,7 +126,7 @@ fn a_crowded_ring_on_a_phone_can_be_read() {
             }
         }
         assert!(
-            words.contains("S6 votes") && words.contains("S2 leaves") && !words.contains("voters"),
+            words.contains("S6 may vote") && words.contains("S2 leaves") && !words.contains("voters"),
             "{words}"
         );
         assert_eq!(page.count(".hit[data-member=false]").await, 1);

@@ -74,6 +74,7 @@ pub(super) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words:
 
 /// Returns each change of members that these messages carry, with the everyday words that it has in the log.
 #[doc(hidden)] // internal
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn label_changes<'a>(
     cluster: &Cluster,
     packets: impl Iterator<Item = &'a Packet>,

@@ -90,19 +90,29 @@ impl Layout {
         cheapest(self.boxes_around(server, size, scale.floor_radius() + 8.0), cost)
     }
 
-    /// Returns a box for the sign of each group of voters. One that finds no free place goes into a lower corner.
+    /// Returns a box for the sign of each group of voters. One that finds no free place takes the nearer lower corner, where it
+    /// may touch a disc; it has no size if that would cover words.
     pub(crate) fn place_signs_of_voters(&self, groups: &[Vec<Point>]) -> Vec<Rect> {
         let mut layout = Layout { floors: groups.to_vec(), ..self.clone() };
-        let Plan { size: field, scale, .. } = *self.plan;
+        let Plan { size: field, scale, ref servers, .. } = *self.plan;
+        // A label's box is as wide as the longest label.
+        let words = |place| {
+            let label = label_box(place, scale, servers.len());
+            Rect { size: Size { width: label.size.width * 0.6, ..label.size }, ..label }
+        };
         let is_first_left = groups.iter().take(2).map(|corners| wall::centre(corners).x).is_sorted();
-        let shares = if is_first_left { [0.0, 1.0, 0.5] } else { [1.0, 0.0, 0.5] };
         for (nth, corners) in groups.iter().enumerate() {
-            let center = Point { x: field.width * shares[nth % 3], y: field.height };
             let sign = (!corners.is_empty()).then(|| layout.place_sign(corners));
             let free = sign.filter(|sign| sign.size.width > 2.0 * sign.size.height);
-            layout
-                .verdict_boxes
-                .push(free.unwrap_or(Rect { center, size: sign_size(scale) }.clamped_to(field)));
+            let sides = if is_first_left == (nth == 0) { [0.0, field.width] } else { [field.width, 0.0] };
+            let spare = sides.map(|x| {
+                Rect { center: Point { x, y: field.height }, size: sign_size(scale) }.clamped_to(field)
+            });
+            let taken = || {
+                servers.values().map(words).chain(layout.cards.iter().chain(&layout.verdict_boxes).copied())
+            };
+            let spare = spare.into_iter().find(|sign| taken().all(|other| sign.overlap(other) == 0.0));
+            layout.verdict_boxes.push(free.or(spare).unwrap_or_default());
         }
         layout.verdict_boxes.split_off(self.verdict_boxes.len())
     }

@@ -27,6 +27,8 @@ for (const it of texts) {
     if (it.element.closest('.scenario-cards')) it.box = null; // these scroll sideways
     const sheet = it.element.closest('.sheet tbody')?.closest('.sheet'); // further lines are reached by scrolling
     if (it.box && sheet && it.box.bottom > sheet.getBoundingClientRect().bottom) it.box = null;
+    const bar = document.querySelector('.transport'); // so is what lies under a phone's bar
+    if (it.box && it.element.closest('.data') && it.box.bottom > bar.getBoundingClientRect().top && document.body.scrollHeight > innerHeight) it.box = null;
     for (let outer = it.element; it.box && outer; outer = outer.parentElement) {
         const style = getComputedStyle(outer), edge = outer.getBoundingClientRect(), box = it.box;
         if (style.clipPath !== 'none') it.box = null; // only for screen readers
