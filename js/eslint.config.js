@@ -7,4 +7,5 @@ export default [
   ...typescript.configs.recommended,
   { rules: { eqeqeq: 'error', 'no-var': 'error', 'prefer-const': 'error' } },
   { languageOptions: { globals: { ...globals.node, ...globals.browser } } },
+  { files: ['public/sw.js'], languageOptions: { globals: globals.serviceworker } },
 ];

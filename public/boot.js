@@ -1,11 +1,26 @@
 // Starts the app. A file of its own, because the page's policy allows no inline script.
 // The build writes the names of its output files into this script's element.
-import { isKept, start } from './start.js';
+import { download, isKept, load, reportWait, start } from './start.js';
+import './translation.js';
 
 const { js, wasm, rest, style } = document.querySelector('script[data-wasm]').dataset;
-const at = path => new URL(path, document.baseURI);
+const at = (path) => new URL(path, document.baseURI);
 const later = rest?.split(' ').map(at) ?? [];
 const page = document.documentElement;
+
+// An idle visitor's first write needs the last part of the WebAssembly, so the cluster waits for it before that.
+const MAX_MILLIS_WITHOUT_LAST_PART = 8000;
+const REPEATED_EVENTS = ['click', 'pointerdown', 'pointerup', 'keydown', 'input', 'hashchange'];
+const DROPPED_EVENTS = [
+  'mousedown',
+  'pointermove',
+  'pointerover',
+  'dblclick',
+  'focusin',
+  'focusout',
+  'wheel',
+  'pagehide',
+];
 
 function fail(id) {
   document.getElementById('app').replaceChildren();
@@ -13,15 +28,16 @@ function fail(id) {
 }
 
 // Waits until the cluster moves, for two seconds at most.
-const untilPlaying = () => new Promise(done => {
-  const began = performance.now();
-  const poll = () => {
-    const { time } = document.querySelector('[data-time]')?.dataset ?? {};
-    if (time > 0 || performance.now() - began > 2000) setTimeout(done, 100);
-    else setTimeout(poll, 100);
-  };
-  poll();
-});
+const untilPlaying = () =>
+  new Promise((done) => {
+    const began = performance.now();
+    const poll = () => {
+      const { time } = document.querySelector('[data-time]')?.dataset ?? {};
+      if (time > 0 || performance.now() - began > 2000) setTimeout(done, 100);
+      else setTimeout(poll, 100);
+    };
+    poll();
+  });
 
 // Fetches a translation, if one is wanted: by the address, or else by the menu, or else by the browser. Returns whether the
 // page is translated.
@@ -29,55 +45,115 @@ async function loadLanguage() {
   const key = `raftarium:${new URL('./', location.href).pathname}:language`;
   const asked = new URLSearchParams(location.search).get('lang');
   let saved;
-  try { saved = localStorage.getItem(key); } catch { /* Without storage nothing was saved. */ }
+  try {
+    saved = localStorage.getItem(key);
+  } catch {
+    /* Without storage nothing was saved. */
+  }
   const codes = [asked, saved, ...navigator.languages, 'en'].filter(Boolean);
   if (/^en($|[-_])/i.test(codes[0])) return false;
-  return import('./language.js').then(({ load }) => load(codes, asked, key), error => console.warn(error));
+  return load(at('language.js'), undefined, 1).then(
+    (it) => it.load(codes, asked, key),
+    (error) => console.warn(error),
+  );
 }
 
 // Replaces a release's small first stylesheet by the complete one.
-const loadStyles = () => new Promise(done => {
+async function loadStyles() {
   const first = document.getElementById('first');
-  if (!first) return done();
-  const whole = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: at(style), onerror: done });
-  whole.onload = () => {
-    first.remove();
-    done();
-  };
-  first.after(whole);
-});
+  if (!first) return;
+  const link = (href) =>
+    new Promise((onload, onerror) => {
+      first.after(Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload, onerror }));
+    });
+  await load(at(style), link);
+  first.remove();
+}
 
 // After a panic, keep events away from the app. These listeners are registered first, so they run before the app's.
 const broken = () => 'broken' in page.dataset;
 for (const type of ['keydown', 'mousedown', 'pointerdown', 'pagehide', 'beforeunload', 'hashchange']) {
-  addEventListener(type, event => { if (broken()) event.stopImmediatePropagation(); }, true);
+  addEventListener(
+    type,
+    (event) => {
+      if (broken()) event.stopImmediatePropagation();
+    },
+    true,
+  );
 }
 document.getElementById('broken-again').addEventListener('click', () => location.reload());
 document.getElementById('broken-fresh').addEventListener('click', () => {
   // Only which run was open is forgotten; the run itself stays.
-  try { localStorage.setItem(`raftarium:${new URL('./', location.href).pathname}:open`, ''); } catch { /* Without storage there is nothing to clear. */ }
+  try {
+    localStorage.setItem(`raftarium:${new URL('./', location.href).pathname}:open`, '');
+  } catch {
+    /* Without storage there is nothing to clear. */
+  }
   location.replace(location.pathname);
 });
 
 // The first screen's buttons need the last part of the WebAssembly. A click waits for it here, while the cluster keeps
 // moving; inside the app it would freeze the page.
-function deferClicks(load) {
-  const defer = event => {
+function deferClicks(loadLastPart) {
+  const defer = (event) => {
     const button = event.target.closest('.act, .scenario-card');
     if (!button) return;
     event.stopImmediatePropagation();
     if (button.ariaBusy) return;
     button.ariaBusy = 'true';
-    load().catch(error => console.warn(error)).then(() => {
+    const press = () => {
       stop();
       button.ariaBusy = null;
       button.click();
-    });
+    };
+    loadLastPart().then(press, () => fail('no-start'));
   };
   const stop = () => removeEventListener('click', defer, true);
   addEventListener('click', defer, true);
   addEventListener('whole', stop);
 }
+
+// Keeps frames and events from the app until all of it has loaded, and then repeats the presses and keys. Any of them might
+// call a part that the network doesn't deliver.
+function holdApp() {
+  const [frames, events, released] = [[], [], new AbortController()];
+  const requestFrame = requestAnimationFrame;
+  window.requestAnimationFrame = (callback) => -frames.push(callback);
+  const hold = (event) => {
+    if (event.target.closest?.('#first-picture, .told-instead')) return;
+    event.stopImmediatePropagation();
+    const isTyped = event.type === 'keydown' && event.target.localName === 'textarea';
+    if (isTyped && event.key === 'Enter') event.preventDefault();
+    const isRepeated = REPEATED_EVENTS.includes(event.type) && (!isTyped || event.key === 'Enter');
+    if (isRepeated) events.push([event.target, new event.constructor(event.type, event)]);
+  };
+  for (const type of [...REPEATED_EVENTS, ...DROPPED_EVENTS])
+    addEventListener(type, hold, { capture: true, signal: released.signal });
+  addEventListener('whole', async () => {
+    released.abort();
+    window.requestAnimationFrame = requestFrame;
+    frames.forEach((callback) => requestFrame(callback));
+    for (const [target, event] of events)
+      await new Promise((done) => setTimeout(() => done(target.dispatchEvent(event))));
+  });
+}
+
+let waits = 0;
+let canHold = false;
+const showWait = (change) => {
+  document.getElementById('waiting').hidden = (waits += change) === 0;
+  if (waits > 0 && canHold && !('whole' in page.dataset)) {
+    canHold = false;
+    holdApp();
+  }
+};
+addEventListener('waiting', ({ detail }) => {
+  showWait(1);
+  detail.catch(() => {}).then(() => showWait(-1));
+});
+addEventListener('no-start', () => fail('no-start'));
+// The app and language.js fetch the lessons with this. Their names have no hash, so a cached copy may be of another version.
+globalThis.download = (url, attempts) => download(url, { attempts, cache: 'no-cache' });
 
 if (typeof WebAssembly === 'undefined') {
   fail('no-wasm');
@@ -85,31 +161,37 @@ if (typeof WebAssembly === 'undefined') {
   // `fetch` refuses addresses with credentials. The browser has remembered them by now.
   location.replace(location.origin + location.pathname + location.search + location.hash);
 } else {
-  const loadFonts = () => { document.getElementById('fonts').media = 'all'; };
+  const loadFonts = () => {
+    document.getElementById('fonts').media = 'all';
+  };
   const isCached = isKept();
   if (isCached) loadFonts(); // They are cached, so they delay nothing.
   try {
     const isTranslated = await (globalThis.isTranslated = loadLanguage());
     // A query or fragment can open any view, so it needs all styles.
-    const needsAll = isCached || isTranslated || location.search || location.hash;
+    const lacksStyles = !getComputedStyle(page).getPropertyValue('--ink');
+    const needsAll = isCached || isTranslated || location.search || location.hash || lacksStyles;
     if (needsAll) await loadStyles();
     else if (later.length > 0) page.dataset.begins = '';
     const [more, all] = await start(at(js), at(wasm), later);
     if (all) deferClicks(all);
+    canHold = Boolean(all);
+    showWait(0);
+    const whole = new Promise((done) => addEventListener('whole', done));
+    setTimeout(() => all && !('whole' in page.dataset) && reportWait(whole), MAX_MILLIS_WITHOUT_LAST_PART);
     dispatchEvent(new Event('TrunkApplicationStarted'));
     await Promise.all([more?.(), loadStyles()]);
     delete page.dataset.begins;
     dispatchEvent(new Event('more'));
     await untilPlaying();
     loadFonts();
-    // If this fails, the part is fetched again when it is needed.
-    const whole = () => {
-      page.dataset.whole = '';
-      dispatchEvent(new Event('whole'));
+    const folders = () => {
+      page.dataset.folders = '';
     };
-    Promise.resolve(all?.()).then(whole, error => console.warn(error));
-    const folders = () => { page.dataset.folders = ''; };
-    import('./folder.js').then(folders, error => console.warn(error));
+    load(at('folder.js'), undefined, 2).then(folders, (error) => console.warn(error));
+    await all?.();
+    page.dataset.whole = '';
+    dispatchEvent(new Event('whole'));
   } catch (error) {
     console.error(error);
     fail('no-start');

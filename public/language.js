@@ -1,14 +1,32 @@
 // Chooses and fetches a translation. boot.js loads this only if English isn't the first choice.
+import { isKept } from './start.js';
 
 async function fetchText(path) {
-  const response = await fetch(new URL(`lessons/languages/${path}`, document.baseURI));
+  // A cached page must start without the network.
+  const response = await globalThis.download(new URL(`lessons/languages/${path}`, document.baseURI), isKept() ? 1 : 3);
+  // The service worker has found that the file belongs to a newer version, and has fetched that version.
+  if (response.status === 409) await new Promise(() => location.reload());
   if (!response.ok && response.status !== 404) throw new Error(`${response.url} answers ${response.status}`);
   return response.ok ? response.text() : '';
 }
 
 // Returns a language's own name for itself, or the code if the browser knows none.
 function nameOf(code) {
-  try { return new Intl.DisplayNames([code], { type: 'language' }).of(code); } catch { return code.slice(0, 35); }
+  try {
+    return new Intl.DisplayNames([code], { type: 'language' }).of(code);
+  } catch {
+    return code.slice(0, 35);
+  }
+}
+
+// Returns a code's language and its likely script, such as `zh-Hant` for `zh-TW`.
+function writtenForm(code) {
+  try {
+    const { language, script } = new Intl.Locale(code.replaceAll('_', '-')).maximize();
+    return `${language}-${script}`;
+  } catch {
+    return code;
+  }
 }
 
 // Returns whether this browser hasn't been told yet that a language is missing, and remembers that it now has.
@@ -17,14 +35,18 @@ function isNews(key, code) {
     const told = localStorage.getItem(key);
     localStorage.setItem(key, code);
     return told !== code;
-  } catch { return true; }
+  } catch {
+    return true;
+  }
 }
 
 // Shows a notice until the next press or key.
 function showNotice(text) {
   const notice = Object.assign(document.createElement('p'), { id: 'no-language', role: 'status', lang: 'en' });
   document.body.append(notice);
-  setTimeout(() => { notice.textContent = text; }); // Screen readers announce only what changes.
+  setTimeout(() => {
+    notice.textContent = text;
+  }); // Screen readers announce only what changes.
   for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => notice.remove(), { once: true });
 }
 
@@ -32,9 +54,15 @@ function showNotice(text) {
 // whether that is a translation.
 export async function load(codes, isInAddress, storageKey) {
   try {
-    const known = ['en', ...(await fetchText('index.txt')).match(/^\S+(?= = )/gm) ?? []];
-    const exactly = code => known.find(it => it.toLowerCase() === code.toLowerCase());
-    const find = code => exactly(code) ?? exactly(code.split(/[-_]/)[0]);
+    const known = ['en', ...((await fetchText('index.txt')).match(/^\S+(?= = )/gm) ?? [])];
+    const exactly = (code) => known.find((it) => it.toLowerCase() === code.toLowerCase());
+    const find = (code) => {
+      const [plain, alike] = [
+        exactly(code.split(/[-_]/)[0]),
+        known.filter((it) => writtenForm(it) === writtenForm(code)),
+      ];
+      return exactly(code) ?? alike.find((it) => it === plain) ?? alike[0] ?? plain;
+    };
     const code = codes.map(find).find(Boolean) ?? 'en';
     if (!find(codes[0]) && (isInAddress || isNews(`${storageKey}-missing`, codes[0]))) {
       showNotice(`${nameOf(codes[0])} isn't available yet. The menu lists the languages.`);

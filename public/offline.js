@@ -1,19 +1,27 @@
 // Registers the service worker, and shows when a new version is ready. Only releases load this, because cached files would
 // hide changes during development.
 const serviceWorker = (() => {
-  try { return navigator.serviceWorker; } catch { return undefined; } // in a sandboxed frame
+  try {
+    return navigator.serviceWorker;
+  } catch {
+    return undefined;
+  } // in a sandboxed frame
 })();
 
 if (serviceWorker) {
   const { js } = document.querySelector('script[data-wasm]').dataset;
   const checkForUpdate = async () => {
     const { active } = await serviceWorker.ready;
-    active.postMessage(await globalThis.isTranslated ? `${js} ${document.documentElement.lang}` : js);
+    active.postMessage((await globalThis.isTranslated) ? `${js} ${document.documentElement.lang}` : js);
   };
-  serviceWorker.addEventListener('message', () => { document.getElementById('new-version').hidden = false; });
+  serviceWorker.addEventListener('message', ({ data }) => {
+    if (data === 'the host has no release') location.reload();
+    else document.getElementById('new-version').hidden = false;
+  });
   document.getElementById('reload').addEventListener('click', () => location.reload());
   document.addEventListener('visibilitychange', () => document.hidden || checkForUpdate());
-  addEventListener('load', async () => {
+  // One request that hangs keeps the page from ever counting as loaded.
+  Promise.race(['load', 'whole'].map((type) => new Promise((done) => addEventListener(type, done)))).then(async () => {
     try {
       await serviceWorker.register(new URL('sw.js', document.baseURI));
       await checkForUpdate();

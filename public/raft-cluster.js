@@ -11,6 +11,9 @@
     iframe { display: block; width: 100%; height: 460px; min-height: 360px; border: 0; transition: color 1ms; }
     @container (max-width: 479px) { iframe { height: 640px; min-height: 560px; } }`;
 
+  // Slide programs still read these numbers.
+  const KEY_CODES = { Escape: 27, PageUp: 33, PageDown: 34 };
+
   // Returns whether an element's text is light. A canvas converts any colour syntax.
   function isOnDark(element) {
     const { color, colorScheme } = getComputedStyle(element);
@@ -28,6 +31,7 @@
     // The end of the frame's address: the words, and the fragment.
     #fragment;
     #isReady = false;
+    #origin;
     // The requests that wait for the page to load, and the promises of `run` by their numbers.
     #queue = [];
     #running = new Map();
@@ -40,7 +44,10 @@
     );
     #text = new MutationObserver(() => this.#render());
     #onMessage = (event) => {
-      if (event.source === this.#frame?.contentWindow && event.origin === page.origin) this.#receive(event.data ?? {});
+      // Inside a sandbox, the frame has no origin.
+      if (event.source !== this.#frame?.contentWindow || ![page.origin, 'null'].includes(event.origin)) return;
+      this.#origin = event.origin === 'null' ? '*' : page.origin;
+      this.#receive(event.data ?? {});
     };
 
     constructor() {
@@ -138,12 +145,24 @@
     }
 
     #request(message) {
-      if (this.#isReady) return this.#frame.contentWindow.postMessage(message, page.origin);
+      if (this.#isReady) return this.#frame.contentWindow.postMessage(message, this.#origin);
       this.#queue.push(message);
       this.#load();
     }
 
+    // Gives the article a key that the cluster has no use for, and the focus for the next ones.
+    #passKey(key) {
+      const keyCode = KEY_CODES[key];
+      if (!keyCode) return;
+      this.#frame.blur();
+      window.focus();
+      const press = { key, code: key, keyCode, which: keyCode, bubbles: true, cancelable: true };
+      const [isUnused] = ['keydown', 'keyup'].map((type) => this.dispatchEvent(new KeyboardEvent(type, press)));
+      if (isUnused && key !== 'Escape') scrollBy(0, (key === 'PageDown' ? 0.875 : -0.875) * innerHeight);
+    }
+
     #receive({ raftarium: type, detail }) {
+      if (type === 'key') return this.#passKey(detail.key);
       if (type === 'done') {
         const { resolve, reject } = this.#running.get(detail.id) ?? {};
         this.#running.delete(detail.id);

@@ -1,27 +1,107 @@
+// Downloads files until they arrive, and starts the WebAssembly, in the page or its worker.
+
+// A request is repeated after this long without a byte. Each further attempt waits that much longer.
+const MAX_SILENT_MILLIS = 5000;
+const sleep = (millis) => new Promise((done) => setTimeout(done, millis));
+// The addresses from which something has arrived.
+const answering = new Set();
+
 // Returns whether the service worker serves this page. In a sandboxed frame, even asking throws.
 export function isKept() {
-  try { return Boolean(navigator.serviceWorker?.controller); } catch { return false; }
+  try {
+    return Boolean(navigator.serviceWorker?.controller);
+  } catch {
+    return false;
+  }
 }
 
-// Starts the WebAssembly, in the page or its worker. A release has three parts (xtask/split). Returns a loader for each
-// later part. Calling into a part that has not loaded yet fetches it synchronously.
-export async function start(js, wasm, later) {
-  // Streaming compilation needs the right content type.
-  const compiled = async url => {
-    const response = await fetch(url);
-    if (!response.ok) throw new Error(`${url} answers ${response.status}`);
-    const hasWasmType = response.headers.get('Content-Type')?.startsWith('application/wasm');
-    return hasWasmType ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
+// Tells boot.js that the page waits for the network until a promise settles. Returns the promise.
+export function reportWait(until) {
+  dispatchEvent(new CustomEvent('waiting', { detail: until }));
+  return until;
+}
+
+// Returns another address of the same file. A browser would queue the request behind one that hangs, and never repeats an import.
+const anotherUrl = (url) => `${`${url}`.split('?')[0]}?again=${Date.now()}`;
+
+// Fetches once, and gives the response to `read`. Fails on a server error, or if nothing arrives for `patience`.
+async function attempt(url, patience, { read = (response) => response, cache }) {
+  const abort = new AbortController();
+  let timer;
+  const wait = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => abort.abort(), patience);
   };
-  const app = await import(js);
+  const watch = async (reader) => {
+    answering.add(`${url}`);
+    do wait();
+    while (reader && !(await reader.read()).done);
+  };
+  try {
+    wait();
+    const response = await fetch(url, { signal: abort.signal, cache });
+    if (response.status >= 500 || response.status === 429) throw new Error(`${url} answers ${response.status}`);
+    const [result] = await Promise.all([read(response), watch(response.clone().body?.getReader())]);
+    return result;
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+// Fetches a file, and returns its response or what `options.read` makes of it. It tries `options.attempts` times, by default
+// for ever. An error with `isFinal` is not tried again.
+export function download(url, options = {}) {
+  const tryAgain = async (error) => {
+    for (let nth = 1; nth < (options.attempts ?? Infinity) && !error.isFinal; nth++) {
+      await sleep(Math.min(250 * nth ** 2, 3000));
+      try {
+        return await attempt(anotherUrl(url), (nth + 1) * MAX_SILENT_MILLIS, options);
+      } catch (next) {
+        error = next;
+      }
+    }
+    throw error;
+  };
+  return attempt(url, MAX_SILENT_MILLIS, options).catch((error) => reportWait(tryAgain(error)));
+}
+
+function requireFile(response) {
+  if (!response.ok) throw Object.assign(new Error(`${response.url} answers ${response.status}`), { isFinal: true });
+  return response;
+}
+
+// Loads a script or a stylesheet with `use`, and again from a second download if that fails or takes long.
+export async function load(url, use = (url) => import(url), attempts = Infinity) {
+  const first = use(url);
+  const hasLoaded = await Promise.race([first.then(() => true).catch(() => false), sleep(MAX_SILENT_MILLIS)]);
+  if (hasLoaded) return first;
+  const second = download(anotherUrl(url), { read: requireFile, attempts }).then(({ url }) => use(url));
+  return reportWait(Promise.race([second, first.catch(() => second)]));
+}
+
+// Streaming compilation needs the right content type.
+async function compileResponse(response) {
+  const hasWasmType = requireFile(response).headers.get('Content-Type')?.startsWith('application/wasm');
+  try {
+    return await (hasWasmType
+      ? WebAssembly.compileStreaming(response)
+      : response.arrayBuffer().then(WebAssembly.compile));
+  } catch (error) {
+    // A browser that can't compile the module never will. A hotspot's login page may go away.
+    error.isFinal = hasWasmType && error instanceof WebAssembly.CompileError;
+    throw error;
+  }
+}
+
+// A release has three parts (xtask/split). Returns a loader for each later part. Calling into a part that has not loaded yet
+// fetches it synchronously.
+export async function start(js, wasm, later) {
+  const app = await load(js);
   const pending = {};
   const modules = {};
-  const compile = part => {
-    pending[part] ??= compiled(later[part - 1])
-      .then(module => { modules[part] = module; }, error => { delete pending[part]; throw error; });
-    return pending[part];
-  };
-  const join = part => {
+  const compile = (part) =>
+    (pending[part] ??= download(later[part - 1], { read: compileResponse }).then((module) => (modules[part] = module)));
+  const join = (part) => {
     const first = { ...app.initSync() }; // the exports of the running instance
     const here = first[`here${part}`];
     if (here.value) return;
@@ -34,29 +114,33 @@ export async function start(js, wasm, later) {
     here.value = 1;
   };
   const parts = later.map((_, place) => place + 1);
-  const rest = Object.fromEntries(parts.map(part => [`load${part}`, () => join(part)]));
+  const rest = Object.fromEntries(parts.map((part) => [`load${part}`, () => join(part)]));
   globalThis.rest = rest;
   // Load all parts first in a worker, for a link or a translation (which need most of them), and with a service worker
   // (which synchronous requests bypass).
   const needsAll = typeof document === 'undefined' || location.hash || globalThis.language || isKept();
   const first = needsAll ? parts : parts.slice(0, location.search ? 1 : 0); // an embedded page needs the second part
-  await Promise.all(first.map(compile)).catch(error => console.warn(error));
-  const module = await compiled(wasm);
-  // The network is idle now, so start on the next part.
-  if (later.length) compile(1).catch(() => { /* The loader below retries. */ });
+  const [module] = await Promise.all([download(wasm, { read: compileResponse }), ...first.map(compile)]);
+  // The network is idle now, so start on the next part. Its loader reports a failure.
+  if (later.length) compile(1).catch(() => {});
   await app.default({ module_or_path: module });
-  return parts.map(part => async () => {
-    await compile(part).catch(() => compile(part)); // a network may fail once
-    join(part);
-  });
+  return parts.map((part) => () => compile(part).then(() => join(part)));
 }
 
 // Fetches synchronously, because WebAssembly cannot await. This charset leaves each byte unchanged.
 function fetchSync(url) {
-  const request = new XMLHttpRequest();
-  request.open('GET', url, false);
-  request.overrideMimeType('text/plain; charset=x-user-defined');
-  request.send();
-  if (request.status !== 200) throw new Error(`${url}: ${request.status}`);
-  return Uint8Array.from(request.responseText, letter => letter.charCodeAt(0) & 0xff);
+  for (const address of [answering.has(`${url}`) ? url : anotherUrl(url), anotherUrl(url), anotherUrl(url)]) {
+    const request = new XMLHttpRequest();
+    request.open('GET', address, false);
+    request.overrideMimeType('text/plain; charset=x-user-defined');
+    try {
+      request.send();
+    } catch (error) {
+      console.warn(error);
+    }
+    if (request.status === 200) return Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0) & 0xff);
+  }
+  // The app can't go on after an exception has passed through it.
+  dispatchEvent(new Event('no-start'));
+  throw new Error(`${url} can't be loaded`);
 }

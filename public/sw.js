@@ -12,115 +12,194 @@ const texts = new URL('lessons/', here);
 // An empty cache entry ties an open page to its version. A variable would be lost when the browser stops this worker.
 const PIN = `${here}.client/`;
 
+// The files that are kept only once they are used: translations, and the judge of message logs.
+const ON_DEMAND = /^(lessons\/languages\/[^/]+\/|message[-_]log[._])/;
+const MAX_ATTEMPTS = 3;
+const MAX_REQUEST_MILLIS = 20000;
+
 let update;
-const renew = () => update ??= download().finally(() => { update = null; });
+const renew = () =>
+  (update ??= download().finally(() => {
+    update = null;
+  }));
 
-addEventListener('install', event => event.waitUntil(renew().then(() => skipWaiting())));
-addEventListener('activate', event => event.waitUntil(clients.claim()));
+addEventListener('install', (event) => event.waitUntil(renew().then(() => skipWaiting())));
+addEventListener('activate', (event) => event.waitUntil(clients.claim()));
 
-addEventListener('fetch', event => {
+addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method === 'GET' && request.url.startsWith(here.href)) event.respondWith(answer(event));
 });
 
 // A page sends the name of its script to ask for updates, and after it the code of its translation if it has one.
-addEventListener('message', event => event.waitUntil((async () => {
-  const { source } = event;
-  const [script, language] = event.data.split(' ');
-  let own = await pinned(source.id);
-  const [cached] = await versions();
-  // On a first visit the page came from the network and has no pin yet.
-  if (!own && cached && (await (await find(cached, here)).text()).includes(script)) await pin(own = cached, source.id);
-  await renew().catch(() => { /* Offline: keep the cached version. */ });
-  const [newest] = await versions();
-  if (newest && newest !== own && cached) source.postMessage('a new version waits');
-  if (newest && language) await keepLanguage(newest, language).catch(() => { /* Offline: the next visit tries again. */ });
-})()));
+addEventListener('message', (event) =>
+  event.waitUntil(
+    (async () => {
+      const { source } = event;
+      const [script, language] = event.data.split(' ');
+      let own = await pinned(source.id);
+      const [cached] = await versions();
+      // On a first visit the page came from the network and has no pin yet.
+      if (!own && cached && (await (await find(cached, here)).text()).includes(script))
+        await pin((own = cached), source.id);
+      await renew().catch(() => {
+        /* Offline: keep the cached version. */
+      });
+      const [newest] = await versions();
+      if (newest && newest !== own && cached) source.postMessage('a new version waits');
+      if (newest && language)
+        await keepLanguage(newest, language).catch(() => {
+          /* Offline: the next visit tries again. */
+        });
+    })(),
+  ),
+);
 
 async function answer({ request, clientId, resultingClientId }) {
   const navigates = request.mode === 'navigate';
   const wanted = navigates && isPage(request.url) ? here : request.url;
-  const own = !navigates && await pinned(clientId);
-  for (const version of [own, ...await versions(), ...await versions(OLD)].filter(Boolean)) {
-    const hit = await find(version, wanted) ?? await find(version, wanted, true);
+  const own = !navigates && (await pinned(clientId));
+  for (const version of own ? [own] : [...(await versions()), ...(await versions(OLD))]) {
+    const hit = (await find(version, wanted)) ?? (await find(version, wanted, true));
     if (!hit) continue;
     if (resultingClientId && version.startsWith(PREFIX)) await pin(version, resultingClientId);
     // Copy the response: its own URL would replace a worker's, which needs its query.
     return new Response(hit.body, { status: hit.status, headers: hit.headers });
   }
-  return fetch(request);
+  return own && ON_DEMAND.test(request.url.slice(here.href.length)) ? addToVersion(own, request.url) : fetch(request);
 }
 
-const isPage = url => ['', 'index.html'].includes(new URL(url).pathname.slice(here.pathname.length));
+// Fetches a file for a page, and keeps it. If the host has another version by now, the answer is 409, and a reload opens that.
+async function addToVersion(version, url) {
+  const [response, { id }] = await Promise.all([get(url), readHost()]);
+  if (!version.endsWith(id)) return renew().then(() => new Response(null, { status: 409 }));
+  if (response.ok)
+    await (await caches.open(version)).put(url.split('?')[0], response.clone()).catch(() => {
+      /* Storage is full. */
+    });
+  return response;
+}
+
+const isPage = (url) => ['', 'index.html'].includes(new URL(url).pathname.slice(here.pathname.length));
 const find = (cacheName, url, ignoreSearch) => caches.match(url, { cacheName, ignoreSearch });
-const names = async prefix => (await caches.keys()).filter(name => name.startsWith(prefix)).sort().reverse();
-const pin = async (version, client) => (await caches.open(version)).put(PIN + client, new Response()).catch(() => { /* Storage is full. */ });
-const pinned = async client => (await versions(PREFIX, PIN + client))[0];
+const names = async (prefix) =>
+  (await caches.keys())
+    .filter((name) => name.startsWith(prefix))
+    .sort()
+    .reverse();
+const pin = async (version, client) =>
+  (await caches.open(version)).put(PIN + client, new Response()).catch(() => {
+    /* Storage is full. */
+  });
+const pinned = async (client) => (await versions(PREFIX, PIN + client))[0];
 
 // Returns the caches that hold this URL, newest first. index.html is stored last, so by default these are the complete ones.
 async function versions(prefix = PREFIX, url = here) {
   const all = await names(prefix);
-  const hits = await Promise.all(all.map(name => find(name, url)));
+  const hits = await Promise.all(all.map((name) => find(name, url)));
   return all.filter((_, index) => hits[index]);
+}
+
+// Returns the host's index.html, its list of lesson files, and an id of both. The list has a checksum for each file.
+async function readHost() {
+  const [response, files] = await Promise.all([get(here), get(new URL('files.txt', texts))]);
+  if (!response.ok) throw new Error(`${here} answers ${response.status}`);
+  const [html, list] = await Promise.all([response.clone().text(), files.ok ? files.text() : '']);
+  return { response, html, list, id: await digest(html + list) };
+}
+
+// Deletes the caches and this worker, so that the next visit uses the network, and tells the open pages why.
+async function retire(why) {
+  await Promise.all((await names(PREFIX)).map((name) => caches.delete(name)));
+  registration.unregister(); // During an installation, it would never settle.
+  (await clients.matchAll()).forEach((client) => client.postMessage(why));
 }
 
 // Caches the host's current version, unless it is the newest one already.
 async function download() {
-  const response = await fetch(here, { cache: 'no-cache' });
-  if (!response.ok) throw new Error(`${here} answers ${response.status}`);
-  const html = await response.clone().text();
-  const list = await lessons();
-  const id = await digest(html + list);
+  const { response, html, list, id } = await readHost();
+  // A development build never asks for updates, so a cached one would hide every later edit.
+  if (html.includes('data-wasm=') && !html.includes('offline.js')) return retire('the host has no release');
+  if (!html.includes('data-wasm=')) throw new Error(`${here} is another page, such as a hotspot's login`);
   const [previous] = await versions();
   if (previous?.endsWith(id)) return;
   // Names sort by time: thirteen digits until the year 2286.
   const name = `${PREFIX}${Date.now()} ${id}`;
   const cache = await caches.open(name);
   try {
-    const named = [...html.matchAll(/(?:href|src|data-js|data-wasm|data-rest|data-style|data-also)="(\.\/[^"]+)"/g)].flatMap(m => m[1].split(' '));
-    const files = [...new Set(named)].map(path => new URL(path, here).href);
+    const named = [
+      ...html.matchAll(/(?:href|src|data-js|data-wasm|data-rest|data-style|data-also)="(\.\/[^"]+)"/g),
+    ].flatMap((m) => m[1].split(' '));
+    const files = [...new Set(named)].map((path) => new URL(path, here).href);
     // The plain lesson pages use the icon without a hash in its name.
-    await store(cache, [...files, new URL('favicon.svg', here).href]);
+    await store(cache, [...files, ...['favicon.svg', 'language.js'].map((name) => new URL(name, here).href)]);
     await store(cache, listed(list));
-    const sheets = files.filter(file => new URL(file).pathname.endsWith('.css'));
-    const assets = await Promise.all(sheets.map(async sheet => {
-      const css = await (await cache.match(sheet)).text();
-      return [...css.matchAll(/url\("?([^"#)]+)"?\)/g)].map(m => new URL(m[1], sheet).href);
-    }));
-    await store(cache, [...new Set(assets.flat())].filter(url => url.startsWith(here.href)));
+    await cache.put(new URL('files.txt', texts), new Response(list));
+    const sheets = files.filter((file) => new URL(file).pathname.endsWith('.css'));
+    const assets = await Promise.all(
+      sheets.map(async (sheet) => {
+        const css = await (await cache.match(sheet)).text();
+        return [...css.matchAll(/url\("?([^"#)]+)"?\)/g)].map((m) => new URL(m[1], sheet).href);
+      }),
+    );
+    await store(
+      cache,
+      [...new Set(assets.flat())].filter((url) => url.startsWith(here.href)),
+    );
     // A deployment during the download would leave a mixture. The next check starts again.
-    if (await lessons() !== list || await (await fetch(here, { cache: 'no-cache' })).text() !== html) throw new Error('the site changed');
+    if ((await readHost()).id !== id) throw new Error('the site changed');
     await cache.put(here, response);
   } catch (error) {
     await caches.delete(name);
+    if (error.name === 'QuotaExceededError' && previous) await retire('a new version waits');
     throw error;
   }
   // Delete older and unfinished versions, except those that a page may still use.
-  const used = [previous, ...await Promise.all((await clients.matchAll()).map(client => pinned(client.id)))];
-  await Promise.all((await names(PREFIX)).filter(old => old < name && !used.includes(old)).map(old => caches.delete(old)));
+  const used = [previous, ...(await Promise.all((await clients.matchAll()).map((client) => pinned(client.id))))];
+  await Promise.all(
+    (await names(PREFIX)).filter((old) => old < name && !used.includes(old)).map((old) => caches.delete(old)),
+  );
 }
 
 // Returns the addresses of a language's files in the list of lessons; without a code, of the files of no translation.
-const listed = (list, code) => list.split('\n').filter(line => line && line.match(/^languages\/([^/ ]+)\//)?.[1] === code)
-  .map(line => new URL(line.split(' ')[0], texts).href);
+const listed = (list, code) =>
+  list
+    .split('\n')
+    .filter((line) => line && line.match(/^languages\/([^/ ]+)\//)?.[1] === code)
+    .map((line) => new URL(line.split(' ')[0], texts).href);
 
-// Adds a translation and its loader to a version. Only those who read it download it.
+// Adds a translation to a version. Only those who read it download it.
 async function keepLanguage(version, code) {
-  if (await find(version, new URL(`languages/${code}/phrases.txt`, texts))) return;
-  await store(await caches.open(version), [new URL('language.js', here).href, ...listed(await lessons(), code)]);
+  const wanted = listed((await (await find(version, new URL('files.txt', texts)))?.text()) ?? '', code);
+  const hits = await Promise.all(wanted.map((url) => find(version, url)));
+  const missing = wanted.filter((_, index) => !hits[index]);
+  if (missing.length > 0 && version.endsWith((await readHost()).id)) await store(await caches.open(version), missing);
 }
 
-// Revalidates each file with the host, whatever its Cache-Control says.
-const store = (cache, urls) => cache.addAll(urls.map(url => new Request(url, { cache: 'no-cache' })));
-
-// Returns the list of lesson files. It has a checksum for each, so it changes whenever one of them does.
-async function lessons() {
-  const response = await fetch(new URL('files.txt', texts), { cache: 'no-cache' });
-  if (response.status >= 500) throw new Error(`${response.url} answers ${response.status}`);
-  return response.ok ? response.text() : '';
+// Revalidates a file with the host, whatever its Cache-Control says. Tries again if that fails or hangs.
+async function get(url, attempt = 1) {
+  try {
+    const response = await fetch(url, { cache: 'no-cache', signal: AbortSignal.timeout(attempt * MAX_REQUEST_MILLIS) });
+    if (response.status >= 500) throw new Error(`${url} answers ${response.status}`);
+    await response.clone().blob();
+    return response;
+  } catch (error) {
+    if (attempt === MAX_ATTEMPTS) throw error;
+    await new Promise((done) => setTimeout(done, 300 * attempt));
+    return get(url, attempt + 1);
+  }
 }
+
+const store = (cache, urls) =>
+  Promise.all(
+    urls.map(async (url) => {
+      const response = await get(url);
+      if (!response.ok) throw new Error(`${url} answers ${response.status}`);
+      await cache.put(url, response);
+    }),
+  );
 
 async function digest(text) {
   const bytes = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text));
-  return [...new Uint8Array(bytes, 0, 8)].map(byte => byte.toString(16).padStart(2, '0')).join('');
+  return [...new Uint8Array(bytes, 0, 8)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

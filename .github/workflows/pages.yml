@@ -1,4 +1,5 @@
-# Deploys main to the site once its checks have passed.
+# Deploys main to the site once its native tests have passed. The checks in browsers run beside that, so that a browser's
+# update can't block the site.
 name: pages
 
 on:
@@ -20,7 +21,7 @@ jobs:
 
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -36,14 +37,15 @@ jobs:
             target
           key: pages-${{ hashFiles('Cargo.lock', 'Trunk.toml', 'rust-toolchain.toml') }}
           restore-keys: pages-
-      - run: rustup toolchain install "$(sed -n 's/^channel = "\(.*\)"/\1/p' rust-toolchain.toml)" --profile minimal
-      - run: cargo xtask build --release
+      - run: rustup toolchain install
+      - run: cargo xtask test
+      - run: cargo xtask release site
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: dist
 
   deploy:
-    needs: [check, build]
+    needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

@@ -4,6 +4,7 @@ use std::fs;
 use std::io::{Read, stdin};
 use std::path::Path;
 
+use crate::lesson::parcel;
 use crate::raft::Time;
 use crate::recording::link::{Link, has_link, is_link};
 use crate::recording::{Origin, Player, Recording};
@@ -12,6 +13,9 @@ use crate::script::error::escaped;
 
 /// Maximum number of events that are replayed to compute or verify a recording's digests.
 const MAX_EVENTS: u32 = 2_000_000;
+
+const LESSON_LINK: &str =
+    "is a link to a lesson, not a script or a run. Open it in a browser, after the page's address";
 
 /// The content of an argument, or of the file that it names.
 pub enum Input {
@@ -27,8 +31,13 @@ pub fn read_input(path: &Path, max_bytes: usize) -> Result<Input, String> {
     if let Some(link) = path.to_str().filter(|text| has_link(text)) {
         return Ok(Input::Link(link.to_owned()));
     }
+    let is_lesson = |text: &str| text.contains(parcel::MARK) && !text.trim().contains(' ');
+    if path.to_str().is_some_and(is_lesson) {
+        return Err(LESSON_LINK.into());
+    }
     let text = read_text(path, max_bytes)?;
     match is_link(&text) {
+        false if is_lesson(&text) => Err(LESSON_LINK.into()),
         true => Ok(Input::Link(text)),
         false if Recording::is_cut_short(&text) => {
             Err("is cut short: the end of this recording is missing. To play the rest anyway, delete the lines at the top that begin with #".into())

@@ -144,6 +144,13 @@ fn matches_media(query: &str) -> bool {
 
 /// Runs a side effect that the model requested.
 pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
+    use SideEffect::{Export, ExportHistory, HandOver, SaveAs, SavePicture};
+    // A browser blocks such a download without a word.
+    if matches!(effect, HandOver { .. } | SavePicture(..) | SaveAs | Export | ExportHistory)
+        && window().origin() == "null"
+    {
+        send.emit(Msg::NoNotes("If no file arrives, this frame's sandbox lacks allow-downloads.".into()));
+    }
     match effect {
         SideEffect::FillLine => {
             with_element(COMMAND_LINE_ID, |line| {
@@ -263,12 +270,14 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
     let send = send.clone();
     let pressed = move |event: &Event| {
         let event: &KeyboardEvent = event.unchecked_ref();
-        if event.alt_key() || event.default_prevented() || is_for_input_method(event) {
+        if event.default_prevented() || is_for_input_method(event) {
             return;
         }
-        let (command, letters) = (event.ctrl_key() || event.meta_key(), are_letter_shortcuts_on());
-        let press =
-            KeyPress { key: event.key(), shift: event.shift_key(), command, on: focus_of(event), letters };
+        let (alt, control) = (event.alt_key(), event.ctrl_key());
+        let Some(key) = keys::normalise(event.key(), &event.code(), alt) else { return };
+        // Windows reports AltGr as Ctrl and Alt.
+        let (command, letters) = (control && !alt || event.meta_key(), are_letter_shortcuts_on());
+        let press = KeyPress { key, shift: event.shift_key(), command, on: focus_of(event), letters };
         let msg = match keys::may_be_text(&press) {
             true => Some(Msg::Key { press, at: event.time_stamp() }),
             false => keys::message_for(&press),

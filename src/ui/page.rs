@@ -32,7 +32,7 @@ use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
 use crate::ui::state::console::script_runner;
 use crate::ui::state::find::{highlight, search};
-use crate::ui::state::lesson::{presenter, preview};
+use crate::ui::state::lesson::presenter;
 use crate::ui::state::live::banner::Banner;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect, UserAction};
@@ -284,11 +284,7 @@ impl Component for App {
                 }
                 SideEffect::EndSearch => self.worker_handle = None,
                 SideEffect::Judge(texts) => {
-                    let report = self.send.reform(|report| Msg::Draft(preview::PreviewMsg::Judged(report)));
-                    self.draft_worker = WorkerHandle::check_drafts(&texts, &report);
-                    if self.draft_worker.is_none() {
-                        report.emit(None);
-                    }
+                    self.draft_worker = browser::worker::check_drafts_anywhere(texts, &self.send);
                 }
                 SideEffect::OpenNotes => match NotesSender::start(&self.send) {
                     Ok(notes_sender) => self.notes_sender = Some(notes_sender),

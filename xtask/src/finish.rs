@@ -18,7 +18,9 @@ pub const EMIT_RELOCATIONS_FLAG: &str = "-C link-arg=--emit-relocs";
 
 pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
     join_styles(page)?;
-    for script in ["boot.js", "start.js", "offline.js"].map(|name| page.join(name)) {
+    for script in
+        ["boot.js", "start.js", "offline.js", "guard.js", "translation.js"].map(|name| page.join(name))
+    {
         write(&script, &strip_script(&read(&script)?))?;
     }
     let judge = page.join("message_log_bg.wasm");

@@ -8,7 +8,7 @@ use std::process::Command;
 use crate::Outcome;
 use crate::browser::Browser;
 use crate::command::{cargo, command, executable_name, output_of, root, run};
-use crate::{journeys, page, sources, tools};
+use crate::{journeys, npm, page, release, sources, tools};
 
 /// The build folder for test installations. It is inside `target/`, so `cargo clean` removes it. It must not be `target/`
 /// itself: cargo takes its git checkout and our sources for one package, and would mix up what it built from them.
@@ -86,7 +86,10 @@ pub fn test_from_git(browser: &Browser, page: &str) -> Outcome {
     let readme = read("README.md")?;
     let url = format!("file://{}", root().display());
     let words = install_arguments(&readme)?.map(|word| if word == URL_PLACEHOLDER { &url } else { word });
-    in_empty_folder(|empty| install_and_open(browser, page, cargo(&[]).args(words), empty))
+    in_empty_folder(|empty| {
+        install(cargo(&[]).args(words), empty)?;
+        open(browser, page, &empty.join("bin").join(executable_name("raftarium")))
+    })
 }
 
 /// Returns the arguments of the README's `cargo install --git`.
@@ -95,17 +98,22 @@ fn install_arguments(readme: &str) -> Outcome<impl Iterator<Item = &str>> {
     Ok(line.ok_or("README.md has no `cargo install --git`")?.split_whitespace().skip(1))
 }
 
-/// Packs the crate with the page in this folder, installs it as the release workflow does, and tests the program.
+/// Rehearses a release with the page in this folder, up to publishing it, and tests the program in its download.
 pub fn test_from_crate(browser: &Browser, page: &str) -> Outcome {
     let dist = root().join("dist");
     let _ = fs::remove_dir_all(&dist);
     page::copy(&root().join(page), &dist)?;
-    let packed = pack()?;
+    release::lint_workflows()?;
+    let package = Some(npm::packed_file()?).filter(|file| file.is_file());
+    release::gather(&pack()?, &package.map_or_else(npm::pack, Ok)?)?;
     in_empty_folder(|empty| {
-        run(command("tar").arg("-xzmf").arg(&packed).arg("-C").arg(empty))?;
-        let unpacked = empty.join(packed.file_stem().unwrap_or_default());
-        install_and_open(browser, page, cargo(&["install", "--locked", "--path"]).arg(unpacked), empty)
-    })
+        install(&mut release::install_command(empty)?, empty)?;
+        open(browser, page, &release::pack_program("rehearsal", empty)?)
+    })?;
+    let (files, package) = (release::write_checksums()?, format!("raftarium-{}.tgz", version()?));
+    let expected =
+        [&*package, "raftarium-page.tar.gz", "raftarium-rehearsal.tar.gz", "raftarium.crate", "SHA256SUMS"];
+    if files == expected { Ok(()) } else { Err(format!("a release would publish {files:?}")) }
 }
 
 /// Checks that Trunk builds a page that opens, from `Trunk.toml`.
@@ -126,18 +134,22 @@ pub fn in_empty_folder(test: impl FnOnce(&Path) -> Outcome) -> Outcome {
     outcome
 }
 
-/// Installs into a folder. The program must show a simulated and a real cluster in a browser.
+/// Installs into a folder.
 ///
 /// Variables choose the folders and the optimiser, so that the command stays the one that people type.
-fn install_and_open(browser: &Browser, page: &str, install: &mut Command, folder: &Path) -> Outcome {
+fn install(install: &mut Command, folder: &Path) -> Outcome {
     let target = root().join(TARGET_FOLDER);
     install.env("CARGO_INSTALL_ROOT", folder).env("CARGO_TARGET_DIR", &target);
     install.env("CARGO_PROFILE_WEB_CODEGEN_UNITS", "16");
     install.env("RAFTARIUM_PAGE_TARGET", target.join("page"));
-    run(["RELEASE", "WEB"].into_iter().fold(install, unoptimised))?;
+    run(["RELEASE", "WEB"].into_iter().fold(install, unoptimised))
+}
+
+/// Checks that a program shows a simulated and a real cluster in a browser.
+fn open(browser: &Browser, page: &str, program: &Path) -> Outcome {
     let mut journeys = journeys::in_chromium(browser, page)?;
     journeys.args(["--ignored", "installed::", "live::"]);
-    run(journeys.env("RAFTARIUM_INSTALLED", folder.join("bin").join(executable_name("raftarium"))))
+    run(journeys.env("RAFTARIUM_INSTALLED", program))
 }
 
 /// Switches the optimiser off in a profile. These tests check what goes into a build, not how fast it runs.

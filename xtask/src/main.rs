@@ -6,7 +6,7 @@
 //! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds and
 //! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] tests, [`journeys`] drives the page, [`cases`] runs scripts by the folder,
 //! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`npm`] the library, [`bench`] measures,
-//! [`released`] checks against earlier releases, and [`sources`] copies files for that and for packing.
+//! [`release`] has the workflows' steps, [`released`] checks against earlier releases, and [`sources`] copies files for that and for packing.
 
 mod bench;
 mod browser;
@@ -19,6 +19,7 @@ mod journeys;
 mod npm;
 mod page;
 mod pins;
+mod release;
 mod released;
 mod sources;
 mod test;
@@ -49,6 +50,10 @@ cargo xtask npm --test                              also lint it, install it els
 cargo xtask installed                               install the library and the command line in the ways that people do
 cargo xtask released                                type-check the integration tests of earlier releases
 cargo xtask upgrade                                 upgrade a running cluster of the latest release
+cargo xtask release pack [TAG]                      check the tag, try an upgrade, and pack crate, page and npm package into target/release-files/
+cargo xtask release program SYSTEM TARGET           add one system's download, unpack it, and try it
+cargo xtask release publish TAG                     publish those files on GitHub
+cargo xtask release site                            build the site into dist/, without the browser if that fails
 cargo xtask trunk                                   install Trunk, and see that it makes a page that opens
 cargo xtask setup                                   install what plain `trunk serve` needs, Trunk included
 cargo xtask cases FOLDER                            run the scripts below FOLDER, judged by tests/cases.txt
@@ -97,6 +102,11 @@ fn run(words: &[&str]) -> Outcome {
         ["installed"] => test::test_installation(),
         ["released"] => released::check_tests(),
         ["upgrade"] => released::test_upgrade(),
+        ["release", "pack"] | ["release", "pack", ""] => release::pack(None),
+        ["release", "pack", tag] => release::pack(Some(tag)),
+        ["release", "program", system, target] => release::build_program(system, target),
+        ["release", "publish", tag] => release::publish(tag),
+        ["release", "site"] => release::build_site(),
         ["trunk"] => installed::test_trunk(&browser::Browser::find_for_tests()?),
         ["setup"] => {
             tools::set_up()?;

@@ -30,9 +30,13 @@ pub fn pack() -> Outcome<PathBuf> {
     build_core(&core)?;
     run(command("node").arg("js/build.js").arg(&core).arg(&package).arg(&version))?;
     run(command("npm").args(["pack", "--silent", "--pack-destination"]).arg(&folder).current_dir(&package))?;
-    let name = format!("raftarium-{version}.tgz");
-    println!("xtask: Packed target/npm/{name}");
-    Ok(folder.join(name))
+    println!("xtask: Packed target/npm/raftarium-{version}.tgz");
+    packed_file()
+}
+
+/// Returns the path that [`pack`] writes.
+pub(crate) fn packed_file() -> Outcome<PathBuf> {
+    Ok(root().join(format!("target/npm/raftarium-{}.tgz", installed::version()?)))
 }
 
 /// Installs what a folder's lock file names, unless that was done since the file changed.

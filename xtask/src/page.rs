@@ -16,6 +16,9 @@ use crate::tools::{self, Profile};
 /// The arguments with which the builder has cargo compile the development page. It reads them from `index.html`.
 const PAGE_ARGUMENTS: &str = "--locked --target wasm32-unknown-unknown --bin app --bin message_log --profile page --features app --no-default-features";
 
+/// Makes the page's version name its commit.
+pub(crate) const RELEASE_VARIABLES: &[(&str, &str)] = &[("RAFTARIUM_RELEASE", "1")];
+
 const RENDERED_FOLDER: &str = "target/lessons";
 
 /// The folders whose changes make a development build render the lessons again.
@@ -69,6 +72,12 @@ pub fn build(profile: Profile) -> Outcome {
 /// Renders the lessons into Trunk's staging folder, or else into `dist/`. Debug builds reuse the output until a lesson
 /// changes, which avoids a native build after each edit.
 pub fn render_lessons() -> Outcome {
+    if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
+        println!(
+            "xtask: This site works, but loads as a whole. `cargo xtask build --release` makes the one to publish: in parts, \
+             with a security policy and an offline copy"
+        );
+    }
     let page = env::var_os("TRUNK_STAGING_DIR").map_or_else(|| root().join("dist"), PathBuf::from);
     render_lessons_into(&page, env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug"))
 }
@@ -121,7 +130,7 @@ pub fn publish_into(folder: &Path) -> Outcome {
     if Browser::find().is_ok() {
         tools::build_release_tools()?;
     }
-    build_release(folder, &[("RAFTARIUM_RELEASE", "1")])
+    build_release(folder, RELEASE_VARIABLES)
 }
 
 /// Builds the release page for tests and benchmarks. It doesn't name the commit, so a commit doesn't recompile it.
@@ -132,9 +141,17 @@ pub fn build_release_into(folder: &Path) -> Outcome {
 
 /// Builds the release page with these environment variables. If there is a browser, our tools must have been built.
 pub fn build_release(folder: &Path, variables: &[(&str, &str)]) -> Outcome {
+    build_release_with(folder, variables, Browser::find_for_tests())
+}
+
+/// Like [`build_release`], with this browser or the reason why there is none.
+pub(crate) fn build_release_with(
+    folder: &Path,
+    variables: &[(&str, &str)],
+    browser: Outcome<Browser>,
+) -> Outcome {
     tools::add_target()?;
     println!("xtask: Building the release page (about ten minutes the first time, on two cores)");
-    let browser = Browser::find_for_tests();
     let mut make = page_command(&[]);
     if browser.is_ok() {
         make = command(built_program("page"));

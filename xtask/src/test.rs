@@ -132,7 +132,7 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, with_installatio
     }
     test_journeys(sections, browser, is_optimized)?;
     if with_installations {
-        sections.run_section("Installed from the packed crate", || {
+        sections.run_section("A release, rehearsed: installed from the packed crate", || {
             installed::test_from_crate(browser, RELEASE_FOLDER)
         });
     }

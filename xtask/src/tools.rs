@@ -180,13 +180,24 @@ pub fn find_node(major: u32) -> Option<PathBuf> {
     let is_wanted = |node: &PathBuf| {
         output_of(command(node).arg("--version")).is_some_and(|text| text.starts_with(&format!("v{major}.")))
     };
-    find("node").into_iter().chain([own.clone()]).find(is_wanted).or_else(|| {
-        find("micromamba")?;
-        report(&format!("Downloading Node.js {major} with micromamba"));
-        let mut create = command("micromamba");
-        create.args(["create", "--quiet", "--yes", "--channel", "conda-forge", "--prefix"]).arg(&prefix);
-        run(create.arg(format!("nodejs={major}"))).ok().and(Some(own))
-    })
+    let install = || install_with_micromamba(&format!("nodejs={major}"), &prefix).and(Some(own.clone()));
+    find("node").into_iter().chain([own.clone()]).find(is_wanted).or_else(install)
+}
+
+/// Returns the linter of workflows, from the path or installed with micromamba; `None` without both.
+pub(crate) fn find_actionlint() -> Option<PathBuf> {
+    let prefix = tools_folder().join("actionlint");
+    let own = Some(prefix.join("bin/actionlint"));
+    let found = find("actionlint").or(own.clone().filter(|own| own.is_file()));
+    found.or_else(|| install_with_micromamba("actionlint", &prefix).and(own))
+}
+
+fn install_with_micromamba(package: &str, prefix: &Path) -> Option<()> {
+    find("micromamba")?;
+    report(&format!("Downloading {package} with micromamba"));
+    let mut create = command("micromamba");
+    create.args(["create", "--quiet", "--yes", "--channel", "conda-forge", "--prefix"]).arg(prefix);
+    run(create.arg(package)).ok()
 }
 
 /// Installs the accessibility checker axe-core and returns its path, or `None` without npm.

@@ -52,6 +52,10 @@ pub use stage::Stage;
 use crate::script::line::{Claim, Condition};
 use crate::script::{Line, parse_line};
 
+/// The accents that follow their letter as characters of their own. The name of a step keeps them.
+#[doc(hidden)] // internal
+pub const ACCENTS: std::ops::RangeInclusive<char> = '\u{300}'..='\u{36f}';
+
 /// A piece of text with its position in a file. JSON keeps only the text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "String", into = "String")]

@@ -1,6 +1,6 @@
 //! Fetches the site's files and reads files that the user picked.
 
-use js_sys::Uint8Array;
+use js_sys::{Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, Response};
@@ -14,8 +14,26 @@ use crate::script::decode::{Decoded, decode_or_guess};
 /// If the request fails or the response has an error status.
 pub async fn fetch(address: &str) -> Result<Response, String> {
     let window = web_sys::window().ok_or("there is no page")?;
-    let answer = JsFuture::from(window.fetch_with_str(address)).await.map_err(network_error)?;
-    let response: Response = answer.unchecked_into();
+    read_status(window.fetch_with_str(address)).await
+}
+
+/// Fetches a file of the site as text. `boot.js` repeats a request that fails or hangs, and says so.
+///
+/// # Errors
+///
+/// As for [`fetch_text`], after the last attempt.
+pub(crate) async fn download_text(address: &str) -> Result<String, String> {
+    const MAX_ATTEMPTS: u32 = 3;
+    let download = Reflect::get(&js_sys::global(), &"download".into()).and_then(JsCast::dyn_into::<Function>);
+    match download.and_then(|download| download.call2(&JsValue::NULL, &address.into(), &MAX_ATTEMPTS.into()))
+    {
+        Ok(answer) => read_text(read_status(answer.unchecked_into()).await?).await,
+        Err(_) => fetch_text(address).await,
+    }
+}
+
+async fn read_status(answer: Promise) -> Result<Response, String> {
+    let response: Response = JsFuture::from(answer).await.map_err(network_error)?.unchecked_into();
     if response.ok() { Ok(response) } else { Err(format!("the server returned {}", response.status())) }
 }
 
@@ -25,7 +43,11 @@ pub async fn fetch(address: &str) -> Result<Response, String> {
 ///
 /// As for [`fetch`], or if the connection is lost.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
-    let text = fetch(address).await?.text().map_err(network_error)?;
+    read_text(fetch(address).await?).await
+}
+
+async fn read_text(response: Response) -> Result<String, String> {
+    let text = response.text().map_err(network_error)?;
     JsFuture::from(text).await.map_err(network_error)?.as_string().ok_or_else(|| "it is not text".into())
 }
 

@@ -14,7 +14,7 @@ pub(crate) const FOLDER: &str = "lessons/languages";
 const LANGUAGE_KEY: &str = "language";
 
 /// The elements of `index.html` that begin with a text and may appear while the app runs.
-const STATIC_TEXTS: &str = "#new-version, #reload, #broken :is(h1, h1 + p, .btn, summary)";
+const STATIC_TEXTS: &str = "#new-version, #waiting, #reload, #broken :is(h1, h1 + p, .btn, summary)";
 
 /// Returns a field of what `language.js` found; `None` for English.
 fn found(field: &str) -> Option<String> {

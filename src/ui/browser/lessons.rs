@@ -5,7 +5,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::Callback;
 
-use crate::ui::browser::fetching::{fetch_text, read};
+use crate::ui::browser::fetching::{download_text, read};
 use crate::ui::browser::{language, storage};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::progress::Progress;
@@ -28,7 +28,7 @@ pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
             spawn_local(async move {
                 let folder =
                     language::code().map_or("lessons".into(), |code| format!("{}/{code}", language::FOLDER));
-                let text = fetch_text(&format!("{folder}/{file}.json")).await;
+                let text = download_text(&format!("{folder}/{file}.json")).await;
                 send.emit(Msg::Learn(LessonMsg::Loaded { file, text }));
             });
         }

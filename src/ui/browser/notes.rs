@@ -1,11 +1,14 @@
-//! Connects the presentation to the speaker notes window. It uses a `BroadcastChannel`, so nothing leaves the
-//! browser.
+//! Connects the presentation to the speaker notes window. Nothing leaves the browser.
+//!
+//! The two windows post messages to each other, because a frame in another site shares no `BroadcastChannel` with its pop-up.
+//! That channel serves only until they know each other, as after a reload.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{BroadcastChannel, MessageEvent};
+use web_sys::{BroadcastChannel, MessageEvent, Window};
 use yew::Callback;
 
 use crate::ui::browser::storage;
@@ -26,24 +29,48 @@ const WINDOW_FEATURES: &str = "popup,width=760,height=860";
 /// One end of the channel.
 pub struct Channel {
     channel: BroadcastChannel,
-    _listener: EventListener,
+    /// What each message to a window begins with.
+    prefix: String,
+    /// The window at the other end; `None` until it is known.
+    peer: Rc<RefCell<Option<Window>>>,
+    _listeners: [EventListener; 2],
 }
 
 impl Channel {
     /// Opens the channel `name`, or returns `None` if the browser has no `BroadcastChannel`.
     pub fn open(name: &str, on_message: Callback<String>) -> Option<Channel> {
-        let channel = BroadcastChannel::new(&format!("raftarium notes {name}")).ok()?;
-        let listener = EventListener::new(&channel, "message", move |event| {
-            let event: &MessageEvent = event.unchecked_ref();
-            event.data().as_string().into_iter().for_each(|text| on_message.emit(text));
-        });
-        Some(Channel { channel, _listener: listener })
+        let (window, prefix) = (web_sys::window()?, format!("raftarium notes {name}"));
+        let channel = BroadcastChannel::new(&prefix).ok()?;
+        let is_notes_window = window.location().hash().is_ok_and(|hash| hash.starts_with(MARK));
+        let opener = window.opener().ok().filter(|opener| is_notes_window && opener.is_truthy());
+        let peer = Rc::new(RefCell::new(opener.map(JsCast::unchecked_into)));
+        let receive = {
+            let (peer, prefix) = (peer.clone(), prefix.clone());
+            move |event: &web_sys::Event| {
+                let event: &MessageEvent = event.unchecked_ref();
+                let text = event.data().as_string().unwrap_or_default();
+                let Some(text) = text.strip_prefix(&prefix) else { return };
+                if let Some(source) = event.source() {
+                    peer.replace(Some(source.unchecked_into()));
+                }
+                on_message.emit(text.into());
+            }
+        };
+        let listeners = [
+            EventListener::new(&channel, "message", receive.clone()),
+            EventListener::new(&window, "message", receive),
+        ];
+        Some(Channel { channel, prefix, peer, _listeners: listeners })
     }
 
     /// Sends a message to the other end.
     pub fn send(&self, text: &str) {
-        // This cannot fail, because strings can always be cloned.
-        let _ = self.channel.post_message(&text.into());
+        let message = format!("{}{text}", self.prefix).into();
+        // This cannot fail, because strings can always be cloned. In a sandbox, the peer has no origin that could be named.
+        let _ = match self.peer.borrow().as_ref().filter(|peer| !peer.closed().unwrap_or(true)) {
+            Some(peer) => peer.post_message(&message, "*"),
+            None => self.channel.post_message(&message),
+        };
     }
 }
 
@@ -68,7 +95,8 @@ impl NotesSender {
     pub fn start(send: &Callback<Msg>) -> Result<NotesSender, String> {
         let window = web_sys::window().ok_or("There is no page.")?;
         let name = format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
-        let refused = "The browser blocked the notes window. Allow pop-ups for this page and try again.";
+        let refused = "The browser blocked the notes window. Allow pop-ups for this page and try again. \
+                       In a sandboxed frame, that takes allow-popups.";
         let prompter = NotesSender::connect(&name, send).ok_or(refused)?;
         let address = window.location().href().unwrap_or_default();
         let page = address.split('#').next().unwrap_or_default();

@@ -5,9 +5,12 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
+use crate::lesson::json;
 use crate::ui::state::find::worker::{
     DRAFTS_REQUEST_PREFIX, LOAD_FAILED_MESSAGE, SearchRequest, WorkerReport,
 };
+use crate::ui::state::lesson::preview::PreviewMsg;
+use crate::ui::state::msg::Msg;
 
 /// A handle to a running worker. Dropping it terminates the worker.
 pub struct WorkerHandle {
@@ -73,4 +76,17 @@ fn create_worker() -> Result<Worker, JsValue> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     Worker::new_with_options(&script.href(), &options)
+}
+
+/// Checks draft lessons in a worker. If there is none, as in a sandboxed frame, the page does that itself.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn check_drafts_anywhere(texts: String, send: &Callback<Msg>) -> Option<WorkerHandle> {
+    let own = texts.clone();
+    let report = send.reform(move |report: Option<String>| {
+        Msg::Draft(PreviewMsg::Judged(report.or_else(|| Some(json::preview(&own)))))
+    });
+    WorkerHandle::check_drafts(&texts, &report).or_else(|| {
+        report.emit(None);
+        None
+    })
 }

@@ -6,13 +6,15 @@ use serde_json::{Value, json};
 
 use crate::sim::event::{EventDetail, EventId, Outcome};
 use crate::store::{Response, text};
+use crate::ui::base::direction::Direction;
 use crate::ui::state::console::command;
 use crate::ui::state::guide;
+use crate::ui::state::lesson::steps;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::assignment;
 use crate::ui::state::screen::Theme;
-use crate::ui::state::time::seek;
+use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::article::ArticleMsg;
 
 /// The number of events after a seek among which answers are looked for.
@@ -33,6 +35,30 @@ pub(crate) fn update(model: &mut Model, request: ArticleMsg) {
             model.screen.look.theme = Theme::named(&name);
             model.errands.push(SideEffect::Paint);
         }
+    }
+}
+
+/// Passes Page Down or Page Up on to the article if no note or step is left in that direction. Returns whether it did.
+pub(crate) fn pass_page_key(model: &mut Model, direction: Direction) -> bool {
+    let (is_used, key) = match (direction, model.learning.link.is_some()) {
+        _ if !model.screen.embedded => return false,
+        (Direction::Onward, true) => (steps::has_more(model), "PageDown"),
+        (Direction::Back, true) => {
+            (model.learning.at.step > 0 || model.learning.plan.is_some_and(|it| it.position > 0), "PageUp")
+        }
+        (Direction::Onward, false) => (notes::find(model, direction).is_some(), "PageDown"),
+        (Direction::Back, false) => (notes::find(model, direction).is_some(), "PageUp"),
+    };
+    if !is_used {
+        pass_key(model, key);
+    }
+    !is_used
+}
+
+/// Gives the article a key that the page has no use for.
+pub(crate) fn pass_key(model: &mut Model, key: &str) {
+    if model.screen.embedded {
+        post(model, "key", json!({ "key": key }));
     }
 }
 

@@ -212,6 +212,22 @@ pub fn message_for(press: &KeyPress) -> Option<Msg> {
     found.map(|action| action.msg.clone())
 }
 
+/// Returns a key as the shortcuts name it, on any layout; `None` if Alt makes it the browser's. A symbol may need Alt to be
+/// typed, and a letter of another script counts as the American key in its place, which `code` names.
+pub(crate) fn normalise(key: String, code: &str, has_alt: bool) -> Option<String> {
+    const LAST_LATIN_LETTER: char = '\u{24f}';
+    const SYMBOLS: [(&str, &str); 4] =
+        [("BracketLeft", "["), ("BracketRight", "]"), ("Comma", ","), ("Period", ".")];
+    let character = key.chars().next().filter(|_| is_character(&key));
+    if has_alt {
+        return character.filter(char::is_ascii_punctuation).and(Some(key));
+    }
+    let symbol = || SYMBOLS.iter().find(|(name, _)| *name == code).map(|(_, symbol)| *symbol);
+    let is_foreign = character.is_some_and(|it| it.is_alphabetic() && it > LAST_LATIN_LETTER);
+    let american = code.strip_prefix("Key").or_else(symbol).filter(|_| is_foreign);
+    Some(american.map_or(key, str::to_ascii_lowercase))
+}
+
 /// Returns whether a key may be part of a word that is typed outside the command line.
 pub(crate) fn may_be_text(press: &KeyPress) -> bool {
     let is_free = press.letters && !press.command && !matches!(press.on, Focus::Text | Focus::Dialog);
@@ -273,6 +289,21 @@ mod tests {
 
     fn check(key: &str, on: Focus, expected: Option<Msg>) {
         assert_eq!(message_for(&press(key, on)), expected, "{key} on {on:?}");
+    }
+
+    #[test]
+    fn keys_of_other_layouts_have_the_names_of_the_shortcuts() {
+        for (key, code, has_alt, expected) in [
+            ("л", "KeyK", false, Some("k")),
+            ("х", "BracketLeft", false, Some("[")),
+            ("a", "KeyQ", false, Some("a")),
+            ("ü", "BracketLeft", false, Some("ü")),
+            ("[", "Digit5", true, Some("[")),
+            ("d", "KeyD", true, None),
+            ("ArrowLeft", "ArrowLeft", true, None),
+        ] {
+            assert_eq!(normalise(key.into(), code, has_alt).as_deref(), expected, "{key}");
+        }
     }
 
     #[test]

@@ -174,8 +174,9 @@ pub(crate) fn escape(model: &mut Model) {
     } else if screen.parting {
         screen.parting = false;
     } else {
-        model.selection = None;
-        model.asked = None;
+        if let (None, None) = (model.selection.take(), model.asked.take()) {
+            super::article::pass_key(model, "Escape");
+        }
         model.errands.push(SideEffect::LeaveLine);
     }
 }

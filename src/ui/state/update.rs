@@ -414,6 +414,9 @@ fn tick(model: &mut Model, wall: f64) {
 
 /// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's notes.
 fn on_page_key(model: &mut Model, direction: Direction) {
+    if article::pass_page_key(model, direction) {
+        return;
+    }
     match (model.learning.link.is_some(), direction) {
         (true, Direction::Onward) => lesson::update(model, LessonMsg::Next),
         (true, Direction::Back) => lesson::update(model, LessonMsg::Back),

@@ -74,6 +74,10 @@ impl Component for Notes {
             NotesMsg::Heard(text) => self.receive(&text),
             NotesMsg::Wish(msg) => self.channel.iter().for_each(|channel| channel.send(msg.word())),
             NotesMsg::Reset => self.start_times = (Date::now(), Date::now()),
+            // A presentation that was reloaded may not know this window any more.
+            NotesMsg::Second if self.is_presentation_closed || self.current_notes.is_none() => {
+                self.channel.iter().for_each(|channel| channel.send(PresenterMsg::Tell.word()));
+            }
             NotesMsg::Second => {}
         }
         true

@@ -19,7 +19,7 @@ pub use file_sizes::{File, files};
 pub use page::{Entry, Page, Server};
 pub use screen::{SCREENS, Screen, THEMES, sample_run_path};
 pub use shared::in_one_browser;
-pub use site::{Site, folder};
+pub use site::{Mishap, Site, folder};
 
 use std::future::Future;
 use std::panic::resume_unwind;

@@ -191,6 +191,21 @@ impl Page {
         format!("servers {:?}, the console's end {end:?}", self.servers().await)
     }
 
+    /// Like [`Page::eval`], but returns `None` if the page is replaced meanwhile.
+    pub async fn try_eval<T: DeserializeOwned>(&self, script: &str) -> Option<T> {
+        serde_json::from_value(self.client.execute(script, vec![]).await.ok()?).ok()
+    }
+
+    /// Leaves for another site, without waiting until that has loaded.
+    pub async fn begin_navigation(&self, address: &str) {
+        self.navigate("about:blank").await;
+        self.eval::<()>(
+            "setTimeout(address => location.assign(address), 0, arguments[0])",
+            vec![json!(address)],
+        )
+        .await;
+    }
+
     /// Runs a script in the page and returns its result.
     pub async fn eval<T: DeserializeOwned + Debug>(&self, script: &str, arguments: Vec<Value>) -> T {
         let answer = self.client.execute(script, arguments).await.expect("the page answers");

@@ -1,14 +1,14 @@
 //! A minimal web server for the built page: one folder, GET only, one thread per request.
 //!
 //! It serves from a nested path to catch URLs that only work at the root, and allows caching for ten minutes
-//! as GitHub Pages does. Tests can take it offline and bring it back with a newer version.
+//! as GitHub Pages does. Tests can take it offline, bring it back with a newer version, and make one request go wrong.
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
 use std::thread;
 
 use crate::file_sizes::gzipped;
@@ -21,6 +21,20 @@ const HEADERS: &str = "Cache-Control: max-age=600\r\nAccess-Control-Allow-Origin
 /// File name prefixes before and after a simulated upgrade. The contents stay the same.
 const ASSET_PREFIXES: [&str; 2] = ["app-", "app-later-"];
 
+/// What goes wrong with a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mishap {
+    /// It is answered with 503, once.
+    Fails,
+    /// It is never answered, once.
+    Hangs,
+    /// The page names files that the host no longer has, once.
+    IsStale,
+    KeepsFailing,
+    /// The page is a development build from now on.
+    IsNoRelease,
+}
+
 #[derive(Clone)]
 pub struct Site {
     /// The page's URL.
@@ -32,13 +46,15 @@ struct State {
     folder: PathBuf,
     offline: AtomicBool,
     upgraded: AtomicBool,
+    /// The end of a file's name, and what will happen to it.
+    mishap: Mutex<Option<(String, Mishap)>>,
     /// Whether to compress responses with gzip.
     gzip: bool,
 }
 
 impl Site {
     /// Serves `RAFTARIUM_PAGE`, or `dist/` if that is unset, until the program exits.
-    pub(crate) fn start(gzip: bool) -> Site {
+    pub fn start(gzip: bool) -> Site {
         let folder = folder();
         assert!(
             folder.join("index.html").is_file(),
@@ -51,6 +67,7 @@ impl Site {
             folder,
             offline: AtomicBool::new(false),
             upgraded: AtomicBool::new(false),
+            mishap: Mutex::default(),
             gzip,
         });
         let serving = Arc::clone(&state);
@@ -63,6 +80,20 @@ impl Site {
         Site { address, state }
     }
 
+    /// Makes the next request go wrong whose file's name ends with `name`.
+    pub fn plan_mishap(&self, name: &str, mishap: Mishap) {
+        *self.state.mishap.lock().expect("no request panics") = Some((name.into(), mishap));
+    }
+
+    pub fn end_mishap(&self) {
+        *self.state.mishap.lock().expect("no request panics") = None;
+    }
+
+    /// Returns whether a mishap that happens once has happened.
+    pub fn has_had_mishap(&self) -> bool {
+        self.state.mishap.lock().expect("no request panics").is_none()
+    }
+
     /// Stops answering requests, as if the network were down.
     pub fn go_offline(&self) {
         self.state.offline.store(true, Ordering::SeqCst);
@@ -72,6 +103,15 @@ impl Site {
     pub fn resume_with_new_version(&self) {
         self.state.upgraded.store(true, Ordering::SeqCst);
         self.state.offline.store(false, Ordering::SeqCst);
+    }
+}
+
+impl State {
+    fn take_mishap(&self, file: &Path) -> Option<Mishap> {
+        let mut planned = self.mishap.lock().expect("no request panics");
+        let (_, mishap) = planned.clone().filter(|(name, _)| file.to_string_lossy().ends_with(name))?;
+        planned.take_if(|_| !matches!(mishap, Mishap::KeepsFailing | Mishap::IsNoRelease));
+        Some(mishap)
     }
 }
 
@@ -106,6 +146,20 @@ fn handle_request(mut stream: TcpStream, state: &State) -> io::Result<()> {
         // Simulate a lesson file that changed without being renamed.
         Some("glossary.json" | "files.txt") => body.push(b'\n'),
         _ => {}
+    }
+    let replaced = |from, to| String::from_utf8_lossy(&body).replace(from, to).into_bytes();
+    match file.as_ref().and_then(|file| state.take_mishap(file)) {
+        Some(Mishap::Fails | Mishap::KeepsFailing) => {
+            return write!(
+                stream,
+                "HTTP/1.1 503 Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+            );
+        }
+        // It ends when the browser gives up.
+        Some(Mishap::Hangs) => return lines.next().transpose().map(drop),
+        Some(Mishap::IsStale) => body = replaced(ASSET_PREFIXES[0], "app-earlier-"),
+        Some(Mishap::IsNoRelease) => body = replaced("offline.js", "folder.js"),
+        None => {}
     }
     let encoding = match file.as_ref().filter(|_| state.gzip) {
         Some(file) => {

@@ -10,6 +10,7 @@ pub use redundancy::find_redundant_statements;
 use super::course::Course;
 use super::means::parse_lines;
 use super::read::{Ask, Lesson, Part, Sheet, Task};
+use super::stage::describe_limit;
 use super::{Challenge, Fault, Goal, Passage, Stage};
 use crate::script::Line;
 use crate::script::line::Claim;
@@ -21,9 +22,29 @@ pub fn check(course: &Course) -> Vec<Fault> {
     lessons.chain(challenges.flat_map(challenge)).collect()
 }
 
+/// Like [`check`], with one budget of events for the whole course.
+///
+/// # Errors
+/// With the place at which that is used up.
+pub(super) fn check_within_one_budget(course: &Course) -> Result<Vec<Fault>, Fault> {
+    let mut player = LessonChecker::default();
+    course.lessons.iter().for_each(|lesson| check_lesson(player.begin_next(), lesson));
+    let challenges = course.challenges.iter().chain(&course.earlier_editions);
+    challenges.for_each(|sheet| check_challenge(player.begin_next(), sheet));
+    match player.faults.iter().find(|fault| fault.message == describe_limit()) {
+        Some(limit) => Err(limit.clone()),
+        None => Ok(player.faults),
+    }
+}
+
 /// Plays a lesson from its first step to its last.
 pub fn lesson(lesson: &Lesson) -> Vec<Fault> {
     let mut player = LessonChecker::default();
+    check_lesson(&mut player, lesson);
+    player.faults
+}
+
+fn check_lesson(player: &mut LessonChecker, lesson: &Lesson) {
     for step in &lesson.steps {
         if let Some(show) = &step.show {
             player.play(show);
@@ -34,16 +55,21 @@ pub fn lesson(lesson: &Lesson) -> Vec<Fault> {
             Part::Read | Part::Challenge(_) => {}
         }
     }
-    player.faults
 }
 
 /// Plays a challenge's solution, and grades it like a learner's attempt.
 pub fn challenge(sheet: &Sheet) -> Vec<Fault> {
     let mut player = LessonChecker::default();
+    check_challenge(&mut player, sheet);
+    player.faults
+}
+
+fn check_challenge(player: &mut LessonChecker, sheet: &Sheet) {
+    let known_faults = player.faults.len();
     player.play(&sheet.challenge.start);
     let before = player.stage.acts().len();
     player.check_task(&sheet.task);
-    if player.faults.is_empty() {
+    if player.faults.len() == known_faults && !player.stage.is_spent() {
         let solution = &sheet.task.solution;
         let graded = sheet.challenge.grade(&player.stage.acts()[before..], player.stage.now());
         player.faults.extend(match graded {
@@ -55,7 +81,6 @@ pub fn challenge(sheet: &Sheet) -> Vec<Fault> {
             Ok(_) => None,
         });
     }
-    player.faults
 }
 
 /// Calls `visit` for each task and challenge, with the run as it is when the learner begins.
@@ -91,9 +116,16 @@ struct LessonChecker {
 }
 
 impl LessonChecker {
+    /// Begins another lesson or challenge, with what is left of the budget.
+    fn begin_next(&mut self) -> &mut LessonChecker {
+        self.stage = Stage::after(self.stage.spent);
+        self.has_failed &= self.stage.is_spent();
+        self
+    }
+
     fn play(&mut self, piece: &Passage) {
         let is_new = piece.text.trim_start().starts_with("case ");
-        if self.has_failed && !is_new {
+        if self.has_failed && (!is_new || self.stage.is_spent()) {
             return;
         }
         let faults = self.stage.play(piece);

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::json;
 
-use crate::lesson::check::check;
+use crate::lesson::check::{check, check_within_one_budget};
 use crate::lesson::course::{Course, Entry, Files};
 use crate::lesson::markdown::{html, html_inline};
 use crate::lesson::means::parse_lines;
@@ -41,10 +41,15 @@ fn json_file(name: &str, value: impl Serialize) -> (String, String) {
 
 /// Checks and renders draft lessons. `texts` is `[{path: text}, {path: text}]`: the drafts, and the course's files that
 /// they fall back on. Returns JSON with `faults`, each as file, line and message, and `files` by name.
+///
+/// Drafts that fall back on nothing are from a link. If they are too much work, the JSON has only a `refusal`.
 pub fn preview(texts: &str) -> String {
     let Ok((texts, lent)) = serde_json::from_str::<(Files, Files)>(texts) else { return "null".into() };
     let (course, mut faults) = Course::read(&texts, &lent);
-    faults.extend(check(&course));
+    match if lent.is_empty() { check_within_one_budget(&course) } else { Ok(check(&course)) } {
+        Ok(found) => faults.extend(found),
+        Err(limit) => return json!({ "refusal": limit.to_string() }).to_string(),
+    }
     faults.sort();
     if course.lessons.is_empty() && course.challenges.is_empty() {
         let message = "expected a folder with lesson.md, or with NAME/lesson.md or challenges/NAME.md in it";

@@ -326,6 +326,6 @@ pub fn html_inline(text: &str, to: &dyn Fn(&str) -> String) -> String {
 /// Returns a heading's name in links: lower case, `-` for spaces, no punctuation.
 pub fn slug(title: &str) -> String {
     let small = title.trim().to_lowercase();
-    let kept = small.chars().filter(|c| c.is_alphanumeric() || matches!(c, ' ' | '-'));
-    kept.map(|c| if c == ' ' { '-' } else { c }).collect()
+    let spaced = small.chars().map(|c| if c.is_whitespace() { '-' } else { c });
+    spaced.filter(|c| c.is_alphanumeric() || *c == '-' || super::ACCENTS.contains(c)).collect()
 }

@@ -8,13 +8,19 @@ use std::sync::Arc;
 #[cfg(feature = "texts")]
 use super::attempt::{Assignment, Attempt};
 use super::{Fault, Goal, Passage};
+use crate::check::CheckedCluster;
 use crate::check::invariants::Invariant;
 use crate::raft::Time;
 use crate::recording::{CORE, DigestTrail, Origin, Recording, Timed};
 use crate::script::condition::describe_violation;
 use crate::script::file::Source;
 use crate::script::{Line, LineResult, Script, Session};
-use crate::sim::event::EventId;
+use crate::sim::event::{Event, EventId};
+
+/// The number of events that the scripts of a lesson may cause together, and those of all lessons in one link.
+pub(super) const MAX_EVENTS: u64 = 100_000;
+/// Each block is parsed with those before it. This many bytes of that count as one event.
+const BYTES_PER_EVENT: usize = 400;
 
 /// The state of a lesson's run after the script blocks played so far.
 #[derive(Clone, Debug, Default)]
@@ -30,14 +36,29 @@ pub struct Stage {
     event_times: Vec<Time>,
     /// Digests of what happened.
     trail: DigestTrail,
+    /// How much of [`MAX_EVENTS`] the blocks have used, those of earlier runs included.
+    pub(super) spent: u64,
 }
 
 impl Stage {
+    /// Creates an empty stage, of whose events this many are used.
+    pub(super) fn after(spent: u64) -> Stage {
+        Stage { spent, ..Stage::default() }
+    }
+
+    pub(super) fn is_spent(&self) -> bool {
+        self.spent >= MAX_EVENTS
+    }
+
     /// Runs a script block. Returns its faults: invalid or refused lines, failed expectations, and unexpected
     /// violations.
     pub fn play(&mut self, piece: &Passage) -> Vec<Fault> {
         if begins_new_run(&piece.text) {
-            *self = Stage::default();
+            *self = Stage::after(self.spent);
+        }
+        self.spent += (self.text.len() / BYTES_PER_EVENT) as u64;
+        if self.is_spent() {
+            return vec![piece.fault(describe_limit())];
         }
         let known = self.line_origins.len();
         for (number, line) in piece.text.lines().enumerate() {
@@ -54,8 +75,13 @@ impl Stage {
         };
         let lines: Vec<&Source> =
             script.lines.iter().filter(|source| source.number > known && !is_case(source)).collect();
-        let mut faults: Vec<Fault> =
-            (0..lines.len()).flat_map(|index| self.run_source(index, &lines).err()).collect();
+        let mut faults = Vec::new();
+        for index in 0..lines.len() {
+            faults.extend(self.run_source(index, &lines).err());
+            if self.is_spent() {
+                return vec![self.fault(lines[index].number, describe_limit())];
+            }
+        }
         // Start the run now, so that a later `set` is recorded instead of changing the set-up.
         faults.extend(self.ensure_started().err().map(|why| piece.fault(why)));
         faults.extend(self.unexpected_violation().map(|message| piece.fault(message)));
@@ -117,7 +143,7 @@ impl Stage {
         let line = Line::Act(act.statement.clone());
         self.session.names().check(&line, &line.to_string()).map_err(|error| error.message)?;
         self.advance_to(act.at, act.nth)?;
-        into_result(self.record_line(&line))
+        into_result(self.record_line(&line, &mut { u64::MAX }))
     }
 
     /// Advances to just after the `nth` event at time `at`.
@@ -126,7 +152,7 @@ impl Stage {
     /// If that moment is past, or never comes.
     pub fn advance_to(&mut self, at: Time, nth: u32) -> Result<(), String> {
         self.ensure_started()?;
-        into_result(self.record_line(&Line::At { time: at, nth: Some(nth), line: None }))
+        into_result(self.record_line(&Line::At { time: at, nth: Some(nth), line: None }, &mut { u64::MAX }))
     }
 
     /// Returns an attempt that begins here; `None` if the run hasn't begun.
@@ -135,12 +161,13 @@ impl Stage {
         Some(Attempt::new(assignment, self.session.watched.clone()?, self.session.asker, 0))
     }
 
-    /// Runs a line and records its events.
-    fn record_line(&mut self, line: &Line) -> LineResult {
-        self.session.record(line, &mut self.statements, &mut |event, watched| {
+    /// Runs a line, records its events, and subtracts them from a budget.
+    fn record_line(&mut self, line: &Line, budget: &mut u64) -> LineResult {
+        let mut record = |event: &Event, watched: &CheckedCluster| {
             self.event_times.push(event.at);
             self.trail.record(event.id, &watched.cluster);
-        })
+        };
+        self.session.record_within(line, &mut self.statements, &mut record, budget)
     }
 
     /// Runs the line at `index` in a block.
@@ -168,7 +195,10 @@ impl Stage {
         {
             return self.session.refuse(error.message);
         }
-        self.record_line(line)
+        let mut left = MAX_EVENTS - self.spent;
+        let result = self.record_line(line, &mut left);
+        self.spent = MAX_EVENTS - left;
+        result
     }
 
     fn ensure_started(&mut self) -> Result<(), String> {
@@ -190,6 +220,12 @@ impl Stage {
         let (file, line) = self.line_origins[line.clamp(1, self.line_origins.len()) - 1].clone();
         Fault { file, line, message: message.into() }
     }
+}
+
+pub(super) fn describe_limit() -> String {
+    format!(
+        "the scripts take more than {MAX_EVENTS} events together; let less time pass, or use fewer servers"
+    )
 }
 
 /// Returns whether a lesson that breaks this invariant must say so with `expect violated …`.

@@ -3,10 +3,9 @@
 use super::condition::describe_violation;
 use super::error::Error;
 use super::file::{Case, Script, Source};
-use super::line::{DEFAULT_TIME_LIMIT, Line};
+use super::line::Line;
 use super::session::{LineResult, Session, Timed};
 use crate::check::{CheckedCluster, Violation};
-use crate::raft::Time;
 use crate::raft::rules::Rules;
 use crate::sim::event::Event;
 use crate::words::{format_time, modified};
@@ -114,17 +113,17 @@ pub fn run_case(
     report: &mut Report,
     observer: &mut dyn Observer,
 ) -> (Session, Vec<Timed>) {
-    run_case_within(script, case, report, observer, None).expect("there is no limit")
+    run_case_within(script, case, report, observer, u64::MAX).expect("there is no limit")
 }
 
-/// Like [`run_case`], but stops before a line that could take the run past `max_events`, and returns that line's number.
+/// Like [`run_case`], but stops at the line that takes the run to `max_events`, and returns that line's number.
 #[doc(hidden)] // internal
 pub fn run_case_within(
     script: &Script,
     case: &Case,
     report: &mut Report,
     observer: &mut dyn Observer,
-    max_events: Option<u64>,
+    max_events: u64,
 ) -> Result<(Session, Vec<Timed>), usize> {
     observer.case(case.name.as_deref());
     let lines = case.lines.iter().map(|at| &script.lines[*at]).collect();
@@ -132,16 +131,6 @@ pub fn run_case_within(
     let mut runner = Runner { case, lines, session, statements, report, observer, events_left: max_events };
     runner.run()?;
     Ok((runner.session, runner.statements))
-}
-
-/// Returns the time up to which a line may play; `None` if it doesn't wait for a time.
-fn latest_end(line: &Line, now: Time) -> Option<Time> {
-    match line {
-        Line::Run(span) => Some(now + *span),
-        Line::RunUntil { within, .. } => Some(now + within.unwrap_or(DEFAULT_TIME_LIMIT)),
-        Line::At { time, line, .. } => line.as_ref().and_then(|line| latest_end(line, *time)).or(Some(*time)),
-        _ => None,
-    }
 }
 
 /// The state of a running case.
@@ -152,8 +141,8 @@ struct Runner<'a> {
     statements: Vec<Timed>,
     report: &'a mut Report,
     observer: &'a mut dyn Observer,
-    /// The number of events that may still happen; `None` if there is no limit.
-    events_left: Option<u64>,
+    /// The number of events that may still happen.
+    events_left: u64,
 }
 
 impl Runner<'_> {
@@ -163,29 +152,16 @@ impl Runner<'_> {
             if source.line.as_ref().is_ok_and(|line| self.session.needs_cluster(line)) {
                 self.begin(index);
             }
-            if source.line.as_ref().is_ok_and(|line| self.could_pass_limit(line)) {
-                return Err(source.number);
-            }
             self.observer.line(source);
             let result = self.run_line(index);
+            if self.events_left == 0 {
+                return Err(source.number);
+            }
             self.report_result(index, result);
         }
         self.begin(self.lines.len());
         self.finish_case();
         Ok(())
-    }
-
-    /// Returns whether a line could cause more events than are left. A copy of the cluster plays ahead to find out.
-    fn could_pass_limit(&self, line: &Line) -> bool {
-        let (Some(left), Some(watched)) = (self.events_left, &self.session.watched) else { return false };
-        let Some(end) = latest_end(line, watched.cluster.now) else {
-            return left == 0 || matches!(line, Line::Step(count) if *count > left);
-        };
-        let mut ahead = watched.cluster.clone();
-        (0..=left).all(|_| {
-            ahead.take_events();
-            ahead.next_at().is_some_and(|at| at <= end) && ahead.step()
-        })
     }
 
     fn run_line(&mut self, index: usize) -> LineResult {
@@ -199,10 +175,12 @@ impl Runner<'_> {
         };
         let (observer, left) = (&mut *self.observer, &mut self.events_left);
         match line {
-            Ok(line) => self.session.record(line, &mut self.statements, &mut |event, watched| {
-                *left = left.map(|left| left.saturating_sub(1));
-                observer.event(event, watched);
-            }),
+            Ok(line) => self.session.record_within(
+                line,
+                &mut self.statements,
+                &mut |event, watched| observer.event(event, watched),
+                left,
+            ),
             Err(error) => self.session.refuse(error.message),
         }
     }

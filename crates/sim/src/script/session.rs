@@ -117,6 +117,26 @@ impl Session {
         result
     }
 
+    /// Like [`Session::record`], and subtracts the line's events from a budget. The line fails once that is used up.
+    #[doc(hidden)] // internal
+    pub fn record_within(
+        &mut self,
+        line: &Line,
+        acts: &mut Vec<Timed>,
+        observer: &mut EventCallback,
+        budget: &mut u64,
+    ) -> LineResult {
+        let Some(watched) = &mut self.watched else { return self.record(line, acts, observer) };
+        watched.cluster.events_left = *budget;
+        let result = self.record(line, acts, observer);
+        *budget = std::mem::replace(&mut self.checked_mut().cluster.events_left, u64::MAX);
+        result
+    }
+
+    fn check_budget(&self) -> Result<(), String> {
+        if self.checked().cluster.events_left == 0 { Err("it takes too many events".into()) } else { Ok(()) }
+    }
+
     fn execute(&mut self, line: &Line, acts: &mut Vec<Timed>, observer: &mut EventCallback) -> LineResult {
         match line {
             Line::Act(statement) if !self.has_begun() => self.set_up(statement),
@@ -267,6 +287,9 @@ impl Session {
         while let Some(event) = self.checked_mut().settle_once(among) {
             messages += usize::from(event.arrival().is_some());
             self.observe(&event, observer);
+            if let Err(why) = self.check_budget() {
+                return LineResult::Failed(why);
+            }
             if messages > MAX_SETTLE_STEPS {
                 return LineResult::Failed(format!("after {MAX_SETTLE_STEPS} messages it has not settled"));
             }
@@ -287,6 +310,8 @@ impl Session {
     }
 
     fn observe(&mut self, event: &Event, observer: &mut EventCallback) {
+        let left = &mut self.checked_mut().cluster.events_left;
+        *left = left.saturating_sub(1);
         self.deeds.record_event(event, self.checked().cluster.rules);
         observer(event, self.checked());
     }

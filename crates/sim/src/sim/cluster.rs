@@ -51,6 +51,8 @@ pub struct Cluster {
     events_now: u32,
     next_order: u64,
     next_event: EventId,
+    /// The number of events that the script's current line may still cause. Only `Session` heeds it.
+    pub(crate) events_left: u64,
     pub(super) next_message: MessageId,
     /// The highest index that any server has applied.
     pub(super) highest_applied: Index,
@@ -106,6 +108,7 @@ impl Cluster {
             events_now: 0,
             next_order: 1,
             next_event: EventId(1),
+            events_left: u64::MAX,
             next_message: MessageId(1),
             highest_applied: Index(0),
             store_digests: None,

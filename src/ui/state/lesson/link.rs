@@ -1,5 +1,10 @@
 //! A link to a lesson, a step of it, or a challenge: `#lesson=02-leader-election&step=nobody-leads-yet`.
 
+use percent_encoding::percent_decode_str;
+
+use crate::lesson::ACCENTS;
+use crate::ui::state::lesson::data::Lesson;
+
 /// The address of a lesson, step or challenge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
@@ -30,11 +35,15 @@ impl Link {
         let fragment = fragment.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '>']);
         let of = |key: &str| {
             let mut pairs = fragment.split('&').filter_map(|pair| pair.split_once('='));
-            pairs.find(|(name, value)| *name == key && is_safe_name(value)).map(|(_, value)| value)
+            // Browsers percent-encode the letters that ASCII lacks.
+            pairs.find_map(|(name, value)| {
+                Some(percent_decode_str(value).decode_utf8().ok()?)
+                    .filter(|it| name == key && is_safe_name(it))
+            })
         };
         match (of("lesson"), of("challenge")) {
-            (Some(id), _) => Some(Link::lesson(id, of("step"))),
-            (None, Some(id)) => Some(Link::challenge(id)),
+            (Some(id), _) => Some(Link::lesson(&id, of("step").as_deref())),
+            (None, Some(id)) => Some(Link::challenge(&id)),
             (None, None) => None,
         }
     }
@@ -53,6 +62,13 @@ impl Link {
         }
     }
 
+    /// Returns the position of its step. Earlier releases left accents and no-break spaces out of a step's name.
+    pub(crate) fn find_step(&self, lesson: &Lesson) -> Option<usize> {
+        let (wanted, ids) = (self.step.as_ref()?, || lesson.steps.iter().map(|step| &step.id));
+        let letters = |name: &str| name.replace(|c: char| !c.is_alphanumeric(), "");
+        ids().position(|id| id == wanted).or_else(|| ids().position(|id| letters(id) == letters(wanted)))
+    }
+
     /// Appends the link to the fragment of a plan, or of a lesson that travels in its link.
     pub(crate) fn append_to(&self, fragment: &str) -> String {
         format!("{fragment}&{}", &self.fragment()[1..])
@@ -61,7 +77,7 @@ impl Link {
 
 /// Returns whether a name is safe to use in a file's address.
 pub(crate) fn is_safe_name(value: &str) -> bool {
-    let may_stand = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
+    let may_stand = |c: char| c.is_alphanumeric() || ACCENTS.contains(&c) || c == '-' || c == '_';
     !value.is_empty() && value.chars().all(may_stand)
 }
 
@@ -83,6 +99,11 @@ mod tests {
         for other in ["", "#run=abc", "#play", "#lesson=", "#lesson=../x", "#lesson=a/b", "#challenge=a.b"] {
             assert_eq!(Link::read(other), None, "{other}");
         }
+        assert_eq!(
+            Link::read("#lesson=%E9%80%89&step=elecci%C3%B3n"),
+            Some(Link::lesson("选", Some("elección")))
+        );
+        assert_eq!(Link::read("#lesson=%2E%2E%2Fx"), None);
         assert_eq!(Link::read("#lesson=a&step=../b"), Some(Link::lesson("a", None)));
     }
 }

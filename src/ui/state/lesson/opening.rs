@@ -42,7 +42,7 @@ pub fn open(model: &mut Model, link: Link) {
     let here =
         !model.learning.is_review && model.learning.link.as_ref().is_some_and(|open| open.file == link.file);
     if let (true, Some(lesson)) = (here, &model.learning.lesson) {
-        let step = lesson.steps.iter().position(|step| Some(&step.id) == link.step.as_ref()).unwrap_or(0);
+        let step = link.find_step(lesson).unwrap_or(0);
         return steps::open_step(model, step);
     }
     if set_own_run_aside(model) {

@@ -16,6 +16,7 @@ use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
+use crate::ui::state::run::sharing;
 
 pub use crate::ui::state::types::lesson_preview::{LessonPreview, PreviewMsg};
 
@@ -93,6 +94,10 @@ fn on_folder_read(model: &mut Model, report: &str) {
 
 fn show_preview(model: &mut Model, report: Option<&str>) {
     let value: Value = report.and_then(|report| serde_json::from_str(report).ok()).unwrap_or_default();
+    if let Some(why) = value["refusal"].as_str().filter(|_| model.drafts.is_some()) {
+        close(model);
+        return sharing::show_error(model, format!("This lesson can't be opened. {why}."));
+    }
     let Some(drafts) = &mut model.drafts else { return };
     let drafts = Rc::make_mut(drafts);
     if !value.is_object() {

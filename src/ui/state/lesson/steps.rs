@@ -111,6 +111,15 @@ fn reveal_answer(model: &mut Model) {
     }
 }
 
+/// Returns whether the open lesson or plan has more to show.
+pub(crate) fn has_more(model: &Model) -> bool {
+    let learning = &model.learning;
+    match learning.plan {
+        Some(_) => !learning.has_ended_plan(),
+        None => learning.lesson.as_ref().is_some_and(|lesson| learning.at.step + 1 < lesson.steps.len()),
+    }
+}
+
 fn go_to_next_step(model: &mut Model) {
     let learning = &model.learning;
     let Some(lesson) = &learning.lesson else { return };
@@ -156,8 +165,7 @@ pub fn pending_file(learning: &LessonState) -> Option<String> {
 }
 
 fn begin_lesson(model: &mut Model, lesson: Lesson, link: &Link) {
-    let wanted = link.step.as_ref();
-    let position = lesson.steps.iter().position(|step| Some(&step.id) == wanted);
+    let position = link.find_step(&lesson);
     // An author who renames the open step of a draft stays at that step.
     let step = position.unwrap_or(model.learning.at.step.min(lesson.steps.len() - 1));
     state_mut(model).lesson = Some(Rc::new(lesson));

@@ -39,9 +39,9 @@ fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
     let script = Script::parse(text).map_err(|all| describe(&all.errors[0].0))?;
     let case = script.cases.last().ok_or("This link has no script.")?;
     let mut report = Report::default();
-    let (session, acts) = run_case_within(&script, case, &mut report, &mut NoObserver, Some(MAX_EVENTS))
-        .map_err(|line| {
-            format!("Line {line} of the script may take more than {MAX_EVENTS} events. Shorten it.")
+    let (session, acts) =
+        run_case_within(&script, case, &mut report, &mut NoObserver, MAX_EVENTS).map_err(|line| {
+            format!("By line {line}, the script takes more than {MAX_EVENTS} events. Shorten it.")
         })?;
     let (recording, end) = Recording::of_session(&session, &acts)
         .map_err(|why| format!("This script can't be played: {why}."))?;

@@ -59,8 +59,33 @@ fn a_script_that_is_too_long_or_too_much_work_is_refused() {
     assert!(notice(&script(&"# comment\n".repeat(7_000))).contains("longer than 64 KiB"));
     for endless in ["run 3600s", "at 3600s kill S1", "step 999999"] {
         let model = script(&format!("cluster 3\n{endless}"));
-        assert_eq!(notice(&model), "Line 2 of the script may take more than 100000 events. Shorten it.");
+        assert_eq!(notice(&model), "By line 2, the script takes more than 100000 events. Shorten it.");
     }
+    let many = script(&"run 300s\n".repeat(500));
+    assert!(notice(&many).starts_with("By line 2,"), "{}", notice(&many));
+    assert_eq!(
+        notice(&script(&"run until leader within 300s\n".repeat(500))),
+        "",
+        "only what happens counts"
+    );
+}
+
+#[test]
+fn the_clicker_goes_on_to_the_article_when_no_note_is_left() {
+    let mut model = script("run 1s\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s");
+    let mut passed_on = |msg: Msg| {
+        model.article.outbox.clear();
+        update(&mut model, msg);
+        model
+            .article
+            .outbox
+            .iter()
+            .find_map(|it| Some(it.split_once(r#""key":""#)?.1.split('"').next()?.to_owned()))
+    };
+    let [onward, back] = [Direction::Onward, Direction::Back].map(Msg::Page);
+    let keys = [onward.clone(), onward.clone(), onward, back.clone(), back, Msg::Escape].map(&mut passed_on);
+    let expected = [None, None, Some("PageDown"), None, Some("PageUp"), Some("Escape")];
+    assert_eq!(keys.each_ref().map(Option::as_deref), expected);
 }
 
 #[test]

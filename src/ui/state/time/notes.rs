@@ -41,13 +41,18 @@ pub(crate) fn slide(model: &Model) -> Slide {
     }
 }
 
-/// Goes to the next or previous note; if there is none, to the next or previous turning point.
-pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
+/// Returns the moment of the next or previous note.
+pub(crate) fn find(model: &Model, direction: Direction) -> Option<Moment> {
     let note = match direction {
         Direction::Onward => notes(model).find(|(note, _)| compare(model, *note).is_gt()),
         Direction::Back => notes(model).rfind(|(note, _)| compare(model, *note).is_lt()),
     };
-    let note = note.map(|(note, _)| note);
+    note.map(|(note, _)| note)
+}
+
+/// Goes to the next or previous note; if there is none, to the next or previous turning point.
+pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
+    let note = find(model, direction);
     let is_under_ring = model.guide.shows_notes || model.guide.unmodified_scenario().is_some();
     model.guide.shows_events = note.is_none() || !is_under_ring;
     match note {

@@ -106,6 +106,9 @@ async fn collect_coverage(page: &Page, startup_only: bool) -> BTreeSet<u32> {
     needed
 }
 
+/// Overrules the builder's own language.
+const IN_ENGLISH: &str = "Object.defineProperty(navigator, 'languages', { value: ['en'] });";
+
 /// Returns the regions covered by one visit. It ends after the first frames if `startup_only` is set, and otherwise
 /// shortly after the first election.
 async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
@@ -116,13 +119,13 @@ async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
         OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()],
     );
     let held = if startup_only { WITHHOLD_SECOND_PART } else { "" };
-    let script =
-        json!({ "source": format!("{{ const frame = {frame}, late = {late}; {FAKE_TIMING} {held} }}") });
+    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; {FAKE_TIMING} {IN_ENGLISH} {held} }}") });
     let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
     page.emulate_screen(screen, theme).await;
     // An embed starts with the second part already loaded.
     let within = if !startup_only && number % 4 == 3 { "?embed" } else { "" };
-    page.navigate(&(page.address().await + within)).await;
+    let address = page.address().await;
+    page.navigate(&format!("{}{within}", address.split(['?', '#']).next().unwrap_or_default())).await;
     let after = 45_000.min(6_000 * frame); // before the write that an idle visitor gets
     let ran = page.eval_async(COLLECT_COVERAGE, vec![json!(startup_only), json!(300), json!(after)]).await;
     page.devtools("Page.removeScriptToEvaluateOnNewDocument", added).await;

@@ -122,10 +122,10 @@ fn the_back_row_can_read_every_step_of_every_lesson_and_scenario() {
     });
 }
 
-const LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: <b>Who?</b>\n---\n## A first step\n\n\
+pub(super) const LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: <b>Who?</b>\n---\n## A first step\n\n\
     <img src=a onerror=\"document.title='hit'\"> ![a picture](a.png) [a link](javascript:void(0))\n\n```show\ncluster 3\n```\n";
 
-const CHOOSE_A_FILE: &str = "const dataTransfer = new DataTransfer();
+pub(super) const CHOOSE_A_FILE: &str = "const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([arguments[0]], 'mine.md'));
     document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));";
 

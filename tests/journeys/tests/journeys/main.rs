@@ -4,6 +4,7 @@ mod axe;
 mod classroom;
 mod cluster;
 mod console;
+mod deployment;
 mod earlier_release;
 mod embed;
 mod files;

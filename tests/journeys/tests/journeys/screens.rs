@@ -23,8 +23,23 @@ fn screenshots_match_their_references() {
                 differ.extend(compare(&format!("{}-{theme}", screen.name), &page.screenshot().await));
             }
         }
-        assert!(differ.is_empty(), "{}", differ.join("\n"));
+        let version = page.eval("return navigator.userAgent.match(/Chrome\\/(\\d+)/)[1]", vec![]).await;
+        match is_reference_browser(version) {
+            true => assert!(differ.is_empty(), "{}", differ.join("\n")),
+            false => {
+                eprintln!("Another Chromium made the references, so differences are allowed: {differ:#?}")
+            }
+        }
     });
+}
+
+/// Returns whether this major version of Chromium made the references. Others may draw text differently.
+fn is_reference_browser(version: String) -> bool {
+    let file = folder().join("chromium.txt");
+    if std::env::var_os("RAFTARIUM_UPDATE_SCREENS").is_some() {
+        fs::write(&file, format!("{version}\n")).expect("tests/screens can be written");
+    }
+    fs::read_to_string(file).expect("the references name their browser").trim() == version
 }
 
 fn folder() -> PathBuf {

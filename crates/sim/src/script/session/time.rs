@@ -21,6 +21,7 @@ impl Session {
 
     /// Plays the next event. Returns false if there is none.
     fn step_once(&mut self, observer: &mut EventCallback) -> Result<bool, String> {
+        self.check_budget()?;
         let cluster = &self.checked().cluster;
         if cluster.events_now() > MAX_EVENTS_AT_ONCE {
             return Err(format!(

@@ -176,3 +176,34 @@ fn the_clicker_submits_the_servers_that_are_picked() {
         assert_eq!(model.learning.at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
     }
 }
+
+fn open_own(steps: &[&str], place: &str) -> Model {
+    let lesson = |(nth, steps)| {
+        (format!("l{nth}/lesson.md"), format!("---\ntitle: Mine\nminutes: 5\nquestion: Who?\n---\n{steps}"))
+    };
+    let link = parcel::encode(&steps.iter().enumerate().map(lesson).collect()).unwrap();
+    let mut model = new_model();
+    send(&mut model, Msg::Linked(link + place));
+    model
+}
+
+#[test]
+fn all_lessons_of_a_link_have_one_budget() {
+    let steps = "## Long\n```show\ncluster 5\nrun 300s\n```\n";
+    assert_eq!(open_own(&[steps], "").notice, None);
+    let refused = open_own(&[steps, steps], "");
+    let notice = refused.notice.unwrap().text;
+    assert!(notice.contains("l1/lesson.md:9: the scripts take more than 100000 events"), "{notice}");
+    assert!(refused.drafts.is_none());
+}
+
+#[test]
+fn a_link_finds_a_step_in_any_script() {
+    let steps =
+        "## One\n```show\ncluster 3\n```\n## Elección\nA.\n## Cafe\u{301}\u{a0}noir\nB.\n## 选举\nC.\n";
+    for (name, step) in
+        [("elecci%C3%B3n", 1), ("cafe%CC%81-noir", 2), ("cafenoir", 2), ("%E9%80%89%E4%B8%BE", 3)]
+    {
+        assert_eq!(open_own(&[steps], &format!("&lesson=l0&step={name}")).learning.at.step, step, "{name}");
+    }
+}

@@ -1,0 +1,218 @@
+//! The site where people meet it: on a bad network, translated by the browser, and inside somebody's slides.
+
+use journeys::{Mishap, Page, Site, journey, journey_allowing_errors, journey_with_site};
+use serde_json::json;
+
+/// Returns the names of the files that the page has fetched.
+const FETCHED_FILES: &str =
+    "return performance.getEntriesByType('resource').map(it => it.name.split('/').pop())";
+
+/// Presses the second button, in the first picture or in the app. Returns whether there was one.
+const PRESS_CRASH: &str = "const root = document.querySelector('#first-picture')?.shadowRoot ?? document;
+    const button = root.querySelectorAll('.act:not([aria-disabled=true])')[1];
+    button?.click();
+    return !!button";
+
+const LINK: &str = "#lesson=10-figure-8";
+
+async fn wait_for_selector(page: &Page, selector: &str) {
+    page.wait_for(selector, async |page| (page.count(selector).await > 0).then_some(())).await;
+}
+
+/// Opens the page for the first time, on a host of its own where one request goes wrong.
+async fn visit_with(page: &Page, file: &str, mishap: Mishap, link: &str) -> Site {
+    let site = Site::start(false);
+    site.plan_mishap(file, mishap);
+    page.begin_navigation(&format!("{}{link}", site.address)).await;
+    site
+}
+
+async fn crash_the_leader(page: &Page) {
+    page.wait_for("the button", async |page| page.try_eval::<bool>(PRESS_CRASH).await?.then_some(())).await;
+    page.wait_for_text("Start S1 again").await;
+    let is_styled = "return getComputedStyle(document.querySelector('.acts')).display === 'grid'";
+    page.wait_for("the styles", async |page| page.eval::<bool>(is_styled, vec![]).await.then_some(())).await;
+}
+
+#[test]
+fn any_file_of_a_first_visit_may_fail_once() {
+    journey_allowing_errors("each file fails", async |page: Page| {
+        wait_for_selector(&page, "[data-whole][data-folders]").await;
+        let mut files: Vec<String> = page.eval(FETCHED_FILES, vec![]).await;
+        files.sort();
+        files.dedup();
+        files.retain(|file| [".js", ".css", ".wasm"].iter().any(|end| file.ends_with(end)));
+        assert!(files.len() >= 13, "{files:?}");
+        for file in files {
+            let site = visit_with(&page, &file, Mishap::Fails, "").await;
+            crash_the_leader(&page).await;
+            page.wait_for(&file, async |_| site.has_had_mishap().then_some(())).await;
+        }
+    });
+}
+
+#[test]
+fn a_link_survives_a_request_that_fails_or_hangs_and_a_page_that_is_stale() {
+    journey_allowing_errors("a link on a bad network", async |page: Page| {
+        for (file, mishap) in [
+            ("start.js", Mishap::Hangs),
+            ("_rest.wasm", Mishap::Hangs),
+            ("10-figure-8.json", Mishap::Fails),
+            ("index.html", Mishap::IsStale),
+        ] {
+            let site = visit_with(&page, file, mishap, LINK).await;
+            page.wait_for_text("Three of five disks").await;
+            assert!(site.has_had_mishap() && page.address().await.contains(LINK), "{file}");
+        }
+    });
+}
+
+#[test]
+fn while_the_last_part_is_missing_the_page_says_so_and_keeps_a_press() {
+    journey_allowing_errors("waiting", async |page: Page| {
+        let site = visit_with(&page, "_rest.wasm", Mishap::KeepsFailing, "").await;
+        page.wait_for_text("Waiting for the network").await;
+        page.click_button("Scenarios").await;
+        site.end_mishap();
+        page.wait_for_text("Two leaders, one truth").await;
+        wait_for_selector(&page, "#waiting[hidden]").await;
+        let time = "return document.querySelector('[data-time]').dataset.time";
+        page.press_key("Escape").await;
+        let before: String = page.eval(time, vec![]).await;
+        page.wait_for("time", async |page| (page.eval::<String>(time, vec![]).await != before).then_some(()))
+            .await;
+    });
+}
+
+async fn wait_until_kept(page: &Page) {
+    let is_kept =
+        "caches.match('./').then(hit => arguments[0](!!hit && !!navigator.serviceWorker.controller))";
+    page.wait_for("the offline copy", async |page| {
+        page.eval_async::<bool>(is_kept, vec![]).await.then_some(())
+    })
+    .await;
+}
+
+#[test]
+fn a_kept_page_never_takes_the_translation_of_another_version() {
+    journey_with_site("two versions", async |page: Page, site| {
+        wait_until_kept(&page).await;
+        site.resume_with_new_version();
+        page.navigate(&format!("{}?lang=es", site.address)).await;
+        wait_for_selector(&page, "[lang=es] [data-server]").await;
+        assert_eq!(page.count("script[data-js*=later]").await, 1);
+        site.go_offline();
+        page.navigate(&format!("{}?lang=de", site.address)).await;
+        page.wait_for_text("Deutsch isn't available yet").await;
+        page.wait_for("a leader, offline", async |page| page.leader().await).await;
+    });
+}
+
+#[test]
+fn a_kept_release_gives_way_to_a_development_build() {
+    journey_with_site("a preview", async |page: Page, site| {
+        wait_until_kept(&page).await;
+        site.plan_mishap("index.html", Mishap::IsNoRelease);
+        page.navigate(&format!("{}?1", site.address)).await;
+        let is_current = "return !!document.querySelector('[data-server]') && !document.querySelector('script[src*=offline]')";
+        page.wait_for("the host's page", async |page| page.try_eval::<bool>(is_current).await?.then_some(()))
+            .await;
+        let kept: Vec<String> = page.eval_async("caches.keys().then(arguments[0])", vec![]).await;
+        assert!(kept.is_empty(), "{kept:?}");
+    });
+}
+
+/// Replaces every text by a translation in `<font>` elements, now and whenever a new one appears, as Chrome does.
+const TRANSLATE: &str = "const translate = () => {
+        const texts = document.createTreeWalker(document.getElementById('app'), NodeFilter.SHOW_TEXT), all = [];
+        while (texts.nextNode()) all.push(texts.currentNode);
+        for (const text of all.filter(it => it.data.trim() && !it.parentElement.closest('font, svg, textarea'))) {
+            const font = Object.assign(document.createElement('font'), { textContent: text.data.toUpperCase() });
+            text.parentNode.insertBefore(font, text);
+            text.parentNode.removeChild(text);
+        }
+    };
+    translate();
+    setInterval(translate, 50)";
+
+#[test]
+fn translated_by_the_browser_the_page_stays_true() {
+    journey("translated", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.eval::<()>(TRANSLATE, vec![]).await;
+        page.wait_for_text("S1 LEADS.").await;
+        page.eval::<bool>(PRESS_CRASH, vec![]).await;
+        page.wait_for_text("S1 IS DOWN.").await;
+        let is_new = "return /^S[2-5] LEADS/.test(document.querySelector('.caption').innerText)";
+        page.wait_for("the new leader", async |page| page.eval::<bool>(is_new, vec![]).await.then_some(()))
+            .await;
+        let text = page.text().await;
+        assert!(!text.contains("HEALTHY") && !text.contains("NETWORKSPLIT"), "{text}");
+        assert_eq!(
+            page.eval::<String>("return document.querySelector('.log').innerText", vec![])
+                .await
+                .matches("LEADER")
+                .count(),
+            1
+        );
+    });
+}
+
+/// Replaces the page by slides that note their keys, with a script of two notes in them.
+const WRITE_SLIDES: &str = "window.keys = [];
+    document.addEventListener('keydown', event => keys.push(event.keyCode));
+    document.body.innerHTML = '<raft-cluster>run 1s\\nnote \"One\"\\nrun 1s\\nnote \"Two\"</raft-cluster>';
+    document.body.addEventListener('ready', arguments[0].bind(null, null), true);
+    document.body.append(Object.assign(document.createElement('script'), { src: 'raft-cluster.js' }))";
+
+#[test]
+fn after_the_last_note_the_clicker_reaches_the_slides() {
+    journey("slides", async |page: Page| {
+        page.navigate(&format!("{}lessons/files.txt", page.address().await)).await;
+        page.eval_async::<()>(&WRITE_SLIDES.replace("'raft-", "'../raft-"), vec![]).await;
+        page.eval::<()>(
+            "document.querySelector('raft-cluster').shadowRoot.firstChild.contentWindow.focus()",
+            vec![],
+        )
+        .await;
+        for _ in 0..3 {
+            page.press_key("PageDown").await;
+        }
+        let keys = async |page: Page, n| {
+            Some(page.eval::<Vec<u32>>("return keys", vec![]).await).filter(|it| it.len() == n)
+        };
+        assert_eq!(page.wait_for("the third press", |page| keys(page, 1)).await, [34]);
+        page.press_key("ArrowRight").await;
+        assert_eq!(page.wait_for("the next key", |page| keys(page, 2)).await, [34, 39]);
+    });
+}
+
+/// Shows an address in a frame that may only run scripts and open windows. Such a frame belongs to no site.
+const WRITE_SANDBOX: &str =
+    "const frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 700 });
+    frame.sandbox = 'allow-scripts allow-popups';
+    document.body.replaceChildren(Object.assign(frame, { src: arguments[0] }))";
+
+#[test]
+fn in_a_sandbox_an_own_lesson_opens_and_the_notes_connect() {
+    journey_allowing_errors("a sandbox", async |page: Page| {
+        let here = page.address().await;
+        page.wait_for_text("Healthy.").await;
+        page.eval::<()>(super::classroom::CHOOSE_A_FILE, vec![json!(super::classroom::LESSON)]).await;
+        let link = page
+            .wait_for("its link", async |page| Some(page.address().await).filter(|it| it.contains("#own-")))
+            .await;
+        for (address, text) in
+            [(link.replace('#', "?embed#"), "A first step"), (format!("{here}#plan=45"), "1 of 23")]
+        {
+            page.leave_frame().await;
+            page.navigate(&format!("{here}lessons/files.txt")).await;
+            page.eval::<()>(WRITE_SANDBOX, vec![json!(address)]).await;
+            page.enter_frame(0).await;
+            page.wait_for_text(text).await;
+        }
+        page.click_button("Notes").await;
+        page.switch_to_window(1).await;
+        page.wait_for_text("Sell a seat").await;
+    });
+}
