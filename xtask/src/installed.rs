@@ -15,7 +15,7 @@ use crate::{journeys, npm, page, release, sources, tools};
 const TARGET_FOLDER: &str = "target/installed";
 
 /// The folder of the page that Trunk builds.
-pub const TRUNK_FOLDER: &str = "target/trunk";
+const TRUNK_FOLDER: &str = "target/trunk";
 
 /// What the README writes in place of the repository's address.
 const URL_PLACEHOLDER: &str = "URL";

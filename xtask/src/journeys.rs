@@ -31,6 +31,10 @@ const NOT_IN_FIREFOX: [&str; 13] = [
     "stage::no_text",
 ];
 
+/// The journeys that every test run repeats in Firefox: those that depend most on the browser.
+pub(crate) const ALWAYS_IN_FIREFOX: [&str; 7] =
+    ["free_play::", "release_build::", "embed::", "files::", "notes::", "keyboard::", "gestures::"];
+
 /// The journeys that also run in WebKit.
 const IN_WEBKIT: &str = "free_play::";
 
@@ -46,10 +50,10 @@ pub fn in_chromium(browser: &Browser, page: &str) -> Outcome<Command> {
     browser.configure(&mut journeys).map(|()| journeys)
 }
 
-/// Creates the command for all journeys that work in Firefox, on the release page.
-pub fn in_firefox() -> Outcome<Command> {
+/// Creates the command for these journeys in Firefox, on the release page; without names, for all that work there.
+pub fn in_firefox(names: &[&str]) -> Outcome<Command> {
     let mut journeys = on_page(RELEASE_FOLDER);
-    skip(&mut journeys, &NOT_IN_FIREFOX).env("GECKODRIVER", tools::install_geckodriver()?);
+    skip(journeys.args(names), &NOT_IN_FIREFOX).env("GECKODRIVER", tools::install_geckodriver()?);
     Ok(in_one_browser(&journeys))
 }
 
@@ -83,7 +87,7 @@ fn wrap(mut wrapper: Command, journeys: &Command) -> Command {
 /// Builds the release page, and runs all journeys that work in Firefox.
 pub fn test_in_firefox() -> Outcome {
     page::build_release_into(&root().join(RELEASE_FOLDER))?;
-    run(&mut in_firefox()?)
+    run(&mut in_firefox(&[])?)
 }
 
 /// Compares screenshots with those in `tests/screens`, or updates them.

@@ -51,6 +51,10 @@ impl Tiers {
                 "the WebAssembly tests, the npm package, the journeys and the page builder's tests: `cargo xtask test --browser`",
             ),
             (self.installations, "installing with cargo, and building with Trunk: `cargo xtask test --all`"),
+            (
+                false,
+                "installing from a git URL: `cargo xtask installed`; all journeys in Firefox: `cargo xtask firefox`",
+            ),
             (false, "format, Clippy, the documentation and the tests of earlier releases: `.ci/run`"),
         ];
         tiers.into_iter().filter(|(runs, _)| !runs).map(|(_, what)| what).collect()
@@ -118,9 +122,6 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, with_installatio
     sections.run_section("Chromium: the WebAssembly build", || run(&mut web_tests(browser)?));
     if with_installations {
         sections.run_section("The page, built by Trunk", || installed::test_trunk(browser));
-        sections.run_section("Installed from a git URL", || {
-            installed::test_from_git(browser, installed::TRUNK_FOLDER)
-        });
         sections.run_section("The library for Rust, in a project of its own", installed::test_library);
     }
     sections.run_section("The release page, built in the background", || page?.wait());
@@ -153,7 +154,7 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, is_optimized: bool)
     let mut chromium = journeys::in_chromium(browser, RELEASE_FOLDER)?;
     let mut beside = Vec::new();
     match browser::has_firefox() {
-        true => beside.push(journeys::in_firefox()?),
+        true => beside.push(journeys::in_firefox(&journeys::ALWAYS_IN_FIREFOX)?),
         false => sections.left_out.push("the journeys in Firefox, which is not on the path"),
     }
     match browser::find_webkit_driver() {
@@ -178,10 +179,10 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, is_optimized: bool)
     sections.run_section("Chromium: journeys on the release page", || {
         run(&mut journeys::in_one_browser(&chromium))
     });
-    sections
-        .run_section("Beside them: the same in Firefox, free play in WebKit, then axe in Chromium", || {
-            beside?.wait()
-        });
+    sections.run_section(
+        "Beside them: the main ones in Firefox, free play in WebKit, then axe in Chromium",
+        || beside?.wait(),
+    );
     Ok(())
 }
 
@@ -258,7 +259,7 @@ mod tests {
             !left_out(&["--browser"]).contains("test --browser")
                 && left_out(&["--browser"]).contains("--all")
         );
-        assert!(!left_out(&["--all"]).contains("xtask"));
+        assert!(!left_out(&["--all"]).contains("xtask test"));
         assert!(left_out(&["--all", "--no-native"]).contains("native"));
         assert_eq!(Tiers::parse(&["--no-browser"]), Tiers::parse(&[]));
         assert!(Tiers::parse(&["--no-native"]).is_err());

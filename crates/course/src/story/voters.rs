@@ -21,7 +21,7 @@ pub struct VoterGroup {
     pub servers: Vec<ServerId>,
     /// Its age and members: `Old: S1–3`.
     pub title: String,
-    /// How far it is from a majority: `1 copy, needs 2`.
+    /// How far it is from a majority: `1× entry 4, needs 2`.
     pub count: String,
     /// The same without the count, which might answer a lesson's question: `majority: 2`.
     pub majority: String,
@@ -80,7 +80,7 @@ fn count_towards_majority(cluster: &Cluster, server: &Server, voters: &BTreeSet<
     let (index, term) = (server.log.last_index(), server.log.last_term());
     let logs = voters.iter().filter_map(|id| cluster.machines.get(id)).map(log_of);
     let n = logs.filter(|log| index < log.prefix.index || log.term(index) == Some(term)).count();
-    phrase!("voters.copies", n = n, needed = needed).to_string()
+    phrase!("voters.copies", n = n, index = index, needed = needed).to_string()
 }
 
 #[cfg(test)]
@@ -96,13 +96,13 @@ mod tests {
     #[test]
     fn each_group_of_a_joint_change_has_its_own_count() {
         let joint = "set membership=joint\nreconfigure S2 S3\ndeliver S1 -> S2 AppendEntries";
-        assert_eq!(groups(joint), ["Old: S1–3; 2 copies, needs 2", "New: S2,3; 1 copy, needs 2"]);
+        assert_eq!(groups(joint), ["Old: S1–3; 2× entry 2, needs 2", "New: S2,3; 1× entry 2, needs 2"]);
     }
 
     #[test]
     fn there_are_groups_only_while_servers_disagree() {
         assert!(groups("add S4 learner\nsettle").is_empty());
-        let expected = ["Old: S1–3; 1 vote, needs 2", "New: S1,2; 1 copy, needs 2"];
+        let expected = ["Old: S1–3; 1 vote, needs 2", "New: S1,2; 1× entry 2, needs 2"];
         assert_eq!(groups("remove S3\ntimeout S3"), expected);
         assert!(groups("remove S3\nsettle\nkill S3").is_empty());
     }

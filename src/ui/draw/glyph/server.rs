@@ -105,7 +105,8 @@ pub(crate) fn labelled_server(
         classes!("server", hue(mark.term), (!mark.member).then_some("outside"), crashed.then_some("crashed"));
     class.push(fill.map(|_| "filling"));
     let term = Some(mark.term);
-    let fits = scale.radius >= MIN_RADIUS_FOR_TERM;
+    // A ring without roles has the term in their place.
+    let fits = scale.radius >= MIN_RADIUS_FOR_TERM || scale.roles;
     html! {
         <g key={mark.id.to_string()} {class} transform={svg_translate(place.at)}>
             { body(mark, scale, selected) }
