@@ -9,9 +9,10 @@ const FETCHED_FILES: &str =
 
 /// Presses the second button, in the first picture or in the app. Returns whether there was one.
 const PRESS_CRASH: &str = "const root = document.querySelector('#first-picture')?.shadowRoot ?? document;
-    const button = root.querySelectorAll('.act:not([aria-disabled=true])')[1];
-    button?.click();
-    return !!button";
+    const button = root.querySelectorAll('.act')[1];
+    if (!button || (root === document && button.ariaDisabled === 'true')) return false;
+    button.click();
+    return true";
 
 const LINK: &str = "#lesson=10-figure-8";
 
@@ -161,15 +162,16 @@ fn translated_by_the_browser_the_page_stays_true() {
 /// Replaces the page by slides that note their keys, with a script of two notes in them.
 const WRITE_SLIDES: &str = "window.keys = [];
     document.addEventListener('keydown', event => keys.push(event.keyCode));
-    document.body.innerHTML = '<raft-cluster>run 1s\\nnote \"One\"\\nrun 1s\\nnote \"Two\"</raft-cluster>';
+    document.body.replaceChildren(document.createElement('article'));
+    document.body.firstChild.innerHTML = '<raft-cluster>run 9s\\nnote \"One\"\\nrun 9s\\nnote \"Two\"</raft-cluster>';
     document.body.addEventListener('ready', arguments[0].bind(null, null), true);
     document.body.append(Object.assign(document.createElement('script'), { src: 'raft-cluster.js' }))";
 
 #[test]
 fn after_the_last_note_the_clicker_reaches_the_slides() {
     journey("slides", async |page: Page| {
-        page.navigate(&format!("{}lessons/files.txt", page.address().await)).await;
-        page.eval_async::<()>(&WRITE_SLIDES.replace("'raft-", "'../raft-"), vec![]).await;
+        page.navigate(&format!("{}boot.js", page.address().await)).await;
+        page.eval_async::<()>(WRITE_SLIDES, vec![]).await;
         page.eval::<()>(
             "document.querySelector('raft-cluster').shadowRoot.firstChild.contentWindow.focus()",
             vec![],
@@ -206,7 +208,7 @@ fn in_a_sandbox_an_own_lesson_opens_and_the_notes_connect() {
             [(link.replace('#', "?embed#"), "A first step"), (format!("{here}#plan=45"), "1 of 23")]
         {
             page.leave_frame().await;
-            page.navigate(&format!("{here}lessons/files.txt")).await;
+            page.navigate(&format!("{here}boot.js")).await;
             page.eval::<()>(WRITE_SANDBOX, vec![json!(address)]).await;
             page.enter_frame(0).await;
             page.wait_for_text(text).await;
